@@ -16,29 +16,32 @@ export const MODULES: Readonly<Record<string, string>> = {
   tracing: '',
 
   // Graphs, and nodes that gossip on them. `gossip strategies check` draws partners as hosts do.
-  graph: '',
-  host: 'graph',
+  graph: 'gen',
+  protocols: '',
+  host: 'gen graph protocols',
   messages: 'gen graph host',
-  strategies: 'host',
+  strategies: 'host protocols',
+  behavior: 'host protocols strategies',
   transport: 'gen tls',
 
   // Plans, and where results are stored.
   storage: '',
   pictures: 'graph storage',
-  plan: 'graph host pictures storage strategies',
-  estimate: 'graph pictures plan strategies',
+  plan: 'graph host pictures protocols storage strategies',
+  estimate: 'graph host pictures plan strategies',
 
   // Hosts behind a port. They and the runner share only the generated protocol.
   server: 'gen tls transport',
   'host-client': 'gen tls transport',
-  'host-server': 'gen graph host messages server tls transport',
+  'host-server': 'behavior gen graph host messages server tls transport',
 
   // The runner plays a plan. It estimates the duration from a few trial rounds.
-  runner: 'estimate gen graph host host-client messages pictures plan storage strategies transport',
+  runner:
+    'behavior estimate gen graph host host-client messages pictures plan storage strategies transport',
   published: 'gen graph host host-client pictures runner server storage strategies transport',
 
   // The package that other programs import.
-  library: 'graph host plan runner storage strategies',
+  library: 'graph host plan protocols runner storage strategies',
 
   // Readers of results. `gossip verify` plays runs again.
   results: 'graph plan runner storage strategies',
@@ -48,22 +51,23 @@ export const MODULES: Readonly<Record<string, string>> = {
 
   // The operator starts the runner as a container, and imports only the name of a cluster's domain.
   kubernetes: '',
-  operator: 'estimate graph kubernetes plan runner server strategies tls tracing',
+  operator: 'estimate graph kubernetes plan protocols runner server strategies tls tracing',
   submit: 'graph kubernetes operator plan results runner storage',
 
   // Interfaces for people.
-  web: 'compare gen graph host messages pictures replay',
+  web: 'compare gen graph host library messages pictures protocols replay storage',
   'page-server':
-    'compare estimate gen graph host host-client messages pictures plan replay report results runner server storage strategies tls transport',
-  cli: 'compare estimate gen graph host host-client host-server kubernetes operator page-server pictures plan published replay report results runner server storage strategies submit tls tracing transport web',
+    'compare estimate gen graph host host-client messages pictures plan protocols replay report results runner server storage strategies tls transport',
+  cli: 'behavior compare estimate gen graph host host-client host-server kubernetes operator page-server pictures plan protocols published replay report results runner server storage strategies submit tls tracing transport web',
 };
 
 /** The files that other modules may import, as regular expressions for paths in src/ without `.ts`. */
 const ENTRY_POINTS = [
   '.+/index',
-  'gen/.+_pb',
+  'gen/(kernel|.+_pb)',
 
   // These load less than the module's index, so that commands and pods start faster.
+  'behavior/open-code',
   'graph/content-hash',
   'graph/formats/(graph-file|read-chunks)',
   'host-client/inspector',
@@ -78,34 +82,38 @@ const ENTRY_POINTS = [
   'metrics/registry',
 
   // For the library and the page, which cannot load Node modules; and the parts that play exported runs.
-  'compare/(message|texts/(names|numbers))',
+  'compare/(behavior-texts|compared-reach|message|texts/(names|numbers))',
   'graph/communities/from-attributes',
   'graph/formats/(listed-graph|name)',
   'graph/measures/(betweenness/betweenness|community-probability|eigenvector|hub-score|louvain|round)',
-  'pictures/(colors|film|xml)',
-  'plan/(at|manifest-of|plan-resources|read-file|simulation)',
-  'program/(cache|next-turn|sha256|version)',
+  'library/(protocols|simulate-with|strategies)',
+  'pictures/(colors|film|layout|xml)',
+  'plan/(at|behavior/(counted|describe-fields|until-of)|manifest-of|plan-resources|read-file|simulation)',
+  'program/(cache|kernel|next-turn|sha256|version)',
+  'protocols/(name|protocol|shape)',
   'runner/(node-measures|setup-by|players/play-run|record/(describe-runs|record-of))',
   'storage/(layout|run-record|runs-csv)',
-  'strategies/(algorithms|builtin/.+|name|shape|strategy)',
+  'strategies/(algorithms|builtin/.+|learner|name|shape|strategy)',
   'web/offline/(exported|play|unpack)',
 ];
 
 /** The engine in a browser. These files import only each other: no Node modules and no I/O. */
 const PURE = [
   '(errors|gen|host|library|messages|random|replay|schema|statistics)/.+',
+  'behavior/(index|load)',
+  'protocols/(?!files/).+',
   'graph/([^/]+|generators/.+)',
   'graph/communities/(attributes|from-attributes|names|numbered)',
   'graph/formats/(?!graph-file|read-chunks).+',
-  'graph/measures/(betweenness/(betweenness(-chunk|-sum)?|brandes)|community-probability|eigenvector|hub-score|lanczos|louvain)',
+  'graph/measures/(betweenness/(betweenness(-chunk|-sum)?|(fast-)?brandes)|community-probability|eigenvector|hub-score|lanczos|louvain)',
   'graph/measures/(pivots|round|scores|to-graphology|triangles|tridiagonal)',
-  'pictures/limits',
+  'pictures/(forceatlas2\\.d|layout|limits)',
   'plan/(at|block-size|deployment|draw-seed|manifest-of|notices|overrides|part|plan|plan-resources|read-file)',
-  'plan/(simulation|simulation-id|used-parameters|graphs/.+|yaml/.+)',
-  'program/(cache|next-turn|sha256|version)',
-  'runner/(node-measures|setup-by|view|weights|players/(curve|play-run)|record/(describe-runs|record-of))',
+  'plan/(simulation|simulation-id|used-parameters|behavior/.+|graphs/.+|yaml/.+)',
+  'program/(cache|kernel|next-turn|sha256|version)',
+  'runner/(learning-of|node-measures|setup-by|view|weights|players/(curve|further-numbers|pause|play-run|tally)|record/(describe-runs|record-of))',
   'storage/(layout|python-json|run-record|runs-csv)',
-  'strategies/(algorithms|builtin/.+|mix|name|parameters|shape|strategy)',
+  'strategies/(algorithms|builtin/.+|learner|mix|name|parameters|shape|strategy)',
 ];
 
 /** The figures of reports, which a browser draws too. */

@@ -3,6 +3,7 @@ import { createSha256, type Sha256 } from '../program/sha256.ts';
 import { adjacencyText as canonicalText } from './adjacency-text.ts';
 import type { Graph } from './graph.ts';
 import type { GraphSource } from './source.ts';
+import { usedTexts } from './used-attributes.ts';
 
 /** Versions of the two hashes. Each increases whenever the meaning of the hashed bytes changes. */
 const version = 1;
@@ -69,6 +70,7 @@ export function sourceHash(source: GraphSource): string {
       Object.entries(properties),
       own,
       ...(communities === undefined ? [] : [communities]),
+      ...(source.usedAttributes === undefined ? [] : [Object.entries(usedTexts(source))]),
     ])}\n`,
   );
   if (own) hash.update(adjacencyText);

@@ -8,3 +8,4 @@ export { reverseEdges } from './reverse.ts';
 export { firstAbove } from './search.ts';
 export { shareGraph } from './share.ts';
 export type { GraphSource, Origin } from './source.ts';
+export { useAttributes } from './used-attributes.ts';

@@ -23,6 +23,14 @@ export function orderNodes(
     graph: { ...permuted(source.graph, nodes), labels: Array.from(nodes, (node) => labels[node]) },
     valueList: source.valueList && permutedList(source.valueList, nodes),
     ...(source.communities && { communities: permutedList(source.communities, nodes) }),
+    ...(source.numericAttributes && {
+      numericAttributes: new Map(
+        [...source.numericAttributes].map(([name, values]) => [
+          name,
+          typeof values === 'string' ? values : Float64Array.from(nodes, (node) => values[node]),
+        ]),
+      ),
+    }),
     // The text refers to nodes by number, and their numbers have changed.
     adjacencyText: null,
   };

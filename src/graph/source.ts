@@ -20,6 +20,12 @@ export interface Origin {
 /** Texts by attribute name, then by node label. */
 export type NodeAttributes = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
+/**
+ * Numbers by attribute name, in the order of the nodes. If some nodes have no number, the label of the first of them
+ * instead.
+ */
+export type NumericAttributes = ReadonlyMap<string, Float64Array | string>;
+
 /** A graph and its description in a Graph resource or in a file of another format. */
 export interface GraphSource {
   /**
@@ -41,6 +47,10 @@ export interface GraphSource {
    * planted communities and `communities` is missing. They are not part of any hash.
    */
   readonly attributes?: NodeAttributes;
+  /** Numeric node attributes. Only those in `usedAttributes` are part of hashes and resources. */
+  readonly numericAttributes?: NumericAttributes;
+  /** The numeric node attributes that a Simulation uses, in alphabetical order; absent: none. */
+  readonly usedAttributes?: readonly string[];
   /** How the graph was generated, if it was. */
   readonly origin?: Origin;
   /** The graphProperties as written. */

@@ -1,5 +1,6 @@
-/** How two nodes combine their values in an exchange. */
-export type Aggregate = 'minimum' | 'maximum' | 'mean';
+import type { Aggregate } from '../protocols/index.ts';
+
+export type { Aggregate };
 
 /** All aggregates, the default first. */
 export const AGGREGATES: readonly Aggregate[] = ['minimum', 'maximum', 'mean'];
@@ -7,7 +8,8 @@ export const AGGREGATES: readonly Aggregate[] = ['minimum', 'maximum', 'mean'];
 /** Returns the value that all nodes hold in the end: the minimum, the maximum or the mean of the start values. */
 export function finalValue(aggregate: Aggregate, start: Float64Array): number {
   let result = aggregate === 'minimum' ? Infinity : aggregate === 'maximum' ? -Infinity : 0;
-  for (const value of start) {
+  for (let node = 0; node < start.length; node++) {
+    const value = start[node];
     if (aggregate === 'minimum') result = Math.min(result, value);
     else if (aggregate === 'maximum') result = Math.max(result, value);
     else result += value;
@@ -19,7 +21,8 @@ export function finalValue(aggregate: Aggregate, start: Float64Array): number {
 export function spread(values: Float64Array): number {
   let low = Infinity;
   let high = -Infinity;
-  for (const value of values) {
+  for (let node = 0; node < values.length; node++) {
+    const value = values[node];
     if (value < low) low = value;
     if (value > high) high = value;
   }

@@ -5,6 +5,7 @@ import {
   type AliasTables,
   aliasTables,
   LARGE_DEGREE,
+  largestDegree,
   pickByAlias,
   pickByRejection,
   pickByScan,
@@ -35,29 +36,8 @@ export function createChoice(
   }
   const start = settings.weights ?? new Float64Array(neighbors.length).fill(1);
   const memory = createMemory(settings.memory, start, reverse(), settings.priorPartnerFactor);
-  const tables = hasLargeDegree(graph) ? aliasTables(offsets, start) : null;
+  const tables = largestDegree(offsets) >= LARGE_DEGREE ? aliasTables(offsets, start) : null;
   return { offsets, neighbors, tables, memory };
-}
-
-function hasLargeDegree({ offsets, nodeCount }: Graph): boolean {
-  for (let node = 0; node < nodeCount; node++) {
-    if (offsets[node + 1] - offsets[node] >= LARGE_DEGREE) return true;
-  }
-  return false;
-}
-
-/**
- * Returns the weights for the next pick of a node, one per neighbor. `fixed` are the weights of all nodes if there is
- * no memory.
- */
-export function weightsOf(
-  { offsets, memory }: Choice,
-  fixed: Float64Array | null,
-  node: number,
-): Float64Array {
-  const weights = memory?.weights ?? fixed;
-  if (weights === null) return new Float64Array(offsets[node + 1] - offsets[node]).fill(1);
-  return weights.slice(offsets[node], offsets[node + 1]);
 }
 
 /** Clears all contacts for a new run. */

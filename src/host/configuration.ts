@@ -1,8 +1,11 @@
 import type { Graph } from '../graph/index.ts';
 import type { Aggregate } from './aggregate.ts';
+import type { BehaviorSettings } from './behavior/settings.ts';
 import type { Schedule } from './draws/schedule.ts';
+import type { FaultSettings } from './faults/settings.ts';
 import type { MemoryKind } from './memory.ts';
 import type { Start } from './start.ts';
+import type { Until } from './until.ts';
 
 /** How nodes weigh their neighbors: their start weights (null: all 1), and how contacts change them. */
 export interface ChoiceSettings {
@@ -26,4 +29,12 @@ export interface HostConfiguration extends ChoiceSettings {
   readonly redraw: 'graph' | 'run';
   /** For mean: a run has converged when max - min is at most this share of max - min at the start. */
   readonly tolerance: number;
+  /** With the schedule asynchronous, the mean number of turns per round of each node; by default 1. */
+  readonly rates?: Float64Array;
+  /** What nodes do beyond the plain exchange; by default nothing. */
+  readonly behavior?: BehaviorSettings;
+  /** Simulated faults; by default none. */
+  readonly faults?: FaultSettings;
+  /** When a run ends; by default when all nodes that are up agree. */
+  readonly until?: Until;
 }

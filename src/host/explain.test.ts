@@ -65,8 +65,13 @@ for (const [what, { given, says, draws }] of Object.entries(CASES)) {
           const row = (weights: Float64Array) =>
             weights.slice(graph.offsets[node], graph.offsets[node + 1]);
           const weights = row(choice.memory?.weights ?? new Float64Array(graph.neighbors.length));
-          const pick = { initiator: node, weights, counter: node, key };
-          const explained = explainPick(choice, pick, (of) => `node ${of}`);
+          const pick = { initiator: node, weights, counter: node, key, ordinal: 0 };
+          const explained = explainPick(
+            choice,
+            { isPlain: true, fanOut: 1 },
+            pick,
+            (of) => `node ${of}`,
+          );
           const partner = turns.partners[node];
           assert.is(explained.partner, partner);
           assert.ok(draws.includes(explained.draws.length), explained.derivation);

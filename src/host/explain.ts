@@ -1,4 +1,5 @@
 import { type Key, unit, word } from '../random/index.ts';
+import type { Partners } from './behavior/partners.ts';
 import type { Choice } from './choice.ts';
 import { LARGE_DEGREE, pickByAlias, pickByScan, REJECTIONS } from './draws/sampling.ts';
 import type { LastExchange } from './shards/last-exchanges.ts';
@@ -19,34 +20,39 @@ export interface ExplainedPick extends Explanation {
 }
 
 /** A pick to explain. */
-export interface Pick {
+export interface ExplainedChoice {
   readonly initiator: number;
   /** The weights that it used, one per neighbor. */
   readonly weights: Float64Array;
   /** The counter that identifies the turn's draws, and the round's key. */
   readonly counter: number;
   readonly key: Key;
+  /** Its place among the partners of the turn, from 0. */
+  readonly ordinal: number;
 }
 
 /**
- * Repeats a pick like choice.ts and explains each step.
+ * Repeats a pick like choice.ts, or like partners.ts if a node chooses several partners or learns, and explains each
+ * step.
  *
  * @param nameOf returns the label of a node
  */
 export function explainPick(
   choice: Choice,
-  pick: Pick,
+  { isPlain, fanOut }: Pick<Partners, 'isPlain' | 'fanOut'>,
+  pick: ExplainedChoice,
   nameOf: (node: number) => string,
 ): Explanation {
   const { offsets, neighbors, tables, memory } = choice;
-  const { initiator, weights, counter, key } = pick;
+  const { initiator, weights, counter, key, ordinal } = pick;
   const { k0, k1 } = key;
   const begin = offsets[initiator];
   const degree = offsets[initiator + 1] - begin;
   const draws: number[] = [];
   const steps: string[] = [];
   const name = (slot: number) => nameOf(neighbors[slot]);
-  const place = (slot: number) => `place ${slot - begin} (${name(slot)})`;
+  const chosen = new Set<number>();
+  const nameSlot = (slot: number) => `place ${slot - begin} (${name(slot)})`;
 
   function draw(attempt: number): number {
     const drawn = unit(k0, k1, counter, attempt);
@@ -58,7 +64,7 @@ export function explainPick(
     const drawn = word(k0, k1, counter, 0) * 2 ** -32;
     draws.push(drawn);
     const slot = begin + Math.floor(drawn * degree);
-    steps.push(`${drawn} x ${degree} neighbors = ${drawn * degree}: ${place(slot)}`);
+    steps.push(`${drawn} x ${degree} neighbors = ${drawn * degree}: ${nameSlot(slot)}`);
     return slot;
   }
 
@@ -69,11 +75,11 @@ export function explainPick(
     const rest = scaled - Math.floor(scaled);
     const keep = tables!.keep[column];
     const slot = pickByAlias(tables!, begin, degree, drawn);
-    const share = `${drawn} x ${degree} neighbors = ${scaled}: ${place(column)} of the alias table, with remainder ${rest}`;
+    const share = `${drawn} x ${degree} neighbors = ${scaled}: ${nameSlot(column)} of the alias table, with remainder ${rest}`;
     steps.push(
       rest < keep
         ? `${share} below ${keep}: this place is kept`
-        : `${share} not below ${keep}: its alias is ${place(slot)}`,
+        : `${share} not below ${keep}: its alias is ${nameSlot(slot)}`,
     );
     return slot;
   }
@@ -85,8 +91,8 @@ export function explainPick(
     for (const weight of weights) sum += weight;
     steps.push(
       sum > 0
-        ? `${drawn} x ${sum}, the sum of the weights, = ${drawn * sum}: the running sum of the weights exceeds it at ${place(slot)}`
-        : `all weights are 0, so the pick is uniform: ${drawn} x ${degree} = ${drawn * degree}: ${place(slot)}`,
+        ? `${drawn} x ${sum}, the sum of the weights, = ${drawn * sum}: the running sum of the weights exceeds it at ${nameSlot(slot)}`
+        : `all weights are 0, so the pick is uniform: ${drawn} x ${degree} = ${drawn * degree}: ${nameSlot(slot)}`,
     );
     return slot;
   }
@@ -106,8 +112,34 @@ export function explainPick(
     return scan(2 * REJECTIONS);
   }
 
+  /** Explains one of several partners, by the draws of all before it. */
+  function several(): number {
+    if (degree <= fanOut) {
+      steps.push(`all ${degree} neighbors are partners, since a turn has up to ${fanOut}`);
+      return begin + ordinal;
+    }
+    const left = weights.slice();
+    let slot = begin;
+    for (let count = 0; count <= ordinal; count++) {
+      if (!left.some((weight) => weight > 0)) {
+        for (let place = 0; place < degree; place++) left[place] = chosen.has(place) ? 0 : 1;
+      }
+      const drawn = draw(count);
+      const place = pickByScan(left, 0, degree, drawn);
+      const sum = left.reduce((all, weight) => all + weight, 0);
+      slot = begin + place;
+      steps.push(
+        `${drawn} x ${sum}, the sum of the weights that are left, = ${drawn * sum}: the running sum exceeds it at ${nameSlot(slot)}`,
+      );
+      chosen.add(place);
+      left[place] = 0;
+    }
+    return slot;
+  }
+
   let slot: number;
-  if (memory === null) slot = tables === null ? uniform() : alias(0);
+  if (!isPlain) slot = several();
+  else if (memory === null) slot = tables === null ? uniform() : alias(0);
   else slot = tables !== null && degree >= LARGE_DEGREE ? reject() : scan(0);
   return { draws, partner: neighbors[slot], derivation: steps.join('; ') };
 }

@@ -1,7 +1,11 @@
+import type { Key } from '../random/index.ts';
+import { createEach } from './behavior/create-each.ts';
 import type { HostConfiguration } from './configuration.ts';
 import { createAtOnce, playAtOnce } from './engine/at-once.ts';
-import { createEngine } from './engine/engine.ts';
+import { createEngine, type Engine } from './engine/engine.ts';
 import { playInTurn } from './engine/in-turn.ts';
+import { playLossy } from './engine/lossy.ts';
+import type { Damage } from './faults/damage.ts';
 import type { Played, Progress } from './progress.ts';
 import { createTurns } from './turns.ts';
 
@@ -16,6 +20,16 @@ export interface Host {
   values(): Promise<Float64Array>;
   /** Returns the number of exchanges of this run in which each node took part, valid until the next call. */
   participations(): Promise<Uint32Array>;
+  /**
+   * Returns the time of an exchange by its place in the order of a round, in rounds since the start of the run. Only
+   * valid with the schedule asynchronous. Hosts that do not support it have no such method.
+   */
+  timeOf?(round: number, place: number): Promise<number>;
+  /**
+   * Returns what simulated faults have done to the nodes, valid until the next call. Hosts that do not support faults
+   * have no such method.
+   */
+  damage?(): Promise<Damage>;
   stop(): Promise<void>;
 }
 
@@ -42,6 +56,12 @@ export function createHost(): Host {
     async participations() {
       return configured().nodes.participations;
     },
+    async timeOf(round, place) {
+      return configured().order.timeOf(round, place);
+    },
+    async damage() {
+      return configured().damage();
+    },
     async stop() {
       rounds = null;
     },
@@ -55,23 +75,44 @@ const MEMORY_BLOCK = 128;
 
 /** Creates an engine that plays whole rounds. */
 function createRounds(configuration: HostConfiguration) {
-  const { graph, schedule, memory } = configuration;
-  const { nodeCount } = graph;
   const engine = createEngine(configuration);
-  const { nodes, order, reset, progress } = engine;
-  const synchronous = schedule === 'synchronous';
-  const turns = createTurns(
-    synchronous ? nodeCount : Math.min(nodeCount, memory === 'none' ? BLOCK : MEMORY_BLOCK),
-  );
-  const atOnce = synchronous ? createAtOnce(nodeCount) : null;
+  const { nodes, order, reset, progress, damage } = engine;
+  const playRound = createPlayRound(engine, configuration);
   return {
     nodes,
+    order,
     reset,
-    play(round: number): Played & Progress {
-      const key = order.begin(round);
-      const played =
-        atOnce === null ? playInTurn(engine, turns, key) : playAtOnce(engine, turns, atOnce, key);
-      return { ...played, ...progress() };
-    },
+    damage,
+    play: (round: number): Played & Progress => ({
+      ...playRound(order.begin(round), round),
+      ...progress(),
+    }),
   };
+}
+
+/** Returns the function that plays a round: a fast loop, unless nodes do more than the plain exchange. */
+function createPlayRound(
+  engine: Engine,
+  { graph: { nodeCount }, schedule, memory }: HostConfiguration,
+): (key: Key, round: number) => Played {
+  const { behavior, losses } = engine;
+  if (behavior !== null) {
+    const playEach = createEach(engine, behavior, schedule);
+    return (key, round) => playEach(key, round, null);
+  }
+  if (schedule === 'synchronous') {
+    const turns = createTurns(nodeCount);
+    const atOnce = createAtOnce(nodeCount);
+    return (key) => playAtOnce(engine, turns, atOnce, key);
+  }
+  const block = createTurns(Math.min(nodeCount, memory === 'none' ? BLOCK : MEMORY_BLOCK));
+  if (losses === null) return (key) => playInTurn(engine, block, key);
+  const length = block.initiators.length;
+  const lossy = {
+    turns: block,
+    asked: new Uint8Array(length),
+    answered: new Uint8Array(length),
+    arrived: new Uint8Array(length),
+  };
+  return (key, round) => playLossy(engine, losses, lossy, key, round);
 }

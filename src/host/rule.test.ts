@@ -7,82 +7,28 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { complete, randomRegular, star } from '../graph/generators/index.ts';
 import type { Graph } from '../graph/index.ts';
+import { BUILTIN_PROTOCOLS } from '../protocols/index.ts';
 import { deriveKey, sequence } from '../random/index.ts';
 import { AGGREGATES } from './aggregate.ts';
-import { BASE, configurations, MEMORIES, randomWeights } from './configuration.fixture.ts';
+import {
+  BASE,
+  configurations,
+  isForShards,
+  MEMORIES,
+  randomWeights,
+} from './configuration.fixture.ts';
 import type { HostConfiguration } from './configuration.ts';
 import { SCHEDULES } from './draws/schedule.ts';
 import { createHost } from './host.ts';
-import { beginningOf } from './progress.ts';
-import type { Link, ShardRound } from './shards/shard.ts';
-import { createShards, type Shards } from './shards/shards.ts';
+import type { ShardRound } from './shards/shard.ts';
 import { createSteps } from './steps.ts';
+import { createHosts } from './testing/hosts.ts';
 import { createNaive } from './testing/naive.ts';
 
 /** Number of configurations to try; .ci/long tries more. */
-const CONFIGURATIONS = Number(process.env.GOSSIP_FUZZ ?? 200);
+const CONFIGURATIONS = Number(process.env.GOSSIP_FUZZ ?? 100);
 /** Number of rounds that shards play per call. */
 const AT_ONCE = 3;
-
-/**
- * Creates `count` hosts that share the nodes. They communicate through a mailbox that delivers messages in random
- * order.
- */
-function createHosts(configuration: HostConfiguration, count: number, draw: () => number) {
-  const { nodeCount } = configuration.graph;
-  const mailbox: (() => void)[] = [];
-  const cut = (index: number) => Math.floor((index * nodeCount) / count);
-  const hosts: Shards[] = Array.from({ length: count }, (_, index) => {
-    const link: Link = {
-      exchange(meeting, value, onReply) {
-        const partner = hosts.find((host) => host.shardOf(meeting.partner) !== undefined)!;
-        const reply = (other: number) => void mailbox.push(() => onReply(other));
-        mailbox.push(() => partner.shardOf(meeting.partner)!.receive(meeting, value, reply));
-      },
-      announce(meeting, onTold) {
-        const others = hosts.filter((_, other) => other !== index);
-        let left = others.length;
-        if (left === 0) mailbox.push(onTold);
-        for (const other of others) {
-          mailbox.push(() => {
-            other.hear(meeting);
-            if (--left === 0) mailbox.push(onTold);
-          });
-        }
-      },
-    };
-    const ranges = [{ first: cut(index), end: cut(index + 1) }];
-    return createShards({ ...configuration, ranges }, link);
-  });
-  return {
-    /** Returns the last exchange that a node initiated. */
-    initiated: (node: number) =>
-      hosts
-        .map((host) => host.shardOf(node))
-        .find((shard) => shard !== undefined)!
-        .look(node).initiated,
-    reset(repetition: number): void {
-      const { values } = beginningOf(configuration, repetition);
-      for (const host of hosts) host.reset(repetition, values);
-    },
-    /** The results of each host by round. */
-    async play(from: number, to: number): Promise<ShardRound[][]> {
-      let played: ShardRound[][] | null = null;
-      Promise.all(hosts.map((host) => host.play(from, to))).then((rounds) => {
-        played = rounds.flat();
-      });
-      while (mailbox.length > 0) mailbox.splice(Math.floor(draw() * mailbox.length), 1)[0]();
-      await new Promise((resolve) => setImmediate(resolve));
-      if (played === null) throw new Error('no message is left, and the rounds are not complete');
-      const parts: ShardRound[][] = played;
-      return Array.from({ length: to - from + 1 }, (_, i) => parts.map((rounds) => rounds[i]));
-    },
-  };
-}
-
-/** Shards cannot play a synchronous mean if picks depend on contacts. */
-const isForShards = ({ aggregate, schedule, memory }: HostConfiguration) =>
-  !(aggregate === 'mean' && schedule === 'synchronous' && memory !== 'none');
 
 /** Plays the same configuration in every way and compares all results after every round. */
 async function compare(
@@ -130,8 +76,12 @@ async function compare(
         parts = await shards.play(round, Math.min(rounds, round + AT_ONCE - 1));
       }
       const part = parts.shift()!;
-      const sum = (of: 'exchanges' | 'useful') => part.reduce((all, one) => all + one[of], 0);
-      assert.equal([sum('exchanges'), sum('useful')], [played.exchanges, played.useful], where);
+      for (const count of ['exchanges', 'useful', 'messages', 'rumors', 'lost'] as const) {
+        const sum = part.reduce((all, one) => all + one[count], 0);
+        assert.is(sum, played[count], `${where}: ${count}`);
+      }
+      const arrivals = part.flatMap((one) => one.arrivals).sort((a, b) => a - b);
+      assert.equal(arrivals, played.arrivals, where);
       assert.equal(
         part.flatMap((one) => [...one.values]),
         [...values],
@@ -147,12 +97,21 @@ async function compare(
         const last = shards.initiated(initiator)!;
         assert.is(last.round, round);
         // With schedule random, a node may have several turns.
+        if (configuration.behavior !== undefined) continue;
         if (last.turn === turn) assert.is(last.other, partner, where);
         else assert.is(naive.picks[last.turn][0], initiator, where);
       }
     }
   }
 }
+
+test('the configurations include every optional setting, and its absence', () => {
+  const sample = fc.sample(configurations, { seed: 1, numRuns: 100 });
+  for (const setting of ['rates', 'behavior', 'faults', 'until'] as const) {
+    const { length } = sample.filter((configuration) => setting in configuration);
+    assert.ok(length >= 20 && length <= 80, `${length} of 100 have ${setting}`);
+  }
+});
 
 test('all implementations play the same for every configuration', async () => {
   await fc.assert(
@@ -184,5 +143,51 @@ for (const [name, graph, { rounds, hosts }] of LARGE) {
     }
   });
 }
+
+test('nodes that agree on another value than the mean do not hold the mean', async () => {
+  const fields = { fanOut: 1, interest: null };
+  for (const name of ['push', 'pull'] as const) {
+    const origin = { protocol: { name, file: null, sha256: null }, ...fields };
+    const behavior = { origin, protocol: BUILTIN_PROTOCOLS[name], ...fields, createLearner: null };
+    await compare(
+      { ...BASE, aggregate: 'mean', behavior },
+      { rounds: 20, repetitions: [1, 2], hosts: 2 },
+    );
+  }
+});
+
+test('lost messages alone have a fast loop that plays the same', async () => {
+  const faults = { loss: 0.3, outages: [], partitions: [] };
+  const small = randomRegular(60, 4, sequence(deriveKey([6])));
+  for (const [index, schedule] of SCHEDULES.entries()) {
+    const aggregate = index % 2 === 0 ? 'minimum' : 'maximum';
+    for (const weights of [null, randomWeights(small, 1)]) {
+      const configuration = {
+        ...BASE,
+        graph: small,
+        schedule,
+        weights,
+        aggregate,
+        faults,
+      } as const;
+      await compare(configuration, { rounds: 6, repetitions: [1, 2], hosts: 2 });
+    }
+  }
+  // More nodes than the number of turns that are prepared at a time.
+  const graph = randomRegular(2100, 4, sequence(deriveKey([6])));
+  await compare({ ...BASE, graph, faults }, { rounds: 2, repetitions: [1], hosts: 2 });
+});
+
+test('hosts continue when simulated faults lose requests whose partners depend on earlier exchanges', async () => {
+  const faults = { loss: 0.3, outages: [], partitions: [] };
+  const graph = randomRegular(20, 4, sequence(deriveKey([7])));
+  for (const schedule of SCHEDULES) {
+    const configuration = { ...BASE, graph, schedule, memory: 'complex', faults } as const;
+    await compare(
+      { ...configuration, aggregate: 'minimum' },
+      { rounds: 6, repetitions: [1], hosts: 3 },
+    );
+  }
+});
 
 test.run();

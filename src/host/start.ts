@@ -10,10 +10,12 @@ export type Start =
   | { readonly kind: 'values'; readonly values: Float64Array }
   | { readonly kind: 'numbers' }
   | { readonly kind: 'random' }
-  /** A rumor: one informed node. */
+  /** A rumor: one informed node, or several random ones. */
   | {
       readonly kind: 'source';
       readonly source: 'random' | 'max-degree' | { readonly node: number };
+      /** Number of random sources, at most the number of nodes; by default 1. */
+      readonly count?: number;
     };
 
 /** Returns the start values of a graph's nodes. `key` identifies the draw if the start is random. */
@@ -39,7 +41,15 @@ export function startValues(
     case 'source': {
       // The informed node holds the value that spreads: the smallest one for a minimum, otherwise the greatest.
       values.fill(aggregate === 'minimum' ? 1 : 0);
-      values[sourceNode(graph, start.source, key)] = aggregate === 'minimum' ? 0 : 1;
+      const rumor = aggregate === 'minimum' ? 0 : 1;
+      values[sourceNode(graph, start.source, key)] = rumor;
+      let left = (start.count ?? 1) - 1;
+      for (let draw = 1; left > 0; draw++) {
+        const node = integer(key.k0, key.k1, draw, graph.nodeCount);
+        if (values[node] === rumor) continue;
+        values[node] = rumor;
+        left--;
+      }
       return values;
     }
   }

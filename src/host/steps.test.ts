@@ -2,9 +2,16 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { complete, star } from '../graph/generators/index.ts';
-import { BASE, configurations, MEMORIES, randomWeights } from './configuration.fixture.ts';
+import {
+  BASE,
+  configurations,
+  isForShards,
+  MEMORIES,
+  randomWeights,
+} from './configuration.fixture.ts';
 import type { HostConfiguration } from './configuration.ts';
 import { SCHEDULES } from './draws/schedule.ts';
+import { createFaults } from './faults/faults.ts';
 import { beginningOf } from './progress.ts';
 import { createShards } from './shards/shards.ts';
 import { createSteps, type RoundExchanges } from './steps.ts';
@@ -17,6 +24,9 @@ function followExchanges(seen: RoundExchanges, values: number[], after: Float64A
     const partner = seen.partners[turn];
     assert.is(seen.initiatorsBefore[turn], values[initiator]);
     assert.is(seen.partnersBefore[turn], values[partner]);
+    const fate = seen.fates[turn] ?? 'delivered';
+    if (fate !== 'delivered') assert.is(seen.initiatorsAfter[turn], values[initiator]);
+    if (fate === 'request lost') assert.is(seen.partnersAfter[turn], values[partner]);
     values[initiator] = seen.initiatorsAfter[turn];
     values[partner] = seen.partnersAfter[turn];
   });
@@ -28,11 +38,18 @@ function compareExchanges(configuration: HostConfiguration, rounds: number): voi
   const steps = createSteps(configuration);
   steps.reset(1, 0);
   assert.is(steps.exchanges().initiators.length, 0);
+  const start = [...steps.values];
+  const faults = createFaults(configuration);
+  faults?.begin(1);
   for (let round = 1; round <= rounds; round++) {
-    const before = [...steps.values];
+    const now = faults?.ofRound(round);
+    const before = start.map((value, node) =>
+      now?.isRestarted(node) ? value : steps.values[node],
+    );
     const { exchanges } = steps.play(round);
     const seen = steps.exchanges();
     assert.is(seen.initiators.length, exchanges);
+    assert.is(seen.fates.length, configuration.faults === undefined ? 0 : exchanges);
     if (configuration.schedule !== 'synchronous') {
       followExchanges(seen, before, steps.values);
       continue;
@@ -53,7 +70,7 @@ async function compareExplanations(configuration: HostConfiguration, rounds: num
   const ranges = [{ first: 0, end: graph.nodeCount }];
   const link = {
     exchange: () => assert.unreachable('all nodes are in one place'),
-    announce: (_: unknown, onTold: () => void) => queueMicrotask(onTold),
+    announce: (_: unknown, __: unknown, onTold: () => void) => queueMicrotask(onTold),
   };
   const shards = createShards({ ...configuration, ranges }, link);
   shards.reset(1, beginningOf(configuration, 1).values);
@@ -72,10 +89,6 @@ async function compareExplanations(configuration: HostConfiguration, rounds: num
     }
   }
 }
-
-/** Shards cannot play a synchronous mean if picks depend on contacts. */
-const isForShards = ({ aggregate, schedule, memory }: HostConfiguration) =>
-  !(aggregate === 'mean' && schedule === 'synchronous' && memory !== 'none');
 
 test('records each exchange for every configuration', () => {
   fc.assert(

@@ -3,49 +3,18 @@ import * as assert from 'uvu/assert';
 import { complete, randomRegular, ring } from '../graph/generators/index.ts';
 import type { Graph } from '../graph/index.ts';
 import { deriveKey, sequence } from '../random/index.ts';
-import type { HostConfiguration } from './configuration.ts';
 import { SCHEDULES } from './draws/schedule.ts';
-import { createHost, type Host } from './host.ts';
+import { hostOf, mean, squares } from './theory.fixture.ts';
 
 /** A complete graph whose neighbor lists fit into the processor's cache. */
 const MANY = complete(2000);
-
-async function hostOf(configuration: Partial<HostConfiguration> & { graph: Graph }): Promise<Host> {
-  const host = createHost();
-  await host.configure({
-    graphWords: [1],
-    seed: 2005,
-    aggregate: 'mean',
-    schedule: 'random',
-    start: { kind: 'random' },
-    redraw: 'run',
-    tolerance: 0,
-    weights: null,
-    memory: 'none',
-    priorPartnerFactor: 0.5,
-    ...configuration,
-  });
-  return host;
-}
-
-function mean(values: ArrayLike<number>): number {
-  let sum = 0;
-  for (let i = 0; i < values.length; i++) sum += values[i];
-  return sum / values.length;
-}
-
-/** Sum of squared distances from the mean. */
-function squares(values: Float64Array): number {
-  const center = mean(values);
-  let sum = 0;
-  for (const value of values) sum += (value - center) ** 2;
-  return sum;
-}
 
 // Jelasity, Montresor, Babaoglu: "Gossip-based aggregation in large dynamic networks", ACM TOCS 23 (2005): pairs drawn
 // at random, and pairs whose first nodes are all nodes, once each.
 for (const [schedule, factor] of [
   ['random', 1 / Math.E],
+  // Poisson clocks also draw pairs at random, n per unit of time on average.
+  ['asynchronous', 1 / Math.E],
   ['shuffled', 1 / (2 * Math.sqrt(Math.E))],
 ] as const) {
   test(`K_n, ${schedule}: a round multiplies the variance by ${factor.toFixed(4)} within 1 %`, async () => {

@@ -1,6 +1,7 @@
 import { deriveKey, type Key, keyOf, Purpose } from '../random/index.ts';
 import type { HostConfiguration } from './configuration.ts';
 import { drawTurns } from './draws/schedule.ts';
+import { createTicks } from './draws/ticks.ts';
 
 /** Some turns of a round, in order, with their partners, as parallel arrays. */
 export interface Turns {
@@ -30,24 +31,32 @@ export interface Order {
   reset(repetition: number): void;
   /** Begins a round (counted from 1) and returns the key for its picks. */
   begin(round: number): Key;
+  /** The number of places in the order of the current round: the number of nodes, except with clocks. */
+  readonly places: number;
+  /** Whether nodes have clocks (schedule asynchronous). */
+  readonly hasClocks: boolean;
   /**
    * Fills `turns` with the next turns of the round, starting at place `from` of the order. Returns the place at which
-   * to continue; if no turns are left, this is the number of nodes. Nodes without neighbors have no turn.
+   * to continue; if no turns are left, this is `places`. Nodes without neighbors have no turn.
    */
   take(turns: Turns, from: number): number;
+  /** Returns the time of a place in a round, in rounds since the start of the run. Only valid with clocks. */
+  timeOf(round: number, place: number): number;
 }
 
 /** Creates the order of turns for a simulation's schedule. */
 export function createOrder(
-  configuration: Pick<HostConfiguration, 'graph' | 'graphWords' | 'seed' | 'schedule'>,
+  configuration: Pick<HostConfiguration, 'graph' | 'graphWords' | 'seed' | 'schedule' | 'rates'>,
 ): Order {
-  const { graph, schedule } = configuration;
+  const { graph, schedule, rates = null } = configuration;
   const { nodeCount, offsets } = graph;
   const drawn = schedule === 'shuffled' || schedule === 'random' ? schedule : null;
   /** The nodes by place; null: all nodes ascending. */
-  const nodes = drawn === null ? null : new Uint32Array(nodeCount);
+  let nodes: Uint32Array | null = drawn === null ? null : new Uint32Array(nodeCount);
+  const ticks = schedule === 'asynchronous' ? createTicks(configuration, nodeCount, rates) : null;
+  let places = nodeCount;
   // Draws are identified by the node, or by the place if a node can have several turns.
-  const byPlace = schedule === 'random';
+  const byPlace = schedule === 'random' || schedule === 'asynchronous';
   const keysOf = (repetition: number) => ({
     choice: keyOf(configuration, Purpose.choice, repetition),
     order: keyOf(configuration, Purpose.order, repetition),
@@ -57,12 +66,23 @@ export function createOrder(
   return {
     reset(repetition) {
       keys = keysOf(repetition);
+      ticks?.begin(repetition);
+    },
+    hasClocks: ticks !== null,
+    get places() {
+      return places;
     },
     begin(round) {
       if (drawn !== null) drawTurns(drawn, keys.order, keys.initiator, round, nodes!);
+      if (ticks !== null) {
+        const ofTicks = ticks.draw(round);
+        nodes = ofTicks;
+        places = ofTicks.length;
+      }
       return deriveKey([round], keys.choice);
     },
-    take: (turns, from) => takeTurns(turns, from, offsets, nodes, byPlace),
+    take: (turns, from) => takeTurns(turns, from, places, offsets, nodes, byPlace),
+    timeOf: (round, place) => ticks!.timeOf(round, place),
   };
 }
 
@@ -70,13 +90,13 @@ export function createOrder(
 function takeTurns(
   turns: Turns,
   from: number,
+  end: number,
   offsets: Uint32Array,
   nodes: Uint32Array | null,
   byPlace: boolean,
 ): number {
   const { initiators, counters } = turns;
   const most = initiators.length;
-  const end = offsets.length - 1;
   let count = 0;
   let place = from;
   for (; place < end && count < most; place++) {

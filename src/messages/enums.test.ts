@@ -1,12 +1,13 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { Aggregate, Memory, Schedule } from '../gen/gossip/v1/host_pb.ts';
-import { AGGREGATE_CODES, MEMORY_CODES, SCHEDULE_CODES, wordOf } from './enums.ts';
+import { Aggregate, DurationKind, Memory, Schedule } from '../gen/gossip/v1/host_pb.ts';
+import { AGGREGATE_CODES, DURATION_CODES, MEMORY_CODES, SCHEDULE_CODES, wordOf } from './enums.ts';
 
 for (const [name, codes, all] of [
   ['aggregates', AGGREGATE_CODES, Aggregate],
   ['schedules', SCHEDULE_CODES, Schedule],
   ['memories', MEMORY_CODES, Memory],
+  ['durations', DURATION_CODES, DurationKind],
 ] as const) {
   test(`${name}: each code except the unspecified one has a word that maps back to it`, () => {
     const known: Readonly<Record<string, number>> = codes;

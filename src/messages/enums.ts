@@ -1,6 +1,8 @@
-import { Aggregate, Memory, Schedule } from '../gen/gossip/v1/host_pb.ts';
+import { Aggregate, DurationKind, Fate, Memory, Schedule } from '../gen/gossip/v1/host_pb.ts';
 import type {
   Aggregate as AggregateName,
+  Duration,
+  Fate as FateName,
   MemoryKind,
   Schedule as ScheduleName,
 } from '../host/index.ts';
@@ -18,6 +20,7 @@ export const SCHEDULE_CODES = {
   shuffled: Schedule.SHUFFLED,
   random: Schedule.RANDOM,
   synchronous: Schedule.SYNCHRONOUS,
+  asynchronous: Schedule.ASYNCHRONOUS,
 } as const satisfies Record<ScheduleName, Schedule>;
 
 /** The codes in messages for the kinds of memory. */
@@ -26,6 +29,21 @@ export const MEMORY_CODES = {
   plain: Memory.PLAIN,
   complex: Memory.COMPLEX,
 } as const satisfies Record<MemoryKind, Memory>;
+
+/** The codes in messages for the fates of an exchange. */
+export const FATE_CODES = {
+  delivered: Fate.UNSPECIFIED,
+  'request lost': Fate.REQUEST_LOST,
+  'reply lost': Fate.REPLY_LOST,
+} as const satisfies Record<FateName, Fate>;
+
+/** The codes in messages for the kinds of durations. */
+export const DURATION_CODES = {
+  fixed: DurationKind.FIXED,
+  exponential: DurationKind.EXPONENTIAL,
+  weibull: DurationKind.WEIBULL,
+  pareto: DurationKind.PARETO,
+} as const satisfies Record<Duration['kind'], DurationKind>;
 
 /** Returns the word for a code, or undefined if there is none, as for the unspecified code. */
 export function wordOf<Word extends string>(

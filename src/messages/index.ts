@@ -1,2 +1,9 @@
-export { AGGREGATE_CODES, MEMORY_CODES, SCHEDULE_CODES, wordOf } from './enums.ts';
+export {
+  AGGREGATE_CODES,
+  FATE_CODES,
+  MEMORY_CODES,
+  SCHEDULE_CODES,
+  wordOf,
+} from './enums.ts';
+export { faultsMessage, parseFaults } from './fault-messages.ts';
 export { exchangeOf, explanationOf, nameOf, neighborsOf } from './node-messages.ts';

@@ -7,6 +7,8 @@ import type {
 import type { Graph } from '../graph/index.ts';
 import type { ExplainedPick, LastExchange } from '../host/index.ts';
 
+import { FATE_CODES } from './enums.ts';
+
 /** A graph with the names of its nodes. Null means that their indexes are the names. */
 export interface NamedGraph {
   readonly graph: Graph;
@@ -38,7 +40,7 @@ export function neighborsOf(
  */
 export function exchangeOf(
   named: NamedGraph,
-  { round, turn, other, before, after }: LastExchange,
+  { round, turn, other, before, after, fate }: LastExchange,
   initiated: LastExchange | null,
 ): MessageInitShape<typeof LastExchangeSchema> {
   return {
@@ -50,6 +52,7 @@ export function exchangeOf(
     otherName: nameOf(named, other),
     valueBefore: before,
     valueAfter: after,
+    fate: FATE_CODES[fate],
   };
 }
 

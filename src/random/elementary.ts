@@ -51,6 +51,19 @@ export function pow(base: number, exponent: number): number {
   return exponent === 0 ? 1 : exp(exponent * log(base));
 }
 
+/** Coefficients of Lanczos' approximation, for g = 7. */
+const LANCZOS = [
+  ...[676.5203681218851, -1259.1392167224028, 771.3234287776531, -176.6150291621406],
+  ...[12.507343278686905, -0.13857109526572012, 9.984369578019572e-6, 1.5056327351493116e-7],
+];
+
+/** Computes the gamma function of a number from 1, with a relative error of about 1e-14 for small ones. */
+export function gamma(x: number): number {
+  const base = x + 6.5;
+  const sum = LANCZOS.reduce((all, term, index) => all + term / (x + index), 0.9999999999998099);
+  return Math.sqrt(2 * Math.PI) * pow(base, x - 0.5) * exp(-base) * sum;
+}
+
 /** Returns the remaining terms of the logarithm's series, from 1 / 15 on. */
 function tail(z: number): number {
   return 1 / 15 + z * (1 / 17 + z * (1 / 19 + z / 21));

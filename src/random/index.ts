@@ -1,4 +1,4 @@
-export { exp, log, pow } from './elementary.ts';
+export { exp, gamma, log, pow } from './elementary.ts';
 export {
   deriveKey,
   integer,

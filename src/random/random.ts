@@ -21,6 +21,12 @@ export const Purpose = {
   pivot: 7,
   bootstrap: 8,
   graph: 9,
+  interest: 10,
+  tick: 11,
+  time: 12,
+  loss: 13,
+  outage: 14,
+  partition: 15,
 } as const;
 
 /** Mixes 32 bits. The function is a bijection. */

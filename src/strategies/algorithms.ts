@@ -1,5 +1,6 @@
 import { inputError, nearest } from '../errors/index.ts';
 import type { MemoryKind } from '../host/index.ts';
+import { builtinProtocols, type Protocols } from '../protocols/index.ts';
 import { namesOf, parseAlgorithmName, quoted } from './name.ts';
 import type { ParameterSchema, Strategy } from './strategy.ts';
 
@@ -15,6 +16,7 @@ export const BUILTIN = [
   'eigenvector_community_probabilities',
   'hub_score_community_probabilities',
   'community_based',
+  'community_label_propagation',
 ] as const;
 
 /** The only built-in strategy that has no memory in the published system. */
@@ -45,8 +47,10 @@ export interface LoadedStrategy {
 
 /** The available strategies: the built-in ones and those in the user's folders. */
 export interface Strategies {
+  /** What nodes can tell each other. */
+  readonly protocols: Protocols;
   /**
-   * Returns all algorithm names: the 28 built-in ones, then the user's in alphabetical order, each also with both
+   * Returns all algorithm names: the built-in ones, then the user's in alphabetical order, each also with both
    * memories.
    */
   names(): string[];
@@ -76,7 +80,10 @@ export interface StrategyOrigin {
 }
 
 /** Creates the algorithms of these strategies: each strategy without memory and with both memories. */
-export function createStrategies(origins: ReadonlyMap<string, StrategyOrigin>): Strategies {
+export function createStrategies(
+  origins: ReadonlyMap<string, StrategyOrigin>,
+  protocols: Protocols = builtinProtocols,
+): Strategies {
   const bases = [...origins.keys()];
   const names = bases.flatMap((base) => namesOf(base, base !== WITHOUT_MEMORY));
 
@@ -89,6 +96,7 @@ export function createStrategies(origins: ReadonlyMap<string, StrategyOrigin>): 
   }
 
   return {
+    protocols,
     names: () => [...names],
     fileOf: (name) => originOf(name).file,
 

@@ -105,7 +105,7 @@ test('accepts the example of a custom strategy', async () => {
   assert.equal(checkStrategy(strategy), []);
   const out = new Float64Array(2);
   const measures = { degree: Float64Array.of(2, 4) } as never;
-  strategy.weigh({ degree: 2, measures }, { power: 2 }, out);
+  strategy.weigh({ degree: 2, measures } as never, { power: 2 }, out);
   assert.equal([...out], [1 / 4, 1 / 16]);
 });
 

@@ -1,3 +1,4 @@
+import { BEYOND, learnInTrial } from './learned-trial.ts';
 import { MEASURES, type Measure, type Strategy, type View } from './strategy.ts';
 import { type Trial, trialsOf } from './trials.ts';
 
@@ -12,7 +13,9 @@ export interface Finding {
     | 'writes within its neighbors'
     | 'deterministic'
     | 'measures listed'
-    | 'view unchanged';
+    | 'view unchanged'
+    | 'numbers finite'
+    | 'writes within its arrays';
   /** Describes the first node and parameters that break the rule. */
   readonly view: string;
   /** Describes what is wrong and what is expected. */
@@ -20,9 +23,6 @@ export interface Finding {
 }
 
 type Check = Finding['check'];
-
-/** Number of array entries beyond the node's neighbors. A strategy must not read or write them. */
-const BEYOND = 8;
 
 /** Values for the array entries that a strategy must not read. They differ between the two calls. */
 interface Fill {
@@ -35,6 +35,8 @@ const SECOND: Fill = { out: -54321.5, beyond: 0.25 };
 
 interface Outcome {
   readonly out: Float64Array;
+  /** Everything that the functions of `learning` wrote. */
+  readonly learned: readonly number[];
   readonly problems: ReadonlyMap<Check, string>;
 }
 
@@ -68,7 +70,8 @@ export function checkStrategy(strategy: Strategy): Finding[] {
 }
 
 /** Calls weigh once, on new arrays. */
-function attempt(strategy: Strategy, { node, parameters }: Trial, fill: Fill): Outcome {
+function attempt(strategy: Strategy, trial: Trial, fill: Fill): Outcome {
+  const { node, parameters, exchanges } = trial;
   const problems = new Map<Check, string>();
   const given: Partial<Record<Measure, Float64Array>> = {};
   for (const measure of strategy.measures) {
@@ -84,12 +87,29 @@ function attempt(strategy: Strategy, { node, parameters }: Trial, fill: Fill): O
         : undefined;
     },
   }) as View['measures'];
+  const attributes = Object.fromEntries(
+    (strategy.attributes ?? []).map((name) => [name, padded(node.measures.degree, fill.beyond)]),
+  );
+  const seen = { degree: node.degree, measures, attributes };
+  const { learning } = strategy;
+  const report = (check: Check, message: string) => void problems.set(check, message);
+  const learned =
+    learning &&
+    learnInTrial({ ...strategy, learning }, parameters, seen, exchanges, fill.beyond, report);
+  const kept = () => [...(learned?.node.kept ?? []), ...(learned?.node.keptForNeighbors ?? [])];
+  const keptBefore = kept();
   const out = new Float64Array(node.degree + BEYOND).fill(fill.out);
   try {
-    const view = Object.freeze({ degree: node.degree, measures });
+    const view = Object.freeze({ ...seen, node: learned?.node }) as View;
     strategy.weigh(view, Object.freeze({ ...parameters }), out);
   } catch (thrown) {
     problems.set('runs', `weigh throws "${thrown}"; it must accept every valid view`);
+  }
+  if (kept().some((value, i) => !Object.is(value, keptBefore[i]))) {
+    problems.set(
+      'view unchanged',
+      'weigh changes the kept numbers; only begin and hear may do that',
+    );
   }
   for (const measure of strategy.measures) {
     if (!same(given[measure]!, padded(node.measures[measure], fill.beyond))) {
@@ -102,13 +122,20 @@ function attempt(strategy: Strategy, { node, parameters }: Trial, fill: Fill): O
       `weigh writes beyond out[${node.degree - 1}]; it must write only to out[0] .. out[view.degree - 1]`,
     );
   }
-  return { out, problems };
+  return { out, learned: learned?.numbers ?? [], problems };
 }
 
 /** Compares the weights of two calls. Returns no problems if one of them threw. */
 function compare(degree: number, first: Outcome, second: Outcome): Map<Check, string> {
   const problems = new Map<Check, string>();
   if (first.problems.has('runs') || second.problems.has('runs')) return problems;
+  if (first.learned.some((value, i) => !Object.is(value, second.learned[i]))) {
+    problems.set(
+      'deterministic',
+      'what nodes keep or tell differs when the same exchanges are repeated; it must depend only on the arguments',
+    );
+    return problems;
+  }
   let sum = 0;
   for (let k = 0; k < degree; k++) {
     const weight = first.out[k];

@@ -32,7 +32,7 @@ export async function describeStrategy(
   return {
     name,
     summary: strategy.summary + REMEMBERS[memory],
-    knows: knowledge(strategy.measures),
+    knows: knowledge(strategy),
     parameters,
     memory,
   };

@@ -1,6 +1,7 @@
 export type { LoadedStrategy, Strategies } from './algorithms.ts';
-export { CHECK_LIMIT, checkStrategyFile } from './check-file.ts';
+export { checkStrategyFile } from './check-file.ts';
 export { type DescribedStrategy, describeStrategy } from './described.ts';
+export { loadStrategyFile } from './file.ts';
 export { type Knowledge, knowledge } from './knowledge.ts';
 export { createKnowledge } from './known-algorithms.ts';
 export { openStrategies } from './loader.ts';

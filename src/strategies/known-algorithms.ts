@@ -12,6 +12,6 @@ export function createKnowledge(
   return async (algorithm) => {
     names ??= new Set(strategies.names());
     if (!names.has(algorithm)) return null;
-    return knowledge((await strategies.load(algorithm)).strategy.measures);
+    return knowledge((await strategies.load(algorithm)).strategy);
   };
 }

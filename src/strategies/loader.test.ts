@@ -8,6 +8,7 @@ import { GossipError } from '../errors/errors.ts';
 import { importCode } from '../program/import-code.ts';
 import { knowledge } from './knowledge.ts';
 import { openStrategies } from './loader.ts';
+import type { Learning, Measure } from './strategy.ts';
 
 const GOOD = `export default {
   summary: 'all alike', parameters: {}, measures: ['degree'],
@@ -220,10 +221,13 @@ test('reports the line of a TypeScript syntax error', async ({ directory }) => {
 });
 
 test('returns what a node must know', () => {
-  assert.is(knowledge([]), 'nothing');
-  assert.is(knowledge(['degree']), 'its neighbors');
-  assert.is(knowledge(['degree', 'community']), 'the whole graph');
-  assert.is(knowledge(['hubScore']), 'the whole graph');
+  const knows = (measures: Measure[], learning?: Learning) =>
+    knowledge({ summary: '', parameters: {}, measures, weigh: () => {}, learning });
+  assert.is(knows([]), 'nothing');
+  assert.is(knows(['degree']), 'its neighbors');
+  assert.is(knows(['degree', 'community']), 'the whole graph');
+  assert.is(knows(['hubScore']), 'the whole graph');
+  assert.is(knows([], { numbers: { told: 0, node: 0, neighbor: 0 } }), 'its neighbors');
 });
 
 test.run();

@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { inputError } from '../errors/index.ts';
 import { findCodeFiles, ownModule } from '../program/index.ts';
+import { builtinProtocols, type Protocols } from '../protocols/index.ts';
 import { BUILTIN, createStrategies, type Strategies, type StrategyOrigin } from './algorithms.ts';
 import { loadStrategyFile } from './file.ts';
 import { isBaseName } from './name.ts';
@@ -9,9 +10,13 @@ import { isBaseName } from './name.ts';
  * Finds the available strategies. A file's code runs only when the strategy is loaded.
  *
  * @param directories folders with custom strategy files (.ts, .js, .mjs); subfolders are not searched
+ * @param protocols what nodes can tell each other
  * @throws GossipError if a folder cannot be read, or the name of a file in it is not allowed
  */
-export function openStrategies(directories: readonly string[] = []): Strategies {
+export function openStrategies(
+  directories: readonly string[] = [],
+  protocols: Protocols = builtinProtocols,
+): Strategies {
   const userFiles = findCodeFiles(directories, { kind: 'strategy', taken: BUILTIN, isName });
   const origins = new Map<string, StrategyOrigin>();
   for (const base of BUILTIN) {
@@ -26,7 +31,7 @@ export function openStrategies(directories: readonly string[] = []): Strategies 
   for (const [base, file] of userFiles) {
     origins.set(base, { file, load: (wanted) => loadStrategyFile(file, wanted) });
   }
-  return createStrategies(origins);
+  return createStrategies(origins, protocols);
 }
 
 /**

@@ -48,6 +48,35 @@ const parameterName = z
   )
   .refine((name) => name !== 'priorPartnerFactor', 'this name is reserved for the memories');
 
+/** The largest count of numbers that a node tells or keeps. */
+const MOST_NUMBERS = 16;
+
+const count = z
+  .int(`it must be an integer from 0 to ${MOST_NUMBERS}`)
+  .min(0, `it must be an integer from 0 to ${MOST_NUMBERS}`)
+  .max(MOST_NUMBERS, `it must be an integer from 0 to ${MOST_NUMBERS}`);
+
+const hook = (parameters: string) =>
+  z
+    .custom(
+      (value) => value === undefined || typeof value === 'function',
+      `it must be a function (${parameters})`,
+    )
+    .optional();
+
+const learning = z.object(
+  {
+    numbers: z.object(
+      { told: count, node: count, neighbor: count },
+      'it must be an object with told, node and neighbor',
+    ),
+    begin: hook('view, parameters'),
+    tell: hook('view, parameters, told'),
+    hear: hook('view, parameters, neighbor, told'),
+  },
+  'it must be an object with numbers, begin, tell and hear',
+);
+
 /** The shape of a strategy file's default export. */
 export const strategyShape = z.object(
   {
@@ -66,6 +95,15 @@ export const strategyShape = z.object(
       (value) => typeof value === 'function',
       'it must be a function (view, parameters, out)',
     ),
+    attributes: z
+      .array(
+        z
+          .string('it must be the name of a node attribute')
+          .min(1, 'it must be the name of a node attribute'),
+        'it must be a list of node attributes',
+      )
+      .optional(),
+    learning: learning.optional(),
   },
   'it must be a strategy: an object with summary, parameters, measures and weigh',
 );

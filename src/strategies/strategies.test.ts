@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { checkStrategy } from './conformance.ts';
 import { openStrategies } from './loader.ts';
 import { checkParameters } from './parameters.ts';
-import type { Measure, Parameters } from './strategy.ts';
+import type { Measure, Parameters, View } from './strategy.ts';
 
 // Node 0 of the graph 0-1 0-2 1-2 0-3 3-4 with communities {0, 1, 2} and {3, 4}. Its neighbors are 1, 2, 3. Eigenvector
 // and hub scores are invented to make manual computation easy.
@@ -27,7 +27,7 @@ async function weights(name: string, given: Parameters = {}, node = NODE_0): Pro
     strategy.measures.map((measure) => [measure, Float64Array.from(node[measure])]),
   ) as Record<Measure, Float64Array>;
   const out = new Float64Array(3);
-  strategy.weigh({ degree: 3, measures }, checkParameters(name, parameters, given), out);
+  strategy.weigh({ degree: 3, measures } as View, checkParameters(name, parameters, given), out);
   return [...out];
 }
 
@@ -64,7 +64,9 @@ test('computes the same weights as by hand', async () => {
   for (const [name, given, expected] of EXPECTED) {
     assertNear(await weights(name, given), expected, `${name} ${JSON.stringify(given)}`);
   }
-  assert.equal([...new Set(EXPECTED.map(([name]) => name))].sort(), bases.toSorted());
+  // Strategies that learn have no fixed weights; see learner.test.ts.
+  const fixed = bases.filter((name) => name !== 'community_label_propagation');
+  assert.equal([...new Set(EXPECTED.map(([name]) => name))].sort(), fixed.sort());
 });
 
 test('does not normalize a measure that is 0 for all neighbors', async () => {

@@ -34,6 +34,52 @@ export interface View {
   /** Number of neighbors. The arrays below may be longer; entries beyond this number do not belong to the node. */
   readonly degree: number;
   readonly measures: Readonly<Record<Measure, Float64Array>>;
+  /** The node attributes that its strategy lists, by name, parallel to the measures. */
+  readonly attributes: Readonly<Record<string, Float64Array>>;
+  /** What the node has learned in the current run. Undefined if the strategy has no `learning`. */
+  readonly node: LearningNode;
+}
+
+/**
+ * A node that learns from exchanges, in the current run. Arrays with an entry per neighbor are parallel to the measures
+ * of the view. Only `kept` and `keptForNeighbors` may be changed, and only by the functions of `learning`.
+ */
+export interface LearningNode {
+  /** The node's number in the graph. A node with a text label has its position instead, from 0. */
+  readonly number: number;
+  /** The numbers of its neighbors, ascending. */
+  readonly neighbors: Float64Array;
+  /** Its current value. */
+  readonly value: number;
+  /** The current round, from 1; 0 before the first. */
+  readonly round: number;
+  /** The last round in which each neighbor told it something; 0: none. */
+  readonly lastMet: Float64Array;
+  /** The numbers that it keeps for itself: `numbers.node` of them. */
+  readonly kept: Float64Array;
+  /** The numbers that it keeps for its neighbors: `numbers.neighbor` of them for the first neighbor, then for the next. */
+  readonly keptForNeighbors: Float64Array;
+}
+
+/**
+ * How the nodes of a strategy learn from exchanges. Its functions must depend only on their arguments, and write only
+ * finite numbers. They are called for every exchange, so millions of times in a run: do not allocate in them.
+ */
+export interface Learning {
+  /** How many numbers a node tells in each message, and keeps for itself and for each neighbor; each 0 to 16. */
+  readonly numbers: { readonly told: number; readonly node: number; readonly neighbor: number };
+  /** Prepares what a node keeps at the start of a run. All kept numbers are 0 before. */
+  begin?(view: View, parameters: Parameters): void;
+  /**
+   * Writes what the node tells in a message to told[0..numbers.told), which has zeros before. Both nodes of an exchange
+   * tell before they hear. It must not change the kept numbers.
+   */
+  tell?(view: View, parameters: Parameters, told: Float64Array): void;
+  /**
+   * Learns from what a neighbor told; `neighbor` is its place among the node's neighbors, from 0. `lastMet` still has the
+   * earlier round. With the protocols push and push-sum, only the partner hears, not the initiator.
+   */
+  hear?(view: View, parameters: Parameters, neighbor: number, told: Float64Array): void;
 }
 
 /**
@@ -71,9 +117,17 @@ export interface Strategy {
   /** The measures that `weigh` reads; [] for none. */
   readonly measures: readonly Measure[];
   /**
+   * Numeric node attributes in the graph's file that the functions read, such as `battery`; by default none. The graph
+   * must have a number for each node.
+   */
+  readonly attributes?: readonly string[];
+  /**
    * Writes the weight of each neighbor to out[0..view.degree). Weights must be finite, not negative, and depend only on
    * the arguments. A neighbor is picked with probability proportional to its weight, or uniformly if all weights are 0.
-   * Called once per node, so millions of times on large graphs: do not allocate in it.
+   * Called once per node, so millions of times on large graphs: do not allocate in it. With `learning`, it is called for
+   * each turn of a node.
    */
   weigh(view: View, parameters: Parameters, out: Float64Array): void;
+  /** How nodes learn from exchanges; absent if weights do not depend on them. */
+  readonly learning?: Learning;
 }

@@ -8,7 +8,12 @@ export interface Trial {
   readonly name: string;
   readonly node: ExampleNode;
   readonly parameters: Parameters;
+  /** Number of exchanges before the node is weighed; 0 unless the strategy learns. */
+  readonly exchanges: number;
 }
+
+/** Exchanges of strategies that learn. */
+const EXCHANGES = [0, 6];
 
 /** Returns every example node with the default parameters, and with each parameter in turn at each of its extremes. */
 export function trialsOf(strategy: Strategy): Trial[] {
@@ -19,10 +24,14 @@ export function trialsOf(strategy: Strategy): Trial[] {
     extremes(schema).map((value) => ({ [name]: value })),
   );
   return exampleNodes().flatMap((node) =>
-    [{}, ...changes].map((change) => {
+    [{}, ...changes].flatMap((change) => {
       const parameters = { ...defaults, ...change };
       const words = Object.entries(parameters).map(([name, value]) => `${name} ${value}`);
-      return { name: [node.name, ...words].join(', '), node, parameters };
+      const counts = strategy.learning === undefined ? [0] : EXCHANGES;
+      return counts.map((exchanges) => {
+        const after = exchanges === 0 ? [] : [`after ${exchanges} exchanges`];
+        return { name: [node.name, ...words, ...after].join(', '), node, parameters, exchanges };
+      });
     }),
   );
 }

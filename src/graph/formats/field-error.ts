@@ -28,6 +28,11 @@ function fieldOf(path: Path): string {
   return field;
 }
 
+/** Fields that do not exist yet, with the reason. */
+const RESERVED: Readonly<Record<string, string>> = {
+  latency: 'messages take no time yet: remove this field, which is reserved for later versions',
+};
+
 /**
  * Creates the error for a resource that does not match its schema. The first unknown field comes first, with the most
  * similar known field, then the first invalid field. The remaining problems are in `others`.
@@ -67,9 +72,10 @@ function findings(
       const all = known.length === 0 ? '' : ` Known fields: ${known.join(', ')}`;
       return near === null ? `.${all}` : `: did you mean ${near}?${all}`;
     };
-    return issue.keys
-      .slice(0, mostErrors)
-      .map((key) => ({ path: [...path, key], text: `unknown field${meant(key)}` }));
+    return issue.keys.slice(0, mostErrors).map((key) => ({
+      path: [...path, key],
+      text: (Object.hasOwn(RESERVED, key) && RESERVED[key]) || `unknown field${meant(key)}`,
+    }));
   }
   const found = path.reduce<unknown>(
     (at, key) => (at as Record<PropertyKey, unknown>)?.[key],

@@ -1,6 +1,6 @@
 import { inputError } from '../../errors/index.ts';
 import type { BuiltGraph } from '../csr.ts';
-import type { GraphSource, NodeAttributes } from '../source.ts';
+import type { GraphSource, NodeAttributes, NumericAttributes } from '../source.ts';
 import { alikeWarning } from './alike-labels.ts';
 import { nameFromFile } from './name.ts';
 
@@ -20,13 +20,18 @@ export function countUnused(unused: Unused, name: string, times = 1): void {
  * Creates the source for a file in a format other than YAML.
  *
  * @param attributes node attributes that may be communities
+ * @param numericAttributes node attributes whose values are numbers
  */
 export function fileSource(
   file: string,
   built: BuiltGraph,
   unused: Unused,
   attributes: NodeAttributes = new Map(),
+  numericAttributes: NumericAttributes = new Map(),
 ): GraphSource {
+  const numeric = [...numericAttributes.entries()].filter(
+    ([name, values]) => typeof values !== 'string' && unused.delete(`node ${name}`),
+  );
   if (built.graph.nodeCount === 0) {
     throw inputError('the graph is empty: it has no nodes and no edges', { place: file });
   }
@@ -37,6 +42,7 @@ export function fileSource(
     graphType: 'undefined',
     valueList: null,
     ...(attributes.size > 0 && { attributes }),
+    ...(numericAttributes.size > 0 && { numericAttributes }),
     properties: {},
     adjacencyText: null,
     file,
@@ -44,6 +50,10 @@ export function fileSource(
       ...alikeWarning(file, built.graph.labels),
       ...unusedWarning(file, unused),
       ...attributesWarning(file, attributes),
+      ...numericWarning(
+        file,
+        numeric.map(([name]) => name),
+      ),
       ...droppedWarning(file, built),
     ],
   };
@@ -68,6 +78,13 @@ function attributesWarning(where: string, attributes: NodeAttributes): string[] 
   const names = [...attributes].map(([name, texts]) => `${name} (${texts.size})`);
   return [
     `${where}: these node attributes are used only with communities: planted (--communities planted): ${names.join(', ')}.`,
+  ];
+}
+
+function numericWarning(where: string, names: readonly string[]): string[] {
+  if (names.length === 0) return [];
+  return [
+    `${where}: these node attributes are used only if a strategy or clock.rate names them: ${names.join(', ')}.`,
   ];
 }
 

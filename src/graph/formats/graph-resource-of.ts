@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import { adjacencyLines } from '../adjacency-text.ts';
 import type { GraphSource } from '../source.ts';
+import { usedTexts } from '../used-attributes.ts';
 import type { graphResource } from './graph-resource.ts';
 
 /** A Graph resource made by gossip. */
@@ -27,13 +28,8 @@ export function graphResourceOf(source: GraphSource): GraphResource {
  * Creates a Graph resource that generates this source when it is read. Returns null if the source was read from a list
  * of edges, or if no such resource would give it.
  */
-export function generatedResourceOf({
-  name,
-  labels,
-  valueList,
-  origin,
-  adjacencyText,
-}: GraphSource): GraphResource | null {
+export function generatedResourceOf(source: GraphSource): GraphResource | null {
+  const { name, labels, valueList, origin, adjacencyText } = source;
   if (origin === undefined || adjacencyText !== null || origin.connect === 'largest') return null;
   const { family, parameters, seed, connect } = origin;
   return {
@@ -43,6 +39,7 @@ export function generatedResourceOf({
     spec: {
       generate: { ...parameters, family, seed, connect },
       ...(valueList !== null && { valueList }),
+      ...(source.usedAttributes !== undefined && { nodeAttributes: usedTexts(source) }),
     },
   };
 }
@@ -55,6 +52,7 @@ export function besideList(source: GraphSource): Omit<GraphResource['spec'], 'ad
     ...(graphType !== 'undefined' && { graphType }),
     ...(valueList !== null && { valueList }),
     ...(communities !== undefined && { communities }),
+    ...(source.usedAttributes !== undefined && { nodeAttributes: usedTexts(source) }),
     ...(origin !== undefined && { origin }),
     ...(Object.keys(properties).length > 0 && { graphProperties: { ...properties } }),
   };

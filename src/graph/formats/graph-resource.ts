@@ -9,6 +9,7 @@ import { fieldError, type Locate, placeOf } from './field-error.ts';
 import { GRAPH_FILE_ENDINGS } from './graph-chunks.ts';
 import { nameProblem } from './name.ts';
 import { withLabels } from './node-labels.ts';
+import { withAttributeTexts } from './numeric-attributes.ts';
 import { originSpec } from './origin.ts';
 
 const mostLines = 10_000_000;
@@ -75,6 +76,11 @@ export const graphResource = z.strictObject({
         .max(longestList)
         .optional()
         .describe('communities in the order of the node numbers, such as 0,0,1'),
+      nodeAttributes: mapOf(longestKey, z.string().max(longestList), mostEntries)
+        .optional()
+        .describe(
+          'numeric node attributes that strategies and clock.rate can name: each a list in the order of the node numbers, such as 0.5,1,0.25',
+        ),
       origin: originSpec.optional().describe('how gossip generate made the graph'),
       graphProperties: mapOf(longestKey, z.union([text, z.number(), z.boolean()]), mostEntries)
         .optional()
@@ -108,10 +114,14 @@ export const graphResource = z.strictObject({
 
 /** A Graph resource that does not list its edges. */
 export interface UnlistedGraph
-  extends Omit<GraphSource, 'graph' | 'attributes' | 'adjacencyText' | 'warnings'> {
+  extends Omit<
+    GraphSource,
+    'graph' | 'attributes' | 'numericAttributes' | 'usedAttributes' | 'adjacencyText' | 'warnings'
+  > {
   readonly nodes: number;
   /** Approximate number of edges, if the graph is generated. */
   readonly edges?: number;
+  readonly nodeAttributes?: Readonly<Record<string, string>>;
   /** The key in a storage; readGraphFile determines the format by its extension. Null if the graph is generated. */
   readonly object: string | null;
 }
@@ -131,7 +141,9 @@ export function parseGraphResource(
 ): GraphSource {
   const { described, spec } = parse(value, file, locate);
   const { adjacencyList, generate: asked } = spec;
-  if (asked !== undefined) return makeAsked(asked, described, locate, room);
+  if (asked !== undefined) {
+    return withAttributeTexts(makeAsked(asked, described, locate, room), spec.nodeAttributes);
+  }
   if (adjacencyList === undefined) {
     throw inputError(
       "this resource refers to an object in a storage, which only gossip on a cluster can read; use the graph's file instead",
@@ -142,7 +154,8 @@ export function parseGraphResource(
   const place = placeOf(file, ['spec', 'nodeLabels'], locate);
   const graph = withLabels(numbered, spec.nodeLabels, place);
   const adjacencyText = adjacencyList.map(withoutComma).join(',');
-  return { ...described, graph, adjacencyText, warnings };
+  const source = { ...described, graph, adjacencyText, warnings };
+  return withAttributeTexts(source, spec.nodeAttributes);
 }
 
 /**
@@ -152,7 +165,10 @@ export function parseGraphResource(
  */
 export function unlistedGraph(value: unknown, file: string, locate: Locate): UnlistedGraph | null {
   const { described, spec } = parse(value, file, locate);
-  if (spec.source !== undefined) return { ...described, ...spec.source };
+  const { nodeAttributes } = spec;
+  if (spec.source !== undefined) {
+    return { ...described, ...spec.source, ...(nodeAttributes && { nodeAttributes }) };
+  }
   if (spec.generate === undefined) return null;
   const { nodes, edges } = sizeOfAsked(spec.generate, file, locate);
   return { ...described, nodes, edges: Math.round(Math.min(edges, MOST_EDGES)), object: null };
@@ -164,10 +180,16 @@ export function unlistedGraph(value: unknown, file: string, locate: Locate): Unl
  * @throws GossipError if the number of nodes differs
  */
 export function graphFromObject(resource: UnlistedGraph, read: GraphSource): GraphSource {
-  const { object, nodes, ...described } = resource;
-  const { graph, attributes, adjacencyText, warnings } = read;
-  if (graph.nodeCount === nodes)
-    return { ...described, graph, ...(attributes && { attributes }), adjacencyText, warnings };
+  const { object, nodes, nodeAttributes, ...described } = resource;
+  const { graph, attributes, numericAttributes, adjacencyText, warnings } = read;
+  if (graph.nodeCount === nodes) {
+    const beside = {
+      ...(attributes && { attributes }),
+      ...(numericAttributes && { numericAttributes }),
+    };
+    const source = { ...described, graph, ...beside, adjacencyText, warnings };
+    return withAttributeTexts(source, nodeAttributes);
+  }
   throw inputError(
     `spec.source.nodes is ${nodes}, but ${object} has a graph of ${graph.nodeCount} nodes`,
     { place: described.file },

@@ -6,6 +6,7 @@ import type { PairList } from '../pair-list.ts';
 import type { GraphSource } from '../source.ts';
 import { countUnused, fileSource, type Unused } from './file-source.ts';
 import { checkLabel } from './label.ts';
+import { createNumericAttributes, isNumeric } from './numeric-attributes.ts';
 
 /** A node of a format that lists nodes and edges separately. */
 export interface ListedNode {
@@ -13,19 +14,21 @@ export interface ListedNode {
   readonly id: string;
   /** The display name, if the file has one. */
   readonly label: string | undefined;
-  /** Attributes that may be the node's community, by name. */
+  /** Attributes that may be the node's community or are numbers, by name. */
   readonly attributes?: readonly (readonly [name: string, text: string])[];
   /** The position in the file, for messages. */
   readonly place: Place;
 }
 
 /**
- * Returns the attributes of a node that may be its community, and counts the others as unused, except for its id. A value
- * that is missing, or a list such as overlapping communities, becomes an empty text.
+ * Returns the attributes of a node that may be its community or are numbers. Counts those that cannot be its community as
+ * unused, except for its id. A value that is missing, or a list such as overlapping communities, becomes an empty text.
  */
 export function nodeAttributes(node: object, unused: Unused, id?: string): [string, string][] {
-  const found = Object.entries(node).filter(([name]) => mayBeCommunity(name));
-  countAttributes(unused, 'node', node, [id, ...found.map(([name]) => name)]);
+  const isFound = ([name, value]: [string, unknown]) =>
+    mayBeCommunity(name) || (name !== id && isNumeric(value));
+  const found = Object.entries(node).filter(isFound);
+  countAttributes(unused, 'node', node, [id, ...Object.keys(node).filter(mayBeCommunity)]);
   return found.map(([name, value]) => [
     name,
     typeof (value ?? null) === 'object' ? '' : String(value),
@@ -80,10 +83,16 @@ export function listedSource(
     for (let i = 0; i < chunk.length; i += 2) builder.addEdge(names[chunk[i]], names[chunk[i + 1]]);
   }
   const attributes = createNodeAttributes();
+  const numeric = createNumericAttributes();
   nodes.forEach((node, index) => {
-    for (const [name, text] of node.attributes ?? []) attributes.add(names[index], name, text);
+    for (const [name, text] of node.attributes ?? []) {
+      if (mayBeCommunity(name)) attributes.add(names[index], name, text);
+      numeric.add(index, name, text);
+    }
   });
-  const source = fileSource(file, builder.build(), unused, attributes.found);
+  const built = builder.build();
+  const numbers = numeric.finish(built.graph, names);
+  const source = fileSource(file, built, unused, attributes.found, numbers);
   if (problem === null) return source;
   return {
     ...source,

@@ -2,8 +2,11 @@ import louvainModule from 'graphology-communities-louvain';
 import type { Graph } from '../graph.ts';
 import { toGraphology } from './to-graphology.ts';
 
-// The types of this CommonJS package declare a default export, but Node returns it as the module itself.
-const louvain = louvainModule as unknown as typeof louvainModule.default;
+// The types of this CommonJS package declare a default export. Node returns the module itself, and so do bundlers.
+type Louvain = typeof louvainModule extends { default: infer Default }
+  ? Default
+  : typeof louvainModule;
+const louvain = louvainModule as unknown as Louvain;
 
 /**
  * Finds the community of each node by Louvain's method (V. D. Blondel et al.: Fast unfolding of communities in large
@@ -14,16 +17,22 @@ const louvain = louvainModule as unknown as typeof louvainModule.default;
  * @throws GossipError if the graph has more than 2^24 nodes or edges
  */
 export function communities(graph: Graph, draw: () => number): Uint32Array {
-  const result = new Uint32Array(graph.nodeCount);
-  if (graph.edgeCount === 0) return result.map((_, node) => node);
-  const found = louvain(toGraphology(graph), { rng: draw, getEdgeWeight: null });
-  const numbers = new Map<number, number>();
-  for (let node = 0; node < graph.nodeCount; node++) {
-    const community = found[node];
-    if (!numbers.has(community)) numbers.set(community, numbers.size);
-    result[node] = numbers.get(community)!;
-  }
-  return result;
+  return createLouvain(graph)(draw);
+}
+
+/** Creates a function that does what `communities` does, for many partitions of one graph. Throws like `communities`. */
+export function createLouvain(graph: Graph): (draw: () => number) => Uint32Array {
+  const nodes = new Uint32Array(graph.nodeCount).map((_, node) => node);
+  if (graph.edgeCount === 0) return () => nodes.slice();
+  const converted = toGraphology(graph);
+  return (draw) => {
+    const found = louvain(converted, { rng: draw, getEdgeWeight: null });
+    const numbers = new Map<number, number>();
+    return nodes.map((node) => {
+      if (!numbers.has(found[node])) numbers.set(found[node], numbers.size);
+      return numbers.get(found[node])!;
+    });
+  };
 }
 
 /** Computes Newman's modularity of a partition of the nodes, from -1/2 to 1; 0 for a graph without edges. */

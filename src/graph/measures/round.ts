@@ -1,3 +1,6 @@
+/** A table is several times faster than the operator. */
+const POWERS_OF_TEN = Float64Array.from({ length: 16 }, (_, exponent) => 10 ** exponent);
+
 /**
  * Rounds a value to a number of decimals as Python's round() does: to the nearest decimal of the exact binary value,
  * and ties to the even digit.
@@ -6,16 +9,17 @@
  */
 export function roundTo(value: number, decimals: number | null): number {
   if (decimals === null) return value;
-  const scaled = value * 10 ** decimals;
+  const scale = POWERS_OF_TEN[decimals];
+  const scaled = value * scale;
   const floor = Math.floor(scaled);
   const fraction = scaled - floor;
   // Far from the middle, the rounding error of the product cannot change the result.
   if (Math.abs(scaled) < 1e9 && Math.abs(fraction - 0.5) > 1e-6) {
-    return (fraction < 0.5 ? floor : floor + 1) / 10 ** decimals;
+    return (fraction < 0.5 ? floor : floor + 1) / scale;
   }
   // Exact ties are odd multiples of 2^-(decimals + 1). Only for these is the product above exact.
   if (Math.abs((value * 2 ** (decimals + 1)) % 2) === 1) {
-    return (floor % 2 === 0 ? floor : floor + 1) / 10 ** decimals;
+    return (floor % 2 === 0 ? floor : floor + 1) / scale;
   }
   return Math.abs(value) < 1e21 ? Number(value.toFixed(decimals)) : value;
 }

@@ -16,10 +16,7 @@ export interface AliasTables {
 export function aliasTables(offsets: Uint32Array, weights: Float64Array): AliasTables {
   const keep = new Float64Array(weights.length).fill(1);
   const alias = new Uint32Array(weights.length);
-  let largest = 0;
-  for (let node = 0; node + 1 < offsets.length; node++) {
-    largest = Math.max(largest, offsets[node + 1] - offsets[node]);
-  }
+  const largest = largestDegree(offsets);
   // Two stacks in one array: slots below the mean grow from the left, the others from the right.
   const stack = new Uint32Array(largest);
   for (let node = 0; node + 1 < offsets.length; node++) {
@@ -51,6 +48,15 @@ export function aliasTables(offsets: Uint32Array, weights: Float64Array): AliasT
     while (large < largest) keep[stack[large++]] = 1;
   }
   return { keep, alias };
+}
+
+/** Returns the largest number of slots that a node has. */
+export function largestDegree(offsets: Uint32Array): number {
+  let largest = 0;
+  for (let node = 0; node + 1 < offsets.length; node++) {
+    largest = Math.max(largest, offsets[node + 1] - offsets[node]);
+  }
+  return largest;
 }
 
 /** Picks a slot by its start weight. */

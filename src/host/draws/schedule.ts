@@ -3,12 +3,18 @@ import { deriveKey, integer, type Key } from '../../random/index.ts';
 /**
  * The order of initiators in a round: `ascending` takes all nodes in order, `shuffled` all nodes in a new random order
  * each round, `random` draws as many initiators as there are nodes, with replacement, and `synchronous` takes all nodes
- * at once, on the values at the start of the round.
+ * at once, on the values at the start of the round. With `asynchronous`, each node has its own Poisson clock (ticks.ts).
  */
-export type Schedule = 'ascending' | 'shuffled' | 'random' | 'synchronous';
+export type Schedule = 'ascending' | 'shuffled' | 'random' | 'synchronous' | 'asynchronous';
 
 /** All schedules, the default first. */
-export const SCHEDULES: readonly Schedule[] = ['ascending', 'shuffled', 'random', 'synchronous'];
+export const SCHEDULES: readonly Schedule[] = [
+  'ascending',
+  'shuffled',
+  'random',
+  'synchronous',
+  'asynchronous',
+];
 
 /**
  * Writes the initiators of one round into `turns`, in order. The result depends only on the keys and the round. Only

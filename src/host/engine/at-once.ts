@@ -78,5 +78,6 @@ export function playAtOnce(
     participations[node] += contacts[node];
     if (values[node] === nodes.final) nodes.holding++;
   }
-  return { exchanges: turns.count, useful };
+  const exchanges = turns.count;
+  return { exchanges, useful, messages: 2 * exchanges, rumors: 0, lost: 0, arrivals: [] };
 }

@@ -16,9 +16,16 @@ export interface Nodes {
   holding: number;
 }
 
-/** Plays turns whose partners are already picked. Returns the number of exchanges that changed a value. */
-export function exchangeAll(nodes: Nodes, turns: Turns): number {
-  return nodes.aggregate === 'mean' ? exchangeMeans(nodes, turns) : exchangeExtremes(nodes, turns);
+/**
+ * Plays turns whose partners are already picked. Returns the number of exchanges that changed a value.
+ *
+ * @param arrivals gets the counters of turns in which a node came to hold the final value; null: they are not needed
+ */
+export function exchangeAll(nodes: Nodes, turns: Turns, arrivals: number[] | null): number {
+  if (nodes.aggregate === 'mean') return exchangeMeans(nodes, turns);
+  return arrivals === null
+    ? exchangeExtremes(nodes, turns)
+    : exchangeExtremesInTime(nodes, turns, arrivals);
 }
 
 function exchangeExtremes(nodes: Nodes, turns: Turns): number {
@@ -47,6 +54,31 @@ function exchangeExtremes(nodes: Nodes, turns: Turns): number {
   return useful;
 }
 
+/** Does the same as exchangeExtremes. It is a separate loop because collecting arrivals would slow down the other one. */
+function exchangeExtremesInTime(nodes: Nodes, turns: Turns, arrivals: number[]): number {
+  const { values, participations, final } = nodes;
+  const { initiators, partners, counters, count } = turns;
+  const maximum = nodes.aggregate === 'maximum';
+  const before = arrivals.length;
+  let useful = 0;
+  for (let turn = 0; turn < count; turn++) {
+    const node = initiators[turn];
+    const partner = partners[turn];
+    participations[node]++;
+    participations[partner]++;
+    const own = values[node];
+    const other = values[partner];
+    if (own === other) continue;
+    const result = maximum ? Math.max(own, other) : Math.min(own, other);
+    values[node] = result;
+    values[partner] = result;
+    useful++;
+    if (result === final) arrivals.push(counters[turn]);
+  }
+  nodes.holding += arrivals.length - before;
+  return useful;
+}
+
 function exchangeMeans(nodes: Nodes, turns: Turns): number {
   const { values, participations } = nodes;
   const { initiators, partners, count } = turns;
@@ -70,6 +102,8 @@ function exchangeMeans(nodes: Nodes, turns: Turns): number {
 /**
  * Plays turns one by one. Each pick uses the weights that the turn before left. Returns the number of exchanges that
  * changed a value.
+ *
+ * @param arrivals see exchangeAll
  */
 export function exchangeWithMemory(
   nodes: Nodes,
@@ -77,14 +111,17 @@ export function exchangeWithMemory(
   turns: Turns,
   k0: number,
   k1: number,
+  arrivals: number[] | null,
 ): number {
   const { choice, values, participations, final } = nodes;
   const { offsets } = choice;
   const { initiators, partners, slots, count } = turns;
   const mean = nodes.aggregate === 'mean';
   const maximum = nodes.aggregate === 'maximum';
-  pickAll(choice, turns, k0, k1);
-  fetched[0] = fetch(nodes, memory, turns);
+  if (choice.neighbors.length > CACHED_SLOTS) {
+    pickAll(choice, turns, k0, k1);
+    fetched[0] = fetch(nodes, memory, turns);
+  }
   let useful = 0;
   let holding = 0;
   for (let turn = 0; turn < count; turn++) {
@@ -103,7 +140,10 @@ export function exchangeWithMemory(
           ? Math.max(own, other)
           : Math.min(own, other);
       const remainder = mean ? own + other - result : result;
-      if (result === final) holding++;
+      if (result === final) {
+        holding++;
+        arrivals?.push(turns.counters[turn]);
+      }
       values[node] = result;
       values[partner] = remainder;
       if (result !== own) forget(memory, offsets[node], offsets[node + 1]);
@@ -116,6 +156,8 @@ export function exchangeWithMemory(
   return useful;
 }
 
+/** The memory of this many slots fits into the processor's cache, so `fetch` gains nothing. */
+const CACHED_SLOTS = 2 ** 16;
 /** Prevents the optimizer from removing the reads of `fetch`. */
 const fetched = new Float64Array(1);
 

@@ -10,17 +10,20 @@ import { exchangeAll, exchangeWithMemory } from './exchange.ts';
  * blocks that fit into the processor's cache.
  */
 export function playInTurn({ nodes, order }: Engine, block: Turns, { k0, k1 }: Key): Played {
-  const { choice, values } = nodes;
+  const { choice } = nodes;
+  const arrivals: number[] = [];
+  const inTime = order.hasClocks && nodes.aggregate !== 'mean' ? arrivals : null;
   let exchanges = 0;
   let useful = 0;
-  for (let next = 0; next < values.length; ) {
+  for (let next = 0; next < order.places; ) {
     next = order.take(block, next);
-    if (choice.memory !== null) useful += exchangeWithMemory(nodes, choice.memory, block, k0, k1);
-    else {
+    if (choice.memory !== null) {
+      useful += exchangeWithMemory(nodes, choice.memory, block, k0, k1, inTime);
+    } else {
       pickAll(choice, block, k0, k1);
-      useful += exchangeAll(nodes, block);
+      useful += exchangeAll(nodes, block, inTime);
     }
     exchanges += block.count;
   }
-  return { exchanges, useful };
+  return { exchanges, useful, messages: 2 * exchanges, rumors: 0, lost: 0, arrivals };
 }

@@ -1,87 +1,110 @@
-import { exchange } from '../rule.ts';
-import type { Moves, ShardNodes } from './create-shard.ts';
+import { isIdle, type Message } from '../behavior/message.ts';
 import { UNDECIDED } from './round-plan.ts';
+import type { Meeting } from './shard.ts';
+import type { Moves, ShardNodes } from './shard-nodes.ts';
 
 /**
  * Creates the moves for exchanges in the order of turns. There is no global signal for whose turn it is. From the plan,
- * each node knows its own turn and the earlier turns of its neighbors, and makes its exchanges in that order. This
+ * each node knows its own exchanges and the earlier ones of its neighbors, and makes its exchanges in that order. This
  * fixes the trace, whatever the order in which messages arrive. Nodes that do not meet can proceed in parallel, also
  * into later rounds.
  */
 export function createMovesInTurn(nodes: ShardNodes): Moves {
-  const { first, last, aggregate, plan, values, roundOf, telling, holds } = nodes;
-  /** By node: number of turns of its current round that are done. */
+  const { first, last, behavior, plan, roundOf, telling, holds, slotOf } = nodes;
+  const { values, hasReplies, ledger } = behavior;
+  /** By node: number of exchanges of its current round that are done. */
   const passed = new Uint32Array(last - first);
-  /** By node: whether its next exchange has been sent. */
+  /** By node: whether its next request has been sent. */
   const sent = new Uint8Array(last - first);
 
-  /** Checks whether a node of the shard is waiting for a turn. */
+  /** Checks whether a node of the shard is waiting for an exchange. */
   function isAt(node: number, round: number, turn: number): boolean {
     if (roundOf[node - first] !== round) return false;
-    const { begin, turns } = plan(round);
+    const { begin, exchanges } = plan(round);
     const position = begin[node] + passed[node - first];
-    return position < begin[node + 1] && turns[position] === turn;
+    return position < begin[node + 1] && exchanges[position] === turn;
   }
 
-  /** Completes an exchange for one of its two nodes. */
-  function settle(
-    node: number,
-    after: number,
-    turn: number,
-    isInitiator: boolean,
-    other: number,
-    value: number,
-  ): void {
-    nodes.settle(node, after, [{ turn, isInitiator, other, value }]);
-    passed[node - first]++;
+  function ask({ round, initiator, partner }: Meeting): Message {
+    const request = behavior.createMessage();
+    behavior.ask(initiator, slotOf(initiator, partner), round, request);
+    return request;
   }
 
-  function meetHere(turn: number, initiator: number, partner: number): void {
-    const [own, other] = [values[initiator - first], values[partner - first]];
-    const [ownAfter, otherAfter] = exchange(aggregate, own, other);
-    settle(initiator, ownAfter, turn, true, partner, other);
-    settle(partner, otherAfter, turn, false, initiator, own);
+  /** Completes an exchange for its partner and returns the reply. */
+  function answer({ round, turn, initiator, partner }: Meeting, request: Message): Message {
+    const reply = behavior.createMessage();
+    passed[partner - first]++;
+    if (isIdle(request)) return reply;
+    const before = values[partner];
+    const slot = slotOf(partner, initiator);
+    behavior.answer(partner, slot, round, request, reply);
+    const fate = nodes.fateOf(round, turn);
+    const held = ledger?.heldBy(partner) ?? 0;
+    behavior.hear(partner, slot, round, false, request, reply, 0);
+    ledger?.answer(partner, held, request.content, fate === 'reply lost' ? null : reply.content);
+    behavior.concludeAnswered(partner, request, reply);
+    const side = { turn, isInitiator: false, other: initiator, said: reply, heard: request, fate };
+    nodes.record(partner, before, [side], 0);
+    return fate === 'delivered' ? reply : behavior.acknowledge(reply);
   }
 
-  function send(round: number, turn: number, initiator: number, partner: number): void {
-    const index = initiator - first;
-    sent[index] = 1;
-    nodes.send({ round, turn, initiator, partner }, (value) => {
-      sent[index] = 0;
-      const [after] = exchange(aggregate, values[index], value);
-      settle(initiator, after, turn, true, partner, value);
-    });
+  /** Completes an exchange for its initiator. The reply is null if the request was lost. */
+  function settle(meeting: Meeting, request: Message, reply: Message | null): void {
+    const { round, turn, initiator, partner } = meeting;
+    passed[initiator - first]++;
+    if (isIdle(request)) return;
+    const before = values[initiator];
+    const fate = nodes.fateOf(round, turn);
+    const isHeard = fate === 'delivered';
+    if (reply === null) ledger?.loseRequest(initiator, request.content);
+    const slot = slotOf(initiator, partner);
+    const isUseful = reply !== null && behavior.isUseful(initiator, slot, reply, isHeard);
+    if (reply !== null && isHeard && hasReplies) {
+      behavior.hear(initiator, slot, round, true, reply, request, 0);
+    }
+    behavior.concludeAsked(initiator, round, turn, request, isHeard ? reply : null);
+    const side = { turn, isInitiator: true, other: partner, said: request, heard: reply, fate };
+    nodes.record(initiator, before, [side], isUseful ? 1 : 0);
   }
 
   return {
     play(node, round) {
       const index = node - first;
-      const { begin, turns, initiators, partners } = plan(round);
+      const { begin, exchanges, initiators, partners } = plan(round);
       while (begin[node] + passed[index] < begin[node + 1]) {
-        const turn = turns[begin[node] + passed[index]];
+        const turn = exchanges[begin[node] + passed[index]];
         const initiator = initiators[turn];
-        let partner = partners[turn];
-        if (partner === UNDECIDED) {
+        if (partners[turn] === UNDECIDED) {
           // A pick must be announced before the next one is made, so that picks arrive in order.
           if (initiator !== node || telling[index] === 1) return false;
-          partner = nodes.pick(node, round, turn);
+          nodes.announce(node, round, turn);
         }
-        if (initiator !== node && partner !== node) passed[index]++;
+        const partner = partners[turn];
+        const meeting = { round, turn, initiator, partner };
+        const isLost = nodes.fateOf(round, turn) === 'request lost';
+        if (initiator === node && isLost) settle(meeting, ask(meeting), null);
+        else if (isLost || (initiator !== node && partner !== node)) passed[index]++;
         else if (holds(initiator) && holds(partner)) {
           const other = initiator === node ? partner : initiator;
           if (!isAt(other, round, turn)) return false;
-          meetHere(turn, initiator, partner);
+          nodes.enter(other);
+          const request = ask(meeting);
+          settle(meeting, request, answer(meeting, request));
           nodes.wake(other);
         } else if (initiator === node) {
-          if (sent[index] === 0) send(round, turn, initiator, partner);
+          if (sent[index] === 1) return false;
+          const request = ask(meeting);
+          sent[index] = 1;
+          nodes.send(meeting, request, (reply) => {
+            sent[index] = 0;
+            settle(meeting, request, reply);
+          });
           return false;
         } else {
           const arrival = nodes.takeArrival(round, turn);
           if (arrival === undefined) return false;
-          const before = values[index];
-          const [, after] = exchange(aggregate, arrival.value, before);
-          settle(node, after, turn, false, initiator, arrival.value);
-          arrival.reply(before);
+          arrival.reply(answer(meeting, arrival.request));
         }
       }
       passed[index] = 0;

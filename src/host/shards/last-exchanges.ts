@@ -1,3 +1,5 @@
+import type { Fate } from '../faults/faults.ts';
+
 /** An exchange from the view of one of its two nodes. */
 export interface LastExchange {
   /** From 1. */
@@ -8,6 +10,7 @@ export interface LastExchange {
   /** The node's value before and after; in a synchronous round, at the start and the end of the round. */
   readonly before: number;
   readonly after: number;
+  readonly fate: Fate;
 }
 
 /** The last exchange of each node in a run, for users who inspect them. */
@@ -19,6 +22,7 @@ export interface LastExchanges {
     other: number,
     before: number,
     after: number,
+    fate: Fate,
   ): void;
   /** Returns the last exchange of a node; null before its first. */
   of(node: number): LastExchange | null;
@@ -31,13 +35,15 @@ export function createLastExchanges(count: number): LastExchanges {
   const others = new Uint32Array(count);
   const befores = new Float64Array(count);
   const afters = new Float64Array(count);
+  const fates = new Array<Fate>(count).fill('delivered');
   return {
-    note(node, round, turn, other, before, after) {
+    note(node, round, turn, other, before, after, fate) {
       rounds[node] = round;
       turns[node] = turn;
       others[node] = other;
       befores[node] = before;
       afters[node] = after;
+      fates[node] = fate;
     },
     of(node) {
       if (rounds[node] === 0) return null;
@@ -47,6 +53,7 @@ export function createLastExchanges(count: number): LastExchanges {
         other: others[node],
         before: befores[node],
         after: afters[node],
+        fate: fates[node],
       };
     },
   };

@@ -1,36 +1,77 @@
 import type { ShardRound } from './shard.ts';
 
-/** Collects the results of rounds in progress. */
-export interface Rounds {
-  /** Must be called when a node of the shard has initiated an exchange. */
-  count(round: number, changed: boolean): void;
-  /** Must be called when a node of the shard (counted from its first) has finished a round. */
-  leave(node: number, round: number, value: number, participations: number): void;
+/** The state of a node at the end of a round. */
+interface LeavingNode {
+  readonly value: number;
+  readonly participations: number;
+  readonly isSpreading: boolean;
+  /** See Ledger; 0 without one. */
+  readonly held: number;
+  readonly missing: number;
 }
 
-/** Creates the rounds from..to of `own` nodes. `onEnd` is called when all nodes have finished all of them. */
+/** Collects the results of rounds in progress. */
+export interface Rounds {
+  /** Must be called for each exchange that a node of the shard has initiated, with its numbers of messages. */
+  count(round: number, messages: number, rumors: number, lost: number): void;
+  /** Must be called with the number of these exchanges that changed a value. */
+  countUseful(round: number, useful: number): void;
+  /** Must be called when a node has come to hold the awaited value, with the place in the order of the round. */
+  arrive(round: number, place: number): void;
+  /** Must be called when a node of the shard (counted from its first) has finished a round. */
+  leave(node: number, round: number, state: LeavingNode): void;
+}
+
+/**
+ * Creates the rounds from..to of `own` nodes. `onEnd` is called when all nodes have finished all of them.
+ *
+ * @param hasLedger whether nodes tell what they hold of a sum
+ */
 export function createRounds(
   own: number,
   from: number,
   to: number,
+  hasLedger: boolean,
   onEnd: (rounds: ShardRound[]) => void,
 ): Rounds {
   const rounds = Array.from({ length: to - from + 1 }, (_, index) => ({
     round: from + index,
     exchanges: 0,
     useful: 0,
+    messages: 0,
+    rumors: 0,
+    lost: 0,
+    arrivals: [] as number[],
+    spreading: 0,
     values: new Float64Array(own),
     participations: new Uint32Array(own),
+    held: new Float64Array(hasLedger ? own : 0),
+    missing: new Float64Array(hasLedger ? own : 0),
   }));
   let left = rounds.length * own;
   return {
-    count(round, changed) {
-      rounds[round - from].exchanges++;
-      if (changed) rounds[round - from].useful++;
+    count(round, messages, rumors, lost) {
+      const counts = rounds[round - from];
+      counts.exchanges++;
+      counts.messages += messages;
+      counts.rumors += rumors;
+      counts.lost += lost;
     },
-    leave(node, round, value, participations) {
-      rounds[round - from].values[node] = value;
-      rounds[round - from].participations[node] = participations;
+    countUseful(round, useful) {
+      rounds[round - from].useful += useful;
+    },
+    arrive(round, place) {
+      rounds[round - from].arrivals.push(place);
+    },
+    leave(node, round, { value, participations, isSpreading, held, missing }) {
+      const ended = rounds[round - from];
+      ended.values[node] = value;
+      ended.participations[node] = participations;
+      if (isSpreading) ended.spreading++;
+      if (hasLedger) {
+        ended.held[node] = held;
+        ended.missing[node] = missing;
+      }
       if (--left === 0) onEnd(rounds);
     },
   };

@@ -1,7 +1,12 @@
 import { type Graph, reverseEdges } from '../../graph/index.ts';
-import { createChoice, resetChoice, weightsOf } from '../choice.ts';
+import { finalValue } from '../aggregate.ts';
+import { createBehavior } from '../behavior/behavior.ts';
+import type { Message } from '../behavior/message.ts';
+import { PLAIN } from '../behavior/settings.ts';
+import { createChoice, resetChoice } from '../choice.ts';
 import type { HostConfiguration } from '../configuration.ts';
 import { type ExplainedPick, explainPick } from '../explain.ts';
+import { createFaults } from '../faults/faults.ts';
 import { createOrder } from '../turns.ts';
 import { createMovesAtOnce } from './at-once.ts';
 import { createShard } from './create-shard.ts';
@@ -32,6 +37,8 @@ export interface Shards {
   hear(meeting: Meeting): void;
   /** Checks whether a turn belongs to this initiator and, if the plan determines it, to this partner. */
   isPlanned(round: number, turn: number, initiator: number, partner: number): boolean;
+  /** Creates an empty message of the length that these nodes exchange. */
+  createMessage(): Message;
   /** Returns the weights for the next pick of a node, one per neighbor. */
   weightsOf(node: number): Float64Array;
   /** Explains the last pick of a node; null before its first. */
@@ -43,23 +50,36 @@ const KEPT = 2;
 
 /** Creates the shards for these ranges. `link` reaches all nodes, including those of the same process. */
 export function createShards(configuration: ShardsConfiguration, link: Link): Shards {
-  const { graph, aggregate, schedule, memory, ranges } = configuration;
+  const { graph, aggregate, schedule, ranges } = configuration;
+  const { fanOut } = configuration.behavior ?? PLAIN;
   const choice = createChoice(graph, configuration, () => reverseEdges(graph));
+  const behavior = createBehavior(configuration, choice);
+  const { partners, values, picksAreFixed } = behavior;
   const order = createOrder(configuration);
   const createMoves = schedule === 'synchronous' ? createMovesAtOnce : createMovesInTurn;
+  const faults = createFaults(configuration);
   const plans = new Map<number, RoundPlan>();
   let shards: Shard[] = [];
+  let nextRound = 1;
 
   function plan(round: number): RoundPlan {
     let found = plans.get(round);
     if (found === undefined) {
-      found = planRound(choice, order, round);
+      found = planRound(
+        choice,
+        order,
+        partners,
+        fanOut,
+        picksAreFixed,
+        faults?.ofRound(round) ?? null,
+        round,
+      );
       plans.set(round, found);
     }
     return found;
   }
 
-  const weightsNow = (node: number) => weightsOf(choice, configuration.weights, node);
+  const weightsNow = (node: number) => partners.weightsOf(node, values[node], nextRound);
 
   function shardOf(node: number): Shard | undefined {
     return shards[ranges.findIndex(({ first, end }) => node >= first && node < end)];
@@ -68,17 +88,24 @@ export function createShards(configuration: ShardsConfiguration, link: Link): Sh
   return {
     reset(repetition, start) {
       order.reset(repetition);
+      nextRound = 1;
       plans.clear();
       resetChoice(choice);
+      faults?.begin(repetition);
+      const final = finalValue(aggregate, start);
+      behavior.begin(repetition, start, final);
+      const awaited = order.hasClocks && aggregate !== 'mean' ? final : null;
       shards = ranges.map(({ first, end: last }) =>
-        createShard({ choice, first, last, aggregate, link, plan, start }, createMoves),
+        createShard({ choice, behavior, first, last, link, plan, awaited }, createMoves),
       );
     },
     play(from, to) {
       for (const round of plans.keys()) if (round < from - KEPT) plans.delete(round);
+      nextRound = to + 1;
       return Promise.all(shards.map((shard) => shard.play(from, to)));
     },
     shardOf,
+    createMessage: behavior.createMessage,
     weightsOf: weightsNow,
     explain(initiator, nameOf) {
       const { initiated: exchange = null, pickedBy = null } =
@@ -86,19 +113,18 @@ export function createShards(configuration: ShardsConfiguration, link: Link): Sh
       if (exchange === null) return null;
       const weights = pickedBy ?? weightsNow(initiator);
       const { round, turn } = exchange;
-      const { key, counters } = plan(round);
-      const pick = { initiator, weights, counter: counters[turn], key };
-      return { exchange, weights, ...explainPick(choice, pick, nameOf) };
+      const { key, counters, ordinals } = plan(round);
+      const drawn = { counter: counters[turn], key, ordinal: ordinals[turn] };
+      const pick = { initiator, weights, ...drawn };
+      return { exchange, weights, ...explainPick(choice, partners, pick, nameOf) };
     },
     hear(meeting) {
-      if (memory !== 'none') for (const shard of shards) shard.hear(meeting);
+      if (!picksAreFixed) for (const shard of shards) shard.hear(meeting);
     },
     isPlanned(round, turn, initiator, partner) {
       const { initiators, partners } = plan(round);
       if (initiators[turn] !== initiator) return false;
-      return memory === 'none'
-        ? partners[turn] === partner
-        : areNeighbors(graph, initiator, partner);
+      return picksAreFixed ? partners[turn] === partner : areNeighbors(graph, initiator, partner);
     },
   };
 }

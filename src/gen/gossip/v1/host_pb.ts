@@ -13,7 +13,7 @@ import type { Message, UnknownEnum } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/host.proto.
  */
 export const file_gossip_v1_host: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb3NzaXAvdjEvaG9zdC5wcm90bxIJZ29zc2lwLnYxIhEKD0Rlc2NyaWJlUmVxdWVzdCLKAQoQRGVzY3JpYmVSZXNwb25zZRIPCgd2ZXJzaW9uGAEgASgJEhEKCXBlZXJfcG9ydBgCIAEoDRINCgVlcG9jaBgDIAEoBBIjCgVub2RlcxgEIAMoCzIULmdvc3NpcC52MS5Ob2RlUmFuZ2USEgoKbm9kZV9jb3VudBgFIAEoDRISCgpyZXBldGl0aW9uGAYgASgNEg0KBXJvdW5kGAcgASgNEicKCWFnZ3JlZ2F0ZRgIIAEoDjIULmdvc3NpcC52MS5BZ2dyZWdhdGUiJwoJTm9kZVJhbmdlEg0KBWZpcnN0GAEgASgNEgsKA2VuZBgCIAEoDSI8CgRQZWVyEiMKBW5vZGVzGAEgASgLMhQuZ29zc2lwLnYxLk5vZGVSYW5nZRIPCgdhZGRyZXNzGAIgASgJIisKBUdyYXBoEg8KB2RlZ3JlZXMYASADKA0SEQoJbmVpZ2hib3JzGAIgAygNIoADChBDb25maWd1cmVSZXF1ZXN0Eg0KBWVwb2NoGAEgASgEEg0KBXRva2VuGAIgASgJEh8KBWdyYXBoGAMgASgLMhAuZ29zc2lwLnYxLkdyYXBoEhMKC2dyYXBoX3dvcmRzGAQgAygHEgwKBHNlZWQYBSABKAQSDwoHd2VpZ2h0cxgGIAMoARIhCgZtZW1vcnkYByABKA4yES5nb3NzaXAudjEuTWVtb3J5EhwKFHByaW9yX3BhcnRuZXJfZmFjdG9yGAggASgBEicKCWFnZ3JlZ2F0ZRgJIAEoDjIULmdvc3NpcC52MS5BZ2dyZWdhdGUSJQoIc2NoZWR1bGUYCiABKA4yEy5nb3NzaXAudjEuU2NoZWR1bGUSIwoFbm9kZXMYCyADKAsyFC5nb3NzaXAudjEuTm9kZVJhbmdlEh4KBXBlZXJzGAwgAygLMg8uZ29zc2lwLnYxLlBlZXISDQoFbmFtZXMYDSADKAkSFAoMcnVuc19hdF9vbmNlGA4gASgNIhMKEUNvbmZpZ3VyZVJlc3BvbnNlIk4KDFJlc2V0UmVxdWVzdBINCgVlcG9jaBgBIAEoBBISCgpyZXBldGl0aW9uGAIgASgNEg0KBXN0YXJ0GAMgAygBEgwKBGxhbmUYBCABKA0iDwoNUmVzZXRSZXNwb25zZSJyCgtQbGF5UmVxdWVzdBINCgVlcG9jaBgBIAEoBBISCgpyZXBldGl0aW9uGAIgASgNEhMKC2ZpcnN0X3JvdW5kGAMgASgNEg4KBnJvdW5kcxgEIAEoDRINCgVzdGFydBgFIAMoARIMCgRsYW5lGAYgASgNIlsKDFBsYXlSZXNwb25zZRImCgZyb3VuZHMYASADKAsyFi5nb3NzaXAudjEuUGxheWVkUm91bmQSIwoHdHJhZmZpYxgCIAEoCzISLmdvc3NpcC52MS5UcmFmZmljIjcKD1BsYXlFYWNoUmVxdWVzdBIkCgRwbGF5GAEgASgLMhYuZ29zc2lwLnYxLlBsYXlSZXF1ZXN0IkkKEFBsYXlFYWNoUmVzcG9uc2USDAoEbGFuZRgBIAEoDRInCgZwbGF5ZWQYAiABKAsyFy5nb3NzaXAudjEuUGxheVJlc3BvbnNlIkEKB1RyYWZmaWMSEgoKc2VudF9ieXRlcxgBIAEoBBIPCgdyZXRyaWVzGAIgASgEEhEKCWxhdGVuY2llcxgDIAMoDSJnCgtQbGF5ZWRSb3VuZBINCgVyb3VuZBgBIAEoDRIRCglleGNoYW5nZXMYAiABKA0SDgoGdXNlZnVsGAMgASgNEg4KBnZhbHVlcxgEIAMoARIWCg5wYXJ0aWNpcGF0aW9ucxgFIAMoDSIPCg1WYWx1ZXNSZXF1ZXN0IjUKDlZhbHVlc1Jlc3BvbnNlEiMKBW5vZGVzGAEgAygLMhQuZ29zc2lwLnYxLk5vZGVWYWx1ZSJACglOb2RlVmFsdWUSDAoEbm9kZRgBIAEoDRINCgV2YWx1ZRgCIAEoARIWCg5wYXJ0aWNpcGF0aW9ucxgDIAEoDSIeCg5IaXN0b3J5UmVxdWVzdBIMCgRub2RlGAEgASgNIjYKD0hpc3RvcnlSZXNwb25zZRIOCgZ2YWx1ZXMYASADKAESEwoLZmlyc3Rfcm91bmQYAiABKA0iEAoOSW5zcGVjdFJlcXVlc3QibAoPSW5zcGVjdFJlc3BvbnNlEg0KBWVwb2NoGAEgASgEEhIKCnJlcGV0aXRpb24YAiABKA0SDQoFcm91bmQYAyABKA0SJwoFbm9kZXMYBCADKAsyGC5nb3NzaXAudjEuSW5zcGVjdGVkTm9kZSKqAQoNSW5zcGVjdGVkTm9kZRIMCgRub2RlGAEgASgNEgwKBG5hbWUYAiABKAkSDQoFdmFsdWUYAyABKAESFgoOcGFydGljaXBhdGlvbnMYBCABKA0SJgoJbmVpZ2hib3JzGAUgAygLMhMuZ29zc2lwLnYxLk5laWdoYm9yEi4KDWxhc3RfZXhjaGFuZ2UYBiABKAsyFy5nb3NzaXAudjEuTGFzdEV4Y2hhbmdlIjYKCE5laWdoYm9yEgwKBG5vZGUYASABKA0SDAoEbmFtZRgCIAEoCRIOCgZ3ZWlnaHQYAyABKAEijAEKDExhc3RFeGNoYW5nZRINCgVyb3VuZBgBIAEoDRIMCgR0dXJuGAIgASgNEhEKCWluaXRpYXRlZBgDIAEoCBINCgVvdGhlchgEIAEoDRISCgpvdGhlcl9uYW1lGAUgASgJEhQKDHZhbHVlX2JlZm9yZRgGIAEoARITCgt2YWx1ZV9hZnRlchgHIAEoASIeCg5FeHBsYWluUmVxdWVzdBIMCgRub2RlGAEgASgNIqMBCg9FeHBsYWluUmVzcG9uc2USDAoEbm9kZRgBIAEoDRIMCgRuYW1lGAIgASgJEikKCGV4Y2hhbmdlGAMgASgLMhcuZ29zc2lwLnYxLkxhc3RFeGNoYW5nZRImCgluZWlnaGJvcnMYBCADKAsyEy5nb3NzaXAudjEuTmVpZ2hib3ISDQoFZHJhd3MYBSADKAESEgoKZGVyaXZhdGlvbhgGIAEoCSIOCgxXYXRjaFJlcXVlc3QiZgoNV2F0Y2hSZXNwb25zZRINCgVlcG9jaBgBIAEoBBISCgpyZXBldGl0aW9uGAIgASgNEg0KBXJvdW5kGAMgASgNEiMKBW5vZGVzGAQgAygLMhQuZ29zc2lwLnYxLk5vZGVWYWx1ZSIsCgtTdG9wUmVxdWVzdBIdChVkZWFkbGluZV9taWxsaXNlY29uZHMYASABKA0iDgoMU3RvcFJlc3BvbnNlKmgKCUFnZ3JlZ2F0ZRIZChVBR0dSRUdBVEVfVU5TUEVDSUZJRUQQABIVChFBR0dSRUdBVEVfTUlOSU1VTRABEhUKEUFHR1JFR0FURV9NQVhJTVVNEAISEgoOQUdHUkVHQVRFX01FQU4QAyqCAQoIU2NoZWR1bGUSGAoUU0NIRURVTEVfVU5TUEVDSUZJRUQQABIWChJTQ0hFRFVMRV9BU0NFTkRJTkcQARIVChFTQ0hFRFVMRV9TSFVGRkxFRBACEhMKD1NDSEVEVUxFX1JBTkRPTRADEhgKFFNDSEVEVUxFX1NZTkNIUk9OT1VTEAQqVwoGTWVtb3J5EhYKEk1FTU9SWV9VTlNQRUNJRklFRBAAEg8KC01FTU9SWV9OT05FEAESEAoMTUVNT1JZX1BMQUlOEAISEgoOTUVNT1JZX0NPTVBMRVgQAzLUBQoLSG9zdFNlcnZpY2USQwoIRGVzY3JpYmUSGi5nb3NzaXAudjEuRGVzY3JpYmVSZXF1ZXN0GhsuZ29zc2lwLnYxLkRlc2NyaWJlUmVzcG9uc2USRgoJQ29uZmlndXJlEhsuZ29zc2lwLnYxLkNvbmZpZ3VyZVJlcXVlc3QaHC5nb3NzaXAudjEuQ29uZmlndXJlUmVzcG9uc2USOgoFUmVzZXQSFy5nb3NzaXAudjEuUmVzZXRSZXF1ZXN0GhguZ29zc2lwLnYxLlJlc2V0UmVzcG9uc2USNwoEUGxheRIWLmdvc3NpcC52MS5QbGF5UmVxdWVzdBoXLmdvc3NpcC52MS5QbGF5UmVzcG9uc2USRwoIUGxheUVhY2gSGi5nb3NzaXAudjEuUGxheUVhY2hSZXF1ZXN0GhsuZ29zc2lwLnYxLlBsYXlFYWNoUmVzcG9uc2UoATABEj0KBlZhbHVlcxIYLmdvc3NpcC52MS5WYWx1ZXNSZXF1ZXN0GhkuZ29zc2lwLnYxLlZhbHVlc1Jlc3BvbnNlEkAKB0hpc3RvcnkSGS5nb3NzaXAudjEuSGlzdG9yeVJlcXVlc3QaGi5nb3NzaXAudjEuSGlzdG9yeVJlc3BvbnNlEkAKB0luc3BlY3QSGS5nb3NzaXAudjEuSW5zcGVjdFJlcXVlc3QaGi5nb3NzaXAudjEuSW5zcGVjdFJlc3BvbnNlEkAKB0V4cGxhaW4SGS5nb3NzaXAudjEuRXhwbGFpblJlcXVlc3QaGi5nb3NzaXAudjEuRXhwbGFpblJlc3BvbnNlEjwKBVdhdGNoEhcuZ29zc2lwLnYxLldhdGNoUmVxdWVzdBoYLmdvc3NpcC52MS5XYXRjaFJlc3BvbnNlMAESNwoEU3RvcBIWLmdvc3NpcC52MS5TdG9wUmVxdWVzdBoXLmdvc3NpcC52MS5TdG9wUmVzcG9uc2ViBnByb3RvMw");
+  fileDesc("ChRnb3NzaXAvdjEvaG9zdC5wcm90bxIJZ29zc2lwLnYxIhEKD0Rlc2NyaWJlUmVxdWVzdCLKAQoQRGVzY3JpYmVSZXNwb25zZRIPCgd2ZXJzaW9uGAEgASgJEhEKCXBlZXJfcG9ydBgCIAEoDRINCgVlcG9jaBgDIAEoBBIjCgVub2RlcxgEIAMoCzIULmdvc3NpcC52MS5Ob2RlUmFuZ2USEgoKbm9kZV9jb3VudBgFIAEoDRISCgpyZXBldGl0aW9uGAYgASgNEg0KBXJvdW5kGAcgASgNEicKCWFnZ3JlZ2F0ZRgIIAEoDjIULmdvc3NpcC52MS5BZ2dyZWdhdGUiJwoJTm9kZVJhbmdlEg0KBWZpcnN0GAEgASgNEgsKA2VuZBgCIAEoDSI8CgRQZWVyEiMKBW5vZGVzGAEgASgLMhQuZ29zc2lwLnYxLk5vZGVSYW5nZRIPCgdhZGRyZXNzGAIgASgJIisKBUdyYXBoEg8KB2RlZ3JlZXMYASADKA0SEQoJbmVpZ2hib3JzGAIgAygNItkDChBDb25maWd1cmVSZXF1ZXN0Eg0KBWVwb2NoGAEgASgEEg0KBXRva2VuGAIgASgJEh8KBWdyYXBoGAMgASgLMhAuZ29zc2lwLnYxLkdyYXBoEhMKC2dyYXBoX3dvcmRzGAQgAygHEgwKBHNlZWQYBSABKAQSDwoHd2VpZ2h0cxgGIAMoARIhCgZtZW1vcnkYByABKA4yES5nb3NzaXAudjEuTWVtb3J5EhwKFHByaW9yX3BhcnRuZXJfZmFjdG9yGAggASgBEicKCWFnZ3JlZ2F0ZRgJIAEoDjIULmdvc3NpcC52MS5BZ2dyZWdhdGUSJQoIc2NoZWR1bGUYCiABKA4yEy5nb3NzaXAudjEuU2NoZWR1bGUSIwoFbm9kZXMYCyADKAsyFC5nb3NzaXAudjEuTm9kZVJhbmdlEh4KBXBlZXJzGAwgAygLMg8uZ29zc2lwLnYxLlBlZXISDQoFbmFtZXMYDSADKAkSFAoMcnVuc19hdF9vbmNlGA4gASgNEg0KBXJhdGVzGA8gAygBEiUKCGJlaGF2aW9yGBAgASgLMhMuZ29zc2lwLnYxLkJlaGF2aW9yEiEKBmZhdWx0cxgRIAEoCzIRLmdvc3NpcC52MS5GYXVsdHMiZAoGRmF1bHRzEgwKBGxvc3MYASABKAESIgoHb3V0YWdlcxgCIAMoCzIRLmdvc3NpcC52MS5PdXRhZ2USKAoKcGFydGl0aW9ucxgDIAMoCzIULmdvc3NpcC52MS5QYXJ0aXRpb24iKgoJU2VsZWN0aW9uEg0KBW5vZGVzGAEgAygNEg4KBnJhbmRvbRgCIAEoDSJPCghEdXJhdGlvbhIlCgRraW5kGAEgASgOMhcuZ29zc2lwLnYxLkR1cmF0aW9uS2luZBINCgVzY2FsZRgCIAEoARINCgVzaGFwZRgDIAEoASKmAQoGT3V0YWdlEiMKBW5vZGVzGAEgASgLMhQuZ29zc2lwLnYxLlNlbGVjdGlvbhIiCgVmaXJzdBgCIAEoCzITLmdvc3NpcC52MS5EdXJhdGlvbhIhCgRkb3duGAMgASgLMhMuZ29zc2lwLnYxLkR1cmF0aW9uEh8KAnVwGAQgASgLMhMuZ29zc2lwLnYxLkR1cmF0aW9uEg8KB2ZvcmdldHMYBSABKAgiXgoJUGFydGl0aW9uEiMKBW5vZGVzGAEgASgLMhQuZ29zc2lwLnYxLlNlbGVjdGlvbhIMCgRmcm9tGAIgASgNEg0KBXVudGlsGAMgASgNEg8KB29uZV93YXkYBCABKAgilAEKCEJlaGF2aW9yEhAKCHByb3RvY29sGAEgASgJEg8KB2Zhbl9vdXQYAiABKA0SJQoIaW50ZXJlc3QYAyABKAsyEy5nb3NzaXAudjEuSW50ZXJlc3QSFwoPcHJvdG9jb2xfc2hhMjU2GAQgASgJEiUKCGxlYXJuaW5nGAUgASgLMhMuZ29zc2lwLnYxLkxlYXJuaW5nIsIDCghMZWFybmluZxIQCghzdHJhdGVneRgBIAEoCRIXCg9zdHJhdGVneV9zaGEyNTYYAiABKAkSNwoKcGFyYW1ldGVycxgDIAMoCzIjLmdvc3NpcC52MS5MZWFybmluZy5QYXJhbWV0ZXJzRW50cnkSMwoIbWVhc3VyZXMYBCADKAsyIS5nb3NzaXAudjEuTGVhcm5pbmcuTWVhc3VyZXNFbnRyeRI3CgphdHRyaWJ1dGVzGAUgAygLMiMuZ29zc2lwLnYxLkxlYXJuaW5nLkF0dHJpYnV0ZXNFbnRyeRIPCgdudW1iZXJzGAYgAygBGkcKD1BhcmFtZXRlcnNFbnRyeRILCgNrZXkYASABKAkSIwoFdmFsdWUYAiABKAsyFC5nb3NzaXAudjEuUGFyYW1ldGVyOgI4ARpDCg1NZWFzdXJlc0VudHJ5EgsKA2tleRgBIAEoCRIhCgV2YWx1ZRgCIAEoCzISLmdvc3NpcC52MS5OdW1iZXJzOgI4ARpFCg9BdHRyaWJ1dGVzRW50cnkSCwoDa2V5GAEgASgJEiEKBXZhbHVlGAIgASgLMhIuZ29zc2lwLnYxLk51bWJlcnM6AjgBIjYKCVBhcmFtZXRlchIQCgZudW1iZXIYASABKAFIABIOCgR3b3JkGAIgASgJSABCBwoFdmFsdWUiGQoHTnVtYmVycxIOCgZ2YWx1ZXMYASADKAEiMgoISW50ZXJlc3QSDQoFYmxpbmQYASABKAgSDAoEY29pbhgCIAEoCBIJCgFrGAMgASgNIhMKEUNvbmZpZ3VyZVJlc3BvbnNlIk4KDFJlc2V0UmVxdWVzdBINCgVlcG9jaBgBIAEoBBISCgpyZXBldGl0aW9uGAIgASgNEg0KBXN0YXJ0GAMgAygBEgwKBGxhbmUYBCABKA0iDwoNUmVzZXRSZXNwb25zZSJyCgtQbGF5UmVxdWVzdBINCgVlcG9jaBgBIAEoBBISCgpyZXBldGl0aW9uGAIgASgNEhMKC2ZpcnN0X3JvdW5kGAMgASgNEg4KBnJvdW5kcxgEIAEoDRINCgVzdGFydBgFIAMoARIMCgRsYW5lGAYgASgNIlsKDFBsYXlSZXNwb25zZRImCgZyb3VuZHMYASADKAsyFi5nb3NzaXAudjEuUGxheWVkUm91bmQSIwoHdHJhZmZpYxgCIAEoCzISLmdvc3NpcC52MS5UcmFmZmljIjcKD1BsYXlFYWNoUmVxdWVzdBIkCgRwbGF5GAEgASgLMhYuZ29zc2lwLnYxLlBsYXlSZXF1ZXN0IkkKEFBsYXlFYWNoUmVzcG9uc2USDAoEbGFuZRgBIAEoDRInCgZwbGF5ZWQYAiABKAsyFy5nb3NzaXAudjEuUGxheVJlc3BvbnNlIkEKB1RyYWZmaWMSEgoKc2VudF9ieXRlcxgBIAEoBBIPCgdyZXRyaWVzGAIgASgEEhEKCWxhdGVuY2llcxgDIAMoDSLbAQoLUGxheWVkUm91bmQSDQoFcm91bmQYASABKA0SEQoJZXhjaGFuZ2VzGAIgASgNEg4KBnVzZWZ1bBgDIAEoDRIOCgZ2YWx1ZXMYBCADKAESFgoOcGFydGljaXBhdGlvbnMYBSADKA0SEAoIbWVzc2FnZXMYBiABKA0SDgoGcnVtb3JzGAcgASgNEhEKCXNwcmVhZGluZxgIIAEoDRIQCghhcnJpdmFscxgJIAMoDRIMCgRsb3N0GAogASgNEgwKBGhlbGQYCyADKAESDwoHbWlzc2luZxgMIAMoASIPCg1WYWx1ZXNSZXF1ZXN0IjUKDlZhbHVlc1Jlc3BvbnNlEiMKBW5vZGVzGAEgAygLMhQuZ29zc2lwLnYxLk5vZGVWYWx1ZSJACglOb2RlVmFsdWUSDAoEbm9kZRgBIAEoDRINCgV2YWx1ZRgCIAEoARIWCg5wYXJ0aWNpcGF0aW9ucxgDIAEoDSIeCg5IaXN0b3J5UmVxdWVzdBIMCgRub2RlGAEgASgNIjYKD0hpc3RvcnlSZXNwb25zZRIOCgZ2YWx1ZXMYASADKAESEwoLZmlyc3Rfcm91bmQYAiABKA0iEAoOSW5zcGVjdFJlcXVlc3QibAoPSW5zcGVjdFJlc3BvbnNlEg0KBWVwb2NoGAEgASgEEhIKCnJlcGV0aXRpb24YAiABKA0SDQoFcm91bmQYAyABKA0SJwoFbm9kZXMYBCADKAsyGC5nb3NzaXAudjEuSW5zcGVjdGVkTm9kZSKqAQoNSW5zcGVjdGVkTm9kZRIMCgRub2RlGAEgASgNEgwKBG5hbWUYAiABKAkSDQoFdmFsdWUYAyABKAESFgoOcGFydGljaXBhdGlvbnMYBCABKA0SJgoJbmVpZ2hib3JzGAUgAygLMhMuZ29zc2lwLnYxLk5laWdoYm9yEi4KDWxhc3RfZXhjaGFuZ2UYBiABKAsyFy5nb3NzaXAudjEuTGFzdEV4Y2hhbmdlIjYKCE5laWdoYm9yEgwKBG5vZGUYASABKA0SDAoEbmFtZRgCIAEoCRIOCgZ3ZWlnaHQYAyABKAEiqwEKDExhc3RFeGNoYW5nZRINCgVyb3VuZBgBIAEoDRIMCgR0dXJuGAIgASgNEhEKCWluaXRpYXRlZBgDIAEoCBINCgVvdGhlchgEIAEoDRISCgpvdGhlcl9uYW1lGAUgASgJEhQKDHZhbHVlX2JlZm9yZRgGIAEoARITCgt2YWx1ZV9hZnRlchgHIAEoARIdCgRmYXRlGAggASgOMg8uZ29zc2lwLnYxLkZhdGUiHgoORXhwbGFpblJlcXVlc3QSDAoEbm9kZRgBIAEoDSKjAQoPRXhwbGFpblJlc3BvbnNlEgwKBG5vZGUYASABKA0SDAoEbmFtZRgCIAEoCRIpCghleGNoYW5nZRgDIAEoCzIXLmdvc3NpcC52MS5MYXN0RXhjaGFuZ2USJgoJbmVpZ2hib3JzGAQgAygLMhMuZ29zc2lwLnYxLk5laWdoYm9yEg0KBWRyYXdzGAUgAygBEhIKCmRlcml2YXRpb24YBiABKAkiDgoMV2F0Y2hSZXF1ZXN0ImYKDVdhdGNoUmVzcG9uc2USDQoFZXBvY2gYASABKAQSEgoKcmVwZXRpdGlvbhgCIAEoDRINCgVyb3VuZBgDIAEoDRIjCgVub2RlcxgEIAMoCzIULmdvc3NpcC52MS5Ob2RlVmFsdWUiLAoLU3RvcFJlcXVlc3QSHQoVZGVhZGxpbmVfbWlsbGlzZWNvbmRzGAEgASgNIg4KDFN0b3BSZXNwb25zZSpoCglBZ2dyZWdhdGUSGQoVQUdHUkVHQVRFX1VOU1BFQ0lGSUVEEAASFQoRQUdHUkVHQVRFX01JTklNVU0QARIVChFBR0dSRUdBVEVfTUFYSU1VTRACEhIKDkFHR1JFR0FURV9NRUFOEAMqnQEKCFNjaGVkdWxlEhgKFFNDSEVEVUxFX1VOU1BFQ0lGSUVEEAASFgoSU0NIRURVTEVfQVNDRU5ESU5HEAESFQoRU0NIRURVTEVfU0hVRkZMRUQQAhITCg9TQ0hFRFVMRV9SQU5ET00QAxIYChRTQ0hFRFVMRV9TWU5DSFJPTk9VUxAEEhkKFVNDSEVEVUxFX0FTWU5DSFJPTk9VUxAFKlcKBk1lbW9yeRIWChJNRU1PUllfVU5TUEVDSUZJRUQQABIPCgtNRU1PUllfTk9ORRABEhAKDE1FTU9SWV9QTEFJThACEhIKDk1FTU9SWV9DT01QTEVYEAMqmgEKDER1cmF0aW9uS2luZBIdChlEVVJBVElPTl9LSU5EX1VOU1BFQ0lGSUVEEAASFwoTRFVSQVRJT05fS0lORF9GSVhFRBABEh0KGURVUkFUSU9OX0tJTkRfRVhQT05FTlRJQUwQAhIZChVEVVJBVElPTl9LSU5EX1dFSUJVTEwQAxIYChREVVJBVElPTl9LSU5EX1BBUkVUTxAEKkgKBEZhdGUSFAoQRkFURV9VTlNQRUNJRklFRBAAEhUKEUZBVEVfUkVRVUVTVF9MT1NUEAESEwoPRkFURV9SRVBMWV9MT1NUEAIy1AUKC0hvc3RTZXJ2aWNlEkMKCERlc2NyaWJlEhouZ29zc2lwLnYxLkRlc2NyaWJlUmVxdWVzdBobLmdvc3NpcC52MS5EZXNjcmliZVJlc3BvbnNlEkYKCUNvbmZpZ3VyZRIbLmdvc3NpcC52MS5Db25maWd1cmVSZXF1ZXN0GhwuZ29zc2lwLnYxLkNvbmZpZ3VyZVJlc3BvbnNlEjoKBVJlc2V0EhcuZ29zc2lwLnYxLlJlc2V0UmVxdWVzdBoYLmdvc3NpcC52MS5SZXNldFJlc3BvbnNlEjcKBFBsYXkSFi5nb3NzaXAudjEuUGxheVJlcXVlc3QaFy5nb3NzaXAudjEuUGxheVJlc3BvbnNlEkcKCFBsYXlFYWNoEhouZ29zc2lwLnYxLlBsYXlFYWNoUmVxdWVzdBobLmdvc3NpcC52MS5QbGF5RWFjaFJlc3BvbnNlKAEwARI9CgZWYWx1ZXMSGC5nb3NzaXAudjEuVmFsdWVzUmVxdWVzdBoZLmdvc3NpcC52MS5WYWx1ZXNSZXNwb25zZRJACgdIaXN0b3J5EhkuZ29zc2lwLnYxLkhpc3RvcnlSZXF1ZXN0GhouZ29zc2lwLnYxLkhpc3RvcnlSZXNwb25zZRJACgdJbnNwZWN0EhkuZ29zc2lwLnYxLkluc3BlY3RSZXF1ZXN0GhouZ29zc2lwLnYxLkluc3BlY3RSZXNwb25zZRJACgdFeHBsYWluEhkuZ29zc2lwLnYxLkV4cGxhaW5SZXF1ZXN0GhouZ29zc2lwLnYxLkV4cGxhaW5SZXNwb25zZRI8CgVXYXRjaBIXLmdvc3NpcC52MS5XYXRjaFJlcXVlc3QaGC5nb3NzaXAudjEuV2F0Y2hSZXNwb25zZTABEjcKBFN0b3ASFi5nb3NzaXAudjEuU3RvcFJlcXVlc3QaFy5nb3NzaXAudjEuU3RvcFJlc3BvbnNlYgZwcm90bzM");
 
 /**
  * @generated from message gossip.v1.DescribeRequest
@@ -272,6 +272,28 @@ export type ConfigureRequest = Message<"gossip.v1.ConfigureRequest"> & {
    * @generated from field: uint32 runs_at_once = 14;
    */
   runsAtOnce: number;
+
+  /**
+   * With SCHEDULE_ASYNCHRONOUS, the mean number of turns per round of each node; not negative; empty: all 1. Their sum is
+   * at most 1000 per node, or the length of graph.neighbors if that is more.
+   *
+   * @generated from field: repeated double rates = 15;
+   */
+  rates: number[];
+
+  /**
+   * What nodes do beyond the plain exchange; absent: nothing.
+   *
+   * @generated from field: gossip.v1.Behavior behavior = 16;
+   */
+  behavior?: Behavior | undefined;
+
+  /**
+   * Simulated faults; absent: none. They follow from the seed, so all hosts simulate the same ones.
+   *
+   * @generated from field: gossip.v1.Faults faults = 17;
+   */
+  faults?: Faults | undefined;
 };
 
 /**
@@ -280,6 +302,371 @@ export type ConfigureRequest = Message<"gossip.v1.ConfigureRequest"> & {
  */
 export const ConfigureRequestSchema: GenMessage<ConfigureRequest> = /*@__PURE__*/
   messageDesc(file_gossip_v1_host, 5);
+
+/**
+ * Simulated faults.
+ *
+ * @generated from message gossip.v1.Faults
+ */
+export type Faults = Message<"gossip.v1.Faults"> & {
+  /**
+   * The probability that a message is lost, 0..1, for each message independently.
+   *
+   * @generated from field: double loss = 1;
+   */
+  loss: number;
+
+  /**
+   * At most 16.
+   *
+   * @generated from field: repeated gossip.v1.Outage outages = 2;
+   */
+  outages: Outage[];
+
+  /**
+   * At most 16.
+   *
+   * @generated from field: repeated gossip.v1.Partition partitions = 3;
+   */
+  partitions: Partition[];
+};
+
+/**
+ * Describes the message gossip.v1.Faults.
+ * Use `create(FaultsSchema)` to create a new message.
+ */
+export const FaultsSchema: GenMessage<Faults> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 6);
+
+/**
+ * Some nodes of the graph: the listed ones and none else, or random ones, drawn for each run.
+ *
+ * @generated from message gossip.v1.Selection
+ */
+export type Selection = Message<"gossip.v1.Selection"> & {
+  /**
+   * @generated from field: repeated uint32 nodes = 1;
+   */
+  nodes: number[];
+
+  /**
+   * Number of random nodes. Must be 0 if nodes are listed.
+   *
+   * @generated from field: uint32 random = 2;
+   */
+  random: number;
+};
+
+/**
+ * Describes the message gossip.v1.Selection.
+ * Use `create(SelectionSchema)` to create a new message.
+ */
+export const SelectionSchema: GenMessage<Selection> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 7);
+
+/**
+ * A duration in rounds.
+ *
+ * @generated from message gossip.v1.Duration
+ */
+export type Duration = Message<"gossip.v1.Duration"> & {
+  /**
+   * @generated from field: gossip.v1.DurationKind kind = 1;
+   */
+  kind: DurationKind;
+
+  /**
+   * Not negative. Infinite means forever.
+   *
+   * @generated from field: double scale = 2;
+   */
+  scale: number;
+
+  /**
+   * At least 0.1; only used by Weibull and Pareto distributions.
+   *
+   * @generated from field: double shape = 3;
+   */
+  shape: number;
+};
+
+/**
+ * Describes the message gossip.v1.Duration.
+ * Use `create(DurationSchema)` to create a new message.
+ */
+export const DurationSchema: GenMessage<Duration> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 8);
+
+/**
+ * Nodes that stop and come back. They are up first.
+ *
+ * @generated from message gossip.v1.Outage
+ */
+export type Outage = Message<"gossip.v1.Outage"> & {
+  /**
+   * @generated from field: gossip.v1.Selection nodes = 1;
+   */
+  nodes?: Selection | undefined;
+
+  /**
+   * The time until a node stops for the first time.
+   *
+   * @generated from field: gossip.v1.Duration first = 2;
+   */
+  first?: Duration | undefined;
+
+  /**
+   * How long it is down each time. The scale is at least 0.001.
+   *
+   * @generated from field: gossip.v1.Duration down = 3;
+   */
+  down?: Duration | undefined;
+
+  /**
+   * How long it is up after it has come back. The scale is at least 0.001.
+   *
+   * @generated from field: gossip.v1.Duration up = 4;
+   */
+  up?: Duration | undefined;
+
+  /**
+   * Whether it comes back with its start value; otherwise with its last state.
+   *
+   * @generated from field: bool forgets = 5;
+   */
+  forgets: boolean;
+};
+
+/**
+ * Describes the message gossip.v1.Outage.
+ * Use `create(OutageSchema)` to create a new message.
+ */
+export const OutageSchema: GenMessage<Outage> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 9);
+
+/**
+ * A time in which all links between the selected nodes and the others fail.
+ *
+ * @generated from message gossip.v1.Partition
+ */
+export type Partition = Message<"gossip.v1.Partition"> & {
+  /**
+   * @generated from field: gossip.v1.Selection nodes = 1;
+   */
+  nodes?: Selection | undefined;
+
+  /**
+   * The first round in which they fail, from 1, and the first in which they work again.
+   *
+   * @generated from field: uint32 from = 2;
+   */
+  from: number;
+
+  /**
+   * @generated from field: uint32 until = 3;
+   */
+  until: number;
+
+  /**
+   * Whether only messages from the selected nodes to the others are lost.
+   *
+   * @generated from field: bool one_way = 4;
+   */
+  oneWay: boolean;
+};
+
+/**
+ * Describes the message gossip.v1.Partition.
+ * Use `create(PartitionSchema)` to create a new message.
+ */
+export const PartitionSchema: GenMessage<Partition> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 10);
+
+/**
+ * What nodes do beyond the plain exchange: push-pull with one partner per turn.
+ *
+ * @generated from message gossip.v1.Behavior
+ */
+export type Behavior = Message<"gossip.v1.Behavior"> & {
+  /**
+   * The name of the protocol, such as push-sum.
+   *
+   * @generated from field: string protocol = 1;
+   */
+  protocol: string;
+
+  /**
+   * Number of partners per turn, 1..1000.
+   *
+   * @generated from field: uint32 fan_out = 2;
+   */
+  fanOut: number;
+
+  /**
+   * When nodes that spread a rumor lose interest; absent: never.
+   *
+   * @generated from field: gossip.v1.Interest interest = 3;
+   */
+  interest?: Interest | undefined;
+
+  /**
+   * SHA-256 of the file of a custom protocol, in hex; empty for a built-in one. The host must have the same file.
+   *
+   * @generated from field: string protocol_sha256 = 4;
+   */
+  protocolSha256: string;
+
+  /**
+   * The strategy, if it learns from exchanges; absent: weights do not depend on them.
+   *
+   * @generated from field: gossip.v1.Learning learning = 5;
+   */
+  learning?: Learning | undefined;
+};
+
+/**
+ * Describes the message gossip.v1.Behavior.
+ * Use `create(BehaviorSchema)` to create a new message.
+ */
+export const BehaviorSchema: GenMessage<Behavior> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 11);
+
+/**
+ * A strategy that learns from exchanges, with everything that it reads.
+ *
+ * @generated from message gossip.v1.Learning
+ */
+export type Learning = Message<"gossip.v1.Learning"> & {
+  /**
+   * The name of the strategy, such as community_label_propagation.
+   *
+   * @generated from field: string strategy = 1;
+   */
+  strategy: string;
+
+  /**
+   * SHA-256 of the file of a custom strategy, in hex; empty for a built-in one. The host must have the same file.
+   *
+   * @generated from field: string strategy_sha256 = 2;
+   */
+  strategySha256: string;
+
+  /**
+   * By name.
+   *
+   * @generated from field: map<string, gossip.v1.Parameter> parameters = 3;
+   */
+  parameters: { [key: string]: Parameter };
+
+  /**
+   * Measures of the neighbors of all nodes, by name, each parallel to graph.neighbors.
+   *
+   * @generated from field: map<string, gossip.v1.Numbers> measures = 4;
+   */
+  measures: { [key: string]: Numbers };
+
+  /**
+   * The same for numeric node attributes of the graph's file.
+   *
+   * @generated from field: map<string, gossip.v1.Numbers> attributes = 5;
+   */
+  attributes: { [key: string]: Numbers };
+
+  /**
+   * The number of each node in its file; empty: their indices.
+   *
+   * @generated from field: repeated double numbers = 6;
+   */
+  numbers: number[];
+};
+
+/**
+ * Describes the message gossip.v1.Learning.
+ * Use `create(LearningSchema)` to create a new message.
+ */
+export const LearningSchema: GenMessage<Learning> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 12);
+
+/**
+ * @generated from message gossip.v1.Parameter
+ */
+export type Parameter = Message<"gossip.v1.Parameter"> & {
+  /**
+   * @generated from oneof gossip.v1.Parameter.value
+   */
+  value: {
+    /**
+     * @generated from field: double number = 1;
+     */
+    value: number;
+    case: "number";
+  } | {
+    /**
+     * @generated from field: string word = 2;
+     */
+    value: string;
+    case: "word";
+  } | { case: undefined; value?: undefined };
+};
+
+/**
+ * Describes the message gossip.v1.Parameter.
+ * Use `create(ParameterSchema)` to create a new message.
+ */
+export const ParameterSchema: GenMessage<Parameter> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 13);
+
+/**
+ * @generated from message gossip.v1.Numbers
+ */
+export type Numbers = Message<"gossip.v1.Numbers"> & {
+  /**
+   * @generated from field: repeated double values = 1;
+   */
+  values: number[];
+};
+
+/**
+ * Describes the message gossip.v1.Numbers.
+ * Use `create(NumbersSchema)` to create a new message.
+ */
+export const NumbersSchema: GenMessage<Numbers> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 14);
+
+/**
+ * When a node that spreads a rumor loses interest.
+ *
+ * @generated from message gossip.v1.Interest
+ */
+export type Interest = Message<"gossip.v1.Interest"> & {
+  /**
+   * Whether all exchanges count; otherwise only those with a node that knew the rumor.
+   *
+   * @generated from field: bool blind = 1;
+   */
+  blind: boolean;
+
+  /**
+   * Whether it loses interest with probability 1 / k after each such exchange; otherwise after k of them.
+   *
+   * @generated from field: bool coin = 2;
+   */
+  coin: boolean;
+
+  /**
+   * From 1.
+   *
+   * @generated from field: uint32 k = 3;
+   */
+  k: number;
+};
+
+/**
+ * Describes the message gossip.v1.Interest.
+ * Use `create(InterestSchema)` to create a new message.
+ */
+export const InterestSchema: GenMessage<Interest> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 15);
 
 /**
  * @generated from message gossip.v1.ConfigureResponse
@@ -292,7 +679,7 @@ export type ConfigureResponse = Message<"gossip.v1.ConfigureResponse"> & {
  * Use `create(ConfigureResponseSchema)` to create a new message.
  */
 export const ConfigureResponseSchema: GenMessage<ConfigureResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 6);
+  messageDesc(file_gossip_v1_host, 16);
 
 /**
  * @generated from message gossip.v1.ResetRequest
@@ -331,7 +718,7 @@ export type ResetRequest = Message<"gossip.v1.ResetRequest"> & {
  * Use `create(ResetRequestSchema)` to create a new message.
  */
 export const ResetRequestSchema: GenMessage<ResetRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 7);
+  messageDesc(file_gossip_v1_host, 17);
 
 /**
  * @generated from message gossip.v1.ResetResponse
@@ -344,7 +731,7 @@ export type ResetResponse = Message<"gossip.v1.ResetResponse"> & {
  * Use `create(ResetResponseSchema)` to create a new message.
  */
 export const ResetResponseSchema: GenMessage<ResetResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 8);
+  messageDesc(file_gossip_v1_host, 18);
 
 /**
  * @generated from message gossip.v1.PlayRequest
@@ -395,7 +782,7 @@ export type PlayRequest = Message<"gossip.v1.PlayRequest"> & {
  * Use `create(PlayRequestSchema)` to create a new message.
  */
 export const PlayRequestSchema: GenMessage<PlayRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 9);
+  messageDesc(file_gossip_v1_host, 19);
 
 /**
  * @generated from message gossip.v1.PlayResponse
@@ -421,7 +808,7 @@ export type PlayResponse = Message<"gossip.v1.PlayResponse"> & {
  * Use `create(PlayResponseSchema)` to create a new message.
  */
 export const PlayResponseSchema: GenMessage<PlayResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 10);
+  messageDesc(file_gossip_v1_host, 20);
 
 /**
  * @generated from message gossip.v1.PlayEachRequest
@@ -438,7 +825,7 @@ export type PlayEachRequest = Message<"gossip.v1.PlayEachRequest"> & {
  * Use `create(PlayEachRequestSchema)` to create a new message.
  */
 export const PlayEachRequestSchema: GenMessage<PlayEachRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 11);
+  messageDesc(file_gossip_v1_host, 21);
 
 /**
  * @generated from message gossip.v1.PlayEachResponse
@@ -462,7 +849,7 @@ export type PlayEachResponse = Message<"gossip.v1.PlayEachResponse"> & {
  * Use `create(PlayEachResponseSchema)` to create a new message.
  */
 export const PlayEachResponseSchema: GenMessage<PlayEachResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 12);
+  messageDesc(file_gossip_v1_host, 22);
 
 /**
  * Measured costs of a run. They depend on the machines, and no result depends on them. Bytes and retries count from the
@@ -500,7 +887,7 @@ export type Traffic = Message<"gossip.v1.Traffic"> & {
  * Use `create(TrafficSchema)` to create a new message.
  */
 export const TrafficSchema: GenMessage<Traffic> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 13);
+  messageDesc(file_gossip_v1_host, 23);
 
 /**
  * This process's part of a round.
@@ -540,6 +927,55 @@ export type PlayedRound = Message<"gossip.v1.PlayedRound"> & {
    * @generated from field: repeated uint32 participations = 5;
    */
   participations: number[];
+
+  /**
+   * Number of messages of these exchanges: requests and replies.
+   *
+   * @generated from field: uint32 messages = 6;
+   */
+  messages: number;
+
+  /**
+   * Number of these messages that contain a rumor in which nodes can lose interest.
+   *
+   * @generated from field: uint32 rumors = 7;
+   */
+  rumors: number;
+
+  /**
+   * Number of nodes that still spread it after the round.
+   *
+   * @generated from field: uint32 spreading = 8;
+   */
+  spreading: number;
+
+  /**
+   * With SCHEDULE_ASYNCHRONOUS and a minimum or maximum: for each node that came to hold the final value, the place of
+   * its exchange in the order of the round.
+   *
+   * @generated from field: repeated uint32 arrivals = 9;
+   */
+  arrivals: number[];
+
+  /**
+   * Number of messages that were lost by simulated faults.
+   *
+   * @generated from field: uint32 lost = 10;
+   */
+  lost: number;
+
+  /**
+   * With simulated faults and a protocol that keeps the sum of the values: what each node holds of it, and by how much
+   * faults have lowered what the node accounts for. Empty otherwise.
+   *
+   * @generated from field: repeated double held = 11;
+   */
+  held: number[];
+
+  /**
+   * @generated from field: repeated double missing = 12;
+   */
+  missing: number[];
 };
 
 /**
@@ -547,7 +983,7 @@ export type PlayedRound = Message<"gossip.v1.PlayedRound"> & {
  * Use `create(PlayedRoundSchema)` to create a new message.
  */
 export const PlayedRoundSchema: GenMessage<PlayedRound> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 14);
+  messageDesc(file_gossip_v1_host, 24);
 
 /**
  * @generated from message gossip.v1.ValuesRequest
@@ -560,7 +996,7 @@ export type ValuesRequest = Message<"gossip.v1.ValuesRequest"> & {
  * Use `create(ValuesRequestSchema)` to create a new message.
  */
 export const ValuesRequestSchema: GenMessage<ValuesRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 15);
+  messageDesc(file_gossip_v1_host, 25);
 
 /**
  * @generated from message gossip.v1.ValuesResponse
@@ -577,7 +1013,7 @@ export type ValuesResponse = Message<"gossip.v1.ValuesResponse"> & {
  * Use `create(ValuesResponseSchema)` to create a new message.
  */
 export const ValuesResponseSchema: GenMessage<ValuesResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 16);
+  messageDesc(file_gossip_v1_host, 26);
 
 /**
  * @generated from message gossip.v1.NodeValue
@@ -608,7 +1044,7 @@ export type NodeValue = Message<"gossip.v1.NodeValue"> & {
  * Use `create(NodeValueSchema)` to create a new message.
  */
 export const NodeValueSchema: GenMessage<NodeValue> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 17);
+  messageDesc(file_gossip_v1_host, 27);
 
 /**
  * @generated from message gossip.v1.HistoryRequest
@@ -625,7 +1061,7 @@ export type HistoryRequest = Message<"gossip.v1.HistoryRequest"> & {
  * Use `create(HistoryRequestSchema)` to create a new message.
  */
 export const HistoryRequestSchema: GenMessage<HistoryRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 18);
+  messageDesc(file_gossip_v1_host, 28);
 
 /**
  * @generated from message gossip.v1.HistoryResponse
@@ -652,7 +1088,7 @@ export type HistoryResponse = Message<"gossip.v1.HistoryResponse"> & {
  * Use `create(HistoryResponseSchema)` to create a new message.
  */
 export const HistoryResponseSchema: GenMessage<HistoryResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 19);
+  messageDesc(file_gossip_v1_host, 29);
 
 /**
  * @generated from message gossip.v1.InspectRequest
@@ -665,7 +1101,7 @@ export type InspectRequest = Message<"gossip.v1.InspectRequest"> & {
  * Use `create(InspectRequestSchema)` to create a new message.
  */
 export const InspectRequestSchema: GenMessage<InspectRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 20);
+  messageDesc(file_gossip_v1_host, 30);
 
 /**
  * @generated from message gossip.v1.InspectResponse
@@ -703,7 +1139,7 @@ export type InspectResponse = Message<"gossip.v1.InspectResponse"> & {
  * Use `create(InspectResponseSchema)` to create a new message.
  */
 export const InspectResponseSchema: GenMessage<InspectResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 21);
+  messageDesc(file_gossip_v1_host, 31);
 
 /**
  * @generated from message gossip.v1.InspectedNode
@@ -755,7 +1191,7 @@ export type InspectedNode = Message<"gossip.v1.InspectedNode"> & {
  * Use `create(InspectedNodeSchema)` to create a new message.
  */
 export const InspectedNodeSchema: GenMessage<InspectedNode> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 22);
+  messageDesc(file_gossip_v1_host, 32);
 
 /**
  * @generated from message gossip.v1.Neighbor
@@ -789,7 +1225,7 @@ export type Neighbor = Message<"gossip.v1.Neighbor"> & {
  * Use `create(NeighborSchema)` to create a new message.
  */
 export const NeighborSchema: GenMessage<Neighbor> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 23);
+  messageDesc(file_gossip_v1_host, 33);
 
 /**
  * An exchange from the view of one of its two nodes.
@@ -841,6 +1277,11 @@ export type LastExchange = Message<"gossip.v1.LastExchange"> & {
    * @generated from field: double value_after = 7;
    */
   valueAfter: number;
+
+  /**
+   * @generated from field: gossip.v1.Fate fate = 8;
+   */
+  fate: Fate;
 };
 
 /**
@@ -848,7 +1289,7 @@ export type LastExchange = Message<"gossip.v1.LastExchange"> & {
  * Use `create(LastExchangeSchema)` to create a new message.
  */
 export const LastExchangeSchema: GenMessage<LastExchange> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 24);
+  messageDesc(file_gossip_v1_host, 34);
 
 /**
  * @generated from message gossip.v1.ExplainRequest
@@ -867,7 +1308,7 @@ export type ExplainRequest = Message<"gossip.v1.ExplainRequest"> & {
  * Use `create(ExplainRequestSchema)` to create a new message.
  */
 export const ExplainRequestSchema: GenMessage<ExplainRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 25);
+  messageDesc(file_gossip_v1_host, 35);
 
 /**
  * @generated from message gossip.v1.ExplainResponse
@@ -919,7 +1360,7 @@ export type ExplainResponse = Message<"gossip.v1.ExplainResponse"> & {
  * Use `create(ExplainResponseSchema)` to create a new message.
  */
 export const ExplainResponseSchema: GenMessage<ExplainResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 26);
+  messageDesc(file_gossip_v1_host, 36);
 
 /**
  * @generated from message gossip.v1.WatchRequest
@@ -932,7 +1373,7 @@ export type WatchRequest = Message<"gossip.v1.WatchRequest"> & {
  * Use `create(WatchRequestSchema)` to create a new message.
  */
 export const WatchRequestSchema: GenMessage<WatchRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 27);
+  messageDesc(file_gossip_v1_host, 37);
 
 /**
  * @generated from message gossip.v1.WatchResponse
@@ -966,7 +1407,7 @@ export type WatchResponse = Message<"gossip.v1.WatchResponse"> & {
  * Use `create(WatchResponseSchema)` to create a new message.
  */
 export const WatchResponseSchema: GenMessage<WatchResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 28);
+  messageDesc(file_gossip_v1_host, 38);
 
 /**
  * @generated from message gossip.v1.StopRequest
@@ -985,7 +1426,7 @@ export type StopRequest = Message<"gossip.v1.StopRequest"> & {
  * Use `create(StopRequestSchema)` to create a new message.
  */
 export const StopRequestSchema: GenMessage<StopRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 29);
+  messageDesc(file_gossip_v1_host, 39);
 
 /**
  * @generated from message gossip.v1.StopResponse
@@ -998,7 +1439,7 @@ export type StopResponse = Message<"gossip.v1.StopResponse"> & {
  * Use `create(StopResponseSchema)` to create a new message.
  */
 export const StopResponseSchema: GenMessage<StopResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 30);
+  messageDesc(file_gossip_v1_host, 40);
 
 /**
  * How two nodes combine their values in an exchange.
@@ -1070,6 +1511,13 @@ export const Schedule = {
    * @generated from enum value: SCHEDULE_SYNCHRONOUS = 4;
    */
   SYNCHRONOUS: 4,
+
+  /**
+   * Each node has its own Poisson clock.
+   *
+   * @generated from enum value: SCHEDULE_ASYNCHRONOUS = 5;
+   */
+  ASYNCHRONOUS: 5,
 } as const;
 
 /**
@@ -1128,6 +1576,98 @@ export type Memory = (typeof Memory)[keyof typeof Memory] | UnknownEnum;
  */
 export const MemorySchema: GenEnum<Memory> = /*@__PURE__*/
   enumDesc(file_gossip_v1_host, 2);
+
+/**
+ * The distribution of a duration.
+ *
+ * @generated from enum gossip.v1.DurationKind
+ */
+export const DurationKind = {
+  /**
+   * @generated from enum value: DURATION_KIND_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED: 0,
+
+  /**
+   * Always the same: the scale.
+   *
+   * @generated from enum value: DURATION_KIND_FIXED = 1;
+   */
+  FIXED: 1,
+
+  /**
+   * The scale is the mean.
+   *
+   * @generated from enum value: DURATION_KIND_EXPONENTIAL = 2;
+   */
+  EXPONENTIAL: 2,
+
+  /**
+   * @generated from enum value: DURATION_KIND_WEIBULL = 3;
+   */
+  WEIBULL: 3,
+
+  /**
+   * The scale is the minimum.
+   *
+   * @generated from enum value: DURATION_KIND_PARETO = 4;
+   */
+  PARETO: 4,
+} as const;
+
+/**
+ * The distribution of a duration.
+ *
+ * @generated from enum gossip.v1.DurationKind
+ */
+export type DurationKind = (typeof DurationKind)[keyof typeof DurationKind] | UnknownEnum;
+
+/**
+ * Describes the enum gossip.v1.DurationKind.
+ */
+export const DurationKindSchema: GenEnum<DurationKind> = /*@__PURE__*/
+  enumDesc(file_gossip_v1_host, 3);
+
+/**
+ * What simulated faults did to the messages of an exchange.
+ *
+ * @generated from enum gossip.v1.Fate
+ */
+export const Fate = {
+  /**
+   * Nothing: no message was lost.
+   *
+   * @generated from enum value: FATE_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED: 0,
+
+  /**
+   * The request was lost, so the partner took no part.
+   *
+   * @generated from enum value: FATE_REQUEST_LOST = 1;
+   */
+  REQUEST_LOST: 1,
+
+  /**
+   * The reply was lost, so only the partner learned something.
+   *
+   * @generated from enum value: FATE_REPLY_LOST = 2;
+   */
+  REPLY_LOST: 2,
+} as const;
+
+/**
+ * What simulated faults did to the messages of an exchange.
+ *
+ * @generated from enum gossip.v1.Fate
+ */
+export type Fate = (typeof Fate)[keyof typeof Fate] | UnknownEnum;
+
+/**
+ * Describes the enum gossip.v1.Fate.
+ */
+export const FateSchema: GenEnum<Fate> = /*@__PURE__*/
+  enumDesc(file_gossip_v1_host, 4);
 
 /**
  * Controls a host. Only one runner may use it at a time. If the host was started with a token, calls must send it as

@@ -14,7 +14,7 @@ import type { Message, UnknownEnum } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/peer.proto.
  */
 export const file_gossip_v1_peer: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb3NzaXAvdjEvcGVlci5wcm90bxIJZ29zc2lwLnYxIsMBCglQZWVyRnJhbWUSCgoCaWQYASABKA0SJQoFaGVsbG8YAiABKAsyFC5nb3NzaXAudjEuUGVlckhlbGxvSAASKQoHcmVxdWVzdBgDIAEoCzIWLmdvc3NpcC52MS5QZWVyUmVxdWVzdEgAEiUKBXJlcGx5GAQgASgLMhQuZ29zc2lwLnYxLlBlZXJSZXBseUgAEikKB3JlZnVzYWwYBSABKAsyFi5nb3NzaXAudjEuUGVlclJlZnVzYWxIAEIGCgRib2R5IisKCVBlZXJIZWxsbxINCgV0b2tlbhgBIAEoCRIPCgd2ZXJzaW9uGAIgASgNIqEBCgtQZWVyUmVxdWVzdBINCgVlcG9jaBgBIAEoBhISCgpyZXBldGl0aW9uGAIgASgNEg0KBXJvdW5kGAMgASgNEgwKBHR1cm4YBCABKA0SEQoJaW5pdGlhdG9yGAUgASgNEg8KB3BhcnRuZXIYBiABKA0SDQoFdmFsdWUYByABKAESEQoJcGlja19vbmx5GAggASgIEgwKBGxhbmUYCSABKA0iGgoJUGVlclJlcGx5Eg0KBXZhbHVlGAEgASgBIkkKC1BlZXJSZWZ1c2FsEiwKBnJlYXNvbhgBIAEoDjIcLmdvc3NpcC52MS5QZWVyUmVmdXNhbFJlYXNvbhIMCgR0ZXh0GAIgASgJKtoCChFQZWVyUmVmdXNhbFJlYXNvbhIjCh9QRUVSX1JFRlVTQUxfUkVBU09OX1VOU1BFQ0lGSUVEEAASIwofUEVFUl9SRUZVU0FMX1JFQVNPTl9XUk9OR19UT0tFThABEiUKIVBFRVJfUkVGVVNBTF9SRUFTT05fV1JPTkdfVkVSU0lPThACEiEKHVBFRVJfUkVGVVNBTF9SRUFTT05fT0xEX0VQT0NIEAMSHQoZUEVFUl9SRUZVU0FMX1JFQVNPTl9TVEFMRRAEEiQKIFBFRVJfUkVGVVNBTF9SRUFTT05fVU5LTk9XTl9OT0RFEAUSIgoeUEVFUl9SRUZVU0FMX1JFQVNPTl9PVkVSTE9BREVEEAYSJgoiUEVFUl9SRUZVU0FMX1JFQVNPTl9OT1RfQ09ORklHVVJFRBAHEiAKHFBFRVJfUkVGVVNBTF9SRUFTT05fU1RPUFBJTkcQCGIGcHJvdG8z");
+  fileDesc("ChRnb3NzaXAvdjEvcGVlci5wcm90bxIJZ29zc2lwLnYxIsMBCglQZWVyRnJhbWUSCgoCaWQYASABKA0SJQoFaGVsbG8YAiABKAsyFC5nb3NzaXAudjEuUGVlckhlbGxvSAASKQoHcmVxdWVzdBgDIAEoCzIWLmdvc3NpcC52MS5QZWVyUmVxdWVzdEgAEiUKBXJlcGx5GAQgASgLMhQuZ29zc2lwLnYxLlBlZXJSZXBseUgAEikKB3JlZnVzYWwYBSABKAsyFi5nb3NzaXAudjEuUGVlclJlZnVzYWxIAEIGCgRib2R5IisKCVBlZXJIZWxsbxINCgV0b2tlbhgBIAEoCRIPCgd2ZXJzaW9uGAIgASgNIsEBCgtQZWVyUmVxdWVzdBINCgVlcG9jaBgBIAEoBhISCgpyZXBldGl0aW9uGAIgASgNEg0KBXJvdW5kGAMgASgNEgwKBHR1cm4YBCABKA0SEQoJaW5pdGlhdG9yGAUgASgNEg8KB3BhcnRuZXIYBiABKA0SDQoFdmFsdWUYByABKAESEQoJcGlja19vbmx5GAggASgIEgwKBGxhbmUYCSABKA0SDwoHZnVydGhlchgKIAMoARINCgVmbGFncxgLIAEoDSI6CglQZWVyUmVwbHkSDQoFdmFsdWUYASABKAESDwoHZnVydGhlchgCIAMoARINCgVmbGFncxgDIAEoDSJJCgtQZWVyUmVmdXNhbBIsCgZyZWFzb24YASABKA4yHC5nb3NzaXAudjEuUGVlclJlZnVzYWxSZWFzb24SDAoEdGV4dBgCIAEoCSraAgoRUGVlclJlZnVzYWxSZWFzb24SIwofUEVFUl9SRUZVU0FMX1JFQVNPTl9VTlNQRUNJRklFRBAAEiMKH1BFRVJfUkVGVVNBTF9SRUFTT05fV1JPTkdfVE9LRU4QARIlCiFQRUVSX1JFRlVTQUxfUkVBU09OX1dST05HX1ZFUlNJT04QAhIhCh1QRUVSX1JFRlVTQUxfUkVBU09OX09MRF9FUE9DSBADEh0KGVBFRVJfUkVGVVNBTF9SRUFTT05fU1RBTEUQBBIkCiBQRUVSX1JFRlVTQUxfUkVBU09OX1VOS05PV05fTk9ERRAFEiIKHlBFRVJfUkVGVVNBTF9SRUFTT05fT1ZFUkxPQURFRBAGEiYKIlBFRVJfUkVGVVNBTF9SRUFTT05fTk9UX0NPTkZJR1VSRUQQBxIgChxQRUVSX1JFRlVTQUxfUkVBU09OX1NUT1BQSU5HEAhiBnByb3RvMw");
 
 /**
  * One frame. The receiver closes the connection if a frame is invalid or has no body.
@@ -154,8 +154,8 @@ export type PeerRequest = Message<"gossip.v1.PeerRequest"> & {
   partner: number;
 
   /**
-   * The initiator's value before the exchange, in the unit of the start values; any double. Not used if pick_only is
-   * set.
+   * The first number that the initiator sends: its value before the exchange, in the unit of the start values, unless
+   * its protocol sends something else. Any double. Not used if pick_only is set.
    *
    * @generated from field: double value = 7;
    */
@@ -175,6 +175,21 @@ export type PeerRequest = Message<"gossip.v1.PeerRequest"> & {
    * @generated from field: uint32 lane = 9;
    */
   lane: number;
+
+  /**
+   * Further numbers of the protocol, and then those of a strategy that learns from exchanges.
+   *
+   * @generated from field: repeated double further = 10;
+   */
+  further: number[];
+
+  /**
+   * The sum of: 1 if the message has no content, 2 if the sender knows the rumor, 8 if the initiator starts no exchange.
+   * 0 in a plain exchange.
+   *
+   * @generated from field: uint32 flags = 11;
+   */
+  flags: number;
 };
 
 /**
@@ -191,12 +206,26 @@ export const PeerRequestSchema: GenMessage<PeerRequest> = /*@__PURE__*/
  */
 export type PeerReply = Message<"gossip.v1.PeerReply"> & {
   /**
-   * The partner's value before the exchange, in the unit of the start values; any double. Each side computes its new
-   * value from both old ones.
+   * The first number that the partner sends, as in the request. In a plain exchange, each side computes its new value
+   * from both old ones.
    *
    * @generated from field: double value = 1;
    */
   value: number;
+
+  /**
+   * Further numbers, as in the request.
+   *
+   * @generated from field: repeated double further = 2;
+   */
+  further: number[];
+
+  /**
+   * The sum of: 1 if the message has no content, 2 if the sender knew the rumor, 4 if the request would change its value.
+   *
+   * @generated from field: uint32 flags = 3;
+   */
+  flags: number;
 };
 
 /**

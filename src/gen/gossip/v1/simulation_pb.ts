@@ -6,7 +6,7 @@
 
 import type { GenEnum, GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
 import { enumDesc, fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2";
-import type { Aggregate, ExplainResponse, Memory, Neighbor, Schedule } from "./host_pb.ts";
+import type { Aggregate, ExplainResponse, Fate, Memory, Neighbor, Schedule } from "./host_pb.ts";
 import { file_gossip_v1_host } from "./host_pb.ts";
 import type { Message, UnknownEnum } from "@bufbuild/protobuf";
 
@@ -14,7 +14,7 @@ import type { Message, UnknownEnum } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/simulation.proto.
  */
 export const file_gossip_v1_simulation: GenFile = /*@__PURE__*/
-  fileDesc("Chpnb3NzaXAvdjEvc2ltdWxhdGlvbi5wcm90bxIJZ29zc2lwLnYxIhIKEEdldFNlcnZlclJlcXVlc3QiygEKEUdldFNlcnZlclJlc3BvbnNlEg8KB3ZlcnNpb24YASABKAkSDwoHc3RvcmFnZRgCIAEoCRIRCgltYXlfc3RhcnQYAyABKAgSEwoLbmVlZHNfdG9rZW4YBCABKAgSIQoGbGltaXRzGAUgASgLMhEuZ29zc2lwLnYxLkxpbWl0cxIkCghleGFtcGxlcxgGIAMoCzISLmdvc3NpcC52MS5FeGFtcGxlEg0KBWhvc3RzGAcgAygJEhMKC2hhc19yZXBvcnRzGAggASgIIkcKBkxpbWl0cxINCgVub2RlcxgBIAEoDRIMCgRydW5zGAIgASgNEg8KB2F0X29uY2UYAyABKA0SDwoHd2FpdGluZxgEIAEoDSKBAQoHRXhhbXBsZRIMCgRuYW1lGAEgASgJEg0KBXRpdGxlGAIgASgJEg8KB3N1bW1hcnkYAyABKAkSDQoFbm9kZXMYBCABKA0SDQoFZWRnZXMYBSABKA0SKgoLc2ltdWxhdGlvbnMYBiADKAsyFS5nb3NzaXAudjEuU291cmNlRmlsZSIUChJXYXRjaFNlcnZlclJlcXVlc3QiMwoTV2F0Y2hTZXJ2ZXJSZXNwb25zZRIcCgRqb2JzGAEgAygLMg4uZ29zc2lwLnYxLkpvYiK3AQoDSm9iEgoKAmlkGAEgASgJEgwKBG5hbWUYAiABKAkSDgoGZm9sZGVyGAMgASgJEhEKCWFsZ29yaXRobRgEIAEoCRIOCgZncmFwaHMYBSADKAkSIgoFc3RhdGUYBiABKA4yEy5nb3NzaXAudjEuSm9iU3RhdGUSDgoGYmVmb3JlGAcgASgNEhAKCGZpbmlzaGVkGAggASgNEgwKBHJ1bnMYCSABKA0SDwoHcHJvYmxlbRgKIAEoCSI/ChZMaXN0U2ltdWxhdGlvbnNSZXF1ZXN0EhEKCXBhZ2Vfc2l6ZRgBIAEoDRISCgpwYWdlX3Rva2VuGAIgASgJInAKF0xpc3RTaW11bGF0aW9uc1Jlc3BvbnNlEioKC3NpbXVsYXRpb25zGAEgAygLMhUuZ29zc2lwLnYxLlNpbXVsYXRpb24SFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhAKCHByb2JsZW1zGAMgAygJIv4CCgpTaW11bGF0aW9uEg4KBmZvbGRlchgBIAEoCRIMCgRuYW1lGAIgASgJEgoKAmlkGAMgASgJEhEKCWFsZ29yaXRobRgEIAEoCRIRCgRzZWVkGAUgASgESACIAQESEQoJdGltZXN0YW1wGAYgASgJEg4KBmdyYXBocxgHIAMoCRIQCghmaW5pc2hlZBgIIAEoDRIRCgRydW5zGAkgASgNSAGIAQESFAoMaGFzX21hbmlmZXN0GAogASgIEicKCWFnZ3JlZ2F0ZRgLIAEoDjIULmdvc3NpcC52MS5BZ2dyZWdhdGUSJQoIc2NoZWR1bGUYDCABKA4yEy5nb3NzaXAudjEuU2NoZWR1bGUSMQoGZmllbGRzGA0gAygLMiEuZ29zc2lwLnYxLlNpbXVsYXRpb24uRmllbGRzRW50cnkaLQoLRmllbGRzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4AUIHCgVfc2VlZEIHCgVfcnVucyImChRHZXRTaW11bGF0aW9uUmVxdWVzdBIOCgZmb2xkZXIYASABKAki3wEKFUdldFNpbXVsYXRpb25SZXNwb25zZRIpCgpzaW11bGF0aW9uGAEgASgLMhUuZ29zc2lwLnYxLlNpbXVsYXRpb24SEAoIbWFuaWZlc3QYAiABKAkSJwoGZ3JhcGhzGAMgAygLMhcuZ29zc2lwLnYxLkdyYXBoU3VtbWFyeRIoCgpleGVjdXRpb25zGAQgAygLMhQuZ29zc2lwLnYxLkV4ZWN1dGlvbhIlCglzdW1tYXJpZXMYBSADKAsyEi5nb3NzaXAudjEuU3VtbWFyeRIPCgdjb2x1bW5zGAYgAygJIkoKDEdyYXBoU3VtbWFyeRIMCgRuYW1lGAEgASgJEg0KBW5vZGVzGAIgASgNEg0KBWVkZ2VzGAMgASgNEg4KBnNoYTI1NhgEIAEoCSIyCglFeGVjdXRpb24SEQoJZXhlY3V0aW9uGAEgASgNEhIKCnBhcmFtZXRlcnMYAiABKAki/AEKB1N1bW1hcnkSDQoFZ3JhcGgYASABKAkSEQoJZXhlY3V0aW9uGAIgASgNEgwKBHJ1bnMYAyABKA0SEQoJY29udmVyZ2VkGAQgASgNEhEKBG1lYW4YBSABKAFIAIgBARIlCghpbnRlcnZhbBgGIAEoCzITLmdvc3NpcC52MS5JbnRlcnZhbBITCgZtZWRpYW4YByABKAFIAYgBARIQCgN0OTkYCCABKAFIAogBARIVCghtYXhfbG9hZBgJIAEoAUgDiAEBEg0KBWNlbGxzGAogAygJQgcKBV9tZWFuQgkKB19tZWRpYW5CBgoEX3Q5OUILCglfbWF4X2xvYWQiJQoISW50ZXJ2YWwSCwoDbG93GAEgASgBEgwKBGhpZ2gYAiABKAEiSQoIUnVuUGxhY2USDgoGZm9sZGVyGAEgASgJEg0KBWdyYXBoGAIgASgJEhEKCWV4ZWN1dGlvbhgDIAEoDRILCgNydW4YBCABKA0iagoPTGlzdFJ1bnNSZXF1ZXN0Eg4KBmZvbGRlchgBIAEoCRINCgVncmFwaBgCIAEoCRIRCglleGVjdXRpb24YAyABKA0SEQoJcGFnZV9zaXplGAQgASgNEhIKCnBhZ2VfdG9rZW4YBSABKAkiSQoQTGlzdFJ1bnNSZXNwb25zZRIcCgRydW5zGAEgAygLMg4uZ29zc2lwLnYxLlJ1bhIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkirQIKA1J1bhINCgVncmFwaBgBIAEoCRIRCglleGVjdXRpb24YAiABKA0SCwoDcnVuGAMgASgNEg4KBnJvdW5kcxgEIAEoDRIRCgljb252ZXJnZWQYBSABKAgSEgoFdmFsdWUYBiABKAFIAIgBARIWCglleGNoYW5nZXMYByABKARIAYgBARITCgZ1c2VmdWwYCCABKARIAogBARIQCgN0NTAYCSABKA1IA4gBARIQCgN0OTAYCiABKA1IBIgBARIQCgN0OTkYCyABKA1IBYgBARIVCghtYXhfbG9hZBgMIAEoAUgGiAEBQggKBl92YWx1ZUIMCgpfZXhjaGFuZ2VzQgkKB191c2VmdWxCBgoEX3Q1MEIGCgRfdDkwQgYKBF90OTlCCwoJX21heF9sb2FkIlkKGUNvbXBhcmVTaW11bGF0aW9uc1JlcXVlc3QSKgoLY29udGVzdGFudHMYASADKAsyFS5nb3NzaXAudjEuQ29udGVzdGFudBIQCghiYXNlbGluZRgCIAEoDSI+CgpDb250ZXN0YW50Eg4KBmZvbGRlchgBIAEoCRINCgVncmFwaBgCIAEoCRIRCglleGVjdXRpb24YAyABKA0iiwEKGkNvbXBhcmVTaW11bGF0aW9uc1Jlc3BvbnNlEigKC2NvbnRlc3RhbnRzGAEgAygLMhMuZ29zc2lwLnYxLkNvbXBhcmVkEhAKCGJhc2VsaW5lGAIgASgNEg4KBmFuc3dlchgDIAMoCRIQCghwcm9ibGVtcxgEIAMoCRIPCgdjYXB0aW9uGAUgAygJItwDCghDb21wYXJlZBIpCgpjb250ZXN0YW50GAEgASgLMhUuZ29zc2lwLnYxLkNvbnRlc3RhbnQSDAoEbmFtZRgCIAEoCRIRCglhbGdvcml0aG0YAyABKAkSEgoKcGFyYW1ldGVycxgEIAEoCRIRCgRzZWVkGAUgASgESACIAQESDgoGcm91bmRzGAYgAygNEhEKCWNvbnZlcmdlZBgHIAMoCBIjCgdzdW1tYXJ5GAggASgLMhIuZ29zc2lwLnYxLlN1bW1hcnkSEQoJcXVhcnRpbGVzGAkgAygBEiQKCHNwZWVkX3VwGAogASgLMhIuZ29zc2lwLnYxLlNwZWVkVXASEAoIdW5wYWlyZWQYCyABKAkSDAoEcnVucxgMIAMoDRIUCgxmdXJ0aGVyX3J1bnMYDSABKAkSLwoGZmllbGRzGA4gAygLMh8uZ29zc2lwLnYxLkNvbXBhcmVkLkZpZWxkc0VudHJ5Eh8KBXJhbmtzGA8gASgLMhAuZ29zc2lwLnYxLlJhbmtzEg0KBXBsYWNlGBAgASgNEg0KBWtub3dzGBEgASgJGi0KC0ZpZWxkc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAFCBwoFX3NlZWQiJAoFUmFua3MSDQoFZmlyc3QYASABKA0SDAoEbGFzdBgCIAEoDSJ8CgdTcGVlZFVwEg0KBXJhdGlvGAEgASgBEiUKCGludGVydmFsGAIgASgLMhMuZ29zc2lwLnYxLkludGVydmFsEhgKC3Byb2JhYmlsaXR5GAMgASgBSACIAQESEQoJc2FtZV9ydW5zGAQgASgIQg4KDF9wcm9iYWJpbGl0eSJQChBHZXRSZXBvcnRSZXF1ZXN0EioKC2NvbnRlc3RhbnRzGAEgAygLMhUuZ29zc2lwLnYxLkNvbnRlc3RhbnQSEAoIYmFzZWxpbmUYAiABKA0iSwoRR2V0UmVwb3J0UmVzcG9uc2USDAoEaHRtbBgBIAEoCRIoCgdmaWd1cmVzGAIgAygLMhcuZ29zc2lwLnYxLlJlcG9ydEZpZ3VyZSJMCgxSZXBvcnRGaWd1cmUSDQoFdGl0bGUYASABKAkSDwoHY2FwdGlvbhgCIAEoCRIMCgR3aWRlGAMgASgJEg4KBm5hcnJvdxgEIAEoCSIwCg9HZXRHcmFwaFJlcXVlc3QSDgoGZm9sZGVyGAEgASgJEg0KBWdyYXBoGAIgASgJIjoKEEdldEdyYXBoUmVzcG9uc2USJgoFZ3JhcGgYASABKAsyFy5nb3NzaXAudjEuR3JhcGhQaWN0dXJlIngKDEdyYXBoUGljdHVyZRIMCgRuYW1lGAEgASgJEg0KBW5hbWVzGAIgAygJEg8KB3NvdXJjZXMYAyADKA0SDwoHdGFyZ2V0cxgEIAMoDRIJCgF4GAUgAygCEgkKAXkYBiADKAISEwoLY29tbXVuaXRpZXMYByADKA0iQwoRR2V0TWVhc3VyZVJlcXVlc3QSDgoGZm9sZGVyGAEgASgJEg0KBWdyYXBoGAIgASgJEg8KB21lYXN1cmUYAyABKAkiJAoSR2V0TWVhc3VyZVJlc3BvbnNlEg4KBnZhbHVlcxgBIAMoASJGChNNZWFzdXJlR3JhcGhSZXF1ZXN0Eg4KBmZvbGRlchgBIAEoCRINCgVncmFwaBgCIAEoCRIQCghtZWFzdXJlcxgDIAMoCSJSChRNZWFzdXJlR3JhcGhSZXNwb25zZRIpCghtZWFzdXJlcxgBIAMoCzIXLmdvc3NpcC52MS5HcmFwaE1lYXN1cmUSDwoHcmVtYXJrcxgCIAMoCSJaCgxHcmFwaE1lYXN1cmUSDAoEbmFtZRgBIAEoCRIPCgdtZWFuaW5nGAIgASgJEhIKBXZhbHVlGAMgASgBSACIAQESDQoFZXJyb3IYBCABKAFCCAoGX3ZhbHVlIkcKElJlYWRIaXN0b3J5UmVxdWVzdBIiCgVwbGFjZRgBIAEoCzITLmdvc3NpcC52MS5SdW5QbGFjZRINCgVleGFjdBgCIAEoCCI7ChNSZWFkSGlzdG9yeVJlc3BvbnNlEiQKBHBhcnQYASABKAsyFi5nb3NzaXAudjEuSGlzdG9yeVBhcnQiXwoLSGlzdG9yeVBhcnQSLgoJYmVnaW5uaW5nGAEgASgLMhsuZ29zc2lwLnYxLkhpc3RvcnlCZWdpbm5pbmcSIAoGcm91bmRzGAIgAygLMhAuZ29zc2lwLnYxLlJvdW5kIuUBChBIaXN0b3J5QmVnaW5uaW5nEiIKBXBsYWNlGAEgASgLMhMuZ29zc2lwLnYxLlJ1blBsYWNlEg0KBW5vZGVzGAIgASgNEicKCWFnZ3JlZ2F0ZRgDIAEoDjIULmdvc3NpcC52MS5BZ2dyZWdhdGUSDgoGbGV2ZWxzGAQgAygBEg0KBWxlYXN0GAUgASgBEhAKCGdyZWF0ZXN0GAYgASgBEg0KBWZpbmFsGAcgASgBEhcKCmxhc3Rfcm91bmQYCCABKA1IAIgBARINCgVleGFjdBgJIAEoCEINCgtfbGFzdF9yb3VuZCKJAQoFUm91bmQSDQoFcm91bmQYASABKA0SDwoHY2hhbmdlZBgCIAMoDRIOCgZsZXZlbHMYAyADKA0SDQoFc3RlcHMYBCABKAwSDgoGdmFsdWVzGAUgAygBEg8KB2hvbGRpbmcYBiABKA0SEAoIZGlzdGluY3QYByABKA0SDgoGc3ByZWFkGAggASgBIkUKEEdldFZhbHVlc1JlcXVlc3QSIgoFcGxhY2UYASABKAsyEy5nb3NzaXAudjEuUnVuUGxhY2USDQoFcm91bmQYAiABKA0iIwoRR2V0VmFsdWVzUmVzcG9uc2USDgoGdmFsdWVzGAEgAygBIkgKE0dldEV4Y2hhbmdlc1JlcXVlc3QSIgoFcGxhY2UYASABKAsyEy5nb3NzaXAudjEuUnVuUGxhY2USDQoFcm91bmQYAiABKA0iogEKFEdldEV4Y2hhbmdlc1Jlc3BvbnNlEhIKCmluaXRpYXRvcnMYASADKA0SEAoIcGFydG5lcnMYAiADKA0SGQoRaW5pdGlhdG9yc19iZWZvcmUYAyADKAESFwoPcGFydG5lcnNfYmVmb3JlGAQgAygBEhgKEGluaXRpYXRvcnNfYWZ0ZXIYBSADKAESFgoOcGFydG5lcnNfYWZ0ZXIYBiADKAEiUQoOR2V0Tm9kZVJlcXVlc3QSIgoFcGxhY2UYASABKAsyEy5nb3NzaXAudjEuUnVuUGxhY2USDAoEbm9kZRgCIAEoDRINCgVyb3VuZBgDIAEoDSLPAQoPR2V0Tm9kZVJlc3BvbnNlEgwKBG5vZGUYASABKA0SDAoEbmFtZRgCIAEoCRIOCgZ2YWx1ZXMYAyADKAESFgoOcGFydGljaXBhdGlvbnMYBCABKA0SJgoJbmVpZ2hib3JzGAUgAygLMhMuZ29zc2lwLnYxLk5laWdoYm9yEiQKCG1lZXRpbmdzGAYgAygLMhIuZ29zc2lwLnYxLk1lZXRpbmcSKgoGY2hvaWNlGAcgASgLMhouZ29zc2lwLnYxLkV4cGxhaW5SZXNwb25zZSJeCgdNZWV0aW5nEgwKBG5vZGUYASABKA0SDAoEbmFtZRgCIAEoCRIRCglpbml0aWF0ZWQYAyABKA0SEAoIYW5zd2VyZWQYBCABKA0SEgoKbGFzdF9yb3VuZBgFIAEoDSIXChVMaXN0U3RyYXRlZ2llc1JlcXVlc3QiXAoWTGlzdFN0cmF0ZWdpZXNSZXNwb25zZRItCgpzdHJhdGVnaWVzGAEgAygLMhkuZ29zc2lwLnYxLlN0cmF0ZWd5Q2hvaWNlEhMKC3NwZWNfc2NoZW1hGAIgASgJInwKDlN0cmF0ZWd5Q2hvaWNlEgwKBG5hbWUYASABKAkSDwoHc3VtbWFyeRgCIAEoCRINCgVrbm93cxgDIAEoCRIZChFwYXJhbWV0ZXJzX3NjaGVtYRgEIAEoCRIhCgZtZW1vcnkYBSABKA4yES5nb3NzaXAudjEuTWVtb3J5IpEBChdTdGFydFNpbXVsYXRpb25zUmVxdWVzdBIkCgVmaWxlcxgBIAMoCzIVLmdvc3NpcC52MS5Tb3VyY2VGaWxlEhAKCGV4YW1wbGVzGAIgAygJEioKBmdyYXBocxgEIAMoCzIaLmdvc3NpcC52MS5HZXRHcmFwaFJlcXVlc3QSEgoKb25seV9jaGVjaxgDIAEoCCIrCgpTb3VyY2VGaWxlEgwKBG5hbWUYASABKAkSDwoHY29udGVudBgCIAEoDCJKChhTdGFydFNpbXVsYXRpb25zUmVzcG9uc2USHAoEam9icxgBIAMoCzIOLmdvc3NpcC52MS5Kb2ISEAoId2FybmluZ3MYAiADKAkiJQoXRm9sbG93U2ltdWxhdGlvblJlcXVlc3QSCgoCaWQYASABKAkiewoYRm9sbG93U2ltdWxhdGlvblJlc3BvbnNlEhsKA2pvYhgBIAEoCzIOLmdvc3NpcC52MS5Kb2ISHAoEcnVucxgCIAMoCzIOLmdvc3NpcC52MS5SdW4SJAoEcGFydBgDIAEoCzIWLmdvc3NpcC52MS5IaXN0b3J5UGFydCIlChdDYW5jZWxTaW11bGF0aW9uUmVxdWVzdBIKCgJpZBgBIAEoCSIaChhDYW5jZWxTaW11bGF0aW9uUmVzcG9uc2UiEwoRV2F0Y2hIb3N0c1JlcXVlc3QidAoSV2F0Y2hIb3N0c1Jlc3BvbnNlEiYKBWdyYXBoGAEgASgLMhcuZ29zc2lwLnYxLkdyYXBoUGljdHVyZRIkCgRwYXJ0GAIgASgLMhYuZ29zc2lwLnYxLkhpc3RvcnlQYXJ0EhAKCHByb2JsZW1zGAMgAygJIkIKB1Byb2JsZW0SDAoEZmlsZRgBIAEoCRIMCgRsaW5lGAIgASgNEg0KBWZpZWxkGAMgASgJEgwKBHRleHQYBCABKAkqsgEKCEpvYlN0YXRlEhkKFUpPQl9TVEFURV9VTlNQRUNJRklFRBAAEhUKEUpPQl9TVEFURV9XQUlUSU5HEAESFwoTSk9CX1NUQVRFX01FQVNVUklORxACEhUKEUpPQl9TVEFURV9QTEFZSU5HEAMSFgoSSk9CX1NUQVRFX0ZJTklTSEVEEAQSFAoQSk9CX1NUQVRFX0ZBSUxFRBAFEhYKEkpPQl9TVEFURV9DQU5DRUxFRBAGMpIMChFTaW11bGF0aW9uU2VydmljZRJGCglHZXRTZXJ2ZXISGy5nb3NzaXAudjEuR2V0U2VydmVyUmVxdWVzdBocLmdvc3NpcC52MS5HZXRTZXJ2ZXJSZXNwb25zZRJOCgtXYXRjaFNlcnZlchIdLmdvc3NpcC52MS5XYXRjaFNlcnZlclJlcXVlc3QaHi5nb3NzaXAudjEuV2F0Y2hTZXJ2ZXJSZXNwb25zZTABElgKD0xpc3RTaW11bGF0aW9ucxIhLmdvc3NpcC52MS5MaXN0U2ltdWxhdGlvbnNSZXF1ZXN0GiIuZ29zc2lwLnYxLkxpc3RTaW11bGF0aW9uc1Jlc3BvbnNlElIKDUdldFNpbXVsYXRpb24SHy5nb3NzaXAudjEuR2V0U2ltdWxhdGlvblJlcXVlc3QaIC5nb3NzaXAudjEuR2V0U2ltdWxhdGlvblJlc3BvbnNlEkMKCExpc3RSdW5zEhouZ29zc2lwLnYxLkxpc3RSdW5zUmVxdWVzdBobLmdvc3NpcC52MS5MaXN0UnVuc1Jlc3BvbnNlEmEKEkNvbXBhcmVTaW11bGF0aW9ucxIkLmdvc3NpcC52MS5Db21wYXJlU2ltdWxhdGlvbnNSZXF1ZXN0GiUuZ29zc2lwLnYxLkNvbXBhcmVTaW11bGF0aW9uc1Jlc3BvbnNlEkYKCUdldFJlcG9ydBIbLmdvc3NpcC52MS5HZXRSZXBvcnRSZXF1ZXN0GhwuZ29zc2lwLnYxLkdldFJlcG9ydFJlc3BvbnNlEkMKCEdldEdyYXBoEhouZ29zc2lwLnYxLkdldEdyYXBoUmVxdWVzdBobLmdvc3NpcC52MS5HZXRHcmFwaFJlc3BvbnNlEkkKCkdldE1lYXN1cmUSHC5nb3NzaXAudjEuR2V0TWVhc3VyZVJlcXVlc3QaHS5nb3NzaXAudjEuR2V0TWVhc3VyZVJlc3BvbnNlEk8KDE1lYXN1cmVHcmFwaBIeLmdvc3NpcC52MS5NZWFzdXJlR3JhcGhSZXF1ZXN0Gh8uZ29zc2lwLnYxLk1lYXN1cmVHcmFwaFJlc3BvbnNlEk4KC1JlYWRIaXN0b3J5Eh0uZ29zc2lwLnYxLlJlYWRIaXN0b3J5UmVxdWVzdBoeLmdvc3NpcC52MS5SZWFkSGlzdG9yeVJlc3BvbnNlMAESRgoJR2V0VmFsdWVzEhsuZ29zc2lwLnYxLkdldFZhbHVlc1JlcXVlc3QaHC5nb3NzaXAudjEuR2V0VmFsdWVzUmVzcG9uc2USTwoMR2V0RXhjaGFuZ2VzEh4uZ29zc2lwLnYxLkdldEV4Y2hhbmdlc1JlcXVlc3QaHy5nb3NzaXAudjEuR2V0RXhjaGFuZ2VzUmVzcG9uc2USQAoHR2V0Tm9kZRIZLmdvc3NpcC52MS5HZXROb2RlUmVxdWVzdBoaLmdvc3NpcC52MS5HZXROb2RlUmVzcG9uc2USVQoOTGlzdFN0cmF0ZWdpZXMSIC5nb3NzaXAudjEuTGlzdFN0cmF0ZWdpZXNSZXF1ZXN0GiEuZ29zc2lwLnYxLkxpc3RTdHJhdGVnaWVzUmVzcG9uc2USWwoQU3RhcnRTaW11bGF0aW9ucxIiLmdvc3NpcC52MS5TdGFydFNpbXVsYXRpb25zUmVxdWVzdBojLmdvc3NpcC52MS5TdGFydFNpbXVsYXRpb25zUmVzcG9uc2USXQoQRm9sbG93U2ltdWxhdGlvbhIiLmdvc3NpcC52MS5Gb2xsb3dTaW11bGF0aW9uUmVxdWVzdBojLmdvc3NpcC52MS5Gb2xsb3dTaW11bGF0aW9uUmVzcG9uc2UwARJbChBDYW5jZWxTaW11bGF0aW9uEiIuZ29zc2lwLnYxLkNhbmNlbFNpbXVsYXRpb25SZXF1ZXN0GiMuZ29zc2lwLnYxLkNhbmNlbFNpbXVsYXRpb25SZXNwb25zZRJLCgpXYXRjaEhvc3RzEhwuZ29zc2lwLnYxLldhdGNoSG9zdHNSZXF1ZXN0Gh0uZ29zc2lwLnYxLldhdGNoSG9zdHNSZXNwb25zZTABYgZwcm90bzM", [file_gossip_v1_host]);
+  fileDesc("Chpnb3NzaXAvdjEvc2ltdWxhdGlvbi5wcm90bxIJZ29zc2lwLnYxIhIKEEdldFNlcnZlclJlcXVlc3QiygEKEUdldFNlcnZlclJlc3BvbnNlEg8KB3ZlcnNpb24YASABKAkSDwoHc3RvcmFnZRgCIAEoCRIRCgltYXlfc3RhcnQYAyABKAgSEwoLbmVlZHNfdG9rZW4YBCABKAgSIQoGbGltaXRzGAUgASgLMhEuZ29zc2lwLnYxLkxpbWl0cxIkCghleGFtcGxlcxgGIAMoCzISLmdvc3NpcC52MS5FeGFtcGxlEg0KBWhvc3RzGAcgAygJEhMKC2hhc19yZXBvcnRzGAggASgIIkcKBkxpbWl0cxINCgVub2RlcxgBIAEoDRIMCgRydW5zGAIgASgNEg8KB2F0X29uY2UYAyABKA0SDwoHd2FpdGluZxgEIAEoDSKBAQoHRXhhbXBsZRIMCgRuYW1lGAEgASgJEg0KBXRpdGxlGAIgASgJEg8KB3N1bW1hcnkYAyABKAkSDQoFbm9kZXMYBCABKA0SDQoFZWRnZXMYBSABKA0SKgoLc2ltdWxhdGlvbnMYBiADKAsyFS5nb3NzaXAudjEuU291cmNlRmlsZSIUChJXYXRjaFNlcnZlclJlcXVlc3QiMwoTV2F0Y2hTZXJ2ZXJSZXNwb25zZRIcCgRqb2JzGAEgAygLMg4uZ29zc2lwLnYxLkpvYiK3AQoDSm9iEgoKAmlkGAEgASgJEgwKBG5hbWUYAiABKAkSDgoGZm9sZGVyGAMgASgJEhEKCWFsZ29yaXRobRgEIAEoCRIOCgZncmFwaHMYBSADKAkSIgoFc3RhdGUYBiABKA4yEy5nb3NzaXAudjEuSm9iU3RhdGUSDgoGYmVmb3JlGAcgASgNEhAKCGZpbmlzaGVkGAggASgNEgwKBHJ1bnMYCSABKA0SDwoHcHJvYmxlbRgKIAEoCSI/ChZMaXN0U2ltdWxhdGlvbnNSZXF1ZXN0EhEKCXBhZ2Vfc2l6ZRgBIAEoDRISCgpwYWdlX3Rva2VuGAIgASgJInAKF0xpc3RTaW11bGF0aW9uc1Jlc3BvbnNlEioKC3NpbXVsYXRpb25zGAEgAygLMhUuZ29zc2lwLnYxLlNpbXVsYXRpb24SFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhAKCHByb2JsZW1zGAMgAygJIv4CCgpTaW11bGF0aW9uEg4KBmZvbGRlchgBIAEoCRIMCgRuYW1lGAIgASgJEgoKAmlkGAMgASgJEhEKCWFsZ29yaXRobRgEIAEoCRIRCgRzZWVkGAUgASgESACIAQESEQoJdGltZXN0YW1wGAYgASgJEg4KBmdyYXBocxgHIAMoCRIQCghmaW5pc2hlZBgIIAEoDRIRCgRydW5zGAkgASgNSAGIAQESFAoMaGFzX21hbmlmZXN0GAogASgIEicKCWFnZ3JlZ2F0ZRgLIAEoDjIULmdvc3NpcC52MS5BZ2dyZWdhdGUSJQoIc2NoZWR1bGUYDCABKA4yEy5nb3NzaXAudjEuU2NoZWR1bGUSMQoGZmllbGRzGA0gAygLMiEuZ29zc2lwLnYxLlNpbXVsYXRpb24uRmllbGRzRW50cnkaLQoLRmllbGRzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4AUIHCgVfc2VlZEIHCgVfcnVucyImChRHZXRTaW11bGF0aW9uUmVxdWVzdBIOCgZmb2xkZXIYASABKAki7gEKFUdldFNpbXVsYXRpb25SZXNwb25zZRIpCgpzaW11bGF0aW9uGAEgASgLMhUuZ29zc2lwLnYxLlNpbXVsYXRpb24SEAoIbWFuaWZlc3QYAiABKAkSJwoGZ3JhcGhzGAMgAygLMhcuZ29zc2lwLnYxLkdyYXBoU3VtbWFyeRIoCgpleGVjdXRpb25zGAQgAygLMhQuZ29zc2lwLnYxLkV4ZWN1dGlvbhIlCglzdW1tYXJpZXMYBSADKAsyEi5nb3NzaXAudjEuU3VtbWFyeRIPCgdjb2x1bW5zGAYgAygJEg0KBWN1cnZlGAcgAygCIkoKDEdyYXBoU3VtbWFyeRIMCgRuYW1lGAEgASgJEg0KBW5vZGVzGAIgASgNEg0KBWVkZ2VzGAMgASgNEg4KBnNoYTI1NhgEIAEoCSIyCglFeGVjdXRpb24SEQoJZXhlY3V0aW9uGAEgASgNEhIKCnBhcmFtZXRlcnMYAiABKAki5AIKB1N1bW1hcnkSDQoFZ3JhcGgYASABKAkSEQoJZXhlY3V0aW9uGAIgASgNEgwKBHJ1bnMYAyABKA0SEQoJY29udmVyZ2VkGAQgASgNEhEKBG1lYW4YBSABKAFIAIgBARIlCghpbnRlcnZhbBgGIAEoCzITLmdvc3NpcC52MS5JbnRlcnZhbBITCgZtZWRpYW4YByABKAFIAYgBARIQCgN0OTkYCCABKAFIAogBARIVCghtYXhfbG9hZBgJIAEoAUgDiAEBEg0KBWNlbGxzGAogAygJEhUKCG1lc3NhZ2VzGAsgASgBSASIAQESJgoFcnVtb3IYDCABKAsyFy5nb3NzaXAudjEuUnVtb3JTdW1tYXJ5EhEKBHRpbWUYDSABKAFIBYgBAUIHCgVfbWVhbkIJCgdfbWVkaWFuQgYKBF90OTlCCwoJX21heF9sb2FkQgsKCV9tZXNzYWdlc0IHCgVfdGltZSJnCgxSdW1vclN1bW1hcnkSDwoHcmVzaWR1ZRgBIAEoARIlCghpbnRlcnZhbBgCIAEoCzITLmdvc3NpcC52MS5JbnRlcnZhbBIPCgd0cmFmZmljGAMgASgBEg4KBnRfbGFzdBgEIAEoASIlCghJbnRlcnZhbBILCgNsb3cYASABKAESDAoEaGlnaBgCIAEoASJJCghSdW5QbGFjZRIOCgZmb2xkZXIYASABKAkSDQoFZ3JhcGgYAiABKAkSEQoJZXhlY3V0aW9uGAMgASgNEgsKA3J1bhgEIAEoDSJqCg9MaXN0UnVuc1JlcXVlc3QSDgoGZm9sZGVyGAEgASgJEg0KBWdyYXBoGAIgASgJEhEKCWV4ZWN1dGlvbhgDIAEoDRIRCglwYWdlX3NpemUYBCABKA0SEgoKcGFnZV90b2tlbhgFIAEoCSJJChBMaXN0UnVuc1Jlc3BvbnNlEhwKBHJ1bnMYASADKAsyDi5nb3NzaXAudjEuUnVuEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSLjBQoDUnVuEg0KBWdyYXBoGAEgASgJEhEKCWV4ZWN1dGlvbhgCIAEoDRILCgNydW4YAyABKA0SDgoGcm91bmRzGAQgASgNEhEKCWNvbnZlcmdlZBgFIAEoCBISCgV2YWx1ZRgGIAEoAUgAiAEBEhYKCWV4Y2hhbmdlcxgHIAEoBEgBiAEBEhMKBnVzZWZ1bBgIIAEoBEgCiAEBEhAKA3Q1MBgJIAEoDUgDiAEBEhAKA3Q5MBgKIAEoDUgEiAEBEhAKA3Q5ORgLIAEoDUgFiAEBEhUKCG1heF9sb2FkGAwgASgBSAaIAQESFQoIbWVzc2FnZXMYDSABKARIB4gBARIUCgdyZXNpZHVlGA4gASgBSAiIAQESFAoHdHJhZmZpYxgPIAEoAUgJiAEBEhMKBnRfbGFzdBgQIAEoDUgKiAEBEhMKBnRpbWU1MBgRIAEoAUgLiAEBEhMKBnRpbWU5MBgSIAEoAUgMiAEBEhMKBnRpbWU5ORgTIAEoAUgNiAEBEhQKB3RpbWUxMDAYFCABKAFIDogBARIRCgRsb3N0GBUgASgESA+IAQESFAoHcmVhY2hlZBgWIAEoAUgQiAEBEhMKBnN1bV91cBgXIAEoAUgRiAEBEhUKCHN1bV9kb3duGBggASgBSBKIAQESGAoLc3VtX21pc3NpbmcYGSABKAFIE4gBAUIICgZfdmFsdWVCDAoKX2V4Y2hhbmdlc0IJCgdfdXNlZnVsQgYKBF90NTBCBgoEX3Q5MEIGCgRfdDk5QgsKCV9tYXhfbG9hZEILCglfbWVzc2FnZXNCCgoIX3Jlc2lkdWVCCgoIX3RyYWZmaWNCCQoHX3RfbGFzdEIJCgdfdGltZTUwQgkKB190aW1lOTBCCQoHX3RpbWU5OUIKCghfdGltZTEwMEIHCgVfbG9zdEIKCghfcmVhY2hlZEIJCgdfc3VtX3VwQgsKCV9zdW1fZG93bkIOCgxfc3VtX21pc3NpbmciWQoZQ29tcGFyZVNpbXVsYXRpb25zUmVxdWVzdBIqCgtjb250ZXN0YW50cxgBIAMoCzIVLmdvc3NpcC52MS5Db250ZXN0YW50EhAKCGJhc2VsaW5lGAIgASgNIj4KCkNvbnRlc3RhbnQSDgoGZm9sZGVyGAEgASgJEg0KBWdyYXBoGAIgASgJEhEKCWV4ZWN1dGlvbhgDIAEoDSKLAQoaQ29tcGFyZVNpbXVsYXRpb25zUmVzcG9uc2USKAoLY29udGVzdGFudHMYASADKAsyEy5nb3NzaXAudjEuQ29tcGFyZWQSEAoIYmFzZWxpbmUYAiABKA0SDgoGYW5zd2VyGAMgAygJEhAKCHByb2JsZW1zGAQgAygJEg8KB2NhcHRpb24YBSADKAki3AMKCENvbXBhcmVkEikKCmNvbnRlc3RhbnQYASABKAsyFS5nb3NzaXAudjEuQ29udGVzdGFudBIMCgRuYW1lGAIgASgJEhEKCWFsZ29yaXRobRgDIAEoCRISCgpwYXJhbWV0ZXJzGAQgASgJEhEKBHNlZWQYBSABKARIAIgBARIOCgZyb3VuZHMYBiADKA0SEQoJY29udmVyZ2VkGAcgAygIEiMKB3N1bW1hcnkYCCABKAsyEi5nb3NzaXAudjEuU3VtbWFyeRIRCglxdWFydGlsZXMYCSADKAESJAoIc3BlZWRfdXAYCiABKAsyEi5nb3NzaXAudjEuU3BlZWRVcBIQCgh1bnBhaXJlZBgLIAEoCRIMCgRydW5zGAwgAygNEhQKDGZ1cnRoZXJfcnVucxgNIAEoCRIvCgZmaWVsZHMYDiADKAsyHy5nb3NzaXAudjEuQ29tcGFyZWQuRmllbGRzRW50cnkSHwoFcmFua3MYDyABKAsyEC5nb3NzaXAudjEuUmFua3MSDQoFcGxhY2UYECABKA0SDQoFa25vd3MYESABKAkaLQoLRmllbGRzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4AUIHCgVfc2VlZCIkCgVSYW5rcxINCgVmaXJzdBgBIAEoDRIMCgRsYXN0GAIgASgNInwKB1NwZWVkVXASDQoFcmF0aW8YASABKAESJQoIaW50ZXJ2YWwYAiABKAsyEy5nb3NzaXAudjEuSW50ZXJ2YWwSGAoLcHJvYmFiaWxpdHkYAyABKAFIAIgBARIRCglzYW1lX3J1bnMYBCABKAhCDgoMX3Byb2JhYmlsaXR5IlAKEEdldFJlcG9ydFJlcXVlc3QSKgoLY29udGVzdGFudHMYASADKAsyFS5nb3NzaXAudjEuQ29udGVzdGFudBIQCghiYXNlbGluZRgCIAEoDSJLChFHZXRSZXBvcnRSZXNwb25zZRIMCgRodG1sGAEgASgJEigKB2ZpZ3VyZXMYAiADKAsyFy5nb3NzaXAudjEuUmVwb3J0RmlndXJlIkwKDFJlcG9ydEZpZ3VyZRINCgV0aXRsZRgBIAEoCRIPCgdjYXB0aW9uGAIgASgJEgwKBHdpZGUYAyABKAkSDgoGbmFycm93GAQgASgJIkgKD0dldEdyYXBoUmVxdWVzdBIOCgZmb2xkZXIYASABKAkSDQoFZ3JhcGgYAiABKAkSFgoOd2l0aG91dF9sYXlvdXQYAyABKAgiOgoQR2V0R3JhcGhSZXNwb25zZRImCgVncmFwaBgBIAEoCzIXLmdvc3NpcC52MS5HcmFwaFBpY3R1cmUieAoMR3JhcGhQaWN0dXJlEgwKBG5hbWUYASABKAkSDQoFbmFtZXMYAiADKAkSDwoHc291cmNlcxgDIAMoDRIPCgd0YXJnZXRzGAQgAygNEgkKAXgYBSADKAISCQoBeRgGIAMoAhITCgtjb21tdW5pdGllcxgHIAMoDSJDChFHZXRNZWFzdXJlUmVxdWVzdBIOCgZmb2xkZXIYASABKAkSDQoFZ3JhcGgYAiABKAkSDwoHbWVhc3VyZRgDIAEoCSIkChJHZXRNZWFzdXJlUmVzcG9uc2USDgoGdmFsdWVzGAEgAygBIkYKE01lYXN1cmVHcmFwaFJlcXVlc3QSDgoGZm9sZGVyGAEgASgJEg0KBWdyYXBoGAIgASgJEhAKCG1lYXN1cmVzGAMgAygJIlIKFE1lYXN1cmVHcmFwaFJlc3BvbnNlEikKCG1lYXN1cmVzGAEgAygLMhcuZ29zc2lwLnYxLkdyYXBoTWVhc3VyZRIPCgdyZW1hcmtzGAIgAygJIloKDEdyYXBoTWVhc3VyZRIMCgRuYW1lGAEgASgJEg8KB21lYW5pbmcYAiABKAkSEgoFdmFsdWUYAyABKAFIAIgBARINCgVlcnJvchgEIAEoAUIICgZfdmFsdWUiRwoSUmVhZEhpc3RvcnlSZXF1ZXN0EiIKBXBsYWNlGAEgASgLMhMuZ29zc2lwLnYxLlJ1blBsYWNlEg0KBWV4YWN0GAIgASgIIjsKE1JlYWRIaXN0b3J5UmVzcG9uc2USJAoEcGFydBgBIAEoCzIWLmdvc3NpcC52MS5IaXN0b3J5UGFydCJfCgtIaXN0b3J5UGFydBIuCgliZWdpbm5pbmcYASABKAsyGy5nb3NzaXAudjEuSGlzdG9yeUJlZ2lubmluZxIgCgZyb3VuZHMYAiADKAsyEC5nb3NzaXAudjEuUm91bmQi5QEKEEhpc3RvcnlCZWdpbm5pbmcSIgoFcGxhY2UYASABKAsyEy5nb3NzaXAudjEuUnVuUGxhY2USDQoFbm9kZXMYAiABKA0SJwoJYWdncmVnYXRlGAMgASgOMhQuZ29zc2lwLnYxLkFnZ3JlZ2F0ZRIOCgZsZXZlbHMYBCADKAESDQoFbGVhc3QYBSABKAESEAoIZ3JlYXRlc3QYBiABKAESDQoFZmluYWwYByABKAESFwoKbGFzdF9yb3VuZBgIIAEoDUgAiAEBEg0KBWV4YWN0GAkgASgIQg0KC19sYXN0X3JvdW5kIrUBCgVSb3VuZBINCgVyb3VuZBgBIAEoDRIPCgdjaGFuZ2VkGAIgAygNEg4KBmxldmVscxgDIAMoDRINCgVzdGVwcxgEIAEoDBIOCgZ2YWx1ZXMYBSADKAESDwoHaG9sZGluZxgGIAEoDRIQCghkaXN0aW5jdBgHIAEoDRIOCgZzcHJlYWQYCCABKAESKgoIYWZmZWN0ZWQYCSABKAsyGC5nb3NzaXAudjEuQWZmZWN0ZWROb2RlcyJBCg1BZmZlY3RlZE5vZGVzEgwKBGRvd24YASABKAwSDwoHY3V0X29mZhgCIAEoDBIRCglyZXN0YXJ0ZWQYAyABKAwiRQoQR2V0VmFsdWVzUmVxdWVzdBIiCgVwbGFjZRgBIAEoCzITLmdvc3NpcC52MS5SdW5QbGFjZRINCgVyb3VuZBgCIAEoDSIjChFHZXRWYWx1ZXNSZXNwb25zZRIOCgZ2YWx1ZXMYASADKAEiSAoTR2V0RXhjaGFuZ2VzUmVxdWVzdBIiCgVwbGFjZRgBIAEoCzITLmdvc3NpcC52MS5SdW5QbGFjZRINCgVyb3VuZBgCIAEoDSLCAQoUR2V0RXhjaGFuZ2VzUmVzcG9uc2USEgoKaW5pdGlhdG9ycxgBIAMoDRIQCghwYXJ0bmVycxgCIAMoDRIZChFpbml0aWF0b3JzX2JlZm9yZRgDIAMoARIXCg9wYXJ0bmVyc19iZWZvcmUYBCADKAESGAoQaW5pdGlhdG9yc19hZnRlchgFIAMoARIWCg5wYXJ0bmVyc19hZnRlchgGIAMoARIeCgVmYXRlcxgHIAMoDjIPLmdvc3NpcC52MS5GYXRlIlEKDkdldE5vZGVSZXF1ZXN0EiIKBXBsYWNlGAEgASgLMhMuZ29zc2lwLnYxLlJ1blBsYWNlEgwKBG5vZGUYAiABKA0SDQoFcm91bmQYAyABKA0izwEKD0dldE5vZGVSZXNwb25zZRIMCgRub2RlGAEgASgNEgwKBG5hbWUYAiABKAkSDgoGdmFsdWVzGAMgAygBEhYKDnBhcnRpY2lwYXRpb25zGAQgASgNEiYKCW5laWdoYm9ycxgFIAMoCzITLmdvc3NpcC52MS5OZWlnaGJvchIkCghtZWV0aW5ncxgGIAMoCzISLmdvc3NpcC52MS5NZWV0aW5nEioKBmNob2ljZRgHIAEoCzIaLmdvc3NpcC52MS5FeHBsYWluUmVzcG9uc2UiXgoHTWVldGluZxIMCgRub2RlGAEgASgNEgwKBG5hbWUYAiABKAkSEQoJaW5pdGlhdGVkGAMgASgNEhAKCGFuc3dlcmVkGAQgASgNEhIKCmxhc3Rfcm91bmQYBSABKA0iFwoVTGlzdFN0cmF0ZWdpZXNSZXF1ZXN0IlwKFkxpc3RTdHJhdGVnaWVzUmVzcG9uc2USLQoKc3RyYXRlZ2llcxgBIAMoCzIZLmdvc3NpcC52MS5TdHJhdGVneUNob2ljZRITCgtzcGVjX3NjaGVtYRgCIAEoCSJ8Cg5TdHJhdGVneUNob2ljZRIMCgRuYW1lGAEgASgJEg8KB3N1bW1hcnkYAiABKAkSDQoFa25vd3MYAyABKAkSGQoRcGFyYW1ldGVyc19zY2hlbWEYBCABKAkSIQoGbWVtb3J5GAUgASgOMhEuZ29zc2lwLnYxLk1lbW9yeSJcChNQcmV2aWV3R3JhcGhSZXF1ZXN0EiQKBWZpbGVzGAEgAygLMhUuZ29zc2lwLnYxLlNvdXJjZUZpbGUSEAoIZXhhbXBsZXMYAiADKAkSDQoFZ3JhcGgYAyABKAkiegoUUHJldmlld0dyYXBoUmVzcG9uc2USJgoFZ3JhcGgYASABKAsyFy5nb3NzaXAudjEuR3JhcGhQaWN0dXJlEikKCG1lYXN1cmVzGAIgAygLMhcuZ29zc2lwLnYxLkdyYXBoTWVhc3VyZRIPCgdyZW1hcmtzGAMgAygJIpEBChdTdGFydFNpbXVsYXRpb25zUmVxdWVzdBIkCgVmaWxlcxgBIAMoCzIVLmdvc3NpcC52MS5Tb3VyY2VGaWxlEhAKCGV4YW1wbGVzGAIgAygJEioKBmdyYXBocxgEIAMoCzIaLmdvc3NpcC52MS5HZXRHcmFwaFJlcXVlc3QSEgoKb25seV9jaGVjaxgDIAEoCCIrCgpTb3VyY2VGaWxlEgwKBG5hbWUYASABKAkSDwoHY29udGVudBgCIAEoDCJKChhTdGFydFNpbXVsYXRpb25zUmVzcG9uc2USHAoEam9icxgBIAMoCzIOLmdvc3NpcC52MS5Kb2ISEAoId2FybmluZ3MYAiADKAkiJQoXRm9sbG93U2ltdWxhdGlvblJlcXVlc3QSCgoCaWQYASABKAkiewoYRm9sbG93U2ltdWxhdGlvblJlc3BvbnNlEhsKA2pvYhgBIAEoCzIOLmdvc3NpcC52MS5Kb2ISHAoEcnVucxgCIAMoCzIOLmdvc3NpcC52MS5SdW4SJAoEcGFydBgDIAEoCzIWLmdvc3NpcC52MS5IaXN0b3J5UGFydCIlChdDYW5jZWxTaW11bGF0aW9uUmVxdWVzdBIKCgJpZBgBIAEoCSIaChhDYW5jZWxTaW11bGF0aW9uUmVzcG9uc2UiEwoRV2F0Y2hIb3N0c1JlcXVlc3QidAoSV2F0Y2hIb3N0c1Jlc3BvbnNlEiYKBWdyYXBoGAEgASgLMhcuZ29zc2lwLnYxLkdyYXBoUGljdHVyZRIkCgRwYXJ0GAIgASgLMhYuZ29zc2lwLnYxLkhpc3RvcnlQYXJ0EhAKCHByb2JsZW1zGAMgAygJIkIKB1Byb2JsZW0SDAoEZmlsZRgBIAEoCRIMCgRsaW5lGAIgASgNEg0KBWZpZWxkGAMgASgJEgwKBHRleHQYBCABKAkqsgEKCEpvYlN0YXRlEhkKFUpPQl9TVEFURV9VTlNQRUNJRklFRBAAEhUKEUpPQl9TVEFURV9XQUlUSU5HEAESFwoTSk9CX1NUQVRFX01FQVNVUklORxACEhUKEUpPQl9TVEFURV9QTEFZSU5HEAMSFgoSSk9CX1NUQVRFX0ZJTklTSEVEEAQSFAoQSk9CX1NUQVRFX0ZBSUxFRBAFEhYKEkpPQl9TVEFURV9DQU5DRUxFRBAGMuMMChFTaW11bGF0aW9uU2VydmljZRJGCglHZXRTZXJ2ZXISGy5nb3NzaXAudjEuR2V0U2VydmVyUmVxdWVzdBocLmdvc3NpcC52MS5HZXRTZXJ2ZXJSZXNwb25zZRJOCgtXYXRjaFNlcnZlchIdLmdvc3NpcC52MS5XYXRjaFNlcnZlclJlcXVlc3QaHi5nb3NzaXAudjEuV2F0Y2hTZXJ2ZXJSZXNwb25zZTABElgKD0xpc3RTaW11bGF0aW9ucxIhLmdvc3NpcC52MS5MaXN0U2ltdWxhdGlvbnNSZXF1ZXN0GiIuZ29zc2lwLnYxLkxpc3RTaW11bGF0aW9uc1Jlc3BvbnNlElIKDUdldFNpbXVsYXRpb24SHy5nb3NzaXAudjEuR2V0U2ltdWxhdGlvblJlcXVlc3QaIC5nb3NzaXAudjEuR2V0U2ltdWxhdGlvblJlc3BvbnNlEkMKCExpc3RSdW5zEhouZ29zc2lwLnYxLkxpc3RSdW5zUmVxdWVzdBobLmdvc3NpcC52MS5MaXN0UnVuc1Jlc3BvbnNlEmEKEkNvbXBhcmVTaW11bGF0aW9ucxIkLmdvc3NpcC52MS5Db21wYXJlU2ltdWxhdGlvbnNSZXF1ZXN0GiUuZ29zc2lwLnYxLkNvbXBhcmVTaW11bGF0aW9uc1Jlc3BvbnNlEkYKCUdldFJlcG9ydBIbLmdvc3NpcC52MS5HZXRSZXBvcnRSZXF1ZXN0GhwuZ29zc2lwLnYxLkdldFJlcG9ydFJlc3BvbnNlEkMKCEdldEdyYXBoEhouZ29zc2lwLnYxLkdldEdyYXBoUmVxdWVzdBobLmdvc3NpcC52MS5HZXRHcmFwaFJlc3BvbnNlEkkKCkdldE1lYXN1cmUSHC5nb3NzaXAudjEuR2V0TWVhc3VyZVJlcXVlc3QaHS5nb3NzaXAudjEuR2V0TWVhc3VyZVJlc3BvbnNlEk8KDE1lYXN1cmVHcmFwaBIeLmdvc3NpcC52MS5NZWFzdXJlR3JhcGhSZXF1ZXN0Gh8uZ29zc2lwLnYxLk1lYXN1cmVHcmFwaFJlc3BvbnNlEk4KC1JlYWRIaXN0b3J5Eh0uZ29zc2lwLnYxLlJlYWRIaXN0b3J5UmVxdWVzdBoeLmdvc3NpcC52MS5SZWFkSGlzdG9yeVJlc3BvbnNlMAESRgoJR2V0VmFsdWVzEhsuZ29zc2lwLnYxLkdldFZhbHVlc1JlcXVlc3QaHC5nb3NzaXAudjEuR2V0VmFsdWVzUmVzcG9uc2USTwoMR2V0RXhjaGFuZ2VzEh4uZ29zc2lwLnYxLkdldEV4Y2hhbmdlc1JlcXVlc3QaHy5nb3NzaXAudjEuR2V0RXhjaGFuZ2VzUmVzcG9uc2USQAoHR2V0Tm9kZRIZLmdvc3NpcC52MS5HZXROb2RlUmVxdWVzdBoaLmdvc3NpcC52MS5HZXROb2RlUmVzcG9uc2USVQoOTGlzdFN0cmF0ZWdpZXMSIC5nb3NzaXAudjEuTGlzdFN0cmF0ZWdpZXNSZXF1ZXN0GiEuZ29zc2lwLnYxLkxpc3RTdHJhdGVnaWVzUmVzcG9uc2USTwoMUHJldmlld0dyYXBoEh4uZ29zc2lwLnYxLlByZXZpZXdHcmFwaFJlcXVlc3QaHy5nb3NzaXAudjEuUHJldmlld0dyYXBoUmVzcG9uc2USWwoQU3RhcnRTaW11bGF0aW9ucxIiLmdvc3NpcC52MS5TdGFydFNpbXVsYXRpb25zUmVxdWVzdBojLmdvc3NpcC52MS5TdGFydFNpbXVsYXRpb25zUmVzcG9uc2USXQoQRm9sbG93U2ltdWxhdGlvbhIiLmdvc3NpcC52MS5Gb2xsb3dTaW11bGF0aW9uUmVxdWVzdBojLmdvc3NpcC52MS5Gb2xsb3dTaW11bGF0aW9uUmVzcG9uc2UwARJbChBDYW5jZWxTaW11bGF0aW9uEiIuZ29zc2lwLnYxLkNhbmNlbFNpbXVsYXRpb25SZXF1ZXN0GiMuZ29zc2lwLnYxLkNhbmNlbFNpbXVsYXRpb25SZXNwb25zZRJLCgpXYXRjaEhvc3RzEhwuZ29zc2lwLnYxLldhdGNoSG9zdHNSZXF1ZXN0Gh0uZ29zc2lwLnYxLldhdGNoSG9zdHNSZXNwb25zZTABYgZwcm90bzM", [file_gossip_v1_host]);
 
 /**
  * @generated from message gossip.v1.GetServerRequest
@@ -499,6 +499,14 @@ export type GetSimulationResponse = Message<"gossip.v1.GetSimulationResponse"> &
    * @generated from field: repeated string columns = 6;
    */
   columns: string[];
+
+  /**
+   * How its first run spread: the share of nodes that hold the final value after each round, from the start. For mean,
+   * the share of the initial max - min that is gone. Long runs have 100 evenly spaced rounds. Empty if unknown.
+   *
+   * @generated from field: repeated float curve = 7;
+   */
+  curve: number[];
 };
 
 /**
@@ -637,6 +645,27 @@ export type Summary = Message<"gossip.v1.Summary"> & {
    * @generated from field: repeated string cells = 10;
    */
   cells: string[];
+
+  /**
+   * Mean number of messages; absent if unknown.
+   *
+   * @generated from field: optional double messages = 11;
+   */
+  messages?: number | undefined;
+
+  /**
+   * What a rumor reached; absent unless nodes can lose interest in it.
+   *
+   * @generated from field: gossip.v1.RumorSummary rumor = 12;
+   */
+  rumor?: RumorSummary | undefined;
+
+  /**
+   * With clocks, mean time until all nodes hold the final value, in rounds; absent if a run never reached this.
+   *
+   * @generated from field: optional double time = 13;
+   */
+  time?: number | undefined;
 };
 
 /**
@@ -645,6 +674,46 @@ export type Summary = Message<"gossip.v1.Summary"> & {
  */
 export const SummarySchema: GenMessage<Summary> = /*@__PURE__*/
   messageDesc(file_gossip_v1_simulation, 14);
+
+/**
+ * Means over runs with a rumor in which nodes can lose interest.
+ *
+ * @generated from message gossip.v1.RumorSummary
+ */
+export type RumorSummary = Message<"gossip.v1.RumorSummary"> & {
+  /**
+   * Share of the nodes that never got the rumor, with its 95 % confidence interval; absent below 5 runs.
+   *
+   * @generated from field: double residue = 1;
+   */
+  residue: number;
+
+  /**
+   * @generated from field: gossip.v1.Interval interval = 2;
+   */
+  interval?: Interval | undefined;
+
+  /**
+   * Messages with the rumor, per node.
+   *
+   * @generated from field: double traffic = 3;
+   */
+  traffic: number;
+
+  /**
+   * The last round in which a node got the rumor.
+   *
+   * @generated from field: double t_last = 4;
+   */
+  tLast: number;
+};
+
+/**
+ * Describes the message gossip.v1.RumorSummary.
+ * Use `create(RumorSummarySchema)` to create a new message.
+ */
+export const RumorSummarySchema: GenMessage<RumorSummary> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_simulation, 15);
 
 /**
  * @generated from message gossip.v1.Interval
@@ -666,7 +735,7 @@ export type Interval = Message<"gossip.v1.Interval"> & {
  * Use `create(IntervalSchema)` to create a new message.
  */
 export const IntervalSchema: GenMessage<Interval> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 15);
+  messageDesc(file_gossip_v1_simulation, 16);
 
 /**
  * Identifies one run.
@@ -702,7 +771,7 @@ export type RunPlace = Message<"gossip.v1.RunPlace"> & {
  * Use `create(RunPlaceSchema)` to create a new message.
  */
 export const RunPlaceSchema: GenMessage<RunPlace> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 16);
+  messageDesc(file_gossip_v1_simulation, 17);
 
 /**
  * @generated from message gossip.v1.ListRunsRequest
@@ -745,7 +814,7 @@ export type ListRunsRequest = Message<"gossip.v1.ListRunsRequest"> & {
  * Use `create(ListRunsRequestSchema)` to create a new message.
  */
 export const ListRunsRequestSchema: GenMessage<ListRunsRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 17);
+  messageDesc(file_gossip_v1_simulation, 18);
 
 /**
  * @generated from message gossip.v1.ListRunsResponse
@@ -767,7 +836,7 @@ export type ListRunsResponse = Message<"gossip.v1.ListRunsResponse"> & {
  * Use `create(ListRunsResponseSchema)` to create a new message.
  */
 export const ListRunsResponseSchema: GenMessage<ListRunsResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 18);
+  messageDesc(file_gossip_v1_simulation, 19);
 
 /**
  * A finished run: a line of runs.csv.
@@ -836,6 +905,81 @@ export type Run = Message<"gossip.v1.Run"> & {
    * @generated from field: optional double max_load = 12;
    */
   maxLoad?: number | undefined;
+
+  /**
+   * The following fields are absent if the simulation does not have them; see runs.csv.
+   *
+   * @generated from field: optional uint64 messages = 13;
+   */
+  messages?: bigint | undefined;
+
+  /**
+   * @generated from field: optional double residue = 14;
+   */
+  residue?: number | undefined;
+
+  /**
+   * @generated from field: optional double traffic = 15;
+   */
+  traffic?: number | undefined;
+
+  /**
+   * @generated from field: optional uint32 t_last = 16;
+   */
+  tLast?: number | undefined;
+
+  /**
+   * When 50, 90, 99 and 100 % of the nodes held the final value, in rounds. Absent times were never reached.
+   *
+   * @generated from field: optional double time50 = 17;
+   */
+  time50?: number | undefined;
+
+  /**
+   * @generated from field: optional double time90 = 18;
+   */
+  time90?: number | undefined;
+
+  /**
+   * @generated from field: optional double time99 = 19;
+   */
+  time99?: number | undefined;
+
+  /**
+   * @generated from field: optional double time100 = 20;
+   */
+  time100?: number | undefined;
+
+  /**
+   * Messages that simulated faults have lost.
+   *
+   * @generated from field: optional uint64 lost = 21;
+   */
+  lost?: bigint | undefined;
+
+  /**
+   * Share of the nodes that hold the final value at the end.
+   *
+   * @generated from field: optional double reached = 22;
+   */
+  reached?: number | undefined;
+
+  /**
+   * The parts of the sum of all start values: held by nodes that are up, held by nodes that are down, and missing.
+   *
+   * @generated from field: optional double sum_up = 23;
+   */
+  sumUp?: number | undefined;
+
+  /**
+   * @generated from field: optional double sum_down = 24;
+   */
+  sumDown?: number | undefined;
+
+  /**
+   * @generated from field: optional double sum_missing = 25;
+   */
+  sumMissing?: number | undefined;
 };
 
 /**
@@ -843,7 +987,7 @@ export type Run = Message<"gossip.v1.Run"> & {
  * Use `create(RunSchema)` to create a new message.
  */
 export const RunSchema: GenMessage<Run> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 19);
+  messageDesc(file_gossip_v1_simulation, 20);
 
 /**
  * @generated from message gossip.v1.CompareSimulationsRequest
@@ -869,7 +1013,7 @@ export type CompareSimulationsRequest = Message<"gossip.v1.CompareSimulationsReq
  * Use `create(CompareSimulationsRequestSchema)` to create a new message.
  */
 export const CompareSimulationsRequestSchema: GenMessage<CompareSimulationsRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 20);
+  messageDesc(file_gossip_v1_simulation, 21);
 
 /**
  * One execution of a simulation on one graph.
@@ -900,7 +1044,7 @@ export type Contestant = Message<"gossip.v1.Contestant"> & {
  * Use `create(ContestantSchema)` to create a new message.
  */
 export const ContestantSchema: GenMessage<Contestant> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 21);
+  messageDesc(file_gossip_v1_simulation, 22);
 
 /**
  * @generated from message gossip.v1.CompareSimulationsResponse
@@ -949,7 +1093,7 @@ export type CompareSimulationsResponse = Message<"gossip.v1.CompareSimulationsRe
  * Use `create(CompareSimulationsResponseSchema)` to create a new message.
  */
 export const CompareSimulationsResponseSchema: GenMessage<CompareSimulationsResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 22);
+  messageDesc(file_gossip_v1_simulation, 23);
 
 /**
  * @generated from message gossip.v1.Compared
@@ -1070,7 +1214,7 @@ export type Compared = Message<"gossip.v1.Compared"> & {
  * Use `create(ComparedSchema)` to create a new message.
  */
 export const ComparedSchema: GenMessage<Compared> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 23);
+  messageDesc(file_gossip_v1_simulation, 24);
 
 /**
  * @generated from message gossip.v1.Ranks
@@ -1092,7 +1236,7 @@ export type Ranks = Message<"gossip.v1.Ranks"> & {
  * Use `create(RanksSchema)` to create a new message.
  */
 export const RanksSchema: GenMessage<Ranks> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 24);
+  messageDesc(file_gossip_v1_simulation, 25);
 
 /**
  * Mean rounds of the baseline divided by mean rounds of the other; above 1, the other is faster.
@@ -1133,7 +1277,7 @@ export type SpeedUp = Message<"gossip.v1.SpeedUp"> & {
  * Use `create(SpeedUpSchema)` to create a new message.
  */
 export const SpeedUpSchema: GenMessage<SpeedUp> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 25);
+  messageDesc(file_gossip_v1_simulation, 26);
 
 /**
  * @generated from message gossip.v1.GetReportRequest
@@ -1157,7 +1301,7 @@ export type GetReportRequest = Message<"gossip.v1.GetReportRequest"> & {
  * Use `create(GetReportRequestSchema)` to create a new message.
  */
 export const GetReportRequestSchema: GenMessage<GetReportRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 26);
+  messageDesc(file_gossip_v1_simulation, 27);
 
 /**
  * @generated from message gossip.v1.GetReportResponse
@@ -1183,7 +1327,7 @@ export type GetReportResponse = Message<"gossip.v1.GetReportResponse"> & {
  * Use `create(GetReportResponseSchema)` to create a new message.
  */
 export const GetReportResponseSchema: GenMessage<GetReportResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 27);
+  messageDesc(file_gossip_v1_simulation, 28);
 
 /**
  * @generated from message gossip.v1.ReportFigure
@@ -1219,7 +1363,7 @@ export type ReportFigure = Message<"gossip.v1.ReportFigure"> & {
  * Use `create(ReportFigureSchema)` to create a new message.
  */
 export const ReportFigureSchema: GenMessage<ReportFigure> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 28);
+  messageDesc(file_gossip_v1_simulation, 29);
 
 /**
  * @generated from message gossip.v1.GetGraphRequest
@@ -1234,6 +1378,13 @@ export type GetGraphRequest = Message<"gossip.v1.GetGraphRequest"> & {
    * @generated from field: string graph = 2;
    */
   graph: string;
+
+  /**
+   * Omits positions and communities, which take seconds to compute for large graphs. The caller computes positions.
+   *
+   * @generated from field: bool without_layout = 3;
+   */
+  withoutLayout: boolean;
 };
 
 /**
@@ -1241,7 +1392,7 @@ export type GetGraphRequest = Message<"gossip.v1.GetGraphRequest"> & {
  * Use `create(GetGraphRequestSchema)` to create a new message.
  */
 export const GetGraphRequestSchema: GenMessage<GetGraphRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 29);
+  messageDesc(file_gossip_v1_simulation, 30);
 
 /**
  * @generated from message gossip.v1.GetGraphResponse
@@ -1258,7 +1409,7 @@ export type GetGraphResponse = Message<"gossip.v1.GetGraphResponse"> & {
  * Use `create(GetGraphResponseSchema)` to create a new message.
  */
 export const GetGraphResponseSchema: GenMessage<GetGraphResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 30);
+  messageDesc(file_gossip_v1_simulation, 31);
 
 /**
  * An undirected graph with positions for drawing. Nodes are counted from 0 in ascending order of their ids.
@@ -1315,7 +1466,7 @@ export type GraphPicture = Message<"gossip.v1.GraphPicture"> & {
  * Use `create(GraphPictureSchema)` to create a new message.
  */
 export const GraphPictureSchema: GenMessage<GraphPicture> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 31);
+  messageDesc(file_gossip_v1_simulation, 32);
 
 /**
  * @generated from message gossip.v1.GetMeasureRequest
@@ -1332,7 +1483,7 @@ export type GetMeasureRequest = Message<"gossip.v1.GetMeasureRequest"> & {
   graph: string;
 
   /**
-   * degree, betweenness, eigenvector or hubScore.
+   * degree, betweenness, eigenvector, hubScore or community.
    *
    * @generated from field: string measure = 3;
    */
@@ -1344,7 +1495,7 @@ export type GetMeasureRequest = Message<"gossip.v1.GetMeasureRequest"> & {
  * Use `create(GetMeasureRequestSchema)` to create a new message.
  */
 export const GetMeasureRequestSchema: GenMessage<GetMeasureRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 32);
+  messageDesc(file_gossip_v1_simulation, 33);
 
 /**
  * @generated from message gossip.v1.GetMeasureResponse
@@ -1361,7 +1512,7 @@ export type GetMeasureResponse = Message<"gossip.v1.GetMeasureResponse"> & {
  * Use `create(GetMeasureResponseSchema)` to create a new message.
  */
 export const GetMeasureResponseSchema: GenMessage<GetMeasureResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 33);
+  messageDesc(file_gossip_v1_simulation, 34);
 
 /**
  * @generated from message gossip.v1.MeasureGraphRequest
@@ -1390,7 +1541,7 @@ export type MeasureGraphRequest = Message<"gossip.v1.MeasureGraphRequest"> & {
  * Use `create(MeasureGraphRequestSchema)` to create a new message.
  */
 export const MeasureGraphRequestSchema: GenMessage<MeasureGraphRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 34);
+  messageDesc(file_gossip_v1_simulation, 35);
 
 /**
  * @generated from message gossip.v1.MeasureGraphResponse
@@ -1416,7 +1567,7 @@ export type MeasureGraphResponse = Message<"gossip.v1.MeasureGraphResponse"> & {
  * Use `create(MeasureGraphResponseSchema)` to create a new message.
  */
 export const MeasureGraphResponseSchema: GenMessage<MeasureGraphResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 35);
+  messageDesc(file_gossip_v1_simulation, 36);
 
 /**
  * @generated from message gossip.v1.GraphMeasure
@@ -1454,7 +1605,7 @@ export type GraphMeasure = Message<"gossip.v1.GraphMeasure"> & {
  * Use `create(GraphMeasureSchema)` to create a new message.
  */
 export const GraphMeasureSchema: GenMessage<GraphMeasure> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 36);
+  messageDesc(file_gossip_v1_simulation, 37);
 
 /**
  * @generated from message gossip.v1.ReadHistoryRequest
@@ -1478,7 +1629,7 @@ export type ReadHistoryRequest = Message<"gossip.v1.ReadHistoryRequest"> & {
  * Use `create(ReadHistoryRequestSchema)` to create a new message.
  */
 export const ReadHistoryRequestSchema: GenMessage<ReadHistoryRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 37);
+  messageDesc(file_gossip_v1_simulation, 38);
 
 /**
  * @generated from message gossip.v1.ReadHistoryResponse
@@ -1495,7 +1646,7 @@ export type ReadHistoryResponse = Message<"gossip.v1.ReadHistoryResponse"> & {
  * Use `create(ReadHistoryResponseSchema)` to create a new message.
  */
 export const ReadHistoryResponseSchema: GenMessage<ReadHistoryResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 38);
+  messageDesc(file_gossip_v1_simulation, 39);
 
 /**
  * A part of a run's history. The first part has a beginning, and each may have rounds.
@@ -1519,7 +1670,7 @@ export type HistoryPart = Message<"gossip.v1.HistoryPart"> & {
  * Use `create(HistoryPartSchema)` to create a new message.
  */
 export const HistoryPartSchema: GenMessage<HistoryPart> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 39);
+  messageDesc(file_gossip_v1_simulation, 40);
 
 /**
  * How the values of rounds are encoded. Each node has a code of one of these kinds:
@@ -1589,7 +1740,7 @@ export type HistoryBeginning = Message<"gossip.v1.HistoryBeginning"> & {
  * Use `create(HistoryBeginningSchema)` to create a new message.
  */
 export const HistoryBeginningSchema: GenMessage<HistoryBeginning> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 40);
+  messageDesc(file_gossip_v1_simulation, 41);
 
 /**
  * The changes of a round. The start comes first and contains all nodes. If rounds are left out, the next one includes
@@ -1653,6 +1804,13 @@ export type Round = Message<"gossip.v1.Round"> & {
    * @generated from field: double spread = 8;
    */
   spread: number;
+
+  /**
+   * Absent if no simulated fault affects a node in this round.
+   *
+   * @generated from field: gossip.v1.AffectedNodes affected = 9;
+   */
+  affected?: AffectedNodes | undefined;
 };
 
 /**
@@ -1660,7 +1818,41 @@ export type Round = Message<"gossip.v1.Round"> & {
  * Use `create(RoundSchema)` to create a new message.
  */
 export const RoundSchema: GenMessage<Round> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 41);
+  messageDesc(file_gossip_v1_simulation, 42);
+
+/**
+ * The nodes that simulated faults affect in a round. Node i is in a set if bit i % 8 of byte i / 8 is set. An empty set
+ * has no bytes.
+ *
+ * @generated from message gossip.v1.AffectedNodes
+ */
+export type AffectedNodes = Message<"gossip.v1.AffectedNodes"> & {
+  /**
+   * @generated from field: bytes down = 1;
+   */
+  down: Uint8Array;
+
+  /**
+   * The nodes that a partition separates from the others.
+   *
+   * @generated from field: bytes cut_off = 2;
+   */
+  cutOff: Uint8Array;
+
+  /**
+   * The nodes that get their start values back before the round.
+   *
+   * @generated from field: bytes restarted = 3;
+   */
+  restarted: Uint8Array;
+};
+
+/**
+ * Describes the message gossip.v1.AffectedNodes.
+ * Use `create(AffectedNodesSchema)` to create a new message.
+ */
+export const AffectedNodesSchema: GenMessage<AffectedNodes> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_simulation, 43);
 
 /**
  * @generated from message gossip.v1.GetValuesRequest
@@ -1682,7 +1874,7 @@ export type GetValuesRequest = Message<"gossip.v1.GetValuesRequest"> & {
  * Use `create(GetValuesRequestSchema)` to create a new message.
  */
 export const GetValuesRequestSchema: GenMessage<GetValuesRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 42);
+  messageDesc(file_gossip_v1_simulation, 44);
 
 /**
  * @generated from message gossip.v1.GetValuesResponse
@@ -1699,7 +1891,7 @@ export type GetValuesResponse = Message<"gossip.v1.GetValuesResponse"> & {
  * Use `create(GetValuesResponseSchema)` to create a new message.
  */
 export const GetValuesResponseSchema: GenMessage<GetValuesResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 43);
+  messageDesc(file_gossip_v1_simulation, 45);
 
 /**
  * @generated from message gossip.v1.GetExchangesRequest
@@ -1723,7 +1915,7 @@ export type GetExchangesRequest = Message<"gossip.v1.GetExchangesRequest"> & {
  * Use `create(GetExchangesRequestSchema)` to create a new message.
  */
 export const GetExchangesRequestSchema: GenMessage<GetExchangesRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 44);
+  messageDesc(file_gossip_v1_simulation, 46);
 
 /**
  * The exchanges of a round in order, as parallel lists. With SCHEDULE_SYNCHRONOUS, the values before are those at the
@@ -1761,6 +1953,13 @@ export type GetExchangesResponse = Message<"gossip.v1.GetExchangesResponse"> & {
    * @generated from field: repeated double partners_after = 6;
    */
   partnersAfter: number[];
+
+  /**
+   * Empty if the simulation has no faults.
+   *
+   * @generated from field: repeated gossip.v1.Fate fates = 7;
+   */
+  fates: Fate[];
 };
 
 /**
@@ -1768,7 +1967,7 @@ export type GetExchangesResponse = Message<"gossip.v1.GetExchangesResponse"> & {
  * Use `create(GetExchangesResponseSchema)` to create a new message.
  */
 export const GetExchangesResponseSchema: GenMessage<GetExchangesResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 45);
+  messageDesc(file_gossip_v1_simulation, 47);
 
 /**
  * @generated from message gossip.v1.GetNodeRequest
@@ -1797,7 +1996,7 @@ export type GetNodeRequest = Message<"gossip.v1.GetNodeRequest"> & {
  * Use `create(GetNodeRequestSchema)` to create a new message.
  */
 export const GetNodeRequestSchema: GenMessage<GetNodeRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 46);
+  messageDesc(file_gossip_v1_simulation, 48);
 
 /**
  * @generated from message gossip.v1.GetNodeResponse
@@ -1854,7 +2053,7 @@ export type GetNodeResponse = Message<"gossip.v1.GetNodeResponse"> & {
  * Use `create(GetNodeResponseSchema)` to create a new message.
  */
 export const GetNodeResponseSchema: GenMessage<GetNodeResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 47);
+  messageDesc(file_gossip_v1_simulation, 49);
 
 /**
  * The exchanges between a node and a neighbor.
@@ -1897,7 +2096,7 @@ export type Meeting = Message<"gossip.v1.Meeting"> & {
  * Use `create(MeetingSchema)` to create a new message.
  */
 export const MeetingSchema: GenMessage<Meeting> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 48);
+  messageDesc(file_gossip_v1_simulation, 50);
 
 /**
  * @generated from message gossip.v1.ListStrategiesRequest
@@ -1910,7 +2109,7 @@ export type ListStrategiesRequest = Message<"gossip.v1.ListStrategiesRequest"> &
  * Use `create(ListStrategiesRequestSchema)` to create a new message.
  */
 export const ListStrategiesRequestSchema: GenMessage<ListStrategiesRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 49);
+  messageDesc(file_gossip_v1_simulation, 51);
 
 /**
  * @generated from message gossip.v1.ListStrategiesResponse
@@ -1934,7 +2133,7 @@ export type ListStrategiesResponse = Message<"gossip.v1.ListStrategiesResponse">
  * Use `create(ListStrategiesResponseSchema)` to create a new message.
  */
 export const ListStrategiesResponseSchema: GenMessage<ListStrategiesResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 50);
+  messageDesc(file_gossip_v1_simulation, 52);
 
 /**
  * @generated from message gossip.v1.StrategyChoice
@@ -1979,7 +2178,69 @@ export type StrategyChoice = Message<"gossip.v1.StrategyChoice"> & {
  * Use `create(StrategyChoiceSchema)` to create a new message.
  */
 export const StrategyChoiceSchema: GenMessage<StrategyChoice> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 51);
+  messageDesc(file_gossip_v1_simulation, 53);
+
+/**
+ * @generated from message gossip.v1.PreviewGraphRequest
+ */
+export type PreviewGraphRequest = Message<"gossip.v1.PreviewGraphRequest"> & {
+  /**
+   * As in StartSimulationsRequest.
+   *
+   * @generated from field: repeated gossip.v1.SourceFile files = 1;
+   */
+  files: SourceFile[];
+
+  /**
+   * @generated from field: repeated string examples = 2;
+   */
+  examples: string[];
+
+  /**
+   * The name of the graph.
+   *
+   * @generated from field: string graph = 3;
+   */
+  graph: string;
+};
+
+/**
+ * Describes the message gossip.v1.PreviewGraphRequest.
+ * Use `create(PreviewGraphRequestSchema)` to create a new message.
+ */
+export const PreviewGraphRequestSchema: GenMessage<PreviewGraphRequest> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_simulation, 54);
+
+/**
+ * @generated from message gossip.v1.PreviewGraphResponse
+ */
+export type PreviewGraphResponse = Message<"gossip.v1.PreviewGraphResponse"> & {
+  /**
+   * Absent if the graph is too large to draw it at once.
+   *
+   * @generated from field: gossip.v1.GraphPicture graph = 1;
+   */
+  graph?: GraphPicture | undefined;
+
+  /**
+   * The most important measures, as in MeasureGraphResponse.
+   *
+   * @generated from field: repeated gossip.v1.GraphMeasure measures = 2;
+   */
+  measures: GraphMeasure[];
+
+  /**
+   * @generated from field: repeated string remarks = 3;
+   */
+  remarks: string[];
+};
+
+/**
+ * Describes the message gossip.v1.PreviewGraphResponse.
+ * Use `create(PreviewGraphResponseSchema)` to create a new message.
+ */
+export const PreviewGraphResponseSchema: GenMessage<PreviewGraphResponse> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_simulation, 55);
 
 /**
  * @generated from message gossip.v1.StartSimulationsRequest
@@ -2019,7 +2280,7 @@ export type StartSimulationsRequest = Message<"gossip.v1.StartSimulationsRequest
  * Use `create(StartSimulationsRequestSchema)` to create a new message.
  */
 export const StartSimulationsRequestSchema: GenMessage<StartSimulationsRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 52);
+  messageDesc(file_gossip_v1_simulation, 56);
 
 /**
  * @generated from message gossip.v1.SourceFile
@@ -2044,7 +2305,7 @@ export type SourceFile = Message<"gossip.v1.SourceFile"> & {
  * Use `create(SourceFileSchema)` to create a new message.
  */
 export const SourceFileSchema: GenMessage<SourceFile> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 53);
+  messageDesc(file_gossip_v1_simulation, 57);
 
 /**
  * @generated from message gossip.v1.StartSimulationsResponse
@@ -2068,7 +2329,7 @@ export type StartSimulationsResponse = Message<"gossip.v1.StartSimulationsRespon
  * Use `create(StartSimulationsResponseSchema)` to create a new message.
  */
 export const StartSimulationsResponseSchema: GenMessage<StartSimulationsResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 54);
+  messageDesc(file_gossip_v1_simulation, 58);
 
 /**
  * @generated from message gossip.v1.FollowSimulationRequest
@@ -2085,7 +2346,7 @@ export type FollowSimulationRequest = Message<"gossip.v1.FollowSimulationRequest
  * Use `create(FollowSimulationRequestSchema)` to create a new message.
  */
 export const FollowSimulationRequestSchema: GenMessage<FollowSimulationRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 55);
+  messageDesc(file_gossip_v1_simulation, 59);
 
 /**
  * @generated from message gossip.v1.FollowSimulationResponse
@@ -2118,7 +2379,7 @@ export type FollowSimulationResponse = Message<"gossip.v1.FollowSimulationRespon
  * Use `create(FollowSimulationResponseSchema)` to create a new message.
  */
 export const FollowSimulationResponseSchema: GenMessage<FollowSimulationResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 56);
+  messageDesc(file_gossip_v1_simulation, 60);
 
 /**
  * @generated from message gossip.v1.CancelSimulationRequest
@@ -2135,7 +2396,7 @@ export type CancelSimulationRequest = Message<"gossip.v1.CancelSimulationRequest
  * Use `create(CancelSimulationRequestSchema)` to create a new message.
  */
 export const CancelSimulationRequestSchema: GenMessage<CancelSimulationRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 57);
+  messageDesc(file_gossip_v1_simulation, 61);
 
 /**
  * @generated from message gossip.v1.CancelSimulationResponse
@@ -2148,7 +2409,7 @@ export type CancelSimulationResponse = Message<"gossip.v1.CancelSimulationRespon
  * Use `create(CancelSimulationResponseSchema)` to create a new message.
  */
 export const CancelSimulationResponseSchema: GenMessage<CancelSimulationResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 58);
+  messageDesc(file_gossip_v1_simulation, 62);
 
 /**
  * @generated from message gossip.v1.WatchHostsRequest
@@ -2161,7 +2422,7 @@ export type WatchHostsRequest = Message<"gossip.v1.WatchHostsRequest"> & {
  * Use `create(WatchHostsRequestSchema)` to create a new message.
  */
 export const WatchHostsRequestSchema: GenMessage<WatchHostsRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 59);
+  messageDesc(file_gossip_v1_simulation, 63);
 
 /**
  * @generated from message gossip.v1.WatchHostsResponse
@@ -2192,7 +2453,7 @@ export type WatchHostsResponse = Message<"gossip.v1.WatchHostsResponse"> & {
  * Use `create(WatchHostsResponseSchema)` to create a new message.
  */
 export const WatchHostsResponseSchema: GenMessage<WatchHostsResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 60);
+  messageDesc(file_gossip_v1_simulation, 64);
 
 /**
  * A detail of an error: one mistake in the input.
@@ -2234,7 +2495,7 @@ export type Problem = Message<"gossip.v1.Problem"> & {
  * Use `create(ProblemSchema)` to create a new message.
  */
 export const ProblemSchema: GenMessage<Problem> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_simulation, 61);
+  messageDesc(file_gossip_v1_simulation, 65);
 
 /**
  * @generated from enum gossip.v1.JobState
@@ -2444,6 +2705,17 @@ export const SimulationService: GenService<{
     methodKind: "unary";
     input: typeof ListStrategiesRequestSchema;
     output: typeof ListStrategiesResponseSchema;
+  },
+  /**
+   * Returns a graph of these files or examples before a simulation runs on it: its picture and its measures. Needs the
+   * same metadata as StartSimulations.
+   *
+   * @generated from rpc gossip.v1.SimulationService.PreviewGraph
+   */
+  previewGraph: {
+    methodKind: "unary";
+    input: typeof PreviewGraphRequestSchema;
+    output: typeof PreviewGraphResponseSchema;
   },
   /**
    * Starts the simulations in these files on the graphs that they select. They are played one after the other, after

@@ -4,6 +4,7 @@ import { createPairList } from '../../pair-list.ts';
 import type { GraphSource } from '../../source.ts';
 import { countUnused, type Unused } from '../file-source.ts';
 import { indexNodes, type ListedNode, listedSource } from '../listed-graph.ts';
+import { isNumeric } from '../numeric-attributes.ts';
 import { readText } from '../read-text.ts';
 import { type GmlPair, parseGml } from './gml-text.ts';
 
@@ -48,9 +49,10 @@ export async function readGml(
   const label = lists.some(({ pairs }) => textOf(pairs, 'label') !== undefined) ? 'label' : 'name';
   const nodes = lists.map(({ pairs, line }): ListedNode => {
     const attributes = pairs
-      .filter(({ key }) => mayBeCommunity(key))
+      .filter(({ key, value }) => mayBeCommunity(key) || (key !== 'id' && isNumeric(value)))
       .map(({ key, value }) => [key, typeof value === 'string' ? value : ''] as const);
-    countAttributes(unused, 'node', pairs, ['id', label, ...attributes.map(([name]) => name)]);
+    const communities = attributes.map(([name]) => name).filter(mayBeCommunity);
+    countAttributes(unused, 'node', pairs, ['id', label, ...communities]);
     const place = { file, line };
     const id = textOf(pairs, 'id');
     if (id === undefined) throw inputError('this node has no id', { place });

@@ -5,6 +5,7 @@ import { mayBeCommunity } from '../../communities/names.ts';
 import type { GraphSource } from '../../source.ts';
 import { fileSource } from '../file-source.ts';
 import { checkLabel } from '../label.ts';
+import { createNumericAttributes } from '../numeric-attributes.ts';
 import type { XmlFormat } from './format.ts';
 import { readXmlPlaces } from './places.ts';
 import { createXmlUnused } from './unused.ts';
@@ -24,17 +25,21 @@ export async function readXmlGraph(
   // Edges may precede their nodes.
   const edges: { source: string; target: string; line: number }[] = [];
   const attributes = createNodeAttributes();
+  const numeric = createNumericAttributes();
   // The last node, and its attribute whose text follows.
   let last = '';
   let begun: string | null = null;
   const unused = createXmlUnused(file, format, (name, text) => {
-    if (!mayBeCommunity(name)) return false;
     if (text === undefined) begun = name;
-    else attributes.add(last, name, text);
-    return true;
+    else addValue(name, text);
+    return mayBeCommunity(name);
   });
+  function addValue(name: string, text: string): void {
+    if (mayBeCommunity(name)) attributes.add(last, name, text);
+    numeric.add(nodes.size - 1, name, text);
+  }
   const onData = (text: string): void => {
-    if (begun !== null) attributes.add(last, begun, text);
+    if (begun !== null) addValue(begun, text);
     begun = null;
   };
   let directed = false;
@@ -88,7 +93,9 @@ export async function readXmlGraph(
     }
     builder.addEdge(source, target);
   }
-  const source = fileSource(file, builder.build(), unused.counts, attributes.found);
+  const built = builder.build();
+  const numbers = numeric.finish(built.graph, [...nodes]);
+  const source = fileSource(file, built, unused.counts, attributes.found, numbers);
   return { ...source, warnings: [...warnings, ...source.warnings] };
 }
 

@@ -1,4 +1,4 @@
-import type { AddDependencies } from './brandes.ts';
+import type { SumSources } from './brandes.ts';
 
 /** The input of the betweenness sum, in shared memory if worker threads are used. */
 export interface BetweennessWork {
@@ -17,14 +17,10 @@ export function chunkCount(work: BetweennessWork): number {
 
 /** Sums the dependencies of one chunk's sources for each node. */
 export function sumChunk(
-  addDependencies: AddDependencies,
+  sumSources: SumSources,
   work: BetweennessWork,
   chunk: number,
 ): Float64Array<ArrayBuffer> {
-  const sums = new Float64Array(work.offsets.length - 1);
   const start = chunk * SOURCES_PER_CHUNK;
-  for (const source of work.sources.subarray(start, start + SOURCES_PER_CHUNK)) {
-    addDependencies(source, sums);
-  }
-  return sums;
+  return sumSources(work.sources.subarray(start, start + SOURCES_PER_CHUNK));
 }

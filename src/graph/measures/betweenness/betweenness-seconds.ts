@@ -1,7 +1,7 @@
 import type { Graph } from '../../graph.ts';
 import { keepMeasures } from '../kept/kept.ts';
 import { isLarge } from './betweenness-sum.ts';
-import { createBrandes } from './brandes.ts';
+import { createFastBrandes } from './fast-brandes.ts';
 
 /**
  * Estimates how many seconds exact betweenness will take on this machine, by measuring a few sources spread over the
@@ -12,16 +12,15 @@ import { createBrandes } from './brandes.ts';
 export function estimateBetweennessSeconds(graph: Graph, jobs: number, anew = false): number {
   const { nodeCount } = graph;
   if (nodeCount < 3 || keepMeasures(graph, { anew }).knowsBetweenness()) return 0;
-  const addDependencies = createBrandes(graph.offsets, graph.neighbors);
-  const sums = new Float64Array(nodeCount);
+  const sumSources = createFastBrandes(graph.offsets, graph.neighbors);
   // The engine compiles the loops during their first run, so the first source is not counted unless it took long.
-  let seconds = secondsOf(() => addDependencies(0, sums));
+  let seconds = secondsOf(() => sumSources([0]));
   if (seconds < 1) {
     const probes = Math.min(nodeCount, 8);
     const start = performance.now();
     let played = 0;
     while (played < probes && (played < 2 || performance.now() - start < 1000)) {
-      addDependencies(Math.floor(((played + 0.5) * nodeCount) / probes), sums);
+      sumSources([Math.floor(((played + 0.5) * nodeCount) / probes)]);
       played++;
     }
     seconds = (performance.now() - start) / 1000 / played;

@@ -1,6 +1,6 @@
 import { nextTurn } from '../../../program/next-turn.ts';
 import { type BetweennessWork, chunkCount, sumChunk } from './betweenness-chunk.ts';
-import { createBrandes } from './brandes.ts';
+import { createFastBrandes } from './fast-brandes.ts';
 
 /** How to do the work. These options do not change the result. */
 export interface SumOptions {
@@ -96,9 +96,9 @@ function adder(
 }
 
 async function sumHere(work: BetweennessWork, add: Add, signal?: AbortSignal): Promise<void> {
-  const addDependencies = createBrandes(work.offsets, work.neighbors);
+  const sumSources = createFastBrandes(work.offsets, work.neighbors);
   for (let chunk = 0; chunk < chunkCount(work); chunk++) {
-    add(chunk, sumChunk(addDependencies, work, chunk));
+    add(chunk, sumChunk(sumSources, work, chunk));
     await nextTurn();
     signal?.throwIfAborted();
   }

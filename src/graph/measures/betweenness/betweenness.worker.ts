@@ -1,10 +1,10 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { type BetweennessWork, sumChunk } from './betweenness-chunk.ts';
-import { createBrandes } from './brandes.ts';
+import { createFastBrandes } from './fast-brandes.ts';
 
 const work = workerData as BetweennessWork;
-const addDependencies = createBrandes(work.offsets, work.neighbors);
+const sumSources = createFastBrandes(work.offsets, work.neighbors);
 parentPort!.on('message', (chunk: number) => {
-  const sums = sumChunk(addDependencies, work, chunk);
+  const sums = sumChunk(sumSources, work, chunk);
   parentPort!.postMessage({ chunk, sums }, [sums.buffer]);
 });

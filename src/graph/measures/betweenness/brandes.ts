@@ -1,19 +1,19 @@
 /**
- * Adds source's dependency on every node v to sums[v]: the sum over all targets of the share of shortest paths from
- * source to target that pass through v (U. Brandes: A faster algorithm for betweenness centrality, J. Math. Sociology
- * 25, 2001). If there are more paths than a double can count, all sums become NaN.
+ * Returns the sum of the sources' dependencies on every node v. A dependency is the sum over all targets of the share of
+ * shortest paths from source to target that pass through v (U. Brandes: A faster algorithm for betweenness centrality,
+ * J. Math. Sociology 25, 2001). If there are more paths than a double can count, all sums become NaN.
  */
-export type AddDependencies = (source: number, sums: Float64Array) => void;
+export type SumSources = (sources: Iterable<number>) => Float64Array<ArrayBuffer>;
 
 /** Creates Brandes' accumulation for a graph. Its working arrays are reused for all sources. */
-export function createBrandes(offsets: Uint32Array, neighbors: Uint32Array): AddDependencies {
+export function createBrandes(offsets: Uint32Array, neighbors: Uint32Array): SumSources {
   const nodeCount = offsets.length - 1;
   const order = new Uint32Array(nodeCount);
   const depth = new Int32Array(nodeCount).fill(-1);
   const paths = new Float64Array(nodeCount);
   const dependency = new Float64Array(nodeCount);
 
-  return (source, sums) => {
+  function addDependencies(source: number, sums: Float64Array): void {
     let reached = 0;
     order[reached++] = source;
     depth[source] = 0;
@@ -48,5 +48,11 @@ export function createBrandes(offsets: Uint32Array, neighbors: Uint32Array): Add
       depth[order[head]] = -1;
       dependency[order[head]] = 0;
     }
+  }
+
+  return (sources) => {
+    const sums = new Float64Array(nodeCount);
+    for (const source of sources) addDependencies(source, sums);
+    return sums;
   };
 }

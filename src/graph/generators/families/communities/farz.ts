@@ -36,6 +36,12 @@ export default createFamily({
       'added to the number of common neighbors, so that nodes without any can be chosen',
     ).default(1e-7),
     b: probability('probability of an extra edge to each neighbor of a new neighbor').default(0),
+    program: z
+      .boolean('it must be true or false')
+      .optional()
+      .describe(
+        "follow the program of FARZ's authors where it differs from the paper: new neighbors have common neighbors (otherwise they are random), degrees are compared by the square of their difference, and epsilon is the probability of a random neighbor (default: false)",
+      ),
   }),
   sizeOf: ({ nodeCount, m, b }) => ({
     nodes: nodeCount,

@@ -14,6 +14,7 @@ export interface FarzParameters {
   readonly phi: number;
   readonly epsilon: number;
   readonly b: number;
+  readonly program?: boolean;
 }
 
 /**
@@ -28,7 +29,8 @@ export function growFarz(parameters: FarzParameters, draw: () => number): Made {
   const communities = new Uint32Array(n);
   const members: number[][] = Array.from({ length: k }, () => []);
   const neighbors: number[][] = Array.from({ length: n }, () => []);
-  const chooseFrom = createChooser(parameters, neighbors, draw);
+  const create = parameters.program ? createProgramChooser : createChooser;
+  const chooseFrom = create(parameters, neighbors, draw);
 
   function join(node: number, other: number): void {
     edges.add(node, other);
@@ -71,8 +73,47 @@ function createChooser(
   neighbors: readonly (readonly number[])[],
   draw: () => number,
 ) {
-  const ofCommon = Float64Array.from({ length: n }, (_, i) => pow(i + epsilon, alpha));
-  const ofDifference = Float64Array.from({ length: n }, (_, i) => pow(i + 1, -gamma));
+  return createWeightedChooser(
+    neighbors,
+    draw,
+    Float64Array.from({ length: n }, (_, i) => pow(i + epsilon, alpha)),
+    Float64Array.from({ length: n }, (_, i) => pow(i + 1, -gamma)),
+  );
+}
+
+/**
+ * Creates the same function as the program of FARZ's authors has it: only candidates with common neighbors are chosen,
+ * and degrees are compared by the square of their difference. If there are none, or with probability epsilon, any
+ * candidate is chosen, except that the first one stands for no edge.
+ */
+function createProgramChooser(
+  { nodeCount: n, alpha, gamma, epsilon }: FarzParameters,
+  neighbors: readonly (readonly number[])[],
+  draw: () => number,
+) {
+  const choose = createWeightedChooser(
+    neighbors,
+    draw,
+    Float64Array.from({ length: n }, (_, i) => (i === 0 ? 0 : pow(i, alpha))),
+    Float64Array.from({ length: n }, (_, i) => pow(i * i + 1, -gamma)),
+  );
+  return (node: number, candidates: readonly number[]): number | null => {
+    const chosen = draw() < epsilon ? null : choose(node, candidates);
+    if (chosen !== null) return chosen;
+    const others = candidates.filter((one) => one !== node && !neighbors[node].includes(one));
+    const place = Math.floor(draw() * others.length);
+    return place === 0 ? null : others[place];
+  };
+}
+
+/** Creates a function that chooses by weights for common neighbors and for differences of degree. */
+function createWeightedChooser(
+  neighbors: readonly (readonly number[])[],
+  draw: () => number,
+  ofCommon: Float64Array,
+  ofDifference: Float64Array,
+) {
+  const n = ofCommon.length;
   /** Number of neighbors that each node has in common with the edge's first node; all 0 between calls. */
   const common = new Uint32Array(n);
   const sums = new Float64Array(n);

@@ -1,0 +1,31 @@
+/** The caller sets these variables. src/host/lanes/layout.ts describes them. Addresses are in bytes. */
+export let nodeCount: u32 = 0;
+export let lanes: u32 = 0;
+export let codeBytes: u32 = 0;
+export let spillCount: u32 = 0;
+export let isForgetful: u32 = 0;
+export let factor: f64 = 0;
+
+export let keys: usize = 0;
+export let finals: usize = 0;
+export let useful: usize = 0;
+export let holding: usize = 0;
+export let busiest: usize = 0;
+export let words: usize = 0;
+export let lowWords: usize = 0;
+export let picks: usize = 0;
+export let records: usize = 0;
+export let before: usize = 0;
+export let codes: usize = 0;
+export let offsets: usize = 0;
+export let neighbors: usize = 0;
+export let keep: usize = 0;
+export let alias: usize = 0;
+export let keepBytes: usize = 0;
+export let aliasBytes: usize = 0;
+export let weights: usize = 0;
+export let startWeights: usize = 0;
+export let reverse: usize = 0;
+export let sums: usize = 0;
+export let spillOf: usize = 0;
+export let spills: usize = 0;

@@ -1,0 +1,94 @@
+/** Rounds of nodes with memory, in one lane. Each pick depends on the exchange before it. */
+import { drawUnit, toUnit } from './draw';
+import { receive } from './exchange';
+import {
+  codeBytes, factor, isForgetful, lowWords, neighbors, offsets, records, reverse, startWeights, sums, useful,
+  weights, words,
+} from './layout';
+import { pickByAlias } from './pick';
+import { spill } from './runs';
+
+/** As in src/host/draws/sampling.ts. */
+const LARGE_DEGREE: u32 = 64;
+const REJECTIONS: u32 = 4;
+
+/** Does the same as pickByScan in src/host/draws. */
+@inline
+function pickByScan(unit: f64, begin: u32, degree: u32): u32 {
+  const own = weights + (begin << 3);
+  const running = sums;
+  const size = degree << 3;
+  let sum: f64 = 0;
+  for (let at: usize = 0; at < size; at += 8) store<f64>(running + at, (sum += load<f64>(own + at)));
+  if (!(sum > 0)) return begin + <u32>(unit * <f64>degree);
+  const target = unit * sum;
+  let column: u32 = 0;
+  for (let at: usize = 0; at < size; at += 8) column += <u32>(load<f64>(running + at) <= target);
+  if (column == degree) {
+    do column--;
+    while (load<f64>(own + (column << 3)) == 0);
+  }
+  return begin + column;
+}
+
+/** Does the same as pickByRejection in src/host/draws. */
+function pickByRejection(node: u32, begin: u32, degree: u32): u32 {
+  for (let attempt: u32 = 0; attempt < REJECTIONS; attempt++) {
+    const slot = pickByAlias(drawUnit(node, 0, 2 * attempt), begin, degree);
+    const drawn = drawUnit(node, 0, 2 * attempt + 1) * load<f64>(startWeights + (slot << 3));
+    if (drawn < load<f64>(weights + (slot << 3))) return slot;
+  }
+  return pickByScan(drawUnit(node, 0, 2 * REJECTIONS), begin, degree);
+}
+
+/** @param at the position of the node's draw in `words` */
+@inline
+function pickSlot(node: u32, at: usize, begin: u32, degree: u32): u32 {
+  if (degree == 1) return begin;
+  if (degree >= LARGE_DEGREE) return pickByRejection(node, begin, degree);
+  return pickByScan(toUnit(load<u32>(words + at), load<u32>(lowWords + at)), begin, degree);
+}
+
+@inline
+function forget(node: u32): void {
+  const start = startWeights;
+  const current = weights;
+  const end = load<u32>(offsets + (node << 2), 4) << 3;
+  for (let at = load<u32>(offsets + (node << 2)) << 3; at < end; at += 8) {
+    store<f64>(current + at, load<f64>(start + at));
+  }
+}
+
+/** Picks the partners of a block and makes its exchanges, as exchangeWithMemory in src/host/engine does. */
+export function remember(from: u32, to: u32): void {
+  if (codeBytes == 1) rememberAs<u8>(from, to);
+  else if (codeBytes == 2) rememberAs<u16>(from, to);
+  else rememberAs<u32>(from, to);
+}
+
+function rememberAs<T>(from: u32, to: u32): void {
+  // Plain memory lowers a weight only once, so it always lowers the start weight.
+  const lowered = isForgetful ? weights : startWeights;
+  let changed: u32 = 0;
+  for (let node = from; node < to; node++) {
+    const begin = load<u32>(offsets + (node << 2));
+    const degree = load<u32>(offsets + (node << 2), 4) - begin;
+    if (degree == 0) continue;
+    const slot = pickSlot(node, (node - from) << 2, begin, degree);
+    const back = load<u32>(reverse + (slot << 2));
+    const initiator = records + node * 2 * sizeof<T>();
+    const partner = load<u32>(neighbors + (slot << 2));
+    const own = <u32>load<T>(initiator);
+    const other = <u32>load<T>(partner);
+    if (own != other) {
+      changed++;
+      const behind = select(initiator, partner, own < other);
+      store<T>(behind, max(own, other));
+      if (isForgetful) forget((behind - records) / (2 * sizeof<T>()));
+    }
+    store<f64>(weights + (slot << 3), load<f64>(lowered + (slot << 3)) * factor);
+    store<f64>(weights + (back << 3), load<f64>(lowered + (back << 3)) * factor);
+    if (receive<T>(partner + sizeof<T>())) spill<T>(partner);
+  }
+  store<u32>(useful, load<u32>(useful) + changed);
+}

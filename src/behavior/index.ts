@@ -1,0 +1,1 @@
+export { createCodeOfPlan, loadBehavior, type NodeCode } from './load.ts';

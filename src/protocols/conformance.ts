@@ -1,0 +1,119 @@
+import type { Aggregate, Protocol } from './protocol.ts';
+import { playTrial, type Trial, type Variant } from './trial.ts';
+import type { Rule } from './trial-nodes.ts';
+
+/** A rule that a protocol breaks. */
+export interface Finding {
+  /** The broken rule. */
+  readonly check: Rule | 'deterministic' | 'agreement' | 'mean kept';
+  /** Describes the first trial that breaks the rule. */
+  readonly trial: string;
+  /** Describes what is wrong and what is expected. */
+  readonly message: string;
+}
+
+/** Start values: different ones, and one informed node among others. */
+const STARTS = {
+  'different values': [31.7, 4.2, 88, 0.5, 59.9, 12.25, 97.1, 45],
+  'one informed node': [1, 0, 0, 0, 0, 0, 0, 0],
+} as const;
+
+/** Each trial is played twice. */
+const VARIANTS: readonly Variant[] = [
+  { filler: 12345.678, isReversed: false },
+  { filler: -54321.5, isReversed: true },
+];
+const CHANGING =
+  'the same exchanges give other values when they are repeated; the protocol must depend only on what its functions are given, and may read said only if the node has spoken';
+const ORDERED =
+  'the outcome depends on the order in which nodes speak; say must not change numbers that a node keeps for its next messages, or set supports.synchronous to false';
+
+/** Differences to a mean that count as agreement, as a share of the differences at the start. */
+const TOLERANCE = 1e-3;
+const EXACT = 1e-6;
+
+/**
+ * Lets eight nodes, which all know each other, use a protocol with each aggregate and in each way that it supports. Each
+ * trial runs twice. No findings mean that the protocol keeps the contract of Protocol, as far as these trials show. The
+ * protocol's shape is not checked here: loadProtocolFile does that.
+ *
+ * @returns the first trial that breaks each rule
+ */
+export function checkProtocol(protocol: Protocol): Finding[] {
+  const findings = new Map<Finding['check'], Finding>();
+  for (const trial of trialsOf(protocol)) {
+    const [first, second] = VARIANTS.map((variant) => playTrial(protocol, trial, variant));
+    const problems = new Map<Finding['check'], string>([...second.problems, ...first.problems]);
+    const isSame =
+      first.useful === second.useful &&
+      first.values.every((value, node) => Object.is(value, second.values[node]));
+    if (problems.size === 0 && !isSame) {
+      if (trial.isSynchronous) problems.set('synchronous rounds', ORDERED);
+      else problems.set('deterministic', CHANGING);
+    }
+    // Other problems explain a wrong result.
+    if (problems.size === 0) checkValues(protocol, trial, first.values, problems);
+    for (const [check, message] of problems) {
+      if (!findings.has(check)) findings.set(check, { check, trial: trial.name, message });
+    }
+  }
+  return [...findings.values()];
+}
+
+function trialsOf({ aggregates, supports }: Protocol): Trial[] {
+  const plain = { isSynchronous: false, fanOut: 1, isQuiet: false };
+  const ways: Readonly<Record<string, Omit<Trial, 'name' | 'aggregate' | 'start'>>> = {
+    'one after the other': plain,
+    ...(supports.synchronous && { synchronous: { ...plain, isSynchronous: true } }),
+    ...(supports.fanOut && { 'three partners per turn': { ...plain, fanOut: 3 } }),
+    ...(supports.interest && { 'silent nodes': { ...plain, isQuiet: true } }),
+  };
+  return Object.entries(ways).flatMap(([way, settings]) =>
+    aggregates
+      // Nodes lose interest only in a rumor, which a mean is not.
+      .filter((aggregate) => !settings.isQuiet || aggregate !== 'mean')
+      .flatMap((aggregate) =>
+        Object.entries(STARTS).map(([name, start]) => ({
+          ...{ aggregate, start, ...settings },
+          name: `${aggregate}, ${name}, ${way}`,
+        })),
+      ),
+  );
+}
+
+/** Checks the values after a trial: all nodes agree on the aggregate. */
+function checkValues(
+  { keepsMean = false }: Protocol,
+  { aggregate, start }: Trial,
+  values: Float64Array,
+  problems: Map<Finding['check'], string>,
+): void {
+  const [low, high] = [Math.min(...values), Math.max(...values)];
+  const expected = aggregateOf(aggregate, start);
+  if (aggregate !== 'mean') {
+    if (low === expected && high === expected) return;
+    problems.set(
+      'agreement',
+      `after many rounds, the values are ${low} to ${high}; all must be the ${aggregate}, ${expected}`,
+    );
+    return;
+  }
+  const width = Math.max(...start) - Math.min(...start);
+  if (high - low > TOLERANCE * width) {
+    problems.set(
+      'agreement',
+      `after many rounds, the values are still ${low} to ${high}; they must approach each other`,
+    );
+  } else if (keepsMean && Math.abs(low - expected) > EXACT * width) {
+    problems.set(
+      'mean kept',
+      `the nodes agree on ${low}, but the mean of their start values is ${expected}; correct it, or remove keepsMean`,
+    );
+  }
+}
+
+function aggregateOf(aggregate: Aggregate, values: readonly number[]): number {
+  if (aggregate === 'minimum') return Math.min(...values);
+  if (aggregate === 'maximum') return Math.max(...values);
+  return values.reduce((sum, value) => sum + value, 0) / values.length;
+}

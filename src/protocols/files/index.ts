@@ -1,0 +1,3 @@
+export { checkProtocolFile } from './check-file.ts';
+export { loadProtocolFile } from './file.ts';
+export { openProtocols } from './loader.ts';

@@ -1,0 +1,8 @@
+export { BUILTIN_PROTOCOLS, PUSH_PULL } from './builtin-protocols.ts';
+export type { Aggregate, Participant, Protocol } from './protocol.ts';
+export {
+  builtinProtocols,
+  createProtocols,
+  type LoadedProtocol,
+  type Protocols,
+} from './protocols.ts';
