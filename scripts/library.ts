@@ -9,6 +9,7 @@ import { type BuildOptions, build, type Plugin } from 'esbuild';
 const ENTRIES = {
   index: 'library/index',
   strategies: 'strategies/strategy',
+  protocols: 'protocols/protocol',
   measures: 'graph/measures/own/own-measure',
 } as const;
 

@@ -25,8 +25,12 @@ export const EXCHANGE = {
   uniform: [2e-8, 4e-8],
   weighted: [2.5e-8, 6e-8],
   memory: [9e-8, 2e-7],
+  /** With another protocol, several partners or lost interest. */
+  behavior: [2e-7, 4e-7],
 } as const;
 export const CACHED_SLOTS = 2_000_000;
+/** The part of this time that the kernel takes: a middle figure of bench/lanes.ts. */
+export const IN_LANES = 0.25;
 /** Seconds per run in memory, in addition to its exchanges. */
 export const RUN = 5e-5;
 /** Seconds per node and round to write a history, by its kind. */
@@ -96,12 +100,13 @@ export const RUNNER = {
   planned: 500,
 } as const;
 /**
- * Bytes of a process that plays in memory: the process, per thread, per slot, per slot for communities, and histories
- * that are not written yet, per node and at most.
+ * Bytes of a process that plays in memory: the process, per further thread, per slot in such a thread (with its
+ * kernel's copy of the graph), per slot, per slot for communities, and histories that are not written yet, per node and at most.
  */
 export const WORKER = {
   process: 130e6,
   thread: 20e6,
+  threadSlot: 65,
   slot: 20,
   community: 300,
   history: 6000,

@@ -236,4 +236,13 @@ test('uses the rounds of trial runs instead of the model', () => {
   assert.ok(tried.results.bytes > 10 * model.results.bytes);
 });
 
+test('the kernel shortens runs in memory, but not on hosts', () => {
+  const playing = (deployment: DeploymentSpec['deployment'], isForLanes: boolean) => {
+    const sizes = sizesOf([{ ...graph(1000), isForLanes }], { history: 'none' });
+    return needsOf(sizes, { on: 'kubernetes', deployment: { deployment } }, {}).time.playing;
+  };
+  assert.ok(playing('memory', true) < playing('memory', false) / 2);
+  assert.is(playing('hosts', true), playing('hosts', false));
+});
+
 test.run();

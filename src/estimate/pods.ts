@@ -84,8 +84,8 @@ export function runnerBytes(graph: PodGraph, hosts: number): number {
 export function memoryBytes(graph: PodGraph, threads: number): number {
   return (
     WORKER.process +
-    (threads - 1) * WORKER.thread +
-    slotsOf(graph) * (WORKER.slot * threads + WORKER.community) +
+    (threads - 1) * (WORKER.thread + slotsOf(graph) * WORKER.threadSlot) +
+    slotsOf(graph) * (WORKER.slot + WORKER.community) +
     Math.min(WORKER.histories, graph.nodes * WORKER.history)
   );
 }

@@ -25,16 +25,17 @@ const GROWTH = 2;
  * distance from their mean in the same order (Boyd et al., Randomized Gossip Algorithms, 2006). The estimate is right
  * within a factor of 2 to 3, except for paths, rings and grids.
  */
-export function modelRounds({ graphs, aggregate }: SimulationSizes): RoundsEstimate {
-  return { byGraph: graphs.map((graph) => modelOf(graph, aggregate)), tried: 0, unfinished: 0 };
+export function modelRounds(sizes: SimulationSizes): RoundsEstimate {
+  return { byGraph: sizes.graphs.map((graph) => modelOf(graph, sizes)), tried: 0, unfinished: 0 };
 }
 
 /** Does the same for one graph. */
 export function modelOf(
   { informed, nodes }: Pick<GraphSizes, 'informed' | 'nodes'>,
-  aggregate: SimulationSizes['aggregate'],
+  { aggregate, behavior }: Pick<SimulationSizes, 'aggregate' | 'behavior'>,
 ): number {
   if (nodes === 1) return 1;
   const share = aggregate === 'mean' ? 1 / nodes : Math.max(informed, 1 / nodes);
-  return Math.ceil(LAST_NODES + GROWTH * Math.log(1 / share));
+  const rounds = LAST_NODES + GROWTH * Math.log(1 / share);
+  return Math.ceil(behavior?.isOneSided ? 2 * rounds : rounds);
 }

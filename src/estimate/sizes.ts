@@ -1,6 +1,8 @@
 import { type Graph, numberOf } from '../graph/index.ts';
+import { isForLanes } from '../host/index.ts';
 import { isDrawn, mostRounds } from '../pictures/limits.ts';
 import { blockSizeOf, type HistoryKind, historyOf, type SimulationPlan } from '../plan/index.ts';
+import { mean } from '../statistics/index.ts';
 import type { Measure } from '../strategies/index.ts';
 
 /** The properties of a simulation that determine its needs. */
@@ -13,12 +15,25 @@ export interface SimulationSizes {
   /** Measures that its strategy needs; empty for uniform picks. */
   readonly measures: readonly Measure[];
   readonly aggregate: 'minimum' | 'maximum' | 'mean';
+  /** What nodes do beyond the plain exchange; absent: nothing. */
+  readonly behavior?: BehaviorSizes;
   readonly history: HistoryKind;
   /** Number of runs per stored object, or null if each run has its own objects. */
   readonly runsPerBlock: number | null;
   /** The graphs in the order in which they are played. */
   readonly graphs: readonly GraphSizes[];
 }
+
+/** The properties of a behavior that determine the needs of a simulation. */
+export interface BehaviorSizes {
+  /** Number of exchanges per turn. */
+  readonly fanOut: number;
+  /** Whether only one of two nodes tells the other its value, which takes about twice as many rounds. */
+  readonly isOneSided: boolean;
+}
+
+/** The protocols in which only one node tells its value. */
+const ONE_SIDED = ['push', 'pull', 'push-sum'];
 
 /** The properties of a graph that determine the needs of a simulation. */
 export interface GraphSizes {
@@ -27,6 +42,10 @@ export interface GraphSizes {
   readonly edges: number;
   /** The share of nodes that start with the value that spreads. */
   readonly informed: number;
+  /** Mean number of turns per node and round; by default 1. */
+  readonly turns?: number;
+  /** Whether the kernel in WebAssembly can play its runs in memory; by default not. */
+  readonly isForLanes?: boolean;
   /** Size of its Graph resource as JSON, in bytes. */
   readonly resourceBytes: number;
   /** Maximum rounds of a run with pictures; 0 if none are wanted or the graph is too large. */
@@ -52,11 +71,22 @@ export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null
     aggregate,
     history: historyOf(plan, history),
     runsPerBlock: blockSizeOf(plan, historyOf(plan, history)),
-    graphs: graphs.map(({ source: { name, graph, valueList }, start }) => ({
+    ...(plan.behavior !== null && {
+      behavior: {
+        fanOut: plan.behavior.fanOut,
+        isOneSided: ONE_SIDED.includes(plan.behavior.protocol.name),
+      },
+    }),
+    graphs: graphs.map(({ source: { name, graph, valueList }, start, rates, faults }) => ({
       name,
       nodes: graph.nodeCount,
       edges: graph.edgeCount,
-      informed: start.kind === 'random' ? 1 / RANDOM_VALUES : 1 / graph.nodeCount,
+      informed:
+        start.kind === 'random'
+          ? 1 / RANDOM_VALUES
+          : ((start.kind === 'source' && start.count) || 1) / graph.nodeCount,
+      ...(rates !== null && { turns: mean(rates) }),
+      isForLanes: isForLanes({ ...plan, memory: algorithm.memory, faults }),
       resourceBytes: METADATA + (valueList?.length ?? 0) + linesBytes(graph),
       picturedRounds: spec.visualize ? mostRounds(graph) : 0,
       isDrawn: isDrawn(graph),

@@ -6,6 +6,7 @@ import {
   EXCHANGE,
   FRAME,
   HISTORY,
+  IN_LANES,
   MEASURE_SLOT,
   MESSAGE,
   PLAN_NODE,
@@ -52,12 +53,26 @@ export function measureSeconds(
 export function runInMemory(sizes: SimulationSizes, graph: GraphSizes, rounds: number): number {
   const { nodes, edges } = graph;
   const picks =
-    sizes.memory !== 'none' ? 'memory' : sizes.measures.length > 0 ? 'weighted' : 'uniform';
+    sizes.behavior !== undefined
+      ? 'behavior'
+      : sizes.memory !== 'none'
+        ? 'memory'
+        : sizes.measures.length > 0
+          ? 'weighted'
+          : 'uniform';
   const [small, large] = EXCHANGE[picks];
   const share = Math.min(1, (2 * edges) / CACHED_SLOTS);
+  const part = graph.isForLanes ? IN_LANES : 1;
   return (
-    RUN + rounds * nodes * (small + share * (large - small)) + historySeconds(sizes, nodes, rounds)
+    RUN +
+    rounds * exchangesOf(sizes, graph) * (small + share * (large - small)) * part +
+    historySeconds(sizes, nodes, rounds)
   );
+}
+
+/** Returns the mean number of exchanges per round. */
+function exchangesOf({ behavior }: SimulationSizes, { nodes, turns = 1 }: GraphSizes): number {
+  return nodes * turns * (behavior?.fanOut ?? 1);
 }
 
 /** Computing time of the runner, which has one thread, and of all hosts together, in seconds. */
@@ -99,7 +114,7 @@ export function runOnHosts(
   const calls = processes * CALLS_A_RUN;
   const inHand = Math.max(1, (nodes / processes) * runsAtOnce);
   const message = MESSAGE.among + (MESSAGE.alone - MESSAGE.among) / inHand;
-  const between = nodes * (1 - Math.min(nodesPerHost, nodes) / nodes);
+  const between = exchangesOf(sizes, graph) * (1 - Math.min(nodesPerHost, nodes) / nodes);
   // With memory, a node's choice is sent to the hosts of all its neighbors.
   const told =
     sizes.memory === 'none' ? 1 : 1 + Math.min((2 * edges) / nodes, nodes / nodesPerHost);

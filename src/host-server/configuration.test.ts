@@ -2,8 +2,14 @@ import { create } from '@bufbuild/protobuf';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../errors/errors.ts';
-import { Aggregate, ConfigureRequestSchema, Memory, Schedule } from '../gen/gossip/v1/host_pb.ts';
-import { parseConfiguration } from './configuration.ts';
+import {
+  Aggregate,
+  BehaviorSchema,
+  ConfigureRequestSchema,
+  Memory,
+  Schedule,
+} from '../gen/gossip/v1/host_pb.ts';
+import { parseBehavior, parseConfiguration } from './configuration.ts';
 import { type Configuration, configureRequest, KARATE, settings } from './host.fixture.ts';
 
 const ADDRESS = '127.0.0.1:5';
@@ -106,6 +112,11 @@ const BAD: readonly (readonly [what: string, given: Configuration, says: string]
     'weights must be finite',
   ],
   ['a negative weight', { ...PATH, weights: [1, -1, 1, 1] }, 'weights must be finite'],
+  [
+    'rates with which a round would not end',
+    { ...PATH, rates: [1, 1e300, 0] },
+    'rates add up to 1e+300, but this graph has at most 3000',
+  ],
   ['a factor beyond 1', { priorPartnerFactor: 1.5 }, 'prior_partner_factor must be 0..1'],
   ['a factor that is NaN', { priorPartnerFactor: Number.NaN }, 'prior_partner_factor must be 0..1'],
   ['a missing memory', { memory: Memory.UNSPECIFIED }, 'memory is missing'],
@@ -165,5 +176,14 @@ for (const [what, given, says] of BAD) {
     );
   });
 }
+
+test('refuses a fan-out for which arrays would be too large', () => {
+  const parseWith = (fanOut: number) =>
+    parseBehavior(create(BehaviorSchema, { protocol: 'push', fanOut }), undefined);
+  assert.is(parseWith(1000).fanOut, 1000);
+  for (const fanOut of [0, 1001, 2 ** 32 - 1]) {
+    assert.throws(() => parseWith(fanOut), /fan_out must be 1\.\.1000/);
+  }
+});
 
 test.run();

@@ -1,9 +1,24 @@
 import { inputError } from '../errors/index.ts';
 import type * as proto from '../gen/gossip/v1/host_pb.ts';
 import type { Graph } from '../graph/index.ts';
-import type { NodeRange, ShardsConfiguration } from '../host/index.ts';
-import { AGGREGATE_CODES, MEMORY_CODES, SCHEDULE_CODES, wordOf } from '../messages/index.ts';
+import {
+  type BehaviorOrigin,
+  type BehaviorSettings,
+  type Interest,
+  MOST_PARTNERS,
+  mostTicks,
+  type NodeRange,
+  type ShardsConfiguration,
+} from '../host/index.ts';
+import {
+  AGGREGATE_CODES,
+  MEMORY_CODES,
+  parseFaults,
+  SCHEDULE_CODES,
+  wordOf,
+} from '../messages/index.ts';
 import { parseAddress } from '../transport/address.ts';
+import { parseLearning } from './learning.ts';
 
 /** A validated Configure request. */
 export interface Configured extends ShardsConfiguration {
@@ -27,9 +42,13 @@ const DAY = 86_400_000;
 /**
  * Validates a request.
  *
+ * @param behavior the loaded behavior of the request; null: the plain exchange
  * @throws GossipError `input`, naming the invalid field
  */
-export function parseConfiguration(request: proto.ConfigureRequest): Configured {
+export function parseConfiguration(
+  request: proto.ConfigureRequest,
+  behavior: BehaviorSettings | null = null,
+): Configured {
   const { epoch, seed, weights, priorPartnerFactor } = request;
   const limit = BigInt(Number.MAX_SAFE_INTEGER);
   if (epoch < 1n) throw inputError('epoch must be 1 or greater');
@@ -68,6 +87,24 @@ export function parseConfiguration(request: proto.ConfigureRequest): Configured 
       'memory must be none for a synchronous mean, since hosts could not count the contacts of a round',
     );
   }
+  if (schedule === 'synchronous' && aggregate === 'mean' && behavior?.createLearner) {
+    throw inputError(
+      'a synchronous mean cannot have behavior.learning, since hosts could not count the contacts of a round',
+    );
+  }
+  const { rates } = request;
+  if (rates.length > 0 && rates.length !== graph.nodeCount) {
+    throw inputError(
+      `rates has ${rates.length} numbers, but the graph has ${graph.nodeCount} nodes`,
+    );
+  }
+  if (!rates.every((rate) => rate >= 0 && Number.isFinite(rate))) {
+    throw inputError('rates must be finite and not negative');
+  }
+  const ticks = rates.reduce((sum, rate) => sum + rate, 0);
+  if (ticks > mostTicks(graph)) {
+    throw inputError(`rates add up to ${ticks}, but this graph has at most ${mostTicks(graph)}`);
+  }
   const ranges = request.nodes.map((range) => parseRange(range, 'nodes', graph.nodeCount));
   const peers = request.peers.map(({ nodes, address }) => {
     parseAddress(address);
@@ -94,9 +131,43 @@ export function parseConfiguration(request: proto.ConfigureRequest): Configured 
     priorPartnerFactor,
     aggregate,
     schedule,
+    ...(rates.length > 0 && { rates: Float64Array.from(rates) }),
+    ...(behavior !== null && { behavior }),
+    ...(request.faults !== undefined && { faults: parseFaults(request.faults, graph.nodeCount) }),
     names: request.names.length === 0 ? null : request.names,
     ranges,
     peers,
+  };
+}
+
+/**
+ * Validates the behavior of a request. Its code is loaded later.
+ *
+ * @throws GossipError `input`, naming the invalid field
+ */
+export function parseBehavior(
+  behavior: proto.Behavior,
+  graph: proto.Graph | undefined,
+): BehaviorOrigin {
+  const { protocol, protocolSha256, fanOut, interest, learning } = behavior;
+  if (protocol === '') throw inputError('behavior.protocol must be the name of a protocol');
+  if (fanOut < 1 || fanOut > MOST_PARTNERS) {
+    throw inputError(`behavior.fan_out must be 1..${MOST_PARTNERS}`);
+  }
+  if (interest !== undefined && interest.k < 1) {
+    throw inputError('behavior.interest.k must be 1 or greater');
+  }
+  const { blind, coin, k } = interest ?? {};
+  const rule = {
+    after: blind ? 'blind' : 'feedback',
+    by: coin ? 'coin' : 'counter',
+    k,
+  } as Interest;
+  return {
+    protocol: { name: protocol, file: null, sha256: protocolSha256 || null },
+    fanOut,
+    interest: interest === undefined ? null : rule,
+    ...(learning !== undefined && { learning: parseLearning(learning, graph) }),
   };
 }
 

@@ -1,5 +1,6 @@
 import type { Server } from 'node:net';
 import type { ConnectRouter } from '@connectrpc/connect';
+import type { NodeCode } from '../behavior/index.ts';
 import { file_gossip_v1_host, HostService } from '../gen/gossip/v1/host_pb.ts';
 import { file_grpc_health_v1_health, Health } from '../gen/grpc/health/v1/health_pb.ts';
 import { file_grpc_reflection_v1_reflection } from '../gen/grpc/reflection/v1/reflection_pb.ts';
@@ -26,17 +27,19 @@ export interface OpenedHost {
  * Creates a host without nodes, whose peers connect to this server. This module is loaded on the first connection.
  *
  * @param allowOrigins origins whose pages may call it from a browser
+ * @param code the code that its runner can name; by default only what is built in
  * @param credentials the host's certificate, and the authority of its peers
  */
 export async function openHost(
   peers: Server,
   process: Omit<HostProcess, 'useToken'>,
   allowOrigins: readonly string[],
+  code?: NodeCode,
   credentials?: Required<Credentials>,
 ): Promise<OpenedHost> {
   const tcp = createTcp({ listen: peers, credentials });
   const transport = createReliable(tcp);
-  const host = createSimulationHost(transport);
+  const host = createSimulationHost(transport, code);
   await transport.listen((request) => host.answer(request));
   const routes = (router: ConnectRouter) => {
     hostService(router, host, { ...process, useToken: tcp.useToken });

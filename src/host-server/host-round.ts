@@ -1,17 +1,18 @@
-import type { NodeRange, ShardRound } from '../host/index.ts';
+import { addParts, type NodeRange, type PlayedPart, type ShardRound } from '../host/index.ts';
 import type { Configured } from './configuration.ts';
 
 /** A round of a run, combined over all hosts of one process. */
-export interface HostRound {
+export interface HostRound extends PlayedPart {
   readonly epoch: bigint;
   readonly ranges: readonly NodeRange[];
   readonly repetition: number;
   readonly round: number;
-  readonly exchanges: number;
-  readonly useful: number;
   /** By node, in the order of the ranges. */
   readonly values: Float64Array;
   readonly participations: Uint32Array;
+  /** See ShardRound. */
+  readonly held: Float64Array;
+  readonly missing: Float64Array;
 }
 
 /** Combines the parts of a round, one per range. */
@@ -24,17 +25,25 @@ export function joinRound(
   const count = ranges.reduce((sum, { first, end }) => sum + end - first, 0);
   const values = new Float64Array(count);
   const participations = new Uint32Array(count);
-  let exchanges = 0;
-  let useful = 0;
   let at = 0;
   for (const part of parts) {
     values.set(part.values, at);
     participations.set(part.participations, at);
     at += part.values.length;
-    exchanges += part.exchanges;
-    useful += part.useful;
   }
-  return { epoch, ranges, repetition, round, exchanges, useful, values, participations };
+  const ledgerOf = (name: 'held' | 'missing') =>
+    Float64Array.from(parts.flatMap((part) => [...part[name]]));
+  const ledger = { held: ledgerOf('held'), missing: ledgerOf('missing') };
+  return {
+    epoch,
+    ranges,
+    repetition,
+    round,
+    ...addParts(parts),
+    values,
+    participations,
+    ...ledger,
+  };
 }
 
 /** Returns the position of a node in the values of a round, or -1 if no range contains it. */

@@ -61,8 +61,8 @@ export function hostService(
           ? Aggregate.UNSPECIFIED
           : AGGREGATE_CODES[host.configured.aggregate],
     })),
-    configure: inWords((request) => {
-      host.configure(request);
+    configure: inWords(async (request) => {
+      await host.configure(request);
       process.useToken(request.token);
       return {};
     }),
@@ -121,12 +121,13 @@ function playedOf({ rounds, traffic }: Played): MessageInitShape<typeof PlayResp
       retries: BigInt(retries),
       latencies: Array.from(latencies),
     },
-    rounds: rounds.map(({ round, exchanges, useful, values, participations }) => ({
-      round,
-      exchanges,
-      useful,
-      values: Array.from(values),
-      participations: Array.from(participations),
+    rounds: rounds.map(({ epoch: _, ranges: __, repetition: ___, ...round }) => ({
+      ...round,
+      arrivals: [...round.arrivals],
+      values: Array.from(round.values),
+      participations: Array.from(round.participations),
+      held: Array.from(round.held),
+      missing: Array.from(round.missing),
     })),
   };
 }

@@ -1,16 +1,18 @@
 import { GossipError, inputError } from '../errors/index.ts';
 import type { PlayRequest, ResetRequest } from '../gen/gossip/v1/host_pb.ts';
-import { createShards, type ShardRound, type Shards } from '../host/index.ts';
+import { createShards, type Message, type ShardRound, type Shards } from '../host/index.ts';
 import {
   createLedger,
+  type ExchangeReply,
   type ExchangeRequest,
   type Outcome,
   type RefusalReason,
   refused,
   type Transport,
-  type TransportError,
+  TransportError,
 } from '../transport/index.ts';
 import type { Configured } from './configuration.ts';
+import { exchangedOf, readInto } from './exchanged.ts';
 import { type HostRound, joinRound } from './host-round.ts';
 import { linkToPeers } from './peers.ts';
 import { createPlayedRounds } from './played-rounds.ts';
@@ -74,10 +76,11 @@ export function createLane(index: number, settings: LaneSettings): Lane {
     lane: index,
     run: () => run,
     repetition: () => repetition,
+    createMessage: () => shards.createMessage(),
     onReply,
     fail: (error) => fail(error),
   });
-  const shards = createShards(configured, link);
+  const shards: Shards = createShards(configured, link);
 
   /** Ends the current run: its rounds fail, and waiting exchanges of peers are refused. */
   function end(reason: RefusalReason, message: string): void {
@@ -126,23 +129,14 @@ export function createLane(index: number, settings: LaneSettings): Lane {
     }
     const problem = problemOf(first, shards, played.last?.round ?? 0);
     if (problem !== null) return refused('unknown-node', problem);
+    if (shard === undefined || first.pickOnly) {
+      shards.hear(first);
+      return { value: 0 };
+    }
+    const request = readInto(shards.createMessage(), first);
+    if (request instanceof TransportError) return request;
     shards.hear(first);
-    if (shard === undefined || first.pickOnly) return { value: 0 };
-    // Most exchanges are answered immediately, and a promise for each would cost more than the exchange.
-    let answered: number | null = null;
-    let resolve: ((outcome: Outcome) => void) | null = null;
-    shard.receive(first, first.value, (value) => {
-      answered = value;
-      resolve?.({ value });
-    });
-    if (answered !== null) return { value: answered };
-    return new Promise((settle) => {
-      waiting.add(settle);
-      resolve = (outcome) => {
-        waiting.delete(settle);
-        settle(outcome);
-      };
-    });
+    return answerInTime(waiting, (reply) => shard.receive(first, request, reply));
   }
 
   return {
@@ -194,6 +188,31 @@ export function createLane(index: number, settings: LaneSettings): Lane {
       early = [];
     },
   };
+}
+
+/**
+ * Returns the reply to a request, at once or when it is the exchange's turn. Until then it is in `waiting`, through which
+ * it can be refused.
+ */
+function answerInTime(
+  waiting: Set<(outcome: Outcome) => void>,
+  receive: (reply: (reply: Message) => void) => void,
+): Outcome | Promise<Outcome> {
+  // Most exchanges are answered immediately, and a promise for each would cost more than the exchange.
+  let answered: ExchangeReply | null = null;
+  let resolve: ((outcome: Outcome) => void) | null = null;
+  receive((reply) => {
+    answered = exchangedOf(reply);
+    resolve?.(answered);
+  });
+  if (answered !== null) return answered;
+  return new Promise((settle) => {
+    waiting.add(settle);
+    resolve = (outcome) => {
+      waiting.delete(settle);
+      settle(outcome);
+    };
+  });
 }
 
 /** Returns why an exchange does not belong to this run, or null if it does. `last` is the last round played. */

@@ -1,12 +1,14 @@
 import { GossipError } from '../errors/index.ts';
-import type { Link, Meeting } from '../host/index.ts';
+import type { Link, Meeting, Message } from '../host/index.ts';
 import {
+  type ExchangeReply,
   type ExchangeRequest,
   type Outcome,
   type Transport,
   TransportError,
 } from '../transport/index.ts';
 import type { Configured } from './configuration.ts';
+import { exchangedOf, readInto } from './exchanged.ts';
 
 /** The current run, and listeners for its exchanges. */
 export interface RunInHand {
@@ -15,6 +17,8 @@ export interface RunInHand {
   /** Returns the number of runs so far. Replies to an earlier run are ignored. */
   run(): number;
   repetition(): number;
+  /** Creates an empty message of the length that these nodes exchange. */
+  createMessage(): Message;
   /** Called when an exchange is answered, with the time at which it was sent (performance.now()). */
   onReply(sentAt: number): void;
   /** Called when an exchange fails for good. */
@@ -28,12 +32,16 @@ const EXCHANGE_DEADLINE = 20_000;
 export function linkToPeers(transport: Transport, to: Configured, inHand: RunInHand): Link {
   const peerOf = addresses(to);
 
-  function send(peer: string, request: ExchangeRequest, done: (value: number) => void): void {
+  function send(
+    peer: string,
+    request: ExchangeRequest,
+    done: (reply: ExchangeReply) => void,
+  ): void {
     const sentIn = inHand.run();
     const onOutcome = (outcome: Outcome) => {
       if (inHand.run() !== sentIn) return;
       if (outcome instanceof TransportError) inHand.fail(unsettled(request, outcome));
-      else done(outcome.value);
+      else done(outcome);
     };
     transport.send(peer, request, onOutcome, EXCHANGE_DEADLINE);
   }
@@ -46,15 +54,18 @@ export function linkToPeers(transport: Transport, to: Configured, inHand: RunInH
   });
 
   return {
-    exchange(meeting, value, onReply) {
+    exchange(meeting, message, onReply) {
       const sentAt = performance.now();
-      send(peerOf(meeting.partner), { ...nameOf(meeting), value, pickOnly: false }, (other) => {
+      const request = { ...nameOf(meeting), ...exchangedOf(message), pickOnly: false };
+      send(peerOf(meeting.partner), request, (answer) => {
         inHand.onReply(sentAt);
-        onReply(other);
+        const reply = readInto(inHand.createMessage(), answer);
+        if (reply instanceof TransportError) inHand.fail(unsettled(request, reply));
+        else onReply(reply);
       });
     },
-    announce(meeting, onTold) {
-      const told = peersToTell(to, meeting);
+    announce(meeting, isAsked, onTold) {
+      const told = peersToTell(to, meeting, isAsked);
       let left = told.length;
       if (left === 0) queueMicrotask(onTold);
       for (const peer of told) {
@@ -87,15 +98,20 @@ function addresses({ peers, graph }: Configured): (node: number) => string {
 
 /**
  * Returns the peers to which a pick must be announced: all hosts of the initiator's neighbors. The partner's host is
- * left out if the exchange itself informs it, which is not the case within one host.
+ * left out if the exchange itself informs it. This is not the case within one host, or if the request is lost.
  */
-function peersToTell({ peers, graph }: Configured, { initiator, partner }: Meeting): string[] {
+function peersToTell(
+  { peers, graph }: Configured,
+  { initiator, partner }: Meeting,
+  isAsked: boolean,
+): string[] {
   const holderOf = (node: number) => peers.find(({ first, end }) => node >= first && node < end)!;
   const { offsets, neighbors } = graph;
   const told = new Set<string>();
   for (const neighbor of neighbors.subarray(offsets[initiator], offsets[initiator + 1])) {
     told.add(holderOf(neighbor).address);
   }
-  if (holderOf(partner) !== holderOf(initiator)) told.delete(holderOf(partner).address);
+  const isInformed = isAsked && holderOf(partner) !== holderOf(initiator);
+  if (isInformed) told.delete(holderOf(partner).address);
   return [...told];
 }

@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import type { NodeCode } from '../behavior/index.ts';
 import { createGate, firstHealth, type Log, type OnePort, serveOnePort } from '../server/index.ts';
 import type { Credentials } from '../tls/index.ts';
 import { addressOf, listenForPeers } from '../transport/listening.ts';
@@ -17,6 +18,8 @@ export interface HostOptions {
   readonly token: string;
   /** If present, both ports use TLS and require a certificate from callers. Otherwise nothing is encrypted. */
   readonly credentials?: Required<Credentials>;
+  /** The code that its runner can name; by default only what is built in. */
+  readonly code?: NodeCode;
   readonly version: string;
   readonly allowOrigins: readonly string[];
   readonly log: Log;
@@ -40,7 +43,7 @@ export interface ServedHost {
  * @throws GossipError `input` if it cannot listen on the address
  */
 export async function serveHost(options: HostOptions): Promise<ServedHost> {
-  const { host: address, token, credentials, version, allowOrigins, log } = options;
+  const { host: address, token, credentials, code, version, allowOrigins, log } = options;
   const peers = await listenForPeers({ host: address, port: options.peerPort });
   const peerAddress = addressOf(peers);
   const peerPort = Number(peerAddress.slice(peerAddress.lastIndexOf(':') + 1));
@@ -56,7 +59,7 @@ export async function serveHost(options: HostOptions): Promise<ServedHost> {
     const stopLater = (deadline: number) =>
       void stop(deadline).then(stopped.resolve, stopped.reject);
     const process = { version, peerPort, stopping: stopping.signal, stop: stopLater };
-    return openHost(peers, process, allowOrigins, credentials);
+    return openHost(peers, process, allowOrigins, code, credentials);
   }
 
   /** Holds a peer that connects before the host is loaded. */

@@ -47,11 +47,11 @@ async function twoHosts(of: HostConfiguration) {
   const start = startOf(of);
   return {
     hosts,
-    configure(given: Configuration = {}) {
+    async configure(given: Configuration = {}) {
       for (const [index, host] of hosts.entries()) {
         const { nodes } = peers[index];
         const parts = { ...configureRequest(of), nodes: [nodes], peers, ...given };
-        host.configure(create(ConfigureRequestSchema, parts));
+        await host.configure(create(ConfigureRequestSchema, parts));
       }
     },
     reset(repetition: number, epoch = 1n) {
@@ -70,11 +70,11 @@ async function twoHosts(of: HostConfiguration) {
 }
 
 /** A host that holds both nodes of a pair. */
-function oneHost(): SimulationHost {
+async function oneHost(): Promise<SimulationHost> {
   const host = createSimulationHost(createDirect(new Map(), 'a:1'));
   const nodes = { first: 0, end: 2 };
   const parts = { ...configureRequest(PAIR), nodes: [nodes], peers: [{ nodes, address: 'a:1' }] };
-  host.configure(create(ConfigureRequestSchema, parts));
+  await host.configure(create(ConfigureRequestSchema, parts));
   return host;
 }
 
@@ -105,8 +105,8 @@ timedTest('has nothing to play or to inspect before Configure', async () => {
   assert.is(host.last, null);
 });
 
-test('Reset refuses another epoch, an earlier repetition and invalid start values', () => {
-  const host = oneHost();
+test('Reset refuses another epoch, an earlier repetition and invalid start values', async () => {
+  const host = await oneHost();
   const refused: [Parameters<typeof resetWith>[0], RegExp][] = [
     [{ epoch: 0n }, /epoch 0 is not the configured epoch, 1/],
     [{ epoch: 2n }, /epoch 2 is not the configured epoch, 1/],
@@ -124,7 +124,7 @@ test('Reset refuses another epoch, an earlier repetition and invalid start value
 });
 
 timedTest('Play refuses rounds that are not next or belong to no run', async () => {
-  const host = oneHost();
+  const host = await oneHost();
   assert.match(await refusal(host.play(playOf({}))), 'repetition 1 has not begun');
   host.reset(resetWith({}));
   await host.play(playOf({ rounds: 2 }));
@@ -147,11 +147,13 @@ timedTest('Play refuses rounds that are not next or belong to no run', async () 
 
 timedTest('only a later Configure replaces an earlier one', async () => {
   const { hosts, configure, reset, play } = await twoHosts(settings());
-  configure({ epoch: 5n });
-  for (const epoch of [4n, 5n]) assert.throws(() => configure({ epoch }), /must be later than/);
+  await configure({ epoch: 5n });
+  for (const epoch of [4n, 5n]) {
+    assert.match(await refusal(configure({ epoch })), 'must be later than');
+  }
   reset(1, 5n);
   await play(1, 1, 2, 5n);
-  configure({ epoch: 6n });
+  await configure({ epoch: 6n });
   assert.is(hosts[0].last, null);
   assert.throws(() => reset(1, 5n), /epoch 5 is not the configured epoch, 6/);
   reset(1, 6n);
@@ -162,7 +164,7 @@ for (const memory of ['none', 'complex'] as const) {
   timedTest(`an abandoned run does not affect the next one: memory ${memory}`, async () => {
     const of = settings({ memory });
     const { hosts, configure, reset, play } = await twoHosts(of);
-    configure();
+    await configure();
     reset(1);
     // The other host does not play, so exchanges wait at it.
     const given = playOf({ rounds: 4 });
@@ -188,7 +190,7 @@ timedTest('exchanges of an earlier run do not affect a later one', async () => {
     { nodes: others, address: 'b:1' },
   ];
   const parts = { ...configureRequest(PAIR), nodes: [nodes], peers };
-  host.configure(create(ConfigureRequestSchema, parts));
+  await host.configure(create(ConfigureRequestSchema, parts));
   const first = refusal(host.play(playOf({ start: [5, 6] })));
   const second = host.play(playOf({ repetition: 2, start: [5, 4] }));
   assert.match(await first, 'a new run has begun');
@@ -207,7 +209,7 @@ timedTest('exchanges of an earlier run do not affect a later one', async () => {
 timedTest('failed rounds cannot be repeated in the same run', async () => {
   const of = settings();
   const { hosts, configure, reset, play } = await twoHosts(of);
-  configure();
+  await configure();
   reset(1);
   const [host, other] = hosts;
   const first = refusal(host.play(playOf({})));
@@ -231,7 +233,7 @@ timedTest('answers exchanges of the plan and refuses all others', async () => {
     return outcome instanceof TransportError ? outcome.refusal : outcome.value;
   };
   assert.is(await ending({}), 'not-configured');
-  configure({ epoch: 3n });
+  await configure({ epoch: 3n });
   assert.is(await ending({ epoch: 2 }), 'old-epoch');
   assert.is(await ending({ epoch: 4 }), 'not-configured');
   reset(2, 3n);
@@ -247,7 +249,7 @@ timedTest('answers exchanges of the plan and refuses all others', async () => {
   assert.is(await ending({ ...now, initiator: 28, round: 1025 }), 'unknown-node', 'far ahead');
   // It waits for its turn, until the run is over.
   const waits = host.answer(request({ ...now, initiator: 32, turn: 32 }));
-  configure({ epoch: 4n });
+  await configure({ epoch: 4n });
   const ended = await within('a refusal', Promise.resolve(waits));
   assert.is((ended as TransportError).refusal, 'old-epoch');
   // An exchange of a future run waits too.
@@ -258,7 +260,7 @@ timedTest('answers exchanges of the plan and refuses all others', async () => {
 });
 
 timedTest('history has the start and each round, but at most the last 10,000', async () => {
-  const host = oneHost();
+  const host = await oneHost();
   host.reset(resetWith({ start: [3, 4] }));
   await host.play(playOf({ rounds: 2 }));
   assert.equal([...host.history(0)], [3, 3, 3]);
@@ -288,7 +290,7 @@ for (const { memory, schedule } of CASES) {
       const of = settings({ memory, schedule, weights: memory === 'none' ? null : weights });
       const names = Array.from({ length: 34 }, (_, node) => `member ${node}`);
       const { hosts, configure, reset, play } = await twoHosts(of);
-      configure({ names });
+      await configure({ names });
       assert.equal(hosts[0].inspect().nodes, []);
       reset(1);
       const look = (): InspectResponse['nodes'] =>

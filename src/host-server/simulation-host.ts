@@ -1,4 +1,6 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
+import { loadBehavior, type NodeCode } from '../behavior/index.ts';
+import { openCode } from '../behavior/open-code.ts';
 import { inputError } from '../errors/index.ts';
 import type {
   ConfigureRequest,
@@ -8,7 +10,7 @@ import type {
   ResetRequest,
 } from '../gen/gossip/v1/host_pb.ts';
 import { type ExchangeRequest, type Outcome, refused, type Transport } from '../transport/index.ts';
-import { type Configured, parseConfiguration } from './configuration.ts';
+import { type Configured, parseBehavior, parseConfiguration } from './configuration.ts';
 import { type HostRound, indexOf } from './host-round.ts';
 import { explainNode, inspectNodes } from './inspection.ts';
 import { createLane, type Lane } from './lane.ts';
@@ -26,8 +28,8 @@ export interface SimulationHost {
   readonly configured: Configured | null;
   /** The last round of the latest run; null before its first. */
   readonly last: HostRound | null;
-  /** Replaces the configuration. Throws GossipError `input` if the request is invalid. */
-  configure(request: ConfigureRequest): void;
+  /** Replaces the configuration. Rejects with GossipError `input` if the request is invalid, or its code is missing. */
+  configure(request: ConfigureRequest): Promise<void>;
   reset(request: ResetRequest): void;
   /** Plays rounds; rejects if an exchange fails. */
   play(request: PlayRequest): Promise<Played>;
@@ -54,8 +56,12 @@ export interface SimulationHost {
  * Creates a process without nodes.
  *
  * @param transport must retry failed exchanges (createReliable)
+ * @param code the code that requests can name; by default only what is built in
  */
-export function createSimulationHost(transport: Transport): SimulationHost {
+export function createSimulationHost(
+  transport: Transport,
+  code: NodeCode = openCode(),
+): SimulationHost {
   const meter = createTrafficMeter(transport);
   const watchers = new Set<(round: HostRound) => void>();
   let configured: Configured | null = null;
@@ -81,6 +87,10 @@ export function createSimulationHost(transport: Transport): SimulationHost {
     return latest;
   }
 
+  async function behaviorOf({ behavior, graph }: ConfigureRequest) {
+    return behavior === undefined ? null : loadBehavior(parseBehavior(behavior, graph), code);
+  }
+
   return {
     get configured() {
       return configured;
@@ -88,8 +98,8 @@ export function createSimulationHost(transport: Transport): SimulationHost {
     get last() {
       return latest?.last ?? null;
     },
-    configure(request) {
-      const next = parseConfiguration(request);
+    async configure(request) {
+      const next = parseConfiguration(request, await behaviorOf(request));
       if (configured !== null && next.epoch <= configured.epoch) {
         throw inputError(
           `epoch ${next.epoch} must be later than the configured epoch, ${configured.epoch}`,

@@ -6,6 +6,7 @@ import { nameProblem } from '../graph/formats/name.ts';
 export const SWEPT = ['factor', 'priorPartnerFactor', 'weightingParamA'] as const;
 export const FIELDS = [
   ...['repetitions', 'seed', 'favor', 'aggregate', 'tolerance', 'schedule', 'orderNodes', 'start'],
+  ...['protocol', 'fanOut', 'interest', 'sources', 'clock', 'faults', 'until'],
   ...['source', 'redraw', 'communities', 'maxRounds', 'measureDecimals'],
 ] as const;
 
@@ -19,6 +20,7 @@ const others = z.object(
       .refine((names) => names.length > 0, 'it must name an algorithm')
       .optional(),
     strategies: byName,
+    protocols: byName,
     parameters: byName,
     sample: z.int('it must be an integer').min(1, 'it must be at least 1').optional(),
     name: z.string('it must be a text').optional(),

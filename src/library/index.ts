@@ -1,6 +1,7 @@
 /** The package `gossip` for other programs. It runs on Node, on Deno and in browsers, and imports no Node modules. */
 export { GossipError } from '../errors/index.ts';
 export type { GraphSource } from '../graph/index.ts';
+export type { Protocol } from '../protocols/protocol.ts';
 export type { Strategy } from '../strategies/strategy.ts';
 export type { GraphologyGraph } from './graphology.ts';
 export type { SimulateOptions, Sweep } from './options.ts';

@@ -1,4 +1,6 @@
+import type { Protocol } from '../protocols/protocol.ts';
 import type { Strategy } from '../strategies/strategy.ts';
+import type { Faults } from './faults.ts';
 
 /** A parameter of an algorithm: a value, or a list of values that are all played. */
 export type Sweep<T> = T | readonly T[];
@@ -31,16 +33,51 @@ export interface SimulateOptions {
   readonly parameters?: Readonly<Record<string, Sweep<number | string>>>;
   /** What two nodes do with their values. Default: `minimum`. */
   readonly aggregate?: 'minimum' | 'maximum' | 'mean';
+  /**
+   * What two nodes tell each other: `push-pull`, `push`, `pull`, `push-sum`, `flow-updating` or a custom protocol. Default:
+   * `push-pull`.
+   */
+  readonly protocol?: string;
+  /** Custom protocols by name, in the shape that a protocol file exports. `protocol` may name them. */
+  readonly protocols?: Readonly<Record<string, Protocol>>;
+  /** Number of partners that a node chooses per turn. Default: 1. */
+  readonly fanOut?: number;
+  /** When nodes that spread a rumor lose interest in it, with `start: 'source'`. Default: never. */
+  readonly interest?: {
+    /** Exchanges that count: those with a node that knew the rumor, or all. Default: `feedback`. */
+    readonly after?: 'feedback' | 'blind';
+    /** Lose interest after `k` such exchanges, or with probability 1 / k after each. Default: `counter`. */
+    readonly by?: 'counter' | 'coin';
+    /** Default: 1. */
+    readonly k?: number;
+  };
+  /** Simulated faults. Default: none. */
+  readonly faults?: Faults;
+  /** When a run ends. Default: when all nodes that are up agree. */
+  readonly until?: {
+    /** The nodes that must agree. Default: `up`. */
+    readonly among?: 'up' | 'all';
+    /** The number of rounds in a row after which they must agree. Default: 1. */
+    readonly rounds?: number;
+    /** End when this share of all nodes holds the final value. */
+    readonly coverage?: number;
+    /** End after this number of rounds. */
+    readonly fixed?: number;
+  };
   /** With `mean`: converged when max - min is at most this share of max - min at the start. Default: 0.001. */
   readonly tolerance?: number;
   /** Whose turn it is in a round. Default: `ascending`. */
-  readonly schedule?: 'ascending' | 'shuffled' | 'random' | 'synchronous';
+  readonly schedule?: 'ascending' | 'shuffled' | 'random' | 'synchronous' | 'asynchronous';
+  /** With `schedule: 'asynchronous'`, the mean number of turns per round of each node. Default: 1. */
+  readonly clock?: { readonly rate: 1 | 'degree' };
   /** The order of nodes whose labels are texts. Default: `file`, the order in which the graph names them. */
   readonly orderNodes?: 'file' | 'name';
   /** What nodes begin with. Default: `random`, integers from 0 to 100, unless the graph has start values. */
   readonly start?: 'values' | 'numbers' | 'random' | 'source';
   /** With `start: 'source'`, the informed node: its label, `random` or `max-degree`. Default: `random`. */
   readonly source?: string | number;
+  /** With `start: 'source'`, the number of informed nodes, all random. Default: 1. */
+  readonly sources?: number;
   /** Whether start values are drawn once for the graph or for each run. Default: `graph`. */
   readonly redraw?: 'graph' | 'run';
   /** Communities found by Louvain's method, or those that the graph has. Default: `louvain`. */

@@ -1,4 +1,4 @@
-import { createHost } from '../host/index.ts';
+import { createHost, type HostConfiguration } from '../host/index.ts';
 import type { SimulationPlan } from '../plan/index.ts';
 import { manifestOf } from '../plan/manifest-of.ts';
 import type { Measurer } from '../runner/index.ts';
@@ -15,6 +15,8 @@ export interface PlaySettings extends Pick<SimulateOptions, 'sample' | 'signal'>
   readonly measurer: Measurer;
   /** Called with each warning. */
   readonly notice: (text: string) => void;
+  /** Called before the runs of each combination of parameters, with what they are played by. */
+  readonly onSetup: (host: HostConfiguration, maxRounds: number) => void;
   /** Called after each run with its row and, if `keepRounds` is set, the values of all nodes by round. */
   readonly onRun: (row: Row, rounds: readonly Float64Array[]) => void;
   readonly keepRounds: boolean;
@@ -23,7 +25,7 @@ export interface PlaySettings extends Pick<SimulateOptions, 'sample' | 'signal'>
 /** Plays all runs of a plan with a single graph, in this thread. */
 export async function play(plan: SimulationPlan, settings: PlaySettings): Promise<void> {
   const { sample = null, signal, onRun, keepRounds } = settings;
-  const { algorithm, aggregate, seed } = plan;
+  const { algorithm, protocol, aggregate, seed } = plan;
   const isMeasured = algorithm.strategy.measures.includes('betweenness');
   const measured = { communities: null, betweennessSample: isMeasured ? sample : null };
   const manifest = manifestOf(plan, [measured], 'none', '');
@@ -33,13 +35,14 @@ export async function play(plan: SimulationPlan, settings: PlaySettings): Promis
   for (const [index, parameters] of plan.executions.entries()) {
     const setup = await setupBy(plan, manifest, 0, index, settings, false, (work) => work());
     await host.configure(setup.host);
+    settings.onSetup(setup.host, setup.run.maxRounds);
     const execution = index + 1;
     const place = { simulation: plan.name, graph, execution };
     const summary = playedAlgorithm(plan, parameters);
-    // The id of a simulation covers the file of its strategy, and a value has no file.
+    // The id of a simulation covers the files of its custom code, and a value has no file.
     const described = {
       ...cellsOf(graph, execution),
-      ...(algorithm.sha256 !== null && { id: null }),
+      ...((algorithm.sha256 ?? protocol.sha256) !== null && { id: null }),
     };
     for (let run = 1; run <= plan.spec.repetitions; run++) {
       // A short run never looks at the signal.

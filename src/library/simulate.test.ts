@@ -4,12 +4,15 @@ import { DirectedGraph, UndirectedGraph } from 'graphology';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { plainSimulation, planResources, readResources } from '../plan/index.ts';
+import { loadProtocolFile } from '../protocols/files/index.ts';
 import { createMeasurer, playRows, runsCsvOf } from '../runner/index.ts';
 import { RUN_COLUMNS, runsCsv } from '../storage/index.ts';
 import { openStrategies } from '../strategies/index.ts';
-import { GossipError, readGraph, type SimulateOptions, simulate } from './index.ts';
+import { GossipError, type Row, readGraph, type SimulateOptions, simulate } from './index.ts';
 
 const KARATE = fileURLToPath(new URL('../../examples/karate.yaml', import.meta.url));
+const EXAMPLE = fileURLToPath(new URL('../../examples/protocols/hear-twice.ts', import.meta.url));
+const { protocol: hearTwice } = await loadProtocolFile(EXAMPLE);
 const PATH = 'ann bob\nbob cid\ncid dan\n';
 const notice = () => {};
 
@@ -68,6 +71,16 @@ test('custom strategies are functions or objects, with memory and parameters', a
     ['object', 2],
   ]);
   assert.is(roundsOf('first_complex_memory').length, 2);
+});
+
+test('plays custom protocols', async () => {
+  const fields = { start: 'source', seed: 1, repetitions: 20 } as const;
+  const { rows } = await simulate(PATH, fields);
+  const protocols = { 'hear-twice': hearTwice };
+  const slow = await simulate(PATH, { ...fields, protocols, protocol: 'hear-twice' });
+  const sumOf = (rows: readonly Row[]) => rows.reduce((sum, row) => sum + row.num_rounds, 0);
+  assert.ok(slow.rows.every(({ converged, id }) => converged && id === null));
+  assert.ok(sumOf(slow.rows) > sumOf(rows));
 });
 
 test('rounds lead from the start values to the end', async () => {
@@ -162,6 +175,16 @@ test('errors name the option, or the line of the graph', async () => {
   );
   const strategies = { bad: (_: unknown, __: unknown, out: Float64Array) => void out.fill(-1) };
   assert.match(await refusal({ strategies, algorithm: 'bad' }), /^strategies\.bad: .* weight -1/);
+  assert.match(
+    await refusal({ protocols: { push: hearTwice } }),
+    /^protocols\.push: push is a built-in protocol; give yours another name/,
+  );
+  assert.match(await refusal({ protocols: { 'a b': hearTwice } }), /^protocols\.a b: a protocol's/);
+  assert.match(
+    await refusal({ protocols: { a: { ...hearTwice, numbers: {} } } }),
+    /^protocols\.a\.numbers\.message: it must be an integer/,
+  );
+  assert.match(await refusal({ protocol: 'hear' }), /unknown protocol "hear"/);
   assert.match(await refusal({}, 'ann bob\ncid\n'), /^graph\.txt, line 2: /);
   assert.match(await refusal({}, 3 as never), /^the graph must be a text/);
   const one = readFileSync(KARATE, 'utf8');

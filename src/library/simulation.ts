@@ -12,10 +12,10 @@ export interface Row {
   /** The repetition, from 1. */
   readonly run: number;
   readonly seed: number;
-  /** Rounds until all nodes agree, or the limit if they do not. */
+  /** Rounds until all nodes agree, or until another rule (`until`) or the limit ended the run. */
   readonly num_rounds: number;
   readonly converged: boolean;
-  /** The value that all nodes hold at the end; null if they do not agree. */
+  /** The value that all nodes that are up hold at the end; null if they do not agree. */
   readonly value: number | null;
   readonly exchanges: number;
   /** Exchanges that changed a value. */
@@ -26,7 +26,7 @@ export interface Row {
   readonly t99: number | null;
   /** Exchanges per round of the busiest node. */
   readonly max_load: number;
-  /** The id of the simulation, as in the name of its results folder; null for custom strategies. */
+  /** The id of the simulation, as in the name of its results folder; null for custom strategies and protocols. */
   readonly id: string | null;
   /** The version of Gossip. */
   readonly version: string;

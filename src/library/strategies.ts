@@ -1,4 +1,5 @@
 import { inputError } from '../errors/index.ts';
+import type { Protocols } from '../protocols/index.ts';
 import {
   BUILTIN,
   createStrategies,
@@ -8,6 +9,7 @@ import {
 import betweennessCommunityProbabilities from '../strategies/builtin/betweenness_community_probabilities.ts';
 import betweennessWeighted from '../strategies/builtin/betweenness_weighted.ts';
 import communityBased from '../strategies/builtin/community_based.ts';
+import communityLabelPropagation from '../strategies/builtin/community_label_propagation.ts';
 import communityProbabilities from '../strategies/builtin/community_probabilities.ts';
 import anyNeighbor from '../strategies/builtin/default.ts';
 import eigenvectorCommunityProbabilities from '../strategies/builtin/eigenvector_community_probabilities.ts';
@@ -31,13 +33,17 @@ const STRATEGIES: Readonly<Record<(typeof BUILTIN)[number], Strategy>> = {
   eigenvector_community_probabilities: eigenvectorCommunityProbabilities,
   hub_score_community_probabilities: hubScoreCommunityProbabilities,
   community_based: communityBased,
+  community_label_propagation: communityLabelPropagation,
 };
 
 /** Replaces the SHA-256 of a strategy's file: a value has no file. */
 const NO_FILE = '';
 
 /** Returns the built-in and the custom strategies. Throws GossipError `input` if a name or a shape is invalid. */
-export function strategiesWith(own: NonNullable<SimulateOptions['strategies']>): Strategies {
+export function strategiesWith(
+  own: NonNullable<SimulateOptions['strategies']>,
+  protocols: Protocols,
+): Strategies {
   const origins = new Map<string, StrategyOrigin>(
     BUILTIN.map((base) => {
       const loaded = { strategy: STRATEGIES[base], sha256: null };
@@ -62,7 +68,7 @@ export function strategiesWith(own: NonNullable<SimulateOptions['strategies']>):
     }
     origins.set(name, { file, load: async () => loaded });
   }
-  return createStrategies(origins);
+  return createStrategies(origins, protocols);
 }
 
 function strategyOf(name: string, given: Strategy | Strategy['weigh']): Strategy {

@@ -160,6 +160,9 @@ export const deploymentSpec = z.strictObject({
   strategies: name
     .optional()
     .describe('name of a ConfigMap with custom strategies, one file per strategy'),
+  protocols: name
+    .optional()
+    .describe('name of a ConfigMap with custom protocols, one file per protocol'),
   pod: pod.optional().describe('further settings of the pods'),
 });
 

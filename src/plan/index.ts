@@ -1,5 +1,6 @@
 export { type Assignment, parseAssignment } from './assignment.ts';
 export { at } from './at.ts';
+export { type CustomCode, customCodeOf, missingCodeOf } from './behavior/custom-code.ts';
 export { alignPart, blockSizeOf } from './block-size.ts';
 export type { DeploymentSpec } from './deployment.ts';
 export { drawSeed } from './draw-seed.ts';
@@ -33,7 +34,7 @@ export {
   withRepetitions,
   withSeed,
 } from './plan.ts';
-export { planOfManifest, refuseUnnamedStrategy, sampleOf } from './plan-of-manifest.ts';
+export { planOfManifest, refuseUnnamedCode, sampleOf } from './plan-of-manifest.ts';
 export { type PlannedSimulation, planResources } from './plan-resources.ts';
 export { readDocuments } from './read-documents.ts';
 export { isYaml } from './read-file.ts';

@@ -44,6 +44,7 @@ function comparable({ simulation, id, seed, schedule, spec, ...rest }: Manifest)
     ...{ simulation, id, seed, schedule, spec: decisive(spec) },
     executions: rest.executions,
     strategy: rest.strategy?.sha256,
+    protocol: rest.protocol?.sha256,
     graphs: rest.graphs.map((graph) => [
       ...[graph.name, graph.sha256, graph.nodes, graph.edges],
       ...[graph.measureDecimals, isPlanted ? null : graph.communities, graph.betweennessSample],

@@ -18,6 +18,7 @@ export function manifestOf(
   timestamp: string,
 ): Manifest {
   const { sha256, file } = plan.algorithm;
+  const { protocol } = plan;
   return {
     format: 2,
     rules: RULES,
@@ -32,6 +33,9 @@ export function manifestOf(
     spec: plan.spec,
     executions: plan.executions.map((parameters) => ({ ...parameters })),
     strategy: sha256 === null ? null : { file, sha256 },
+    ...(protocol.sha256 !== null && {
+      protocol: { file: protocol.file, sha256: protocol.sha256 },
+    }),
     graphs: plan.graphs.map(({ source, sha256, decimals, start }, index) => ({
       name: source.name,
       file: source.file,
@@ -39,6 +43,7 @@ export function manifestOf(
       nodes: source.graph.nodeCount,
       edges: source.graph.edgeCount,
       origin: source.origin,
+      attributes: source.usedAttributes && [...source.usedAttributes],
       measureDecimals: decimals,
       communities: measured[index].communities?.join(' ') ?? null,
       betweennessSample: measured[index].betweennessSample,

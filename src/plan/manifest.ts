@@ -32,6 +32,8 @@ const played = {
   executions: listOf(z.record(z.string(), z.union([z.number(), z.string()]))),
   /** The file of a custom strategy; null for a built-in one. */
   strategy: z.strictObject({ file: z.string(), sha256 }).nullable(),
+  /** The file of a custom protocol; absent for a built-in one. */
+  protocol: z.strictObject({ file: z.string(), sha256 }).optional(),
 };
 
 /** The fields that identify a graph. */
@@ -77,6 +79,8 @@ const format2 = z
         ...graph,
         /** The family and parameters that the graph was generated from, if known. Only the hash identifies the graph. */
         origin: originSpec.optional(),
+        /** The numeric node attributes that its runs use; absent: none. */
+        attributes: listOf(z.string()).optional(),
         ...measured,
         /** The kind of start values. */
         start: z.enum(['values', 'numbers', 'random', 'source']),
@@ -93,7 +97,14 @@ const manifest = z
   .refine(({ strategy, spec }) => strategy === null || isFileOf(strategy.file, spec.algorithm), {
     path: ['strategy', 'file'],
     error: 'it must be named after the algorithm',
-  });
+  })
+  .refine(
+    ({ protocol, spec }) => protocol === undefined || nameOf(protocol.file) === spec.protocol,
+    {
+      path: ['protocol', 'file'],
+      error: 'it must be named after the protocol',
+    },
+  );
 
 /** The description of a simulation. All of its objects are a pure function of the manifest. */
 export type Manifest = Readonly<z.infer<typeof manifest>>;
@@ -142,8 +153,13 @@ function hasMore(json: Uint8Array, most: number): boolean {
 
 /** Whether a path, of any operating system, is the file of an algorithm's strategy. */
 function isFileOf(file: string, algorithm: string): boolean {
-  const [, base] = /(?:^|[/\\])([a-z][a-z0-9_]*)\.(?:ts|js|mjs)$/.exec(file) ?? [];
-  return base !== undefined && namesOf(base).includes(algorithm);
+  const name = nameOf(file);
+  return name !== null && namesOf(name).includes(algorithm);
+}
+
+/** Returns the name of a file with custom code, without folders and extension; null if it is invalid. */
+function nameOf(file: string): string | null {
+  return /(?:^|[/\\])([a-z][a-z0-9_-]*)\.(?:ts|js|mjs)$/.exec(file)?.[1] ?? null;
 }
 
 /** Returns the version of the rules for a manifest's runs. */

@@ -22,6 +22,11 @@ const CASES: [spec: object, ...warnings: string[]][] = [
   [{}],
   [{ aggregate: 'mean', tolerance: 0.1 }],
   [{ tolerance: 0.1 }, 's: tolerance has no effect, since aggregate is minimum, not mean'],
+  [
+    { until: { among: 'all' }, faults: { crash: { count: 1, at: 2 } } },
+    's: until waits for all nodes, but crashed nodes never come back, so runs may only end after maxRounds: remove until (--until), or add recover to the crash',
+  ],
+  [{ until: { among: 'all' }, faults: { crash: { count: 1, at: 2, recover: 3 } } }],
   [{ redraw: 'run' }],
   [{ redraw: 'run', start: 'source' }],
   ...[{ start: 'numbers' }, { start: 'source', source: '1' }].map((start): [object, string] => [

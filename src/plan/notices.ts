@@ -44,9 +44,9 @@ function namesOf(graphs: Planned['graphs']): string {
   return more === 0 ? names.join(', ') : `${names.join(', ')} and ${more} more graphs`;
 }
 
-/** Returns a notice for each field that has no effect in combination with the others. */
+/** Returns a notice for each field that has no effect, or an unwanted one, in combination with the others. */
 function uselessFields({ spec, graphs }: Planned): string[] {
-  const { aggregate, tolerance, redraw } = spec;
+  const { aggregate, tolerance, redraw, faults, until } = spec;
   const isDrawn = graphs.some(
     ({ start }) =>
       start.kind === 'random' || (start.kind === 'source' && start.source === 'random'),
@@ -57,6 +57,12 @@ function uselessFields({ spec, graphs }: Planned): string[] {
   }
   if (redraw === 'run' && !isDrawn && graphs.length > 0) {
     notices.push('redraw: run has no effect, since nothing is drawn for the start');
+  }
+  const { crash } = faults ?? {};
+  if (until?.among === 'all' && crash !== undefined && crash.recover === undefined) {
+    notices.push(
+      'until waits for all nodes, but crashed nodes never come back, so runs may only end after maxRounds: remove until (--until), or add recover to the crash',
+    );
   }
   return notices;
 }

@@ -40,13 +40,22 @@ function specWith(spec: SimulationSpec, { fields, parameters, written }: Overrid
   const given: Record<string, unknown> = {
     ...spec,
     ...fields,
+    // One fault replaces only the same fault of the Simulation.
+    ...(fields.faults !== undefined && { faults: { ...spec.faults, ...Object(fields.faults) } }),
     parameters: { ...spec.parameters, ...parameters },
   };
   const result = simulationSpec.safeParse(given);
   if (result.success) return result.data;
   const { path, message } = result.error.issues[0];
-  const field = String(path[0]);
-  throw inputError(`${written(field)}: ${JSON.stringify(given[field], nameNumber)}: ${message}`);
+  const isFault = path[0] === 'faults' && path.length > 1;
+  const field = isFault ? `faults.${String(path[1])}` : String(path[0]);
+  const value = isFault ? Object(given.faults)[String(path[1])] : given[field];
+  const inner = path.slice(isFault ? 2 : 1);
+  // A field of a group, such as `after` in `interest`, is named instead of the whole group.
+  const isNamed = inner.length > 0 && inner.every((name) => typeof name === 'string');
+  const wrong = isNamed ? inner.reduce((group, name) => Object(group)[name], value) : value;
+  const name = [written(field), ...(isNamed ? [inner.join('.')] : [])].join(': ');
+  throw inputError(`${name}: ${JSON.stringify(wrong, nameNumber)}: ${message}`);
 }
 
 /** JSON has no BigInt, and writes null for NaN and Infinity. */

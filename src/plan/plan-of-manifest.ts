@@ -3,8 +3,9 @@ import { dirname } from 'node:path';
 import { inputError, shellWord } from '../errors/index.ts';
 import { sourceHash } from '../graph/content-hash.ts';
 import { type GraphSource, orderNodes } from '../graph/index.ts';
-import { simulationFolder, strategyKey } from '../storage/index.ts';
+import { codeKey, simulationFolder } from '../storage/index.ts';
 import type { Strategies } from '../strategies/index.ts';
+import { missingCodeOf } from './behavior/custom-code.ts';
 import type { Manifest } from './manifest.ts';
 import { planOn, type SimulationPlan } from './plan.ts';
 import { simulationId } from './simulation-id.ts';
@@ -14,7 +15,7 @@ import { simulationId } from './simulation-id.ts';
  *
  * @param place the name of the manifest in messages
  * @param graphs all graphs of the manifest, or some of them, in its order
- * @throws GossipError `input` if a graph or the strategy has changed, or the id does not match the manifest
+ * @throws GossipError `input` if a graph or the custom code has changed, or the id does not match the manifest
  */
 export async function planOfManifest(
   manifest: Manifest,
@@ -30,11 +31,18 @@ export async function planOfManifest(
       });
     }
   }
-  const sha256 = manifest.strategy?.sha256 ?? null;
-  const played = { ...strategies, load: (name: string) => strategies.load(name, sha256) };
+  const { protocols } = strategies;
+  const played: Strategies = {
+    ...strategies,
+    load: (name) => strategies.load(name, manifest.strategy?.sha256 ?? null),
+    protocols: {
+      ...protocols,
+      load: (name) => protocols.load(name, manifest.protocol?.sha256 ?? null),
+    },
+  };
   const simulation = { name: manifest.simulation, spec: manifest.spec, place };
   const plan = await planOn(simulation, graphs, played, manifest.seed);
-  const id = simulationId(plan.spec, plan.executions, plan.algorithm, manifest.graphs);
+  const id = simulationId(plan.spec, plan.executions, plan, manifest.graphs);
   if (id === manifest.id) return { ...plan, id, folder: simulationFolder(plan.name, id) };
   throw inputError(
     `its id ${manifest.id} does not match its content (${id}): someone edited the file, or gossip ${manifest.versions.gossip} computes ids differently. Restore the file, or use that version`,
@@ -43,23 +51,24 @@ export async function planOfManifest(
 }
 
 /**
- * Refuses a simulation with a custom strategy that is not among `strategies`. Code runs only from folders that the user has
- * named, because the manifest may come from somebody else.
+ * Refuses a simulation with custom code that is not available. Code runs only from folders that the user has named, because
+ * the manifest may come from somebody else.
  *
  * @param results path of the simulation's folder, which may contain a copy of the code
  * @throws GossipError `input` with the flag to add
  */
-export function refuseUnnamedStrategy(
-  { spec, strategy }: Manifest,
+export function refuseUnnamedCode(
+  manifest: Manifest,
   strategies: Strategies,
   results: string,
 ): void {
-  if (strategy === null || strategies.names().includes(spec.algorithm)) return;
-  const { file, sha256 } = strategy;
-  const found = [strategyKey(results, file), file].find((path) => existsSync(path));
+  const missing = missingCodeOf(manifest, strategies);
+  if (missing === null) return;
+  const { kind, name, file, sha256, flag } = missing;
+  const found = [codeKey(results, missing), file].find((path) => existsSync(path));
   const folder = found === undefined ? '<its folder>' : shellWord(dirname(found));
   throw inputError(
-    `${results}: ${spec.algorithm} is a custom strategy, whose code runs only with your permission: read ${found ?? file} (SHA-256 ${sha256}), then add --strategies ${folder}`,
+    `${results}: ${name} is a custom ${kind}, whose code runs only with your permission: read ${found ?? file} (SHA-256 ${sha256}), then add ${flag} ${folder}`,
   );
 }
 

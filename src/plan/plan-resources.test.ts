@@ -74,7 +74,7 @@ async function onCommandLine(resource: SimulationResource): Promise<Outcome> {
 
 async function onPage(resource: SimulationResource): Promise<Outcome> {
   const files = [{ name: FILE, content: new TextEncoder().encode(textOf(resource)) }];
-  const nothing = { examples: [], graphs: [], strategies: [], jobs: 1 };
+  const nothing = { examples: [], graphs: [], strategies: [], protocols: [], jobs: 1 };
   const preparation = await prepare({ files, ...nothing });
   return 'problems' in preparation
     ? outcomeOf(`${FILE}: ${preparation.problems[0].text}`)

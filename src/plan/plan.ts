@@ -1,14 +1,27 @@
 import { inputError, type Place } from '../errors/index.ts';
 import { contentHash, sourceHash, wordsOfHash } from '../graph/content-hash.ts';
-import { components, type GraphSource, orderNodes } from '../graph/index.ts';
-import type { Aggregate, Schedule, Start } from '../host/index.ts';
+import { components, type GraphSource, orderNodes, useAttributes } from '../graph/index.ts';
+import type {
+  Aggregate,
+  BehaviorOrigin,
+  FaultSettings,
+  Schedule,
+  Start,
+  Until,
+} from '../host/index.ts';
 import { leftOut } from '../pictures/limits.ts';
+import type { LoadedProtocol } from '../protocols/index.ts';
 import { byName } from '../schema/index.ts';
 import { executionFolder, simulationFolder } from '../storage/layout.ts';
 import type { LoadedStrategy, Parameters, Strategies } from '../strategies/index.ts';
 import { executions, typedParameters } from '../strategies/parameters.ts';
 import { at } from './at.ts';
+import { behaviorOf } from './behavior/behavior-of.ts';
+import { faultsOf, isWithoutEffect } from './behavior/faults-of.ts';
+import { ratesOf } from './behavior/rates.ts';
+import { untilOf } from './behavior/until-of.ts';
 import { graphError } from './graphs/graph-error.ts';
+import { attributesOf, namedAttributes } from './graphs/node-attributes.ts';
 import { plantedOf, withPlanted } from './graphs/planted.ts';
 import { selectGraphs } from './graphs/select-graphs.ts';
 import { startOf } from './graphs/start.ts';
@@ -28,6 +41,12 @@ export interface SimulationPlan {
   readonly schedule: Schedule;
   readonly maxRounds: number;
   readonly algorithm: LoadedStrategy;
+  /** What nodes tell each other. */
+  readonly protocol: LoadedProtocol;
+  /** What nodes do beyond the plain exchange; null: nothing. */
+  readonly behavior: BehaviorOrigin | null;
+  /** When runs end; null: when all nodes that are up agree. */
+  readonly until: Until | null;
   readonly executions: readonly Parameters[];
   readonly graphs: readonly PlannedGraph[];
   readonly warnings: readonly string[];
@@ -44,12 +63,19 @@ export interface PlannedGraph {
   /** The hash of edges and labels as integers, which are an input of every random draw. */
   readonly words: readonly number[];
   readonly start: Start;
+  /** With schedule: asynchronous, the mean number of turns per round of each node; null: all 1. */
+  readonly rates: Float64Array | null;
+  /** The numeric node attributes that the simulation uses, by name, as arrays by node. */
+  readonly attributes: Readonly<Record<string, Float64Array>>;
+  /** Simulated faults; null: none. */
+  readonly faults: FaultSettings | null;
   /** Decimals that measures are rounded to; null: full precision. */
   readonly decimals: number | null;
   /** The graph's own community for each node; null if Louvain finds them. */
   readonly communities: Uint32Array | null;
 }
 
+const DEFAULT_PROTOCOL = 'push-pull';
 const DEFAULT_MAX_ROUNDS = 10_000;
 /** Maximum number of nodes for which measures are rounded by default, as in the published runs. */
 const LARGEST_ROUNDED = 1000;
@@ -84,15 +110,27 @@ export async function planOn(
     () => strategies.load(simulation.spec.algorithm),
     () => 'spec.algorithm',
   );
+  const protocol = await at(
+    place,
+    () => strategies.protocols.load(simulation.spec.protocol ?? DEFAULT_PROTOCOL),
+    () => 'spec.protocol',
+  );
+  const learns = algorithm.strategy.learning !== undefined;
+  const behavior = await at(place, () => behaviorOf(simulation.spec, protocol, learns));
+  const until = await at(place, () => untilOf(simulation.spec));
   const spec = {
     ...simulation.spec,
     parameters: typedParameters(algorithm, simulation.spec.parameters),
   };
   const combinations = await at(place, () => executions(algorithm, listsOf(spec)), parameterField);
-  const planned = graphs.map((read) => {
+  const named = namedAttributes(spec, algorithm.strategy);
+  const prepared = graphs.map((read) => {
     const { source: given, notices } = withPlanted(read, spec);
     warnings.push(...notices);
-    const source = orderNodes(given, spec.orderNodes);
+    const source = useAttributes(
+      orderNodes(given, spec.orderNodes),
+      named.map(({ name }) => name),
+    );
     refuseName(source);
     refuseParts(source, spec.maxRounds !== undefined);
     const start = startOf(source, spec, warnings);
@@ -101,8 +139,17 @@ export async function planOn(
       spec.measureDecimals ?? (nodeCount <= LARGEST_ROUNDED ? PUBLISHED_DECIMALS : null);
     const communities = plantedOf(source, spec);
     const words = wordsOfHash(contentHash(source.graph));
-    return { source, given, sha256: sourceHash(source), words, start, decimals, communities };
+    const attributes = attributesOf(source, named);
+    const rates = ratesOf(source, spec, attributes);
+    const sha256 = sourceHash(source);
+    return { source, given, sha256, words, start, rates, attributes, decimals, communities };
   });
+  const planned: PlannedGraph[] = [];
+  for (const graph of prepared) {
+    const { source, communities } = graph;
+    const faults = await at(place, () => faultsOf(source, spec.faults, communities));
+    planned.push({ ...graph, faults });
+  }
   const { name } = simulation;
   warnings.push(...noticesOf({ name, spec, algorithm, executions: combinations, graphs: planned }));
   const sided = combinations.some(
@@ -124,10 +171,16 @@ export async function planOn(
     source: spec.source === undefined ? undefined : String(spec.source),
     // Earlier manifests have no field for the default, and ids must stay the same.
     communities: spec.communities === 'louvain' ? undefined : spec.communities,
+    protocol: spec.protocol === DEFAULT_PROTOCOL ? undefined : spec.protocol,
+    fanOut: spec.fanOut === 1 ? undefined : spec.fanOut,
+    sources: spec.sources === 1 ? undefined : spec.sources,
+    clock: spec.clock?.rate === 1 ? undefined : spec.clock,
+    faults: isWithoutEffect(spec.faults) ? undefined : spec.faults,
+    until: until === null ? undefined : spec.until,
     seed,
     maxRounds: spec.maxRounds ?? DEFAULT_MAX_ROUNDS,
   });
-  const id = simulationId(full, combinations, algorithm, planned);
+  const id = simulationId(full, combinations, { algorithm, protocol }, planned);
   return {
     name: simulation.name,
     id,
@@ -138,6 +191,9 @@ export async function planOn(
     schedule: spec.schedule as Schedule,
     maxRounds: full.maxRounds ?? DEFAULT_MAX_ROUNDS,
     algorithm,
+    protocol,
+    behavior,
+    until,
     executions: combinations,
     graphs: planned,
     warnings,
@@ -156,7 +212,7 @@ export function withRepetitions(plan: SimulationPlan, repetitions: number): Simu
 
 function withFields(plan: SimulationPlan, fields: Partial<SimulationSpec>): SimulationPlan {
   const spec = { ...plan.spec, ...fields };
-  const id = simulationId(spec, plan.executions, plan.algorithm, plan.graphs);
+  const id = simulationId(spec, plan.executions, plan, plan.graphs);
   return { ...plan, spec, id, folder: simulationFolder(plan.name, id) };
 }
 

@@ -1,20 +1,29 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { createSha256 } from '../program/sha256.ts';
+import type { LoadedProtocol } from '../protocols/index.ts';
 import { byName } from '../schema/index.ts';
 import type { LoadedStrategy, Parameters } from '../strategies/index.ts';
 import type { SimulationSpec } from './simulation.ts';
+
+/** The code that a simulation runs. */
+interface Code {
+  readonly algorithm: LoadedStrategy;
+  readonly protocol: LoadedProtocol;
+}
 
 /** Returns a hash of everything that a simulation's results depend on, 8 hex digits. */
 export function simulationId(
   spec: SimulationSpec,
   combinations: readonly Parameters[],
-  algorithm: LoadedStrategy,
+  { algorithm, protocol }: Code,
   graphs: readonly { readonly sha256: string }[],
 ): string {
   const content = {
     ...decisive(spec),
     executions: combinations,
     strategy: algorithm.sha256,
+    // Simulations with a built-in protocol keep the ids of versions that had no custom ones.
+    ...(protocol.sha256 !== null && { protocolSha256: protocol.sha256 }),
     graphs: graphs.map(({ sha256 }) => sha256),
   };
   const hash = createSha256();

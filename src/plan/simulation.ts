@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import type { Place } from '../errors/index.ts';
 import { NODE_ORDERS } from '../graph/index.ts';
-import { AGGREGATES, SCHEDULES } from '../host/index.ts';
+import { AGGREGATES, MOST_PARTNERS, SCHEDULES } from '../host/index.ts';
 import { mapOf, withRules } from '../schema/index.ts';
+import { faultSpec, untilSpec } from './behavior/fault-spec.ts';
 import { type DeploymentSpec, deploymentRules, deploymentSpec } from './deployment.ts';
 
 const longestList = 1000;
@@ -86,6 +87,33 @@ export const simulationSpec = z.strictObject({
     .enum(AGGREGATES as [string, ...string[]])
     .default('minimum')
     .describe('how the two nodes of an exchange combine their values'),
+  protocol: text
+    .optional()
+    .describe(
+      'what two nodes tell each other (default: push-pull); gossip protocols lists all protocols',
+    ),
+  fanOut: z
+    .int()
+    .min(1)
+    .max(MOST_PARTNERS)
+    .optional()
+    .describe('number of partners that a node chooses per turn (default: 1)'),
+  interest: z
+    .strictObject({
+      after: z
+        .enum(['feedback', 'blind'])
+        .default('feedback')
+        .describe(
+          'exchanges that count: those with a node that knew the rumor (feedback), or all (blind)',
+        ),
+      by: z
+        .enum(['counter', 'coin'])
+        .default('counter')
+        .describe('lose interest after k such exchanges, or with probability 1 / k after each'),
+      k: z.int().min(1).max(1_000_000).default(1).describe('see by'),
+    })
+    .optional()
+    .describe('when nodes that spread a rumor lose interest in it (default: never)'),
   tolerance: z
     .number()
     .gt(0)
@@ -116,6 +144,25 @@ export const simulationSpec = z.strictObject({
     .describe(
       'with start: source, the informed node: its id, random or max-degree (default: random)',
     ),
+  sources: z
+    .int()
+    .min(1)
+    .optional()
+    .describe('with start: source, the number of informed nodes, all random (default: 1)'),
+  clock: z
+    .strictObject({
+      rate: z
+        .union([z.literal(1), text], 'it must be 1, degree, or the name of a node attribute')
+        .describe(
+          "mean number of turns per round of each node: 1, degree, or the name of a numeric node attribute in the graph's file",
+        ),
+    })
+    .optional()
+    .describe('with schedule: asynchronous, the clocks of the nodes (default: all have rate 1)'),
+  faults: faultSpec.optional().describe('simulated faults (default: none)'),
+  until: untilSpec
+    .optional()
+    .describe('when a run ends (default: when all nodes that are up agree)'),
   redraw: z
     .enum(['graph', 'run'])
     .default('graph')

@@ -1,6 +1,6 @@
 import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
 import type { SimulationService } from '../gen/gossip/v1/simulation_pb.ts';
-import { explanationOf, neighborsOf } from '../messages/index.ts';
+import { explanationOf, FATE_CODES, neighborsOf } from '../messages/index.ts';
 import { createBreath } from './breath.ts';
 import { createHistoryEncoder, type HistoryEncoder } from './history-encoder.ts';
 import type { OpenedRun, OpenRun } from './opened-run.ts';
@@ -27,10 +27,11 @@ export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
       const { aggregate, tolerance } = run;
       const lastRound = await lastRoundOf(run, signal);
       const about = { place: wholePlace(place), aggregate, tolerance, lastRound, exact };
+      const simulation = 'problem' in run.replay ? undefined : run.replay.configuration;
       let encoder: HistoryEncoder | null = null;
       let round = 0;
       for await (const values of unhurried(run, signal)) {
-        encoder ??= createHistoryEncoder({ ...about, start: values.slice() });
+        encoder ??= createHistoryEncoder({ ...about, simulation, start: values.slice() });
         const part = encoder.add(round++, values);
         if (part !== null) yield { part };
       }
@@ -55,6 +56,7 @@ export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
         partnersBefore: Array.from(seen.partnersBefore),
         initiatorsAfter: Array.from(seen.initiatorsAfter),
         partnersAfter: Array.from(seen.partnersAfter),
+        fates: Array.from(seen.fates, (fate) => FATE_CODES[fate]),
       };
     },
     async getNode({ place, node, round }, { signal }) {

@@ -45,7 +45,7 @@ export function createHistoryDecoder(most = 2 ** 27): HistoryDecoder {
   function take(message: Round): void {
     if (beginning === null) throw broken('it has no beginning');
     const { nodes } = beginning;
-    const { round, changed, holding, distinct, spread } = message;
+    const { round, changed, holding, distinct, spread, affected } = message;
     const before = kept.figures.at(-1);
     if (before !== undefined && round <= before.round) {
       throw broken(`round ${round} comes after round ${before.round}`);
@@ -71,7 +71,11 @@ export function createHistoryDecoder(most = 2 ** 27): HistoryDecoder {
       changedNodes[i] = node;
       latest[node] = codes[i];
     }
-    kept.add({ round, holding, distinct, spread }, changedNodes, latest);
+    kept.add(
+      { round, holding, distinct, spread, ...(affected && { affected }) },
+      changedNodes,
+      latest,
+    );
     if (kept.bytes > most && kept.figures.length > 2) kept = thinned(kept);
   }
 

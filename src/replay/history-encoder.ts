@@ -8,8 +8,16 @@ import {
   RoundSchema,
   type RunPlace,
 } from '../gen/gossip/v1/simulation_pb.ts';
-import { type Aggregate as AggregateName, finalValue, progressOf, spread } from '../host/index.ts';
+import {
+  type Aggregate as AggregateName,
+  createFaults,
+  type FaultsConfiguration,
+  finalValue,
+  progressOf,
+  spread,
+} from '../host/index.ts';
 import { AGGREGATE_CODES } from '../messages/index.ts';
+import { countBytes, listAffected } from './affected.ts';
 import { distinctCodes, distinctNumbers } from './distinct.ts';
 import { type Codes, scaleOf } from './scale.ts';
 
@@ -25,6 +33,8 @@ export interface EncodedRun {
   readonly lastRound?: number;
   /** For mean, encodes exact values instead of steps. Minimum and maximum are always exact. */
   readonly exact?: boolean;
+  /** What decides the simulated faults of the run at `place`; absent: rounds do not list affected nodes. */
+  readonly simulation?: FaultsConfiguration;
 }
 
 /** Encodes the rounds of one run as HistoryPart messages. */
@@ -58,6 +68,8 @@ export function createHistoryEncoder(run: EncodedRun): HistoryEncoder {
   /** The codes that were written last. */
   const codes: Codes = scale.codes(nodes);
   const last = new Float64Array(nodes);
+  const faults = run.simulation && createFaults(run.simulation);
+  faults?.begin(run.place?.run ?? 1);
   let isFirst = true;
   let rounds: Round[] = [];
   let bytes = 8 * beginning.levels.length;
@@ -83,11 +95,12 @@ export function createHistoryEncoder(run: EncodedRun): HistoryEncoder {
       holding: progressOf(aggregate, values, ends).holding,
       distinct: counted(scale.kind === 'levels' ? codes : values),
       spread: spread(values),
+      affected: faults && round > 0 ? listAffected(faults.ofRound(round), nodes) : undefined,
     });
     if (scale.kind === 'steps') message.steps = Uint8Array.from(written);
     else message[scale.kind] = written;
     rounds.push(message);
-    bytes += 32 + changed.length * BYTES[scale.kind];
+    bytes += 32 + changed.length * BYTES[scale.kind] + countBytes(message.affected);
   }
 
   function flush(): HistoryPart | null {

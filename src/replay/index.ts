@@ -1,3 +1,4 @@
+export { type Affected, countBytes, countNodes, hasNode } from './affected.ts';
 export { createBreath } from './breath.ts';
 export { runHandlers } from './handlers.ts';
 export { createHistoryDecoder, type HistoryDecoder } from './history-decoder.ts';

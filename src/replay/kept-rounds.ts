@@ -1,3 +1,4 @@
+import { type Affected, countBytes } from './affected.ts';
 import type { Codes } from './scale.ts';
 
 /** Figures of all nodes after a round. */
@@ -9,6 +10,8 @@ export interface RoundFigures {
   readonly distinct: number;
   /** max - min of the values. */
   readonly spread: number;
+  /** The nodes that simulated faults affected in the round; absent: none. */
+  readonly affected?: Affected;
 }
 
 /** A compact store for the codes of many rounds, with access in any order. */
@@ -64,7 +67,7 @@ export function createKeptRounds(): KeptRounds {
       });
       kept.push({ nodes, codes: own });
       figures.push(round);
-      bytes += own.byteLength + (nodes?.byteLength ?? 0) + OVERHEAD;
+      bytes += own.byteLength + (nodes?.byteLength ?? 0) + countBytes(round.affected) + OVERHEAD;
     },
     codes(index) {
       let whole = index;

@@ -37,9 +37,10 @@ function expectedStory(settings: ReplaySettings, repetition: number, node: numbe
   for (let played = 1; played <= round; played++) {
     steps.play(played);
     values.push(steps.values[node]);
-    const { initiators, partners } = steps.exchanges();
+    const { initiators, partners, fates } = steps.exchanges();
     initiators.forEach((initiator, turn) => {
-      if (initiator !== node && partners[turn] !== node) return;
+      const isAsked = partners[turn] === node && fates[turn] !== 'request lost';
+      if (initiator !== node && !isAsked) return;
       const other = initiator === node ? partners[turn] : initiator;
       const [initiated, answered] = met.get(other) ?? [0, 0];
       const own = Number(initiator === node);

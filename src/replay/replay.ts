@@ -116,5 +116,6 @@ function copyOf(seen: RoundExchanges): RoundExchanges {
     partnersBefore: seen.partnersBefore.slice(),
     initiatorsAfter: seen.initiatorsAfter.slice(),
     partnersAfter: seen.partnersAfter.slice(),
+    fates: seen.fates.slice(),
   };
 }

@@ -42,10 +42,12 @@ export function createStoryTeller(steps: Steps, node: number): StoryTeller {
     return meeting;
   }
 
-  function meet({ initiators, partners }: RoundExchanges, round: number): void {
+  function meet({ initiators, partners, fates }: RoundExchanges, round: number): void {
     for (let turn = 0; turn < initiators.length; turn++) {
       if (initiators[turn] === node) meetingWith(partners[turn], round).initiated++;
-      else if (partners[turn] === node) meetingWith(initiators[turn], round).answered++;
+      // A partner whose request was lost knows of nothing.
+      else if (partners[turn] === node && fates[turn] !== 'request lost')
+        meetingWith(initiators[turn], round).answered++;
     }
   }
 

@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { GossipError, inputError } from '../errors/index.ts';
 import { sourceHash } from '../graph/content-hash.ts';
-import { type GraphSource, orderNodes } from '../graph/index.ts';
+import { type GraphSource, orderNodes, useAttributes } from '../graph/index.ts';
 import { type Manifest, readResources } from '../plan/index.ts';
 import type { Storage } from '../storage/index.ts';
 import { rebuiltGraph } from './rebuilt-graph.ts';
@@ -61,6 +61,7 @@ function sameGraph(
   spec: Spec,
 ): GraphSource | null {
   const { name, sha256, nodes, edges } = wanted;
+  const attributes = ('attributes' in wanted && wanted.attributes) || [];
   const communities = spec.communities === 'planted' ? wanted.communities : null;
   // Hashing many graphs takes long, but comparing their sizes is fast.
   const alike = graphs.filter(
@@ -68,7 +69,8 @@ function sameGraph(
   );
   const byName = alike.toSorted((a, b) => Number(b.name === name) - Number(a.name === name));
   for (const source of byName) {
-    const renamed = orderNodes({ ...source, name }, spec.orderNodes);
+    const ordered = orderNodes({ ...source, name }, spec.orderNodes);
+    const renamed = useAttributes(ordered, attributes);
     if (sourceHash(renamed) === sha256) return renamed;
     if (communities === null) continue;
     // The file may not have the communities, or may have them as an attribute.

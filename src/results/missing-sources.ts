@@ -1,11 +1,12 @@
-import { graphText, strategyCode } from '../runner/index.ts';
-import { graphKey, type Storage, strategyKey } from '../storage/index.ts';
+import { customCodeOf } from '../plan/index.ts';
+import { graphText, readCode } from '../runner/index.ts';
+import { codeKey, graphKey, type Storage } from '../storage/index.ts';
 import type { PackedObject } from './archive/pack.ts';
 import { fromFile } from './graphs.ts';
 import { rebuiltGraph } from './rebuilt-graph.ts';
 import type { StoredSimulation } from './simulations.ts';
 
-/** An import of another file in a strategy. Type imports are ignored, because they do not exist at run time. */
+/** An import of another file in custom code. Type imports are ignored, because they do not exist at run time. */
 const IMPORT =
   /\b(?:import|export)\b(?!\s*type\b)(?:[\w\s{},*$]{0,1000}\bfrom)?[\s(]{0,9}['"]\.\.?\//;
 
@@ -18,7 +19,7 @@ export interface MissingSourcesOptions {
 
 /**
  * Yields the objects that repeating a simulation needs but its results do not contain: large graphs, and in format 1
- * the custom strategy. They are read from the files in the manifest. Missing files are reported to `notice`.
+ * the custom code. They are read from the files in the manifest. Missing files are reported to `notice`.
  */
 export async function* missingSources(
   storage: Storage,
@@ -37,21 +38,21 @@ export async function* missingSources(
         `the archive does not contain the graph ${wanted.name}: repeating the runs needs its file (${wanted.file})`,
       );
   }
-  if (manifest.strategy === null) return;
-  const key = strategyKey(folder, manifest.strategy.file);
-  const stored = await storage.get(key);
-  const code = stored ?? (await strategyCode(manifest.strategy));
-  const { algorithm } = manifest.spec;
-  if (code === null) {
-    notice(
-      `the archive does not contain the code of ${algorithm}: repeating the runs needs its file`,
-    );
-    return;
-  }
-  if (stored === null) yield { key, bytes: code };
-  if (IMPORT.test(new TextDecoder().decode(code))) {
-    notice(
-      `the archive does not contain the files that ${algorithm} imports: repeating the runs needs them`,
-    );
+  for (const code of customCodeOf(manifest)) {
+    const key = codeKey(folder, code);
+    const stored = await storage.get(key);
+    const bytes = stored ?? (await readCode(code));
+    if (bytes === null) {
+      notice(
+        `the archive does not contain the code of ${code.name}: repeating the runs needs its file`,
+      );
+      continue;
+    }
+    if (stored === null) yield { key, bytes };
+    if (IMPORT.test(new TextDecoder().decode(bytes))) {
+      notice(
+        `the archive does not contain the files that ${code.name} imports: repeating the runs needs them`,
+      );
+    }
   }
 }

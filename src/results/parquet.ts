@@ -1,12 +1,12 @@
 import { fileWriter, parquetWriteRows } from 'hyparquet-writer';
 import type { Column } from '../runner/index.ts';
-import { type Cell, RUN_COLUMNS, type RunRow } from '../storage/index.ts';
+import { type Cell, RUN_COLUMNS } from '../storage/index.ts';
 import type { RunsTable } from './runs-table.ts';
 
 type Type = 'STRING' | 'BOOLEAN' | 'DOUBLE' | 'INT64';
 
 /** Types of the columns of a run's row. Integers have 64 bits, because seeds go up to 2^53. */
-const ROW_TYPES: Readonly<Record<keyof RunRow, Type>> = {
+const ROW_TYPES: Readonly<Record<(typeof RUN_COLUMNS)[number], Type>> = {
   simulation: 'STRING',
   graph: 'STRING',
   algorithm: 'STRING',

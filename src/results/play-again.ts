@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import {
   parseManifest,
   planOfManifest,
-  refuseUnnamedStrategy,
+  refuseUnnamedCode,
   rulesOf,
   runsPerBlockOf,
   sampleOf,
@@ -90,7 +90,7 @@ async function comparer(
       `${folder} was played by gossip ${manifest.versions.gossip}; this version (${VERSION.gossip}) has different simulation rules, so the runs differ`,
     );
   }
-  refuseUnnamedStrategy(manifest, strategies, `${storage.describe()}/${folder}`);
+  refuseUnnamedCode(manifest, strategies, `${storage.describe()}/${folder}`);
   const graphs = await graphsOf(storage, folder, manifest, paths);
   const plan = await planOfManifest(manifest, place, graphs, strategies);
   const measurer = createMeasurer({

@@ -21,7 +21,7 @@ export { createRecorder } from './record/record.ts';
 export { recordOf } from './record/record-of.ts';
 export { type RecordedExecution, recordedExecution } from './record/recorded.ts';
 export { runsCsvOf } from './record/rows.ts';
-export { graphText, strategyCode } from './record/sources.ts';
+export { graphText, readCode } from './record/sources.ts';
 export {
   countRuns,
   type FinishedSimulation,

@@ -63,10 +63,11 @@ async function playPlan(
       const from = rows.length;
       await Promise.all(
         players.map(async (player, index) => {
-          for (let run = first + index; run < end; run += players.length) {
-            const outcome = await player.play(setup, run);
+          const runs: number[] = [];
+          for (let run = first + index; run < end; run += players.length) runs.push(run);
+          await player.playAll(setup, runs, async (run, outcome) => {
             rows[from + run - first] = rowOfRecord(recordOf(recorded, run, outcome));
-          }
+          });
         }),
       );
     }

@@ -19,7 +19,7 @@ import { type KeepingPlayer, keepRounds } from './keeping-player.ts';
 import { createBackground } from './players/background.ts';
 import { createPlayer } from './players/player.ts';
 import { refuseOnProcesses } from './players/process-settings.ts';
-import { type KeptRounds, piecesOf } from './record/kept-rounds.ts';
+import { type KeptRounds, type KeptRun, piecesOf } from './record/kept-rounds.ts';
 import { createTimings } from './record/timings.ts';
 import type { RunOptions } from './run-options.ts';
 import { tasksOf } from './tasks.ts';
@@ -63,7 +63,7 @@ export async function runSimulations(
     finished.push({ plan, manifest: await measured(plan, partOf(plan), options), rows: [] });
   }
   options.onMeasured?.();
-  const tasks = tasksOf(finished, options, useThreads);
+  const tasks = tasksOf(finished, options, useThreads ? threads : 1);
   const timings = createTimings(options.storage);
   const writing = createBackground(RUNS_WRITTEN, BYTES_WRITTEN);
   const players: KeepingPlayer[] = [];
@@ -78,15 +78,19 @@ export async function runSimulations(
       players.flatMap(loopsOf).map(async (player) => {
         for await (const task of takeFrom(tasks)) {
           options.signal.throwIfAborted();
-          const { setup, place, repetition } = task;
-          const onRound = options.watch?.(setup, { ...place, run: repetition });
-          const outcome = await player.play(setup, repetition, onRound);
-          await writing.start(sizeOf(outcome), async () => {
-            const kept = await task.recorder.record(repetition, outcome);
+          const { setup, place, repetitions, recorder } = task;
+          const store = async (repetition: number, outcome: KeptRun) => {
+            const kept = await recorder.record(repetition, outcome);
             const { timing } = outcome;
             if (timing !== undefined) await timings.add({ ...place, run: repetition }, timing);
             for (const row of kept) await task.done(row);
-          });
+          };
+          await player.playAll(
+            setup,
+            repetitions,
+            (run, outcome) => writing.start(sizeOf(outcome), () => store(run, outcome)),
+            (run) => options.watch?.(setup, { ...place, run }),
+          );
         }
       }),
     );

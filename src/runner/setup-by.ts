@@ -1,10 +1,13 @@
+import { createCodeOfPlan, loadBehavior } from '../behavior/index.ts';
 import { shareGraph } from '../graph/index.ts';
 import { mostRounds } from '../pictures/limits.ts';
 import { at } from '../plan/at.ts';
+import { countedNumbers } from '../plan/behavior/counted.ts';
 import type { Manifest, SimulationPlan } from '../plan/index.ts';
 import type { KeptSetup } from './keeping-player.ts';
+import { learningOf } from './learning-of.ts';
 import type { RunOptions } from './run-options.ts';
-import { weigh } from './weights.ts';
+import { EQUAL, weigh } from './weights.ts';
 
 /** Runs work that may keep the thread busy for long, such as the code of a strategy. */
 export type DoWork = <T>(work: () => T) => T | Promise<T>;
@@ -25,18 +28,26 @@ export async function setupBy(
   doWork: DoWork,
 ): Promise<KeptSetup> {
   const planned = plan.graphs[graphIndex];
-  const { source, words, start } = planned;
+  const { source, words, start, rates, attributes, faults } = planned;
   const { algorithm, aggregate, schedule, seed, spec, maxRounds } = plan;
   const parameters = plan.executions[executionIndex];
   const measures = await options.measurer.measure(planned, algorithm.strategy.measures, seed);
-  const { slots, fallbacks } = await at(algorithm.file, () =>
-    doWork(() => weigh(source.graph, algorithm.strategy, parameters, measures)),
-  );
+  const data = { ...measures, attributes };
+  const learning = learningOf(source.graph, algorithm, parameters, data);
+  const { slots, fallbacks } =
+    learning !== null
+      ? EQUAL
+      : await at(algorithm.file, () =>
+          doWork(() => weigh(source.graph, algorithm.strategy, parameters, data)),
+        );
   if (fallbacks > 0) {
     options.notice(
       `${plan.name} on ${source.name}: all weights are 0 at ${fallbacks} of ${source.graph.nodeCount} nodes, which pick uniformly`,
     );
   }
+  const origin = plan.behavior && { ...plan.behavior, ...(learning !== null && { learning }) };
+  const behavior =
+    origin === null ? {} : { behavior: await loadBehavior(origin, createCodeOfPlan(plan)) };
   const graph = share ? shareGraph(source.graph) : source.graph;
   return {
     host: {
@@ -51,6 +62,10 @@ export async function setupBy(
       start,
       redraw: spec.redraw,
       tolerance: spec.tolerance,
+      ...(rates !== null && { rates }),
+      ...(faults !== null && { faults }),
+      ...(plan.until !== null && { until: plan.until }),
+      ...behavior,
     },
     run: {
       maxRounds,
@@ -58,6 +73,7 @@ export async function setupBy(
       aggregate,
       keptRounds: spec.visualize ? mostRounds(graph) : 0,
       numbers: graph.numbers,
+      counted: countedNumbers(plan.spec),
     },
   };
 }

@@ -20,17 +20,18 @@ import { createDrawer, type Drawer } from './record/pictures.ts';
 import { createRecorder, type Recorder } from './record/record.ts';
 import { type RecordedExecution, recordedExecution } from './record/recorded.ts';
 import { complete, writeAverage } from './record/rows.ts';
-import { recordGraph, recordStrategy } from './record/sources.ts';
+import { recordCode, recordGraph } from './record/sources.ts';
 import type { RunOptions } from './run-options.ts';
 import { setupOf } from './run-setup.ts';
+import { runsPerTask } from './runs-per-task.ts';
 
 /** Number of runs that are looked up at a time. */
 const LOOKUPS = 16;
 
-/** A run to play, and where its result goes. */
+/** Runs of one execution to play together, and where their results go. */
 export interface Task {
   readonly setup: KeptSetup;
-  readonly repetition: number;
+  readonly repetitions: readonly number[];
   readonly recorder: Recorder;
   readonly place: RecordedExecution['place'];
   /** Must be called with each row that was stored. */
@@ -56,17 +57,19 @@ interface Playing {
 /**
  * Yields the runs that are not finished yet, ordered by graph, execution and repetition. Writes each simulation's
  * manifest before its first run, the averages, and runs.csv after its last run. Fills `rows` of `finished` on the way.
+ *
+ * @param threads number of threads that play the runs
  */
 export async function* tasksOf(
   finished: readonly { plan: SimulationPlan; manifest: Manifest; rows: RunRow[] }[],
   options: RunOptions,
-  share: boolean,
+  threads: number,
 ): AsyncGenerator<Task> {
   const { storage, notice, partOf = wholeOf, partsOf } = options;
   for (const { plan, manifest: wanted, rows } of finished) {
     if (partsOf === undefined && sizeOfPart(partOf(plan)) === 0) continue;
     const manifest = await claim(storage, plan.folder, wanted);
-    await recordStrategy(storage, plan, manifest);
+    await recordCode(storage, plan, manifest);
     if (options.history !== null && options.history !== manifest.history) {
       notice(`${plan.name} was started with --history ${manifest.history} and continues with it`);
     }
@@ -79,7 +82,7 @@ export async function* tasksOf(
       setups: lastOf<KeptSetup>(),
     };
     for await (const one of partsOf?.(plan, size) ?? [part]) {
-      yield* tasksOfPart(playing, one, options, share);
+      yield* tasksOfPart(playing, one, options, threads);
     }
   }
 }
@@ -121,7 +124,7 @@ async function* tasksOfPart(
   playing: Playing,
   part: Part,
   options: RunOptions,
-  share: boolean,
+  threads: number,
 ): AsyncGenerator<Task> {
   const { plan, manifest, isBegun, recorders, setups, done } = playing;
   for (const graphIndex of plan.graphs.keys()) {
@@ -135,18 +138,28 @@ async function* tasksOfPart(
       );
       const recorded = recordedExecution(plan, manifest, graphIndex, executionIndex + 1);
       const recorder = recorderOf(recorded);
+      const { place } = recorded;
       const repetitions = { first: runs.first - whole.first + 1, end: runs.end - whole.first + 1 };
+      const taskOf = (setup: KeptSetup, some: readonly number[]): Task => {
+        return { setup, repetitions: some, recorder, place, done: (row) => done(row, true) };
+      };
+      let missing: number[] = [];
+      let setup: KeptSetup | null = null;
       for await (const [repetition, before] of runsOf(recorder, repetitions, isBegun)) {
         if (before !== null) {
           await done(before, false);
           continue;
         }
-        const setup = await setups.get(`${graphIndex} ${executionIndex}`, () =>
-          setupOf(plan, manifest, graphIndex, executionIndex, options, share),
+        setup ??= await setups.get(`${graphIndex} ${executionIndex}`, () =>
+          setupOf(plan, manifest, graphIndex, executionIndex, options, threads > 1),
         );
-        const { place } = recorded;
-        yield { setup, repetition, recorder, place, done: (row) => done(row, true) };
+        missing.push(repetition);
+        const most = options.processes === null ? runsPerTask(setup, sizeOfPart(runs), threads) : 1;
+        if (missing.length < most) continue;
+        yield taskOf(setup, missing);
+        missing = [];
       }
+      if (setup !== null && missing.length > 0) yield taskOf(setup, missing);
     }
   }
 }

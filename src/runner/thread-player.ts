@@ -1,22 +1,33 @@
+import type { BehaviorOrigin } from '../host/index.ts';
 import { startThread } from '../program/index.ts';
 import type { KeepingPlayer, KeptSetup } from './keeping-player.ts';
 import type { KeptRun } from './record/kept-rounds.ts';
 
-/** A request to the thread: the setup, or null if it has not changed, and the repetition to play. */
+/** A request to the thread: the setup, or null if it has not changed, and the repetitions to play. */
 export interface ThreadRequest {
-  readonly setup: KeptSetup | null;
-  readonly repetition: number;
+  /** Functions cannot be sent, so the thread loads the behavior itself. */
+  readonly setup: (KeptSetup & { readonly behavior: BehaviorOrigin | null }) | null;
+  readonly repetitions: readonly number[];
 }
 
-/** The answer of the thread. */
-export type ThreadReply = { readonly outcome: KeptRun } | { readonly error: unknown };
+/** The answers of the thread: the outcome of each repetition, then `over`, or the error that ended them. */
+export type ThreadReply =
+  | { readonly repetition: number; readonly outcome: KeptRun }
+  | { readonly over: true }
+  | { readonly error: unknown };
+
+/** The request in progress. */
+interface Waiting {
+  onOutcome(repetition: number, outcome: KeptRun): void;
+  resolve(): void;
+  reject(error: unknown): void;
+}
 
 /** Creates a player that runs in its own worker thread. Graphs and weights in shared memory are not copied. */
 export function createThreadPlayer(): KeepingPlayer {
   let sent: KeptSetup | null = null;
   let broken: unknown = null;
-  let waiting: { resolve: (outcome: KeptRun) => void; reject: (error: unknown) => void } | null =
-    null;
+  let waiting: Waiting | null = null;
   const fail = (error: unknown) => {
     broken = error;
     waiting?.reject(error);
@@ -24,20 +35,43 @@ export function createThreadPlayer(): KeepingPlayer {
   const worker = startThread('src/runner/thread-player.worker', null, fail);
   worker.on('message', (reply: ThreadReply) => {
     if ('error' in reply) waiting?.reject(reply.error);
-    else waiting?.resolve(reply.outcome);
+    else if ('over' in reply) waiting?.resolve();
+    else waiting?.onOutcome(reply.repetition, reply.outcome);
   });
+
+  function playAll(
+    setup: KeptSetup,
+    repetitions: readonly number[],
+    done: (repetition: number, outcome: KeptRun) => Promise<void>,
+  ): Promise<void> {
+    return new Promise((resolve, reject) => {
+      if (broken !== null) return reject(broken);
+      let allDone = Promise.resolve();
+      waiting = {
+        reject,
+        resolve: () => void allDone.then(resolve),
+        onOutcome(repetition, outcome) {
+          allDone = allDone.then(() => done(repetition, outcome));
+          allDone.catch(reject);
+        },
+      };
+      const { behavior, ...host } = setup.host;
+      const toSend = { ...setup, host, behavior: behavior?.origin ?? null };
+      worker.postMessage({
+        setup: setup === sent ? null : toSend,
+        repetitions,
+      } satisfies ThreadRequest);
+      sent = setup;
+    });
+  }
+
   return {
     atOnce: 1,
-    play(setup, repetition) {
-      return new Promise((resolve, reject) => {
-        if (broken !== null) return reject(broken);
-        waiting = { resolve, reject };
-        worker.postMessage({
-          setup: setup === sent ? null : setup,
-          repetition,
-        } satisfies ThreadRequest);
-        sent = setup;
-      });
+    playAll,
+    async play(setup, repetition) {
+      const outcomes: KeptRun[] = [];
+      await playAll(setup, [repetition], async (_, outcome) => void outcomes.push(outcome));
+      return outcomes[0];
     },
     async close() {
       await worker.terminate();

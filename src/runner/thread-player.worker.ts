@@ -1,4 +1,6 @@
 import { parentPort } from 'node:worker_threads';
+import { loadBehavior } from '../behavior/index.ts';
+import { codeOfFiles } from '../behavior/open-code.ts';
 import { type KeptSetup, keepRounds } from './keeping-player.ts';
 import { createPlayer } from './players/player.ts';
 import { piecesOf } from './record/kept-rounds.ts';
@@ -8,17 +10,30 @@ const port = parentPort!;
 const player = keepRounds(createPlayer());
 let current: KeptSetup | null = null;
 
-port.on('message', async ({ setup, repetition }: ThreadRequest) => {
-  current = setup ?? current;
-  let reply: ThreadReply;
+port.on('message', async ({ setup, repetitions }: ThreadRequest) => {
   try {
-    reply = { outcome: await player.play(current!, repetition) };
+    if (setup !== null) current = await load(setup);
+    await player.playAll(current!, repetitions, async (repetition, outcome) => {
+      reply(
+        { repetition, outcome },
+        piecesOf(outcome).map(({ buffer }) => buffer as ArrayBuffer),
+      );
+    });
+    reply({ over: true });
   } catch (error) {
-    reply = { error };
+    reply({ error });
   }
-  const pieces = 'outcome' in reply ? piecesOf(reply.outcome) : [];
-  port.postMessage(
-    reply,
-    pieces.map(({ buffer }) => buffer as ArrayBuffer),
-  );
 });
+
+function reply(message: ThreadReply, moved: ArrayBuffer[] = []): void {
+  port.postMessage(message, moved);
+}
+
+async function load({
+  behavior,
+  ...setup
+}: NonNullable<ThreadRequest['setup']>): Promise<KeptSetup> {
+  if (behavior === null) return setup;
+  const loaded = await loadBehavior(behavior, codeOfFiles);
+  return { ...setup, host: { ...setup.host, behavior: loaded } };
+}

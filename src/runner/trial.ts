@@ -30,7 +30,7 @@ const LONGEST_MEASURING = 1;
  */
 export async function tryRounds(plan: SimulationPlan, measurer: Measurer): Promise<RoundsEstimate> {
   const sizes = sizesOf(plan);
-  const models = sizes.graphs.map((graph) => modelOf(graph, plan.aggregate));
+  const models = sizes.graphs.map((graph) => modelOf(graph, sizes));
   const graphs = some(plan.graphs.length, GRAPHS);
   const executions = some(plan.executions.length, EXECUTIONS);
   const budget = MOST_EXCHANGES / graphs.length / executions.length;

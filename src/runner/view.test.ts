@@ -29,7 +29,7 @@ test("a view shows every measure of the current node's neighbors", () => {
     hubScore: values.map((value) => value / 3),
     decimals: 2,
   };
-  const { view, look } = createView(twoTriangles, measures, data);
+  const { view, look } = createView(twoTriangles, { measures }, data);
   const shown = (measure: Measure) => [...view.measures[measure].subarray(0, view.degree)];
   look(2); // 0, 1, 3
   assert.is(view.degree, 3);
@@ -44,11 +44,18 @@ test("a view shows every measure of the current node's neighbors", () => {
   assert.is(view.degree, 2);
   assert.equal(shown('degree'), [3, 2]);
   assert.equal(shown('communityProbability'), [0.67, 1]);
-  const exact = createView(twoTriangles, ['betweenness'], { ...data, decimals: null });
+  const exact = createView(
+    twoTriangles,
+    { measures: ['betweenness'] },
+    { ...data, decimals: null },
+  );
   exact.look(0);
   assert.equal([...exact.view.measures.betweenness.subarray(0, 2)], [0.22222, 0.33333]);
   assert.is(exact.view.measures.degree, undefined, 'not asked for');
-  assert.throws(() => createView(twoTriangles, ['hubScore'], { decimals: 4 }), /hubScore/);
+  assert.throws(
+    () => createView(twoTriangles, { measures: ['hubScore'] }, { decimals: 4 }),
+    /hubScore/,
+  );
 });
 
 test.run();

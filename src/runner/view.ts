@@ -2,7 +2,7 @@ import { GossipError } from '../errors/index.ts';
 import type { Graph } from '../graph/index.ts';
 import { communityProbabilities } from '../graph/measures/community-probability.ts';
 import { roundTo } from '../graph/measures/round.ts';
-import type { Measure, View } from '../strategies/index.ts';
+import type { Measure, Strategy, View } from '../strategies/index.ts';
 
 /** The computed measures of a graph, as arrays by node. Only those that a strategy needs are present. */
 export interface NodeMeasures {
@@ -17,6 +17,12 @@ export interface NodeMeasures {
   readonly decimals: number | null;
 }
 
+/** Everything that strategies read of a graph. */
+export interface NodeData extends NodeMeasures {
+  /** Numeric node attributes of the graph's file, by name, as arrays by node. */
+  readonly attributes?: Readonly<Record<string, Float64Array>>;
+}
+
 /** A view of one node at a time. `look` moves it to another node and reuses the same arrays. */
 export interface MovingView {
   readonly view: View;
@@ -27,30 +33,34 @@ export interface MovingView {
 type Fill = (node: number, out: Float64Array) => void;
 
 /**
- * Creates a view that shows these measures of the neighbors of one node. Its memory is proportional to the largest
+ * Creates a view that shows these measures and attributes of the neighbors of one node. Its memory is proportional to the largest
  * degree, not to the number of edges. Only communityProbability keeps a number for each end of an edge.
  *
  * @throws GossipError `failed` if `data` lacks a measure
  */
 export function createView(
   graph: Graph,
-  measures: readonly Measure[],
-  data: NodeMeasures,
+  { measures, attributes = [] }: Pick<Strategy, 'measures' | 'attributes'>,
+  data: NodeData,
 ): MovingView {
   const { nodeCount, offsets } = graph;
   let maximumDegree = 0;
   for (let node = 0; node < nodeCount; node++) {
     maximumDegree = Math.max(maximumDegree, offsets[node + 1] - offsets[node]);
   }
-  const fills = measures.map((measure) => fillOf[measure](graph, data));
-  const outs = measures.map(() => new Float64Array(maximumDegree));
+  const fills = [
+    ...measures.map((measure) => fillOf[measure](graph, data)),
+    ...attributes.map((name) => ofNeighbors(graph, data.attributes![name])),
+  ];
+  const outs = fills.map(() => new Float64Array(maximumDegree));
   const view = {
     degree: 0,
     measures: Object.fromEntries(measures.map((measure, i) => [measure, outs[i]])) as Record<
       Measure,
       Float64Array
     >,
-  };
+    attributes: Object.fromEntries(attributes.map((name, i) => [name, outs[measures.length + i]])),
+  } as MovingView['view'] & { degree: number };
   return {
     view,
     look(node) {
@@ -80,7 +90,9 @@ const fillOf: Readonly<Record<Measure, (graph: Graph, data: NodeMeasures) => Fil
   communityProbability: (graph, data) => {
     const { offsets } = graph;
     const shares = communityProbabilities(graph, required(data, 'communities'), data.decimals);
-    return (node, out) => out.set(shares.subarray(offsets[node], offsets[node + 1]));
+    return (node, out) => {
+      for (let i = offsets[node], to = 0; i < offsets[node + 1]; i++, to++) out[to] = shares[i];
+    };
   },
   betweenness: (graph, data) => ofNeighbors(graph, rounded(data, 'betweenness')),
   eigenvector: (graph, data) => ofNeighbors(graph, rounded(data, 'eigenvector')),

@@ -1,7 +1,7 @@
 import { inputError } from '../errors/index.ts';
 import { type Graph, numberOf } from '../graph/index.ts';
 import type { Parameters, Strategy } from '../strategies/index.ts';
-import { createView, type NodeMeasures } from './view.ts';
+import { createView, type NodeData } from './view.ts';
 
 /** The weights that a strategy gives to all edges of a graph. */
 export interface Weights {
@@ -14,6 +14,9 @@ export interface Weights {
   readonly fallbacks: number;
 }
 
+/** Equal weights, which a strategy that learns replaces during the run. */
+export const EQUAL: Weights = { slots: null, fallbacks: 0 };
+
 /**
  * Computes the weights of all nodes with a strategy.
  *
@@ -23,13 +26,15 @@ export function weigh(
   graph: Graph,
   strategy: Strategy,
   parameters: Parameters,
-  measures: NodeMeasures,
+  data: NodeData,
 ): Weights {
   const { nodeCount, offsets, neighbors } = graph;
-  const { view, look } = createView(graph, strategy.measures, measures);
+  const { view, look } = createView(graph, strategy, data);
   // Most pages in a browser have no shared memory, and no threads to share it with.
   const { SharedArrayBuffer: Memory = ArrayBuffer } = globalThis;
   const slots = new Float64Array(new Memory(neighbors.length * Float64Array.BYTES_PER_ELEMENT));
+  // By degree. A view of `slots` for each node would take longer to create than most strategies take.
+  const outs: Float64Array[] = [];
   let fallbacks = 0;
   let alike = true;
   for (let node = 0; node < nodeCount; node++) {
@@ -37,10 +42,14 @@ export function weigh(
     const end = offsets[node + 1];
     if (begin === end) continue;
     look(node);
-    strategy.weigh(view, parameters, slots.subarray(begin, end));
+    outs[end - begin] ??= new Float64Array(end - begin);
+    const out = outs[end - begin];
+    strategy.weigh(view, parameters, out);
     let sum = 0;
     for (let slot = begin; slot < end; slot++) {
-      const weight = slots[slot];
+      const weight = out[slot - begin];
+      out[slot - begin] = 0;
+      slots[slot] = weight;
       if (!(weight >= 0 && weight < Number.POSITIVE_INFINITY)) {
         throw inputError(
           `the strategy gives neighbor ${numberOf(graph, neighbors[slot])} of node ${numberOf(graph, node)} the weight ${weight}: weights must be finite and not negative (gossip strategies check runs more tests)`,

@@ -4,7 +4,9 @@ export { codeOf, directoryError } from './directory-errors.ts';
 export { historyWriter } from './history.ts';
 export {
   averageKey,
+  type CodeKind,
   changesKey,
+  codeKey,
   executionFolder,
   gexfKey,
   gifKey,
@@ -19,7 +21,6 @@ export {
   runKey,
   runsCsvKey,
   simulationFolder,
-  strategyKey,
   summaryKey,
   timingsCsvKey,
 } from './layout.ts';

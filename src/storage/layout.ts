@@ -104,9 +104,17 @@ export function graphKey({ folder, graph }: Pick<RunPlace, 'folder' | 'graph'>):
   return `${folder}/_gossip/${graph}/graph.json`;
 }
 
-/** Returns the key of a custom strategy's code. `file` is its original path, on any operating system. */
-export function strategyKey(folder: string, file: string): string {
-  return `${folder}/_gossip/_strategies/${file.replace(/^.*[/\\]/s, '')}`;
+/** The kinds of custom code that a simulation can have. */
+export type CodeKind = 'strategy' | 'protocol';
+
+const CODE_FOLDERS = { strategy: '_strategies', protocol: '_protocols' } as const;
+
+/** Returns the key of a simulation's custom code. `file` is its original path, on any operating system. */
+export function codeKey(
+  folder: string,
+  { kind, file }: { readonly kind: CodeKind; readonly file: string },
+): string {
+  return `${folder}/_gossip/${CODE_FOLDERS[kind]}/${file.replace(/^.*[/\\]/s, '')}`;
 }
 
 /**

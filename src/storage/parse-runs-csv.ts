@@ -1,11 +1,11 @@
 import { inputError } from '../errors/index.ts';
 import { csvRecords, firstLines } from './csv-records.ts';
-import { RUN_COLUMNS, type RunRow, runRow } from './runs-csv.ts';
+import { FURTHER_COLUMNS, RUN_COLUMNS, type RunRow, runRow } from './runs-csv.ts';
 
 const TEXTS: readonly string[] = ['simulation', 'graph', 'algorithm'];
 
 /**
- * Yields the rows of a runs.csv (runsCsv) without its further columns. Keeps only the text in memory, not the rows.
+ * Yields the rows of a runs.csv (runsCsv) without the columns that describe its simulation. Keeps only the text in memory, not the rows.
  *
  * @param place the name of the file in messages
  * @throws GossipError `input` with the line and the field if the file is invalid
@@ -17,6 +17,10 @@ export function* parseRunsCsv(bytes: Uint8Array, place: string): Generator<RunRo
   if (!header || RUN_COLUMNS.some((column, index) => header[index] !== column)) {
     throw notOne(`${place}, line 1`, `its first columns must be ${RUN_COLUMNS.join(',')}`);
   }
+  // Further columns of a run are in front of those that describe its simulation, the first of which is the id.
+  const described = header.indexOf('id', RUN_COLUMNS.length);
+  const own = header.slice(0, Math.max(described, RUN_COLUMNS.length));
+  const columns = own.filter((column, index) => index < RUN_COLUMNS.length || isFurther(column));
   let record = 0;
   const wrong = (why: string, field = '') =>
     notOne(`${place}, line ${firstLines(csvRecords(text).take(record))[record]}${field}`, why);
@@ -26,7 +30,7 @@ export function* parseRunsCsv(bytes: Uint8Array, place: string): Generator<RunRo
     if (fields.length !== header.length) {
       throw wrong(`it has ${fields.length} fields, not ${header.length}`);
     }
-    const entries = RUN_COLUMNS.map((column, index) => [column, cellOf(column, fields[index])]);
+    const entries = columns.map((column, index) => [column, cellOf(column, fields[index])]);
     const result = runRow.safeParse(Object.fromEntries(entries));
     if (!result.success) {
       const { path, message } = result.error.issues[0];
@@ -34,6 +38,10 @@ export function* parseRunsCsv(bytes: Uint8Array, place: string): Generator<RunRo
     }
     yield result.data;
   }
+}
+
+function isFurther(column: string): boolean {
+  return FURTHER_COLUMNS.some((further) => further === column);
 }
 
 function cellOf(column: string, text: string): string | number | boolean | null {

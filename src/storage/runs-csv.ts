@@ -4,8 +4,40 @@ import { pythonFloat } from './python-json.ts';
 const count = z.int().min(0);
 const parameter = z.number().nullable();
 
-/** A row of runs.csv: its columns, in order. */
-export const runRow = z.strictObject({
+/** Columns that only some simulations have: the optional fields of a run, in order. */
+const furtherColumns = {
+  /** Requests and replies, if nodes do more than the plain exchange. */
+  messages: count.optional(),
+  /** Share of the nodes that never got a rumor in which nodes can lose interest. */
+  residue: z.number().min(0).max(1).optional(),
+  /** Messages with this rumor, per node. */
+  traffic: z.number().min(0).optional(),
+  /** The last round in which a node got it; 0: none did. */
+  t_last: count.optional(),
+  /** With schedule asynchronous: when 50, 90, 99 and 100 % of the nodes held the final value, in rounds; null: never. */
+  time50: z.number().min(0).nullable().optional(),
+  time90: z.number().min(0).nullable().optional(),
+  time99: z.number().min(0).nullable().optional(),
+  time100: z.number().min(0).nullable().optional(),
+  /** With simulated faults: lost messages. */
+  lost: count.optional(),
+  /** With faults, or if runs end before all nodes agree: share of the nodes that hold the final value at the end. */
+  reached: z.number().min(0).max(1).optional(),
+  /**
+   * If the protocol keeps the sum of the values: what nodes that are up hold of it, what nodes that are down hold, and
+   * what faults have removed (negative: added). Together they are the sum at the start, up to rounding.
+   */
+  sum_up: z.number().optional(),
+  sum_down: z.number().optional(),
+  sum_missing: z.number().optional(),
+};
+
+/** The names of the columns that only some simulations have. */
+export const FURTHER_COLUMNS = Object.keys(
+  furtherColumns,
+) as readonly (keyof typeof furtherColumns)[];
+
+const columns = {
   simulation: z.string(),
   graph: z.string(),
   algorithm: z.string(),
@@ -32,7 +64,10 @@ export const runRow = z.strictObject({
   t99: count.nullable(),
   /** Exchanges per round of the busiest node. */
   max_load: z.number().min(0),
-});
+};
+
+/** A row of runs.csv. */
+export const runRow = z.strictObject({ ...columns, ...furtherColumns });
 
 /** One run, with the column names of runs.csv. */
 export type RunRow = Readonly<z.infer<typeof runRow>>;
@@ -48,8 +83,8 @@ export type Cell = string | number | boolean | null;
 /** A run's row with further columns that describe its simulation and its graph. */
 export type DescribedRow = PartialRunRow & Readonly<Record<string, Cell>>;
 
-/** The names of the columns, in order. */
-export const RUN_COLUMNS = Object.keys(runRow.shape) as readonly (keyof RunRow)[];
+/** The names of the columns that all simulations have, in order. */
+export const RUN_COLUMNS = Object.keys(columns) as readonly (keyof typeof columns)[];
 
 const PARAMETERS: readonly string[] = [
   'factor',
@@ -57,12 +92,47 @@ const PARAMETERS: readonly string[] = [
   'weighting_param_a',
 ] satisfies (keyof RunRow)[];
 
-/** Returns the text of runs.csv: the header and one line per run (RFC 4180, but lines end with \n). */
-export function runsCsv(rows: Iterable<DescribedRow>, further: readonly string[] = []): string {
-  let text = runsCsvHeader(further);
-  for (const row of rows) text += runsCsvLine(row, further);
-  return text;
+/**
+ * Returns the text of runs.csv: the header and one line per run (RFC 4180, but lines end with \n).
+ *
+ * @param further the names of the columns after RUN_COLUMNS
+ * @param cellsOf returns cells that a row lacks. If rows share the same object, its text is made only once.
+ */
+export function runsCsv<Row extends PartialRunRow>(
+  rows: Iterable<Row>,
+  further: readonly string[] = [],
+  cellsOf: (row: Row) => Readonly<Record<string, Cell>> = () => NO_CELLS,
+): string {
+  const names = [...RUN_COLUMNS, ...further];
+  const lines = [runsCsvHeader(further)];
+  // Most cells are the same as in the row before, and keep their text.
+  const values: unknown[] = names.map(() => null);
+  const fields = names.map(() => '');
+  const take = (from: Readonly<Record<string, unknown>>, index: number) => {
+    const value = from[names[index]];
+    if (Object.is(value, values[index])) return;
+    values[index] = value;
+    fields[index] = fieldOf(from, names[index]);
+  };
+  let shared: ReturnType<typeof cellsOf> | null = null;
+  let own: number[] = [];
+  for (const row of rows) {
+    const cells = cellsOf(row);
+    if (cells !== shared) {
+      shared = cells;
+      own = [];
+      for (const [index, name] of names.entries()) {
+        if (index >= RUN_COLUMNS.length && name in cells) take(cells, index);
+        else own.push(index);
+      }
+    }
+    for (const index of own) take(row, index);
+    lines.push(fields.join(','), '\n');
+  }
+  return lines.join('');
 }
+
+const NO_CELLS: Readonly<Record<string, Cell>> = {};
 
 /** Returns the first line of runs.csv: RUN_COLUMNS, then the further columns. */
 export function runsCsvHeader(further: readonly string[] = []): string {
@@ -77,11 +147,12 @@ export function runsCsvLine(row: DescribedRow, further: readonly string[] = []):
   return `${[...RUN_COLUMNS, ...further].map((column) => fieldOf(row, column)).join(',')}\n`;
 }
 
-function fieldOf(row: DescribedRow, column: string): string {
+function fieldOf(row: Readonly<Record<string, unknown>>, column: string): string {
   const value = row[column] ?? null;
   if (value === null) return '';
+  if (typeof value === 'string') return csvField(value);
   if (typeof value === 'number' && PARAMETERS.includes(column)) return pythonFloat(value);
-  return csvField(String(value));
+  return String(value);
 }
 
 /** Returns a text as a CSV field, quoted if necessary (RFC 4180). */

@@ -48,6 +48,7 @@ async function bring(
   const beginning = {
     ...{ cluster, namespace: 'n', deployment },
     strategies: flags.strategies === undefined ? [] : [flags.strategies],
+    protocols: flags.protocols === undefined ? [] : [flags.protocols],
     signal: new AbortController().signal,
     notice: (text: string) => void said.push(text),
   };
@@ -153,7 +154,14 @@ test(
     const asked = (repetitions: number) =>
       askedFor([join(folder, 'ring.txt')], { ...FLAGS, repetitions });
     const beginning = {
-      ...{ cluster, namespace: 'n', deployment: {}, strategies: [], notice: () => {} },
+      ...{
+        cluster,
+        namespace: 'n',
+        deployment: {},
+        strategies: [],
+        protocols: [],
+        notice: () => {},
+      },
       signal: new AbortController().signal,
     };
     const both = [...(await asked(2)), ...(await asked(3))];

@@ -8,10 +8,10 @@ import {
   seenSimulation,
 } from '../operator/index.ts';
 import type { DeploymentSpec, PlannedSimulation } from '../plan/index.ts';
+import { type CodeField, configMapName, configMapOf, readCodeFiles } from './code-files.ts';
 import { type LabeledGraph, labeledGraphs, lookFor, makeGraph, refuseFurther } from './graphs.ts';
 import { selectorOf, simulationResourceOf } from './resources.ts';
 import { refuseOther } from './same.ts';
-import { readStrategies, strategiesName, strategiesOf } from './strategies.ts';
 
 /** Where and how to create simulations. */
 export interface Beginning {
@@ -21,6 +21,8 @@ export interface Beginning {
   readonly deployment: DeploymentSpec;
   /** Folders with custom strategies. */
   readonly strategies: readonly string[];
+  /** Folders with custom protocols. */
+  readonly protocols: readonly string[];
   readonly signal: AbortSignal;
   readonly notice: (text: string) => void;
 }
@@ -81,9 +83,11 @@ export async function begin(
         ? await createSimulation(asked, resource, beginning)
         : followExisting(found, beginning);
     begun.push({ asked, name: asked.plan.name, uid, deployment });
-    // The pods wait for this ConfigMap, so it can be created after the Simulation that owns it.
-    if (found === undefined && needsStrategies(asked))
-      await makeStrategies(asked.plan.name, uid, beginning);
+    if (found !== undefined) continue;
+    // The pods wait for these ConfigMaps, so they can be created after the Simulation that owns them.
+    for (const field of neededCode(asked)) {
+      await makeConfigMap(field, asked.plan.name, uid, beginning);
+    }
   }
 }
 
@@ -128,12 +132,13 @@ async function createSimulation(
   return seenSimulation(made);
 }
 
-async function makeStrategies(
+async function makeConfigMap(
+  field: CodeField,
   name: string,
   uid: string,
-  { cluster, namespace, strategies, signal }: Beginning,
+  { cluster, namespace, signal, ...folders }: Beginning,
 ): Promise<void> {
-  const configMap = strategiesOf({ name, namespace, uid }, readStrategies(strategies));
+  const configMap = configMapOf({ name, namespace, uid }, readCodeFiles(field, folders[field]));
   await cluster.create(CONFIG_MAP, configMap, { signal });
 }
 
@@ -174,19 +179,25 @@ function commonSeed(
 
 function deploymentOf(
   asked: PlannedSimulation,
-  { deployment, strategies }: Beginning,
+  { deployment, ...folders }: Beginning,
 ): DeploymentSpec {
   const { simulation, plan } = asked;
   return {
     ...simulation.deployment,
-    ...(needsStrategies(asked) && {
-      strategies: strategiesName(plan.name, readStrategies(strategies)),
-    }),
+    ...Object.fromEntries(
+      neededCode(asked).map((field) => [
+        field,
+        configMapName(plan.name, readCodeFiles(field, folders[field])),
+      ]),
+    ),
     ...deployment,
   };
 }
 
-/** Returns whether a simulation has a custom strategy that is not in an existing ConfigMap. */
-function needsStrategies({ simulation, plan }: PlannedSimulation): boolean {
-  return plan.algorithm.sha256 !== null && simulation.deployment?.strategies === undefined;
+/** Returns which custom code of a simulation is not in an existing ConfigMap. */
+function neededCode({ simulation, plan }: PlannedSimulation): CodeField[] {
+  const used = { strategies: plan.algorithm, protocols: plan.protocol };
+  return (['strategies', 'protocols'] as const).filter(
+    (field) => used[field].sha256 !== null && simulation.deployment?.[field] === undefined,
+  );
 }

@@ -44,7 +44,7 @@ async function following(
     const flags = { jobs: 1, format: 'table', repetitions: 2 } as const;
     const algorithm = ['default', 'default_memory'];
     const all = await askedFor([join(folder, 'path.txt')], { ...flags, algorithm });
-    const where = { cluster, namespace: 'n', deployment: {}, strategies: [] };
+    const where = { cluster, namespace: 'n', deployment: {}, strategies: [], protocols: [] };
     const begun: Begun[] = [];
     await begin(all, { ...where, signal, notice() {} }, begun);
     const said: string[] = [];

@@ -1,7 +1,7 @@
 import { GossipError, inputError } from '../errors/index.ts';
 import { sourceHash } from '../graph/content-hash.ts';
 import { parseGraphResource } from '../graph/formats/index.ts';
-import type { GraphSource } from '../graph/index.ts';
+import { type GraphSource, useAttributes } from '../graph/index.ts';
 import type { Cluster } from '../kubernetes/index.ts';
 import { GRAPH, type GraphObject, readGraphs } from '../operator/index.ts';
 import { clusterGraphOf } from './resources.ts';
@@ -47,7 +47,9 @@ export function labeledGraphs(
           { place: source.file },
         );
       }
-      labeled.set(source.name, { source, labels: { ...before?.labels, ...labels } });
+      const attributes = [before?.source, source].flatMap((one) => one?.usedAttributes ?? []);
+      const used = useAttributes(source, attributes);
+      labeled.set(source.name, { source: used, labels: { ...before?.labels, ...labels } });
     }
   }
   return [...labeled.values()];

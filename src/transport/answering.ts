@@ -37,7 +37,7 @@ export function createAnswering(connection: Connection, handler: Handler, most: 
   function write(id: number, outcome: Outcome): void {
     if (outcome instanceof TransportError) {
       writeRefusal(connection.frames, id, asRefusal(outcome));
-    } else writeReply(connection.frames, id, outcome.value);
+    } else writeReply(connection.frames, id, outcome);
     connection.flush();
   }
 

@@ -4,9 +4,10 @@ import {
   type PeerFrame,
   PeerFrameSchema,
   PeerRefusalReason,
+  type PeerReply,
   type PeerRequest,
 } from '../gen/gossip/v1/peer_pb.ts';
-import type { ExchangeRequest } from './transport.ts';
+import type { ExchangeReply, ExchangeRequest } from './transport.ts';
 import { garbage, type RefusalReason, refused, type TransportError } from './transport-error.ts';
 
 /** The supported version of proto/gossip/v1/peer.proto. */
@@ -38,13 +39,17 @@ export function writeHello(frames: BinaryWriter, token: string): void {
 
 /** Appends a request. */
 export function writeRequest(frames: BinaryWriter, id: number, request: ExchangeRequest): void {
-  const value = { ...request, epoch: BigInt(request.epoch) };
+  const further = [...(request.further ?? [])];
+  const value = { ...request, further, epoch: BigInt(request.epoch) };
   write(frames, { id, body: { case: 'request', value } });
 }
 
 /** Appends a reply with the partner's half. */
-export function writeReply(frames: BinaryWriter, id: number, value: number): void {
-  write(frames, { id, body: { case: 'reply', value: { value } } });
+export function writeReply(frames: BinaryWriter, id: number, reply: ExchangeReply): void {
+  write(frames, {
+    id,
+    body: { case: 'reply', value: { ...reply, further: [...(reply.further ?? [])] } },
+  });
 }
 
 /** Appends a refusal of a request, or of the connection if id is 0. */
@@ -77,10 +82,21 @@ export function readFrame(bytes: Uint8Array): PeerFrame {
  * @throws TransportError `garbage`
  */
 export function requestOf(message: PeerRequest): ExchangeRequest {
-  const { lane, repetition, round, turn, initiator, partner, value, pickOnly } = message;
+  const { lane, repetition, round, turn, initiator, partner, pickOnly } = message;
   const epoch = Number(message.epoch);
   if (!Number.isSafeInteger(epoch)) throw garbage(`epoch ${message.epoch} is greater than 2^53-1`);
-  return { epoch, lane, repetition, round, turn, initiator, partner, value, pickOnly };
+  const named = { epoch, lane, repetition, round, turn, initiator, partner, pickOnly };
+  return { ...named, ...numbersOf(message) };
+}
+
+/** Converts a message to a reply for initiators. */
+export function replyOf(message: PeerReply): ExchangeReply {
+  return numbersOf(message);
+}
+
+/** Returns the numbers and flags of a message. Plain exchanges have only a value. */
+function numbersOf({ value, further, flags }: PeerRequest | PeerReply): ExchangeReply {
+  return { value, ...(further.length > 0 && { further }), ...(flags !== 0 && { flags }) };
 }
 
 /** Converts a refusal to an error for initiators. Unknown reasons of later versions become `unspecified`. */

@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { PeerFrame } from '../gen/gossip/v1/peer_pb.ts';
 import type { Address } from './address.ts';
 import { createConnection } from './connection.ts';
-import { readFrame, refusalOf, writeHello, writeRequest } from './frame.ts';
+import { readFrame, refusalOf, replyOf, writeHello, writeRequest } from './frame.ts';
 import type { Done, ExchangeRequest, Traffic } from './transport.ts';
 import { garbage, TransportError } from './transport-error.ts';
 
@@ -87,7 +87,7 @@ export function openLink(
     if (body.case === 'reply') {
       answered = true;
       pending.delete(id);
-      done?.({ value: body.value.value });
+      done?.(replyOf(body.value));
     } else if (body.case === 'refusal') {
       const { message, retryable, refusal } = refusalOf(body.value.reason, body.value.text);
       const error = new TransportError('refused', `${name}: ${message}`, retryable, refusal);

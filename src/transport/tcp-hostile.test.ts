@@ -61,7 +61,7 @@ hostTest('garbage closes its own connection only', async (address) => {
 
 hostTest('an unexpected frame closes the connection', async (address) => {
   const noId = bytesOf((frames) => writeRequest(frames, 0, request()));
-  const reply = bytesOf((frames) => writeReply(frames, 1, 1));
+  const reply = bytesOf((frames) => writeReply(frames, 1, { value: 1 }));
   const empty = Uint8Array.of(0);
   const first = [requests(1), reply, empty];
   const later = [HELLO, noId, reply, empty].map((bytes) => Buffer.concat([HELLO, bytes]));
@@ -287,9 +287,9 @@ tcpTest('a peer that closes the connection can be retried', async (create) => {
 tcpTest('ignores an answer without a request', async (create) => {
   const end = await endingAt(create, (socket) => {
     socket.once('data', () => {
-      socket.write(bytesOf((frames) => writeReply(frames, 77, 7)));
-      socket.write(bytesOf((frames) => writeReply(frames, 1, 8)));
-      socket.write(bytesOf((frames) => writeReply(frames, 1, 9)));
+      socket.write(bytesOf((frames) => writeReply(frames, 77, { value: 7 })));
+      socket.write(bytesOf((frames) => writeReply(frames, 1, { value: 8 })));
+      socket.write(bytesOf((frames) => writeReply(frames, 1, { value: 9 })));
     });
   });
   assert.is(end, 8);
@@ -299,7 +299,10 @@ tcpTest('replaces a connection that is silent for too long', async (create) => {
   let calls = 0;
   const server = await listenAsStranger((socket) => {
     if (++calls === 1) socket.resume();
-    else socket.once('data', () => socket.write(bytesOf((frames) => writeReply(frames, 1, 8))));
+    else
+      socket.once('data', () =>
+        socket.write(bytesOf((frames) => writeReply(frames, 1, { value: 8 }))),
+      );
   });
   const initiator = create({ deadline: 100 });
   assert.is(await ending(initiator, server.address), 'timeout');

@@ -16,8 +16,12 @@ export interface ExchangeRequest {
   readonly initiator: number;
   /** Index of a node that the peer holds. */
   readonly partner: number;
-  /** The initiator's value before the exchange. */
+  /** The first number that the initiator sends: its value before the exchange, unless its protocol sends something else. */
   readonly value: number;
+  /** Further numbers; absent if there are none. */
+  readonly further?: readonly number[];
+  /** Flags as in peer.proto; absent if they are 0. */
+  readonly flags?: number;
   /**
    * True for a message without an exchange. It only announces the initiator's pick to the hosts of its other neighbors.
    */
@@ -26,8 +30,10 @@ export interface ExchangeRequest {
 
 /** The partner's half of an exchange, after it was applied. */
 export interface ExchangeReply {
-  /** The partner's value before the exchange. */
+  /** The first number that the partner sends, the further ones, and its flags, as in the request. */
   readonly value: number;
+  readonly further?: readonly number[];
+  readonly flags?: number;
 }
 
 /** The outcome of an exchange: the partner's half, or an error. */

@@ -238,6 +238,9 @@ spec:
                     b:
                       description: probability of an extra edge to each neighbor of a new neighbor
                       type: number
+                    program:
+                      description: "follow the program of FARZ's authors where it differs from the paper: new neighbors have common neighbors (otherwise they are random), degrees are compared by the square of their difference, and epsilon is the probability of a random neighbor (default: false)"
+                      type: boolean
                     numIntraCommunityEdges:
                       description: total number of edges within communities
                       type: integer
@@ -307,6 +310,16 @@ spec:
                   description: communities in the order of the node numbers, such as 0,0,1
                   type: string
                   maxLength: 268435456
+                nodeAttributes:
+                  description: "numeric node attributes that strategies and clock.rate can name: each a list in the order of the node numbers, such as 0.5,1,0.25"
+                  type: object
+                  maxProperties: 1000
+                  x-kubernetes-validations:
+                    - rule: self.all(key, size(key) <= 1000)
+                      message: a key has at most 1000 characters
+                  additionalProperties:
+                    type: string
+                    maxLength: 268435456
                 origin:
                   description: how gossip generate made the graph
                   type: object

@@ -78,9 +78,12 @@ spec:
                 - rule: "!has(self.parallelism) || (has(self.deployment) && self.deployment == 'memory')"
                   message: "it is valid only with deployment: memory; with hosts, set nodesPerHost"
                   fieldPath: .parallelism
-                - rule: has(self.strategies) || !has(self.algorithm) || self.algorithm in ["default","default_memory","default_complex_memory","weighted_factor","weighted_factor_memory","weighted_factor_complex_memory","community_probabilities","community_probabilities_memory","community_probabilities_complex_memory","betweenness_weighted","betweenness_weighted_memory","betweenness_weighted_complex_memory","eigenvector_weighted","eigenvector_weighted_memory","eigenvector_weighted_complex_memory","hub_score_weighted","hub_score_weighted_memory","hub_score_weighted_complex_memory","betweenness_community_probabilities","betweenness_community_probabilities_memory","betweenness_community_probabilities_complex_memory","eigenvector_community_probabilities","eigenvector_community_probabilities_memory","eigenvector_community_probabilities_complex_memory","hub_score_community_probabilities","hub_score_community_probabilities_memory","hub_score_community_probabilities_complex_memory","community_based"]
-                  message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based"
+                - rule: has(self.strategies) || !has(self.algorithm) || self.algorithm in ["default","default_memory","default_complex_memory","weighted_factor","weighted_factor_memory","weighted_factor_complex_memory","community_probabilities","community_probabilities_memory","community_probabilities_complex_memory","betweenness_weighted","betweenness_weighted_memory","betweenness_weighted_complex_memory","eigenvector_weighted","eigenvector_weighted_memory","eigenvector_weighted_complex_memory","hub_score_weighted","hub_score_weighted_memory","hub_score_weighted_complex_memory","betweenness_community_probabilities","betweenness_community_probabilities_memory","betweenness_community_probabilities_complex_memory","eigenvector_community_probabilities","eigenvector_community_probabilities_memory","eigenvector_community_probabilities_complex_memory","hub_score_community_probabilities","hub_score_community_probabilities_memory","hub_score_community_probabilities_complex_memory","community_based","community_label_propagation","community_label_propagation_memory","community_label_propagation_complex_memory"]
+                  message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based, community_label_propagation, community_label_propagation_memory, community_label_propagation_complex_memory"
                   fieldPath: .algorithm
+                - rule: has(self.protocols) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating"]
+                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. Built-in protocols: push-pull, push, pull, push-sum, flow-updating"
+                  fieldPath: .protocol
                 - rule: has(self.graphSelector) == has(oldSelf.graphSelector) && (!has(self.graphSelector) || self.graphSelector == oldSelf.graphSelector)
                   message: "spec.graphSelector cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
@@ -114,6 +117,15 @@ spec:
                 - rule: has(self.aggregate) == has(oldSelf.aggregate) && (!has(self.aggregate) || self.aggregate == oldSelf.aggregate)
                   message: "spec.aggregate cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
+                - rule: has(self.protocol) == has(oldSelf.protocol) && (!has(self.protocol) || self.protocol == oldSelf.protocol)
+                  message: "spec.protocol cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.fanOut) == has(oldSelf.fanOut) && (!has(self.fanOut) || self.fanOut == oldSelf.fanOut)
+                  message: "spec.fanOut cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.interest) == has(oldSelf.interest) && (!has(self.interest) || self.interest == oldSelf.interest)
+                  message: "spec.interest cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
                 - rule: has(self.tolerance) == has(oldSelf.tolerance) && (!has(self.tolerance) || self.tolerance == oldSelf.tolerance)
                   message: "spec.tolerance cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
@@ -128,6 +140,18 @@ spec:
                   reason: FieldValueForbidden
                 - rule: has(self.source) == has(oldSelf.source) && (!has(self.source) || self.source == oldSelf.source)
                   message: "spec.source cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.sources) == has(oldSelf.sources) && (!has(self.sources) || self.sources == oldSelf.sources)
+                  message: "spec.sources cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.clock) == has(oldSelf.clock) && (!has(self.clock) || self.clock == oldSelf.clock)
+                  message: "spec.clock cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.faults) == has(oldSelf.faults) && (!has(self.faults) || self.faults == oldSelf.faults)
+                  message: "spec.faults cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.until) == has(oldSelf.until) && (!has(self.until) || self.until == oldSelf.until)
+                  message: "spec.until cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                 - rule: has(self.redraw) == has(oldSelf.redraw) && (!has(self.redraw) || self.redraw == oldSelf.redraw)
                   message: "spec.redraw cannot be changed: create a Simulation with another name"
@@ -164,6 +188,9 @@ spec:
                   reason: FieldValueForbidden
                 - rule: has(self.strategies) == has(oldSelf.strategies) && (!has(self.strategies) || self.strategies == oldSelf.strategies)
                   message: "spec.strategies cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.protocols) == has(oldSelf.protocols) && (!has(self.protocols) || self.protocols == oldSelf.protocols)
+                  message: "spec.protocols cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                 - rule: has(self.pod) == has(oldSelf.pod) && (!has(self.pod) || self.pod == oldSelf.pod)
                   message: "spec.pod cannot be changed: create a Simulation with another name"
@@ -251,6 +278,36 @@ spec:
                     - minimum
                     - maximum
                     - mean
+                protocol:
+                  description: "what two nodes tell each other (default: push-pull); gossip protocols lists all protocols"
+                  type: string
+                  maxLength: 1000
+                fanOut:
+                  description: "number of partners that a node chooses per turn (default: 1)"
+                  type: integer
+                  minimum: 1
+                  maximum: 1000
+                interest:
+                  description: "when nodes that spread a rumor lose interest in it (default: never)"
+                  type: object
+                  properties:
+                    after:
+                      description: "exchanges that count: those with a node that knew the rumor (feedback), or all (blind) (default: feedback)"
+                      type: string
+                      enum:
+                        - feedback
+                        - blind
+                    by:
+                      description: "lose interest after k such exchanges, or with probability 1 / k after each (default: counter)"
+                      type: string
+                      enum:
+                        - counter
+                        - coin
+                    k:
+                      description: "see by (default: 1)"
+                      type: integer
+                      minimum: 1
+                      maximum: 1000000
                 tolerance:
                   description: "with aggregate: mean, a run has converged when max - min has fallen to this share of its start (default: 0.001)"
                   type: number
@@ -266,6 +323,7 @@ spec:
                     - shuffled
                     - random
                     - synchronous
+                    - asynchronous
                 orderNodes:
                   description: "the order of nodes with text labels: as in the file, or sorted by name (default: file)"
                   type: string
@@ -286,6 +344,267 @@ spec:
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
+                sources:
+                  description: "with start: source, the number of informed nodes, all random (default: 1)"
+                  type: integer
+                  minimum: 1
+                  maximum: 9007199254740991
+                clock:
+                  description: "with schedule: asynchronous, the clocks of the nodes (default: all have rate 1)"
+                  type: object
+                  required:
+                    - rate
+                  properties:
+                    rate:
+                      description: "mean number of turns per round of each node: 1, degree, or the name of a numeric node attribute in the graph's file"
+                      maxLength: 1000
+                      minItems: 1
+                      maxItems: 0
+                      minProperties: 1
+                      maxProperties: 0
+                      x-kubernetes-preserve-unknown-fields: true
+                faults:
+                  description: "simulated faults (default: none)"
+                  type: object
+                  properties:
+                    loss:
+                      description: probability that a message is lost; requests and replies are lost independently
+                      type: number
+                      minimum: 0
+                      maximum: 1
+                      exclusiveMaximum: true
+                    crash:
+                      description: nodes that stop
+                      type: object
+                      properties:
+                        share:
+                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          type: number
+                          minimum: 0
+                          exclusiveMinimum: true
+                          maximum: 1
+                        count:
+                          description: number of nodes that it affects; each run draws them
+                          type: integer
+                          minimum: 1
+                          maximum: 9007199254740991
+                        nodes:
+                          description: ids of the nodes that it affects
+                          minItems: 1
+                          maxItems: 1000
+                          type: array
+                          items:
+                            minimum: 0
+                            maximum: 9007199254740991
+                            maxLength: 1000
+                            x-kubernetes-int-or-string: true
+                        at:
+                          description: the round from which on the nodes are down
+                          type: integer
+                          minimum: 1
+                          maximum: 1000000000
+                        rate:
+                          description: probability per round that a node crashes, instead of at
+                          type: number
+                          minimum: 0.000001
+                          maximum: 1
+                          exclusiveMaximum: true
+                        recover:
+                          description: "mean number of rounds until a node is up again (default: never)"
+                          type: number
+                          minimum: 0.1
+                          maximum: 1000000000
+                        amnesia:
+                          description: "nodes come back with their start value, instead of their last state (default: false)"
+                          type: boolean
+                    churn:
+                      description: "nodes that leave and come back, again and again (default: all nodes)"
+                      type: object
+                      required:
+                        - session
+                        - pause
+                      properties:
+                        share:
+                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          type: number
+                          minimum: 0
+                          exclusiveMinimum: true
+                          maximum: 1
+                        count:
+                          description: number of nodes that it affects; each run draws them
+                          type: integer
+                          minimum: 1
+                          maximum: 9007199254740991
+                        nodes:
+                          description: ids of the nodes that it affects
+                          minItems: 1
+                          maxItems: 1000
+                          type: array
+                          items:
+                            minimum: 0
+                            maximum: 9007199254740991
+                            maxLength: 1000
+                            x-kubernetes-int-or-string: true
+                        session:
+                          type: object
+                          required:
+                            - mean
+                          description: how long a node is up each time
+                          properties:
+                            mean:
+                              type: number
+                              minimum: 0.1
+                              maximum: 1000000000
+                              description: mean length, in rounds
+                            distribution:
+                              description: "distribution of the lengths (default: exponential)"
+                              type: string
+                              enum:
+                                - exponential
+                                - weibull
+                                - pareto
+                            shape:
+                              description: shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1)
+                              type: number
+                              minimum: 0.5
+                              maximum: 100
+                        pause:
+                          type: object
+                          required:
+                            - mean
+                          description: how long it is down each time
+                          properties:
+                            mean:
+                              type: number
+                              minimum: 0.1
+                              maximum: 1000000000
+                              description: mean length, in rounds
+                            distribution:
+                              description: "distribution of the lengths (default: exponential)"
+                              type: string
+                              enum:
+                                - exponential
+                                - weibull
+                                - pareto
+                            shape:
+                              description: shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1)
+                              type: number
+                              minimum: 0.5
+                              maximum: 100
+                        amnesia:
+                          description: "nodes come back with their start value, instead of their last state (default: false)"
+                          type: boolean
+                    partition:
+                      description: a split of the network into the chosen nodes and the others
+                      type: object
+                      required:
+                        - from
+                        - until
+                      properties:
+                        share:
+                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          type: number
+                          minimum: 0
+                          exclusiveMinimum: true
+                          maximum: 1
+                        count:
+                          description: number of nodes that it affects; each run draws them
+                          type: integer
+                          minimum: 1
+                          maximum: 9007199254740991
+                        nodes:
+                          description: ids of the nodes that it affects
+                          minItems: 1
+                          maxItems: 1000
+                          type: array
+                          items:
+                            minimum: 0
+                            maximum: 9007199254740991
+                            maxLength: 1000
+                            x-kubernetes-int-or-string: true
+                        community:
+                          description: "the community that is cut off; requires communities: planted"
+                          minimum: 0
+                          maximum: 9007199254740991
+                          maxLength: 1000
+                          x-kubernetes-int-or-string: true
+                        from:
+                          type: integer
+                          minimum: 1
+                          maximum: 1000000000
+                          description: the first round in which links between the two sides fail
+                        until:
+                          type: integer
+                          minimum: 1
+                          maximum: 1000000000
+                          description: the first round in which they work again
+                        oneWay:
+                          description: "lose only messages from the chosen nodes to the others (default: false)"
+                          type: boolean
+                    pause:
+                      description: nodes that are down for a while and keep their state
+                      type: object
+                      required:
+                        - from
+                        - until
+                      properties:
+                        share:
+                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          type: number
+                          minimum: 0
+                          exclusiveMinimum: true
+                          maximum: 1
+                        count:
+                          description: number of nodes that it affects; each run draws them
+                          type: integer
+                          minimum: 1
+                          maximum: 9007199254740991
+                        nodes:
+                          description: ids of the nodes that it affects
+                          minItems: 1
+                          maxItems: 1000
+                          type: array
+                          items:
+                            minimum: 0
+                            maximum: 9007199254740991
+                            maxLength: 1000
+                            x-kubernetes-int-or-string: true
+                        from:
+                          type: integer
+                          minimum: 1
+                          maximum: 1000000000
+                          description: the first round in which the nodes are down
+                        until:
+                          type: integer
+                          minimum: 1
+                          maximum: 1000000000
+                          description: the first round in which they are up again
+                until:
+                  description: "when a run ends (default: when all nodes that are up agree)"
+                  type: object
+                  properties:
+                    among:
+                      description: "nodes that must agree: those that are up, or all (default: up)"
+                      type: string
+                      enum:
+                        - up
+                        - all
+                    rounds:
+                      description: "number of rounds in a row after which they must agree (default: 1)"
+                      type: integer
+                      minimum: 1
+                      maximum: 1000000
+                    coverage:
+                      description: end when this share of all nodes holds the final value
+                      type: number
+                      minimum: 0
+                      exclusiveMinimum: true
+                      maximum: 1
+                    fixed:
+                      description: end after this number of rounds
+                      type: integer
+                      minimum: 1
+                      maximum: 1000000000
                 redraw:
                   description: "draw start values once per graph, or anew for each run (default: graph)"
                   type: string
@@ -357,6 +676,11 @@ spec:
                   maximum: 31536000
                 strategies:
                   description: name of a ConfigMap with custom strategies, one file per strategy
+                  type: string
+                  minLength: 1
+                  maxLength: 253
+                protocols:
+                  description: name of a ConfigMap with custom protocols, one file per protocol
                   type: string
                   minLength: 1
                   maxLength: 253

@@ -231,6 +231,9 @@ spec:
                     probabilityIntraCommunityEdge:
                       description: probability of an edge between two nodes of the same community
                       type: number
+                    program:
+                      description: "follow the program of FARZ's authors where it differs from the paper: new neighbors have common neighbors (otherwise they are random), degrees are compared by the square of their difference, and epsilon is the probability of a random neighbor (default: false)"
+                      type: boolean
                     radius:
                       description: maximum distance between neighbors; the side of the square is 1
                       type: number
@@ -275,6 +278,16 @@ spec:
                   description: how the graph was made
                   maxLength: 10000
                   type: string
+                nodeAttributes:
+                  additionalProperties:
+                    maxLength: 268435456
+                    type: string
+                  description: "numeric node attributes that strategies and clock.rate can name: each a list in the order of the node numbers, such as 0.5,1,0.25"
+                  maxProperties: 1000
+                  type: object
+                  x-kubernetes-validations:
+                    - message: a key has at most 1000 characters
+                      rule: self.all(key, size(key) <= 1000)
                 nodeLabels:
                   description: labels of the nodes 0, 1, 2 … in the adjacencyList
                   items:
@@ -457,6 +470,20 @@ spec:
                   description: "the strategy that chooses a node's partner; gossip strategies lists them (default: default)"
                   maxLength: 1000
                   type: string
+                clock:
+                  description: "with schedule: asynchronous, the clocks of the nodes (default: all have rate 1)"
+                  properties:
+                    rate:
+                      description: "mean number of turns per round of each node: 1, degree, or the name of a numeric node attribute in the graph's file"
+                      maxItems: 0
+                      maxLength: 1000
+                      maxProperties: 0
+                      minItems: 1
+                      minProperties: 1
+                      x-kubernetes-preserve-unknown-fields: true
+                  required:
+                    - rate
+                  type: object
                 communities:
                   description: "louvain finds the communities, planted uses the graph's own (default: louvain)"
                   enum:
@@ -478,6 +505,227 @@ spec:
                   maxItems: 1000
                   minItems: 1
                   type: array
+                fanOut:
+                  description: "number of partners that a node chooses per turn (default: 1)"
+                  maximum: 1000
+                  minimum: 1
+                  type: integer
+                faults:
+                  description: "simulated faults (default: none)"
+                  properties:
+                    churn:
+                      description: "nodes that leave and come back, again and again (default: all nodes)"
+                      properties:
+                        amnesia:
+                          description: "nodes come back with their start value, instead of their last state (default: false)"
+                          type: boolean
+                        count:
+                          description: number of nodes that it affects; each run draws them
+                          maximum: 9007199254740991
+                          minimum: 1
+                          type: integer
+                        nodes:
+                          description: ids of the nodes that it affects
+                          items:
+                            maxLength: 1000
+                            maximum: 9007199254740991
+                            minimum: 0
+                            x-kubernetes-int-or-string: true
+                          maxItems: 1000
+                          minItems: 1
+                          type: array
+                        pause:
+                          description: how long it is down each time
+                          properties:
+                            distribution:
+                              description: "distribution of the lengths (default: exponential)"
+                              enum:
+                                - exponential
+                                - weibull
+                                - pareto
+                              type: string
+                            mean:
+                              description: mean length, in rounds
+                              maximum: 1000000000
+                              minimum: 0.1
+                              type: number
+                            shape:
+                              description: shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1)
+                              maximum: 100
+                              minimum: 0.5
+                              type: number
+                          required:
+                            - mean
+                          type: object
+                        session:
+                          description: how long a node is up each time
+                          properties:
+                            distribution:
+                              description: "distribution of the lengths (default: exponential)"
+                              enum:
+                                - exponential
+                                - weibull
+                                - pareto
+                              type: string
+                            mean:
+                              description: mean length, in rounds
+                              maximum: 1000000000
+                              minimum: 0.1
+                              type: number
+                            shape:
+                              description: shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1)
+                              maximum: 100
+                              minimum: 0.5
+                              type: number
+                          required:
+                            - mean
+                          type: object
+                        share:
+                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          exclusiveMinimum: true
+                          maximum: 1
+                          minimum: 0
+                          type: number
+                      required:
+                        - session
+                        - pause
+                      type: object
+                    crash:
+                      description: nodes that stop
+                      properties:
+                        amnesia:
+                          description: "nodes come back with their start value, instead of their last state (default: false)"
+                          type: boolean
+                        at:
+                          description: the round from which on the nodes are down
+                          maximum: 1000000000
+                          minimum: 1
+                          type: integer
+                        count:
+                          description: number of nodes that it affects; each run draws them
+                          maximum: 9007199254740991
+                          minimum: 1
+                          type: integer
+                        nodes:
+                          description: ids of the nodes that it affects
+                          items:
+                            maxLength: 1000
+                            maximum: 9007199254740991
+                            minimum: 0
+                            x-kubernetes-int-or-string: true
+                          maxItems: 1000
+                          minItems: 1
+                          type: array
+                        rate:
+                          description: probability per round that a node crashes, instead of at
+                          exclusiveMaximum: true
+                          maximum: 1
+                          minimum: 0.000001
+                          type: number
+                        recover:
+                          description: "mean number of rounds until a node is up again (default: never)"
+                          maximum: 1000000000
+                          minimum: 0.1
+                          type: number
+                        share:
+                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          exclusiveMinimum: true
+                          maximum: 1
+                          minimum: 0
+                          type: number
+                      type: object
+                    loss:
+                      description: probability that a message is lost; requests and replies are lost independently
+                      exclusiveMaximum: true
+                      maximum: 1
+                      minimum: 0
+                      type: number
+                    partition:
+                      description: a split of the network into the chosen nodes and the others
+                      properties:
+                        community:
+                          description: "the community that is cut off; requires communities: planted"
+                          maxLength: 1000
+                          maximum: 9007199254740991
+                          minimum: 0
+                          x-kubernetes-int-or-string: true
+                        count:
+                          description: number of nodes that it affects; each run draws them
+                          maximum: 9007199254740991
+                          minimum: 1
+                          type: integer
+                        from:
+                          description: the first round in which links between the two sides fail
+                          maximum: 1000000000
+                          minimum: 1
+                          type: integer
+                        nodes:
+                          description: ids of the nodes that it affects
+                          items:
+                            maxLength: 1000
+                            maximum: 9007199254740991
+                            minimum: 0
+                            x-kubernetes-int-or-string: true
+                          maxItems: 1000
+                          minItems: 1
+                          type: array
+                        oneWay:
+                          description: "lose only messages from the chosen nodes to the others (default: false)"
+                          type: boolean
+                        share:
+                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          exclusiveMinimum: true
+                          maximum: 1
+                          minimum: 0
+                          type: number
+                        until:
+                          description: the first round in which they work again
+                          maximum: 1000000000
+                          minimum: 1
+                          type: integer
+                      required:
+                        - from
+                        - until
+                      type: object
+                    pause:
+                      description: nodes that are down for a while and keep their state
+                      properties:
+                        count:
+                          description: number of nodes that it affects; each run draws them
+                          maximum: 9007199254740991
+                          minimum: 1
+                          type: integer
+                        from:
+                          description: the first round in which the nodes are down
+                          maximum: 1000000000
+                          minimum: 1
+                          type: integer
+                        nodes:
+                          description: ids of the nodes that it affects
+                          items:
+                            maxLength: 1000
+                            maximum: 9007199254740991
+                            minimum: 0
+                            x-kubernetes-int-or-string: true
+                          maxItems: 1000
+                          minItems: 1
+                          type: array
+                        share:
+                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          exclusiveMinimum: true
+                          maximum: 1
+                          minimum: 0
+                          type: number
+                        until:
+                          description: the first round in which they are up again
+                          maximum: 1000000000
+                          minimum: 1
+                          type: integer
+                      required:
+                        - from
+                        - until
+                      type: object
+                  type: object
                 favor:
                   description: "the neighbors that factor applies to: inside or outside the node's community (default: inside)"
                   enum:
@@ -499,6 +747,27 @@ spec:
                           rule: self.all(key, size(key) <= 317)
                   required:
                     - matchLabels
+                  type: object
+                interest:
+                  description: "when nodes that spread a rumor lose interest in it (default: never)"
+                  properties:
+                    after:
+                      description: "exchanges that count: those with a node that knew the rumor (feedback), or all (blind) (default: feedback)"
+                      enum:
+                        - feedback
+                        - blind
+                      type: string
+                    by:
+                      description: "lose interest after k such exchanges, or with probability 1 / k after each (default: counter)"
+                      enum:
+                        - counter
+                        - coin
+                      type: string
+                    k:
+                      description: "see by (default: 1)"
+                      maximum: 1000000
+                      minimum: 1
+                      type: integer
                   type: object
                 maxRounds:
                   description: "stop a run after this many rounds, even if it has not converged (default: 10,000)"
@@ -669,6 +938,15 @@ spec:
                   maxItems: 1000
                   minItems: 1
                   type: array
+                protocol:
+                  description: "what two nodes tell each other (default: push-pull); gossip protocols lists all protocols"
+                  maxLength: 1000
+                  type: string
+                protocols:
+                  description: name of a ConfigMap with custom protocols, one file per protocol
+                  maxLength: 253
+                  minLength: 1
+                  type: string
                 randomInitialization:
                   description: "draw start values from 0 to 100 (default: true if the graph has no valueList)"
                   type: boolean
@@ -690,6 +968,7 @@ spec:
                     - shuffled
                     - random
                     - synchronous
+                    - asynchronous
                   type: string
                 seed:
                   description: "seed of all random numbers (default: a random seed, which the results record)"
@@ -712,6 +991,11 @@ spec:
                   maximum: 9007199254740991
                   minimum: 0
                   x-kubernetes-int-or-string: true
+                sources:
+                  description: "with start: source, the number of informed nodes, all random (default: 1)"
+                  maximum: 9007199254740991
+                  minimum: 1
+                  type: integer
                 start:
                   description: "start values: the graph's valueList (values), the nodes' numbers, random ones, or one informed node (source)"
                   enum:
@@ -748,6 +1032,32 @@ spec:
                   maximum: 31536000
                   minimum: 0
                   type: integer
+                until:
+                  description: "when a run ends (default: when all nodes that are up agree)"
+                  properties:
+                    among:
+                      description: "nodes that must agree: those that are up, or all (default: up)"
+                      enum:
+                        - up
+                        - all
+                      type: string
+                    coverage:
+                      description: end when this share of all nodes holds the final value
+                      exclusiveMinimum: true
+                      maximum: 1
+                      minimum: 0
+                      type: number
+                    fixed:
+                      description: end after this number of rounds
+                      maximum: 1000000000
+                      minimum: 1
+                      type: integer
+                    rounds:
+                      description: "number of rounds in a row after which they must agree (default: 1)"
+                      maximum: 1000000
+                      minimum: 1
+                      type: integer
+                  type: object
                 visualize:
                   description: "write pictures of each run: every round as GEXF, all rounds as GIF and PNG (default: false)"
                   type: boolean
@@ -777,8 +1087,11 @@ spec:
                   message: "it is valid only with deployment: memory; with hosts, set nodesPerHost"
                   rule: "!has(self.parallelism) || (has(self.deployment) && self.deployment == 'memory')"
                 - fieldPath: .algorithm
-                  message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based"
-                  rule: has(self.strategies) || !has(self.algorithm) || self.algorithm in ["default","default_memory","default_complex_memory","weighted_factor","weighted_factor_memory","weighted_factor_complex_memory","community_probabilities","community_probabilities_memory","community_probabilities_complex_memory","betweenness_weighted","betweenness_weighted_memory","betweenness_weighted_complex_memory","eigenvector_weighted","eigenvector_weighted_memory","eigenvector_weighted_complex_memory","hub_score_weighted","hub_score_weighted_memory","hub_score_weighted_complex_memory","betweenness_community_probabilities","betweenness_community_probabilities_memory","betweenness_community_probabilities_complex_memory","eigenvector_community_probabilities","eigenvector_community_probabilities_memory","eigenvector_community_probabilities_complex_memory","hub_score_community_probabilities","hub_score_community_probabilities_memory","hub_score_community_probabilities_complex_memory","community_based"]
+                  message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based, community_label_propagation, community_label_propagation_memory, community_label_propagation_complex_memory"
+                  rule: has(self.strategies) || !has(self.algorithm) || self.algorithm in ["default","default_memory","default_complex_memory","weighted_factor","weighted_factor_memory","weighted_factor_complex_memory","community_probabilities","community_probabilities_memory","community_probabilities_complex_memory","betweenness_weighted","betweenness_weighted_memory","betweenness_weighted_complex_memory","eigenvector_weighted","eigenvector_weighted_memory","eigenvector_weighted_complex_memory","hub_score_weighted","hub_score_weighted_memory","hub_score_weighted_complex_memory","betweenness_community_probabilities","betweenness_community_probabilities_memory","betweenness_community_probabilities_complex_memory","eigenvector_community_probabilities","eigenvector_community_probabilities_memory","eigenvector_community_probabilities_complex_memory","hub_score_community_probabilities","hub_score_community_probabilities_memory","hub_score_community_probabilities_complex_memory","community_based","community_label_propagation","community_label_propagation_memory","community_label_propagation_complex_memory"]
+                - fieldPath: .protocol
+                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. Built-in protocols: push-pull, push, pull, push-sum, flow-updating"
+                  rule: has(self.protocols) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating"]
                 - message: "spec.graphSelector cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.graphSelector) == has(oldSelf.graphSelector) && (!has(self.graphSelector) || self.graphSelector == oldSelf.graphSelector)
@@ -812,6 +1125,15 @@ spec:
                 - message: "spec.aggregate cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.aggregate) == has(oldSelf.aggregate) && (!has(self.aggregate) || self.aggregate == oldSelf.aggregate)
+                - message: "spec.protocol cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.protocol) == has(oldSelf.protocol) && (!has(self.protocol) || self.protocol == oldSelf.protocol)
+                - message: "spec.fanOut cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.fanOut) == has(oldSelf.fanOut) && (!has(self.fanOut) || self.fanOut == oldSelf.fanOut)
+                - message: "spec.interest cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.interest) == has(oldSelf.interest) && (!has(self.interest) || self.interest == oldSelf.interest)
                 - message: "spec.tolerance cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.tolerance) == has(oldSelf.tolerance) && (!has(self.tolerance) || self.tolerance == oldSelf.tolerance)
@@ -827,6 +1149,18 @@ spec:
                 - message: "spec.source cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.source) == has(oldSelf.source) && (!has(self.source) || self.source == oldSelf.source)
+                - message: "spec.sources cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.sources) == has(oldSelf.sources) && (!has(self.sources) || self.sources == oldSelf.sources)
+                - message: "spec.clock cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.clock) == has(oldSelf.clock) && (!has(self.clock) || self.clock == oldSelf.clock)
+                - message: "spec.faults cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.faults) == has(oldSelf.faults) && (!has(self.faults) || self.faults == oldSelf.faults)
+                - message: "spec.until cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.until) == has(oldSelf.until) && (!has(self.until) || self.until == oldSelf.until)
                 - message: "spec.redraw cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.redraw) == has(oldSelf.redraw) && (!has(self.redraw) || self.redraw == oldSelf.redraw)
@@ -863,6 +1197,9 @@ spec:
                 - message: "spec.strategies cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.strategies) == has(oldSelf.strategies) && (!has(self.strategies) || self.strategies == oldSelf.strategies)
+                - message: "spec.protocols cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.protocols) == has(oldSelf.protocols) && (!has(self.protocols) || self.protocols == oldSelf.protocols)
                 - message: "spec.pod cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.pod) == has(oldSelf.pod) && (!has(self.pod) || self.pod == oldSelf.pod)

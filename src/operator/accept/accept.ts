@@ -23,8 +23,8 @@ export interface Request {
 }
 
 /**
- * Checks whether a Simulation can be played. Messages are the same as those of the runner. Never loads custom strategies: if
- * the Simulation has some, the runner checks an algorithm that is unknown here. Never throws a GossipError.
+ * Checks whether a Simulation can be played. Messages are the same as those of the runner. Never loads custom code: if
+ * the Simulation has some, the runner checks the algorithm and the protocol that are unknown here. Never throws a GossipError.
  */
 export async function accept(request: Request): Promise<Acceptance> {
   try {
@@ -45,12 +45,14 @@ async function judge(request: Request): Promise<Acceptance> {
   const { graphs, unlisted } = selected;
   const strategies = openStrategies();
   const known = await isKnown(spec, deployment, strategies);
+  const isProtocolKnown = isKnownProtocol(spec, deployment, strategies);
+  const playable = isProtocolKnown ? spec : { ...spec, protocol: undefined };
   if (graphs.length + unlisted.length === 0) throw noGraph(spec, namespace);
   const { planned, warnings, problems } = await planResources({
     resources: {
       graphs,
       unread: unlisted,
-      simulations: [{ name, spec: known ? spec : withoutAlgorithm(spec), place: 'spec' }],
+      simulations: [{ name, spec: known ? playable : withoutAlgorithm(playable), place: 'spec' }],
     },
     strategies,
   });
@@ -61,7 +63,7 @@ async function judge(request: Request): Promise<Acceptance> {
   if (tooMuch.length > 0)
     return { accepted: false, reason: 'DoesNotFit', message: tooMuch.join('; ') };
   const runs = known ? accepted.length * plan.executions.length * spec.repetitions : null;
-  const isWhole = known && unlisted.length === 0;
+  const isWhole = known && isProtocolKnown && unlisted.length === 0;
   return {
     accepted: true,
     graphs: accepted,
@@ -106,6 +108,16 @@ async function isKnown(
     });
   }
   return true;
+}
+
+/** Whether the protocol is built in, or unknown to the runner too, so that planning refuses it. */
+function isKnownProtocol(
+  { protocol }: SimulationSpec,
+  { protocols: ownProtocols }: DeploymentSpec,
+  { protocols }: Strategies,
+): boolean {
+  const isBuiltIn = protocol === undefined || protocols.names().includes(protocol);
+  return isBuiltIn || ownProtocols === undefined;
 }
 
 /** Returns the spec without a custom algorithm and its parameters. */

@@ -96,12 +96,13 @@ test('converts unions, defaults and bounds to a structural schema', () => {
   const schema = z.strictObject({
     scalar: z.union([z.string().max(3), z.number(), z.boolean()]).describe('any'),
     either: z.union([z.int().min(0).max(9), z.string().max(5)]),
+    wordOr: z.union([z.literal(1), z.string().max(5)]),
     list: z.union([z.number(), z.array(z.number()).min(1).max(4)]),
     word: z.literal('a').default('a').describe('a word'),
     open: z.number().gt(0).optional(),
   });
   const { properties, ...rest } = structural(schema);
-  assert.equal(rest, { type: 'object', required: ['scalar', 'either', 'list'] });
+  assert.equal(rest, { type: 'object', required: ['scalar', 'either', 'wordOr', 'list'] });
   assert.equal(properties, {
     scalar: {
       description: 'any',
@@ -113,6 +114,14 @@ test('converts unions, defaults and bounds to a structural schema', () => {
       'x-kubernetes-preserve-unknown-fields': true,
     },
     either: { minimum: 0, maximum: 9, maxLength: 5, 'x-kubernetes-int-or-string': true },
+    wordOr: {
+      maxLength: 5,
+      minItems: 1,
+      maxItems: 0,
+      minProperties: 1,
+      maxProperties: 0,
+      'x-kubernetes-preserve-unknown-fields': true,
+    },
     list: {
       minItems: 1,
       maxItems: 4,

@@ -1,4 +1,5 @@
 import { simulationResource } from '../../plan/index.ts';
+import { builtinProtocols } from '../../protocols/index.ts';
 import { VALIDATIONS } from '../../schema/index.ts';
 import { openStrategies } from '../../strategies/index.ts';
 import { simulationStatus, UNSEEN } from '../status.ts';
@@ -14,12 +15,20 @@ const fields = Object.entries(spec.properties as Record<string, Structural>);
 const immutable = fields.filter(([field]) => !MUTABLE.includes(field)).map(immutabilityRule);
 
 const algorithms = openStrategies().names();
+const protocols = builtinProtocols.names();
 
 /** Lets the API server refuse an unknown algorithm, also in a dry run. */
 const knownAlgorithm = {
   rule: `has(self.strategies) || !has(self.algorithm) || self.algorithm in ${JSON.stringify(algorithms)}`,
   message: `unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: ${algorithms.join(', ')}`,
   fieldPath: '.algorithm',
+};
+
+/** Lets the API server refuse an unknown protocol. */
+const knownProtocol = {
+  rule: `has(self.protocols) || !has(self.protocol) || self.protocol in ${JSON.stringify(protocols)}`,
+  message: `unknown protocol. For a custom one, name its ConfigMap in spec.protocols. Built-in protocols: ${protocols.join(', ')}`,
+  fieldPath: '.protocol',
 };
 
 /** The CustomResourceDefinition of Simulation. */
@@ -31,7 +40,12 @@ export const simulationDefinition = definitionOf({
     'A Simulation runs a gossip protocol on one or more graphs. Deleting it keeps its results.',
   spec: {
     ...spec,
-    [VALIDATIONS]: [...(spec[VALIDATIONS] as object[]), knownAlgorithm, ...immutable],
+    [VALIDATIONS]: [
+      ...(spec[VALIDATIONS] as object[]),
+      knownAlgorithm,
+      knownProtocol,
+      ...immutable,
+    ],
   },
   status: { ...structural(simulationStatus), default: { observedGeneration: UNSEEN } },
   rules: [

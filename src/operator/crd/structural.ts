@@ -59,11 +59,11 @@ function descriptionOf({ description = '', default: value }: Structural): string
 /**
  * Returns the schema of a value that has one of several types. Kubernetes has a schema for "integer or string". For all
  * other unions the schema accepts any value that satisfies the keywords; each keyword applies only to values of its own
- * type.
+ * type. The exception is `enum`, which applies to all values, so it is left out.
  */
 function union(members: readonly Structural[]): Structural {
   const types = members.map(({ type }) => type);
-  const { type: _, items: __, ...keywords } = Object.assign({}, ...members);
+  const { type: _, items: __, enum: ___, ...keywords } = Object.assign({}, ...members);
   if (types.every((type) => type === 'integer' || type === 'string')) {
     return { ...keywords, 'x-kubernetes-int-or-string': true };
   }

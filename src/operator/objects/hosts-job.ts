@@ -1,4 +1,5 @@
 import type { Job } from '../../kubernetes/index.ts';
+import { customCodeParts } from './custom-code.ts';
 import { credentialFiles, encryptionFlags, isEncrypted } from './encryption.ts';
 import { hostsAtOnce } from './hosts-at-once.ts';
 import { jobOf, NOT_ITS_FAILURE } from './job.ts';
@@ -25,6 +26,7 @@ export function hostsJob(making: Making): Job {
   const names = namesFor(making);
   const hosts = podsOf(making.deployment, making.graphs[making.graph].nodes);
   const encrypted = isEncrypted(making);
+  const code = customCodeParts(making.deployment);
   const credentials = { secretName: names.secret, items: credentialFiles(making, 'host') };
   return jobOf(making, names.hosts, {
     completionMode: 'Indexed',
@@ -47,6 +49,7 @@ export function hostsJob(making: Making): Job {
           '--peer-port',
           `${PEER_PORT}`,
           ...encryptionFlags(making, CREDENTIALS),
+          ...code.args,
         ],
         env: [
           {
@@ -69,13 +72,17 @@ export function hostsJob(making: Making): Job {
           // Probes continue until the start deadline, when the operator removes all pods.
           failureThreshold: startDeadlineOf(making.deployment),
         },
-        ...(encrypted && {
-          volumeMounts: [{ name: 'credentials', mountPath: CREDENTIALS, readOnly: true }],
-        }),
+        volumeMounts: [
+          ...(encrypted ? [{ name: 'credentials', mountPath: CREDENTIALS, readOnly: true }] : []),
+          ...code.volumeMounts,
+        ],
       },
       {
         subdomain: names.hosts,
-        ...(encrypted && { volumes: [{ name: 'credentials', secret: credentials }] }),
+        volumes: [
+          ...(encrypted ? [{ name: 'credentials', secret: credentials }] : []),
+          ...code.volumes,
+        ],
       },
     ),
   });

@@ -91,7 +91,7 @@ test('every pod meets the restricted Pod Security Standard, whatever spec.pod se
   }
 });
 
-test('only runners and workers have an account, strategies and the settings of the storage', () => {
+test('only runners and workers have an account and the settings of the storage', () => {
   const [hosts, runner, workers] = ALL(making({ strategies: 'mine' })).map(podOf);
   assert.is(hosts.automountServiceAccountToken, false);
   assert.is(hosts.serviceAccountName, undefined);
@@ -117,6 +117,28 @@ test('only runners and workers have an account, strategies and the settings of t
     podOf(runnerJob(making())).volumes?.map(({ name }) => name),
     ['assignment', 'tmp'],
   );
+});
+
+test('all pods mount custom code and may run it', () => {
+  for (const job of ALL(making({ strategies: 'mine', protocols: 'ours' }))) {
+    const { volumes, containers } = podOf(job);
+    const [{ args, volumeMounts }] = containers;
+    assert.equal(volumes?.slice(-2), [
+      { name: 'strategies', configMap: { name: 'mine' } },
+      { name: 'protocols', configMap: { name: 'ours' } },
+    ]);
+    assert.equal(volumeMounts?.slice(-2), [
+      { name: 'strategies', mountPath: '/etc/gossip-strategies', readOnly: true },
+      { name: 'protocols', mountPath: '/etc/gossip-protocols', readOnly: true },
+    ]);
+    const named = [
+      '--strategies',
+      '/etc/gossip-strategies',
+      '--protocols',
+      '/etc/gossip-protocols',
+    ];
+    assert.equal(args?.slice(-4), named);
+  }
 });
 
 test('hosts and their runner each have their own certificate and key only', () => {

@@ -1,5 +1,6 @@
 import type { V1PodSpec } from '@kubernetes/client-node';
 import type { Json } from '../../kubernetes/index.ts';
+import { customCodeParts } from './custom-code.ts';
 import { credentialFiles, encryptionFlags } from './encryption.ts';
 import { type Making, namesFor } from './making.ts';
 import type { ContainerParts } from './pod.ts';
@@ -10,7 +11,6 @@ export const PROGRESS_PORT = 8080;
 const ACCOUNT = 'gossip-runner';
 
 const ASSIGNMENT = '/etc/gossip';
-const STRATEGIES = '/etc/gossip-strategies';
 const TERMINATION_LOG = '/dev/termination-log';
 
 /** Returns the container of a runner or worker, which plays an assignment. */
@@ -19,14 +19,14 @@ export function playerContainer(
   resources: ContainerParts['resources'],
 ): ContainerParts {
   const { secret } = namesFor(making);
-  const { strategies } = making.deployment;
+  const code = customCodeParts(making.deployment);
   return {
     args: [
       'runner',
       '--assignment',
       `${ASSIGNMENT}/assignment.json`,
       ...encryptionFlags(making, ASSIGNMENT),
-      ...(strategies === undefined ? [] : ['--strategies', STRATEGIES]),
+      ...code.args,
     ],
     env: [
       { name: 'GOSSIP_TOKEN', valueFrom: { secretKeyRef: { name: secret, key: 'token' } } },
@@ -41,16 +41,13 @@ export function playerContainer(
     volumeMounts: [
       { name: 'assignment', mountPath: ASSIGNMENT, readOnly: true },
       { name: 'tmp', mountPath: '/tmp' },
-      ...(strategies === undefined
-        ? []
-        : [{ name: 'strategies', mountPath: STRATEGIES, readOnly: true }]),
+      ...code.volumeMounts,
     ],
   };
 }
 
 /** Returns the fields of a pod with such a container. */
 export function playerPod(making: Making): Partial<Json<V1PodSpec>> {
-  const { strategies } = making.deployment;
   return {
     serviceAccountName: ACCOUNT,
     automountServiceAccountToken: true,
@@ -66,9 +63,7 @@ export function playerPod(making: Making): Partial<Json<V1PodSpec>> {
         },
       },
       { name: 'tmp', emptyDir: { sizeLimit: '64Mi' } },
-      ...(strategies === undefined
-        ? []
-        : [{ name: 'strategies', configMap: { name: strategies } }]),
+      ...customCodeParts(making.deployment).volumes,
     ],
   };
 }

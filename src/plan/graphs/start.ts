@@ -37,6 +37,25 @@ export function startOf(source: GraphSource, spec: SimulationSpec, warnings: str
     return { kind, values: parseValues(source, valueList) };
   }
   if (kind !== 'source') return { kind };
+  const { sources = 1 } = spec;
+  if (sources > graph.nodeCount) {
+    throw graphError(
+      file,
+      `sources is ${sources}, but the graph ${name} has ${graph.nodeCount} nodes`,
+      {
+        field: 'spec.sources',
+      },
+    );
+  }
+  if (sources > 1 && spec.source !== undefined && spec.source !== 'random') {
+    throw inputError(
+      `source ${spec.source} is one node, but sources is ${sources}: remove one of them`,
+      {
+        field: 'spec.sources',
+      },
+    );
+  }
+  if (sources > 1) return { kind, source: 'random', count: sources };
   const given = String(spec.source ?? 'random');
   if (given === 'random' || given === 'max-degree') {
     if (spec.source !== undefined && graph.labels?.includes(given)) {

@@ -17,6 +17,7 @@ const COLLECTIONS = [
   ['metadata', 'labels'],
   ['spec', 'adjacencyList'],
   ['spec', 'graphSelector', 'matchLabels'],
+  ['spec', 'nodeAttributes'],
   ['spec', 'nodeLabels'],
   ['spec', 'simulationProperties'],
 ];

@@ -47,7 +47,7 @@ const VARIABLE: Readonly<Record<Measure, string>> = {
 /** Creates the nodes of a graph from environment variables like those of the published operator. */
 async function nodesOf(graph: Graph, more: Record<string, string>): Promise<PublishedNode[]> {
   const { strategy } = await STRATEGIES.load(more.ALGORITHM);
-  const { view, look } = createView(graph, strategy.measures, measuresOf(graph));
+  const { view, look } = createView(graph, strategy, measuresOf(graph));
   const nodes: PublishedNode[] = [];
   for (let node = 0; node < graph.nodeCount; node++) {
     look(node);
@@ -136,6 +136,14 @@ const HUBS = graphFromEdges(
 );
 
 for (const name of STRATEGIES.names()) {
+  const { strategy } = await STRATEGIES.load(name);
+  if (strategy.learning !== undefined) {
+    test(`published node: rejects ${name}, which learns from exchanges`, async () => {
+      const nodes = nodesOf(star(3), { ALGORITHM: name }).catch(({ message }) => message);
+      assert.match(await nodes, 'learns from exchanges, which published nodes cannot do');
+    });
+    continue;
+  }
   test(`published node: ${name} plays like a host in memory, over a sweep and all repetitions`, async () => {
     await compare(randomRegular(16, 5, sequence(deriveKey([5]))), name);
   });

@@ -7,6 +7,7 @@ import {
   type Measure,
   openStrategies,
   type Parameters,
+  type View,
   zodOfParameter,
 } from '../../strategies/index.ts';
 import { type NodeEnvironment, VARIABLE_OF_MEASURE } from './environment.ts';
@@ -40,6 +41,11 @@ export async function loadWeights(
     openStrategies(environment.strategyDirectories).load(environment.algorithm),
   );
   const { strategy } = algorithm;
+  if (strategy.learning !== undefined) {
+    throw inputError(
+      `ALGORITHM ${algorithm.name} learns from exchanges, which published nodes cannot do: use gossip run`,
+    );
+  }
   const measures = measuresFor(algorithm, environment);
   const combinations = combinationsOf(algorithm, environment);
   if (algorithm.parameters.favor !== undefined && environment.favor === undefined) {
@@ -48,7 +54,7 @@ export async function loadWeights(
     );
   }
   const degree = environment.neighbors.length;
-  const view = { degree, measures };
+  const view = { degree, measures } as View;
 
   function weigh(execution: number): Float64Array | null {
     const weights = new Float64Array(degree);

@@ -66,6 +66,10 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
       return {
         exchanges: nodes.length,
         useful: 0,
+        messages: 2 * nodes.length,
+        rumors: 0,
+        lost: 0,
+        arrivals: [],
         converged: values.every((value) => value === values[0]),
         holding: countHolding(values, beginning.final),
       };

@@ -1,7 +1,9 @@
 import { createHash } from 'node:crypto';
 import { inputError } from '../../errors/index.ts';
+import { customCodeOf } from '../../plan/index.ts';
 import {
   blockOfKey,
+  codeKey,
   parseBlock,
   parseRunObject,
   parseRunsCsv,
@@ -36,15 +38,16 @@ const CHECKS: Readonly<Partial<Record<ObjectKind, Check>>> = {
     refuseOther(parseRunsCsv(bytes, place), place, simulation);
   },
   summary: (bytes, _, place) => void parseSummary(bytes, place),
-  strategy(bytes, _, place, { manifest }) {
+  code(bytes, key, place, { folder, manifest }) {
+    const code = customCodeOf(manifest!).find((one) => codeKey(folder, one) === key)!;
     const sha256 = createHash('sha256').update(bytes).digest('hex');
-    if (sha256 === manifest!.strategy!.sha256) return;
-    throw inputError(`${place} is not the strategy in the manifest: its SHA-256 is ${sha256}`);
+    if (sha256 === code.sha256) return;
+    throw inputError(`${place} is not the ${code.kind} in the manifest: its SHA-256 is ${sha256}`);
   },
 };
 
 /**
- * Checks the objects in an archive that list the runs of its simulation, and the code of its strategy.
+ * Checks the objects in an archive that list the runs of its simulation, and its custom code.
  *
  * @param most maximum unpacked size of the archive, in bytes
  * @throws GossipError `input` with the object that does not match its key, or belongs to another simulation

@@ -1,8 +1,9 @@
-import { LARGEST_MANIFEST, type Manifest } from '../../plan/index.ts';
+import { customCodeOf, LARGEST_MANIFEST, type Manifest } from '../../plan/index.ts';
 import {
   averageKey,
   blockOfKey,
   changesKey,
+  codeKey,
   gexfKey,
   gifKey,
   graphKey,
@@ -13,7 +14,6 @@ import {
   type RunPlace,
   runKey,
   runsCsvKey,
-  strategyKey,
   summaryKey,
   timingsCsvKey,
 } from '../../storage/index.ts';
@@ -23,7 +23,7 @@ const MIB = 2 ** 20;
 /** Maximum size of each kind of object, in bytes. Objects that are parsed have lower limits. */
 export const LARGEST = {
   manifest: LARGEST_MANIFEST,
-  strategy: 16 * MIB,
+  code: 16 * MIB,
   summary: 16 * MIB,
   average: 16 * MIB,
   run: 16 * MIB,
@@ -58,12 +58,12 @@ export function createKindOf({
   manifest,
 }: ArchivedSimulation): (key: string) => ObjectKind | null {
   const graphs = new Set(manifest?.graphs.map(({ name }) => name));
-  const strategy = manifest?.strategy && strategyKey(folder, manifest.strategy.file);
-  const ofAll = new Map<unknown, ObjectKind>([
+  const codes = manifest === null ? [] : customCodeOf(manifest);
+  const ofAll = new Map<string, ObjectKind>([
     [manifestKey(folder), 'manifest'],
     [runsCsvKey(folder), 'runs'],
     [timingsCsvKey(folder), 'timings'],
-    [strategy, 'strategy'],
+    ...codes.map((code): [string, ObjectKind] => [codeKey(folder, code), 'code']),
   ]);
 
   return (key) => {

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Checks whether a process uses processor time within a number of milliseconds. */
-export type IsComputing = (milliseconds: number) => Promise<boolean>;
+/** Checks whether a process uses processor time within a number of milliseconds, or until the signal aborts. */
+export type IsComputing = (milliseconds: number, signal?: AbortSignal) => Promise<boolean>;
 
 /**
  * Returns a check for whether a local process is computing: a process that neither computes nor answers hangs. Returns
@@ -10,9 +10,10 @@ export type IsComputing = (milliseconds: number) => Promise<boolean>;
  */
 export function computingOf(pid: number | undefined): IsComputing | undefined {
   if (process.platform !== 'linux' || pid === undefined) return undefined;
-  return async (milliseconds) => {
+  return async (milliseconds, signal) => {
     const before = processorTime(pid);
-    await sleep(milliseconds, undefined, { ref: false });
+    // The timer keeps this program alive. Once all hosts are killed, nothing else does.
+    await sleep(milliseconds, undefined, { signal }).catch(() => {});
     return processorTime(pid) !== before;
   };
 }

@@ -1,38 +1,15 @@
 import { type Aggregate, finalValue, type Host, spread } from '../../host/index.ts';
-import { nextTurn } from '../../program/next-turn.ts';
-import { createCurve } from './curve.ts';
-import type { RunTiming } from './run-timing.ts';
+import type { CountedNumbers } from '../../plan/behavior/counted.ts';
+import { createFurther } from './further-numbers.ts';
+import { isPauseDue, pause } from './pause.ts';
+import { createTally, type RunOutcome } from './tally.ts';
 
 /** Settings that all runs of an execution share, in addition to the host's configuration. */
 export interface RunSettings {
   readonly maxRounds: number;
   readonly aggregate: Aggregate;
-}
-
-/** The outcome of a run. */
-export interface RunOutcome {
-  readonly rounds: number;
-  readonly converged: boolean;
-  /**
-   * The value that all nodes hold in the end (for mean, the mean of their values); null if the run did not converge.
-   */
-  readonly value: number | null;
-  readonly exchanges: number;
-  /** Exchanges that changed a value. */
-  readonly useful: number;
-  /** The first round in which 50, 90, 99 % of the nodes hold the final value; null: never. */
-  readonly t50: number | null;
-  readonly t90: number | null;
-  readonly t99: number | null;
-  /** Participations per round of the busiest node. */
-  readonly maxLoad: number;
-  /**
-   * Number of nodes that hold the final value, by round (see Curve); for mean, the largest value minus the smallest, to
-   * 4 digits.
-   */
-  readonly curve: readonly number[];
-  /** Present if the nodes were in other processes. */
-  readonly timing?: RunTiming;
+  /** Numbers to count that only some simulations have. */
+  readonly counted?: CountedNumbers;
 }
 
 /**
@@ -43,20 +20,13 @@ export interface RunOutcome {
  */
 export type OnRound = (round: number, values: Float64Array, over: boolean) => void;
 
-/** Longest time for which runs block the event loop, in milliseconds. */
-const PATIENCE = 50;
-/**
- * When the event loop last ran. Shared by all runs in this thread, since many short runs block it like a long one does.
- */
-let breath = 0;
-
 /**
  * Plays one repetition on a configured host: rounds until the values agree, or maxRounds. A run has at least one round.
  *
  * @throws the signal's reason if it aborts
  */
 export async function playRun(
-  host: Pick<Host, 'reset' | 'play' | 'values' | 'participations'>,
+  host: Pick<Host, 'reset' | 'play' | 'values' | 'participations' | 'timeOf' | 'damage'>,
   settings: RunSettings,
   repetition: number,
   signal?: AbortSignal,
@@ -65,47 +35,32 @@ export async function playRun(
   let progress = await host.reset(repetition);
   let values = await host.values();
   onRound?.(0, values, false);
-  const shares = [0.5, 0.9, 0.99].map((share) => Math.ceil(share * values.length));
-  const reached: (number | null)[] = shares.map((share) => (progress.holding >= share ? 0 : null));
   const isMean = settings.aggregate === 'mean';
-  const curve = createCurve();
-  curve.add(isMean ? shortSpread(values) : progress.holding);
-  let exchanges = 0;
-  let useful = 0;
-  let round = 0;
+  const { holding } = progress;
+  const further = createFurther(host, settings, values.length, holding);
+  const tally = createTally(values.length, holding, isMean ? shortSpread(values) : holding);
   do {
-    round++;
+    const round = tally.rounds + 1;
     const played = await host.play(round);
     progress = played;
-    exchanges += played.exchanges;
-    useful += played.useful;
-    for (let i = 0; i < shares.length; i++) {
-      if (reached[i] === null && played.holding >= shares[i]) reached[i] = round;
-    }
-    curve.add(isMean ? shortSpread(await host.values()) : played.holding);
+    await further.add(round, played);
+    tally.add(played, isMean ? shortSpread(await host.values()) : played.holding);
     const over = progress.converged || round === settings.maxRounds;
     onRound?.(round, await host.values(), over);
-    if (performance.now() - breath > PATIENCE) {
-      await nextTurn();
-      signal?.throwIfAborted();
-      breath = performance.now();
-    }
-  } while (!progress.converged && round < settings.maxRounds);
+    if (isPauseDue()) await pause(signal);
+  } while (!progress.converged && tally.rounds < settings.maxRounds);
+  const damage = settings.counted?.faults ? await host.damage!() : null;
   values = await host.values();
+  if (damage !== null) values = values.filter((_, node) => !damage.isDown(node));
+  // A run can end before all nodes agree: if they lose interest in a rumor, or by another rule.
+  const agree = isMean || spread(values) === 0;
   let busiest = 0;
   for (const count of await host.participations()) busiest = Math.max(busiest, count);
-  return {
-    rounds: round,
+  return tally.end(busiest, {
     converged: progress.converged,
-    value: progress.converged ? finalValue(settings.aggregate, values) : null,
-    exchanges,
-    useful,
-    t50: reached[0],
-    t90: reached[1],
-    t99: reached[2],
-    maxLoad: busiest / round,
-    curve: curve.values,
-  };
+    value: progress.converged && agree ? finalValue(settings.aggregate, values) : null,
+    further: further.numbers(damage),
+  });
 }
 
 function shortSpread(values: Float64Array): number {

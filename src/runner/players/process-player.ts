@@ -1,13 +1,14 @@
 import { GossipError } from '../../errors/index.ts';
 import { processesFor, RUNS_AT_ONCE, runsFor } from '../../plan/index.ts';
 import { quantileOf } from '../../statistics/index.ts';
-import { type OnRound, playRun, type RunOutcome } from './play-run.ts';
+import { type OnRound, playRun } from './play-run.ts';
 import type { Player, RunSetup } from './player.ts';
 import type { ProcessSettings } from './process-settings.ts';
 import { type Processes, startProcesses } from './processes.ts';
 import { createRemoteHosts, type RemoteHosts } from './remote-host.ts';
 import type { RemoteRun } from './remote-run.ts';
 import type { RunTiming } from './run-timing.ts';
+import type { RunOutcome } from './tally.ts';
 
 /** Processes with hosts. They are replaced together if one of them fails. */
 interface Deployment {
@@ -29,7 +30,8 @@ interface Deployment {
  * the retries are used up, the last error is thrown.
  */
 export function createProcessPlayer(settings: ProcessSettings): Player {
-  const { start = (count, signal) => startProcesses(count, { signal }) } = settings;
+  const { hostArguments } = settings;
+  const { start = (count, signal) => startProcesses(count, { signal, hostArguments }) } = settings;
   const abort = new AbortController();
   let deployment: Deployment | null = null;
   let leases: Promise<unknown> = Promise.resolve();

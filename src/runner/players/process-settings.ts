@@ -8,6 +8,8 @@ export interface ProcessSettings extends Sharing {
   /** How often a failed run is played again. */
   readonly retries: number;
   readonly notice: (text: string) => void;
+  /** Further arguments for the hosts that this program starts, such as folders with custom code. */
+  readonly hostArguments?: readonly string[];
   /** Starts the processes; by default runs this program. */
   readonly start?: (count: number, signal: AbortSignal) => Promise<Processes>;
   /** How long a host may take to answer a check that it is alive, in milliseconds. */
@@ -24,7 +26,8 @@ export function refuseOnProcesses(
   settings: ProcessSettings,
 ): void {
   for (const { name, algorithm, aggregate, schedule, graphs } of plans) {
-    if (schedule === 'synchronous' && aggregate === 'mean' && algorithm.memory !== 'none') {
+    const isFixed = algorithm.memory === 'none' && algorithm.strategy.learning === undefined;
+    if (schedule === 'synchronous' && aggregate === 'mean' && !isFixed) {
       throw inputError(
         `${name}: hosts in several processes cannot play ${algorithm.name} with schedule synchronous and aggregate mean: its picks depend on contacts, so no host can count the contacts of a round. Choose another schedule or aggregate, or --on memory`,
       );

@@ -28,6 +28,8 @@ export interface StartedProcesses extends Processes {
 export interface StartOptions {
   /** Returns the command for the process of this index (from 0); by default this program as it runs now. */
   readonly commandOf?: (index: number) => readonly string[];
+  /** Further arguments for each process, such as folders with custom code. */
+  readonly hostArguments?: readonly string[];
   /** Deadline for the start of a process, in milliseconds. */
   readonly startDeadline?: number;
   /** Deadline for a call, in milliseconds: by default long enough for a batch of rounds of a slow simulation. */
@@ -60,6 +62,7 @@ export async function startProcesses(
   count: number,
   {
     commandOf = ownCommand,
+    hostArguments = [],
     startDeadline = START_DEADLINE,
     callDeadline = CALL_DEADLINE,
     signal,
@@ -80,7 +83,7 @@ export async function startProcesses(
   const startSome = async () => {
     while (next < count && !failed && !signal?.aborted) {
       const index = next++;
-      const child = spawnHost(commandOf(index), token);
+      const child = spawnHost(commandOf(index), hostArguments, token);
       children.push(child);
       const { fate, ports } = follow(child, startDeadline);
       const { port, peerAddress } = await ports;
@@ -110,10 +113,14 @@ function ownCommand(): string[] {
     : [process.execPath, program];
 }
 
-function spawnHost([program, ...args]: readonly string[], token: string): ChildProcess {
+function spawnHost(
+  [program, ...args]: readonly string[],
+  hostArguments: readonly string[],
+  token: string,
+): ChildProcess {
   const own = ['node', '--with-parent', '--port', '0', '--peer-port', '0', '--host', '127.0.0.1'];
   const { ALGORITHM: _, NEIGHBORS: __, ...environment } = process.env;
-  return spawn(program, [...args, ...own], {
+  return spawn(program, [...args, ...own, ...hostArguments], {
     stdio: ['pipe', 'pipe', 'pipe'],
     env: { ...environment, GOSSIP_TOKEN: token },
   });
@@ -162,7 +169,7 @@ function follow(child: ChildProcess, deadline: number) {
 async function failIdle(child: ChildProcess, started: AbortSignal, fail: () => void) {
   const isComputing = computingOf(child.pid);
   while (isComputing !== undefined && !started.aborted) {
-    if (!(await isComputing(IDLE))) fail();
+    if (!(await isComputing(IDLE, started)) && !started.aborted) fail();
   }
 }
 

@@ -24,6 +24,7 @@ export function openHostOn({ remotes, kill }: Processes, nodesPerHost: number): 
       play: async (round) => configured().play(round),
       values: async () => configured().values(),
       participations: async () => configured().participations(),
+      damage: async () => configured().damage!(),
       stop,
     },
     cleanup: stop,

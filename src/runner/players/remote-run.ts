@@ -3,8 +3,13 @@ import type * as proto from '../../gen/gossip/v1/host_pb.ts';
 import {
   type Beginning,
   beginningOf,
+  createEnding,
+  createFaults,
+  createOrder,
+  type Damage,
   type Host,
   type HostConfiguration,
+  hasLedger,
   type NodeRange,
   progressOf,
 } from '../../host/index.ts';
@@ -25,7 +30,8 @@ export interface HostTraffic {
  * A lane of hosts in other processes that plays one run at a time. Each run must have a later repetition, since that
  * identifies its exchanges. Other lanes play other runs on the same hosts.
  */
-export interface RemoteRun extends Pick<Host, 'reset' | 'play' | 'values' | 'participations'> {
+export interface RemoteRun
+  extends Pick<Host, 'reset' | 'play' | 'values' | 'participations' | 'timeOf' | 'damage'> {
   /** The repetition of the last run; 0 before the first. */
   readonly repetition: number;
   /** Returns the traffic of the current run up to the last call to `play`. */
@@ -65,12 +71,18 @@ const MORE_ROUNDS = 1 / 8;
  */
 export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun {
   const { configuration, shares, rounds: past } = settings;
-  const { aggregate, graph } = configuration;
+  const { aggregate, graph, behavior, until } = configuration;
+  const hasInterest = (behavior?.interest ?? null) !== null;
+  const order = createOrder(configuration);
+  const faults = createFaults(configuration);
+  const keepsLedger = hasLedger(configuration);
+  const ending = until === undefined ? null : createEnding(until, aggregate);
   let repetition = 0;
   let beginning: Beginning = { values: new Float64Array(0), final: 0, allowed: 0 };
   let values = beginning.values;
   let start: number[] = [];
   let participations: Uint32Array = new Uint32Array(0);
+  let damage: Damage = { isDown: () => false, sums: null };
   let rounds = new Map<number, Round>();
   let next = FIRST_ROUNDS;
   let played = 0;
@@ -83,7 +95,9 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
       firstRound === 1 ? start : [],
     );
     for (const [index, response] of responses.entries()) {
-      if (isComplete(response, firstRound, next, sizeOf(shares[index]))) continue;
+      if (isComplete(response, firstRound, next, sizeOf(shares[index]), keepsLedger)) {
+        continue;
+      }
       throw new GossipError(
         'failed',
         `${nameRounds(firstRound, next)}: ${settings.nameOf(index)} did not return all rounds and nodes`,
@@ -109,6 +123,8 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
         past.rounds += played;
       }
       repetition = of;
+      faults?.begin(repetition);
+      ending?.begin();
       played = 0;
       rounds = new Map();
       traffic = { bytes: 0, retries: 0, latencies: createHistogram() };
@@ -122,17 +138,35 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
     },
     async play(round) {
       if (!rounds.has(round)) await fetch(round);
-      const { exchanges, useful, ...left } = rounds.get(round)!;
+      const { spreading, ...left } = rounds.get(round)!;
       values = left.values;
       participations = left.participations;
       played = round;
-      return { exchanges, useful, ...progressOf(aggregate, values, beginning) };
+      const { exchanges, useful, messages, rumors, lost, arrivals } = left;
+      const ofRound = faults?.ofRound(round) ?? null;
+      const byDefault = progressOf(
+        ...([aggregate, values, beginning, hasInterest ? spreading : null] as const),
+        ofRound,
+      );
+      const progress = ending?.judge(byDefault, values, beginning) ?? byDefault;
+      damage = {
+        isDown: (node) => ofRound?.isDown(node) ?? false,
+        sums: keepsLedger ? { held: left.held, missing: left.missing } : null,
+      };
+      return { exchanges, useful, messages, rumors, lost, arrivals, ...progress };
+    },
+    async timeOf(round, place) {
+      order.reset(repetition);
+      return order.timeOf(round, place);
     },
     async values() {
       return values;
     },
     async participations() {
       return participations;
+    },
+    async damage() {
+      return damage;
     },
     traffic: () => traffic,
   };

@@ -1,12 +1,13 @@
 import type * as proto from '../../gen/gossip/v1/host_pb.ts';
-import type { NodeRange } from '../../host/index.ts';
+import { addParts, type NodeRange, type PlayedPart } from '../../host/index.ts';
 
 /** A round of all nodes, as reported by their hosts. */
-export interface Round {
-  readonly exchanges: number;
-  readonly useful: number;
+export interface Round extends PlayedPart {
   readonly values: Float64Array;
   readonly participations: Uint32Array;
+  /** See ShardRound. */
+  readonly held: Float64Array;
+  readonly missing: Float64Array;
 }
 
 /**
@@ -37,12 +38,15 @@ export function isComplete(
   first: number,
   count: number,
   nodes: number,
+  hasLedger: boolean,
 ): boolean {
   return (
     rounds.length === count &&
     rounds.every(
-      ({ round, values, participations }, index) =>
-        round === first + index && values.length === nodes && participations.length === nodes,
+      ({ round, values, participations, held, missing }, index) =>
+        round === first + index &&
+        [values, participations].every(({ length }) => length === nodes) &&
+        [held, missing].every(({ length }) => length === (hasLedger ? nodes : 0)),
     )
   );
 }
@@ -55,15 +59,14 @@ export function join(
 ): Round {
   const values = new Float64Array(nodeCount);
   const participations = new Uint32Array(nodeCount);
-  let exchanges = 0;
-  let useful = 0;
   for (const [index, part] of parts.entries()) {
-    exchanges += part.exchanges;
-    useful += part.useful;
     // The ranges of a process are adjacent.
     const first = shares[index][0]?.first ?? 0;
     values.set(part.values, first);
     participations.set(part.participations, first);
   }
-  return { exchanges, useful, values, participations };
+  const ledgerOf = (name: 'held' | 'missing') =>
+    Float64Array.from(parts.flatMap((part) => part[name]));
+  const [held, missing] = [ledgerOf('held'), ledgerOf('missing')];
+  return { ...addParts(parts), values, participations, held, missing };
 }

@@ -15,7 +15,8 @@ import type { RecordedExecution } from './recorded.ts';
 /** State that the recorders of a graph share: blocks that are being filled, and blocks that were read recently. */
 export interface Blocks {
   readonly size: number;
-  readonly begun: Map<string, RunRecord[]>;
+  /** By the position of their first run. */
+  readonly begun: Map<number, RunRecord[]>;
   readonly read: Map<string, Promise<readonly RunRow[]>>;
 }
 
@@ -33,7 +34,7 @@ export function createBlockRecorder(
   recorded: RecordedExecution,
   { size, begun, read }: Blocks,
 ): Recorder {
-  const placeOf = (run: number): RunPlace => ({ ...recorded.place, run });
+  const placeOf = (run: number): RunPlace => ({ run, ...recorded.place });
 
   return {
     async finished(run) {
@@ -48,15 +49,14 @@ export function createBlockRecorder(
     },
     async record(run, outcome) {
       const block = blockOfRun(placeOf(run), size);
-      const key = blockKey(block);
-      const records = begun.get(key) ?? [];
-      begun.set(key, records);
+      const records = begun.get(block.first) ?? [];
+      begun.set(block.first, records);
       records.push(recordOf(recorded, run, outcome));
       if (records.length <= block.last - block.first) return [];
-      begun.delete(key);
+      begun.delete(block.first);
       // Threads do not finish their runs in order.
       records.sort((a, b) => a.execution - b.execution || a.run - b.run);
-      await storage.put(key, blockObject(records), { contentType: 'application/json' });
+      await storage.put(blockKey(block), blockObject(records), { contentType: 'application/json' });
       return records.map(rowOfRecord);
     },
     async average() {},

@@ -1,5 +1,7 @@
+import { countedNumbers } from '../../plan/behavior/counted.ts';
+import { describeFields } from '../../plan/behavior/describe-fields.ts';
 import type { Manifest } from '../../plan/index.ts';
-import { type Cell, RUN_COLUMNS } from '../../storage/runs-csv.ts';
+import { type Cell, FURTHER_COLUMNS, RUN_COLUMNS } from '../../storage/runs-csv.ts';
 
 /** A column of a table of runs. */
 export interface Column {
@@ -53,7 +55,12 @@ export function describeRuns(manifest: Manifest): RunsDescription {
   const own = Object.entries(executions[0] ?? {})
     .filter(([name, value]) => !BUILT_IN.includes(name) || isWord(name, value))
     .map(([name]) => name);
-  const taken: readonly string[] = [...RUN_COLUMNS, ...Object.keys(FIXED)];
+  const counted = furtherColumnsOf(manifest);
+  const settings = settingsOf(spec);
+  const taken: readonly string[] = [
+    ...[...RUN_COLUMNS, ...Object.keys(FIXED)],
+    ...[...counted.map(({ name }) => name), ...Object.keys(settings)],
+  ];
   const columnOf = (parameter: string) =>
     taken.includes(parameter) ? `parameter_${parameter}` : parameter;
   const isNumber = (parameter: string) =>
@@ -65,7 +72,14 @@ export function describeRuns(manifest: Manifest): RunsDescription {
 
   return {
     columns: [
+      ...counted,
       ...Object.entries(FIXED).map(([name, type]) => ({ name, type })),
+      ...Object.entries(settings).map(
+        ([name, value]): Column => ({
+          name,
+          type: typeof value === 'number' ? 'integer' : 'text',
+        }),
+      ),
       ...own.map(
         (name): Column => ({
           name: columnOf(name),
@@ -81,12 +95,45 @@ export function describeRuns(manifest: Manifest): RunsDescription {
       const parameters = executions[execution - 1] ?? {};
       const cells = {
         ...fixedCells(manifest, graph, parameters.favor ?? null),
+        ...settings,
         ...Object.fromEntries(own.map((name) => [columnOf(name), parameters[name] ?? null])),
         ...properties,
       };
       known.set(key, cells);
       return cells;
     },
+  };
+}
+
+/** Returns the columns of a run that only some simulations have, in the order of FURTHER_COLUMNS. */
+function furtherColumnsOf({ spec }: Manifest): Column[] {
+  const has = countedNumbers(spec);
+  const isCounted = (name: string) => {
+    if (name === 'messages') return has.messages;
+    if (name === 'lost') return has.faults;
+    if (name === 'reached') return has.reached;
+    if (name.startsWith('sum_')) return has.sums;
+    return name.startsWith('time') ? has.times : has.rumor;
+  };
+  return FURTHER_COLUMNS.filter(isCounted).map((name) => ({
+    name,
+    type: ['messages', 't_last', 'lost'].includes(name) ? 'integer' : 'number',
+  }));
+}
+
+/** Returns the cells for settings that only some simulations have. */
+function settingsOf(spec: Manifest['spec']): Cells {
+  const { protocol, fanOut, interest, sources, clock, faults, until } = spec;
+  return {
+    ...(protocol !== undefined && { protocol }),
+    ...(fanOut !== undefined && { fan_out: fanOut }),
+    ...(interest !== undefined && {
+      interest: `${interest.after} ${interest.by} ${interest.k}`,
+    }),
+    ...(sources !== undefined && { sources }),
+    ...(clock !== undefined && { clock_rate: String(clock.rate) }),
+    ...(faults !== undefined && { faults: describeFields(faults) }),
+    ...(until !== undefined && { until: describeFields(until) }),
   };
 }
 

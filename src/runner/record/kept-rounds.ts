@@ -1,6 +1,7 @@
 import type { HistoryKind } from '../../plan/index.ts';
 import { historyWriter } from '../../storage/index.ts';
-import type { OnRound, RunOutcome } from '../players/play-run.ts';
+import type { OnRound } from '../players/play-run.ts';
+import type { RunOutcome } from '../players/tally.ts';
 import { changesWriter } from './changes.ts';
 
 /** Which data to keep of the rounds of runs. */
@@ -41,7 +42,7 @@ export function createRoundsKeeper(wanted: WantedRounds): RoundsKeeper {
   let valuesByRound: Float64Array[] | null = null;
 
   function begin(nodeCount: number): void {
-    const names = numbers ?? Float64Array.from({ length: nodeCount }, (_, node) => node);
+    const names = numbers ?? new Float64Array(nodeCount).map((_, node) => node);
     if (hasHistory) writer = history === 'rounds' ? historyWriter(names) : changesWriter(names);
     valuesByRound = keptRounds > 0 ? [] : null;
   }

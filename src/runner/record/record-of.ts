@@ -2,7 +2,7 @@ import type { Aggregate } from '../../host/index.ts';
 import type { SimulationPlan } from '../../plan/index.ts';
 import type { RunPlace, RunRecord, Summary } from '../../storage/index.ts';
 import type { Parameters } from '../../strategies/index.ts';
-import type { RunOutcome } from '../players/play-run.ts';
+import type { RunOutcome } from '../players/tally.ts';
 
 /** The values that all rows of an execution share. */
 export interface RowsOrigin {
@@ -43,9 +43,36 @@ export function recordOf(
     t50: outcome.t50,
     t90: outcome.t90,
     t99: outcome.t99,
-    max_load: Math.round(outcome.maxLoad * 1e4) / 1e4,
+    max_load: toFourDecimals(outcome.maxLoad),
+    ...furtherOf(outcome),
     [aggregate === 'mean' ? 'spread' : 'holding']: outcome.curve,
   };
+}
+
+/** Returns the columns that only some simulations have. */
+function furtherOf({ further }: RunOutcome): Partial<RunRecord> {
+  const { messages, residue, traffic, tLast, times, lost, reached, sums } = further;
+  const [time50, time90, time99, time100] = (times ?? []).map((time) =>
+    time === null ? null : toFourDecimals(time),
+  );
+  return {
+    ...(messages !== undefined && { messages }),
+    ...(residue !== undefined && { residue: toFourDecimals(residue) }),
+    ...(traffic !== undefined && { traffic: toFourDecimals(traffic) }),
+    ...(tLast !== undefined && { t_last: tLast }),
+    ...(times !== undefined && { time50, time90, time99, time100 }),
+    ...(lost !== undefined && { lost }),
+    ...(reached !== undefined && { reached: toFourDecimals(reached) }),
+    ...(sums !== undefined && {
+      sum_up: sums.up,
+      sum_down: sums.down,
+      sum_missing: sums.missing,
+    }),
+  };
+}
+
+function toFourDecimals(number: number): number {
+  return Math.round(number * 1e4) / 1e4;
 }
 
 /** Returns the algorithm of a plan under the parameters of an execution. */

@@ -10,14 +10,8 @@ import {
   sizeOfPart,
   wholeOf,
 } from '../../plan/index.ts';
-import {
-  type DescribedRow,
-  type RunRow,
-  runsCsv,
-  runsCsvKey,
-  type Storage,
-} from '../../storage/index.ts';
-import { type Cells, describeRuns, mergeColumns } from './describe-runs.ts';
+import { type RunRow, runsCsv, runsCsvKey, type Storage } from '../../storage/index.ts';
+import { type Cells, describeRuns, mergeColumns, type RunsDescription } from './describe-runs.ts';
 import { readKept } from './kept-runs.ts';
 import { createRecorder } from './record.ts';
 import { recordedExecution, runPlaceAt } from './recorded.ts';
@@ -70,15 +64,18 @@ export function runsCsvOf(
 ): string {
   const descriptions = simulations.map(({ manifest }) => describeRuns(manifest));
   const columns = mergeColumns(descriptions.map((description) => description.columns));
-  function* described(): Generator<DescribedRow> {
+  let cellsOf: RunsDescription['cellsOf'] = () => ({});
+  function* all(): Generator<RunRow> {
     for (const [index, { rows }] of simulations.entries()) {
-      const { cellsOf } = descriptions[index];
-      for (const row of rows) {
-        yield { ...row, ...cellsOf(row.graph, row.execution), ...ofGraphs?.cellsOn(row.graph) };
-      }
+      cellsOf = descriptions[index].cellsOf;
+      yield* rows;
     }
   }
-  return runsCsv(described(), [...columns.map(({ name }) => name), ...(ofGraphs?.columns ?? [])]);
+  const names = [...columns.map(({ name }) => name), ...(ofGraphs?.columns ?? [])];
+  return runsCsv(all(), names, ({ graph, execution }) => {
+    const cells = cellsOf(graph, execution);
+    return ofGraphs === undefined ? cells : { ...cells, ...ofGraphs.cellsOn(graph) };
+  });
 }
 
 /**

@@ -2,8 +2,13 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { graphResourceOf } from '../../graph/formats/index.ts';
 import { type GraphSource, numberOf } from '../../graph/index.ts';
-import type { Manifest, SimulationPlan } from '../../plan/index.ts';
-import { csvField, graphKey, nodesKey, type Storage, strategyKey } from '../../storage/index.ts';
+import {
+  type CustomCode,
+  customCodeOf,
+  type Manifest,
+  type SimulationPlan,
+} from '../../plan/index.ts';
+import { codeKey, csvField, graphKey, nodesKey, type Storage } from '../../storage/index.ts';
 
 /** Larger graphs, in bytes of text, are not stored with their simulations. */
 const LARGEST_GRAPH = 2 ** 20;
@@ -30,18 +35,18 @@ export async function recordGraph(
   await storage.put(key, text, { contentType: 'application/json' });
 }
 
-/** Writes the code of a custom strategy. Format 1 does not contain it. */
-export async function recordStrategy(
+/** Writes the simulation's custom code. Format 1 does not contain it. */
+export async function recordCode(
   storage: Storage,
-  plan: SimulationPlan,
+  { folder, algorithm, protocol }: SimulationPlan,
   manifest: Manifest,
 ): Promise<void> {
-  if (manifest.format === 1 || manifest.strategy === null) return;
-  const { sha256 } = manifest.strategy;
-  const code = await strategyCode({ file: plan.algorithm.file, sha256 });
-  if (code !== null) {
-    const key = strategyKey(plan.folder, manifest.strategy.file);
-    await storage.put(key, code, { contentType: 'text/plain' });
+  if (manifest.format === 1) return;
+  const files = { strategy: algorithm.file, protocol: protocol.file };
+  for (const code of customCodeOf(manifest)) {
+    const bytes = await readCode({ file: files[code.kind], sha256: code.sha256 });
+    if (bytes === null) continue;
+    await storage.put(codeKey(folder, code), bytes, { contentType: 'text/plain' });
   }
 }
 
@@ -54,11 +59,11 @@ export function graphText(source: GraphSource): string {
   return `${JSON.stringify({ ...graphResourceOf(source), metadata })}\n`;
 }
 
-/** Reads the code of a manifest's strategy; null if its file is missing or has changed. */
-export async function strategyCode({
+/** Reads a file with custom code; null if it is missing or has changed. */
+export async function readCode({
   file,
   sha256,
-}: NonNullable<Manifest['strategy']>): Promise<Uint8Array | null> {
+}: Pick<CustomCode, 'file' | 'sha256'>): Promise<Uint8Array | null> {
   const code = await readFile(file).catch(() => null);
   if (code === null) return null;
   return createHash('sha256').update(code).digest('hex') === sha256 ? code : null;

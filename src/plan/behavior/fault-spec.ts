@@ -1,0 +1,135 @@
+import { z } from 'zod';
+
+const longestText = 1000;
+const longestList = 1000;
+const latestRound = 1_000_000_000;
+/** The id of a node or a community, written as a number or as text. */
+const name = z.union([z.int().min(0), z.string().max(longestText)]).transform(String);
+const round = z.int().min(1).max(latestRound);
+
+/** Which nodes a fault affects. Exactly one of the fields is given, or none where all nodes are the default. */
+const selection = {
+  share: z
+    .number()
+    .gt(0)
+    .max(1)
+    .optional()
+    .describe('share of the nodes that it affects, above 0 to 1; each run draws them'),
+  count: z.int().min(1).optional().describe('number of nodes that it affects; each run draws them'),
+  nodes: z
+    .array(name)
+    .min(1)
+    .max(longestList)
+    .optional()
+    .describe('ids of the nodes that it affects'),
+};
+
+/** Random lengths of time. */
+const lengths = z.strictObject({
+  mean: z.number().min(0.1).max(latestRound).describe('mean length, in rounds'),
+  distribution: z
+    .enum(['exponential', 'weibull', 'pareto'])
+    .default('exponential')
+    .describe('distribution of the lengths'),
+  shape: z
+    .number()
+    .min(0.5)
+    .max(100)
+    .optional()
+    .describe('shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1)'),
+});
+
+const amnesia = z
+  .boolean()
+  .default(false)
+  .describe('nodes come back with their start value, instead of their last state');
+
+/** The field `faults` of a Simulation. */
+export const faultSpec = z.strictObject({
+  loss: z
+    .number()
+    .min(0)
+    .lt(1)
+    .optional()
+    .describe('probability that a message is lost; requests and replies are lost independently'),
+  crash: z
+    .strictObject({
+      ...selection,
+      at: round.optional().describe('the round from which on the nodes are down'),
+      rate: z
+        .number()
+        .min(1e-6)
+        .lt(1)
+        .optional()
+        .describe('probability per round that a node crashes, instead of at'),
+      recover: z
+        .number()
+        .min(0.1)
+        .max(latestRound)
+        .optional()
+        .describe('mean number of rounds until a node is up again (default: never)'),
+      amnesia,
+    })
+    .optional()
+    .describe('nodes that stop'),
+  churn: z
+    .strictObject({
+      ...selection,
+      session: lengths.describe('how long a node is up each time'),
+      pause: lengths.describe('how long it is down each time'),
+      amnesia,
+    })
+    .optional()
+    .describe('nodes that leave and come back, again and again (default: all nodes)'),
+  partition: z
+    .strictObject({
+      ...selection,
+      community: name
+        .optional()
+        .describe('the community that is cut off; requires communities: planted'),
+      from: round.describe('the first round in which links between the two sides fail'),
+      until: round.describe('the first round in which they work again'),
+      oneWay: z
+        .boolean()
+        .default(false)
+        .describe('lose only messages from the chosen nodes to the others'),
+    })
+    .optional()
+    .describe('a split of the network into the chosen nodes and the others'),
+  pause: z
+    .strictObject({
+      ...selection,
+      from: round.describe('the first round in which the nodes are down'),
+      until: round.describe('the first round in which they are up again'),
+    })
+    .optional()
+    .describe('nodes that are down for a while and keep their state'),
+});
+
+/** The parsed field `faults`. */
+export type FaultSpec = z.infer<typeof faultSpec>;
+/** The fields that select nodes. */
+export type SelectionSpec = Pick<NonNullable<FaultSpec['crash']>, keyof typeof selection>;
+/** The fields of random lengths. */
+export type LengthsSpec = z.infer<typeof lengths>;
+
+/** The field `until` of a Simulation. */
+export const untilSpec = z.strictObject({
+  among: z
+    .enum(['up', 'all'])
+    .optional()
+    .describe('nodes that must agree: those that are up, or all (default: up)'),
+  rounds: z
+    .int()
+    .min(1)
+    .max(1_000_000)
+    .optional()
+    .describe('number of rounds in a row after which they must agree (default: 1)'),
+  coverage: z
+    .number()
+    .gt(0)
+    .max(1)
+    .optional()
+    .describe('end when this share of all nodes holds the final value'),
+  fixed: round.optional().describe('end after this number of rounds'),
+});
