@@ -390,4 +390,11 @@ test('runs an example graph without further settings', () =>
     assert.is(code, 0);
   }));
 
+refuses(
+  'an unknown word in a flag with several parts',
+  {},
+  [KARATE, '--start', 'source', '--interest', 'sometimes,counter,2'],
+  '--interest: after: "sometimes": ',
+);
+
 test.run();

@@ -79,8 +79,8 @@ test('escapes control characters of arguments in every command', async () => {
     const said = await gossipAtTerminal(...words, `--\u001b]0;a\u0007${MARKS}`);
     if (!isShown(words.join(' '), said)) silent.push(words.join(' '));
   }
-  // This command first reports its missing --output.
-  assert.equal(silent, ['page export']);
+  // These commands first report their missing --output.
+  assert.equal(silent, ['page export', 'page playground']);
 });
 
 /** Returns the words that call a command and each of its subcommands. */

@@ -7,6 +7,7 @@ export const COMMANDS: Commands = {
   study: async () => (await import('./study.ts')).studyCommand,
   plan: async () => (await import('./plan.ts')).planCommand,
   strategies: async () => (await import('./strategies.ts')).strategiesCommand,
+  protocols: async () => (await import('./protocols.ts')).protocolsCommand,
   generate: async () => (await import('./generate.ts')).generateCommand,
   measure: async () => (await import('./measure.ts')).measureCommand,
   results: async () => (await import('./results.ts')).resultsCommand,
@@ -23,7 +24,7 @@ export const COMMANDS: Commands = {
 
 /** The headings of `gossip --help`, in the order of COMMANDS. */
 const GROUPS = {
-  'Simulations:': ['run', 'compare', 'study', 'plan', 'strategies'],
+  'Simulations:': ['run', 'compare', 'study', 'plan', 'strategies', 'protocols'],
   'Graphs:': ['generate', 'measure'],
   'Results:': ['results', 'verify', 'serve', 'page'],
   'Hosts:': ['node', 'runner', 'inspect', 'certificates'],

@@ -1,9 +1,17 @@
 import { Command, InvalidArgumentError } from 'commander';
+import type { NodeCode } from '../behavior/index.ts';
 import { inputError } from '../errors/index.ts';
 import { serveHost } from '../host-server/index.ts';
 import { VERSION } from '../program/index.ts';
 import { jsonLog } from '../server/index.ts';
 import { isLoopback } from '../transport/address.ts';
+import {
+  type CodeFlags,
+  codeArguments,
+  codeFolders,
+  PROTOCOLS_FLAG,
+  STRATEGIES_FLAG,
+} from './flags/code-folders.ts';
 import { formatExamples } from './flags/examples.ts';
 import { integerFlag } from './flags/flags.ts';
 import { credentialsOf, guardToken, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
@@ -14,7 +22,7 @@ const HOST_PEER_PORT = 50052;
 /** Maximum time for an orderly exit, in milliseconds. */
 const STOP_DEADLINE = 1500;
 
-interface NodeFlags extends TlsFlags {
+interface NodeFlags extends TlsFlags, CodeFlags {
   readonly withParent?: boolean;
   /** False if --no-token is given. */
   readonly token: boolean;
@@ -44,6 +52,8 @@ export function nodeCommand(done: (code: number) => void): Command {
     )
     .option('--host <address>', 'address to listen on (default: 127.0.0.1)')
     .option('--allow-origin <origin...>', 'allow browser requests from these origins', origins)
+    .option(...STRATEGIES_FLAG)
+    .option(...PROTOCOLS_FLAG)
     .option('--no-token', 'allow everyone who can reach this host to control it')
     .option('--with-parent', 'print the ports, and exit when standard input closes')
     .addHelpText(
@@ -83,6 +93,12 @@ async function publishedNode({ allowOrigin: allowOrigins, ...flags }: NodeFlags)
       'the environment describes a node of the published system (ALGORITHM, NEIGHBORS), which does not support TLS: remove --tls-cert, --tls-key and --tls-ca',
     );
   }
+  const [flag] = codeArguments(flags);
+  if (flag !== undefined) {
+    throw inputError(
+      `the environment describes a node of the published system, which does not support ${flag}: set STRATEGY_DIR for custom strategies`,
+    );
+  }
   const { readNodeEnvironment, serveNode } = await import('../published/node/index.ts');
   return serveNode(readNodeEnvironment(process.env), { ...flags, allowOrigins, log: jsonLog });
 }
@@ -103,6 +119,7 @@ async function host(flags: NodeFlags) {
     host,
     token,
     credentials,
+    code: await codeOf(flags),
     version: VERSION.gossip,
     allowOrigins: allowOrigin,
     log: jsonLog,
@@ -113,6 +130,14 @@ async function host(flags: NodeFlags) {
     leaveWithParent();
   }
   return served;
+}
+
+/** Opens the custom code that runners may name; undefined if there is none, so that hosts start fast. */
+async function codeOf(flags: CodeFlags): Promise<NodeCode | undefined> {
+  const folders = codeFolders(flags);
+  if (folders.strategies.length + folders.protocols.length === 0) return undefined;
+  const { openCode } = await import('../behavior/open-code.ts');
+  return openCode(folders);
 }
 
 function leaveWithParent(): void {

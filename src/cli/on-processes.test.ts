@@ -3,7 +3,15 @@ import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { childrenOf } from '../runner/players/processes.fixture.ts';
-import { filesBelow, gossip, graphYaml, inFolder, KARATE, timeless } from './command.fixture.ts';
+import {
+  filesBelow,
+  gossip,
+  graphYaml,
+  inFolder,
+  KARATE,
+  simulationYaml,
+  timeless,
+} from './command.fixture.ts';
 
 const STRATEGIES = fileURLToPath(new URL('../../examples/strategies', import.meta.url));
 const ALGORITHMS = 'default,community_probabilities_complex_memory,low_degree';
@@ -68,6 +76,39 @@ function checkTimings(text: string, processes: number): void {
   }
   assert.ok(sent > 2000, String(sent));
 }
+
+const FAULTS = `
+  faults:
+    loss: 0.1
+    crash: {rate: 0.02, recover: 3, amnesia: true}
+    churn: {share: 0.3, session: {mean: 5}, pause: {mean: 2, distribution: weibull, shape: 0.7}}
+    partition: {share: 0.5, from: 2, until: 5}
+  maxRounds: 60
+  repetitions: 2
+  until: {rounds: 2}`;
+const FAULTY = simulationYaml('faulty', FAULTS.trim()).replace('series: tests', 'name: karate');
+
+test('simulated faults are the same in memory and on processes, and delay no host', () =>
+  inFolder({ 'faulty.yaml': FAULTY }, async (folder) => {
+    const play = async (name: string, ...flags: string[]) => {
+      const results = join(folder, name);
+      const files = [KARATE, join(folder, 'faulty.yaml')];
+      const all = ['--seed', '7', '--results', results, '--format', 'csv', ...flags];
+      const { code, stdout, stderr } = await gossip('run', ...files, ...all);
+      assert.is(code, 0, stderr);
+      return { stdout, files: reproducible(filesBelow(results)) };
+    };
+    for (const flags of [
+      ['--schedule', 'asynchronous'],
+      ['--aggregate', 'mean', '--protocol', 'flow-updating'],
+      ['--aggregate', 'mean', '--schedule', 'synchronous'],
+    ]) {
+      const memory = await play('memory', ...flags);
+      const processes = await play('there', ...flags, '--on', 'processes', '--processes', '3');
+      assert.is(processes.stdout, memory.stdout);
+      assert.equal(processes.files, memory.files);
+    }
+  }));
 
 test('rejects contradicting flags and simulations that processes cannot run, before it starts any', () =>
   inFolder(

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { create, toJson } from '@bufbuild/protobuf';
 import { ConnectError, createClient, createRouterTransport } from '@connectrpc/connect';
 import { test } from 'uvu';
@@ -24,6 +25,7 @@ import { gossip, graphYaml, inFolder, KARATE } from './command.fixture.ts';
 import { gather } from './page/gather.ts';
 import { openSource } from './page/source.ts';
 
+const PROTOCOLS = fileURLToPath(new URL('../../examples/protocols', import.meta.url));
 const SERVER = create(GetServerResponseSchema, { version: '1.2.3', storage: 'exported page' });
 
 /** Returns clients for a results folder and for its exported page, and the names of the simulation folders. */
@@ -65,6 +67,22 @@ test('an exported page gives the same answers and runs as the stored results', (
       ...['--factor', '1,2', '--favor', 'inside', '--schedule', 'random', '--aggregate', 'mean'],
       ...['--start', 'source', '--source', 'max-degree', '--redraw', 'run'],
     );
+    const rumor = [...all, '--seed', '3', '--start', 'source', '--algorithm', 'default'];
+    await run(
+      folder,
+      ...rumor,
+      ...['--protocol', 'push', '--interest', 'feedback,counter,2', '--sources', '2'],
+    );
+    await run(
+      folder,
+      ...rumor,
+      ...['--schedule', 'asynchronous', '--clock', 'degree', '--fan-out', '2'],
+    );
+    await run(
+      folder,
+      ...rumor,
+      ...['--aggregate', 'mean', '--loss', '0.2', '--crash', '3@2', '--until', 'fixed=4'],
+    );
     const results = await run(
       folder,
       ...all,
@@ -81,8 +99,8 @@ test('an exported page gives the same answers and runs as the stored results', (
       ...['--name', 'numbers'],
     );
     const { stored, offline, folders, exported } = await exportOf(results);
-    assert.is(folders.length, 4);
-    // This graph has the same communities for all three seeds.
+    assert.is(folders.length, 7);
+    // This graph has the same communities for all seeds.
     assert.is(exported.graphs.length, 1);
     assert.equal(
       toJson(ListSimulationsResponseSchema, await offline.listSimulations({})),
@@ -141,6 +159,28 @@ test('an exported page gives the same answers and runs as the stored results', (
         toJson(CompareSimulationsResponseSchema, await stored.compareSimulations(asked)),
       );
     }
+  }));
+
+test('an exported page replays other protocols and clocks, but no custom code', () =>
+  inFolder({}, async (folder) => {
+    const flags = ['--aggregate', 'mean', '--protocol', 'flow-updating', '--fan-out', '2'];
+    const clocks = ['--schedule', 'asynchronous', '--clock', 'degree'];
+    const results = await run(folder, KARATE, '--repetitions', '1', ...flags, ...clocks);
+    const { stored, offline, folders } = await exportOf(results);
+    const asked = {
+      place: { folder: folders[0], graph: 'karate', execution: 1, run: 1 },
+      exact: true,
+    };
+    assert.equal(
+      await partsOf(offline.readHistory(asked)),
+      await partsOf(stored.readHistory(asked)),
+    );
+    const own = ['--protocols', PROTOCOLS];
+    await run(folder, KARATE, '--repetitions', '1', '--protocol', 'hear-twice', ...own);
+    const page = ['page', 'export', results, '--output', join(folder, 'page.html')];
+    const { code, stderr } = await gossip(...page, ...own);
+    assert.is(code, 2);
+    assert.match(stderr, 'cannot be exported, because the protocol hear-twice is not built in');
   }));
 
 async function partsOf(parts: AsyncIterable<Parameters<typeof toJson>[1]>) {
@@ -218,8 +258,8 @@ test('describes each of very many executions once, without comparing them', () =
 test('reports what cannot be exported, and writes no file', () =>
   inFolder({}, async (folder) => {
     const ring = Array.from(
-      { length: 1001 },
-      (_, i) => `${i} ${(i + 1) % 1001} ${(i + 1000) % 1001}`,
+      { length: 20_001 },
+      (_, i) => `${i} ${(i + 1) % 20_001} ${(i + 20_000) % 20_001}`,
     );
     await inFolder({ 'large.yaml': graphYaml('large', ring) }, (graphs) =>
       run(
@@ -240,7 +280,7 @@ test('reports what cannot be exported, and writes no file', () =>
     const asks: [args: string[], says: RegExp][] = [
       [
         [results, '--output', output],
-        /large-default-\w+ has runs on large with 1001 nodes, but an exported page supports at most 1000/,
+        /large-default-\w+ has runs on large with 20001 nodes, but an exported page supports at most 20000/,
       ],
       [[results, 'other', '--output', output], /there is no simulation other in /],
       [[folder, '--output', output], /there is no simulation in /],

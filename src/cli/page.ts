@@ -4,14 +4,14 @@ import { Code, ConnectError } from '@connectrpc/connect';
 import { Command } from 'commander';
 import { inputError } from '../errors/index.ts';
 import { GetServerResponseSchema } from '../gen/gossip/v1/simulation_pb.ts';
-import { offlineFolder } from '../page-server/index.ts';
+import { offlineFolder, playgroundFolder } from '../page-server/index.ts';
 import { VERSION } from '../program/index.ts';
 import { findSimulations, type Place, writeWhole } from '../results/index.ts';
-import { openStrategies } from '../strategies/index.ts';
+import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from './flags/code-folders.ts';
 import { DEFAULT_RESULTS } from './flags/default-results.ts';
 import { formatExamples } from './flags/examples.ts';
-import { STRATEGIES_FLAG, strategyDirectories } from './flags/strategy-directories.ts';
-import { exportedDocument } from './page/document.ts';
+import { openNamedCode } from './flags/named-code.ts';
+import { exportedDocument, type PageParts, playgroundDocument } from './page/document.ts';
 import { gather } from './page/gather.ts';
 import { openSource } from './page/source.ts';
 import {
@@ -23,17 +23,18 @@ import {
   wantedOf,
 } from './results/place.ts';
 
-interface ExportFlags {
+interface ExportFlags extends CodeFlags {
   readonly output: string;
-  readonly strategies?: string;
 }
 
 /** Maximum size of an exported page, in bytes, so that browsers open it quickly. */
 const LARGEST = 32 * 2 ** 20;
 
-/** Creates `gossip page export`, which writes the page and its data to one file. */
+/** Creates `gossip page`, which writes pages that need no server. */
 export function pageCommand(done: (code: number) => void): Command {
-  const command = new Command('page').description('export the page of gossip serve as one file');
+  const command = new Command('page').description(
+    'write pages that need no server, each as one file',
+  );
   command
     .command('export')
     .description('write an HTML file that shows and replays stored simulations without a server')
@@ -41,6 +42,7 @@ export function pageCommand(done: (code: number) => void): Command {
     .argument('[simulation...]', 'names or folders of simulations (default: all)')
     .requiredOption('--output <file>', 'HTML file to write, such as lecture.html')
     .option(...STRATEGIES_FLAG)
+    .option(...PROTOCOLS_FLAG)
     .addHelpText('after', formatExamples('gossip page export results --output lecture.html'))
     .action((where: string, names: string[], flags: ExportFlags) =>
       runStoppable(done, async (signal) => {
@@ -49,19 +51,43 @@ export function pageCommand(done: (code: number) => void): Command {
         return 0;
       }),
     );
+  command
+    .command('playground')
+    .description(
+      'write an HTML file that teaches gossip and plays small simulations in the browser',
+    )
+    .requiredOption('--output <file>', 'HTML file to write, such as playground.html')
+    .addHelpText('after', formatExamples('gossip page playground --output playground.html'))
+    .action(({ output }: Pick<ExportFlags, 'output'>) =>
+      runStoppable(done, async () => {
+        const parts = await readParts(await playgroundFolder(notice), 'playground');
+        const document = playgroundDocument(parts);
+        await writeWhole(output, (temporary) => writeFile(temporary, document));
+        console.log(`${output}: ${megabytes(Buffer.byteLength(document))}`);
+        return 0;
+      }),
+    );
   return command;
+}
+
+/** Reads the script, the style and the licenses of a page from the folder of built pages. */
+async function readParts(folder: URL, name: string): Promise<PageParts> {
+  const [script, style, licenses] = await Promise.all(
+    ['js', 'css', 'licenses.md'].map((end) => readFile(new URL(`${name}.${end}`, folder), 'utf8')),
+  );
+  return { script, style, licenses };
 }
 
 async function exportPage(
   place: Place,
   names: readonly string[],
-  { output, strategies }: ExportFlags,
+  { output, ...flags }: ExportFlags,
   signal: AbortSignal,
 ): Promise<void> {
   const folders = await foldersOf(place, names);
   const source = openSource({
     storage: place.storage,
-    strategies: openStrategies(strategyDirectories(strategies)),
+    strategies: openNamedCode(flags),
     ...{ signal, notice },
   });
   const server = create(GetServerResponseSchema, {
@@ -69,13 +95,8 @@ async function exportPage(
     storage: 'exported page',
   });
   const exported = await gather(source, server, folders, signal);
-  const folder = await offlineFolder(notice);
-  const [script, style, licenses] = await Promise.all(
-    ['offline.js', 'offline.css', 'offline.licenses.md'].map((file) =>
-      readFile(new URL(file, folder), 'utf8'),
-    ),
-  );
-  const document = exportedDocument(exported, { script, style, licenses });
+  const parts = await readParts(await offlineFolder(notice), 'offline');
+  const document = exportedDocument(exported, parts);
   const bytes = Buffer.byteLength(document);
   if (bytes > LARGEST) {
     throw inputError(

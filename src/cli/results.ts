@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { Command } from 'commander';
 import { inputError, shellWord } from '../errors/index.ts';
-import type { Manifest } from '../plan/index.ts';
+import { customCodeOf, type Manifest } from '../plan/index.ts';
 import { packInto, packSimulation, unpackSimulation } from '../results/archive/index.ts';
 import { missingSources } from '../results/index.ts';
-import { manifestKey, openStorageToWrite, strategyKey } from '../storage/index.ts';
+import { codeKey, manifestKey, openStorageToWrite } from '../storage/index.ts';
 import { DEFAULT_RESULTS } from './flags/default-results.ts';
 import { formatExamples } from './flags/examples.ts';
 import { createChoiceOption, listFlag, numberFlag } from './flags/flags.ts';
@@ -32,17 +32,19 @@ function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
   if (error.code !== 'EPIPE') throw error;
 }
 
-/** Prints how to run the custom strategy of an imported simulation, which never runs unless the user asks for it. */
-function printStrategyAdvice(
-  place: string,
-  { file, sha256 }: NonNullable<Manifest['strategy']>,
-): void {
-  const code = strategyKey(place, file);
-  const words = ['gossip', 'run', '--from', manifestKey(place), '--strategies', dirname(code)];
-  const how = existsSync(code)
-    ? `review ${code}, then run it with\n  ${words.map(shellWord).join(' ')}`
-    : 'review it, then name its folder with --strategies';
-  notice(`the simulation has a custom strategy, which was not run (SHA-256 ${sha256}): ${how}`);
+/** Prints how to run the custom code of an imported simulation, which never runs unless the user asks for it. */
+function printCodeAdvice(place: string, manifest: Manifest): void {
+  const codes = customCodeOf(manifest);
+  const folders = codes.flatMap((code) => [code.flag, dirname(codeKey(place, code))]);
+  const words = ['gossip', 'run', '--from', manifestKey(place), ...folders];
+  for (const code of codes) {
+    const { kind, sha256, flag } = code;
+    const file = codeKey(place, code);
+    const how = existsSync(file)
+      ? `review ${file}, then run it with\n  ${words.map(shellWord).join(' ')}`
+      : `review it, then name its folder with ${flag}`;
+    notice(`the simulation has a custom ${kind}, which was not run (SHA-256 ${sha256}): ${how}`);
+  }
 }
 
 /** Creates `gossip results`, which prints, exports and imports stored simulations. */
@@ -128,7 +130,7 @@ export function resultsCommand(done: (code: number) => void): Command {
         const before = found === 0 ? '' : `, ${found} already existed`;
         const objects = written === 1 ? 'object' : 'objects';
         console.log(`${place}: ${written} ${objects} written${before}`);
-        if (manifest?.strategy) printStrategyAdvice(place, manifest.strategy);
+        if (manifest !== null) printCodeAdvice(place, manifest);
         return 0;
       }),
     );

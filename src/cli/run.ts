@@ -1,6 +1,7 @@
 import { Command } from 'commander';
 import { inputError } from '../errors/index.ts';
 import type { ProcessSettings } from '../runner/index.ts';
+import { type CodeFlags, codeArguments } from './flags/code-folders.ts';
 import { formatExamples } from './flags/examples.ts';
 import { createChoiceOption, integerFlag } from './flags/flags.ts';
 import {
@@ -14,7 +15,7 @@ import { askedFor } from './run/asked.ts';
 import { play } from './run/play.ts';
 
 /** The flags of `gossip run` for where nodes run, as commander parses them. */
-export interface WhereFlags extends KubernetesFlags {
+export interface WhereFlags extends KubernetesFlags, CodeFlags {
   readonly on: 'memory' | 'processes' | 'kubernetes';
   readonly processes?: number;
   readonly runsAtOnce?: number;
@@ -118,6 +119,7 @@ export function processesOf(
     processes: processes ?? null,
     runsAtOnce: runsAtOnce ?? null,
     retries: retries ?? DEFAULT_RETRIES,
+    hostArguments: codeArguments(flags),
     notice,
   };
 }

@@ -37,6 +37,7 @@ const HOSTS_ONLY = [
   'retries',
   'stop',
   'strategies',
+  'protocols',
   'exact',
   'baseline',
   'withMeasures',
@@ -47,7 +48,7 @@ const HOSTS_ONLY = [
 ] as const;
 /** Flags that can be combined with --assignment, which defines everything else. */
 const WITH_ASSIGNMENT = [
-  ...['assignment', 'strategies', 'jobs', 'port'],
+  ...['assignment', 'strategies', 'protocols', 'jobs', 'port'],
   ...['tlsCert', 'tlsKey', 'tlsCa', 'insecure'],
 ];
 

@@ -8,16 +8,21 @@ import { openResults } from '../results/index.ts';
 import { isLocal, jsonLog } from '../server/index.ts';
 import type { Credentials } from '../tls/index.ts';
 import { formatAddress, parseAddress } from '../transport/address.ts';
+import {
+  type CodeFlags,
+  codeFolders,
+  PROTOCOLS_FLAG,
+  STRATEGIES_FLAG,
+} from './flags/code-folders.ts';
 import { DEFAULT_RESULTS } from './flags/default-results.ts';
 import { formatExamples } from './flags/examples.ts';
 import { integerFlag, listFlag } from './flags/flags.ts';
-import { STRATEGIES_FLAG, strategyDirectories } from './flags/strategy-directories.ts';
 import { credentialsOf, guardToken, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
 import { openPatiently } from './patient-storage.ts';
 import { notice, runInterruptible } from './results/place.ts';
 import { exitCodeOf } from './terminal/interruption.ts';
 
-interface ServeFlags extends TlsFlags {
+interface ServeFlags extends TlsFlags, CodeFlags {
   readonly results: string;
   readonly host: string;
   readonly port: number;
@@ -27,7 +32,6 @@ interface ServeFlags extends TlsFlags {
   readonly mostRuns?: number;
   readonly mostWaiting?: number;
   readonly simulationsAtOnce: number;
-  readonly strategies?: string;
   readonly hosts?: readonly string[];
 }
 
@@ -83,6 +87,7 @@ export function serveCommand(done: (code: number) => void): Command {
       1,
     )
     .option(...STRATEGIES_FLAG)
+    .option(...PROTOCOLS_FLAG)
     .option(
       '--hosts <host:port,…>',
       'show these hosts while a runner uses them; GOSSIP_HOSTS_TOKEN is their token',
@@ -115,7 +120,7 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
     storage: place.storage,
     results,
     environment: process.env,
-    strategies: strategyDirectories(flags.strategies),
+    ...codeFolders(flags),
     limits: limitsOf(flags),
     hosts,
     identity,

@@ -1,16 +1,16 @@
 import Table from 'cli-table3';
 import { Command } from 'commander';
+import { CHECK_LIMIT } from '../program/index.ts';
 import {
-  CHECK_LIMIT,
   checkStrategyFile,
   type DescribedStrategy,
   describeStrategy,
   openStrategies,
   type ParameterSchema,
 } from '../strategies/index.ts';
+import { codeFolders, STRATEGIES_FLAG } from './flags/code-folders.ts';
 import { formatExamples } from './flags/examples.ts';
 import { createChoiceOption } from './flags/flags.ts';
-import { STRATEGIES_FLAG, strategyDirectories } from './flags/strategy-directories.ts';
 
 /** Creates `gossip strategies` and `gossip strategies check FILE`. */
 export function strategiesCommand(done: (code: number) => void): Command {
@@ -28,7 +28,7 @@ export function strategiesCommand(done: (code: number) => void): Command {
       createChoiceOption('--format <format>', 'output format', ['table', 'json']).default('table'),
     )
     .action(async (options: { strategies?: string; format: string }) => {
-      const rows = await list(strategyDirectories(options.strategies));
+      const rows = await list(codeFolders(options).strategies);
       if (options.format === 'json') console.log(JSON.stringify(rows, null, 2));
       else print(rows);
     });

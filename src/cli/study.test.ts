@@ -69,6 +69,19 @@ test('writes a report, figures and tables if the file or flags ask for them', ()
     assert.ok(existsSync(whole));
   }));
 
+test('plays all algorithms with each kind of faults', () =>
+  inFolder({}, async (folder) => {
+    const faults = 'faults: [{loss: 0.1}, {crash: {count: 2, at: 3}}]';
+    const text = `graphs: ${KARATE}\nalgorithm: default\nrepetitions: 5\nstart: source\n${faults}\n`;
+    const { files, stderr } = await study(folder, text);
+    const manifests = Object.keys(files).filter((path) => path.endsWith('/manifest.json'));
+    assert.equal(
+      manifests.map((path) => path.replace(/-[0-9a-f]{8}\/.*/, '').replace(/^.*?-/, '')).sort(),
+      ['crash-count-2-at-3-default', 'loss-0-1-default'],
+      stderr,
+    );
+  }));
+
 test('uses the communities file of a graph', () =>
   inFolder({}, async (folder) => {
     const parts = Array.from({ length: 34 }, (_, node) => node % 2);

@@ -11,10 +11,10 @@ import {
   playAgain,
   type StoredRun,
 } from '../results/index.ts';
-import { openStrategies } from '../strategies/index.ts';
+import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from './flags/code-folders.ts';
 import { formatExamples } from './flags/examples.ts';
 import { integerFlag } from './flags/flags.ts';
-import { STRATEGIES_FLAG, strategyDirectories } from './flags/strategy-directories.ts';
+import { openNamedCode } from './flags/named-code.ts';
 import {
   type ChoiceFlags,
   choiceOptions,
@@ -27,10 +27,9 @@ import {
   wantedOf,
 } from './results/place.ts';
 
-interface VerifyFlags extends ChoiceFlags {
+interface VerifyFlags extends ChoiceFlags, CodeFlags {
   readonly sample: number;
   readonly seed?: number;
-  readonly strategies?: string;
   readonly jobs: number;
 }
 
@@ -48,6 +47,7 @@ export function verifyCommand(done: (code: number) => void): Command {
       integerFlag(0, Number.MAX_SAFE_INTEGER),
     )
     .option(...STRATEGIES_FLAG)
+    .option(...PROTOCOLS_FLAG)
     .option('--jobs <n>', 'number of worker threads', integerFlag(1, 1024), availableParallelism())
     .addHelpText('after', formatExamples('gossip verify results --sample 100'))
     .action((where: string, paths: string[], flags: VerifyFlags) =>
@@ -77,7 +77,7 @@ async function verify(
   let equal = 0;
   const options = {
     ...{ paths, signal, notice, jobs: flags.jobs },
-    strategies: openStrategies(strategyDirectories(flags.strategies)),
+    strategies: openNamedCode(flags),
   };
   for await (const difference of playAgain(place.storage, sample.items, options)) {
     if (difference === null) equal++;

@@ -10,6 +10,8 @@ const DECIDING = [
   'schedule',
   'start',
   'source',
+  'sources',
+  'clock',
   'redraw',
   'randomInitialization',
 ] as const satisfies readonly (keyof SimulationSpec)[];
@@ -50,5 +52,5 @@ export function runsOf(
 }
 
 function arePaired(one: SimulationSpec, other: SimulationSpec): boolean {
-  return DECIDING.every((field) => one[field] === other[field]);
+  return DECIDING.every((field) => JSON.stringify(one[field]) === JSON.stringify(other[field]));
 }

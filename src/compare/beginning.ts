@@ -15,12 +15,15 @@ const RUNS = 'further runs on the same graph';
 export function beginningOf(start: Start, redraw: SimulationSpec['redraw']): Beginning {
   const isAgain = redraw === 'run';
   if (start.kind === 'source') {
+    const { count = 1 } = start;
+    const source = count === 1 ? 'source' : `${count} sources`;
+    const node = count === 1 ? 'informed node' : 'informed nodes';
     return isAgain && start.source === 'random'
       ? {
-          start: 'random source each run',
-          furtherRuns: `${RUNS}, each from a newly drawn informed node`,
+          start: `random ${source} each run`,
+          furtherRuns: `${RUNS}, each from ${count === 1 ? 'a ' : ''}newly drawn ${node}`,
         }
-      : { start: 'source', furtherRuns: `${RUNS} from the same informed node` };
+      : { start: source, furtherRuns: `${RUNS} from the same ${node}` };
   }
   return isAgain && start.kind === 'random'
     ? { start: 'random each run', furtherRuns: `${RUNS}, each with newly drawn start values` }

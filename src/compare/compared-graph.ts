@@ -4,6 +4,8 @@ import {
   runsNeeded,
   standardDeviation,
 } from '../statistics/index.ts';
+import { isPlain } from './behavior-texts.ts';
+import { byReach, hasRumors } from './compared-reach.ts';
 import type { Conditions } from './conditions.ts';
 import { type Contrast, contrastOf, meansOf } from './contrast.ts';
 import { levelOf } from './pairs.ts';
@@ -42,8 +44,16 @@ export interface ComparedGraph {
 /** The relative difference for `runsForDifference`. */
 const NOTABLE_DIFFERENCE = 0.05;
 
-/** Compares samples of one graph and the same conditions with each other and with the baseline. */
-export function compareOnGraph(given: readonly Sample[], baseline: string): ComparedGraph {
+/**
+ * Compares samples of one graph and the same conditions with each other and with the baseline.
+ *
+ * @param preferred the first sample to use as the baseline, if it is one of them
+ */
+export function compareOnGraph(
+  given: readonly Sample[],
+  baseline: string,
+  preferred: Sample | null = null,
+): ComparedGraph {
   const samples = given
     .map((sample) => ({ sample, order: orderOf(sample) }))
     .sort((a, b) => a.order - b.order)
@@ -56,7 +66,7 @@ export function compareOnGraph(given: readonly Sample[], baseline: string): Comp
     return means !== null && (ratioProbability(means) ?? 1) < level;
   });
   const ranks = ranksOf(tested.length, isFaster);
-  const baselines = given.filter(({ algorithm }) => algorithm === baseline);
+  const baselines = baselinesOf(given, baseline, preferred);
   const rows = samples.map((sample): ComparedRow => {
     const { runs, conditions: _, ...identity } = sample;
     const rounds = runs.map(roundsOf);
@@ -73,6 +83,14 @@ export function compareOnGraph(given: readonly Sample[], baseline: string): Comp
         compared === null || compared === sample ? null : contrastOf(compared, sample, comparisons),
     };
   });
+  if (hasRumors({ rows })) {
+    // Such runs can end before all nodes have the value, so their rounds have no ranks and speed-ups.
+    return {
+      conditions: given[0].conditions,
+      rows: rows.map((row) => ({ ...row, ranks: null, contrast: null })).sort(byReach),
+      ...{ fastest: [], fastestKnowingNothing: [], comparisons, runsForDifference: null },
+    };
+  }
   const all = tested.map((_, index) => index);
   const fastest = leadersOf(all, isFaster);
   const simple = all.filter((index) => tested[index].knows === 'nothing');
@@ -89,6 +107,25 @@ export function compareOnGraph(given: readonly Sample[], baseline: string): Comp
     comparisons,
     runsForDifference: needed.length === 0 ? null : Math.max(...needed),
   };
+}
+
+/**
+ * Returns the samples that others are compared with, one per seed: those of the baseline's algorithm with the same
+ * behavior. Without a preferred sample, this is the plain exchange if a sample has it.
+ */
+function baselinesOf(
+  samples: readonly Sample[],
+  algorithm: string,
+  preferred: Sample | null,
+): Sample[] {
+  const own = samples.filter((sample) => sample.algorithm === algorithm);
+  const first =
+    own.find((sample) => sample === preferred) ??
+    own.find(({ behavior }) => isPlain(behavior)) ??
+    own.at(0);
+  const isSame = ({ behavior }: Sample) =>
+    JSON.stringify(behavior) === JSON.stringify(first?.behavior);
+  return own.filter(isSame);
 }
 
 /** Computes the answer for every pair once, since each takes a while. */

@@ -11,7 +11,8 @@ import { type Ranks, ranksOf } from './ranks.ts';
 import { ratioOverGraphs } from './ratio-over-graphs.ts';
 
 /** The results of one algorithm with its parameters over several graphs, which are a sample of similar graphs. */
-export interface SeriesRow extends Pick<ComparedRow, 'algorithm' | 'parameters' | 'knows'> {
+export interface SeriesRow
+  extends Pick<ComparedRow, 'algorithm' | 'parameters' | 'behavior' | 'knows'> {
   /** Null with fewer than 5 graphs. */
   readonly ranks: Ranks | null;
   readonly isBaseline: boolean;
@@ -67,11 +68,11 @@ export function compareOverGraphs(
     return (meanProbability(logs) ?? 1) < level;
   });
   const rows = candidates.map(({ rows }, index): SeriesRow => {
-    const { algorithm, parameters, knows } = rows[0];
+    const { algorithm, parameters, behavior, knows } = rows[0];
     const isBaseline = rows.every((row) => row.isBaseline);
     const ratios = rows.map(({ contrast }) => contrast?.ratio ?? 1);
     return {
-      ...{ algorithm, parameters, knows, isBaseline },
+      ...{ algorithm, parameters, behavior, knows, isBaseline },
       ranks: graphs.length < FEWEST_FOR_INTERVAL ? null : ranks[index],
       ...ratioOverGraphs(ratios, comparisons),
       range: { low: Math.min(...ratios), high: Math.max(...ratios) },
@@ -97,6 +98,6 @@ function distinct(rows: readonly ComparedRow[]): ComparedRow[] {
   return [...names.values()].map((some) => some.find(({ isBaseline }) => isBaseline) ?? some[0]);
 }
 
-function nameOf({ algorithm, parameters }: ComparedRow): string {
-  return `${algorithm} ${parameters}`;
+function nameOf({ algorithm, parameters, behavior }: ComparedRow): string {
+  return `${algorithm} ${parameters} ${JSON.stringify(behavior)}`;
 }

@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { behaviorTexts } from './behavior-texts.ts';
 import { compare } from './comparison.ts';
 import { sampleOf } from './sample.fixture.ts';
 import { answerOf, captionOf, problemsOf, tablesOf } from './texts/index.ts';
@@ -143,6 +144,97 @@ test('rejects missing runs, an unknown baseline and too many samples', () => {
   assert.throws(() => compare(THREE, 'none'), /--baseline none: .* choose one of default, fast/);
   const many = Array.from({ length: 12_000 }, () => THREE[0]);
   assert.throws(() => compare(many), /ring: too many to compare/);
+});
+
+const PUSH = behaviorTexts({ protocol: 'push' });
+const TIRED = behaviorTexts({ interest: { after: 'feedback', by: 'counter', k: 2 } });
+
+test('names protocols if they differ, and compares them with the plain exchange', () => {
+  const push = sampleOf('default', SLOW, { folder: 'a', behavior: PUSH });
+  const comparison = compare([push, sampleOf('default', FAST, { folder: 'b' })]);
+  assert.is(comparison.baseline, 'default (push-pull)');
+  assert.match(answerOf(comparison)[0], 'On ring, default (push-pull) is fastest: 10.38 rounds.');
+  const [{ head, rows }] = tablesOf(comparison);
+  assert.equal(
+    rows.map((cells) => [
+      cells[head.indexOf('algorithm')],
+      cells[head.indexOf('messages per node')],
+    ]),
+    [
+      ['default (push-pull)', '20.8'],
+      ['default (push)', '41.0'],
+    ],
+  );
+  assert.is(compare([push]).baseline, 'default');
+  assert.match(captionOf(compare([push]))[0], 'Conditions: protocol push; schedule ascending.');
+  const chosen = compare([push, sampleOf('default', FAST, { folder: 'b' })], 'default', push);
+  assert.is(chosen.baseline, 'default (push)');
+});
+
+test('names behavior only where tables do not imply it', () => {
+  const plain = sampleOf('default', FAST, { graph: 'path' });
+  const push = sampleOf('default', SLOW, {
+    folder: 'b',
+    behavior: behaviorTexts({ protocol: 'push' }),
+  });
+  assert.equal(
+    tablesOf(compare([plain, push])).map(({ head, rows: [row] }) => row[head.indexOf('algorithm')]),
+    ['default', 'default (push)'],
+  );
+});
+
+test('shows how many nodes hold the final value under faults', () => {
+  const sample = sampleOf('default', FAST);
+  const runs = sample.runs.map((run) => ({ ...run, reached: 0.25 }));
+  const comparison = compare([{ ...sample, runs }]);
+  const [{ head, rows }] = tablesOf(comparison);
+  assert.is(rows[0][head.indexOf('reached')], '25.0 %');
+  assert.match(captionOf(comparison).join(' '), 'reached: share of all nodes');
+});
+
+test('compares rumors in which nodes lose interest by what they reach, not by rounds', () => {
+  const tired = sampleOf('default', FAST, { folder: 'a', behavior: TIRED });
+  const runs = tired.runs.map((run) => ({
+    ...run,
+    ...{ messages: 90, residue: 0.25, traffic: 3, t_last: 7 },
+  }));
+  const comparison = compare([{ ...tired, runs }, sampleOf('default', SLOW, { folder: 'b' })]);
+  assert.is(
+    answerOf(comparison)[0],
+    'On ring, default (interest never lost) reaches all nodes with 41.0 messages per node. The fewest messages are sent by default (interest feedback counter 2): it reaches 75.0 % of the nodes with 10.0 messages per node.',
+  );
+  const [{ rows }] = comparison.graphs;
+  assert.ok(rows.every(({ ranks, contrast }) => ranks === null && contrast === null));
+  const [{ head, rows: lines }] = tablesOf(comparison);
+  assert.not.ok(head.some((text) => /rank|speed-up/.test(text)));
+  assert.match(lines[1].join(' '), '0.2500 (0.2500 to 0.2500) 3.00 7.0');
+  assert.match(captionOf(comparison).join(' '), 'or until no node spreads the rumor');
+});
+
+test('states the effect of faults only if nothing else differs and all nodes are reached', () => {
+  const answer = (reached: number, more = {}) => {
+    const { conditions, runs, ...rest } = sampleOf('default', SLOW, { folder: 'lossy' });
+    const end = 'until all nodes that are up agree';
+    const fields = { ...conditions.fields, faults: 'loss 0.2', end, ...more };
+    const lossy = {
+      ...rest,
+      conditions: { ...conditions, fields },
+      runs: runs.map((run) => ({ ...run, reached })),
+    };
+    return answerOf(compare([lossy, sampleOf('default', FAST)]))[0];
+  };
+  // The sums of the rounds are 164 and 83.
+  assert.match(
+    answer(1),
+    /^On ring, default takes 1\.98 \(1\.\d+ to 2\.\d+\) times as many rounds with loss 0\.2 as/,
+  );
+  for (const other of [
+    answer(0.9),
+    answer(1, { schedule: 'random' }),
+    answer(1, { end: 'until round 9' }),
+  ]) {
+    assert.not.match(other, 'times as many');
+  }
 });
 
 test.run();

@@ -1,3 +1,4 @@
+export { isPlain, PLAIN_TEXTS } from './behavior-texts.ts';
 export type { ComparedGraph, ComparedRow } from './compared-graph.ts';
 export type { ComparedSeries } from './compared-series.ts';
 export { type Comparison, compare } from './comparison.ts';
@@ -8,4 +9,11 @@ export { report } from './report.ts';
 export type { ReportRow } from './report-row.ts';
 export type { DescribedSample, Sample } from './sample.ts';
 export { describeSample, type SampledSimulation, samplesOf } from './samples-of.ts';
-export { type RunsSummary, roundsOf, type SummarizedRun, summarize } from './summarize.ts';
+export {
+  type RunsSummary,
+  roundsOf,
+  type SummarizedRun,
+  summarize,
+  summarizedRun,
+} from './summarize.ts';
+export { endText } from './texts/behavior-names.ts';

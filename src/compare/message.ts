@@ -1,6 +1,7 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { SpeedUpSchema } from '../gen/gossip/v1/simulation_pb.ts';
 import type { ComparedRow } from './compared-graph.ts';
+import { hasRumors } from './compared-reach.ts';
 import { compare } from './comparison.ts';
 import { type Conditions, conditionsKey } from './conditions.ts';
 import type { Contrast } from './contrast.ts';
@@ -26,9 +27,13 @@ export function comparisonMessage(samples: readonly Sample[], asked: number) {
   // If several samples have the baseline's algorithm, the first one is the baseline.
   const ordered =
     asked === 0 ? samples : [chosen, ...samples.filter((sample) => sample !== chosen)];
-  const comparison = compare(ordered, chosen.algorithm);
+  const comparison = compare(ordered, chosen.algorithm, asked === 0 ? null : chosen);
   const rows = comparison.graphs.flatMap((graph) =>
-    graph.rows.map((row) => ({ row, key: conditionsKey(graph.conditions) })),
+    graph.rows.map((row) => ({
+      row,
+      key: conditionsKey(graph.conditions),
+      isReach: hasRumors(graph),
+    })),
   );
   const contestants = samples.map((sample) => {
     const key = conditionsKey(sample.conditions);
@@ -36,7 +41,7 @@ export function comparisonMessage(samples: readonly Sample[], asked: number) {
       ({ row, key: other }) =>
         other === key && row.folder === sample.folder && row.execution === sample.execution,
     );
-    const { row } = rows[index];
+    const { row, isReach } = rows[index];
     const hasBaseline = rows.some((other) => other.key === key && other.row.isBaseline);
     return {
       place: index + 1,
@@ -46,7 +51,7 @@ export function comparisonMessage(samples: readonly Sample[], asked: number) {
         row.isBaseline || row.contrast !== null
           ? ''
           : hasBaseline
-            ? unendedText(row)
+            ? unendedText(row, isReach)
             : wellFormed(differenceText(chosen, sample)),
     };
   });
@@ -78,7 +83,8 @@ function speedUpMessage({
   };
 }
 
-function unendedText({ runs, converged }: ComparedRow): string {
+function unendedText({ runs, converged }: ComparedRow, isReach: boolean): string {
+  if (isReach) return 'nodes can lose interest, so runs are compared by what they reach';
   return converged < runs
     ? `${runs - converged} of its ${runs} runs did not converge, so it has no mean`
     : 'some runs of the baseline did not converge, so the baseline has no mean';

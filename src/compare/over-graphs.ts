@@ -28,6 +28,7 @@ export function overGraphs(graphs: readonly GraphRuns[], comparisons: number): R
     ...summary,
     ...(!isOneSize && NO_MEANS),
     graph: `all ${rows.length} graphs`,
+    size: undefined,
     nodes: isOneSize ? nodes : null,
     population: 'graphs',
     start: joined(rows.map(({ start }) => start)),
@@ -50,6 +51,10 @@ const NO_MEANS = {
   lowerBound: null,
   t99: null,
   maxLoad: null,
+  messages: null,
+  rumor: undefined,
+  time: undefined,
+  reached: undefined,
 } as const;
 
 /** Null with fewer than 5 graphs, which only have a range. */

@@ -1,4 +1,6 @@
 import type { Start } from '../host/index.ts';
+import { describeFields } from '../plan/behavior/describe-fields.ts';
+import { describeEnd } from '../plan/behavior/until-of.ts';
 import { type Manifest, rulesOf, type SimulationPlan } from '../plan/index.ts';
 import { RULES } from '../program/index.ts';
 import { beginningOf } from './beginning.ts';
@@ -39,24 +41,29 @@ export function unknownConditions(graph: string): Conditions {
 
 function read({ spec, schedule, seed, rules, graph, start }: Played): Conditions {
   const { aggregate, tolerance, redraw } = spec;
+  const { sources = 1, clock } = spec;
   const source = String(spec.source ?? 'random');
+  const which = sources > 1 ? `${source} (${sources} nodes)` : source;
   const isDrawn = start === 'random' || (start === 'source' && source === 'random');
   return {
     ...{ graph: graph.name, sha256: graph.sha256, nodes: graph.nodes, edges: graph.edges },
     fields: {
       ...{ schedule, aggregate },
+      ...(clock !== undefined && { 'clock rate': String(clock.rate) }),
       ...(aggregate === 'mean' && { tolerance: String(tolerance) }),
-      start: `${start}${start === 'source' ? ` ${source}` : ''}${isDrawn && redraw === 'run' ? ' each run' : ''}`,
+      start: `${start}${start === 'source' ? ` ${which}` : ''}${isDrawn && redraw === 'run' ? ' each run' : ''}`,
+      ...(spec.faults !== undefined && { faults: describeFields(spec.faults) }),
+      ...((spec.faults ?? spec.until ?? spec.interest) !== undefined && { end: describeEnd(spec) }),
       // Another seed draws other start values, which alone can make runs slower or faster.
       ...(isDrawn && redraw === 'graph' && { 'seed of the start': String(seed) }),
       rules: String(rules),
     },
-    furtherRuns: beginningOf(beginning(start, isDrawn), redraw).furtherRuns,
+    furtherRuns: beginningOf(beginning(start, isDrawn, sources), redraw).furtherRuns,
   };
 }
 
 /** Returns a start of this kind without its data, which its description does not need. */
-function beginning(kind: Start['kind'], isDrawn: boolean): Start {
-  if (kind === 'source') return { kind, source: isDrawn ? 'random' : 'max-degree' };
+function beginning(kind: Start['kind'], isDrawn: boolean, count: number): Start {
+  if (kind === 'source') return { kind, source: isDrawn ? 'random' : 'max-degree', count };
   return kind === 'values' ? { kind, values: new Float64Array() } : { kind };
 }

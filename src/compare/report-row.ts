@@ -1,6 +1,9 @@
 import type { Interval } from '../statistics/index.ts';
 import type { Beginning } from './beginning.ts';
+import type { BehaviorTexts } from './behavior-texts.ts';
+import type { LateFault } from './faults/late-faults.ts';
 import type { SpeedUp } from './pairs.ts';
+import type { SizeEstimate } from './size-estimate.ts';
 import type { RunsSummary } from './summarize.ts';
 
 /** The results of one algorithm and execution, on one graph or over all graphs of a simulation. */
@@ -16,8 +19,18 @@ export interface ReportRow extends Omit<RunsSummary, 'lowerBound'>, Beginning {
   /** Parameters of the execution: "factor=1.5 favor=inside". */
   readonly parameters: string;
   readonly schedule: string;
+  /** What nodes do in an exchange: protocol, fan-out and interest. */
+  readonly behavior: BehaviorTexts;
+  /** Turns per round of each node: 1, degree or a node attribute. */
+  readonly clock: string;
   readonly aggregate: string;
+  /** Simulated faults, such as "loss 0.05"; "none" without any. */
+  readonly faults: string;
+  /** Faults that began after some runs had ended. */
+  readonly lateFaults: readonly LateFault[];
   readonly seed: number;
+  /** When runs end, such as "until all nodes agree". */
+  readonly end: string;
   /** Maximum number of rounds of a run. */
   readonly maxRounds: number;
   readonly lowerBound: number | null;
@@ -25,9 +38,11 @@ export interface ReportRow extends Omit<RunsSummary, 'lowerBound'>, Beginning {
   readonly isBaseline: boolean;
   /**
    * Mean rounds of the baseline / mean rounds of this, over pairs of runs with the same graph, repetition and seed.
-   * Null without a baseline, if a run did not converge, and over fewer than 5 graphs.
+   * Null without a baseline, if a run did not converge, if nodes can lose interest, and over fewer than 5 graphs.
    */
   readonly speedUp: SpeedUp | null;
+  /** The number of nodes as the values tell it; absent unless nodes find the mean of a rumor. */
+  readonly size?: SizeEstimate | null;
   /** Lowest and highest numbers over several graphs; null for one graph. */
   readonly ranges: Ranges | null;
 }

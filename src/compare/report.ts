@@ -1,15 +1,21 @@
+import { findsMean } from '../plan/behavior/counted.ts';
+import { describeFields } from '../plan/behavior/describe-fields.ts';
+import { describeEnd } from '../plan/behavior/until-of.ts';
 import type { SimulationPlan } from '../plan/index.ts';
 import type { FinishedSimulation } from '../runner/index.ts';
 import type { RunRow } from '../storage/index.ts';
 import { baselineRuns, runsOf } from './baseline.ts';
 import { beginningOf } from './beginning.ts';
+import { behaviorTexts } from './behavior-texts.ts';
 import { conditionsKey } from './conditions.ts';
 import { baselineOf } from './default-baseline.ts';
+import { lateFaultsOf } from './faults/late-faults.ts';
 import { overGraphs } from './over-graphs.ts';
 import { speedUpOf } from './pairs.ts';
 import { parametersText } from './parameters-text.ts';
 import { conditionsOfPlan } from './read-conditions.ts';
 import type { ReportRow } from './report-row.ts';
+import { sizeEstimateOf } from './size-estimate.ts';
 import { roundsOf, summarize } from './summarize.ts';
 
 /**
@@ -74,16 +80,28 @@ function rowOf(
     algorithm: plan.algorithm.name,
     parameters: parametersText(plan.executions[execution]),
     schedule: plan.schedule,
+    behavior: behaviorTexts(plan.spec),
+    clock: String(plan.spec.clock?.rate ?? 1),
     aggregate: plan.aggregate,
+    faults: plan.spec.faults === undefined ? 'none' : describeFields(plan.spec.faults),
+    lateFaults: lateFaultsOf(plan.spec.faults, runs),
     seed: plan.seed,
+    end: describeEnd(plan.spec),
     maxRounds: plan.maxRounds,
+    ...(start.kind === 'source' &&
+      plan.aggregate === 'mean' &&
+      findsMean(plan.spec.protocol) && {
+        size: sizeEstimateOf(runs, start.count ?? 1, plan.spec.tolerance),
+      }),
+    // A run in which nodes lose interest can end before all nodes have the rumor.
     speedUp:
-      baseline &&
-      speedUpOf(
-        baseline.slice(0, pairs).map(roundsOf),
-        runs.slice(0, pairs).map(roundsOf),
-        comparisons,
-      ),
+      baseline === null || [...baseline, ...runs].some(({ residue }) => residue !== undefined)
+        ? null
+        : speedUpOf(
+            baseline.slice(0, pairs).map(roundsOf),
+            runs.slice(0, pairs).map(roundsOf),
+            comparisons,
+          ),
     ranges: null,
   };
 }

@@ -1,3 +1,4 @@
+import { PLAIN_TEXTS } from './behavior-texts.ts';
 import type { Sample } from './sample.ts';
 
 /** For tests: returns a sample whose runs took these rounds; 0 means that a run did not converge. */
@@ -16,6 +17,7 @@ export function sampleOf(
       algorithm,
       execution: 1,
       parameters: '',
+      behavior: PLAIN_TEXTS,
       knows: 'nothing',
       seed: 1,
     },

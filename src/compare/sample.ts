@@ -1,5 +1,6 @@
 import type { PartialRunRow } from '../storage/index.ts';
 import type { Knowledge } from '../strategies/index.ts';
+import type { BehaviorTexts } from './behavior-texts.ts';
 import type { Conditions } from './conditions.ts';
 
 /** The fields of a run that are compared. */
@@ -15,6 +16,12 @@ export type ComparedRun = Pick<
   | 't90'
   | 't99'
   | 'max_load'
+  | 'messages'
+  | 'residue'
+  | 'traffic'
+  | 't_last'
+  | 'time100'
+  | 'reached'
 >;
 
 /** The runs of one algorithm with one combination of parameters on one graph. */
@@ -27,6 +34,8 @@ export interface Sample {
   readonly execution: number;
   /** Parameters as text: "factor=1.5 favor=inside". */
   readonly parameters: string;
+  /** What nodes do in an exchange. */
+  readonly behavior: BehaviorTexts;
   /** What each node must know; null: unknown. */
   readonly knows: Knowledge | null;
   /** Seed of all runs; null: unknown, so the runs are not paired with others. */

@@ -1,6 +1,7 @@
 import type { Manifest } from '../plan/index.ts';
 import type { PartialRunRow } from '../storage/index.ts';
 import type { Knowledge } from '../strategies/index.ts';
+import { behaviorTexts, PLAIN_TEXTS } from './behavior-texts.ts';
 import { parametersText } from './parameters-text.ts';
 import { conditionsOf, unknownConditions } from './read-conditions.ts';
 import type { DescribedSample, Sample } from './sample.ts';
@@ -42,6 +43,8 @@ export function describeSample(
       manifest === null || index < 0 ? unknownConditions(graph) : conditionsOf(manifest, index),
     ...{ folder, algorithm, execution, knows },
     parameters: parametersText(manifest?.executions[execution - 1] ?? parametersOf(run)),
+    // The published system only has the plain exchange.
+    behavior: manifest === null ? PLAIN_TEXTS : behaviorTexts(manifest.spec),
     seed: manifest?.seed ?? null,
     version: manifest?.versions.gossip ?? null,
     planned: manifest?.spec.repetitions ?? null,

@@ -1,7 +1,10 @@
+import { isPlain } from '../compare/behavior-texts.ts';
+import { hasRumors } from '../compare/compared-reach.ts';
 import type { ComparedSeries, Comparison } from '../compare/index.ts';
 import { createNames, type Named } from '../compare/texts/names.ts';
 import { visibleLine } from '../errors/index.ts';
 import type { Figure } from './charts/canvas.ts';
+import { costsOf, drawCosts } from './charts/costs.ts';
 import { drawCurves, panelsOf } from './charts/curves.ts';
 import { drawDistribution } from './charts/distribution.ts';
 import { drawLoad } from './charts/load.ts';
@@ -60,6 +63,8 @@ export function figuresOf(compared: Comparison, { spreads, measures }: Shown): F
       const place = visibleLine(names.graphName(index));
       const file = (what: string) => `${fileName(place, index)}-${what}`;
       const panels = panelsOf(graph, spreads);
+      const isReach = hasRumors(graph);
+      const costs = costsOf(graph, isReach, rowName);
       const figures: (Figure | null)[] = [
         graph.rows.every(({ converged }) => converged === 0)
           ? null
@@ -87,12 +92,20 @@ export function figuresOf(compared: Comparison, { spreads, measures }: Shown): F
               draw: (canvas) =>
                 drawCurves(canvas, panels, graph.conditions.nodes, baseline, rowName),
             },
+        costs.length < 2 || graph.rows.every(({ behavior }) => isPlain(behavior))
+          ? null
+          : {
+              name: file('messages'),
+              title: `${isReach ? 'Nodes reached' : 'Rounds'} against messages on ${place}`,
+              caption: `Means of the runs. Vertical lines: 95 % confidence intervals. ${isReach ? 'Higher' : 'Lower'} is better, and further left is cheaper.`,
+              draw: (canvas) => drawCosts(canvas, costs, isReach),
+            },
         graph.rows.every(({ maxLoad }) => maxLoad === null)
           ? null
           : {
               name: file('load'),
               title: `Load of the busiest node on ${place}`,
-              caption: 'Mean over the runs. Algorithms are ordered from fastest to slowest.',
+              caption: `Mean over the runs. Algorithms are ordered ${isReach ? 'by the nodes that they reach' : 'from fastest to slowest'}.`,
               draw: (canvas) => drawLoad(canvas, graph, rowName),
             },
       ];

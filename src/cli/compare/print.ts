@@ -13,7 +13,7 @@ export function samplesPlayed(simulations: readonly PlayedSimulation[]): Sample[
   return simulations.flatMap(({ plan, manifest, rows }) => {
     const { name, strategy } = plan.algorithm;
     const simulation = { folder: plan.folder, algorithm: name, manifest };
-    return samplesOf(simulation, knowledge(strategy.measures), rows);
+    return samplesOf(simulation, knowledge(strategy), rows);
   });
 }
 

@@ -1,7 +1,8 @@
 import { type Sample, samplesOf } from '../../compare/index.ts';
 import { findSimulations, type Place, readRows } from '../../results/index.ts';
-import { createKnowledge, openStrategies } from '../../strategies/index.ts';
-import { strategyDirectories } from '../flags/strategy-directories.ts';
+import { createKnowledge } from '../../strategies/index.ts';
+import type { CodeFlags } from '../flags/code-folders.ts';
+import { openNamedCode } from '../flags/named-code.ts';
 import { chosenSimulations } from '../results/chosen.ts';
 import { type ChoiceFlags, createProblemCounter, notice, openPlace } from '../results/place.ts';
 
@@ -29,10 +30,10 @@ export async function resultsIn(where: string, signal: AbortSignal): Promise<Pla
 /** Reads the samples to compare. A simulation that is stored in several places counts once. */
 export async function readSamples(
   places: readonly Place[],
-  flags: ChoiceFlags & { readonly strategies?: string },
+  flags: ChoiceFlags & CodeFlags,
   signal: AbortSignal,
 ): Promise<StoredResults> {
-  const knows = createKnowledge(openStrategies(strategyDirectories(flags.strategies)));
+  const knows = createKnowledge(openNamedCode(flags));
   const failed = createProblemCounter();
   const samples: Sample[] = [];
   const seen = new Set<string>();

@@ -1,9 +1,10 @@
 import { inputError } from '../../errors/index.ts';
 import { nameProblem } from '../../graph/formats/index.ts';
 import type { HistoryKind, Overrides } from '../../plan/index.ts';
+import { type FaultFlags, faultsOfFlags } from './fault-flags.ts';
 
 /** The flags of `gossip run` and `gossip runner` for simulations and results, as commander parses them. */
-export interface RunFlags {
+export interface RunFlags extends FaultFlags {
   readonly algorithm?: readonly string[];
   readonly repetitions?: number;
   readonly factor?: number[];
@@ -12,7 +13,12 @@ export interface RunFlags {
   readonly weightingParamA?: number[];
   readonly parameter?: Record<string, (number | string)[]>;
   readonly aggregate?: string;
+  readonly protocol?: string;
+  readonly fanOut?: number;
+  readonly interest?: { readonly after: string; readonly by: string; readonly k: number };
+  readonly sources?: number;
   readonly schedule?: string;
+  readonly clock?: { readonly rate: string | number };
   readonly orderNodes?: string;
   readonly start?: string;
   readonly source?: string;
@@ -26,6 +32,7 @@ export interface RunFlags {
   readonly seed?: number;
   readonly name?: string;
   readonly strategies?: string;
+  readonly protocols?: string;
   readonly exact?: boolean;
   readonly sample?: number;
   readonly jobs: number;
@@ -45,11 +52,17 @@ const FIELDS = [
   'favor',
   'priorPartnerFactor',
   'weightingParamA',
+  'protocol',
+  'fanOut',
+  'interest',
   'aggregate',
   'schedule',
+  'clock',
   'orderNodes',
   'start',
   'source',
+  'sources',
+  'until',
   'redraw',
   'communities',
   'randomInitialization',
@@ -66,12 +79,16 @@ const FIELDS = [
  * @throws GossipError `input` for an invalid --name
  */
 export function overridesOf(flags: RunFlags): Overrides {
+  const faults = faultsOfFlags(flags);
   return {
     name: nameOf(flags),
     algorithms: flags.algorithm,
-    fields: Object.fromEntries(
-      FIELDS.filter((field) => flags[field] !== undefined).map((field) => [field, flags[field]]),
-    ),
+    fields: {
+      ...Object.fromEntries(
+        FIELDS.filter((field) => flags[field] !== undefined).map((field) => [field, flags[field]]),
+      ),
+      ...(faults !== undefined && { faults }),
+    },
     parameters: flags.parameter ?? {},
     written: (field) => (field === 'parameters' ? '--parameter' : written(field)),
   };
@@ -79,13 +96,16 @@ export function overridesOf(flags: RunFlags): Overrides {
 
 /** Returns the given flags that define a simulation, as written on the command line ("--max-rounds"). */
 export function simulationFlags(flags: RunFlags): string[] {
-  const names = [...FIELDS, 'algorithm', 'parameter', 'name', 'sample', 'history'] as const;
+  const names = [
+    ...[...FIELDS, 'loss', 'crash', 'partition'],
+    ...['algorithm', 'parameter', 'name', 'sample', 'history'],
+  ] as (keyof RunFlags)[];
   return names.filter((name) => flags[name] !== undefined).map(written);
 }
 
 /** Returns a flag as written on the command line. */
 function written(name: string): string {
-  return `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+  return `--${name.replace('faults.', '').replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }
 
 function nameOf({ name }: RunFlags): string | undefined {

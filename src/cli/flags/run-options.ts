@@ -3,7 +3,9 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { NODE_ORDERS } from '../../graph/index.ts';
 import { AGGREGATES, SCHEDULES } from '../../host/index.ts';
 import { valueOfText } from '../../strategies/parameters.ts';
+import { PROTOCOLS_FLAG, STRATEGIES_FLAG } from './code-folders.ts';
 import { RESULTS_FLAG } from './default-results.ts';
+import { faultOptions } from './fault-flags.ts';
 import {
   createChoiceOption,
   integerFlag,
@@ -12,7 +14,6 @@ import {
   numbersFlag,
   wordFlag,
 } from './flags.ts';
-import { STRATEGIES_FLAG } from './strategy-directories.ts';
 
 const MOST = Number.MAX_SAFE_INTEGER;
 
@@ -54,7 +55,7 @@ function createBooleanOption(flag: string, description: string): Option {
 
 /** Adds the options that define a simulation. */
 function simulationOptions(command: Command): Command {
-  return command
+  const chosen = command
     .optionsGroup('Simulation (flags override the fields of Simulation resources):')
     .option(
       '--algorithm <a,b,…>',
@@ -89,51 +90,8 @@ function simulationOptions(command: Command): Command {
       'share of community weights, 0 to 1; the rest is the node measure (default: 0.5)',
       numbersFlag,
     )
-    .option('--parameter <name=x,…>', 'parameter of a custom strategy', parameterFlag)
-    .addOption(
-      createChoiceOption(
-        '--aggregate <a>',
-        'value that both nodes keep after an exchange',
-        AGGREGATES,
-        AGGREGATES[0],
-      ),
-    )
-    .addOption(
-      createChoiceOption(
-        '--schedule <s>',
-        'order in which nodes initiate exchanges in a round',
-        SCHEDULES,
-        SCHEDULES[0],
-      ),
-    )
-    .addOption(
-      createChoiceOption(
-        '--order-nodes <by>',
-        'order of nodes with text labels',
-        NODE_ORDERS,
-        'file',
-      ),
-    )
-    .addOption(
-      createChoiceOption(
-        '--start <s>',
-        'start values of the nodes',
-        ['values', 'numbers', 'random', 'source'],
-        'values if the graph has any, or else random',
-      ),
-    )
-    .option(
-      '--source <id>',
-      'informed node for --start source: its id, random or max-degree (default: random)',
-    )
-    .addOption(
-      createChoiceOption(
-        '--redraw <when>',
-        'draw new start values for each',
-        ['graph', 'run'],
-        'graph',
-      ),
-    )
+    .option('--parameter <name=x,…>', 'parameter of a custom strategy', parameterFlag);
+  const common = startOptions(orderOptions(chosen))
     .option(
       '--communities <which>',
       'louvain: detect communities; planted: use those of the graph; or a file with the community of each node (default: louvain)',
@@ -163,12 +121,94 @@ function simulationOptions(command: Command): Command {
     )
     .option('--name <name>', 'name of the simulation (default: from the first path)')
     .option('--from <manifest>', 'repeat the simulation of this manifest.json');
+  return faultOptions(exchangeOptions(common));
 }
 
-/** Adds the options for strategies, betweenness and threads. */
+/** Adds the options for how nodes combine values, and in which order they play. */
+function orderOptions(command: Command): Command {
+  return command
+    .addOption(
+      createChoiceOption(
+        '--aggregate <a>',
+        'value that nodes keep after an exchange',
+        AGGREGATES,
+        AGGREGATES[0],
+      ),
+    )
+    .addOption(
+      createChoiceOption(
+        '--schedule <s>',
+        'order in which nodes initiate exchanges in a round',
+        SCHEDULES,
+        SCHEDULES[0],
+      ),
+    );
+}
+
+/** Adds the options for what nodes do in an exchange, and for their clocks. */
+function exchangeOptions(command: Command): Command {
+  return command
+    .optionsGroup('Simulation: protocol and clocks:')
+    .option(
+      '--protocol <name>',
+      'what two nodes tell each other; gossip protocols lists all (default: push-pull)',
+    )
+    .option('--fan-out <k>', 'number of partners per turn (default: 1)', integerFlag(1, 1000))
+    .option(
+      '--interest <after,by,k>',
+      'nodes lose interest in a rumor after feedback or blind, by counter or coin: feedback,counter,2 (default: never)',
+      interestFlag,
+    )
+    .option(
+      '--clock <rate>',
+      'with --schedule asynchronous, turns per round of each node: 1, degree or a node attribute (default: 1)',
+      (text) => ({ rate: text === '1' ? 1 : text }),
+    );
+}
+
+/** Adds the options for what nodes start with. */
+function startOptions(command: Command): Command {
+  return command
+    .addOption(
+      createChoiceOption(
+        '--order-nodes <by>',
+        'order of nodes with text labels',
+        NODE_ORDERS,
+        'file',
+      ),
+    )
+    .addOption(
+      createChoiceOption(
+        '--start <s>',
+        'start values of the nodes',
+        ['values', 'numbers', 'random', 'source'],
+        'values if the graph has any, or else random',
+      ),
+    )
+    .option(
+      '--source <id>',
+      'informed node for --start source: its id, random or max-degree (default: random)',
+    )
+    .option(
+      '--sources <n>',
+      'number of informed nodes for --start source, all random (default: 1)',
+      integerFlag(1, 1e9),
+    )
+    .addOption(
+      createChoiceOption(
+        '--redraw <when>',
+        'draw new start values for each',
+        ['graph', 'run'],
+        'graph',
+      ),
+    );
+}
+
+/** Adds the options for custom code, betweenness and threads. */
 export function preparingOptions(command: Command): Command {
   return command
     .option(...STRATEGIES_FLAG)
+    .option(...PROTOCOLS_FLAG)
     .option('--exact', 'compute exact betweenness, even if it takes over 10 minutes')
     .option('--sample <k>', 'estimate betweenness from k nodes', integerFlag(1, 2 ** 32))
     .option('--jobs <n>', 'number of worker threads', integerFlag(1, 1024), availableParallelism());
@@ -185,4 +225,13 @@ function parameterFlag(
   }
   const more = values.split(',').map((item) => valueOfText(item.trim()));
   return { ...before, [name]: [...(Object.hasOwn(before, name) ? before[name] : []), ...more] };
+}
+
+/** Parses a flag after,by,k. The schema of the spec checks the words. */
+function interestFlag(text: string): { after: string; by: string; k: number } {
+  const [after, by, k, ...others] = text.split(',').map((part) => part.trim());
+  if (!k || others.length > 0) {
+    throw new InvalidArgumentError('It must have three parts, such as feedback,counter,2.');
+  }
+  return { after, by, k: Number(k) };
 }

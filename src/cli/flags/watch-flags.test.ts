@@ -35,7 +35,17 @@ async function allCommands(): Promise<Called[]> {
 /** Finds a valid value for an option, among some texts and the words of its description. */
 function valuesFor(option: Option): string[] {
   if (option.isBoolean() || option.negate) return [];
-  const words = ['1', '2', 'x', 'x=1', 'true', '1Gi', 'http://localhost', 's3://bucket'];
+  const words = [
+    '1',
+    '2',
+    'x',
+    'x=1',
+    'feedback,counter,2',
+    'true',
+    '1Gi',
+    'http://localhost',
+    's3://bucket',
+  ];
   const choices = option.argChoices ?? option.description.split(/[\s:,]+/);
   const found = [...words, ...choices].find((text) => {
     try {

@@ -13,24 +13,36 @@ export interface PageParts {
 }
 
 /**
- * Returns the page as one HTML document. Its Content-Security-Policy allows only its own script and style, and no
- * connections.
+ * Returns the page as one HTML document. Its Content-Security-Policy allows only its own script, style and font, and
+ * no connections.
  *
  * @throws Error if a part contains text that would end its HTML element early
  */
 export function exportedDocument(exported: Exported, parts: PageParts): string {
+  const data = gzipSync(JSON.stringify(exported), { level: 9 }).toString('base64');
+  return documentOf(parts, `<script type="text/plain" id="${EXPORTED_ID}">${data}</script>`, []);
+}
+
+/** Returns the playground as one HTML document. Its script may also start workers from its own text. */
+export function playgroundDocument(parts: PageParts): string {
+  return documentOf(parts, '', ['worker-src blob:']);
+}
+
+function documentOf(parts: PageParts, data: string, allowed: readonly string[]): string {
   const script = insideScript(parts.script);
   const licenses = insideScript(parts.licenses);
-  const { style } = parts;
+  // The font is in the file, so there is no reason to do without it.
+  const style = parts.style.replaceAll('font-display:optional', 'font-display:block');
   if (/<\/style|\r/i.test(style)) {
     throw new Error('the style has an end tag, or a carriage return, in it');
   }
-  const data = gzipSync(JSON.stringify(exported), { level: 9 }).toString('base64');
   const policy = [
     "default-src 'none'",
     `script-src '${hashOf(script)}'`,
     `style-src '${hashOf(style)}'`,
     'img-src data: blob:',
+    'font-src data:',
+    ...allowed,
     "connect-src 'none'",
     "base-uri 'none'",
     "form-action 'none'",
@@ -48,7 +60,7 @@ export function exportedDocument(exported: Exported, parts: PageParts): string {
   <body>
     <div id="app"></div>
     <noscript>This page needs JavaScript.</noscript>
-    <script type="text/plain" id="${EXPORTED_ID}">${data}</script>
+    ${data}
     <script type="text/plain" id="licenses">${licenses}</script>
     <script type="module">${script}</script>
   </body>

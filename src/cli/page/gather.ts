@@ -28,7 +28,7 @@ import type {
   ExportedPlay,
   ExportedSimulation,
 } from '../../web/offline/exported.ts';
-import { playOf } from '../../web/offline/play.ts';
+import { playOf, playProblem } from '../../web/offline/play.ts';
 
 /** The service that provides the exported simulations. */
 export interface Source {
@@ -39,8 +39,8 @@ export interface Source {
   readonly openRun: OpenRun;
 }
 
-/** Maximum number of nodes of a graph that a browser replays without delay. */
-const MOST_NODES = 1000;
+/** Maximum number of nodes of a graph that a browser replays within a moment. */
+const MOST_NODES = 20_000;
 /** Maximum numbers for all simulations together. More would exceed the maximum file size by far. */
 const MOST_RUNS = 100_000;
 const MOST_WEIGHTS = 4_000_000;
@@ -86,6 +86,12 @@ export async function gather(
         throw inputError(`${folder} cannot be replayed on ${graph}: ${replay.problem}`);
       }
       const host = replay.configuration;
+      const problem = playProblem(host);
+      if (problem !== null) {
+        throw inputError(
+          `${folder} cannot be exported, because ${problem}: name other simulations, or use gossip serve`,
+        );
+      }
       weighed += host.weights?.length ?? 0;
       if (weighed > MOST_WEIGHTS) {
         throw inputError(

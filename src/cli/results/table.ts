@@ -33,7 +33,10 @@ export function simulationsTable(simulations: readonly ListedSimulation[]): stri
   ]);
 }
 
-/** Returns for each simulation the fields in which it differs from others with its name, such as "favor=inside". */
+/**
+ * Returns for each simulation the fields in which it differs from others with its name, such as "favor=inside". Leaves
+ * out fields that it does not have.
+ */
 function differences(simulations: readonly ListedSimulation[]): string[] {
   const names = Map.groupBy(simulations, ({ name }) => name);
   const fields = new Map(
@@ -41,7 +44,9 @@ function differences(simulations: readonly ListedSimulation[]): string[] {
   );
   return simulations.map((one) =>
     (fields.get(one.name) ?? [])
-      .map((field) => `${field}=${textOf(one.fields.get(field))}`)
+      .map((field) => [field, textOf(one.fields.get(field))])
+      .filter(([, text]) => text !== '-')
+      .map((part) => part.join('='))
       .join(' '),
   );
 }

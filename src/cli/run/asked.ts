@@ -8,9 +8,8 @@ import {
   readResources,
   type SimulationSource,
 } from '../../plan/index.ts';
-import { openStrategies } from '../../strategies/index.ts';
+import { openNamedCode } from '../flags/named-code.ts';
 import { overridesOf, type RunFlags } from '../flags/run-flags.ts';
-import { strategyDirectories } from '../flags/strategy-directories.ts';
 import { notice } from '../terminal/print.ts';
 import { communitiesOf } from './communities.ts';
 
@@ -26,7 +25,7 @@ export async function askedFor(
 ): Promise<readonly PlannedSimulation[]> {
   if (paths.length === 0)
     throw inputError('no graphs: name files or folders, such as examples/karate.yaml');
-  const strategies = openStrategies(strategyDirectories(flags.strategies));
+  const strategies = openNamedCode(flags);
   const { graphs, simulations, warnings } = await readResources(paths);
   for (const warning of warnings) notice(warning);
   if (flags.name !== undefined && simulations.length > 1) {

@@ -6,14 +6,13 @@ import {
   parseManifest,
   planOfManifest,
   refuseOtherRules,
-  refuseUnnamedStrategy,
+  refuseUnnamedCode,
   type SimulationPlan,
 } from '../../plan/index.ts';
 import { graphsOf } from '../../results/index.ts';
 import { createDirectoryStorage } from '../../storage/index.ts';
-import { openStrategies } from '../../strategies/index.ts';
+import { openNamedCode } from '../flags/named-code.ts';
 import { type RunFlags, simulationFlags } from '../flags/run-flags.ts';
-import { strategyDirectories } from '../flags/strategy-directories.ts';
 
 /** A simulation to repeat. Its results will have the same bytes. */
 export interface Repetition {
@@ -40,8 +39,8 @@ export async function repetitionOf(
   }
   const manifest = parseManifest(await bytesOf(file), file);
   refuseOtherRules(manifest, file);
-  const strategies = openStrategies(strategyDirectories(flags.strategies));
-  refuseUnnamedStrategy(manifest, strategies, dirname(file));
+  const strategies = openNamedCode(flags);
+  refuseUnnamedCode(manifest, strategies, dirname(file));
   const place = dirname(resolve(file));
   const results = createDirectoryStorage(dirname(place));
   const graphs = await graphsOf(results, basename(place), manifest, paths);

@@ -14,10 +14,10 @@ import {
   isLeftRunning,
   type Source,
 } from '../../submit/index.ts';
+import { codeFolders } from '../flags/code-folders.ts';
 import { DEFAULT_RESULTS } from '../flags/default-results.ts';
 import { deploymentFlags, type KubernetesFlags } from '../flags/on-kubernetes-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
-import { strategyDirectories } from '../flags/strategy-directories.ts';
 import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
 import { createProgress } from '../terminal/progress.ts';
 import { answerSettings, printAnswer } from './answer.ts';
@@ -44,7 +44,7 @@ export async function playOnKubernetes(
   const connection = await connectKubernetes(process.env, flags.context);
   const cluster = openCluster(connection, { fieldManager: FIELD_MANAGER });
   const namespace = flags.namespace ?? cluster.namespace;
-  const strategies = strategyDirectories(flags.strategies);
+  const folders = codeFolders(flags);
   const progress = createProgress(countRuns(asked.map(({ plan }) => plan)));
   const notice = (text: string) => progress.say(`gossip: ${text}`);
   for (const warning of new Set(asked.flatMap(({ plan }) => plan.warnings))) notice(warning);
@@ -58,7 +58,7 @@ export async function playOnKubernetes(
       notice,
       signal,
     });
-    const beginning = { cluster, namespace, deployment, strategies, signal, notice };
+    const beginning = { cluster, namespace, deployment, ...folders, signal, notice };
     await begin(asked, beginning, begun);
     await follow(begun, cluster, namespace, { progress, signal, ended });
     // In the order of the command line.

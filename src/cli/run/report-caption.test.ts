@@ -15,6 +15,10 @@ const FILES = {
   'square.yaml': graphYaml('square', ['0 1 3', '1 2', '2 3', '3']),
   'drawn.yaml': simulationYaml('drawn', 'repetitions: 5\n  redraw: run'),
   'rumor.yaml': simulationYaml('rumor', 'repetitions: 5\n  start: source'),
+  'tired.yaml': simulationYaml(
+    'tired',
+    'repetitions: 5\n  start: source\n  interest: {after: blind}',
+  ),
 };
 const SAME_SIZE = ['small.txt', 'again.txt', 'third.txt', 'fourth.txt', 'fifth.txt'];
 const TWO = ['--algorithm', 'default,default_memory'];
@@ -31,7 +35,8 @@ const SENTENCES = {
   eachStart: /^start random each run: intervals apply to .*\nstart source: intervals apply to/m,
   sameValues: 'with the same start values',
   newValues: 'each with newly drawn start values',
-  sameNode: 'from the same informed node',
+  sameNode: /from the same informed node\b/,
+  sameNodes: 'from the same informed nodes',
   newNode: 'each from a newly drawn informed node',
   fewRuns: 'Intervals need at least 5 repetitions.',
   sample: 'applies to further graphs if these are a random sample',
@@ -42,8 +47,24 @@ const SENTENCES = {
   minimum: 'so about 1 % of the nodes start with the minimum',
   maximum: 'so about 1 % of the nodes start with the maximum',
   someLarge: 'so on graphs with at least 200 nodes about 1 %',
+  agree: 'rounds until all nodes agree.',
+  noSpreader: 'rounds until no node spreads the rumor.',
+  eachEnd: 'all nodes agree, or until no node spreads the rumor if nodes can lose interest.',
+  residue: 'residue: share of nodes that never got the rumor.',
+  messages: 'messages per node: all requests and replies',
+  time: 'time: mean time until all nodes hold the final value',
+  size: 'size: estimated number of nodes',
+  agreeUp: 'rounds until all nodes that are up agree.',
+  fixed: 'rounds until the fixed end after round 3.',
+  faults: 'Faults loss 0.1, partition (share 0.5, from 9000, until 9001);',
+  reached: 'reached: share of all nodes that hold the final value at the end.',
+  late: 'The partition in round 9000 had no effect on 30 of 30 runs, which ended earlier.',
+  nearMean: 'With protocol push, nodes agree on a value that can differ much from the mean.',
 } as const;
 type Sentence = keyof typeof SENTENCES;
+
+/** The sentences about the end of a run. Cases without one of them have `agree`. */
+const ENDS: readonly Sentence[] = ['agree', 'noSpreader', 'eachEnd', 'agreeUp', 'fixed'];
 
 /** Command lines with the exact set of sentences that apply to them. */
 const CASES: readonly (readonly [args: readonly string[], sentences: readonly Sentence[]])[] = [
@@ -120,6 +141,35 @@ const CASES: readonly (readonly [args: readonly string[], sentences: readonly Se
     ['large.txt', '--aggregate', 'mean', '--tolerance', '0.9'],
     ['t99', 'tolerance', 'one', 'sameValues'],
   ],
+  [
+    [KARATE, '--start', 'source', '--protocol', 'push', '--interest', 'feedback,counter,2'],
+    ['one', 'sameNode', 'noSpreader', 'residue', 'messages'],
+  ],
+  [
+    ['square.yaml', 'rumor.yaml', 'tired.yaml'],
+    ['t99', 'noSpeedUp', 'several', 'sameNode', 'eachEnd', 'residue', 'messages'],
+  ],
+  [
+    [KARATE, '--schedule', 'asynchronous', '--start', 'source', '--sources', '3'],
+    ['t99', 'one', 'sameNodes', 'agree', 'time'],
+  ],
+  [
+    [KARATE, '--aggregate', 'mean', '--protocol', 'push-sum', '--start', 'source'],
+    ['t99', 'tolerance', 'one', 'sameNode', 'agree', 'messages', 'size'],
+  ],
+  [
+    [KARATE, '--aggregate', 'mean', '--protocol', 'push', '--start', 'source'],
+    ['tolerance', 'one', 'sameNode', 'agree', 'messages', 'nearMean'],
+  ],
+  [
+    [KARATE, '--start', 'source', '--loss', '0.1', '--partition', '0.5@9000-9001'],
+    ['t99', 'one', 'sameNode', 'agreeUp', 'faults', 'reached', 'late'],
+  ],
+  // No run reaches 99 % of the nodes, so there is no t99.
+  [
+    ['large.txt', '--start', 'source', '--until', 'fixed=3'],
+    ['one', 'sameNode', 'fixed', 'reached'],
+  ],
 ];
 
 for (const [args, sentences] of CASES) {
@@ -135,12 +185,15 @@ for (const [args, sentences] of CASES) {
       );
       assert.is(code, 0, stderr);
       const caption = stdout.slice(stdout.indexOf('\n\n'));
+      const expected = sentences.some((sentence) => ENDS.includes(sentence))
+        ? sentences
+        : [...sentences, 'agree'];
       const said = Object.entries(SENTENCES).filter(([, sentence]) =>
         typeof sentence === 'string' ? caption.includes(sentence) : sentence.test(caption),
       );
       assert.equal(
         said.map(([key]) => key),
-        sentences,
+        expected,
         caption,
       );
     }));

@@ -1,4 +1,5 @@
-import type { ReportRow } from '../../compare/index.ts';
+import { endText, isPlain, PLAIN_TEXTS, type ReportRow } from '../../compare/index.ts';
+import { findsMean } from '../../plan/behavior/counted.ts';
 
 /**
  * With at least this many nodes, about 1/101 of them draw the minimum of the start values 0 to 100. In smaller graphs
@@ -19,16 +20,50 @@ export function captionOf(rows: readonly ReportRow[], baseline: string): string[
     ...intervals(graphs),
     ...overGraphs(series),
     ...randomStarts(graphs),
+    ...lateFaults(graphs),
+    ...nearMeans(graphs),
   ];
 }
 
+/** Checks whether a row has a t99. If nodes lose interest, few runs reach 99 % of the nodes, so it is not shown. */
+export function hasT99({ rumor, t99, ranges }: ReportRow): boolean {
+  return rumor === undefined && (t99 !== null || !!ranges?.t99);
+}
+
+/** Checks whether a row shows how many nodes hold the final value. For rumors, the residue says this. */
+export function isReachShown({ rumor, reached }: ReportRow): boolean {
+  return rumor === undefined && reached !== undefined;
+}
+
 function columns(rows: readonly ReportRow[]): string {
-  const texts = ['rounds: mean number of rounds until all nodes agree.'];
-  if (rows.some(({ t99 }) => t99 !== null)) {
+  const rumors = rows.filter(({ behavior }) => behavior.interest !== PLAIN_TEXTS.interest);
+  const ends = new Set(rows.map(({ end }) => end));
+  const end = rumors.length > 0 || ends.size > 1 ? `until ${endText(rows)}` : [...ends][0];
+  const texts = [`rounds: mean number of rounds ${end}.`];
+  if (rows.some(({ time }) => typeof time === 'number')) {
+    texts.push('time: mean time until all nodes hold the final value; a round is a unit of time.');
+  }
+  if (rumors.length > 0) {
+    texts.push(
+      'residue: share of nodes that never got the rumor. traffic: messages with the rumor, per node. t_last: last round in which a node got it.',
+    );
+  }
+  if (rows.some(({ size }) => size)) {
+    texts.push(
+      'size: estimated number of nodes, the number of sources / the mean; in parentheses, the estimates that single nodes can have with this tolerance.',
+    );
+  }
+  if (rows.some(isReachShown)) {
+    texts.push('reached: share of all nodes that hold the final value at the end.');
+  }
+  if (rows.some(hasT99)) {
     texts.push('t99: first round in which 99 % of nodes hold the final value.');
   }
   if (rows.some(({ aggregate }) => aggregate === 'mean')) {
     texts.push('With aggregate mean, values within the tolerance count as equal.');
+  }
+  if (!rows.every(({ behavior }) => isPlain(behavior))) {
+    texts.push('messages per node: all requests and replies, also those without a value.');
   }
   texts.push('busiest node: its exchanges per round.');
   return texts.join(' ');
@@ -44,7 +79,13 @@ function speedUps(
   const texts: string[] = [];
   if (compared.some(hasRatio)) {
     const isSweep = compared.some(({ algorithm }) => algorithm === baseline);
-    const chosen = rows.flatMap((row) => (row.isBaseline && row.parameters) || []);
+    const differing = Object.keys(PLAIN_TEXTS).filter(
+      (name) => new Set(rows.map(({ behavior }) => behavior[name])).size > 1,
+    );
+    const chosen = rows.flatMap((row) => {
+      const behavior = differing.map((name) => `${name} ${row.behavior[name]}`);
+      return (row.isBaseline && [row.parameters, ...behavior].filter(Boolean).join(', ')) || [];
+    });
     const parameters = isSweep ? [...new Set(chosen)].map((text) => ` with ${text}`) : [];
     texts.push(
       `speed-up: mean rounds of ${baseline}${parameters.join(' or')} / mean rounds of the algorithm, for paired runs with the same random draws.`,
@@ -57,7 +98,7 @@ function speedUps(
   }
   if (!compared.every(hasRatio)) {
     texts.push(
-      `No speed-up (-): ${baseline} has no runs with the same random draws, or some runs did not converge.`,
+      `No speed-up (-): ${baseline} has no runs with the same random draws, some runs did not converge, or nodes can lose interest.`,
     );
   }
   return texts;
@@ -125,5 +166,26 @@ function randomStarts(graphs: readonly ReportRow[]): string[] {
   return [...new Set(large.map(({ aggregate }) => aggregate))].map(
     (aggregate) =>
       `start random: values from 0 to 100, so${where} about 1 % of the nodes start with the ${aggregate}.`,
+  );
+}
+
+/** Names the faults that had no effect on some runs, since these had already ended. */
+function lateFaults(graphs: readonly ReportRow[]): string[] {
+  const all = graphs.flatMap((row) => row.lateFaults.map((late) => ({ ...late, of: row.runs })));
+  const same = Map.groupBy(all, ({ fault, round }) => `${fault} in round ${round}`);
+  return [...same].map(([fault, rows]) => {
+    const sum = (field: 'runs' | 'of') => rows.reduce((total, row) => total + row[field], 0);
+    return `The ${fault} had no effect on ${sum('runs')} of ${sum('of')} runs, which ended earlier.`;
+  });
+}
+
+/** Names the protocols with which nodes do not find the mean. */
+function nearMeans(graphs: readonly ReportRow[]): string[] {
+  const protocols = graphs
+    .filter(({ aggregate, behavior }) => aggregate === 'mean' && !findsMean(behavior.protocol))
+    .map(({ behavior }) => behavior.protocol);
+  return [...new Set(protocols)].map(
+    (protocol) =>
+      `With protocol ${protocol}, nodes agree on a value that can differ much from the mean.`,
   );
 }

@@ -26,7 +26,7 @@ test('explains the columns, the schedule and the intervals below the table', () 
       const lines = (await said(folder, ...args, '--repetitions', '5')).split('\n');
       assert.is(
         lines[0].replace(/ {2,}/g, '|'),
-        'graph|algorithm|schedule|runs|rounds (95 % CI)|t99|busiest node|speed-up over default',
+        `graph|algorithm|schedule|runs|rounds (95 % CI)|${schedule === 'asynchronous' ? 'time|' : ''}t99|busiest node|speed-up over default`,
       );
       assert.match(lines[1], /^─+ {2}─/);
       assert.match(
@@ -142,13 +142,21 @@ test('adds a column for the values that distinguish rows', () =>
     },
   ));
 
+test('shows that runs can converge although the rumor is lost', () =>
+  inFolder({}, async (folder) => {
+    // Nodes 1 to 33 are down before the first round, and node 0 has nobody to talk to.
+    const source = ['--start', 'source', '--source', '0', '--repetitions', '5'];
+    const out = await said(folder, KARATE, ...source, '--crash', '33@1', '--max-rounds', '9');
+    assert.match(out, /reached .*\n.*\n.* 2\.9 %/);
+  }));
+
 test('marks runs that did not converge in the table and in JSON', () => {
   const lines = Array.from({ length: 20 }, (_, node) => `${node} ${(node + 1) % 20}`);
   return inFolder({ 'ring.yaml': graphYaml('ring', lines) }, async (folder) => {
     const ring = join(folder, 'ring.yaml');
     const args = [ring, '--start', 'source', '--repetitions', '5', '--max-rounds', '2'];
     const out = await said(folder, ...args);
-    assert.match(out, /> 2 .*-.*\n.*5 of 5 not converged\n.*mean at least 2\.0/);
+    assert.match(out, /> 2 .*\n.*5 of 5 not converged\n.*mean at least 2\.0/);
     const { rows } = JSON.parse(await said(folder, ...args, '--format', 'json'));
     const [row] = rows;
     assert.equal(

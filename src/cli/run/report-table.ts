@@ -1,9 +1,9 @@
-import type { ReportRow } from '../../compare/index.ts';
+import { isPlain, PLAIN_TEXTS, type ReportRow } from '../../compare/index.ts';
 import type { Interval } from '../../statistics/index.ts';
 import { fits, plainTable } from '../terminal/table.ts';
 import { wrap } from '../terminal/wrap.ts';
 import type { MeasuredGraphs } from './measured-graphs.ts';
-import { captionOf } from './report-caption.ts';
+import { captionOf, hasT99, isReachShown } from './report-caption.ts';
 import { measureColumns, measureLine, measureMeanings, measureTables } from './report-measures.ts';
 
 interface Column {
@@ -12,6 +12,8 @@ interface Column {
   readonly narrowHead?: string;
   readonly isNumber?: boolean;
   readonly cell: (row: ReportRow) => string;
+  /** The default. If all rows have it, it is not mentioned. */
+  readonly usual?: string;
 }
 
 /** The columns that identify a row. */
@@ -22,7 +24,13 @@ const IDENTITY: readonly Column[] = [
     cell: ({ algorithm, parameters }) =>
       [algorithm, ...(parameters === '' ? [] : parameters.split(' '))].join('\n  '),
   },
+  ...Object.entries(PLAIN_TEXTS).map(([head, usual]) => ({
+    ...{ head, usual },
+    cell: ({ behavior }: ReportRow) => behavior[head],
+  })),
   { head: 'schedule', cell: ({ schedule }) => schedule },
+  { head: 'clock rate', cell: ({ clock }) => clock, usual: '1' },
+  { head: 'faults', cell: ({ faults }) => faults, usual: 'none' },
   { head: 'seed', cell: ({ seed }) => `${seed}` },
   { head: 'aggregate', cell: ({ aggregate }) => aggregate },
   { head: 'start', cell: ({ start }) => start },
@@ -79,7 +87,8 @@ function tableOf(
   const identity = IDENTITY.filter(isShown);
   const names = new Set(rows.map((row) => identity.map(({ cell }) => cell(row)).join('\n')));
   const columns = [...(names.size < rows.length ? [SIMULATION] : []), ...identity, ...numbers];
-  const shared = IDENTITY.filter((column) => !isShown(column))
+  const isUsual = ({ usual, cell }: Column) => rows.every((row) => cell(row) === usual);
+  const shared = IDENTITY.filter((column) => !isShown(column) && !isUsual(column))
     .map(({ head, cell }) => `${head} ${cell(rows[0])}`)
     .join('; ');
   return {
@@ -96,7 +105,16 @@ function numbersOf(rows: readonly ReportRow[], baseline: string): Column[] {
   const hasIntervals = rows.some(({ interval }) => interval !== null);
   const columns: Omit<Column, 'isNumber'>[] = [
     { head: hasIntervals ? 'rounds (95 % CI)' : 'rounds', cell: roundsText },
-    { head: 't99', cell: ({ t99, ranges }) => numberText(t99, ranges?.t99, 1) },
+    ...(rows.some(({ time }) => typeof time === 'number')
+      ? [{ head: 'time', cell: ({ time }: ReportRow) => numberText(time ?? null, null, 2) }]
+      : []),
+    ...(rows.every((row) => !hasT99(row))
+      ? []
+      : [{ head: 't99', cell: ({ t99, ranges }: ReportRow) => numberText(t99, ranges?.t99, 1) }]),
+    ...(rows.some(({ rumor }) => rumor !== undefined) ? RUMOR : []),
+    ...(rows.some(isReachShown) ? [REACHED] : []),
+    ...(rows.some(({ size }) => size !== undefined) ? [SIZE] : []),
+    ...(!rows.every(({ behavior }) => isPlain(behavior)) ? [MESSAGES] : []),
     {
       head: 'busiest node',
       cell: ({ maxLoad, ranges }) => numberText(maxLoad, ranges?.maxLoad, 1),
@@ -107,6 +125,33 @@ function numbersOf(rows: readonly ReportRow[], baseline: string): Column[] {
   const count = rows.every(({ isBaseline }) => isBaseline) ? -1 : columns.length;
   return columns.slice(0, count).map((column) => ({ ...column, isNumber: true }));
 }
+
+/** Columns for rumors in which nodes lose interest. */
+const RUMOR: readonly Column[] = [
+  { head: 'residue', cell: ({ rumor }) => numberText(rumor?.residue ?? null, null, 4) },
+  { head: 'traffic', cell: ({ rumor }) => numberText(rumor?.traffic ?? null, null, 2) },
+  { head: 't_last', cell: ({ rumor }) => numberText(rumor?.tLast ?? null, null, 1) },
+];
+
+const REACHED: Column = {
+  head: 'reached',
+  cell: ({ reached }) => (reached === undefined ? '-' : `${(100 * reached).toFixed(1)} %`),
+};
+
+const SIZE: Column = {
+  head: 'size (single nodes)',
+  cell({ size }) {
+    if (!size) return '-';
+    const high = size.high === null ? 'any number' : size.high.toFixed(1);
+    return `${size.size.toFixed(1)} (${size.low.toFixed(1)} to ${high})`;
+  },
+};
+
+const MESSAGES: Column = {
+  head: 'messages per node',
+  cell: ({ messages, nodes }) =>
+    numberText(messages === null || nodes === null ? null : messages / nodes, null, 1),
+};
 
 function roundsText(row: ReportRow): string {
   const { runs, converged, meanRounds, medianRounds, lowerBound, interval, ranges } = row;

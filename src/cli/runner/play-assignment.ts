@@ -11,9 +11,9 @@ import {
   playAssignment,
 } from '../../runner/index.ts';
 import type { Log } from '../../server/index.ts';
-import { openStrategies } from '../../strategies/index.ts';
 import { openTracing } from '../../tracing/index.ts';
-import { strategyDirectories } from '../flags/strategy-directories.ts';
+import type { CodeFlags } from '../flags/code-folders.ts';
+import { openNamedCode } from '../flags/named-code.ts';
 import { credentialsOf, guardToken, type TlsFlags } from '../flags/tls-flags.ts';
 import { openPatiently } from '../patient-storage.ts';
 import { onSignals } from '../terminal/interruption.ts';
@@ -22,8 +22,7 @@ import { createPodReport } from './pod-report.ts';
 import { traceRunner } from './trace.ts';
 
 /** The flags that can be combined with --assignment. */
-export interface AssignmentFlags extends TlsFlags {
-  readonly strategies?: string;
+export interface AssignmentFlags extends TlsFlags, CodeFlags {
   readonly jobs: number;
   /** The port of /progress, /metrics and /healthz. Default: 8080. */
   readonly port?: number;
@@ -94,7 +93,10 @@ async function play(
   return playAssignment(assignment, {
     readGraph: (namespace, name) => graphs.read(namespace, name, signal),
     storage: trace?.storage(storage) ?? storage,
-    strategies: openStrategies(directoriesOf(assignment, flags)),
+    strategies: openNamedCode({
+      strategies: flags.strategies ?? (assignment.strategies ? STRATEGIES : undefined),
+      protocols: flags.protocols,
+    }),
     worker: workerOf(process.env.JOB_COMPLETION_INDEX),
     jobs: flags.jobs,
     identity: await identityOf(assignment, flags, notice),
@@ -137,10 +139,6 @@ function noticeOnce(log: Log): (text: string) => void {
     if (!said.has(text)) log(text);
     said.add(text);
   };
-}
-
-function directoriesOf({ strategies }: Assignment, flags: AssignmentFlags): string[] {
-  return strategyDirectories(flags.strategies ?? (strategies ? STRATEGIES : undefined));
 }
 
 function workerOf(text = '0'): number {

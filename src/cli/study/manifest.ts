@@ -69,7 +69,7 @@ export async function keepStudy(storage: Storage, manifest: StudyManifest): Prom
 /** Reads the manifest of a study and of its simulations, which are in the same folder, to repeat them. */
 export async function repetitionOfStudy(
   file: string,
-  { jobs, strategies }: Pick<RunFlags, 'jobs' | 'strategies'>,
+  { jobs, strategies, protocols }: Pick<RunFlags, 'jobs' | 'strategies' | 'protocols'>,
 ): Promise<{ readonly manifest: StudyManifest; readonly simulations: readonly Repetition[] }> {
   const bytes = await readFile(file).catch((cause: Error) => {
     throw inputError(cause.message, { place: file, cause });
@@ -78,7 +78,7 @@ export async function repetitionOfStudy(
   const simulations: Repetition[] = [];
   for (const folder of manifest.simulations) {
     const one = join(dirname(file), folder, 'manifest.json');
-    simulations.push(await repetitionOf(one, [], { jobs, strategies, format: 'table' }));
+    simulations.push(await repetitionOf(one, [], { jobs, strategies, protocols, format: 'table' }));
   }
   return { manifest, simulations };
 }

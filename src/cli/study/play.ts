@@ -3,11 +3,10 @@ import { baselineOf } from '../../compare/index.ts';
 import { type PlannedSimulation, timestamp, withRepetitions } from '../../plan/index.ts';
 import { createMeasurer } from '../../runner/index.ts';
 import { openStorageToWrite, type Storage } from '../../storage/index.ts';
-import { openStrategies } from '../../strategies/index.ts';
 import type { ComparisonFormat } from '../compare/print.ts';
 import { checkWritten, type WrittenFlags, writeAsked } from '../compare/written.ts';
 import { DEFAULT_RESULTS } from '../flags/default-results.ts';
-import { strategyDirectories } from '../flags/strategy-directories.ts';
+import { openNamedCode } from '../flags/named-code.ts';
 import { type Playing, playAsked } from '../run/play.ts';
 import { processesOf, type WhereFlags } from '../run.ts';
 import { notice } from '../terminal/print.ts';
@@ -29,6 +28,7 @@ import { simulationsOf } from './simulations.ts';
 export interface StudyFlags extends WhereFlags, WrittenFlags {
   readonly results?: string;
   readonly strategies?: string;
+  readonly protocols?: string;
   readonly exact?: boolean;
   readonly sample?: number;
   readonly jobs: number;
@@ -44,11 +44,11 @@ export interface PlannedStudy {
 /** Reads and plans a study. Throws GossipError `input` if one of its simulations cannot run. */
 export async function planStudy(
   file: string,
-  flags: Pick<StudyFlags, 'strategies'>,
+  flags: Pick<StudyFlags, 'strategies' | 'protocols'>,
 ): Promise<PlannedStudy> {
   const study = await readStudy(file);
   const graphs = await graphsOfStudy(study);
-  const strategies = openStrategies(strategyDirectories(flags.strategies));
+  const strategies = openNamedCode(flags);
   const simulations = await simulationsOf(study, graphs, strategies);
   baselineOf(
     simulations.map(({ plan }) => plan),

@@ -1,5 +1,6 @@
 import { inputError } from '../../errors/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
+import { describeFields } from '../../plan/behavior/describe-fields.ts';
 import { type PlannedSimulation, planResources, simulationSpec } from '../../plan/index.ts';
 import type { Strategies } from '../../strategies/index.ts';
 import { notice } from '../terminal/print.ts';
@@ -17,6 +18,7 @@ const MOST = 10_000;
 /** Fields that may have several values. All algorithms run with each combination. */
 const CONDITIONS = [
   ...(['schedule', 'aggregate', 'start', 'source', 'redraw', 'communities', 'seed'] as const),
+  ...(['protocol', 'fanOut', 'interest', 'sources', 'clock', 'faults'] as const),
 ];
 /** Fields that have the same value in all simulations. */
 const COMMON = [
@@ -98,9 +100,15 @@ function conditionsOf(spec: StudySpec): Record<string, unknown>[] {
 /** Returns the words that identify a value in the name of a simulation. */
 function nameWords(field: string, value: unknown): string[] {
   if (value === undefined) return [];
-  const word = String(value)
+  const text =
+    field === 'faults'
+      ? describeFields(value!)
+      : typeof value === 'object'
+        ? Object.values(value!).join('-')
+        : String(value);
+  const word = text
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^-|-$/g, '');
-  return [typeof value === 'number' ? `${field}-${word}` : word];
+  return [typeof value === 'number' || field === 'clock' ? `${field.toLowerCase()}-${word}` : word];
 }

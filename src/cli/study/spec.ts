@@ -108,6 +108,12 @@ export const studySpec = z
     redraw: oneOrMore(shape.redraw).optional(),
     communities: oneOrMore(shape.communities.unwrap()).optional(),
     seed: oneOrMore(seed).optional(),
+    protocol: oneOrMore(shape.protocol.unwrap()).optional(),
+    fanOut: oneOrMore(shape.fanOut.unwrap()).optional(),
+    interest: oneOrMore(shape.interest.unwrap()).optional(),
+    sources: oneOrMore(shape.sources.unwrap()).optional(),
+    clock: oneOrMore(shape.clock.unwrap()).optional(),
+    faults: oneOrMore(shape.faults.unwrap()).optional(),
     // Fields with one value for all simulations.
     randomInitialization: shape.randomInitialization,
     tolerance: shape.tolerance.unwrap().optional(),
@@ -127,5 +133,9 @@ export const studySpec = z
   .refine(({ repetitions, until }) => repetitions === undefined || until === undefined, {
     path: ['repetitions'],
     error: 'until already determines the number: remove one of them',
+  })
+  .refine(({ interest, until }) => interest === undefined || until === undefined, {
+    path: ['until'],
+    error: 'it needs speed-ups, which do not exist if nodes lose interest: set repetitions instead',
   });
 export type StudySpec = z.output<typeof studySpec>;

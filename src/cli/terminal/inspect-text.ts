@@ -1,17 +1,24 @@
 import { visibleLine } from '../../errors/index.ts';
-import type {
-  DescribeResponse,
-  ExplainResponse,
-  InspectResponse,
-  LastExchange,
-  Neighbor,
-  WatchResponse,
+import {
+  type DescribeResponse,
+  type ExplainResponse,
+  Fate,
+  type InspectResponse,
+  type LastExchange,
+  type Neighbor,
+  type WatchResponse,
 } from '../../gen/gossip/v1/host_pb.ts';
 import { plainTable } from './table.ts';
 
 /** Maximum numbers of neighbors and values per line. */
 const MOST_NEIGHBORS = 8;
 const MOST_VALUES = 16;
+
+/** Returns the name of the message that simulated faults lost; null: none. */
+function lostMessage({ fate }: LastExchange): string | null {
+  if (fate === Fate.REQUEST_LOST) return 'request';
+  return fate === Fate.REPLY_LOST ? 'reply' : null;
+}
 
 /** Formats the state of a host for `gossip inspect`. */
 export function hostText(address: string, host: DescribeResponse, held: InspectResponse): string {
@@ -47,8 +54,9 @@ export function explanationText(explained: ExplainResponse): string {
     valueBefore === valueAfter
       ? `kept its ${valueAfter}`
       : `went from ${valueBefore} to ${valueAfter}`;
+  const lost = lostMessage(exchange);
   return [
-    `Node ${visibleLine(explained.name)} picked ${visibleLine(otherName)} in round ${round}, turn ${turn}, and ${changed}.`,
+    `Node ${visibleLine(explained.name)} picked ${visibleLine(otherName)} in round ${round}, turn ${turn}, and ${changed}.${lost === null ? '' : ` The ${lost} was lost (simulated fault).`}`,
     '',
     plainTable(
       ['neighbor', 'weight', 'probability', ''],
@@ -96,15 +104,11 @@ function weightsText(neighbors: readonly Neighbor[]): string {
   return some.join(', ') + (more > 0 ? `, … ${more} more` : '');
 }
 
-function exchangeText({
-  round,
-  initiated,
-  otherName,
-  valueBefore,
-  valueAfter,
-}: LastExchange): string {
+function exchangeText(exchange: LastExchange): string {
+  const { round, initiated, otherName, valueBefore, valueAfter } = exchange;
   const who = initiated
     ? `picked ${visibleLine(otherName)}`
     : `picked by ${visibleLine(otherName)}`;
-  return `round ${round}, ${who}, ${valueBefore} to ${valueAfter}`;
+  const lost = lostMessage(exchange);
+  return `round ${round}, ${who}, ${valueBefore} to ${valueAfter}${lost === null ? '' : `, ${lost} lost`}`;
 }

@@ -1,28 +1,41 @@
 import { FEWEST_FOR_INTERVAL } from '../../statistics/index.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
+import { hasRumors } from '../compared-reach.ts';
 import type { ComparedSeries } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
+import type { Slowdown } from '../faults/slowdowns.ts';
 import { createNames, listText, type Names } from './names.ts';
 import { aboutRuns, withInterval } from './numbers.ts';
+import { reachText } from './reach.ts';
 
 /** With more graphs than this, sentences only cover all graphs together. Each graph still has its table. */
 const MOST_GRAPHS = 3;
+/** More effects of faults than this are only in the JSON output. */
+const MOST_SLOWDOWNS = 6;
 
 /**
  * Returns the answer in paragraphs: the fastest algorithm, the uncertainty, and the runs or graphs that it applies to.
  */
 export function answerOf(comparison: Comparison): string[] {
-  const { graphs, series, baseline } = comparison;
+  const { graphs, series, baseline, slowdowns = [] } = comparison;
   const names = createNames(comparison);
   const over = series.map((one) => overGraphs(one, baseline, names));
   const isFew = graphs.length <= MOST_GRAPHS || series.length === 0;
   const each = isFew
     ? [
+        ...(slowdowns.length <= MOST_SLOWDOWNS ? slowdowns : []).map((one) =>
+          describeSlowdown(one, names),
+        ),
         ...graphs.map((graph, index) => onGraph(graph, index, baseline, names)),
         ...orderUnderAll(graphs, names),
       ]
     : [];
   return [...over, ...each, scopeOf(comparison)];
+}
+
+function describeSlowdown(slowdown: Slowdown, { graphName, rowName }: Names): string {
+  const { graph, faults, ratio, interval } = slowdown;
+  return `On ${graphName(graph)}, ${rowName(slowdown)} takes ${withInterval(ratio, interval)} times as many rounds with ${faults} as without faults.`;
 }
 
 /** States which runs the answer applies to. */
@@ -38,6 +51,7 @@ function scopeOf({ graphs, series }: Comparison): string {
 function onGraph(graph: ComparedGraph, index: number, baseline: string, names: Names): string {
   const place = names.graphName(index);
   const { rows, fastest, fastestKnowingNothing: simple } = graph;
+  if (hasRumors(graph)) return reachText(graph, place, names);
   if (rows.length === 1) return alone(rows[0], place, names);
   if (fastest.length === 0) {
     return `On ${place}, the fastest algorithm is unknown: none has at least 5 runs that all converged.`;

@@ -1,8 +1,11 @@
+import { isPlain } from '../behavior-texts.ts';
 import type { ComparedRow } from '../compared-graph.ts';
+import { hasRumors } from '../compared-reach.ts';
 import type { SeriesRow } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
 import { createNames } from './names.ts';
 import { probabilityText, rankText, SAME_RUNS, withInterval } from './numbers.ts';
+import { messagesText, reachedShare, residueText } from './reach.ts';
 
 /** A table as text, for terminals, Markdown, LaTeX and HTML. */
 export interface TextTable {
@@ -45,6 +48,18 @@ export function tablesOf(comparison: Comparison, detail: Detail = 3): TextTable[
     { head: 'must know', cell: ({ knows }) => knows ?? 'unknown', isText: true, detail: 1 },
     { head: 'busiest node', cell: ({ maxLoad }) => maxLoad?.toFixed(1) ?? '-' },
   ];
+  const ofReach: Column<ComparedRow>[] = [
+    { head: 'algorithm', cell: names.rowName, isText: true, detail: 1 },
+    { head: 'runs', cell: ({ runs }) => `${runs}` },
+    { head: 'residue (95 % CI)', cell: residueText, detail: 1 },
+    { head: 'traffic', cell: ({ rumor }) => rumor?.traffic.toFixed(2) ?? '-', detail: 1 },
+    {
+      head: 't_last',
+      cell: ({ rumor, meanRounds }) => (rumor?.tLast ?? meanRounds)?.toFixed(1) ?? '-',
+      detail: 2,
+    },
+    { head: 'rounds (95 % CI)', cell: roundsText, detail: 2 },
+  ];
   const ofSeries: Column<SeriesRow>[] = [
     { head: 'rank', cell: ({ ranks }) => rankText(ranks), detail: 1 },
     { head: 'algorithm', cell: names.rowName, isText: true, detail: 1 },
@@ -61,7 +76,18 @@ export function tablesOf(comparison: Comparison, detail: Detail = 3): TextTable[
   ];
   return [
     ...series.map((one) => tableOf(names.seriesName(one), one.rows, ofSeries, detail)),
-    ...graphs.map(({ rows }, index) => tableOf(names.graphName(index), rows, ofGraph, detail)),
+    ...graphs.map((graph, index) => {
+      const { rows, conditions } = graph;
+      const columns = [...(hasRumors(graph) ? ofReach : ofGraph)];
+      if (!hasRumors(graph) && rows.some(({ reached }) => reached !== undefined)) {
+        columns.push({ head: 'reached', cell: reachedShare, detail: 1 });
+      }
+      if (!rows.every(({ behavior }) => isPlain(behavior))) {
+        const cell = (row: ComparedRow) => messagesText(row, conditions.nodes);
+        columns.push({ head: 'messages per node', cell, detail: 1 });
+      }
+      return tableOf(names.graphName(index), rows, columns, detail);
+    }),
   ];
 }
 

@@ -1,4 +1,5 @@
 import { type Cell, csvField } from '../../storage/index.ts';
+import { isPlain } from '../behavior-texts.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { Comparison } from '../comparison.ts';
 
@@ -40,6 +41,14 @@ function cellsOf({ conditions }: ComparedGraph, row: ComparedRow, baseline: stri
     must_know: row.knows,
     busiest_node: row.maxLoad,
     t99: row.t99,
+    ...(row.reached !== undefined && { reached: row.reached }),
+    ...(!isPlain(row.behavior) && {
+      ...{ messages: row.messages, residue: row.rumor?.residue ?? null },
+      ...{ traffic: row.rumor?.traffic ?? null, t_last: row.rumor?.tLast ?? null },
+      ...Object.fromEntries(
+        Object.entries(row.behavior).map(([name, value]) => [name.replaceAll('-', '_'), value]),
+      ),
+    }),
     folder: row.folder,
     ...Object.fromEntries(
       Object.entries(conditions.fields).map(([name, value]) => [name.replaceAll(' ', '_'), value]),

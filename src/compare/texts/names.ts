@@ -1,10 +1,13 @@
+import type { BehaviorTexts } from '../behavior-texts.ts';
 import type { ComparedSeries } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
+import { behaviorParts, namedBehavior, sharedBehavior } from './behavior-names.ts';
 
 /** The data that a row's name is built from. */
 export interface Named {
   readonly algorithm: string;
   readonly parameters: string;
+  readonly behavior: BehaviorTexts;
   readonly seed?: number | null;
   readonly folder?: string;
 }
@@ -29,7 +32,9 @@ export function createNames({ graphs }: Pick<Comparison, 'graphs'>): Names {
   const parameters = sharedOf(rows.map((row) => partsOf(row.parameters)));
   const isTwice = (keyOf: (row: Named) => string) =>
     graphs.some((graph) => new Set(graph.rows.map(keyOf)).size < graph.rows.length);
-  const nameOf = (row: Named) => `${row.algorithm} ${row.parameters}`;
+  const namesOf = namedBehavior(graphs);
+  const nameOf = (row: Named) =>
+    `${row.algorithm} ${row.parameters} ${behaviorParts(row.behavior, namesOf(row.behavior)).join(' ')}`;
   const hasSeeds = isTwice(nameOf);
   const hasFolders = isTwice((row) => `${nameOf(row)} ${row.seed}`);
 
@@ -40,13 +45,16 @@ export function createNames({ graphs }: Pick<Comparison, 'graphs'>): Names {
     ),
   );
   const apartOf = (index: number) =>
-    fields[index].filter(([name]) => !conditions.has(name)).map((part) => part.join(' '));
+    fields[index].filter(([name]) => !conditions.has(name)).map(conditionText);
   const hashes = Map.groupBy(graphs, ({ conditions: { graph } }) => graph);
   return {
     rowName(row) {
-      const apart = partsOf(row.parameters)
-        .filter(([name]) => !parameters.has(name))
-        .map((part) => part.join('='));
+      const apart = [
+        ...behaviorParts(row.behavior, namesOf(row.behavior)),
+        ...partsOf(row.parameters)
+          .filter(([name]) => !parameters.has(name))
+          .map((part) => part.join('=')),
+      ];
       if (hasSeeds && row.seed !== undefined) apart.push(`seed ${row.seed ?? 'unknown'}`);
       if (hasFolders && row.folder !== undefined) apart.push(row.folder);
       return withParts(row.algorithm, apart);
@@ -63,14 +71,19 @@ export function createNames({ graphs }: Pick<Comparison, 'graphs'>): Names {
     // All graphs of a series have the same conditions.
     seriesName: ({ graphs }) => withParts(`${graphs.length} graphs`, apartOf(graphs[0])),
     parameters: [...parameters].map((part) => part.join('=')).join(' '),
-    conditions: [...conditions]
-      .filter(([name]) => name !== 'rules')
-      .map((part) => part.join(' '))
-      .join('; '),
+    conditions: [
+      ...sharedBehavior(rows),
+      ...[...conditions].filter(([name]) => name !== 'rules').map(conditionText),
+    ].join('; '),
   };
 }
 
 type Part = readonly [name: string, value: string];
+
+function conditionText([name, value]: Part): string {
+  // The end is a sentence part such as "until all nodes agree".
+  return name === 'end' ? `runs ${value}` : `${name} ${value}`;
+}
 
 /** Splits "factor=1.5 favor=inside" into names and values. */
 function partsOf(parameters: string): Part[] {

@@ -1,8 +1,11 @@
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
+import { hasRumors } from '../compared-reach.ts';
 import { DIFFERENCE_LEVEL } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
+import { endText } from './behavior-names.ts';
 import type { Detail } from './columns.ts';
 import { createNames, listText, type Names } from './names.ts';
+import { reachCaption } from './reach.ts';
 
 /**
  * Returns limitations of a comparison: missing runs, runs that did not converge, unpaired runs, graphs with the same
@@ -31,7 +34,9 @@ function onGraph(
   };
   say(
     ({ runs, converged }) => converged < runs,
-    'some runs did not converge, so there is no mean, no speed-up and no rank.',
+    hasRumors({ rows })
+      ? 'some runs stopped at the maximum number of rounds, so there are no mean rounds.'
+      : 'some runs did not converge, so there is no mean, no speed-up and no rank.',
   );
   for (const row of rows) {
     if (row.planned !== null && row.runs < row.planned) {
@@ -55,7 +60,7 @@ function onGraph(
     (row) => isUntested(row) && row.contrast!.means !== null,
     'no confidence interval and no p-value, because the runs vary too little or too much.',
   );
-  if (rows.length > 1 && !rows.some(({ isBaseline }) => isBaseline)) {
+  if (rows.length > 1 && !rows.some(({ isBaseline }) => isBaseline) && !hasRumors({ rows })) {
     texts.push(
       `${place}: there are no speed-ups, because ${baseline} has no runs under these conditions.`,
     );
@@ -83,6 +88,9 @@ function ofNames(graphs: readonly ComparedGraph[]): string[] {
   });
 }
 
+/** When runs end if their conditions do not say it. */
+const USUAL_END = 'until all nodes agree';
+
 function ofVersions(graphs: readonly ComparedGraph[]): string[] {
   const versions = new Set(
     graphs.flatMap(({ rows }) => rows.flatMap(({ version }) => version ?? [])),
@@ -93,20 +101,28 @@ function ofVersions(graphs: readonly ComparedGraph[]): string[] {
   ];
 }
 
+/** Returns when runs end. */
+function endOf(graphs: readonly ComparedGraph[]): string {
+  const ends = new Set(graphs.map(({ conditions }) => conditions.fields.end ?? USUAL_END));
+  return ends.size === 1 ? [...ends][0] : 'until a run ends';
+}
+
 /** Explains the columns of tables with this level of detail. */
 export function captionOf(comparison: Comparison, detail: Detail = 3): string[] {
   const { graphs, series, baseline } = comparison;
   const { parameters, conditions } = createNames(comparison);
   const texts: string[] = [];
+  const rows = graphs.flatMap((graph) => graph.rows);
   if (conditions !== '') texts.push(`Conditions: ${conditions}.`);
   if (parameters !== '') texts.push(`Parameters of algorithms that use them: ${parameters}.`);
   texts.push(
-    `rounds: mean number of rounds until all nodes agree.${detail < 3 ? '' : ' SD: standard deviation of the rounds.'}`,
+    `rounds: mean number of rounds ${graphs.some(hasRumors) ? `until ${endText(rows)}` : endOf(graphs)}.${detail < 3 || graphs.every(hasRumors) ? '' : ' SD: standard deviation of the rounds.'}`,
   );
-  if (graphs.some(({ rows }) => rows.some(({ ranks }) => ranks !== null))) {
+  texts.push(...reachCaption(graphs));
+  if (rows.some(({ ranks }) => ranks !== null)) {
     texts.push('rank: 95 % confidence set of the true rank; 1 is the fastest.');
   }
-  const compared = graphs.flatMap(({ rows }) => rows.flatMap(({ contrast }) => contrast ?? []));
+  const compared = rows.flatMap(({ contrast }) => contrast ?? []);
   if (compared.length > 0) {
     texts.push(
       `speed-up: mean rounds of ${baseline} / mean rounds of the algorithm.${detail < 3 ? '' : ` wins: probability that a run takes fewer rounds than a run of ${baseline}; ties count half.`}`,
@@ -117,9 +133,10 @@ export function captionOf(comparison: Comparison, detail: Detail = 3): string[] 
       'p: p-value, adjusted for all comparisons in the table (Bonferroni). The intervals of speed-ups are adjusted in the same way: they exclude 1 exactly if p is below 0.05.',
     );
   }
-  texts.push(
-    `must know: what a node must know to choose its partners.${detail < 3 ? '' : ' busiest node: its exchanges per round.'}`,
-  );
+  if (!graphs.every(hasRumors))
+    texts.push(
+      `must know: what a node must know to choose its partners.${detail < 3 ? '' : ' busiest node: its exchanges per round.'}`,
+    );
   if (series.length > 0) {
     texts.push(
       'Over several graphs, the speed-up is the geometric mean; min and max are the lowest and highest speed-up on one graph. Intervals and p-values need at least 5 graphs. They apply to further graphs if these graphs are a random sample.',

@@ -1,0 +1,23 @@
+// Who should tell a rumor: the node that knows it, the node that asks for it, or both?
+import { readFile } from 'node:fs/promises';
+import { readGraph, simulate } from 'gossip';
+
+const graph = await readGraph(await readFile('examples/gnutella.yaml'), 'gnutella.yaml');
+console.log('protocol   half of the nodes  99 %  all nodes  messages per node');
+for (const protocol of ['push', 'pull', 'push-pull']) {
+  const { rows } = await simulate(graph, {
+    ...{ protocol, start: 'source', redraw: 'run', schedule: 'shuffled', seed: 1 },
+  });
+  const mean = (column: string) =>
+    rows.reduce((sum, row) => sum + Number(row[column]), 0) / rows.length;
+  const rounds = [mean('t50'), mean('t99'), mean('num_rounds')].map((round) => round.toFixed(1));
+  // An exchange of the default protocol always has two messages, and no column for them.
+  const sent = rows.map(({ messages, exchanges }) => Number(messages ?? 2 * exchanges));
+  const all = sent.reduce((sum, one) => sum + one, 0);
+  const messages = (all / rows.length / rows[0].nodes).toFixed(1);
+  console.log(
+    protocol.padEnd(9),
+    rounds[0].padStart(18),
+    ...[rounds[1].padStart(5), rounds[2].padStart(10), messages.padStart(18)],
+  );
+}
