@@ -6,7 +6,7 @@
 import { globSync } from 'node:fs';
 import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
-import { join, relative } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Metafile, type Plugin } from 'esbuild';
 import { build as buildPage, type Rolldown } from 'vite';
@@ -36,7 +36,7 @@ const OPENED = [
 ];
 
 /** The page, and then what an exported one is made of: the first empties their folder. */
-const PAGES = ['src/web/vite.config.ts', 'src/web/offline/vite.config.ts'];
+const PAGES = ['web', 'web/offline', 'web/playground'].map((page) => `src/${page}/vite.config.ts`);
 
 /**
  * Node's own modules are asked for as CommonJS asks for them. An `import` reads all their exports, also those that load
@@ -102,7 +102,12 @@ await writeFile(`${BUNDLE}/LICENSES`, await licenses(modules));
 /** The modules that a page is made of. */
 function modulesOf(built: Rolldown.RolldownOutput | Rolldown.RolldownOutput[]): string[] {
   const files = [built].flat().flatMap(({ output }) => output);
-  const modules = files.flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
+  const modules = files.flatMap((file) =>
+    file.type === 'chunk'
+      ? file.moduleIds
+      : // Fonts, which are named relative to the page.
+        file.originalFileNames.map((name) => resolve('src/web', name)),
+  );
   return modules.map((module) => relative('.', module));
 }
 

@@ -100,13 +100,13 @@ test('behind a proxy: accepts the public name and local names', () => {
   }
 });
 
-/** Returns the decisions about starting and canceling with this token. */
+/** Returns the decision about starting, canceling and previews with this token. */
 function starting(settings: Partial<AccessSettings>, shown: string | null): string {
   const headers = { host: '127.0.0.1:8080', 'gossip-token': shown ?? undefined };
-  const [start, cancel] = ['StartSimulations', 'CancelSimulation'].map((method) =>
-    judged(settings, headers, `/gossip.v1.SimulationService/${method}`),
+  const [start, ...others] = ['StartSimulations', 'CancelSimulation', 'PreviewGraph'].map(
+    (method) => judged(settings, headers, `/gossip.v1.SimulationService/${method}`),
   );
-  assert.is(start, cancel);
+  for (const other of others) assert.is(other, start);
   return start;
 }
 

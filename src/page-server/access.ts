@@ -21,8 +21,9 @@ export interface Access extends GateRules {
 }
 
 const START = '/gossip.v1.SimulationService/StartSimulations';
-/** The methods that change something. */
-const STARTING = [START, '/gossip.v1.SimulationService/CancelSimulation'];
+const PREVIEW = '/gossip.v1.SimulationService/PreviewGraph';
+/** The methods that change something, or read the files of a caller. */
+const STARTING = [START, PREVIEW, '/gossip.v1.SimulationService/CancelSimulation'];
 /** Maximum size of a request that starts simulations, in bytes. It contains the user's files. */
 export const LARGEST_START = 64 * 2 ** 20;
 
@@ -55,7 +56,7 @@ export function createAccess(settings: AccessSettings): Access {
         message: `starting and canceling need the token of this server: send it in the header ${TOKEN_HEADER}`,
       };
     },
-    methods: { [START]: 'large message' },
+    methods: { [START]: 'large message', [PREVIEW]: 'large message' },
     largest: LARGEST_START,
   };
 }

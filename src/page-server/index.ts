@@ -1,2 +1,2 @@
-export { offlineFolder, pageFolder } from './page-folder.ts';
+export { offlineFolder, pageFolder, playgroundFolder } from './page-folder.ts';
 export { serveSimulations } from './server.ts';

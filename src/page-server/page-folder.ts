@@ -25,6 +25,15 @@ export function offlineFolder(notice: (text: string) => void): Promise<URL> {
   return folderWith('offline.js', 'src/web/offline/vite.config.ts', notice);
 }
 
+/**
+ * Returns the same folder with the parts of the playground: playground.js, playground.css and playground.licenses.md.
+ *
+ * @throws GossipError if they cannot be built
+ */
+export function playgroundFolder(notice: (text: string) => void): Promise<URL> {
+  return folderWith('playground.js', 'src/web/playground/vite.config.ts', notice);
+}
+
 /** Returns the folder, and builds it with the configuration `sources` if `file` is missing. */
 async function folderWith(
   file: string,

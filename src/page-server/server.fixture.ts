@@ -25,6 +25,7 @@ export function withServer(
         results,
         environment: {},
         strategies: [],
+        protocols: [],
         hosts: [],
         identity: { token: '' },
         notice: (text) => lines.push({ message: text, fields: {} }),

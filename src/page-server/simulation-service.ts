@@ -16,11 +16,11 @@ export function simulationService(
   options: Pick<ConnectRouterOptions, 'interceptors' | 'shutdownSignal'>,
 ): void {
   router.service(SimulationService, handlers, options);
-  const { startSimulations } = handlers;
-  if (startSimulations === undefined) return;
-  // The second registration replaces the first one of this method.
-  router.rpc(SimulationService.method.startSimulations, startSimulations, {
-    ...options,
-    readMaxBytes: LARGEST_START,
-  });
+  const { startSimulations, previewGraph } = handlers;
+  const large = { ...options, readMaxBytes: LARGEST_START };
+  // The second registration of a method replaces the first one.
+  if (startSimulations !== undefined)
+    router.rpc(SimulationService.method.startSimulations, startSimulations, large);
+  if (previewGraph !== undefined)
+    router.rpc(SimulationService.method.previewGraph, previewGraph, large);
 }

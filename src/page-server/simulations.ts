@@ -1,6 +1,7 @@
 import { JobState } from '../gen/gossip/v1/simulation_pb.ts';
 import type { Identity } from '../host-client/index.ts';
 import { VERSION } from '../program/index.ts';
+import { openProtocols } from '../protocols/files/index.ts';
 import { runHandlers } from '../replay/index.ts';
 import type { Storage } from '../storage/index.ts';
 import { openStrategies } from '../strategies/index.ts';
@@ -33,7 +34,7 @@ export interface Simulations {
  * Creates all handlers of SimulationService.
  *
  * @param signal stops threads
- * @throws GossipError if a folder of strategies cannot be read
+ * @throws GossipError if a folder with custom code cannot be read
  */
 export function openSimulations(
   options: SimulationsOptions,
@@ -41,7 +42,7 @@ export function openSimulations(
   signal: AbortSignal,
 ): Simulations {
   const { storage, limits, hosts: addresses, identity, notice } = options;
-  const strategies = openStrategies(options.strategies);
+  const strategies = openStrategies(options.strategies, openProtocols(options.protocols));
   const graphOf = (folder: string, graph: string) => reading.graphOf(folder, graph);
   const jobs = createJobs({ ...options, graphOf });
   const { graphs, ended } = jobs;
@@ -63,6 +64,7 @@ export function openSimulations(
       ...reading.handlers,
       ...runHandlers({ open: reading.openRun }),
       ...starting(jobs),
+      previewGraph: async (request) => reading.preview(await jobs.read(request)),
       ...hosts({ addresses, identity, signal }),
     },
     jobStates() {

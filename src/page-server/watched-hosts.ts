@@ -75,7 +75,7 @@ function followAll(
       isDrawing: false,
     };
   }
-  let early = new Map<string, WatchResponse[]>();
+  const early = new Map<string, WatchResponse[]>();
 
   /** Returns the latest epoch. Ignores unreachable hosts, since all hosts may have been restarted. */
   function newestEpoch(): bigint {
@@ -125,7 +125,9 @@ function followAll(
       of.joiner = createRoundJoiner(nodeCount);
       tell(of.drawn);
       const waiting = [...early.values()].flat();
-      early = new Map();
+      // The next simulation may have begun while this graph was drawn.
+      const isLater = ({ epoch }: WatchResponse) => epoch > of.epoch;
+      for (const [address, rounds] of early) early.set(address, rounds.filter(isLater));
       for (const round of waiting) if (round.epoch === of.epoch) join(round);
     } catch (error) {
       of.incomplete =

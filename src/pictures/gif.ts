@@ -1,3 +1,4 @@
+/// <reference path="./gifenc.d.ts" />
 import { setImmediate } from 'node:timers/promises';
 import gifenc from 'gifenc';
 import { COMMUNITY_COLORS, type Color, communityColors, RING, valueColor } from './colors.ts';

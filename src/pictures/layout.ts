@@ -1,9 +1,6 @@
-import forceAtlas2Module from 'graphology-layout-forceatlas2';
+/// <reference path="./forceatlas2.d.ts" />
+import iterate from 'graphology-layout-forceatlas2/iterate.js';
 import type { Graph } from '../graph/index.ts';
-import { toGraphology } from '../graph/measures/index.ts';
-
-// The types declare a default export, but this is a CommonJS module, and Node returns the module itself.
-const forceAtlas2 = forceAtlas2Module as unknown as typeof forceAtlas2Module.default;
 
 /** Coordinates of the nodes in arbitrary units; x grows to the right, y downwards. */
 export interface Layout {
@@ -22,37 +19,95 @@ const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
  * spiral, or in one spiral per community. Edges within a community attract more, which separates the communities.
  */
 export function layOut(graph: Graph, communities: ArrayLike<number> | null): Layout {
-  const { nodeCount } = graph;
+  const settling = settle(graph, communities);
+  while (settling.step());
+  const { x, y } = settling.layout();
+  // Pictures are wider than high.
+  return isHigh({ x, y }) ? { x: y, y: x } : { x, y };
+}
+
+/** A layout in progress. */
+export interface Settling {
+  /** Computes one iteration. Returns false after the last one. */
+  step(): boolean;
+  /** Returns the current positions. */
+  layout(): Layout;
+}
+
+/** Numbers per node and per edge in the arrays of `iterate`. */
+const [PER_NODE, PER_EDGE] = [10, 3];
+
+/**
+ * Begins the layout that layOut computes.
+ *
+ * @param isAiry whether communities get more space, for pictures that are large enough to name nodes
+ */
+export function settle(
+  graph: Graph,
+  communities: ArrayLike<number> | null,
+  isAiry = false,
+): Settling {
+  const { nodeCount, edgeCount, offsets, neighbors } = graph;
   const of = (node: number) => communities?.[node] ?? 0;
   const start = startOf(nodeCount, of);
-  const network = toGraphology(graph);
-  for (let node = 0; node < nodeCount; node++) {
-    network.mergeNodeAttributes(node, { x: start.x[node], y: start.y[node] });
-  }
   // Larger graphs have more edges between communities.
-  const pull = communities === null ? 1 : Math.min(20, Math.max(3, Math.sqrt(nodeCount) / 1.6));
-  const places = forceAtlas2(network, {
-    iterations: iterationsOf(nodeCount),
-    settings: {
-      ...forceAtlas2.inferSettings(nodeCount),
-      gravity: 1,
-      strongGravityMode: false,
-      barnesHutOptimize: nodeCount > FEW_NODES,
-      barnesHutTheta: 1,
+  const usual = Math.min(20, Math.max(3, Math.sqrt(nodeCount) / 1.6));
+  const pull = communities === null ? 1 : isAiry ? 1.5 : usual;
+  // By node: x, y, two forces, their previous values, mass, convergence, size, whether it is fixed.
+  const nodes = new Float32Array(PER_NODE * nodeCount);
+  for (let node = 0; node < nodeCount; node++) {
+    nodes.set([start.x[node], start.y[node], 0, 0, 0, 0, 1, 1, 1, 0], PER_NODE * node);
+  }
+  // By edge: the places of its ends in `nodes`, and its weight.
+  const edges = new Float32Array(PER_EDGE * edgeCount);
+  let at = 0;
+  for (let node = 0; node < nodeCount; node++) {
+    for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
+      const other = neighbors[slot];
+      if (other <= node) continue;
+      const weight = of(node) === of(other) ? pull : 1;
+      nodes[PER_NODE * node + 6] += weight;
+      nodes[PER_NODE * other + 6] += weight;
+      edges.set([PER_NODE * node, PER_NODE * other, weight], at);
+      at += PER_EDGE;
+    }
+  }
+  const settings = {
+    linLogMode: false,
+    outboundAttractionDistribution: isAiry,
+    adjustSizes: false,
+    edgeWeightInfluence: 1,
+    scalingRatio: 10,
+    strongGravityMode: isAiry,
+    gravity: isAiry ? 0.05 : 1,
+    slowDown: 1 + Math.log(nodeCount),
+    barnesHutOptimize: nodeCount > (isAiry ? FEW_NODES / 2 : FEW_NODES),
+    barnesHutTheta: 1,
+  };
+  let left = iterationsOf(nodeCount);
+  return {
+    step() {
+      iterate(settings, nodes, edges);
+      left--;
+      return left > 0;
     },
-    getEdgeWeight: (_edge, _attributes, source, target) =>
-      of(Number(source)) === of(Number(target)) ? pull : 1,
-  });
-  const x = Float64Array.from({ length: nodeCount }, (_, node) => places[node].x);
-  const y = Float64Array.from({ length: nodeCount }, (_, node) => places[node].y);
-  // Pictures are wider than high.
-  return extent(y) > extent(x) ? { x: y, y: x } : { x, y };
+    layout() {
+      const x = Float64Array.from({ length: nodeCount }, (_, node) => nodes[PER_NODE * node]);
+      const y = Float64Array.from({ length: nodeCount }, (_, node) => nodes[PER_NODE * node + 1]);
+      return { x, y };
+    },
+  };
 }
 
 /** Returns the number of iterations. It is lower for large graphs, so that 10,000 nodes take a few seconds. */
 function iterationsOf(nodeCount: number): number {
   if (nodeCount <= 300) return 300;
   return Math.round(Math.min(100, Math.max(20, 500_000 / nodeCount)));
+}
+
+/** Returns whether a layout is higher than wide. */
+export function isHigh({ x, y }: Layout): boolean {
+  return extent(y) > extent(x);
 }
 
 /** Returns the minimum and the maximum of the coordinates. */

@@ -2,10 +2,14 @@ import { createGrpcWebTransport } from '@connectrpc/connect-web';
 import { render } from 'preact';
 import { App } from './app.tsx';
 import { createSimulationClient } from './calls/client.ts';
+import { setLayoutWorker } from './graph/layout/start-worker.ts';
 import { showStoredTheme } from './theme.ts';
 import './shell/shell.css';
 
 showStoredTheme();
+setLayoutWorker(
+  () => new Worker(new URL('./graph/layout/layout.worker.ts', import.meta.url), { type: 'module' }),
+);
 const client = createSimulationClient(
   createGrpcWebTransport({ baseUrl: new URL('.', location.href).href }),
 );

@@ -34,6 +34,8 @@ export default defineConfig({
     outDir: 'dist',
     emptyOutDir: true,
     target: 'es2022',
+    // These browsers support light-dark(), which must not be transpiled: charts read its colors.
+    cssTarget: ['chrome123', 'firefox120', 'safari17.5'],
     // The Content-Security-Policy allows assets only as files.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },

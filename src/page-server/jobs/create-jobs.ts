@@ -9,6 +9,7 @@ import type { JobMessage, Jobs, JobsOptions } from './jobs.ts';
 import { refuseBeyond } from './limits.ts';
 import type { PreparedSimulation } from './prepare.ts';
 import { createPreparing } from './preparing.ts';
+import { readGraph } from './read-graph.ts';
 import { refusal } from './refusal.ts';
 import { storedGraphs } from './stored-graphs.ts';
 
@@ -57,7 +58,7 @@ export function createJobs(options: JobsOptions): Jobs {
   function add(prepared: PreparedSimulation): Job {
     const nodes = Math.max(...prepared.graphs.map(({ source }) => source.graph.nodeCount));
     const isLarge = nodes * prepared.maxRounds * BYTES_A_VALUE > LARGEST_HISTORY;
-    const { results, environment, strategies } = options;
+    const { results, environment, strategies, protocols } = options;
     const job = createJob(
       prepared,
       {
@@ -65,6 +66,7 @@ export function createJobs(options: JobsOptions): Jobs {
         // A copy, since Deno cannot send process.env to a thread.
         environment: { ...environment },
         strategies,
+        protocols,
         jobs: threads,
         history: isLarge ? 'none' : null,
         timestamp: timestamp(new Date()),
@@ -117,6 +119,7 @@ export function createJobs(options: JobsOptions): Jobs {
         examples,
         graphs: await storedGraphs(stored, options.graphOf),
         strategies: options.strategies,
+        protocols: options.protocols,
         jobs: threads,
       });
       if ('problems' in prepared) throw refusal(prepared.problems);
@@ -128,6 +131,10 @@ export function createJobs(options: JobsOptions): Jobs {
       const started = simulations.map((simulation) => same(simulation) ?? add(simulation));
       proceed();
       return { jobs: started.map((job) => job.message(before(job))), warnings: [...warnings] };
+    },
+    async read(request) {
+      refuseStopped();
+      return readGraph(request, preparing, limits);
     },
     async *watch(signal) {
       signal.addEventListener('abort', bell.ring);

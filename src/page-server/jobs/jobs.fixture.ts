@@ -38,6 +38,7 @@ export function openJobs(
     results,
     environment: process.env,
     strategies: [],
+    protocols: [],
     limits: { nodes: 0, runs: 0, atOnce: 1, waiting: 0 },
     graphOf: () => Promise.reject(new ConnectError('there is none', Code.NotFound)),
     notice: (text) => notices.push(text),

@@ -26,6 +26,8 @@ export interface JobsOptions {
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** Folders with custom strategies. */
   readonly strategies: readonly string[];
+  /** Folders with custom protocols. */
+  readonly protocols: readonly string[];
   readonly limits: Limits;
   /** Returns a graph of a stored simulation. Throws ConnectError or GossipError `input` if it does not exist. */
   readonly graphOf: (folder: string, graph: string) => Promise<GraphSource>;
@@ -39,6 +41,12 @@ export interface StartRequest {
   readonly examples: readonly string[];
   readonly graphs: readonly Pick<GetGraphRequest, 'folder' | 'graph'>[];
   readonly onlyCheck: boolean;
+}
+
+/** The fields of a PreviewGraphRequest. */
+export interface ReadRequest extends Pick<StartRequest, 'files' | 'examples'> {
+  /** The name of the graph in these files. */
+  readonly graph: string;
 }
 
 export type JobMessage = MessageInitShape<typeof JobSchema>;
@@ -59,6 +67,8 @@ export interface Jobs {
    * during shutdown
    */
   start(request: StartRequest): Promise<{ jobs: JobMessage[]; warnings: string[] }>;
+  /** Reads or generates a graph as `start` does, with the same errors. */
+  read(request: ReadRequest): Promise<GraphSource>;
   /** Yields all jobs, now and after each change, until the signal aborts or the jobs are stopped. */
   watch(signal: AbortSignal): AsyncIterable<{ jobs: JobMessage[] }>;
   /** Yields the progress of a job until it ends or the signal aborts. Throws ConnectError NotFound. */

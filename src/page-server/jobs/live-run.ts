@@ -1,5 +1,5 @@
 import type { HistoryPart, Round } from '../../gen/gossip/v1/simulation_pb.ts';
-import { createHistoryEncoder, type EncodedRun } from '../../replay/index.ts';
+import { countBytes, createHistoryEncoder, type EncodedRun } from '../../replay/index.ts';
 
 /** A reader's position in the rounds of runs. */
 export interface Cursor {
@@ -96,6 +96,8 @@ function joined(parts: readonly HistoryPart[]): HistoryPart {
 }
 
 /** Estimates the size of a round in memory, in bytes. */
-function bytesOf({ changed, levels, steps, values }: Round): number {
-  return 200 + 8 * (changed.length + levels.length + values.length) + steps.length;
+function bytesOf({ changed, levels, steps, values, affected }: Round): number {
+  return (
+    200 + 8 * (changed.length + levels.length + values.length) + steps.length + countBytes(affected)
+  );
 }

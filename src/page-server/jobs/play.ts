@@ -1,6 +1,7 @@
 import { GossipError } from '../../errors/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { type HistoryKind, planOn, type SimulationSource } from '../../plan/index.ts';
+import { openProtocols } from '../../protocols/files/index.ts';
 import { createMeasurer, runSimulations } from '../../runner/index.ts';
 import { openStorageToWrite, type RunRow } from '../../storage/index.ts';
 import { openStrategies } from '../../strategies/index.ts';
@@ -12,6 +13,7 @@ export interface PlayRequest {
   readonly results: string;
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly strategies: readonly string[];
+  readonly protocols: readonly string[];
   readonly simulation: SimulationSource;
   readonly seed: number;
   readonly graphs: readonly GraphSource[];
@@ -67,7 +69,12 @@ async function playAll(
   const notice = (text: string) => post({ kind: 'notice', text });
   try {
     // Plans here, since the functions in a plan cannot be sent to a thread.
-    const plan = await planOn(simulation, graphs, openStrategies(request.strategies), seed);
+    const plan = await planOn(
+      simulation,
+      graphs,
+      openStrategies(request.strategies, openProtocols(request.protocols)),
+      seed,
+    );
     await runSimulations([plan], {
       storage: await openStorageToWrite(results, environment, { notice, signal }),
       measurer: createMeasurer({ jobs, exact: false, sample: null, signal, notice }),

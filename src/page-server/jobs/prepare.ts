@@ -9,6 +9,7 @@ import {
   type SimulationPlan,
   type SimulationSource,
 } from '../../plan/index.ts';
+import { openProtocols } from '../../protocols/files/index.ts';
 import { announceBetweenness, countRuns } from '../../runner/index.ts';
 import { openStrategies } from '../../strategies/index.ts';
 import { exampleFile } from './examples.ts';
@@ -23,6 +24,8 @@ export interface PrepareRequest {
   readonly graphs: readonly GraphSource[];
   /** Folders with custom strategies. */
   readonly strategies: readonly string[];
+  /** Folders with custom protocols. */
+  readonly protocols: readonly string[];
   /** Number of threads that compute betweenness. */
   readonly jobs: number;
 }
@@ -71,7 +74,7 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
     refuseDoubles(resources.graphs);
     if (simulations.length === 0)
       throw inputError('these files contain no Simulation, which defines what to run');
-    const strategies = openStrategies(request.strategies);
+    const strategies = openStrategies(request.strategies, openProtocols(request.protocols));
     const planning = await planResources({ resources, strategies });
     const problems = planning.problems.flatMap(({ error, simulation }) =>
       problemsOf(error, simulation?.place),

@@ -10,6 +10,7 @@ const request = (...files: PrepareRequest['files']): PrepareRequest => ({
   examples: [],
   graphs: [],
   strategies: [],
+  protocols: [],
   jobs: 1,
 });
 /** A file that takes about ten seconds to read, but little memory. */

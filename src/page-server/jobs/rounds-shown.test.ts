@@ -114,4 +114,18 @@ test('pauses while the server is busy, but always sends the last round of a run'
   assert.equal(told(), []);
 });
 
+test('shows one run at a time if several are played together', () => {
+  const { counters, watch, told, clock } = thread();
+  counters[FOLLOWERS] = 1;
+  const listeners = [1, 2].map((run) => watch(SETUP, place(run)));
+  for (let round = 0; round <= 2; round++) {
+    for (const onRound of listeners) {
+      onRound(round, new Float64Array(10).fill(round), round === 2);
+      clock.now += 100;
+      counters[UNTAKEN] = 0;
+    }
+  }
+  assert.equal(told(), ['run 1', 0, 1, 2, 'run 2', 2]);
+});
+
 test.run();

@@ -1,4 +1,4 @@
-import { beginningOf } from '../../host/index.ts';
+import { beginningOf, type FaultsConfiguration } from '../../host/index.ts';
 import type { OnRound, RunSetup } from '../../runner/index.ts';
 import type { RunPlace } from '../../storage/index.ts';
 
@@ -15,6 +15,7 @@ export type ShownNews =
       readonly aggregate: 'minimum' | 'maximum' | 'mean';
       readonly tolerance: number;
       readonly start: Float64Array;
+      readonly simulation?: FaultsConfiguration;
     }
   | { readonly kind: 'round'; readonly round: number; readonly values: Float64Array };
 
@@ -35,26 +36,32 @@ export function createRoundsShown(
 ): (setup: RunSetup, place: RunPlace) => OnRound {
   const pause = 1000 / RATE;
   let next = 0;
+  /** The run that is shown until it ends. Other lanes play their runs at the same time. */
+  let shown: RunPlace | null = null;
 
   function begin(setup: RunSetup, { folder, graph, execution, run }: RunPlace): void {
-    const { aggregate, tolerance } = setup.host;
+    const { aggregate, tolerance, faults, seed, graphWords } = setup.host;
     const start = beginningOf(setup.host, run).values;
     const place = { folder, graph, execution, run };
-    post({ kind: 'run', place, aggregate, tolerance, start }, [start.buffer as ArrayBuffer]);
+    const simulation = { faults, seed, graphWords, graph: { nodeCount: start.length } };
+    post({ kind: 'run', place, aggregate, tolerance, start, simulation }, [
+      start.buffer as ArrayBuffer,
+    ]);
   }
 
   return (setup, place) => {
-    let isShown = false;
     return (round, values, over) => {
       if (Atomics.load(counters, FOLLOWERS) === 0) {
-        isShown = false;
+        shown = null;
         return;
       }
+      const isShown = shown === place;
+      if (!isShown && shown !== null) return;
       const time = now();
       const isLast = over && isShown;
       if (!isLast && (time < next || Atomics.load(counters, UNTAKEN) >= MOST_UNTAKEN)) return;
       if (!isShown) begin(setup, place);
-      isShown = true;
+      shown = over ? null : place;
       // The last round of a run can exceed the rate. The next pause compensates for it.
       next = Math.max(time, next) + pause;
       Atomics.add(counters, UNTAKEN, 1);

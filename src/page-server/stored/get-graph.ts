@@ -4,12 +4,14 @@ import type {
   GetGraphResponseSchema,
   GetMeasureRequest,
   GetMeasureResponseSchema,
+  GraphPictureSchema,
 } from '../../gen/gossip/v1/simulation_pb.ts';
 import { degreeOf, type Graph } from '../../graph/index.ts';
 import { sampleOf } from '../../plan/index.ts';
 import type { StoredSimulation } from '../../results/index.ts';
 import { type FindSimulation, shown } from './find.ts';
 import type { GraphAnalyzer } from './graph-analyzer.ts';
+import { wellFormed } from './messages.ts';
 import { invalid } from './refusals.ts';
 import { type GraphOf, namesOf, type StoredGraph } from './stored-graphs.ts';
 
@@ -22,21 +24,33 @@ export function getGraph(find: FindSimulation, graphOf: GraphOf, analyzer: Graph
   ): Promise<MessageInitShape<typeof GetGraphResponseSchema>> => {
     const simulation = await find(request.folder);
     const stored = await graphOf(simulation, request.graph);
+    if (request.withoutLayout) {
+      const names = namesOf(stored);
+      return { graph: { name: request.graph, names, ...edgesOf(stored.source.graph) } };
+    }
     const graph = measuredOf(stored);
-    const [communities, { x, y }] = await Promise.all([
-      analyzer.communities(graph, seedOf(simulation)),
-      analyzer.layout(graph),
-    ]);
-    return {
-      graph: {
-        name: request.graph,
-        names: namesOf(stored),
-        ...edgesOf(stored.source.graph),
-        x: Array.from(x),
-        y: Array.from(y),
-        communities: Array.from(communities),
-      },
-    };
+    return { graph: await pictureOf(stored, graph, seedOf(simulation), analyzer) };
+  };
+}
+
+/** Returns a graph with positions, and with the communities for a seed. */
+export async function pictureOf(
+  stored: Pick<StoredGraph, 'source'>,
+  graph: ReturnType<typeof measuredOf>,
+  seed: number,
+  analyzer: GraphAnalyzer,
+): Promise<MessageInitShape<typeof GraphPictureSchema>> {
+  const [communities, { x, y }] = await Promise.all([
+    analyzer.communities(graph, seed),
+    analyzer.layout(graph),
+  ]);
+  return {
+    name: wellFormed(stored.source.name),
+    names: namesOf(stored),
+    ...edgesOf(stored.source.graph),
+    x: Array.from(x),
+    y: Array.from(y),
+    communities: Array.from(communities),
   };
 }
 
@@ -45,14 +59,19 @@ export function getMeasure(find: FindSimulation, graphOf: GraphOf, analyzer: Gra
   return async (
     request: GetMeasureRequest,
   ): Promise<MessageInitShape<typeof GetMeasureResponseSchema>> => {
-    const score = SCORES.find((name) => name === request.measure);
-    if (score === undefined && request.measure !== 'degree') {
+    const { measure } = request;
+    const score = SCORES.find((name) => name === measure);
+    if (score === undefined && measure !== 'degree' && measure !== 'community') {
       throw invalid(
-        `measure: ${shown(request.measure)} is unknown. Use degree, ${SCORES.join(', ')}`,
+        `measure: ${shown(measure)} is unknown. Use degree, community, ${SCORES.join(', ')}`,
       );
     }
     const simulation = await find(request.folder);
     const stored = await graphOf(simulation, request.graph);
+    if (measure === 'community') {
+      const communities = await analyzer.communities(measuredOf(stored), seedOf(simulation));
+      return { values: Array.from(communities) };
+    }
     if (score === undefined) return { values: degreesOf(stored.source.graph) };
     const sample = simulation.manifest && sampleOf(simulation.manifest);
     const scores = await analyzer.scores(measuredOf(stored), score, seedOf(simulation), sample);

@@ -1,6 +1,6 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import pMap from 'p-map';
-import { type SummarizedRun, summarize } from '../../compare/index.ts';
+import { type SummarizedRun, summarize, summarizedRun } from '../../compare/index.ts';
 import type {
   ExecutionSchema,
   GetSimulationRequest,
@@ -12,6 +12,7 @@ import type { StoredSimulation } from '../../results/index.ts';
 import { manifestKey, type PartialRunRow, type Storage } from '../../storage/index.ts';
 import { parametersOf, parametersOfRun } from './executions.ts';
 import type { FindSimulation } from './find.ts';
+import { firstCurve } from './first-curve.ts';
 import { simulationMessage, summaryMessage, uint32, wellFormed } from './messages.ts';
 import { type RowsOf, stateOf } from './rows.ts';
 import { createRunCells } from './run-cells.ts';
@@ -60,6 +61,7 @@ export function getSimulation(
       executions: [...executions.values()].sort((a, b) => a.execution! - b.execution!),
       summaries,
       columns: [...columns],
+      curve: await firstCurve(storage, simulation),
     };
   }
 
@@ -116,12 +118,12 @@ interface Group {
 async function* groupsOf(rows: ReturnType<RowsOf>): AsyncGenerator<Group> {
   let group: Group | null = null;
   for await (const row of rows) {
-    const { graph, execution, num_rounds, converged, t99, max_load } = row;
+    const { graph, execution } = row;
     if (group === null || group.first.graph !== graph || group.first.execution !== execution) {
       if (group !== null) yield group;
       group = { first: row, runs: [] };
     }
-    group.runs.push({ num_rounds, converged, t99, max_load });
+    group.runs.push(summarizedRun(row));
   }
   if (group !== null) yield group;
 }

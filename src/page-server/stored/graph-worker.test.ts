@@ -20,7 +20,7 @@ test('threads return the same results as the main thread', async () => {
     const named = work(wanted, 1, { ...ring(31), labels });
     const done = await doGraphWork(work(wanted));
     assert.equal(await threads(named), done);
-    if (wanted !== 'layout') assert.equal(await workOn(named), done);
+    assert.equal(await workOn(named), done);
   }
 });
 

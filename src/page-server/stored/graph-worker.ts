@@ -4,17 +4,14 @@ import { workInThread } from '../../program/thread-work.ts';
 import type { GraphWork, GraphWorkDone } from './graph-work.ts';
 import { tooLarge } from './refusals.ts';
 
-/** Computations that are slow for small graphs too. */
-const LONG: readonly GraphWork['wanted'][] = ['layout', 'measures'];
-
 /** Runs a computation on a graph in another thread, so that the server stays responsive. */
 export type WorkOnGraph = (work: GraphWork) => Promise<GraphWorkDone>;
 
 /**
- * The number of threads, the length of their queue, and the size (nodes and edge ends) up to which measuring a graph is
- * faster than starting a thread.
+ * The number of threads, the length of their queue, and the size (nodes and edge ends) up to which drawing and measuring
+ * a graph is faster than starting a thread.
  */
-const LIMITS = { atOnce: 2, waiting: 32, small: 1000 };
+const LIMITS = { atOnce: 2, waiting: 32, small: 1200 };
 
 /**
  * Creates the worker. It starts a thread for each computation except the smallest, two at a time; `signal` stops them.
@@ -23,13 +20,13 @@ const LIMITS = { atOnce: 2, waiting: 32, small: 1000 };
 export function createGraphWorker(signal: AbortSignal, limits = LIMITS): WorkOnGraph {
   const inTurn = pLimit(limits.atOnce);
   return async (work) => {
-    if (inTurn.activeCount + inTurn.pendingCount >= limits.atOnce + limits.waiting) {
-      throw tooLarge('too many graphs are being measured; try again in a minute');
-    }
-    const { graph, wanted } = work;
-    if (!LONG.includes(wanted) && graph.nodeCount + graph.neighbors.length <= limits.small) {
+    const { graph } = work;
+    if (graph.nodeCount + graph.neighbors.length <= limits.small) {
       const { doGraphWork } = await import('./graph-work.ts');
       return doGraphWork({ ...work, graph: { ...graph, labels: null } });
+    }
+    if (inTurn.activeCount + inTurn.pendingCount >= limits.atOnce + limits.waiting) {
+      throw tooLarge('too many graphs are being measured; try again in a minute');
     }
     return inTurn(() =>
       workInThread<GraphWorkDone>(

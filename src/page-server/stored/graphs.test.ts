@@ -86,11 +86,15 @@ test('returns measures in full precision', () =>
     assert.equal((await valuesOf('degree')).slice(0, 4), [16, 9, 10, 6]);
     assert.equal(await valuesOf('betweenness'), [...(await betweenness(graph)).scores]);
     assert.equal(await valuesOf('eigenvector'), [...eigenvector(graph).scores!]);
+    const { graph: drawn } = await client.getGraph(request);
+    assert.equal(await valuesOf('community'), drawn!.communities);
+    const { graph: bare } = await client.getGraph({ ...request, withoutLayout: true });
+    assert.equal(bare, { ...drawn!, x: [], y: [], communities: [] });
     const hubs = await valuesOf('hubScore');
     assert.ok(Math.abs(hubs.reduce((sum, value) => sum + value, 0) - 1) < 1e-9);
     for (const measure of ['', 'constructor', '<b>', 'degree ']) {
       const call = client.getMeasure({ ...request, measure });
-      assert.match(await refused(call, Code.InvalidArgument), /Use degree, betweenness/);
+      assert.match(await refused(call, Code.InvalidArgument), /Use degree, community, betweenness/);
     }
   }));
 

@@ -1,5 +1,9 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { ServiceImpl } from '@connectrpc/connect';
-import type { SimulationService } from '../../gen/gossip/v1/simulation_pb.ts';
+import type {
+  PreviewGraphResponseSchema,
+  SimulationService,
+} from '../../gen/gossip/v1/simulation_pb.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import type { OpenRun } from '../../replay/index.ts';
 import type { Storage } from '../../storage/index.ts';
@@ -8,12 +12,13 @@ import { compareSimulations, createEnterContestants } from './compare.ts';
 import { createFindSimulation } from './find.ts';
 import { getGraph, getMeasure } from './get-graph.ts';
 import { getSimulation } from './get-simulation.ts';
+import { measureGraph } from './graph/measure-graph.ts';
+import { createPreviewGraph } from './graph/preview-graph.ts';
 import { createGraphAnalyzer } from './graph-analyzer.ts';
 import { createGraphWorker } from './graph-worker.ts';
 import { listRuns } from './list-runs.ts';
 import { listSimulations } from './list-simulations.ts';
 import { listStrategies } from './list-strategies.ts';
-import { measureGraph } from './measure-graph.ts';
 import { createOpenRun } from './open-run.ts';
 import { createPrepareRuns } from './prepared-runs.ts';
 import { readOnly } from './read-only.ts';
@@ -56,6 +61,8 @@ export interface Reading {
     | 'listStrategies'
   >;
   readonly openRun: OpenRun;
+  /** Draws and measures a graph that is not stored, for PreviewGraph. */
+  preview(source: GraphSource): Promise<MessageInitShape<typeof PreviewGraphResponseSchema>>;
   /** Returns the graph of a stored simulation, for new simulations. Throws the errors of getGraph. */
   graphOf(folder: string, graph: string): Promise<GraphSource>;
 }
@@ -85,6 +92,7 @@ export function openReading(options: ReadingOptions): Reading {
       listStrategies: listStrategies(strategies, notice),
     },
     openRun: createOpenRun(storage, find, graphOf, createPrepareRuns(strategies, analyzer)),
+    preview: createPreviewGraph(analyzer),
     graphOf: async (folder, graph) => (await graphOf(await find(folder), graph)).source,
   };
 }

@@ -67,6 +67,19 @@ export function runMessage(row: PartialRunRow): MessageInitShape<typeof RunSchem
     t90: count(row.t90),
     t99: count(row.t99),
     maxLoad: row.max_load ?? undefined,
+    messages: row.messages === undefined ? undefined : BigInt(row.messages),
+    residue: row.residue,
+    traffic: row.traffic,
+    tLast: count(row.t_last ?? null),
+    time50: row.time50 ?? undefined,
+    time90: row.time90 ?? undefined,
+    time99: row.time99 ?? undefined,
+    time100: row.time100 ?? undefined,
+    lost: row.lost === undefined ? undefined : BigInt(row.lost),
+    reached: row.reached,
+    sumUp: row.sum_up,
+    sumDown: row.sum_down,
+    sumMissing: row.sum_missing,
   };
 }
 
@@ -76,18 +89,25 @@ export function summaryMessage(
   execution: number,
   summary: RunsSummary,
 ): MessageInitShape<typeof SummarySchema> {
-  const { interval } = summary;
+  const { interval, rumor } = summary;
   return {
     graph: wellFormed(graph),
     execution: uint32(execution),
     runs: summary.runs,
     converged: summary.converged,
     mean: summary.meanRounds ?? undefined,
-    interval: interval === null ? undefined : { low: interval.low, high: interval.high },
+    interval: intervalMessage(interval),
     median: summary.medianRounds ?? undefined,
     t99: summary.t99 ?? undefined,
     maxLoad: summary.maxLoad ?? undefined,
+    messages: summary.messages ?? undefined,
+    rumor: rumor && { ...rumor, interval: intervalMessage(rumor.interval) },
+    time: summary.time ?? undefined,
   };
+}
+
+function intervalMessage(interval: RunsSummary['interval']) {
+  return interval === null ? undefined : { low: interval.low, high: interval.high };
 }
 
 /** Replaces lone surrogates, which UTF-8 messages cannot contain. */

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { GossipError } from '../../errors/index.ts';
-import { planOfManifest, sampleOf } from '../../plan/index.ts';
+import { customCodeOf, missingCodeOf, planOfManifest, sampleOf } from '../../plan/index.ts';
 import { createCache } from '../../program/cache.ts';
 import type { StoredSimulation } from '../../results/index.ts';
 import { type RunSetup, setupOf } from '../../runner/index.ts';
@@ -42,30 +42,36 @@ export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyze
     const { folder, manifest } = simulation;
     const key = JSON.stringify([folder, manifest!.id, graph.sha256, execution]);
     return known.get(key, async () => {
-      const missing = strategyProblem(simulation, strategies);
+      const missing = codeProblem(simulation, strategies);
       if (missing !== null) return { problem: missing };
       try {
         return await prepare(simulation, graph, execution);
       } catch (error) {
         if (!(error instanceof GossipError) || error.code !== 'input') throw error;
         // Callers must not learn paths of this server.
-        const file = strategies.fileOf(manifest!.spec.algorithm);
-        return { problem: error.message.replaceAll(file, basename(file)) };
+        const files = customCodeOf(manifest!).map(({ kind, name }) =>
+          (kind === 'strategy' ? strategies : strategies.protocols).fileOf(name),
+        );
+        const hide = (text: string, file: string) => text.replaceAll(file, basename(file));
+        return { problem: files.reduce(hide, error.message) };
       }
     });
   };
 }
 
-/** Returns why the strategy of a simulation is not available; null if it is. Never searches for its file. */
-function strategyProblem(
+/** Returns why the code of a simulation is not available; null if it is. Never searches for its files. */
+function codeProblem(
   { manifest, algorithm }: StoredSimulation,
   strategies: Strategies,
 ): string | null {
-  if (strategies.names().includes(algorithm)) return null;
-  const { strategy } = manifest!;
-  return strategy === null
-    ? `this version of gossip has no algorithm ${algorithm}`
-    : `${algorithm} is a custom strategy that this server does not have (load it with --strategies; SHA-256 ${strategy.sha256})`;
+  const missing = missingCodeOf(manifest!, strategies);
+  if (missing !== null) {
+    const { kind, name, flag, sha256 } = missing;
+    return `${name} is a custom ${kind} that this server does not have (load it with ${flag}; SHA-256 ${sha256})`;
+  }
+  return strategies.names().includes(algorithm)
+    ? null
+    : `this version of gossip has no algorithm ${algorithm}`;
 }
 
 function sizeOf(prepared: Prepared): number {

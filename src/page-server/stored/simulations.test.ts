@@ -16,6 +16,7 @@ function told(row: ReportRow, graph: string, execution: number) {
   const { interval } = row;
   return {
     ...{ graph, execution, runs: row.runs, converged: row.converged },
+    messages: row.messages ?? undefined,
     mean: row.meanRounds ?? undefined,
     interval: interval === null ? undefined : { low: interval.low, high: interval.high },
     median: row.medianRounds ?? undefined,

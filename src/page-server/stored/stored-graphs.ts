@@ -65,7 +65,8 @@ export function createGraphOf(storage: Storage, known: ReadonlyMap<string, Graph
   };
 }
 
-function storedGraph(source: GraphSource, sha256: string): StoredGraph {
+/** Returns a graph with its hashes. Throws ConnectError if it is too large for the page. */
+export function storedGraph(source: GraphSource, sha256: string): StoredGraph {
   const { nodeCount, edgeCount } = source.graph;
   refuseSize(source.name, nodeCount, edgeCount);
   return { source, sha256, words: wordsOfHash(contentHash(source.graph)) };
@@ -79,7 +80,7 @@ function refuseSize(name: string, nodes: number, edges: number): void {
 }
 
 /** Returns the names of a graph's nodes, in order. */
-export function namesOf({ source: { graph } }: StoredGraph): string[] {
+export function namesOf({ source: { graph } }: Pick<StoredGraph, 'source'>): string[] {
   const { labels, numbers, nodeCount } = graph;
   return Array.from({ length: nodeCount }, (_, node) =>
     labels === null ? `${numbers?.[node] ?? node}` : labels[node].toWellFormed(),

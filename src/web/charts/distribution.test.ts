@@ -54,6 +54,7 @@ test('draws a dot with a tooltip for each run', () => {
   assert.ok(Math.abs((x[3] - x[0]) / (x[5] - x[4]) - 3 / 7) < 1e-3);
   assert.is(dots[5].attributes.fill, 'var(--ground)');
   assert.is(dots[3].attributes['data-run'], 5);
+  assert.equal([dots[3].attributes['data-row'], dots[4].attributes['data-row']], [0, 1]);
 });
 
 test('draws quartiles, and the mean if it is known', () => {

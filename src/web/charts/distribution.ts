@@ -69,25 +69,31 @@ export function distributionPicture(settings: DistributionPicture): Picture {
     ]),
     line([SIDE, bottom], [width - SIDE, bottom], palette.quiet),
     label('rounds', [width / 2, bottom + 34], palette.text, { anchor: 'middle' }),
-    ...rows.flatMap((row, index) => rowOf(row, heaps[index], TOP + index * ROW)),
+    ...rows.flatMap((row, index) => rowOf(row, heaps[index], index)),
     ...keys.map((key, index) => label(key, [SIDE, bottom + 56 + 16 * index], palette.quiet)),
   ];
   return { width, height: bottom + 52 + 16 * keys.length, title, shapes };
 
-  function rowOf(row: DistributionRow, { dots, each }: Dots, top: number): Shape[] {
+  function rowOf(row: DistributionRow, { dots, each }: Dots, index: number): Shape[] {
+    const top = TOP + index * ROW;
     const ground = top + LABEL + STACK;
     const share = each === 1 ? '' : ` (one dot: up to ${each} runs)`;
     const letters = Math.floor((width - 2 * SIDE) / LETTER) - share.length;
     const name = `${shorten(row.label, letters)}${share}`;
     return [
       label(name, [SIDE, top + 13], palette.text, { size: 13 }),
-      ...dots.map((dot) => dotOf(row, dot, ground - RADIUS - dot.level * apart)),
+      ...dots.map((dot) => dotOf(row, index, dot, ground - RADIUS - dot.level * apart)),
       ...boxOf(row, ground + BOX / 2 + 3),
       ...meanOf(row, ground + BOX + MEAN),
     ];
   }
 
-  function dotOf(row: DistributionRow, { at, across, converged, runs }: Dot, y: number): Shape {
+  function dotOf(
+    row: DistributionRow,
+    index: number,
+    { at, across, converged, runs }: Dot,
+    y: number,
+  ): Shape {
     const isMarked = runs.some((index) => row.runs[index] === marked);
     const stroke = isMarked ? palette.text : row.color;
     return {
@@ -99,7 +105,7 @@ export function distributionPicture(settings: DistributionPicture): Picture {
         fill: converged ? row.color : palette.ground,
         stroke,
         'stroke-width': isMarked ? 2 : 1.5,
-        ...(runs.length === 1 ? { 'data-run': row.runs[runs[0]] } : {}),
+        ...(runs.length === 1 ? { 'data-run': row.runs[runs[0]], 'data-row': index } : {}),
       },
       text: dotText(row, runs),
     };

@@ -17,8 +17,8 @@ export interface DistributionProps {
   rows: readonly DistributionRow[];
   /** The number of the run to highlight. */
   marked?: number | null;
-  /** Called when the user clicks a run's dot. The view must offer the same by keyboard. */
-  onPick?: (run: number) => void;
+  /** Called when the user clicks a run's dot, with the index of its row. The view must offer the same by keyboard. */
+  onPick?: (run: number, row: number) => void;
   /** The name of downloaded files, without extension. The default is the title. */
   fileName?: string;
 }
@@ -42,8 +42,8 @@ export function Distribution({ title, rows, marked = null, onPick, fileName }: D
     width: Math.max(200, width),
   });
   const picked = ({ target }: MouseEvent) => {
-    const run = target instanceof Element ? target.getAttribute('data-run') : null;
-    if (run !== null) onPick?.(Number(run));
+    const { run, row } = target instanceof SVGElement ? target.dataset : {};
+    if (run !== undefined) onPick?.(Number(run), Number(row));
   };
   return (
     <ChartFrame

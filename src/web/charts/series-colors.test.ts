@@ -5,9 +5,10 @@ import * as assert from 'uvu/assert';
 /** The minimum contrast for graphics in WCAG 2.2 (1.4.11). */
 const LEAST_CONTRAST = 3;
 
+const css = readFileSync(new URL('../tokens.css', import.meta.url), 'utf8');
+
 /** Returns the light and the dark color of each variable with this prefix. */
-function pairsOf(file: string, name: string): [string, string][] {
-  const css = readFileSync(new URL(file, import.meta.url), 'utf8');
+function pairsOf(name: string): [string, string][] {
   const found = css.matchAll(
     new RegExp(`--${name}[^:]*: light-dark\\((#[0-9a-f]{6}), (#[0-9a-f]{6})\\)`, 'g'),
   );
@@ -24,8 +25,8 @@ function luminance(color: string): number {
 }
 
 test('line colors have enough contrast in both themes', () => {
-  const series = pairsOf('./charts.css', 'series-');
-  const [ground] = pairsOf('../style.css', 'ground');
+  const series = pairsOf('series-');
+  const [ground] = pairsOf('ground');
   assert.is(series.length, 8);
   for (const pair of series) {
     for (const theme of [0, 1]) {

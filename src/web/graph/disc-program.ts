@@ -1,17 +1,17 @@
 import type Sigma from 'sigma';
 import { NodeProgram, type NodeProgramType, type ProgramInfo } from 'sigma/rendering';
 import type { NodeDisplayData, RenderParams } from 'sigma/types';
-import { communityColors, type RING } from '../../pictures/colors.ts';
-import { type Paint, SHADE_COLORS } from './paint.ts';
+import type { Color } from '../../pictures/colors.ts';
+import { hasNode } from '../../replay/index.ts';
+import type { NodeColors } from './node-colors.ts';
+import { JUST_NOW, type Paint } from './paint.ts';
 
 /** The appearance of a graph's nodes. Changed fields take effect when the nodes are drawn again. */
 export interface DiscLook {
   paint: Paint;
-  /** The community of each node; null: communities are hidden. */
-  communities: ArrayLike<number> | null;
-  /** The color of rings, and the color around nodes without a ring. Components are 0..255. */
-  ring: typeof RING;
-  ground: typeof RING;
+  colors: NodeColors;
+  /** The color around nodes. Components are 0..255. */
+  ground: Color;
 }
 
 /** A WebGL program for nodes, and a function that redraws only them. */
@@ -26,52 +26,68 @@ export interface DiscData {
   readonly node: number;
 }
 
-const UNIFORMS = ['u_matrix', 'u_pixels', 'u_ring', 'u_ground'] as const;
-/** Byte offsets of a node's colors, after x, y and the size. */
+const UNIFORMS = ['u_matrix', 'u_pixels', 'u_news', 'u_edge', 'u_ground'] as const;
+/** Byte offset of a node's color and look, after x, y and the size. */
 const FILL = 12;
-const RIM = 16;
+/** How a node is drawn, in the last byte of its color. */
+const LOOK = { outlined: 0, hollow: 84, solid: 168, haloed: 252 };
+/** Its shape, in the two lowest bits of that byte. */
+const SHAPE = { square: 1, cross: 2 };
 
-// Radii as multiples of the node's radius: ring 1.35 (gap without a ring 1.12), outline of the community 1.7.
+// Radii as multiples of the node's radius: a gap to the edges up to 1.14, and a halo up to 1.8.
 const VERTEX_SHADER = /* glsl */ `
 attribute vec4 a_fill;
-attribute vec4 a_rim;
 attribute vec2 a_position;
 attribute float a_size;
 uniform mat3 u_matrix;
 uniform float u_pixels;
 varying vec4 v_fill;
-varying vec4 v_rim;
 varying float v_end;
 varying float v_pixel;
+varying float v_shape;
 void main() {
+  v_shape = mod(floor(a_fill.a * 255.0 + 0.5), 4.0);
   float radius = a_size * u_pixels;
-  v_end = a_rim.a > 0.5 ? 1.7 : a_fill.a > 0.5 ? 1.35 : 1.12;
+  v_end = a_fill.a > 0.9 ? 1.8 : 1.14;
   gl_Position = vec4((u_matrix * vec3(a_position, 1)).xy, 0, 1);
   gl_PointSize = 2.0 * (radius * v_end + 1.0);
   v_pixel = 1.0 / radius;
   v_fill = a_fill;
-  v_rim = a_rim;
 }`;
 
 const FRAGMENT_SHADER = /* glsl */ `
 precision highp float;
-uniform vec3 u_ring;
+uniform vec3 u_news;
+uniform vec3 u_edge;
 uniform vec3 u_ground;
 varying vec4 v_fill;
-varying vec4 v_rim;
 varying float v_end;
 varying float v_pixel;
+varying float v_shape;
 void main(void) {
-  float away = 2.0 * (v_end + v_pixel) * length(gl_PointCoord - 0.5);
-  float ringEnd = v_fill.a > 0.5 ? 1.35 : 1.12;
+  vec2 at = 2.0 * (v_end + v_pixel) * abs(gl_PointCoord - 0.5);
+  float away = abs(v_shape - 1.0) < 0.5 ? 1.08 * max(at.x, at.y) : length(at);
   // Borders are antialiased over the width of a pixel.
   float soft = 0.7 * v_pixel;
-  vec3 around = v_fill.a > 0.5 ? u_ring : u_ground;
-  vec3 color = mix(v_fill.rgb, around, smoothstep(1.0 - soft, 1.0 + soft, away));
-  if (v_rim.a > 0.5) {
-    color = mix(color, v_rim.rgb, smoothstep(ringEnd - soft, ringEnd + soft, away));
+  vec3 color = v_fill.rgb;
+  if (v_shape > 1.5) {
+    float beside = smoothstep(0.2 - soft, 0.2 + soft, 0.707 * abs(at.x - at.y));
+    color = mix(v_fill.a < 0.5 ? u_edge : color, u_ground, beside);
+  } else if (v_fill.a < 0.5 && v_pixel < 0.3) {
+    // Where there is room, nodes with other values have an outline.
+    float inner = 1.0 - max(1.6 * v_pixel, 0.12);
+    vec3 inside = v_fill.a > 0.2 ? u_ground : color;
+    vec3 outline = v_fill.a > 0.2 ? u_edge : mix(color, u_edge, 0.6);
+    color = mix(inside, outline, smoothstep(inner - soft, inner + soft, away));
   }
-  gl_FragColor = vec4(color, 1.0) * (1.0 - smoothstep(v_end - soft, v_end + soft, away));
+  color = mix(color, u_ground, smoothstep(1.0 - soft, 1.0 + soft, away));
+  float alpha = 1.0 - smoothstep(1.14 - soft, 1.14 + soft, away);
+  if (v_fill.a > 0.9) {
+    float halo = 0.45 * (1.0 - smoothstep(1.2, 1.8, away));
+    color = mix(color, u_news, 1.0 - alpha);
+    alpha = max(alpha, halo);
+  }
+  gl_FragColor = vec4(color, 1.0) * alpha;
 }`;
 
 /** Creates a node program for sigma. The data of each node must contain its number as `node`, in ascending order. */
@@ -101,7 +117,6 @@ export function createDiscProgram(look: DiscLook): DiscProgram {
           { name: 'a_position', size: 2, type: FLOAT },
           { name: 'a_size', size: 1, type: FLOAT },
           { name: 'a_fill', ...color },
-          { name: 'a_rim', ...color },
         ],
       };
     }
@@ -118,32 +133,41 @@ export function createDiscProgram(look: DiscLook): DiscProgram {
       this.array[start + 1] = data.y;
       this.array[start + 2] = data.size;
       this.#fill(node, 4 * start);
-      this.#rim(node, 4 * start);
     }
 
     /** Writes bytes instead of floats: some colors would be a NaN, whose bits may change. */
     #fill(node: number, start: number) {
-      const { shades, ringed } = look.paint;
+      const { paint, colors } = look;
       const bytes = this.#bytes;
-      const shade = 3 * shades[node];
-      bytes[start + FILL] = SHADE_COLORS[shade];
-      bytes[start + FILL + 1] = SHADE_COLORS[shade + 1];
-      bytes[start + FILL + 2] = SHADE_COLORS[shade + 2];
-      bytes[start + FILL + 3] = 255 * ringed[node];
-    }
-
-    #rim(node: number, start: number) {
-      const { communities } = look;
-      if (communities !== null) {
-        this.#bytes.set(communityColors(communities[node]).outline, start + RIM);
+      const held = paint.held[node];
+      if (held > 0 || paint.isRumor) {
+        const color = held === JUST_NOW ? colors.news : held > 0 ? colors.heard : colors.unheard;
+        bytes[start + FILL] = color[0];
+        bytes[start + FILL + 1] = color[1];
+        bytes[start + FILL + 2] = color[2];
+      } else {
+        const shade = 3 * paint.shades[node];
+        bytes[start + FILL] = colors.shades[shade];
+        bytes[start + FILL + 1] = colors.shades[shade + 1];
+        bytes[start + FILL + 2] = colors.shades[shade + 2];
       }
-      this.#bytes[start + RIM + 3] = communities === null ? 0 : 255;
+      bytes[start + FILL + 3] =
+        held === JUST_NOW
+          ? LOOK.haloed
+          : held > 0
+            ? LOOK.solid
+            : paint.isRumor
+              ? LOOK.hollow
+              : LOOK.outlined;
+      if (hasNode(paint.affected?.down, node)) bytes[start + FILL + 3] += SHAPE.cross;
+      else if (hasNode(paint.affected?.cutOff, node)) bytes[start + FILL + 3] += SHAPE.square;
     }
 
     setUniforms(params: RenderParams, { gl, uniformLocations: at }: ProgramInfo) {
       gl.uniform1f(at.u_pixels, params.pixelRatio / params.sizeRatio);
       gl.uniformMatrix3fv(at.u_matrix, false, params.matrix);
-      gl.uniform3fv(at.u_ring, shares(look.ring));
+      gl.uniform3fv(at.u_news, shares(look.colors.news));
+      gl.uniform3fv(at.u_edge, shares(look.colors.edge));
       gl.uniform3fv(at.u_ground, shares(look.ground));
     }
 

@@ -1,14 +1,15 @@
 import Sigma from 'sigma';
 import type { Coordinates } from 'sigma/types';
 import type { GraphPicture } from '../../gen/gossip/v1/simulation_pb.ts';
-import { RING } from '../../pictures/colors.ts';
+import { boundsOf } from './bounds.ts';
 import { createDiscProgram, type DiscLook, NoDiscs } from './disc-program.ts';
-import { drawMarks, type Marks } from './overlay.ts';
+import { createDrawings, type Places } from './drawings.ts';
+import type { Marks } from './overlay.ts';
 import type { Paint } from './paint.ts';
 import { nodeAt } from './pointing.ts';
 import { radiiOf } from './radii.ts';
 import { sigmaGraph } from './sigma-graph.ts';
-import { FEW_NODES, sigmaSettings, themeSettings } from './sigma-settings.ts';
+import { sigmaSettings, themeSettings } from './sigma-settings.ts';
 import { themeNow } from './theme.ts';
 
 /** A graph drawn with WebGL. */
@@ -19,8 +20,10 @@ export interface DrawnGraph {
   mark(marks: Partial<Marks>): void;
   /** Sets the measure that determines the areas of nodes; null: all have the same size. */
   size(measure: ArrayLike<number> | null): void;
-  /** Shows or hides communities. */
-  showCommunities(shown: boolean): void;
+  /** Shows the areas of communities, given by node; null: none. */
+  showCommunities(communities: ArrayLike<number> | null): void;
+  /** Moves all nodes, while a layout settles. */
+  place(places: Places): void;
   /** Applies the current theme of the page. */
   retheme(): void;
   /** Adapts to a new size of the element. */
@@ -32,13 +35,18 @@ export interface DrawnGraph {
   end(): void;
 }
 
-/** Callbacks of a drawn graph. */
-export interface DrawnGraphEvents {
+/** Callbacks and space of a drawn graph. */
+export interface DrawnGraphOptions {
+  /** Height of the space for texts above the graph, in pixels. */
+  readonly headroom: number;
   /** Called when a node is clicked, or with null for the background. */
   readonly picked: (node: number | null) => void;
   /** Returns the label of a hovered or highlighted node. */
   readonly textOf: (node: number) => string;
 }
+
+/** Up to this number of nodes, the whole graph can be read. */
+const FEW_NODES = 400;
 
 /**
  * Draws a graph into an element that has a size.
@@ -49,44 +57,30 @@ export function drawGraph(
   element: HTMLElement,
   picture: GraphPicture,
   paint: Paint,
-  { picked, textOf }: DrawnGraphEvents,
+  { picked, textOf, headroom }: DrawnGraphOptions,
 ): DrawnGraph {
   let theme = themeNow();
-  const look: DiscLook = { paint, communities: null, ring: RING, ground: theme.ground };
+  const look: DiscLook = { paint, colors: theme.nodes, ground: theme.ground };
   const discs = createDiscProgram(look);
-  const marks: Marks = { selected: null, exchange: null, hovered: null };
+  const marks: Marks = { selected: null, exchange: null, hovered: null, flight: null };
+  let places: Places = { x: picture.x, y: picture.y };
   let radii = radiiOf(picture.x.length, null, areaOf(element));
   const graph = sigmaGraph(picture, radii);
   const renderer = new Sigma(graph, element, {
-    ...sigmaSettings(picture.x.length, picture.sources.length),
+    ...sigmaSettings(picture.sources.length),
     ...themeSettings(picture.sources.length, theme),
     nodeProgramClasses: { disc: discs.programClass },
     nodeHoverProgramClasses: { disc: NoDiscs },
   });
-  const overlay = renderer.createCanvas('marks', { afterLayer: 'hoverNodes' });
-  const context = overlay.getContext('2d')!;
-  const drawOverlay = () => {
-    const isEmpty = marks.selected === null && marks.exchange === null && marks.hovered === null;
-    overlay.classList.toggle('empty', isEmpty);
-    if (!isEmpty) drawMarks(context, renderer, marks, theme, textOf);
-  };
-  const fitOverlay = () => {
-    const { width, height } = renderer.getDimensions();
-    overlay.width = width * devicePixelRatio;
-    overlay.height = height * devicePixelRatio;
-    Object.assign(overlay.style, { width: `${width}px`, height: `${height}px` });
-  };
-  fitOverlay();
-  renderer.on('resize', fitOverlay);
-  const rendered = () => {
-    renderer
-      .getCanvases()
-      .labels.classList.toggle('empty', renderer.getNodeDisplayedLabels().size === 0);
-    drawOverlay();
-  };
+  const fit = () => renderer.setCustomBBox(boxBelow(places, element, headroom));
+  if (headroom > 0) {
+    fit();
+    renderer.refresh();
+  }
+  const drawings = createDrawings(renderer, picture, { look, marks, theme: () => theme, textOf });
   // Sigma has already rendered once.
-  rendered();
-  renderer.on('afterRender', rendered);
+  drawings.draw();
+  renderer.on('afterRender', drawings.draw);
 
   let waiting = 0;
   let repaint = false;
@@ -98,17 +92,18 @@ export function drawGraph(
     waiting ||= requestAnimationFrame(() => {
       waiting = 0;
       if (repaint) discs.repaint();
-      if (remark) drawOverlay();
+      if (repaint) drawings.repaint();
+      if (remark) drawings.drawMarks();
       repaint = remark = false;
     });
   };
 
-  // Sigma's y axis points up.
-  const places = { x: picture.x, y: picture.y.map((y) => -y) };
   const nodeUnder = (point: Coordinates) => {
     const perPixel = 1 / renderer.getGraphToViewportRatio();
     const reaches = radii.map((radius) => Math.max(7, 1.35 * renderer.scaleSize(radius)));
-    return nodeAt(renderer.viewportToGraph(point), places, reaches, perPixel);
+    // Sigma's y axis points up.
+    const { x, y } = renderer.viewportToGraph(point);
+    return nodeAt({ x, y: -y }, places, reaches, perPixel);
   };
   const hover = (hovered: number | null) => {
     if (hovered === marks.hovered) return;
@@ -150,27 +145,29 @@ export function drawGraph(
       measure = next;
       resizeNodes();
     },
-    showCommunities(shown) {
-      const communities = shown ? picture.communities : null;
-      if (communities === look.communities) return;
-      look.communities = communities;
-      renderer.refresh({
-        partialGraph: { nodes: graph.nodes() },
-        skipIndexation: true,
-        schedule: true,
-      });
+    showCommunities: drawings.showCommunities,
+    place(next) {
+      places = next;
+      drawings.place(next);
+      if (headroom > 0) fit();
+      graph.updateEachNodeAttributes(
+        (_, data) => ({ ...data, x: next.x[data.node], y: -next.y[data.node] }),
+        { attributes: ['x', 'y'] },
+      );
     },
     retheme() {
       const now = themeNow();
       if (JSON.stringify(now) === JSON.stringify(theme)) return;
       theme = now;
       look.ground = theme.ground;
+      look.colors = theme.nodes;
       renderer.setSettings(themeSettings(picture.sources.length, theme));
     },
     resize() {
       const { width, height } = renderer.getDimensions();
       if (element.offsetWidth === width && element.offsetHeight === height) return;
       renderer.resize();
+      if (headroom > 0) fit();
       resizeNodes();
     },
     camera: renderer.getCamera(),
@@ -192,4 +189,22 @@ export function drawGraph(
 
 function areaOf(element: HTMLElement): number {
   return Math.max(1, element.clientWidth * element.clientHeight);
+}
+
+/** Height of the legend below a graph with texts above it, in pixels. */
+const FOOTROOM = 30;
+
+/** Returns the section of the graph that is fitted into the element: all nodes, and space above them. */
+function boxBelow({ x, y }: Places, { clientHeight }: HTMLElement, headroom: number) {
+  const [left, right] = boundsOf(x);
+  const [top, bottom] = boundsOf(y);
+  const above = Math.min(0.3, headroom / Math.max(1, clientHeight));
+  const below = FOOTROOM / Math.max(1, clientHeight);
+  const perShare = (bottom - top) / Math.max(0.2, 1 - above - below);
+  const box: { x: [number, number]; y: [number, number] } = {
+    x: [left, right],
+    // Sigma's y axis points up.
+    y: [-bottom - below * perShare, -top + above * perShare],
+  };
+  return box;
 }

@@ -2,6 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { svgFile } from '../charts/svg.ts';
 import { type GraphMoment, graphPicture } from './graph-picture.ts';
+import { valueShades } from './node-colors.ts';
 import { paintOf } from './paint.ts';
 
 const MOMENT: GraphMoment = {
@@ -12,31 +13,45 @@ const MOMENT: GraphMoment = {
     targets: [1, 2],
     x: [0, 10, 20],
     y: [0, 5, 0],
-    communities: [0, 0, 1],
   },
   paint: paintOf([2, 7, 2], { low: 2, high: 7 }, 2),
   scale: { low: 2, high: 7 },
   final: 2,
   isMean: false,
   sizes: null,
-  communities: false,
+  communities: null,
   exchange: null,
   title: 'three, <script>',
   caption: 'round 1 of 4: 2 of 3 nodes hold 2',
   palette: { ground: 'rgb(255, 255, 255)', text: '#000', quiet: '#555', line: '#ccc' },
+  colors: {
+    heard: [140, 29, 91],
+    news: [217, 116, 0],
+    unheard: [183, 174, 188],
+    edge: [143, 133, 149],
+    shades: valueShades(false),
+  },
 };
 
 const svgOf = (moment: GraphMoment) => svgFile(graphPicture(moment), moment.palette.ground);
 const count = (text: string, part: string) => text.split(part).length - 1;
 
-test('colors nodes by value, and adds rings to nodes with the final value', () => {
+test('colors nodes by value, and marks nodes with the final value', () => {
   const svg = svgOf(MOMENT);
-  // Two circles per node, and the ring in the legend.
-  assert.is(count(svg, '<circle'), 7);
-  assert.is(count(svg, 'r="12.15" fill="#f4511e"'), 2);
-  assert.is(count(svg, 'r="9" fill="#440154"'), 2);
-  assert.is(count(svg, 'r="9" fill="#fde725"'), 1);
+  // Two circles per node, and two in the legend.
+  assert.is(count(svg, '<circle'), 8);
+  assert.is(count(svg, 'r="14" fill="#8c1d5b"'), 2);
+  assert.is(count(svg, 'r="14" fill="#4a8ea3"'), 1);
   assert.match(svg, 'holds the final value, 2');
+});
+
+test('nodes either heard a rumor, also just now, or not yet', () => {
+  const paint = { ...MOMENT.paint, held: Uint8Array.of(1, 0, 2), isRumor: true };
+  const svg = svgOf({ ...MOMENT, paint });
+  for (const fill of ['#8c1d5b', '#b7aebc', '#d97400']) {
+    assert.is(count(svg, `r="14" fill="${fill}"`), 1);
+  }
+  assert.match(svg, 'not yet');
 });
 
 test('escapes names', () => {
@@ -53,9 +68,9 @@ test('draws the highlighted exchange above the edges', () => {
 });
 
 test('outlines communities in different colors', () => {
-  const svg = svgOf({ ...MOMENT, communities: true });
-  assert.is(count(svg, 'r="15.3" fill="#4477aa"'), 2);
-  assert.is(count(svg, 'r="15.3" fill="#ee6677"'), 1);
+  const svg = svgOf({ ...MOMENT, communities: [0, 0, 1] });
+  assert.is(count(svg, 'r="21" fill="#4477aa"'), 2);
+  assert.is(count(svg, 'r="21" fill="#ee6677"'), 1);
   assert.match(svg, 'outlines: 2 communities');
 });
 
@@ -71,7 +86,6 @@ test('draws a graph with one node', () => {
     targets: [],
     x: [3],
     y: [4],
-    communities: [0],
   };
   const svg = svgOf({ ...MOMENT, graph, paint: paintOf([2], MOMENT.scale, 2) });
   assert.not.match(svg, 'NaN');

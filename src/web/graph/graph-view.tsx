@@ -2,9 +2,11 @@ import './graph.css';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { GraphPicture } from '../../gen/gossip/v1/simulation_pb.ts';
 import { useTheme } from '../charts/colors.ts';
-import { moveCamera } from './camera-keys.ts';
-import type { CameraLink } from './camera-link.ts';
+import { moveCamera } from './camera/camera-keys.ts';
+import type { CameraLink } from './camera/camera-link.ts';
+import type { Places } from './drawings.ts';
 import type { DrawnGraph } from './drawn-graph.ts';
+import type { Flight } from './flight.ts';
 import type { Paint } from './paint.ts';
 import { shortName } from './short-name.ts';
 
@@ -17,12 +19,18 @@ export interface GraphViewProps {
   readonly label: string;
   /** By node: a measure of at least 0 that determines the node's area; null: all nodes have the same size. */
   readonly sizes?: ArrayLike<number> | null;
-  /** Whether nodes are outlined in the color of their community. */
-  readonly communities?: boolean;
+  /** The positions of nodes while a layout settles; absent: those of the picture. */
+  readonly places?: Places | null;
+  /** By node: the community, whose area is colored; null: communities are hidden. */
+  readonly communities?: ArrayLike<number> | null;
   /** The selected node; null: none. */
   readonly selected?: number | null;
   /** The exchange to highlight, as an arrow from its initiator to its partner. */
   readonly exchange?: { readonly initiator: number; readonly partner: number } | null;
+  /** Height of the space for texts above the graph, in pixels. */
+  readonly headroom?: number;
+  /** The messages on their way; null: none. */
+  readonly flight?: Flight | null;
   /** Called when the user selects a node, or null to clear the selection. Absent: nodes cannot be selected. */
   readonly onSelect?: (node: number | null) => void;
   /** Returns the label of a hovered or highlighted node; absent: its name. */
@@ -35,8 +43,8 @@ export interface GraphViewProps {
 
 /** A drawn graph that can be moved and zoomed by mouse, touch and keyboard. */
 export function GraphView(props: GraphViewProps) {
-  const { picture, paint, label, sizes = null, communities = false, link } = props;
-  const { selected = null, exchange = null } = props;
+  const { picture, paint, label, sizes = null, communities = null, link } = props;
+  const { selected = null, exchange = null, flight = null, places = null } = props;
   const box = useRef<HTMLDivElement>(null);
   // The callbacks of the latest render, for the drawing's event handlers.
   const latest = useRef(props);
@@ -58,6 +66,7 @@ export function GraphView(props: GraphViewProps) {
         if (left) return;
         try {
           current = drawGraph(element, picture, latest.current.paint, {
+            headroom: latest.current.headroom ?? 0,
             picked: (node) => latest.current.onSelect?.(node),
             textOf: (node) =>
               latest.current.textOf?.(node) ?? shortName(picture.names[node] ?? `${node}`),
@@ -92,6 +101,10 @@ export function GraphView(props: GraphViewProps) {
     () => drawn?.mark({ selected, exchange }),
     [drawn, selected, exchange?.initiator, exchange?.partner, ...texts],
   );
+  useLayoutEffect(() => drawn?.mark({ flight }), [drawn, flight]);
+  useLayoutEffect(() => {
+    if (places !== null) drawn?.place(places);
+  }, [drawn, places]);
   const { lookAt = null } = props;
   useEffect(() => {
     if (lookAt !== null) drawn?.lookAt(lookAt.node);

@@ -1,38 +1,71 @@
-import { hex, RING, valueColor } from '../../pictures/colors.ts';
+import { hex } from '../../pictures/colors.ts';
 import { shortNumber } from '../../pictures/film.ts';
+import type { Affected } from '../../replay/index.ts';
+import { holdsText } from './holds-text.ts';
+import { valueShades } from './node-colors.ts';
 import type { Scale } from './paint.ts';
-import { ringText } from './ring-text.ts';
 
 export interface ValueLegendProps {
   readonly scale: Scale;
-  /** The final value, which nodes with a ring hold; null: no node has a ring. */
+  /** The final value; null: nodes with it have no color of their own. */
   readonly final: number | null;
-  /** Whether nodes with a ring are only within the tolerance of the final value. */
+  /** Whether marked nodes are only within the tolerance of the final value. */
   readonly isMean?: boolean;
-  /** The number of outlined communities; null: communities are hidden. */
+  /** Whether the values are a rumor, which nodes know or not. */
+  readonly isRumor?: boolean;
+  /** The number of communities with an area; null: they are hidden. */
   readonly communities?: number | null;
+  readonly affected?: Affected;
 }
 
-const STOPS = Array.from({ length: 9 }, (_, stop) => hex(valueColor(stop / 8))).join(', ');
-
-/** The legend of a drawn graph: colors, rings and outlines. */
-export function ValueLegend({
-  scale,
-  final,
-  isMean = false,
-  communities = null,
-}: ValueLegendProps) {
+/** The legend of a drawn graph: the colors of nodes and areas. */
+export function ValueLegend(props: ValueLegendProps) {
+  const { scale, final, isMean = false, isRumor = false, communities = null } = props;
   return (
     <p class="value-legend">
-      <span>value {shortNumber(scale.low)}</span>
-      <span class="bar" style={{ background: `linear-gradient(to right, ${STOPS})` }} />
-      <span>{shortNumber(scale.high)}</span>
-      {final !== null && (
+      {isRumor ? (
         <span>
-          <span class="ring" style={{ borderColor: hex(RING) }} /> {ringText(final, isMean)}
+          <span class="dot unheard" /> not yet
+        </span>
+      ) : (
+        <span>
+          {shortNumber(scale.low)} <span class="bar" style={{ background: gradient() }} />{' '}
+          {shortNumber(scale.high)}
         </span>
       )}
-      {communities !== null && <span>outlines: {communities} communities</span>}
+      {final !== null && (
+        <span>
+          <span class="dot heard" /> {isRumor ? 'heard it' : holdsText(final, isMean)}
+        </span>
+      )}
+      {final !== null && !isMean && (
+        <span>
+          <span class="dot news" /> just now
+        </span>
+      )}
+      {Boolean(props.affected?.down.length) && (
+        <span>
+          <span class="dot down" /> down
+        </span>
+      )}
+      {Boolean(props.affected?.cutOff.length) && (
+        <span>
+          <span class="dot cut-off" /> cut off
+        </span>
+      )}
+      {communities !== null && <span>areas: {communities} communities</span>}
     </p>
   );
+}
+
+function gradient(): string {
+  const stops = Array.from({ length: 9 }, (_, stop) => {
+    const [light, dark] = [false, true].map((isDark) => {
+      const at = 3 * Math.round((stop / 8) * 255);
+      const shades = valueShades(isDark);
+      return hex([shades[at], shades[at + 1], shades[at + 2]]);
+    });
+    return `light-dark(${light}, ${dark})`;
+  });
+  return `linear-gradient(to right, ${stops.join(', ')})`;
 }

@@ -1,5 +1,8 @@
 import type Sigma from 'sigma';
 import type { Coordinates } from 'sigma/types';
+import { drawFlight, type Flight } from './flight.ts';
+import { fontOf } from './names.ts';
+import type { NodeColors } from './node-colors.ts';
 import { rgb, type Theme } from './theme.ts';
 
 /** The highlights above the nodes of a drawn graph. */
@@ -7,21 +10,23 @@ export interface Marks {
   selected: number | null;
   exchange: { readonly initiator: number; readonly partner: number } | null;
   hovered: number | null;
+  flight: Flight | null;
 }
 
 /** Draws the highlights; `textOf` returns the label of a highlighted node. */
 export function drawMarks(
   context: CanvasRenderingContext2D,
   renderer: Sigma,
-  { selected, exchange, hovered }: Marks,
+  { selected, exchange, hovered, flight }: Marks,
   theme: Theme,
+  colors: NodeColors,
   textOf: (node: number) => string,
 ): void {
-  const { width, height } = renderer.getDimensions();
-  const ratio = context.canvas.width / Math.max(1, width);
-  context.setTransform(ratio, 0, 0, ratio, 0, 0);
-  context.clearRect(0, 0, width, height);
   const place = (node: number) => placeOf(renderer, node);
+  if (flight !== null) {
+    const size = Math.min(5, Math.max(1.5, 0.4 * renderer.scaleSize(usualSize(renderer))));
+    drawFlight(context, flight, colors, size, place);
+  }
   if (exchange !== null) {
     const [from, to] = [place(exchange.initiator), place(exchange.partner)];
     arrow(context, from, to, theme);
@@ -38,11 +43,18 @@ export function drawMarks(
   }
 }
 
+/** Returns the size of a node in the middle of the order, since sizes can differ by node. */
+function usualSize(renderer: Sigma): number {
+  const node = Math.floor(renderer.getGraph().order / 2);
+  return renderer.getNodeDisplayData(String(node))?.size ?? 1;
+}
+
 interface Disc extends Coordinates {
   readonly radius: number;
 }
 
-function placeOf(renderer: Sigma, node: number): Disc {
+/** Returns the position of a node and the radius of its marks, in pixels. */
+export function placeOf(renderer: Sigma, node: number): Disc {
   const data = renderer.getNodeDisplayData(String(node))!;
   return { ...renderer.framedGraphToViewport(data), radius: renderer.scaleSize(data.size) * 1.35 };
 }
@@ -103,7 +115,9 @@ function name(
   text: string,
   theme: Theme,
 ): void {
-  context.font = '600 13px system-ui, sans-serif';
+  context.font = `600 13px ${fontOf(context)}`;
+  context.textAlign = 'left';
+  context.textBaseline = 'alphabetic';
   const width = context.measureText(text).width + 10;
   // On the left if there is no space on the right.
   const room = context.canvas.clientWidth || Number.POSITIVE_INFINITY;

@@ -1,12 +1,19 @@
-import { valueColor } from '../../pictures/colors.ts';
+import type { Affected, HistoryDecoder } from '../../replay/index.ts';
 
 /** The colors of a graph's nodes. A new object is drawn, even if it has the same arrays as the previous one. */
 export interface Paint {
   /** By node: the position of its value on the scale, 0..255. */
   readonly shades: Uint8Array;
-  /** By node: 1 if it has a ring, since it holds the final value. */
-  readonly ringed: Uint8Array;
+  /** By node: 0, 1 if it holds the final value, or JUST_NOW if it does since the last round. */
+  readonly held: Uint8Array;
+  /** Whether the values are a rumor: nodes only know it or not, and have no scale. */
+  readonly isRumor?: boolean;
+  /** Nodes that are down are crosses, and those that are cut off are squares; absent: none. */
+  readonly affected?: Affected;
 }
+
+const HOLDS = 1;
+export const JUST_NOW = 2;
 
 /** The range of values of the color scale. */
 export interface Scale {
@@ -15,8 +22,8 @@ export interface Scale {
 }
 
 /**
- * Returns the colors for values by node. Nodes that hold `final` have a ring; null: none has. Reuses the arrays of
- * `out` if given.
+ * Returns the colors for values by node. Nodes that hold `final` are marked; null: none is. Reuses the arrays of `out`
+ * if given.
  */
 export function paintOf(
   values: ArrayLike<number>,
@@ -24,16 +31,16 @@ export function paintOf(
   final: number | null,
   out: Paint = createPaint(values.length),
 ): Paint {
-  const { shades, ringed } = out;
+  const { shades, held } = out;
   // Halved, so that the difference cannot overflow.
   const width = high / 2 - low / 2;
   const factor = width === 0 ? 0 : 255 / width;
   for (let node = 0; node < shades.length; node++) {
     const value = values[node];
     shades[node] = Math.min(255, Math.max(0, Math.round((value / 2 - low / 2) * factor)));
-    ringed[node] = value === final ? 1 : 0;
+    held[node] = value === final ? HOLDS : 0;
   }
-  return { shades, ringed };
+  return { shades, held };
 }
 
 /**
@@ -44,7 +51,7 @@ export function markHolding(
   values: Float64Array,
   final: number,
   holding: number | null,
-  ringed: Uint8Array,
+  held: Uint8Array,
 ): number {
   let most = 0;
   if (holding !== null && holding > 0) {
@@ -54,18 +61,31 @@ export function markHolding(
   let count = 0;
   for (let node = 0; node < values.length; node++) {
     const holds = holding === 0 ? false : Math.abs(values[node] - final) <= most;
-    ringed[node] = holds ? 1 : 0;
+    held[node] = holds ? 1 : 0;
     if (holds) count++;
   }
   return count;
 }
 
-/** Creates the colors for a number of nodes, all with the lowest value and without rings. */
+/** Creates the colors for a number of nodes, all with the lowest value and none marked. */
 export function createPaint(nodes: number): Paint {
-  return { shades: new Uint8Array(nodes), ringed: new Uint8Array(nodes) };
+  return { shades: new Uint8Array(nodes), held: new Uint8Array(nodes) };
 }
 
-/** The viridis colors of all shades: red, green and blue, one byte each. */
-export const SHADE_COLORS = Uint8Array.from({ length: 256 * 3 }, (_, at) => {
-  return valueColor(Math.floor(at / 3) / 255)[at % 3];
-});
+/**
+ * Marks the nodes that hold the final value and did not before a round. Marks none if the history lacks the round before,
+ * as live and long histories may: what is new since an earlier one is not "just now".
+ */
+export function markNews(
+  held: Paint['held'],
+  decoder: Pick<HistoryDecoder, 'rounds' | 'codes' | 'valueOf'>,
+  round: number,
+  final: number,
+): void {
+  if (round > 0 && !decoder.rounds.some((one) => one.round === round - 1)) return;
+  const before = round === 0 ? null : decoder.codes(round - 1);
+  for (let node = 0; node < held.length; node++) {
+    const heldBefore = before !== null && decoder.valueOf(before[node]) === final;
+    if (held[node] > 0 && !heldBefore) held[node] = JUST_NOW;
+  }
+}

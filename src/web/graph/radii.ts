@@ -7,7 +7,7 @@ export function radiiOf(
   measure: ArrayLike<number> | null,
   pixels: number,
 ): Float32Array {
-  const usual = Math.min(9, Math.max(1.5, Math.sqrt(pixels / Math.max(1, nodes)) * 0.13));
+  const usual = Math.min(14, Math.max(1.5, Math.sqrt(pixels / Math.max(1, nodes)) * 0.13));
   const radii = new Float32Array(nodes).fill(usual);
   if (measure === null) return radii;
   let greatest = 0;

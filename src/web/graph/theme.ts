@@ -1,5 +1,6 @@
 import type { Color } from '../../pictures/colors.ts';
 import { resolveColor } from '../charts/colors.ts';
+import { type NodeColors, valueShades } from './node-colors.ts';
 
 /** The page's colors that a drawn graph uses. */
 export interface Theme {
@@ -7,21 +8,33 @@ export interface Theme {
   readonly text: Color;
   readonly line: Color;
   readonly accent: Color;
+  readonly wrong: Color;
+  readonly nodes: NodeColors;
 }
 
-/** Returns the colors of the current theme. */
-export function themeNow(): Theme {
+/** Returns the colors of a theme; absent: of the current one. */
+export function themeNow(scheme?: 'light' | 'dark'): Theme {
+  const of = (name: string) => parts(resolveColor(`var(--${name})`, scheme));
+  const ground = of('ground');
   return {
-    ground: parts(resolveColor('var(--ground)')),
-    text: parts(resolveColor('var(--text)')),
-    line: parts(resolveColor('var(--quiet)')),
-    accent: parts(resolveColor('var(--accent)')),
+    ground,
+    text: of('text'),
+    line: of('quiet'),
+    accent: of('accent'),
+    wrong: of('wrong'),
+    nodes: {
+      heard: of('heard'),
+      news: of('news'),
+      unheard: of('unheard'),
+      edge: of('edge'),
+      shades: valueShades(ground[1] < 128),
+    },
   };
 }
 
-/** Formats a color for CSS. */
-export function rgb([red, green, blue]: Color): string {
-  return `rgb(${red}, ${green}, ${blue})`;
+/** Formats a color for CSS, with an opacity from 0 to 1. */
+export function rgb([red, green, blue]: Color, opacity = 1): string {
+  return `rgba(${red}, ${green}, ${blue}, ${opacity})`;
 }
 
 /** Parses a computed color, which is rgb(…) for all colors of the page. */

@@ -1,6 +1,13 @@
 import type { JsonValue } from '@bufbuild/protobuf';
 import type { DescribedSample } from '../../compare/message.ts';
-import type { Aggregate, MemoryKind, Schedule, Start } from '../../host/index.ts';
+import type {
+  Aggregate,
+  BehaviorOrigin,
+  MemoryKind,
+  Schedule,
+  Start,
+  Until,
+} from '../../host/index.ts';
 
 /**
  * The data of an exported page, as JSON: responses of SimulationService in the JSON format of protobuf, and the input
@@ -52,7 +59,15 @@ export interface ExportedPlay {
   readonly start: ExportedStart;
   readonly redraw: 'graph' | 'run';
   readonly tolerance: number;
+  /** The mean number of turns per round of each node; absent: all 1. */
+  readonly rates?: readonly number[];
+  /** What nodes do beyond the plain exchange, with built-in code; absent: nothing. */
+  readonly behavior?: BehaviorOrigin;
   readonly maxRounds: number;
+  /** FaultSettings as JSON, in which Infinity is a text; absent: none. */
+  readonly faults?: string;
+  /** When a run ends; absent: when all nodes that are up agree. */
+  readonly until?: Until;
 }
 
 /** The start values. If they are the numbers of the nodes, they are listed as values. */

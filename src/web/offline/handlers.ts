@@ -135,7 +135,9 @@ export function exportedHandlers(
     },
     getGraph: ({ folder, graph }) => ({ graph: pictures[playOn({ folder, graph }).on] }),
     getMeasure({ folder, graph, measure }) {
-      const { measures } = exported.graphs[playOn({ folder, graph }).on];
+      const { on } = playOn({ folder, graph });
+      if (measure === 'community') return { values: pictures[on].communities };
+      const { measures } = exported.graphs[on];
       const values = Object.hasOwn(measures, measure)
         ? measures[measure]
         : `measure: unknown measure ${measure}`;
@@ -163,6 +165,10 @@ function comparedRun(told: Run): Sample['runs'][number] {
     ...{ run, num_rounds: rounds, converged, value: value ?? null },
     ...{ exchanges: numberOf(exchanges), useful: numberOf(useful) },
     ...{ t50: t50 ?? null, t90: t90 ?? null, t99: t99 ?? null, max_load: maxLoad ?? null },
+    ...(told.messages !== undefined && { messages: Number(told.messages) }),
+    ...{ residue: told.residue, traffic: told.traffic, t_last: told.tLast },
+    time100: told.time100,
+    reached: told.reached,
   };
 }
 

@@ -1,6 +1,12 @@
 import type { Graph } from '../../graph/index.ts';
 import { graphFromEdges } from '../../graph/index.ts';
-import type { HostConfiguration, Start } from '../../host/index.ts';
+import type {
+  BehaviorOrigin,
+  BehaviorSettings,
+  HostConfiguration,
+  Start,
+} from '../../host/index.ts';
+import { BUILTIN_PROTOCOLS } from '../../protocols/index.ts';
 import type { ExportedPlay, ExportedStart } from './exported.ts';
 
 /** Returns the host configuration of exported runs, equal to that of the original runs. */
@@ -23,7 +29,31 @@ export function hostOf(
       play.start.kind === 'values'
         ? { kind: 'values', values: Float64Array.from(play.start.values) }
         : play.start,
+    ...(play.rates && { rates: Float64Array.from(play.rates) }),
+    ...(play.behavior && { behavior: behaviorOf(play.behavior) }),
+    ...(play.until && { until: play.until }),
+    ...(play.faults && {
+      faults: JSON.parse(play.faults, (_, value) => (value === ENDLESS ? Infinity : value)),
+    }),
   };
+}
+
+/** Infinity, which JSON cannot represent. */
+const ENDLESS = 'Infinity';
+
+/** Loads a behavior with a built-in protocol. */
+function behaviorOf(origin: BehaviorOrigin): BehaviorSettings {
+  const { fanOut, interest } = origin;
+  const name = origin.protocol.name as keyof typeof BUILTIN_PROTOCOLS;
+  return { origin, protocol: BUILTIN_PROTOCOLS[name], fanOut, interest, createLearner: null };
+}
+
+/** Returns why a page cannot play the runs of this configuration; null if it can. */
+export function playProblem({ behavior }: HostConfiguration): string | null {
+  if (behavior === undefined) return null;
+  const { protocol } = behavior.origin;
+  if (protocol.sha256 !== null) return `the protocol ${protocol.name} is not built in`;
+  return behavior.createLearner === null ? null : 'its algorithm learns from exchanges';
 }
 
 /** Returns the exported form of a host configuration, without its graph. The inverse of hostOf. */
@@ -37,6 +67,12 @@ export function playOf(
     ...{ seed, memory, priorPartnerFactor, aggregate, schedule, redraw, tolerance },
     weights: host.weights === null ? null : Array.from(host.weights),
     start: startOf(host.start, host.graph),
+    ...(host.rates && { rates: Array.from(host.rates) }),
+    ...(host.behavior && { behavior: host.behavior.origin }),
+    ...(host.until && { until: host.until }),
+    ...(host.faults && {
+      faults: JSON.stringify(host.faults, (_, value) => (value === Infinity ? ENDLESS : value)),
+    }),
   };
 }
 

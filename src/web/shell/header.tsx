@@ -1,6 +1,7 @@
 import { useConnection } from '../calls/connection.ts';
 import { useServer } from '../calls/server.ts';
 import { placeLink, type ViewName } from '../place.ts';
+import { Mark } from './mark.tsx';
 import { ThemeSwitch } from './theme-switch.tsx';
 
 /** The page's header: navigation, storage, theme and help. */
@@ -8,7 +9,7 @@ export function Header({ view, onHelp }: { view: ViewName; onHelp: () => void })
   const { state } = useConnection();
   const { value: server } = useServer();
   const links: (readonly [ViewName, string])[] = [
-    ['simulations', 'Simulations'],
+    ['simulations', 'Overview'],
     ['compare', 'Compare'],
   ];
   if (state !== 'none') links.push(['start', 'New simulation']);
@@ -16,7 +17,8 @@ export function Header({ view, onHelp }: { view: ViewName; onHelp: () => void })
   return (
     <header>
       <a class="brand" href={placeLink('simulations')}>
-        Gossip
+        <Mark />
+        gossip
       </a>
       <nav aria-label="Views">
         {links.map(([name, title]) => (

@@ -1,14 +1,10 @@
 import { memo } from 'preact/compat';
-import { useMemo } from 'preact/hooks';
 import { useClient } from '../../calls/client.ts';
-import { Distribution } from '../../charts/distribution.tsx';
 import { FetchedCsv } from '../../charts/fetched-csv.tsx';
-import { linkWith } from '../../link-with.ts';
-import { goTo } from '../../place.ts';
 import { runsCsv } from '../simulations/runs-csv.ts';
 import type { Shown } from './contestant.ts';
 import { ContestantsTable } from './contestants-table.tsx';
-import { distributionRow } from './words.ts';
+import { Report } from './report.tsx';
 
 export interface AllRunsProps {
   readonly all: readonly Shown[];
@@ -18,37 +14,24 @@ export interface AllRunsProps {
   readonly caption: readonly string[];
   /** Whether the aggregate is `mean`: nodes then approach the final value instead of reaching it. */
   readonly isMean: boolean;
-  /** The number of the selected run. */
-  readonly run: number;
   readonly params: URLSearchParams;
   /** The common beginning of the names of downloaded files. */
   readonly title: string;
 }
 
-/** Table and distribution of all runs. Memoized, since playback renders the view at each round. */
+/** The table of all runs. Memoized, since playback renders the view at each round. */
 export const AllRuns = memo((props: AllRunsProps) => {
-  const { all, baseline, caption, isMean, run, params, title } = props;
-  const rows = useMemo(
-    () => all.map(({ compared, label, color }) => distributionRow(compared, label, color)),
-    [all],
-  );
+  const { all, baseline, caption, isMean, params, title } = props;
   return (
     <>
-      <h2>All runs</h2>
+      <h2>All numbers</h2>
       <ContestantsTable {...{ all, baseline, caption, isMean, params }} />
-      <RunsOfAll all={all} title={title} />
-      <Distribution
-        title="Rounds of each run"
-        rows={rows}
-        marked={run}
-        onPick={(next) => goTo(linkWith('compare', params, { run: `${next}` }))}
-        fileName={`${title}-rounds`}
-      />
+      <Downloads {...{ all, baseline, title }} />
     </>
   );
 });
 
-function RunsOfAll({ all, title }: { all: readonly Shown[]; title: string }) {
+function Downloads({ all, baseline, title }: Pick<AllRunsProps, 'all' | 'baseline' | 'title'>) {
   const client = useClient();
   return (
     <p class="row">
@@ -62,6 +45,7 @@ function RunsOfAll({ all, title }: { all: readonly Shown[]; title: string }) {
           )
         }
       />
+      <Report contestants={all.map(({ compared }) => compared)} baseline={baseline + 1} />
     </p>
   );
 }

@@ -1,4 +1,5 @@
 import type { CompareSimulationsResponse } from '../../../gen/gossip/v1/simulation_pb.ts';
+import { AnswerLine } from '../../answer/answer-line.tsx';
 
 /** The answer that `gossip compare` prints: which algorithm is fastest, how certain that is, and caveats. */
 export function Answer({
@@ -7,9 +8,9 @@ export function Answer({
 }: Pick<CompareSimulationsResponse, 'answer' | 'problems'>) {
   return (
     <section class="answer" aria-label="Answer">
-      {answer.map((text) => (
-        <p key={text}>{text}</p>
-      ))}
+      {answer.map((text, index) =>
+        index === 0 ? <AnswerLine key={text} text={text} /> : <p key={text}>{text}</p>,
+      )}
       {problems.length > 0 && (
         <ul class="quiet">
           {problems.map((text) => (

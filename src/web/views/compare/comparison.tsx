@@ -1,6 +1,8 @@
+import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { Aggregate } from '../../../gen/gossip/v1/host_pb.ts';
 import type { Compared } from '../../../gen/gossip/v1/simulation_pb.ts';
+import { Ranking } from '../../answer/ranking.tsx';
 import { useHistories } from '../../calls/history.ts';
 import { LineChart } from '../../charts/line-chart.tsx';
 import { linkWith } from '../../link-with.ts';
@@ -13,6 +15,7 @@ import { longest, numberIn } from './in-step.ts';
 import { Pictures } from './pictures.tsx';
 import { usePlayback } from './playback.ts';
 import { RunChoice } from './run-choice.tsx';
+import { RunsChart } from './runs-chart.tsx';
 import { graphsOf, pairingText } from './words.ts';
 
 const MOST_RUNS = 1e9;
@@ -23,6 +26,7 @@ export function Comparison({
   baseline,
   caption,
   params,
+  children,
 }: {
   contestants: readonly Compared[];
   /** The index in `contestants` that the others are compared with. */
@@ -30,6 +34,8 @@ export function Comparison({
   /** Sentences that explain the numbers of all runs. */
   caption: readonly string[];
   params: URLSearchParams;
+  /** Further charts of all runs. */
+  children?: ComponentChildren;
 }) {
   const run = numberIn(params.get('run'), 1, MOST_RUNS, contestants[0].runs[0] ?? 1);
   const all = useMemo(() => shownOf(contestants, run), [contestants, run]);
@@ -55,7 +61,12 @@ export function Comparison({
   return (
     <>
       {pairing !== null && <p class="notice">{pairing}</p>}
-      <section aria-label="One run of each, round by round">
+      <div class="evidence">
+        <Ranking contestants={contestants} hasColors label="Ranking" />
+        <RunsChart {...{ all, run, title }} />
+      </div>
+      <section aria-labelledby="run-by-run">
+        <h2 id="run-by-run">One run of each, side by side</h2>
         <div class="row clock">
           <Controls playback={playback} />
           <RunChoice run={run} runs={contestants[0].runs} onChoose={choose('run')} />
@@ -76,7 +87,8 @@ export function Comparison({
           fileName={`${title}-run-${run}-${curve}`}
         />
       </section>
-      <AllRuns {...{ all, baseline, caption, isMean, run, params, title }} />
+      {children}
+      <AllRuns {...{ all, baseline, caption, isMean, params, title }} />
     </>
   );
 }

@@ -35,7 +35,7 @@ export function ContestantsTable({
   const makeBaseline = (key: string) =>
     goTo(linkWith('compare', params, { with: withFirst(list, key), baseline: key }));
   // A single row has nothing to be compared with.
-  const isCompared = all.length > 1;
+  const isCompared = all.some(({ compared }) => compared.speedUp || compared.unpaired);
   const speedUp = [`Speed-up over ${all[baseline].compared.algorithm} (95 % CI)`, 'p'];
   const ordered = all.toSorted((a, b) => a.compared.place - b.compared.place);
   const hasGraphs = graphsOf(all.map(({ compared }) => compared)).length > 1;

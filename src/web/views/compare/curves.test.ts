@@ -17,8 +17,8 @@ test('a curve has one value per round, and null for omitted rounds', () => {
 
 test('ignores unknown curves in a URL', () => {
   for (const name of Object.keys(CURVES)) assert.is(curveName(name, false), name);
-  assert.is(curveName(null, false), 'distinct');
-  assert.is(curveName('toString', false), 'distinct');
+  assert.is(curveName(null, false), 'holding');
+  assert.is(curveName('toString', false), 'holding');
   assert.is(curveName('<script>', true), 'spread');
 });
 

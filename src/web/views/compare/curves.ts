@@ -18,7 +18,7 @@ export type CurveName = keyof typeof CURVES;
 /** Returns the curve that a URL names. The default for `mean` is the spread, since values differ until the end. */
 export function curveName(text: string | null, isMean: boolean): CurveName {
   if (text !== null && Object.hasOwn(CURVES, text)) return text as CurveName;
-  return isMean ? 'spread' : 'distinct';
+  return isMean ? 'spread' : 'holding';
 }
 
 /** Returns the values of a curve by round; null for rounds that the history omits. */

@@ -4,15 +4,15 @@ import { useAnswer } from '../../calls/asking.ts';
 import { useClient } from '../../calls/client.ts';
 import { linkWith } from '../../link-with.ts';
 import type { View } from '../../place.ts';
-import { goTo, placeLink } from '../../place.ts';
+import { goTo } from '../../place.ts';
 import { parseChoice } from '../simulations/contestants.ts';
 import { Add } from './add.tsx';
 import { Answer } from './answer.tsx';
 import { Comparison } from './comparison.tsx';
 import { listOf, MOST_CONTESTANTS, withAlso, without } from './list.ts';
 import { Refused } from './refused.tsx';
-import { Report } from './report.tsx';
 import { ReportFigures } from './report-figures.tsx';
+import { Suggestions } from './suggestions.tsx';
 
 /**
  * Compares algorithms. Parameters of the URL: `with` names each contestant as "folder/graph/execution", `baseline` the
@@ -39,33 +39,30 @@ const Compare: View = ({ params }) => {
   const all = answer?.contestants ?? [];
   return (
     <div class="compare" aria-busy={asked.asking}>
-      <h1>Compare</h1>
+      <div class="row between">
+        <h1>Compare</h1>
+        <Suggestions list={list} />
+      </div>
       {asked.error !== undefined && (
         <Refused error={asked.error} list={list} onRemove={(gone) => change(without(list, gone))} />
       )}
-      {list.length === 0 && (
-        <p>
-          Add two or more executions below, or select simulations in the{' '}
-          <a href={placeLink('simulations')}>list</a>.
-        </p>
-      )}
-      {list.length > 0 && all.length === 0 && asked.asking && <p class="quiet">Loading…</p>}
+      {list.length > 0 && all.length === 0 && asked.asking && <p class="quiet">Comparing…</p>}
       {answer && all.length > 0 && (
         <>
           <Answer {...answer} />
-          <Report {...answer} />
           <Comparison
             contestants={all}
             baseline={answer.baseline - 1}
             caption={answer.caption}
             params={params}
-          />
-          <ReportFigures {...answer} />
+          >
+            <ReportFigures key={list.join('\n')} {...answer} />
+          </Comparison>
         </>
       )}
       {list.length < MOST_CONTESTANTS && (
-        <details class="adding" open={list.length < 2}>
-          <summary>{list.length === 0 ? 'Add executions' : 'Add another'}</summary>
+        <details class="adding" open={list.length === 1}>
+          <summary>{list.length === 0 ? 'Select executions' : 'Add another'}</summary>
           <Add list={list} graph={graph} onAdd={(also) => change(withAlso(list, also))} />
         </details>
       )}

@@ -4,9 +4,9 @@ import type { RoundFigures } from '../../../replay/index.ts';
 import { useAnswer } from '../../calls/asking.ts';
 import { useClient } from '../../calls/client.ts';
 import type { KnownHistory } from '../../calls/history.ts';
-import type { CameraLink } from '../../graph/camera-link.ts';
+import type { CameraLink } from '../../graph/camera/camera-link.ts';
 import { GraphView } from '../../graph/graph-view.tsx';
-import { createPaint, markHolding, paintOf, type Scale } from '../../graph/paint.ts';
+import { createPaint, markHolding, markNews, paintOf, type Scale } from '../../graph/paint.ts';
 import { Name } from '../../name.tsx';
 import type { Shown } from './contestant.ts';
 import { standingText } from './in-step.ts';
@@ -18,11 +18,13 @@ export interface PictureProps {
   readonly history: KnownHistory;
   /** The color scale that all graphs share. */
   readonly scale: Scale;
+  /** Whether the values of all graphs are rumors, which have two colors instead of the scale. */
+  readonly isRumor: boolean;
   readonly link: CameraLink;
 }
 
 /** A contestant's graph after a round, with its figures. */
-export function Picture({ shown, round, history, scale, link }: PictureProps) {
+export function Picture({ shown, round, history, scale, isRumor, link }: PictureProps) {
   const { folder, graph } = shown.place;
   const client = useClient();
   const { value, error } = useAnswer(
@@ -31,7 +33,7 @@ export function Picture({ shown, round, history, scale, link }: PictureProps) {
   );
   const { decoder } = history;
   const figures = decoder.rounds.findLast((figures) => figures.round <= round);
-  const paint = usePaint(history, round, figures, scale);
+  const paint = usePaint(history, round, figures, scale, isRumor);
   const picture = value?.graph;
   const says =
     figures === undefined || decoder.beginning === null
@@ -75,6 +77,7 @@ function usePaint(
   round: number,
   figures: RoundFigures | undefined,
   scale: Scale,
+  isRumor: boolean,
 ) {
   const { decoder } = history;
   const { beginning } = decoder;
@@ -90,11 +93,13 @@ function usePaint(
     for (let node = 0; node < codes.length; node++) values[node] = decoder.valueOf(codes[node]);
     const painted = paintOf(values, scale, null, paint);
     if (beginning === null) return painted;
+    const { final, aggregate } = beginning;
     // With mean, nodes approach the final value and rarely reach it.
-    const holding = beginning.aggregate === Aggregate.MEAN ? (figures?.holding ?? 0) : null;
-    markHolding(values, beginning.final, holding, painted.ringed);
-    return painted;
-  }, [history, arrays, round, scale.low, scale.high]);
+    const isMean = aggregate === Aggregate.MEAN;
+    markHolding(values, final, isMean ? (figures?.holding ?? 0) : null, painted.held);
+    if (!isMean) markNews(painted.held, decoder, round, final);
+    return { ...painted, isRumor, affected: figures?.affected };
+  }, [history, arrays, round, scale.low, scale.high, isRumor]);
   if (nodes > 0) before.current = now;
   return before.current;
 }

@@ -1,7 +1,9 @@
 import { useState } from 'preact/hooks';
+import { Aggregate } from '../../../gen/gossip/v1/host_pb.ts';
 import type { KnownHistory } from '../../calls/history.ts';
-import { createCameraLink } from '../../graph/camera-link.ts';
+import { createCameraLink } from '../../graph/camera/camera-link.ts';
 import { ValueLegend } from '../../graph/legend.tsx';
+import { isRumor } from '../../graph/rumor.ts';
 import type { Shown } from './contestant.ts';
 import { MOST_PICTURES } from './list.ts';
 import { Picture } from './picture.tsx';
@@ -28,6 +30,7 @@ export function Pictures({
       beginnings[0]?.greatest ?? 1,
     ),
   };
+  const areRumors = beginnings.every(isRumor);
   const finals = new Set(beginnings.map(({ final }) => final));
   return (
     <>
@@ -39,15 +42,24 @@ export function Pictures({
             round={round}
             history={histories[index]}
             scale={scale}
+            isRumor={areRumors}
             link={link}
           />
         ))}
       </ul>
       {beginnings.length > 0 && (
-        <ValueLegend scale={scale} final={finals.size === 1 ? [...finals][0] : null} />
+        <ValueLegend
+          scale={scale}
+          final={finals.size === 1 ? [...finals][0] : null}
+          isMean={beginnings.some(({ aggregate }) => aggregate === Aggregate.MEAN)}
+          isRumor={areRumors}
+          affected={histories
+            .map(({ decoder }) => decoder.rounds.findLast((one) => one.round <= round)?.affected)
+            .find(Boolean)}
+        />
       )}
       {finals.size > 1 && (
-        <p class="quiet small">Ring: the node holds the final value of its run.</p>
+        <p class="quiet small">Marked nodes hold the final value of their run.</p>
       )}
       {all.length > shown.length && (
         <p class="quiet small">

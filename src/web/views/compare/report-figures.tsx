@@ -10,16 +10,24 @@ import { choiceParam } from '../simulations/contestants.ts';
 
 type Compared = Pick<CompareSimulationsResponse, 'contestants' | 'baseline'>;
 
+/** Number of runs that the server reads at once. */
+const FEW_RUNS = 500;
+
 /**
  * Shows figures of the report: the curves of all runs, and rounds by graph measure. The server reads every run for
- * them, so they are requested only when somebody opens them.
+ * them. If there are many, they are requested only when somebody opens them.
  */
 export function ReportFigures(compared: Compared) {
   const { value: server } = useServer();
-  const [isOpen, setOpen] = useState(false);
+  const runs = compared.contestants.reduce((sum, { runs }) => sum + runs.length, 0);
+  const [isOpen, setOpen] = useState(runs <= FEW_RUNS);
   if (!server?.hasReports) return null;
   return (
-    <details class="report-figures" onToggle={(event) => setOpen(event.currentTarget.open)}>
+    <details
+      class="report-figures"
+      open={isOpen}
+      onToggle={(event) => setOpen(event.currentTarget.open)}
+    >
       <summary>Curves of all runs</summary>
       {isOpen && <Figures {...compared} />}
     </details>

@@ -19,9 +19,5 @@ export function Report({
     const name = fileName(`compare-${graphsOf(contestants).join('-')}`);
     download(`${name}.html`, new Blob([html], { type: 'text/html' }));
   }
-  return (
-    <p class="row">
-      <FetchedFile label="Download report" fetchFile={fetchFile} />
-    </p>
-  );
+  return <FetchedFile label="Download report" fetchFile={fetchFile} />;
 }

@@ -9,9 +9,9 @@ import { differences } from '../simulations/differences.ts';
 
 type Named = Pick<Compared, 'name' | 'algorithm' | 'parameters' | 'seed' | 'contestant' | 'fields'>;
 
-/** Returns how each differs from others with the same name, algorithm and parameters: "schedule=synchronous". */
+/** Returns how each differs from others with the same algorithm and parameters: "schedule=synchronous". */
 export function differencesOf<T extends Named>(all: readonly T[]): ReadonlyMap<T, string> {
-  return differences(all, (one) => JSON.stringify([one.name, one.algorithm, one.parameters]));
+  return differences(all, (one) => JSON.stringify([one.algorithm, one.parameters]));
 }
 
 /** Returns unique labels: the algorithm, and as many more properties as needed to tell contestants apart. */
@@ -21,8 +21,8 @@ export function labelsOf(all: readonly Named[]): string[] {
     ({ algorithm }: Named) => algorithm,
     ({ parameters }: Named) => parameters,
     ({ contestant }: Named) => `on ${contestant?.graph}`,
-    ({ seed }: Named) => (seed === undefined ? 'unknown seed' : `seed ${seed}`),
     (one: Named) => apart.get(one) ?? '',
+    ({ seed }: Named) => (seed === undefined ? 'unknown seed' : `seed ${seed}`),
     ({ name }: Named) => `(${name})`,
     ({ contestant }: Named) => `${contestant?.folder}`,
     ({ contestant }: Named) => `execution ${contestant?.execution}`,

@@ -95,7 +95,7 @@ function Playing({
               picture={picture}
               paint={paint}
               label={`The hosts' graph. ${text}`}
-              communities
+              communities={picture.communities}
               selected={selected}
               onSelect={select}
               textOf={(node) => nodeText(picture.names[node], values[node])}

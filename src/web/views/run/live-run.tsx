@@ -1,23 +1,21 @@
+import type { ComponentChildren } from 'preact';
 import type { GraphPicture, Job, Run } from '../../../gen/gossip/v1/simulation_pb.ts';
-import { useAnswer } from '../../calls/asking.ts';
-import { useClient } from '../../calls/client.ts';
 import type { KnownHistory } from '../../calls/history.ts';
 import { useServer } from '../../calls/server.ts';
 import { count } from '../../format.ts';
-import { GraphView } from '../../graph/graph-view.tsx';
-import { ValueLegend } from '../../graph/legend.tsx';
+import type { Places } from '../../graph/drawings.ts';
+import { usePicture } from '../../graph/layout/use-picture.ts';
 import { Name } from '../../name.tsx';
 import { placeLink } from '../../place.ts';
 import { useTitle } from '../../title.ts';
 import { TokenForm } from '../../token-field.tsx';
 import { isOver, jobText } from '../simulations/job-text.ts';
 import { useCancel } from '../simulations/use-cancel.ts';
-import { Curve } from './curve.tsx';
 import { RunRows } from './run-rows.tsx';
+import { Stage } from './stage/stage.tsx';
+import { useShown } from './stage/use-shown.ts';
 import { useLive } from './use-live.ts';
 import { useSettled } from './use-settled.ts';
-import { useShown } from './use-shown.ts';
-import { ValueTable } from './value-table.tsx';
 import { momentText } from './words.ts';
 
 /** A running simulation: its progress, and the rounds of one run as they happen. */
@@ -26,15 +24,8 @@ export function LiveRun({ id }: { id: string }) {
   useTitle(job === undefined ? 'Live' : `${job.name}, live`);
   const said = useSettled(job === undefined ? '' : jobText(job), 1000);
   const place = history.decoder.beginning?.place;
-  const client = useClient();
   const { folder = '', graph = '' } = place ?? {};
-  const picture = useAnswer(
-    (signal) =>
-      folder === ''
-        ? Promise.resolve(undefined)
-        : client.getGraph({ folder, graph }, { signal }).then((answer) => answer.graph),
-    [client, folder, graph],
-  );
+  const { picture, places, error: problem } = usePicture(folder, graph);
   if (job === undefined) {
     return (
       <>
@@ -50,19 +41,32 @@ export function LiveRun({ id }: { id: string }) {
       </>
     );
   }
+  const heading = (
+    <h1>
+      <Name text={job.name} /> on <Name text={job.graphs.join(', ')} />
+    </h1>
+  );
   return (
-    <div class="run">
-      <h1>
-        <Name text={job.name} /> on <Name text={job.graphs.join(', ')} />
-      </h1>
-      <Progress job={job} runs={runs} />
+    <div class="run whole live">
       <p class="unseen" role="status">
         {said}
       </p>
-      {error !== undefined && <p class="notice wrong">{error}</p>}
-      {picture.error !== undefined && <p class="notice wrong">{picture.error}</p>}
-      {picture.value !== undefined && <LiveScreen picture={picture.value} history={history} />}
-      <RunRows folder={job.folder} runs={runs} />
+      {picture === undefined ? (
+        <div class="stages">
+          <div class="stage">
+            <div class="stage-head">{heading}</div>
+          </div>
+        </div>
+      ) : (
+        <LiveScreen picture={picture} places={places} history={history}>
+          {heading}
+        </LiveScreen>
+      )}
+      <div class="progress">
+        {[error, problem].map((one) => one !== undefined && <p class="wrong">{one}</p>)}
+        <Progress job={job} runs={runs} />
+        <RunRows folder={job.folder} runs={runs} />
+      </div>
     </div>
   );
 }
@@ -112,45 +116,43 @@ function Progress({ job, runs }: { job: Job; runs: readonly Run[] }) {
   );
 }
 
-function LiveScreen({ picture, history }: { picture: GraphPicture; history: KnownHistory }) {
+/** The latest known moment of a run. */
+function LiveScreen({
+  picture,
+  places,
+  history,
+  children,
+}: {
+  picture: GraphPicture;
+  places: Places | null;
+  history: KnownHistory;
+  children: ComponentChildren;
+}) {
   const { beginning, rounds } = history.decoder;
-  const nodes = picture.x.length;
+  const nodes = picture.names.length;
   const round = rounds.at(-1)?.round ?? 0;
   const position = { round, exchange: null };
   const shown = useShown(history, nodes, position, undefined, false);
-  if (shown === null || beginning === null) return null;
-  const { values, paint, scale, final, isMean } = shown;
+  if (shown === null || beginning === null) return <div class="stages" />;
   const isWhole = beginning.lastRound !== undefined;
   const last = beginning.lastRound ?? round;
-  const text = momentText({ ...shown, position, last, isWhole, exchanges: null, nodes });
-  const run = beginning.place?.run ?? 1;
+  const { isRumor = false, affected } = shown.paint;
+  const now = momentText({
+    ...{ ...shown, isRumor, affected, position, last, isWhole, exchanges: null, nodes },
+  });
+  const text = `run ${count(beginning.place?.run ?? 1)}, ${now}`;
+  const still = { exchange: null, flight: null, exchangeText: '' };
   return (
-    <div class="run-screen">
-      <div class="run-main">
-        <p class="moment">
-          <b>
-            run {count(run)}, {text}
-          </b>
-        </p>
-        <div class="run-graph">
-          <GraphView picture={picture} paint={paint} label={`The graph ${picture.name}: ${text}`} />
-        </div>
-        <ValueLegend scale={scale} final={final} isMean={isMean} />
-        <Curve
-          rounds={rounds}
-          known={history}
-          isMean={isMean}
-          round={round}
-          fileName={`${picture.name} live`}
-        />
-        <ValueTable
-          names={picture.names}
-          values={values}
-          ringed={paint.ringed}
-          steps={null}
-          position={position}
-        />
-      </div>
+    <div class="stages">
+      <Stage
+        picture={picture}
+        places={places}
+        track={{ shown, position, text, ...still }}
+        communities={null}
+        selected={null}
+      >
+        {children}
+      </Stage>
     </div>
   );
 }

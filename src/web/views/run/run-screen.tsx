@@ -1,182 +1,150 @@
-import { useMemo, useRef, useState } from 'preact/hooks';
-import { Schedule } from '../../../gen/gossip/v1/host_pb.ts';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { GetSimulationResponse, GraphPicture } from '../../../gen/gossip/v1/simulation_pb.ts';
 import type { HistoryPlace, KnownHistory } from '../../calls/history.ts';
-import { formatNumber } from '../../charts/axis.ts';
-import { GraphView } from '../../graph/graph-view.tsx';
-import { ValueLegend } from '../../graph/legend.tsx';
-import { shortName } from '../../graph/short-name.ts';
+import { createCameraLink } from '../../graph/camera/camera-link.ts';
+import type { Places } from '../../graph/drawings.ts';
 import { linkWith } from '../../link-with.ts';
+import { Name } from '../../name.tsx';
 import { goTo, parsePlace } from '../../place.ts';
-import { Curve } from './curve.tsx';
-import { Downloads } from './downloads.tsx';
-import { GraphOptions } from './graph-options.tsx';
-import { measureOf } from './measures.ts';
-import { NodePanel } from './node-panel.tsx';
-import { Controls } from './playback/controls.tsx';
-import { exchangeAt, exchangeText } from './playback/exchanges.ts';
-import { useMoments } from './playback/use-moments.ts';
+import { useInUrl } from '../../use-in-url.ts';
+import { NodePanel } from './node/node-panel.tsx';
+import { BesideChoice } from './panel/beside-choice.tsx';
+import { Panel } from './panel/panel.tsx';
+import { RunDetails } from './panel/run-details.tsx';
 import { useRunKeys } from './playback/use-run-keys.ts';
-import type { RunParams } from './run-params.ts';
+import { positionChanges, type RunParams } from './run-params.ts';
+import { measureOf } from './stage/measures.ts';
+import { Stage } from './stage/stage.tsx';
+import { isAtOnce, useBeside } from './stage/use-beside.ts';
+import { useCommunities } from './stage/use-communities.ts';
+import { usePair } from './stage/use-pair.ts';
+import { useSizes } from './stage/use-sizes.ts';
+import { Timeline } from './timeline/timeline.tsx';
 import { useSettled } from './use-settled.ts';
-import { useShown } from './use-shown.ts';
-import { useSizes } from './use-sizes.ts';
-import { valueRecords } from './value-records.ts';
-import { ValueTable } from './value-table.tsx';
-import { momentText } from './words.ts';
+import { describeFaults } from './words.ts';
 
 export interface RunScreenProps {
   readonly about: GetSimulationResponse;
   readonly picture: GraphPicture;
+  /** The positions of nodes while the layout settles; null: those of the picture. */
+  readonly places: Places | null;
   readonly known: KnownHistory;
   readonly place: HistoryPlace;
   readonly run: RunParams;
   readonly params: URLSearchParams;
 }
 
-/** Shows a run moment by moment: graph, playback, curves and values. */
-export function RunScreen({ about, picture, known, place, run, params }: RunScreenProps) {
-  const nodes = picture.x.length;
+/** Shows a run moment by moment: the graph, a panel with details, and the timeline. */
+export function RunScreen({ about, picture, places, known, place, run, params }: RunScreenProps) {
   const { names } = picture;
-  const { beginning, rounds } = known.decoder;
-  const atOnce = about.simulation?.schedule === Schedule.SYNCHRONOUS;
-  const moments = useMoments(known, place, nodes, run.position);
-  const { position, last, move, countOf, exchanges: now } = moments;
-  const shown = useShown(known, nodes, position, now, atOnce);
+  const { simulation } = about;
+  const beside = useBeside(params.get('beside') ?? '', place);
+  const [named, move] = useInUrl('run', run.position, positionChanges);
+  const { moments, track, ...pair } = usePair(
+    names,
+    [
+      {
+        ...{ place, known, label: simulation?.algorithm ?? '' },
+        isAtOnce: isAtOnce(simulation?.schedule),
+      },
+      {
+        ...{ place: beside.place, known: beside.known },
+        label: beside.simulation?.algorithm ?? '',
+        isAtOnce: isAtOnce(beside.simulation?.schedule),
+      },
+    ],
+    named,
+    move,
+  );
+
   const measure = measureOf(params.get('size'));
   const sized = useSizes(place.folder, picture, measure);
-  const communities = params.get('rims') === '1';
+  const areCommunitiesShown = params.get('rims') === '1';
+  const communities = useCommunities(place.folder, picture, areCommunitiesShown);
   const change = (changes: Record<string, string | null>) => {
     goTo(linkWith('run', parsePlace(location.hash).params, changes), { replace: true });
   };
-  const select = (node: number | null) => change({ node: node === null ? null : `${node}` });
-  const selected = run.node !== null && run.node < nodes ? run.node : null;
+  const [isOpen, setOpen] = useState(
+    () => run.node !== null || matchMedia('(min-width: 64rem)').matches,
+  );
+  const selected = run.node !== null && run.node < names.length ? run.node : null;
+  const select = (node: number | null) => {
+    change({ node: node === null ? null : `${node}` });
+    if (node !== null) setOpen(true);
+  };
   const [found, setFound] = useState<{ node: number } | null>(null);
   const field = useRef<HTMLInputElement>(null);
+  const [searches, setSearches] = useState(0);
+  // Before the next key, which may arrive before the next frame.
+  useLayoutEffect(() => {
+    if (searches > 0) field.current?.focus();
+  }, [searches]);
+  const search = () => {
+    setOpen(true);
+    setSearches(searches + 1);
+  };
+  useRunKeys(moments, { search, leave: () => select(null) });
+  const [link] = useState(createCameraLink);
+  const said = useSettled([track?.text, track?.exchangeText].filter(Boolean).join('; '), 600);
 
-  useRunKeys(moments, { search: () => field.current?.focus(), leave: () => select(null) });
-
-  const lit = useMemo(
-    () =>
-      now !== undefined && position.exchange !== null
-        ? exchangeAt(now, position.exchange - 1)
-        : null,
-    [now, position.exchange],
-  );
-  const text =
-    shown === null
-      ? ''
-      : momentText({
-          ...shown,
-          position,
-          last,
-          isWhole: beginning?.lastRound !== undefined || known.isWhole,
-          exchanges: countOf(position.round),
-          nodes,
-        });
-  const exchange = lit === null ? '' : exchangeText(lit, names, atOnce);
-  const said = useSettled([text, exchange].filter(Boolean).join('; '), 600);
-
-  if (shown === null) return <NothingShown known={known} nodes={nodes} />;
-  const { values, paint, scale, final, isMean } = shown;
-  const title = `${about.simulation?.name || place.folder} on ${picture.name}, run ${place.run}`;
-  const file = `${title} round ${position.round}`;
+  if (track === null) return <NothingShown known={known} nodes={names.length} />;
+  const view = { picture, places, communities, selected, link, sizes: sized.sizes };
   return (
-    <div class={selected === null ? 'run-screen' : 'run-screen with-node'}>
-      <div class="run-main">
-        <GraphOptions
-          measure={measure}
-          onMeasure={(size) => change({ size })}
-          problem={sized.problem}
-          communities={communities}
-          onCommunities={(rims) => change({ rims: rims ? '1' : null })}
-          names={names}
+    <div class={isOpen ? 'run-screen with-panel' : 'run-screen'}>
+      <p class="unseen" role="status">
+        {said}
+      </p>
+      <div class={pair.beside === null ? 'stages' : 'stages two'}>
+        <Stage {...view} track={track} onSelect={select} lookAt={found}>
+          <h1>
+            <Name text={simulation?.name || run.folder} /> on <Name text={run.graph} />
+          </h1>
+        </Stage>
+        {pair.beside !== null && (
+          <Stage {...view} track={pair.beside} onSelect={select}>
+            <h2>
+              <Name text={beside.simulation?.name ?? ''} />
+            </h2>
+          </Stage>
+        )}
+        {beside.error !== undefined && <p class="wrong">{beside.error}</p>}
+      </div>
+      <Panel isOpen={isOpen} onOpen={setOpen}>
+        <RunDetails
+          {...{ about, run, params, picture, known, place, moments, track, measure, communities }}
+          places={places ?? picture}
+          areCommunitiesShown={areCommunitiesShown}
+          {...{ sized, change, select, field }}
           onFind={(node) => {
             select(node);
             setFound({ node });
           }}
-          field={field}
-        />
-        <p class="moment" aria-hidden="true">
-          <b>{text}</b> {exchange !== '' && <span class="exchange">{exchange}</span>}
-        </p>
-        <p class="unseen" role="status">
-          {said}
-        </p>
-        <div class="run-graph">
-          <GraphView
-            picture={picture}
-            paint={paint}
-            label={`The graph ${picture.name}: ${text}`}
-            sizes={sized.sizes}
-            communities={communities}
-            selected={selected}
-            exchange={lit}
-            onSelect={select}
-            textOf={(node) => `${shortName(names[node])}: ${formatNumber(values[node])}`}
-            lookAt={found}
-          />
-        </div>
-        <div class="row between">
-          <ValueLegend
-            scale={scale}
-            final={final}
-            isMean={isMean}
-            communities={communities ? new Set(picture.communities).size : null}
-          />
-          <Downloads
-            name={file}
-            moment={() => ({
-              graph: picture,
-              paint,
-              scale,
-              final,
-              isMean,
-              sizes: sized.sizes,
-              communities,
-              exchange: lit,
-              title,
-              caption: [text, exchange].filter(Boolean).join('; '),
-            })}
-            values={() => valueRecords(names, values)}
-          />
-        </div>
-        <Controls moments={moments} text={text} />
-        {known.error !== undefined && (
-          <p class="wrong" role="status">
-            Cannot load the rest of the run: {known.error}
-          </p>
-        )}
-        <Curve
-          rounds={rounds}
-          known={known}
-          isMean={isMean}
-          round={position.round}
-          onPick={(round) => moments.go({ round, exchange: null })}
-          fileName={`${title} rounds`}
-        />
-        <ValueTable
-          names={names}
-          values={values}
-          ringed={paint.ringed}
-          steps={isMean && !beginning?.exact ? place : null}
-          position={position}
-          onSelect={select}
-        />
-      </div>
-      {selected !== null && (
-        <NodePanel
-          place={place}
-          node={selected}
-          name={names[selected]}
-          value={values[selected]}
-          round={position.exchange === null ? position.round : position.round - 1}
-          known={known}
-          onRound={(round) => move({ round, exchange: null })}
-          onSelect={select}
-          found={found}
-        />
-      )}
+          beside={
+            <BesideChoice
+              simulation={simulation}
+              graph={run.graph}
+              chosen={beside.place.folder}
+              onChoose={(folder) => change({ beside: folder })}
+            />
+          }
+        >
+          {selected !== null && (
+            <NodePanel
+              place={place}
+              node={selected}
+              name={names[selected]}
+              value={track.shown.values[selected]}
+              faults={describeFaults(track.shown.paint.affected, selected)}
+              round={track.position.round - (track.position.exchange === null ? 0 : 1)}
+              known={known}
+              onRound={(round) => moments.go({ round, exchange: null })}
+              onSelect={select}
+              found={found}
+            />
+          )}
+        </RunDetails>
+      </Panel>
+      <Timeline moments={moments} text={track.text} runs={pair.runs} />
     </div>
   );
 }
@@ -192,5 +160,5 @@ function NothingShown({ known, nodes }: { known: KnownHistory; nodes: number }) 
       </p>
     );
   }
-  return <p class="quiet">Loading the run…</p>;
+  return <p class="quiet waiting">Loading the run…</p>;
 }

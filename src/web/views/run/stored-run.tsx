@@ -2,9 +2,9 @@ import { Aggregate } from '../../../gen/gossip/v1/host_pb.ts';
 import { useAnswer } from '../../calls/asking.ts';
 import { useClient } from '../../calls/client.ts';
 import { useHistory } from '../../calls/history.ts';
+import { usePicture } from '../../graph/layout/use-picture.ts';
 import { placeLink } from '../../place.ts';
 import { useTitle } from '../../title.ts';
-import { RunHeader } from './header.tsx';
 import { runParamsOf } from './run-params.ts';
 import { RunScreen } from './run-screen.tsx';
 
@@ -22,13 +22,7 @@ export function StoredRun({ params }: { params: URLSearchParams }) {
   );
   const graph = named.graph || (about.value?.graphs[0]?.name ?? '');
   const run = { ...named, graph };
-  const picture = useAnswer(
-    (signal) => {
-      if (graph === '') return Promise.resolve(undefined);
-      return client.getGraph({ folder, graph }, { signal }).then((answer) => answer.graph);
-    },
-    [client, folder, graph],
-  );
+  const { picture, places, error: problem } = usePicture(folder, graph);
   const isMean = about.value?.simulation?.aggregate === Aggregate.MEAN;
   const nodes = about.value?.graphs.find(({ name }) => name === graph)?.nodes ?? 0;
   const exact = isMean && nodes <= FEW_NODES;
@@ -37,7 +31,7 @@ export function StoredRun({ params }: { params: URLSearchParams }) {
   const history = useHistory(known ? place : null);
   useTitle(`${about.value?.simulation?.name ?? folder}, run ${run.run}`);
 
-  const error = about.error ?? picture.error;
+  const error = about.error ?? problem;
   if (about.value === undefined) {
     return (
       <>
@@ -51,23 +45,26 @@ export function StoredRun({ params }: { params: URLSearchParams }) {
     );
   }
   return (
-    <div class="run">
-      <RunHeader
-        about={about.value}
-        run={run}
-        params={params}
-        isDrawn={picture.value !== undefined}
-      />
-      {error !== undefined && <Missing text={error} />}
-      {error === undefined && picture.value === undefined && (
-        <p class="quiet">Laying out the graph…</p>
+    <div class="run whole">
+      {picture === undefined && (
+        <>
+          <h1 class="unseen">
+            {about.value.simulation?.name} on {graph}
+          </h1>
+          {error === undefined ? (
+            <p class="quiet waiting">Laying out the graph…</p>
+          ) : (
+            <Missing text={error} />
+          )}
+        </>
       )}
-      {picture.value !== undefined && (
+      {picture !== undefined && (
         <RunScreen
           // A new key resets the state when another run is selected.
           key={`${folder}/${graph}/${execution}/${run.run}`}
           about={about.value}
-          picture={picture.value}
+          picture={picture}
+          places={places}
           known={history}
           place={place}
           run={run}

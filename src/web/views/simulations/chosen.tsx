@@ -1,4 +1,4 @@
-import type { Job, Simulation } from '../../../gen/gossip/v1/simulation_pb.ts';
+import { type Job, JobState, type Simulation } from '../../../gen/gossip/v1/simulation_pb.ts';
 import { linkWith } from '../../link-with.ts';
 import { Name } from '../../name.tsx';
 import { goTo, placeLink } from '../../place.ts';
@@ -23,8 +23,11 @@ export function Chosen({
   if (chosen.length === 0) return null;
   const choices = chosen.map(parseChoice);
   const result = contestants(choices, simulations);
+  // The list is loaded again after a job has finished.
+  const isComing = ({ state, folder }: Job) =>
+    state === JobState.FINISHED && !simulations.some((one) => one.folder === folder);
   const isPlaying = jobs.some(
-    (job) => !isOver(job) && choices.some(({ folder }) => folder === job.folder),
+    (job) => (!isOver(job) || isComing(job)) && choices.some(({ folder }) => folder === job.folder),
   );
   const why = isPlaying
     ? 'You can compare these when all of them are finished.'
@@ -36,7 +39,7 @@ export function Chosen({
           ? result.problem
           : null;
   return (
-    <div class="notice chosen">
+    <section class="chosen" aria-label="Selected for comparison">
       <ol>
         {chosen.map((choice, index) => (
           <li key={choice}>
@@ -60,6 +63,6 @@ export function Chosen({
           Clear selection
         </button>
       </p>
-    </div>
+    </section>
   );
 }

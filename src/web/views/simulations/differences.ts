@@ -32,5 +32,5 @@ function differingFields(group: readonly Fields[]): string[] {
 }
 
 function textOf(fields: Fields, name: string): string {
-  return fields.get(name) ?? '-';
+  return fields.get(name) ?? (name === 'faults' ? 'none' : '-');
 }

@@ -1,11 +1,21 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { isTaken, useKeyHelp } from '../../keys.ts';
 import { useInUrl } from '../../use-in-url.ts';
+import { chosenIn, type Facet, withChosen } from './facets.ts';
 
 const KEYS = { title: 'Simulations', keys: [['/', 'filter simulations']] } as const;
 
 /** Filters the list of simulations. The URL stores the text once typing pauses. */
-export function Filter({ params, found }: { params: URLSearchParams; found: string }) {
+export function Filter({
+  params,
+  facets,
+  found,
+}: {
+  params: URLSearchParams;
+  /** Fields that can be selected instead of typed. */
+  facets: readonly Facet[];
+  found: string;
+}) {
   const [text, setText] = useInUrl('simulations', params.get('filter') ?? '', (filter) => ({
     filter,
   }));
@@ -21,18 +31,33 @@ export function Filter({ params, found }: { params: URLSearchParams; found: stri
     return () => removeEventListener('keydown', pressed);
   }, []);
   return (
-    <search class="row">
+    <search class="row filter">
       <label class="row grow">
-        <span>Filter</span>
+        <span class="unseen">Filter</span>
         <input
           ref={input}
           type="search"
           class="grow"
-          placeholder="name, algorithm, graph, seed"
+          placeholder="Search by name, strategy, graph or seed"
           value={text}
           onInput={({ currentTarget }) => setText(currentTarget.value)}
         />
       </label>
+      {facets.map(({ name, values }) => (
+        <select
+          key={name}
+          aria-label={name}
+          value={chosenIn(text, name)}
+          onChange={({ currentTarget: { value } }) => setText(withChosen(text, name, value))}
+        >
+          <option value="">any {name.replaceAll('_', ' ')}</option>
+          {values.map((value) => (
+            <option key={value} value={value}>
+              {value === '-' ? `no ${name}` : value}
+            </option>
+          ))}
+        </select>
+      ))}
       <span role="status" class="quiet">
         {found}
       </span>

@@ -1,12 +1,14 @@
 import { useState } from 'preact/hooks';
 import type { Example, SourceFile } from '../../../gen/gossip/v1/simulation_pb.ts';
-import { errorText } from '../../calls/asking.ts';
+import { errorText, useAnswer } from '../../calls/asking.ts';
 import { useClient } from '../../calls/client.ts';
 import { useServer } from '../../calls/server.ts';
 import { startAndSee } from '../../calls/starting.ts';
+import { storedToken, tokenHeaders } from '../../calls/token.ts';
 import { count } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { placeLink } from '../../place.ts';
+import { Sketch } from '../../sketch/index.tsx';
 import { TokenForm } from '../../token-field.tsx';
 import { exampleTitle } from './example-title.ts';
 
@@ -26,27 +28,50 @@ export function FirstMinute() {
     );
   }
   return (
-    <>
-      <p>
-        No simulations in <Name text={server.storage} /> yet. Run an example,{' '}
-        <a href={placeLink('start')}>configure a simulation</a>, or drop a graph or Simulation file
-        on this page.
+    <section class="welcome">
+      <p class="answer-text">How fast does a value spread on a network?</p>
+      <p class="lead">
+        And whom should a node talk to? Run an example, or drop your own graph on this page.
+      </p>
+      <p class="row">
+        <a class="button main" href={placeLink('start')}>
+          New simulation
+        </a>
+        <span class="quiet">
+          No simulations in <Name text={server.storage} /> yet.
+        </span>
       </p>
       <TokenForm />
       <div class="examples">
         {server.examples.map((example) => (
-          <Playable key={example.name} example={example} />
+          <Playable
+            key={example.name}
+            example={example}
+            isLocked={server.needsToken && storedToken() === ''}
+          />
         ))}
       </div>
-    </>
+    </section>
   );
 }
 
-function Playable({ example }: { example: Example }) {
+/** @param isLocked whether the server requires a token that was not entered yet */
+function Playable({ example, isLocked }: { example: Example; isLocked: boolean }) {
   const client = useClient();
   const [problem, setProblem] = useState('');
   const [isStarting, setStarting] = useState(false);
   const { name, title, summary, nodes, edges, simulations } = example;
+  // Without a token there is no picture, but the example can still be read about.
+  const { value: drawn } = useAnswer(
+    (signal) =>
+      isLocked
+        ? Promise.resolve(null)
+        : client.previewGraph(
+            { examples: [name], graph: name },
+            { signal, headers: tokenHeaders() },
+          ),
+    [client, name, isLocked],
+  );
 
   async function play(files: SourceFile[]) {
     setStarting(true);
@@ -60,29 +85,31 @@ function Playable({ example }: { example: Example }) {
   }
 
   return (
-    <section class="notice" aria-labelledby={`example-${name}`}>
+    <section class="example" aria-labelledby={`example-${name}`}>
+      <div class="drawn">
+        {drawn?.graph && <Sketch picture={drawn.graph} label={`The graph ${title || name}`} />}
+      </div>
       <h2 id={`example-${name}`}>{title || name}</h2>
       <p>{summary}</p>
       <p class="quiet">
         {count(nodes)} nodes, {count(edges)} edges
       </p>
       <p class="row">
-        {simulations.map((file, index) => (
+        {simulations.length > 1 && (
           <button
             type="button"
-            key={file.name}
-            class={index === 0 ? 'main' : ''}
+            class="main"
             disabled={isStarting}
-            onClick={() => play([file])}
+            onClick={() => play(simulations)}
           >
+            Compare {simulations.length} strategies
+          </button>
+        )}
+        {simulations.slice(0, 1).map((file) => (
+          <button type="button" key={file.name} disabled={isStarting} onClick={() => play([file])}>
             Run {exampleTitle(file.name, name)}
           </button>
         ))}
-        {simulations.length > 1 && (
-          <button type="button" disabled={isStarting} onClick={() => play(simulations)}>
-            Run all
-          </button>
-        )}
         <a href={placeLink('start', { graph: `example/${name}` })}>More options</a>
       </p>
       {problem && (

@@ -1,4 +1,4 @@
-import type { Job } from '../../../gen/gossip/v1/simulation_pb.ts';
+import { type Job, JobState } from '../../../gen/gossip/v1/simulation_pb.ts';
 import { useJobs } from '../../calls/connection.ts';
 import { useServer } from '../../calls/server.ts';
 import { Name } from '../../name.tsx';
@@ -7,19 +7,21 @@ import { TokenForm } from '../../token-field.tsx';
 import { announcement, isOver, jobText } from './job-text.ts';
 import { useCancel } from './use-cancel.ts';
 
-/** The simulations that are queued, running or recently finished. */
+/** The simulations that are queued or running, and those that ended otherwise than planned. */
 export function Jobs() {
-  const jobs = useJobs();
+  const all = useJobs();
   const { value: server } = useServer();
+  // Finished simulations are in the list below. They stay here while others of the queue are running.
+  const isBusy = all.some((job) => !isOver(job));
+  const jobs = isBusy ? all : all.filter(({ state }) => state !== JobState.FINISHED);
   if (jobs.length === 0) return null;
-  const isPlaying = jobs.some((job) => !isOver(job));
   return (
     <section aria-labelledby="jobs">
-      <h2 id="jobs">{isPlaying ? 'Running' : 'Recently finished'}</h2>
+      <h2 id="jobs">{isBusy ? 'Running' : 'Stopped'}</h2>
       <p role="status" class="unseen">
         {announcement(jobs)}
       </p>
-      {isPlaying && <TokenForm />}
+      {isBusy && <TokenForm />}
       <ul class="jobs">
         {jobs.map((job) => (
           <JobRow key={job.id} job={job} mayCancel={server?.mayStart ?? false} />

@@ -15,6 +15,7 @@ function plain(name: string) {
     seed: 7n as bigint | undefined,
     finished: 30,
     timestamp: '2026-01-01-00-00-00',
+    fields: { schedule: 'ascending' } as Record<string, string>,
   };
 }
 
@@ -24,9 +25,13 @@ test('a filter matches rows that contain all its words in any field, ignoring ca
   const rows = [
     row('club', { algorithm: 'weighted_factor' }),
     row('net', { graphs: ['Gnutella', 'ring'], seed: 1234n }),
-    row('old', { seed: undefined }),
+    row('old', { seed: undefined, fields: { schedule: 'random' } }),
   ];
   for (const [filter, expected] of [
+    ['schedule=random', ['old']],
+    ['schedule=rand', []],
+    ['strategy=Weighted_Factor graph=karate', ['club']],
+    ['constructor=a', []],
     ['', ['club', 'net', 'old']],
     ['  ', ['club', 'net', 'old']],
     ['CLUB', ['club']],

@@ -1,4 +1,5 @@
 import type { Simulation } from '../../../gen/gossip/v1/simulation_pb.ts';
+import { textsOf } from './facets.ts';
 
 /** The columns that sort the list. */
 export const COLUMNS = ['name', 'algorithm', 'graphs', 'seed', 'runs', 'began'] as const;
@@ -14,7 +15,7 @@ export interface Sort {
 /** The fields that the list filters and sorts by. */
 type Row = Pick<
   Simulation,
-  'folder' | 'name' | 'algorithm' | 'graphs' | 'seed' | 'finished' | 'timestamp'
+  'folder' | 'name' | 'algorithm' | 'graphs' | 'seed' | 'finished' | 'timestamp' | 'fields'
 >;
 
 const NEWEST_FIRST: Sort = { column: 'began', isDescending: true };
@@ -38,14 +39,23 @@ export function sortBy(column: Column, before: Sort): Sort {
   return { column, isDescending: column === 'began' || column === 'runs' };
 }
 
-/** Returns the rows in which each word of the filter occurs in the name, algorithm, graphs or seed, ignoring case. */
+/**
+ * Returns the rows in which each word of the filter occurs in the name, algorithm, graphs or seed, ignoring case. A word such
+ * as "schedule=random" selects rows with this value in this field.
+ */
 export function filtered<T extends Row>(rows: readonly T[], filter: string): readonly T[] {
   const words = filter.toLowerCase().split(/\s+/).filter(Boolean);
   if (words.length === 0) return rows;
-  return rows.filter(({ name, folder, algorithm, graphs, seed }) => {
+  return rows.filter((row) => {
+    const { name, folder, algorithm, graphs, seed } = row;
     const texts = [name, folder, algorithm, ...graphs, `${seed ?? ''}`];
     const lower = texts.map((text) => text.toLowerCase());
-    return words.every((word) => lower.some((text) => text.includes(word)));
+    return words.every((word) => {
+      const [field, ...value] = word.split('=');
+      return value.length === 0
+        ? lower.some((text) => text.includes(word))
+        : textsOf(row, field).some((text) => text.toLowerCase() === value.join('='));
+    });
   });
 }
 

@@ -11,6 +11,13 @@ import { type RunsPlace, runPages } from './run-pages.ts';
 import { runsCsv } from './runs-csv.ts';
 
 const COLUMNS = ['Run', 'Rounds', 't50', 't90', 't99', 'Exchanges', 'Useful', 'Busiest node'];
+/** Columns that only some simulations have. */
+const FURTHER: readonly (readonly [string, (run: Run) => string | undefined])[] = [
+  ['Messages', ({ messages }) => (messages === undefined ? undefined : count(messages))],
+  ['Lost', ({ lost }) => (lost === undefined ? undefined : count(lost))],
+  ['Reached', ({ reached }) => reached?.toString()],
+  ['Residue', ({ residue }) => residue?.toString()],
+];
 
 /** The runs of one execution on one graph, with links to each run. */
 export function Runs({ folder, graph, execution }: RunsPlace) {
@@ -22,6 +29,8 @@ export function Runs({ folder, graph, execution }: RunsPlace) {
   );
   if (error !== undefined) return <p class="wrong">{error}</p>;
   if (runs === undefined) return <p class="quiet">Loading runs…</p>;
+  const further = FURTHER.filter(([, cell]) => runs.some((run) => cell(run) !== undefined));
+  const columns = [...COLUMNS, ...further.map(([name]) => name)];
   return (
     <section aria-label="Runs">
       <p class="row">
@@ -41,13 +50,13 @@ export function Runs({ folder, graph, execution }: RunsPlace) {
         <table aria-rowcount={runs.length + 1}>
           <thead>
             <tr>
-              <Heads names={COLUMNS} isNumber />
+              <Heads names={columns} isNumber />
               <Heads names={['Converged']} />
             </tr>
           </thead>
           <Chunks
             rows={runs}
-            columns={COLUMNS.length + 1}
+            columns={columns.length + 1}
             row={(run, index) => (
               <tr key={run.run} aria-rowindex={index + 2}>
                 <td class="number">
@@ -64,6 +73,11 @@ export function Runs({ folder, graph, execution }: RunsPlace) {
                 <td class="number">{run.exchanges === undefined ? '–' : count(run.exchanges)}</td>
                 <td class="number">{run.useful === undefined ? '–' : count(run.useful)}</td>
                 <td class="number">{decimal(run.maxLoad)}</td>
+                {further.map(([name, cell]) => (
+                  <td key={name} class="number">
+                    {cell(run)}
+                  </td>
+                ))}
                 <td>{run.converged ? 'yes' : <span class="wrong">no</span>}</td>
               </tr>
             )}

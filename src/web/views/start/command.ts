@@ -1,6 +1,6 @@
 import { shellWord } from '../../../errors/index.ts';
 import type { GraphChoice } from './form.ts';
-import type { Resource } from './resources.ts';
+import { FORM_FILE, type Resource } from './resources.ts';
 
 /** Fields of the spec that have no flag of the same name. */
 const NO_FLAGS = ['graphSelector', 'algorithm', 'parameters'];
@@ -18,6 +18,12 @@ export function commandsOf(
   name: string,
   file: string,
 ): string[] {
+  // No flag stands for an object, and only the file contains a generated graph.
+  const hasObjects = resources.some(({ spec }) =>
+    Object.entries(spec).some(([field, value]) => !NO_FLAGS.includes(field) && isObject(value)),
+  );
+  if (graph.kind === 'generated') return [fileCommand([FORM_FILE], [])];
+  if (hasObjects) return [fileCommand([file, FORM_FILE], [])];
   const groups = new Map<string, Resource[]>();
   for (const resource of resources) {
     const own = JSON.stringify(resource.spec.parameters ?? null);
@@ -49,6 +55,10 @@ function commandOf(
     flags.push('--parameter', `${parameter}=${[values].flat().join(',')}`);
   }
   return ['gossip', 'run', file, ...flags].map(shellWord).join(' ');
+}
+
+function isObject(value: unknown): boolean {
+  return typeof value === 'object' && !Array.isArray(value);
 }
 
 function flagOf(field: string): string {

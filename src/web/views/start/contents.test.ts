@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { contentsOf } from './contents.ts';
-import { graphOptions, graphOrFirst, missingGraphs } from './graph-options.ts';
+import { graphOptions, graphOrFirst, missingGraphs } from './graph/graph-options.ts';
 
 function look(name: string, text: string, size = text.length) {
   return contentsOf({ name, size, text: async () => text });

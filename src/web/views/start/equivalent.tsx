@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import { download } from '../../charts/download.ts';
+import { copyText } from '../../copy.ts';
 import { Scroll } from '../../scroll.tsx';
 
 /** A command or file that runs the same simulations, with buttons to copy and download it. */
@@ -16,19 +17,11 @@ export function Equivalent({
   note?: string;
 }) {
   const [said, setSaid] = useState('');
-  async function copy() {
-    try {
-      await navigator.clipboard.writeText(text);
-      setSaid('Copied.');
-    } catch {
-      setSaid('The browser blocked copying. Select the text and copy it.');
-    }
-  }
   return (
     <div class="equivalent">
       <p class="row">
         <b>{title}</b>
-        <button type="button" onClick={copy}>
+        <button type="button" onClick={() => copyText(text).then(setSaid)}>
           Copy
         </button>
         {file !== undefined && (

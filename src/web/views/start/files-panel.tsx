@@ -1,7 +1,7 @@
 import { giveFiles } from '../../files.ts';
 import { counted } from '../../format.ts';
 import { Name } from '../../name.tsx';
-import { FileButton } from './graph-field.tsx';
+import { FileButton } from './graph/graph-field.tsx';
 import type { Given } from './use-contents.ts';
 
 /** The opened files and their contents. Shows problems only if the server does not check the files. */

@@ -7,14 +7,20 @@ import { type Asked, useCheck } from './check.ts';
 import { commandsOf, graphFile } from './command.ts';
 import { Equivalent } from './equivalent.tsx';
 import { Field, SchemaField } from './field.tsx';
-import { ADVANCED_FIELDS, type Form, graphParam, isApplicable, MAIN_FIELDS } from './form.ts';
-import { GraphField } from './graph-field.tsx';
-import type { GraphOptions } from './graph-options.ts';
+import { Folded } from './folded.tsx';
+import { type Form, graphParam, isApplicable, MAIN_FIELDS } from './form.ts';
+import { generatedResource } from './graph/generated.ts';
+import { GraphField } from './graph/graph-field.tsx';
+import type { GraphOptions } from './graph/graph-options.ts';
+import { GraphPreview } from './graph/preview.tsx';
+import { Sliders } from './graph/sliders.tsx';
+import { usePreview } from './graph/use-preview.ts';
+import { ControlField, Intents } from './intents-view.tsx';
 import { Outcome } from './outcome.tsx';
 import { ParameterFields } from './parameter-fields.tsx';
 import { placed } from './problems.ts';
 import { DEFAULT_REPETITIONS, FORM_FILE, type Known, resourcesOf, yamlOf } from './resources.ts';
-import { propertiesOf } from './schema.ts';
+import { formFields, labelOf, propertiesOf } from './schema.ts';
 import { useSubmit } from './submit.ts';
 import type { Given } from './use-contents.ts';
 
@@ -37,22 +43,23 @@ export function FormView({
   const { isStarting, refusalOf, start } = useSubmit(token);
   const known = useMemo(() => knownOf(strategies), [strategies]);
   const { resources, problems } = useMemo(() => resourcesOf(form, known), [form, known]);
-  const yaml = useMemo(() => yamlOf(resources), [resources]);
   const { graph } = form;
+  const graphText = graph === null ? '' : graphParam(graph);
+  const yaml = useMemo(
+    () =>
+      yamlOf(graph?.kind === 'generated' ? [generatedResource(graph), ...resources] : resources),
+    [graphText, resources],
+  );
   const isFilledIn = problems.length === 0 && graph !== null;
   const mayStart = server?.mayStart ?? false;
-  const graphText = graph === null ? '' : graphParam(graph);
   const asked = useMemo(() => askedOf(form, yaml, given), [graphText, yaml, given]);
   const checked = useCheck(mayStart && isFilledIn ? asked : null, token);
-  const [isAdvanced, setAdvanced] = useState(() =>
-    [form.name, ...ADVANCED_FIELDS.map((field) => form.fields[field])].some(Boolean),
-  );
+  const preview = usePreview(graph, given, mayStart, token);
+  const further = Object.keys(known.spec).filter((field) => !MAIN_FIELDS.includes(field));
   const shown = refusalOf(asked) ?? checked;
   const parameters = Object.assign({}, ...form.algorithms.map((name) => known.parameters[name]));
-  const fields = [
-    ...['graph', 'name', 'algorithm', ...MAIN_FIELDS, ...ADVANCED_FIELDS],
-    ...Object.keys(parameters).map((name) => `parameter.${name}`),
-  ];
+  const ofStrategies = ['algorithm', ...Object.keys(parameters).map((name) => `parameter.${name}`)];
+  const fields = ['graph', 'name', ...MAIN_FIELDS, ...further, ...ofStrategies];
   const { beside, others } = placed(shown.problems, fields);
   const problemOf = (field: string) =>
     [...problems, ...beside].find((problem) => problem.field === field)?.text;
@@ -81,35 +88,56 @@ export function FormView({
         if (mayStart && isFilledIn && !isStarting) void start(asked);
       }}
     >
+      <div class="asked">
+        <Intents form={form} known={known} onChange={onChange} />
+        <div class="step">
+          <GraphField
+            options={options}
+            chosen={graph}
+            problem={problemOf('graph')}
+            onChange={(chosen) => onChange({ graph: chosen })}
+          />
+          {graph?.kind === 'generated' && (
+            <Sliders graph={graph} onChange={(changed) => onChange({ graph: changed })} />
+          )}
+        </div>
+      </div>
+      <GraphPreview name={graph?.name ?? ''} preview={preview} />
       <div class="filled">
-        <GraphField
-          options={options}
-          chosen={graph}
-          problem={problemOf('graph')}
-          onChange={(chosen) => onChange({ graph: chosen })}
-        />
-        <Algorithms
-          strategies={strategies.strategies}
-          chosen={form.algorithms}
-          problem={problemOf('algorithm')}
-          onChange={(algorithms) => onChange({ algorithms })}
-        />
-        <ParameterFields
-          form={form}
-          known={known}
-          problemOf={problemOf}
-          onChange={(changed) => onChange({ parameters: changed })}
-        />
-        <div class="fields">{MAIN_FIELDS.map(schemaField)}</div>
-        <details
-          open={isAdvanced || ['name', ...ADVANCED_FIELDS].some(problemOf)}
-          onToggle={({ currentTarget }) => setAdvanced(currentTarget.open)}
+        <Folded
+          title="Strategies"
+          says={form.algorithms.join(', ') || 'none'}
+          isOpen={ofStrategies.some(problemOf)}
         >
-          <summary>Advanced</summary>
+          <Algorithms
+            strategies={strategies.strategies}
+            chosen={form.algorithms}
+            problem={problemOf('algorithm')}
+            onChange={(algorithms) => onChange({ algorithms })}
+          />
+          <ParameterFields
+            form={form}
+            known={known}
+            problemOf={problemOf}
+            onChange={(changed) => onChange({ parameters: changed })}
+          />
+        </Folded>
+        <div class="fields">{MAIN_FIELDS.map(schemaField)}</div>
+        {resources.some(({ spec }) => spec.faults !== undefined) && (
+          <ControlField form={form} onChange={onChange} />
+        )}
+        <Folded
+          title="More settings"
+          says={further
+            .filter((field) => form.fields[field])
+            .map(labelOf)
+            .join(', ')}
+          isOpen={['name', ...further].some(problemOf)}
+        >
           <div class="fields">
             <Field
               label="Name"
-              help="Name of the results. The name of the algorithm is appended."
+              help="Name of the results. The name of the strategy is appended."
               problem={problemOf('name')}
             >
               {(described) => (
@@ -124,24 +152,19 @@ export function FormView({
                 />
               )}
             </Field>
-            {ADVANCED_FIELDS.map(schemaField)}
+            {further.map(schemaField)}
           </div>
-        </details>
+        </Folded>
       </div>
       <section class="result" aria-label="Summary">
-        <h2>Summary</h2>
         {server !== undefined && !mayStart && (
           <p class="notice">
             This server is read-only. To run these simulations elsewhere, use the command or the
             file below.
           </p>
         )}
-        <Outcome
-          checked={shown}
-          problems={others}
-          unfinished={problems.length + beside.length > 0}
-        />
         <TokenField onChange={setToken} />
+        {/* Above what changes its height while one types, so that a click does not miss it. */}
         {mayStart && (
           <p>
             <button type="submit" class="main" disabled={!isFilledIn || isStarting}>
@@ -149,6 +172,11 @@ export function FormView({
             </button>
           </p>
         )}
+        <Outcome
+          checked={shown}
+          problems={others}
+          unfinished={problems.length + beside.length > 0}
+        />
         {isFilledIn && (
           <>
             <Equivalent
@@ -162,7 +190,9 @@ export function FormView({
               note={
                 graph.kind === 'stored'
                   ? `Replace ${graph.name}.yaml with the file of the graph.`
-                  : undefined
+                  : graph.kind === 'generated'
+                    ? `Download ${FORM_FILE} first. It contains the graph.`
+                    : undefined
               }
             />
             <Equivalent title="YAML file" text={yaml} file={FORM_FILE} />
@@ -189,7 +219,8 @@ function knownOf({ strategies, specSchema }: ListStrategiesResponse): Known {
     name,
     propertiesOf(parametersSchema),
   ]);
-  return { spec: propertiesOf(specSchema), parameters: Object.fromEntries(parameters) };
+  const { algorithm: _, favor: __, ...spec } = formFields(propertiesOf(specSchema));
+  return { spec, parameters: Object.fromEntries(parameters) };
 }
 
 function fileOf(graph: string, given: readonly Given[]): string | undefined {

@@ -1,4 +1,5 @@
 import { placeLink } from '../../place.ts';
+import { type GeneratedGraph, generatedParam, parseGenerated } from './graph/generated.ts';
 
 /** The graph of a simulation. */
 export type GraphChoice =
@@ -7,7 +8,9 @@ export type GraphChoice =
   /** A graph of a stored simulation. */
   | { readonly kind: 'stored'; readonly folder: string; readonly name: string }
   /** A graph of the opened files. */
-  | { readonly kind: 'file'; readonly name: string };
+  | { readonly kind: 'file'; readonly name: string }
+  /** A graph that is generated when the simulation starts. */
+  | GeneratedGraph;
 
 /** The contents of the form. Texts are as typed; an empty text stands for the default. */
 export interface Form {
@@ -20,19 +23,13 @@ export interface Form {
   readonly parameters: Readonly<Record<string, string>>;
 }
 
-/** The spec's fields in the form, in this order. */
-export const MAIN_FIELDS = ['repetitions', 'seed', 'start', 'source', 'aggregate', 'schedule'];
-export const ADVANCED_FIELDS = [
-  'tolerance',
-  'maxRounds',
-  'redraw',
-  'communities',
-  'randomInitialization',
-  'measureDecimals',
-  'visualize',
-];
-const FIELDS = [...MAIN_FIELDS, ...ADVANCED_FIELDS];
+/** The fields that the form always shows. All others of the spec are below "More settings". */
+export const MAIN_FIELDS = ['repetitions', 'seed'];
+/** A field of the form alone. If it is not empty, each simulation with faults also runs without them. */
+export const CONTROL = 'control';
 const PARAMETER = 'parameter.';
+/** Parameters of the URL that are not fields of the spec. */
+const OWN = /^(graph|name|algorithm|parameter\..*)$/s;
 
 /** Parses the form from the parameters of the URL. */
 export function parseForm(params: URLSearchParams): Form {
@@ -44,7 +41,7 @@ export function parseForm(params: URLSearchParams): Form {
     graph: parseGraph(params.get('graph') ?? ''),
     name: params.get('name') ?? '',
     algorithms: algorithms.length === 0 ? ['default'] : algorithms,
-    fields: Object.fromEntries(FIELDS.map((field) => [field, params.get(field) ?? ''])),
+    fields: Object.fromEntries([...params].filter(([field]) => !OWN.test(field))),
     parameters: Object.fromEntries(parameters),
   };
 }
@@ -61,8 +58,9 @@ export function formLink({ graph, name, algorithms, fields, parameters }: Form):
   });
 }
 
-/** Formats a graph for the URL: "example/karate", "stored/<folder>/karate" or "file/karate". */
+/** Formats a graph for the URL: "example/karate", "stored/<folder>/karate", "file/karate" or "generated/grid/rows=3". */
 export function graphParam(graph: GraphChoice): string {
+  if (graph.kind === 'generated') return `generated/${generatedParam(graph)}`;
   return graph.kind === 'stored'
     ? `stored/${graph.folder}/${graph.name}`
     : `${graph.kind}/${graph.name}`;
@@ -71,6 +69,7 @@ export function graphParam(graph: GraphChoice): string {
 /** Parses the text of graphParam; null if it is invalid. */
 export function parseGraph(text: string): GraphChoice | null {
   const [kind, ...parts] = text.split('/');
+  if (kind === 'generated') return parseGenerated(parts);
   const name = parts.at(-1) ?? '';
   if (name === '') return null;
   if ((kind === 'example' || kind === 'file') && parts.length === 1) return { kind, name };
@@ -81,6 +80,8 @@ export function parseGraph(text: string): GraphChoice | null {
 /** Returns whether a field has an effect, given the other fields. */
 export function isApplicable(field: string, { fields }: Pick<Form, 'fields'>): boolean {
   if (field === 'source') return fields.start === 'source';
+  if (field === 'sources') return fields.start === 'source';
   if (field === 'tolerance') return fields.aggregate === 'mean';
+  if (field.startsWith('clock.')) return fields.schedule === 'asynchronous';
   return true;
 }

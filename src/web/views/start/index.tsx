@@ -6,7 +6,7 @@ import { useSimulations } from '../../calls/simulations.ts';
 import type { View } from '../../place.ts';
 import { FilesPanel } from './files-panel.tsx';
 import { FormView } from './form-view.tsx';
-import { graphOptions, graphOrFirst } from './graph-options.ts';
+import { graphOptions, graphOrFirst } from './graph/graph-options.ts';
 import { PlayFiles } from './play-files.tsx';
 import { useContents } from './use-contents.ts';
 import { useForm } from './use-form.ts';

@@ -6,7 +6,7 @@ import { type Asked, useCheck } from './check.ts';
 import { fileCommand } from './command.ts';
 import { Equivalent } from './equivalent.tsx';
 import { type GraphChoice, graphParam } from './form.ts';
-import { type GraphOptions, missingGraphs } from './graph-options.ts';
+import { type GraphOptions, missingGraphs } from './graph/graph-options.ts';
 import { Outcome } from './outcome.tsx';
 import { useSubmit } from './submit.ts';
 import { type Given, LARGEST_FILES } from './use-contents.ts';

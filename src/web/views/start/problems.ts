@@ -23,7 +23,8 @@ export function fieldOf({ file, field }: Pick<Found, 'file' | 'field'>): string 
   if (below === undefined) return null;
   if (below === 'parameters') return parameter === undefined ? null : `parameter.${parameter}`;
   const isParameter = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor'].includes(below);
-  return isParameter ? `parameter.${below}` : below;
+  if (isParameter) return `parameter.${below}`;
+  return parameter === undefined ? below : `${below}.${parameter}`;
 }
 
 /** Separates problems of fields (only the first of each field) from other problems. */

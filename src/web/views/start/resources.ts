@@ -1,8 +1,12 @@
 import { stringify } from 'yaml';
 import { nameProblem } from '../../../graph/formats/name.ts';
-import { type Form, isApplicable } from './form.ts';
+import { CONTROL, type Form, isApplicable } from './form.ts';
+import type { generatedResource } from './graph/generated.ts';
 import type { Schemas } from './schema.ts';
 import { parseList, parseValue } from './values.ts';
+
+/** A Graph resource of a generated graph. */
+export type GraphResource = ReturnType<typeof generatedResource>;
 
 /** A Simulation resource. */
 export interface Resource {
@@ -63,7 +67,15 @@ export function resourcesOf(
       },
     };
   });
-  return { resources, problems };
+  const controls = form.fields[CONTROL] ? resources.flatMap(removeFaults) : [];
+  return { resources: [...controls, ...resources], problems };
+}
+
+/** Returns the same Simulation without its faults; none if it has no faults. */
+function removeFaults(resource: Resource): Resource[] {
+  const { faults, ...spec } = resource.spec;
+  const metadata = { name: `${resource.metadata.name}-no-faults` };
+  return faults === undefined ? [] : [{ ...resource, metadata, spec }];
 }
 
 /** Returns the name that `gossip run` gives a simulation. Names of resources cannot contain "_". */
@@ -72,7 +84,7 @@ function simulationName(name: string, algorithm: string): string {
 }
 
 /** Formats resources as a YAML file. */
-export function yamlOf(resources: readonly Resource[]): string {
+export function yamlOf(resources: readonly (Resource | GraphResource)[]): string {
   return resources.map((resource) => stringify(resource, { lineWidth: 0 })).join('---\n');
 }
 
@@ -84,9 +96,18 @@ function fieldsOf(form: Form, { spec }: Known, note: Note): Record<string, unkno
     if (text.trim() === '' || spec[field] === undefined || !isApplicable(field, form)) continue;
     const parsed = parseValue(spec[field], text);
     if ('problem' in parsed) note(field, parsed.problem);
-    else fields[field] = parsed.value;
+    else put(fields, field.split('.'), parsed.value);
   }
   return fields;
+}
+
+/** Sets a field, and creates the objects around it: "faults.loss" is the field `loss` of `faults`. */
+function put(fields: Record<string, unknown>, [name, ...below]: string[], value: unknown): void {
+  if (below.length === 0) fields[name] = value;
+  else {
+    fields[name] ??= {};
+    put(fields[name] as Record<string, unknown>, below, value);
+  }
 }
 
 function parametersOf(form: Form, schemas: Schemas, note: Note): Record<string, unknown> {

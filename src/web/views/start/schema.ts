@@ -9,6 +9,7 @@ export interface FieldSchema {
   readonly exclusiveMinimum?: number;
   readonly exclusiveMaximum?: number;
   readonly maxLength?: number;
+  readonly properties?: Schemas;
 }
 
 export type Schemas = Readonly<Record<string, FieldSchema>>;
@@ -24,6 +25,23 @@ export function propertiesOf(schema: string): Schemas {
   }
 }
 
+/** Deepest field in the form: "faults.crash.at". */
+const DEEPEST = 3;
+
+/**
+ * Returns the fields that a form can show: texts, numbers and selections. Fields of an object have its name before theirs,
+ * such as "faults.loss".
+ */
+export function formFields(schemas: Schemas, depth = 1): Schemas {
+  const all = Object.entries(schemas).flatMap(([name, schema]): [string, FieldSchema][] => {
+    if (schema.type === 'array') return [];
+    if (schema.type !== 'object') return [[name, schema]];
+    const below = depth < DEEPEST ? formFields(schema.properties ?? {}, depth + 1) : {};
+    return Object.entries(below).map(([inner, one]) => [`${name}.${inner}`, one]);
+  });
+  return Object.fromEntries(all);
+}
+
 /** Labels of fields whose names are not clear enough. */
 const LABELS: Readonly<Record<string, string>> = {
   start: 'Start values',
@@ -34,7 +52,7 @@ const LABELS: Readonly<Record<string, string>> = {
 /** Returns the label of a field: "Prior partner factor" for "priorPartnerFactor". */
 export function labelOf(name: string): string {
   if (Object.hasOwn(LABELS, name)) return LABELS[name];
-  const words = name.replaceAll(/([a-z])([A-Z])/g, '$1 $2').replaceAll('_', ' ');
+  const words = name.replaceAll(/([a-z])([A-Z])/g, '$1 $2').replaceAll(/[_.]/g, ' ');
   return words.charAt(0).toUpperCase() + words.slice(1).toLowerCase();
 }
 

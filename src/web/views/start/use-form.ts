@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { goTo } from '../../place.ts';
 import { type Form, formLink, parseForm } from './form.ts';
+import { FIRST_ALGORITHMS } from './intents.ts';
 
 /** Delay before the URL changes, in milliseconds. Browsers allow about 100 changes in 30 seconds. */
 const PAUSE = 500;
@@ -8,7 +9,11 @@ const PAUSE = 500;
 /** The contents of the form. The URL stores them once typing pauses. */
 export function useForm(params: URLSearchParams): [Form, (changes: Partial<Form>) => void] {
   const inUrl = formLink(parseForm(params));
-  const [form, setForm] = useState(() => parseForm(params));
+  const [form, setForm] = useState(() => ({
+    ...parseForm(params),
+    // Without a link to follow, the form compares strategies.
+    ...(params.size === 0 && { algorithms: FIRST_ALGORITHMS }),
+  }));
   const written = useRef(inUrl);
   useEffect(() => {
     // The URL was changed by a link or by the back button.

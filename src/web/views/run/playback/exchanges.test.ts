@@ -9,6 +9,7 @@ const EXCHANGES: Exchanges = {
   partnersBefore: [2, 2],
   initiatorsAfter: [2, 2],
   partnersAfter: [2, 2],
+  fates: [],
 };
 const NAMES = ['12', '33', 'c'];
 

@@ -1,5 +1,7 @@
+import type { Fate } from '../../../../gen/gossip/v1/host_pb.ts';
 import type { GetExchangesResponse } from '../../../../gen/gossip/v1/simulation_pb.ts';
 import { formatNumber } from '../../../charts/axis.ts';
+import { describeLoss } from '../words.ts';
 
 /** The exchanges of a round, in order. */
 export type Exchanges = Omit<GetExchangesResponse, '$typeName'>;
@@ -10,6 +12,8 @@ export interface Exchange {
   readonly partner: number;
   readonly before: readonly [initiator: number, partner: number];
   readonly after: readonly [initiator: number, partner: number];
+  /** Absent without simulated faults. */
+  readonly fate?: Fate;
 }
 
 /** Returns the exchange at an index, from 0. */
@@ -19,6 +23,7 @@ export function exchangeAt(exchanges: Exchanges, index: number): Exchange {
     partner: exchanges.partners[index],
     before: [exchanges.initiatorsBefore[index], exchanges.partnersBefore[index]],
     after: [exchanges.initiatorsAfter[index], exchanges.partnersAfter[index]],
+    fate: exchanges.fates[index],
   };
 }
 
@@ -32,7 +37,7 @@ export function applyExchanges(values: Float64Array, exchanges: Exchanges, count
 
 /** Describes an exchange: "12 asked 33: 7 and 2 → 2". `atOnce`: all exchanges of a round take effect at its end. */
 export function exchangeText(
-  { initiator, partner, before, after }: Exchange,
+  { initiator, partner, before, after, fate }: Exchange,
   names: readonly string[],
   atOnce: boolean,
 ): string {
@@ -40,5 +45,5 @@ export function exchangeText(
   const held = before.map(formatNumber).join(' and ');
   const result = mine === theirs ? mine : `${mine} and ${theirs}`;
   const when = atOnce ? ' at the end of the round' : '';
-  return `${names[initiator]} asked ${names[partner]}: ${held} → ${result}${when}`;
+  return `${names[initiator]} asked ${names[partner]}: ${held} → ${result}${when}${describeLoss(fate)}`;
 }

@@ -2,7 +2,7 @@ import { useEffect, useReducer, useRef } from 'preact/hooks';
 import { errorText } from '../../../calls/asking.ts';
 import { useClient } from '../../../calls/client.ts';
 import { useConnection } from '../../../calls/connection.ts';
-import type { HistoryPlace } from '../../../calls/history.ts';
+import type { HistoryPlace, KnownHistory } from '../../../calls/history.ts';
 import { retrying } from '../../../calls/retrying.ts';
 import type { Exchanges } from './exchanges.ts';
 
@@ -10,17 +10,38 @@ import type { Exchanges } from './exchanges.ts';
 export interface KnownExchanges {
   /** Returns the exchanges of a round; undefined: not loaded yet. */
   of(round: number): Exchanges | undefined;
+  /** Number of loaded rounds. */
+  readonly size: number;
   /** The reason why they cannot be loaded. */
   readonly problem: string | undefined;
 }
 
 /** Maximum number of rounds whose exchanges are cached. */
-const MOST_KEPT = 16;
+const MOST_KEPT = 64;
+/** Approximate maximum number of exchanges in the cache. */
+const MOST_EXCHANGES = 1_000_000;
+/** A run with at most this number of exchanges is loaded completely. */
+const FEW_EXCHANGES = 5000;
 /** Delay before a round is requested, in milliseconds, to skip rounds while scrubbing. */
 const PAUSE = 80;
 
+/** Requests the exchanges of the rounds near a round; null: of none. */
+export function useExchangesNear(
+  place: HistoryPlace,
+  { decoder, isWhole }: KnownHistory,
+  round: number | null,
+): KnownExchanges {
+  const nodes = decoder.beginning?.nodes ?? 0;
+  const last = decoder.rounds.at(-1)?.round ?? 0;
+  const isFew = last <= MOST_KEPT && last * nodes <= FEW_EXCHANGES;
+  const near = isFew
+    ? Array.from({ length: last }, (_, index) => index + 1)
+    : [round ?? 0, (round ?? 0) + 1, (round ?? 0) + 2].filter((one) => one >= 1 && one <= last);
+  return useExchanges(place, isWhole && round !== null ? near : []);
+}
+
 /** Requests the exchanges of some rounds of a run, and caches those of recent rounds. */
-export function useExchanges(place: HistoryPlace, rounds: readonly number[]): KnownExchanges {
+function useExchanges(place: HistoryPlace, rounds: readonly number[]): KnownExchanges {
   const client = useClient();
   const { version } = useConnection();
   const { folder, graph, execution, run } = place;
@@ -50,8 +71,9 @@ export function useExchanges(place: HistoryPlace, rounds: readonly number[]): Kn
           });
           here.rounds.set(round, answer);
           here.problem = undefined;
+          const most = Math.min(MOST_KEPT, MOST_EXCHANGES / answer.initiators.length);
           for (const old of here.rounds.keys()) {
-            if (here.rounds.size > MOST_KEPT && !rounds.includes(old)) here.rounds.delete(old);
+            if (here.rounds.size > most && !rounds.includes(old)) here.rounds.delete(old);
           }
           draw(0);
         }
@@ -63,7 +85,8 @@ export function useExchanges(place: HistoryPlace, rounds: readonly number[]): Kn
     }
   }, [client, version, key, missing.join(' ')]);
 
-  return { of: (round) => here.rounds.get(round), problem: here.problem };
+  const { rounds: loaded, problem } = here;
+  return { of: (round) => loaded.get(round), size: loaded.size, problem };
 }
 
 interface Kept {

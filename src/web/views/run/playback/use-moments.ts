@@ -1,94 +1,105 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { HistoryPlace, KnownHistory } from '../../../calls/history.ts';
-import { useInUrl } from '../../../use-in-url.ts';
-import { type Position, positionChanges } from '../run-params.ts';
-import type { Exchanges } from './exchanges.ts';
+import type { Position } from '../run-params.ts';
 import { type CountOf, inRange, stepExchange, type Way } from './stepping.ts';
-import { useExchanges } from './use-exchanges.ts';
-import { type Playback, type Stride, usePlayback } from './use-playback.ts';
+import { positionAt, type Time, timeOf } from './time.ts';
+import { type KnownExchanges, useExchangesNear } from './use-exchanges.ts';
+import { type Playback, type PlaybackSettings, usePlayback } from './use-playback.ts';
 
 /** The selected moment of a run, and functions that select another. */
 export interface Moments {
   readonly position: Position;
-  /** The last known round. */
+  /** The same moment as a number, which moves evenly during playback. */
+  readonly time: Time;
+  /** The last known round of all runs shown. */
   readonly last: number;
-  move(position: Position): void;
   /** Selects a moment and pauses playback. */
   go(position: Position): void;
+  /** Selects a time and pauses playback. */
+  goTo(time: Time): void;
   /** Steps to the next or previous exchange, once the number of exchanges is known. */
   goWithin(way: Way): void;
   readonly playback: Playback;
-  readonly stride: Stride;
-  setStride(stride: Stride): void;
   readonly countOf: CountOf;
-  /** The exchanges of the selected round, if the moment is within the round and they are loaded. */
-  readonly exchanges: Exchanges | undefined;
-  /** The reason why exchanges are not available. */
-  readonly problem: string | undefined;
+  readonly exchanges: KnownExchanges;
+  /** Whether messages are slow enough to be seen. */
+  readonly isSlow: boolean;
 }
 
-/** Graphs up to this size converge within few rounds, so playback steps through their exchanges. */
-const FEW_NODES = 100;
-/** Above this number of nodes, a round has too many exchanges to send. */
-const MOST_NODES = 200_000;
+export interface MomentsSettings {
+  readonly known: KnownHistory;
+  readonly place: HistoryPlace;
+  /** The last round of a run beside it; 0: none. */
+  readonly lastBeside?: number;
+  readonly named: Position;
+  readonly move: (position: Position) => void;
+}
 
-/** Manages the selected moment of a run, which the URL stores, and its playback. */
-export function useMoments(
-  known: KnownHistory,
-  place: HistoryPlace,
-  nodes: number,
-  start: Position,
-): Moments {
+/** Up to this speed, in rounds per second, messages can be seen. */
+const SLOW = 4;
+
+/** Manages the selected moment of a run and its playback. */
+export function useMoments(settings: MomentsSettings): Moments {
+  const { known, place, lastBeside = 0, named, move } = settings;
   const { isWhole } = known;
-  const { beginning, rounds } = known.decoder;
-  const last = beginning?.lastRound ?? rounds.at(-1)?.round ?? 0;
-  const [named, move] = useInUrl('run', start, positionChanges);
-  const [wanted, setStride] = useState<Stride>(nodes <= FEW_NODES ? 'exchanges' : 'rounds');
+  const own = lastRoundOf(known);
+  const last = Math.max(own, lastBeside);
+  // The time since the position, which the URL does not contain.
+  const [since, setSince] = useState(0);
   // A step that waits until the number of exchanges is known.
   const [pending, setPending] = useState<Way | null>(null);
-
-  const isDetailed =
-    nodes <= FEW_NODES || wanted === 'exchanges' || named.exchange !== null || pending !== null;
-  const isAsked = isWhole && isDetailed && nodes <= MOST_NODES;
-  const replayed = useExchanges(place, isAsked ? roundsNear(named, last) : []);
-  const problem = nodes > MOST_NODES ? 'the graph has too many nodes' : replayed.problem;
-  const countOf = (round: number) => replayed.of(round)?.initiators.length ?? null;
+  const latest = useRef<PlaybackSettings | null>(null);
+  const playback = usePlayback(last, latest);
+  const isSlow = !playback.isPlaying || playback.speed <= SLOW;
+  const exchanges = useExchangesNear(place, known, isSlow ? named.round : null);
+  const countOf = (round: number) => exchanges.of(round)?.initiators.length ?? null;
   const position = isWhole ? inRange(named, last, countOf) : named;
-  const stride = problem === undefined ? wanted : 'rounds';
-  const playback = usePlayback({ position, move, last, isWhole, stride, countOf });
+  const time = Math.min(last, timeOf(position, countOf) + since);
+  const seek = (next: Time) => {
+    const reached = positionAt(next, countOf);
+    move(reached);
+    setSince(isSlow ? next - timeOf(reached, countOf) : 0);
+  };
+  const isWaiting = (round: number) =>
+    isSlow && exchanges.problem === undefined && round <= own && exchanges.of(round) === undefined;
+  latest.current = { time, seek, isWhole, isWaiting };
 
-  const step = (way: Way) =>
-    problem === undefined ? stepExchange(position, way, last, countOf) : position;
+  const canStep = exchanges.problem === undefined;
+  const step = (way: Way) => (canStep ? stepExchange(position, way, own, countOf) : position);
   useEffect(() => {
     const next = pending === null ? null : step(pending);
     if (next === null) return;
     setPending(null);
     move(next);
   });
+  const go = (next: Position) => {
+    playback.pause();
+    setSince(0);
+    move(next);
+  };
   return {
     position,
+    time,
     last,
-    move,
-    go(next) {
+    go,
+    goTo(next) {
       playback.pause();
-      move(next);
+      seek(next);
     },
     goWithin(way) {
-      playback.pause();
       const next = step(way);
-      if (next === null) setPending(way);
-      else move(next);
+      if (next !== null) return go(next);
+      playback.pause();
+      setPending(way);
     },
     playback,
-    stride,
-    setStride,
     countOf,
-    exchanges: position.exchange === null ? undefined : replayed.of(position.round),
-    problem,
+    exchanges,
+    isSlow,
   };
 }
 
-/** Returns the rounds whose exchanges are needed now or next. */
-function roundsNear({ round }: Position, last: number): number[] {
-  return [...new Set([Math.max(1, round), round + 1])].filter((one) => one <= last);
+/** Returns the last round of a history, or the last one loaded so far. */
+export function lastRoundOf({ decoder }: KnownHistory): number {
+  return decoder.beginning?.lastRound ?? decoder.rounds.at(-1)?.round ?? 0;
 }

@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Position } from '../run-params.ts';
-import { type CountOf, isEnd, START, stepExchange, stepRound } from './stepping.ts';
+import type { Time } from './time.ts';
 
-/** The speeds offered, in steps per second. */
-export const SPEEDS = [1, 2, 4, 8, 16, 60] as const;
+/** The speeds offered, in rounds per second. */
+export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8, 16, 60] as const;
 
-export type Stride = 'rounds' | 'exchanges';
+/** Duration of a whole run at the initial speed, in seconds, if a speed is close to it. */
+const SHOW = 12;
 
 export interface Playback {
   readonly isPlaying: boolean;
@@ -17,36 +17,44 @@ export interface Playback {
 }
 
 export interface PlaybackSettings {
-  readonly position: Position;
-  readonly move: (position: Position) => void;
-  readonly last: number;
-  /** Whether the whole run is loaded, so that no rounds follow `last`. */
+  readonly time: Time;
+  readonly seek: (time: Time) => void;
+  /** Whether the whole run is loaded, so that no rounds follow the last one. */
   readonly isWhole: boolean;
-  readonly stride: Stride;
-  readonly countOf: CountOf;
+  /** Whether playback must wait for the exchanges of the next round. */
+  readonly isWaiting: (round: number) => boolean;
 }
 
-/** Steps through a run at the selected speed. */
-export function usePlayback(settings: PlaybackSettings): Playback {
+/**
+ * Moves through a run at the selected speed.
+ *
+ * @param last the last round
+ * @param latest settings that depend on the playback, so the caller sets them afterwards, in every render
+ */
+export function usePlayback(
+  last: number,
+  latest: { readonly current: PlaybackSettings | null },
+): Playback {
   const [isPlaying, setPlaying] = useState(false);
-  const [speed, setSpeed] = useState<number>(2);
-  const latest = useRef(settings);
-  latest.current = settings;
+  const [chosen, setSpeed] = useState<number | null>(null);
+  const speed = chosen ?? usualSpeed(last);
+  const end = useRef(last);
+  end.current = last;
 
   useEffect(() => {
     if (!isPlaying) return;
     let before = performance.now();
-    let due = 0;
+    let { time } = latest.current!;
     let frame = requestAnimationFrame(function next(now) {
-      // Limited, so that a hidden tab does not catch up when it is shown again.
-      due = Math.min(due + ((now - before) / 1000) * speed, 2);
+      const { seek, isWhole, isWaiting } = latest.current!;
+      // Limited, so that a hidden tab does not catch up when it is shown again. The first frame may have begun before.
+      const passed = Math.min(0.1, Math.max(0, (now - before) / 1000));
       before = now;
       frame = requestAnimationFrame(next);
-      if (due < 1) return;
-      due -= 1;
-      const { position, move, last, isWhole } = latest.current;
-      if (!isEnd(position, last)) move(stepped(latest.current) ?? position);
-      else if (isWhole) setPlaying(false);
+      if (isWaiting(Math.floor(time) + 1)) return;
+      time = Math.min(end.current, time + passed * speed);
+      seek(time);
+      if (time >= end.current && isWhole) setPlaying(false);
     });
     return () => cancelAnimationFrame(frame);
   }, [isPlaying, speed]);
@@ -54,8 +62,8 @@ export function usePlayback(settings: PlaybackSettings): Playback {
   return {
     isPlaying,
     toggle() {
-      const { position, move, last } = latest.current;
-      if (!isPlaying && isEnd(position, last)) move(START);
+      const { time, seek } = latest.current!;
+      if (!isPlaying && time >= last) seek(0);
       setPlaying(!isPlaying);
     },
     pause: () => setPlaying(false),
@@ -64,8 +72,6 @@ export function usePlayback(settings: PlaybackSettings): Playback {
   };
 }
 
-function stepped({ position, last, stride, countOf }: PlaybackSettings): Position | null {
-  return stride === 'rounds'
-    ? stepRound(position, 1, last)
-    : stepExchange(position, 1, last, countOf);
+function usualSpeed(last: number): number {
+  return SPEEDS.find((speed) => last / speed <= SHOW) ?? SPEEDS[SPEEDS.length - 1];
 }

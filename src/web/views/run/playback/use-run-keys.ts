@@ -1,5 +1,5 @@
-import { useEffect, useRef } from 'preact/hooks';
-import { CAMERA_KEYS } from '../../../graph/camera-keys.ts';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { CAMERA_KEYS } from '../../../graph/camera/camera-keys.ts';
 import { isTaken, useKeyHelp } from '../../../keys.ts';
 import { type Action, actionOf, RUN_KEYS } from './run-keys.ts';
 import { START, stepRound } from './stepping.ts';
@@ -26,10 +26,10 @@ export function useRunKeys(
   };
   const latest = useRef(actions);
   latest.current = actions;
-  useEffect(() => {
+  useLayoutEffect(() => {
     const pressed = (event: KeyboardEvent) => {
       const action = actionOf(event);
-      if (action === null || isTaken(event)) return;
+      if (action === null || (isTaken(event) && !isTimeline(event.target))) return;
       if (event.key === ' ' && isPressed(event.target)) return;
       event.preventDefault();
       latest.current[action]();
@@ -37,6 +37,11 @@ export function useRunKeys(
     addEventListener('keydown', pressed);
     return () => removeEventListener('keydown', pressed);
   }, []);
+}
+
+/** Returns whether the focus is on the timeline, whose arrow keys move by rounds too. */
+function isTimeline(target: EventTarget | null): boolean {
+  return target instanceof Element && target.matches('.timeline [type=range]');
 }
 
 /** Returns whether the space bar activates the focused element. */

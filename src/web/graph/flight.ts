@@ -1,0 +1,105 @@
+import type { Coordinates } from 'sigma/types';
+import type { NodeColors } from './node-colors.ts';
+import { rgb } from './theme.ts';
+
+/** The messages of a round on their way. */
+export interface Flight {
+  /** The exchanges of the round in order, as parallel arrays. */
+  readonly exchanges: {
+    readonly initiators: ArrayLike<number>;
+    readonly partners: ArrayLike<number>;
+    readonly initiatorsBefore: ArrayLike<number>;
+    readonly partnersBefore: ArrayLike<number>;
+    /** With simulated faults: 0, REQUEST_LOST or REPLY_LOST, as `Fate` of host.proto. */
+    readonly fates?: ArrayLike<number>;
+  };
+  /** Number of exchanges that are over. Its fraction is the progress of the next one. */
+  readonly at: number;
+  /** Whether all exchanges take effect together, at the end of the round. */
+  readonly isAtOnce: boolean;
+  /** The final value. Messages that carry it are highlighted. */
+  readonly final: number;
+}
+
+const REQUEST_LOST = 1;
+const REPLY_LOST = 2;
+/** Share of a round that a message is visible. */
+const AIR = 0.3;
+/** Maximum number of exchanges that are drawn at a time; others are left out evenly. */
+const MOST = 800;
+
+/** Draws each exchange as two messages that cross on their edge. `placeOf` returns the position of a node in pixels. */
+export function drawFlight(
+  context: CanvasRenderingContext2D,
+  { exchanges, at, isAtOnce, final }: Flight,
+  colors: NodeColors,
+  size: number,
+  placeOf: (node: number) => Coordinates,
+): void {
+  const { initiators, partners, initiatorsBefore, partnersBefore } = exchanges;
+  const count = initiators.length;
+  const air = isAtOnce ? count : Math.max(1, AIR * count);
+  const first = isAtOnce ? 0 : Math.floor(at);
+  const end = Math.min(count, Math.ceil(at + air));
+  const step = Math.max(1, Math.ceil((end - first) / MOST));
+  // Aligned, so that the same messages stay visible from frame to frame.
+  for (let index = Math.ceil(first / step) * step; index < end; index += step) {
+    const passed = isAtOnce ? at / count : 1 - (index + 1 - at) / air;
+    if (passed <= 0 || passed >= 1) continue;
+    const [from, to] = [placeOf(initiators[index]), placeOf(partners[index])];
+    const part = passed * passed * (3 - 2 * passed);
+    const carries = [initiatorsBefore[index] === final, partnersBefore[index] === final];
+    const fate = exchanges.fates?.[index] ?? 0;
+    if (carries[0] !== carries[1] && fate === 0) {
+      context.strokeStyle = rgb(colors.news, 0.55 * Math.sin(Math.PI * passed));
+      context.lineWidth = Math.max(1.5, size / 2);
+      context.beginPath();
+      context.moveTo(from.x, from.y);
+      context.lineTo(to.x, to.y);
+      context.stroke();
+    }
+    for (const side of [0, 1]) {
+      // Nobody answers a request that was lost.
+      if (side === 1 && fate === REQUEST_LOST) continue;
+      const isLost = fate === (side === 0 ? REQUEST_LOST : REPLY_LOST);
+      const way = isLost ? Math.min(0.5, part) : part;
+      const along = side === 0 ? way : 1 - way;
+      const x = from.x + (to.x - from.x) * along;
+      const y = from.y + (to.y - from.y) * along;
+      const color = rgb(carries[side] ? colors.news : colors.edge);
+      if (isLost && part >= 0.5) drawCross(context, x, y, size, color);
+      else drawDot(context, x, y, carries[side] ? size : 0.6 * size, color);
+    }
+  }
+}
+
+function drawDot(
+  context: CanvasRenderingContext2D,
+  x: number,
+  y: number,
+  radius: number,
+  color: string,
+): void {
+  context.fillStyle = color;
+  context.beginPath();
+  context.arc(x, y, radius, 0, 2 * Math.PI);
+  context.fill();
+}
+
+/** Marks where a message was lost. */
+function drawCross(
+  context: CanvasRenderingContext2D,
+  x: number,
+  y: number,
+  size: number,
+  color: string,
+): void {
+  context.strokeStyle = color;
+  context.lineWidth = Math.max(1.5, size / 2);
+  context.beginPath();
+  for (const way of [-1, 1]) {
+    context.moveTo(x - size, y - way * size);
+    context.lineTo(x + size, y + way * size);
+  }
+  context.stroke();
+}

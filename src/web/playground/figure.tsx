@@ -1,0 +1,72 @@
+import { useEffect, useState } from 'preact/hooks';
+import { type HistoryPlace, useHistories } from '../calls/history.ts';
+import { nothing } from '../calls/history-reading.ts';
+import { createCameraLink } from '../graph/camera/camera-link.ts';
+import { usePicture } from '../graph/layout/use-picture.ts';
+import { useRunKeys } from '../views/run/playback/use-run-keys.ts';
+import type { Position } from '../views/run/run-params.ts';
+import { Stage } from '../views/run/stage/stage.tsx';
+import { type PairedRun, usePair } from '../views/run/stage/use-pair.ts';
+import { Timeline } from '../views/run/timeline/timeline.tsx';
+import type { Game, PlayedSide } from './game.ts';
+
+const NOTHING = () => {};
+const EMPTY = nothing();
+const START: Position = { round: 0, exchange: null };
+
+export interface FigureProps {
+  readonly game: Game;
+  /** Whether the areas of communities are shown. */
+  readonly communities?: boolean;
+}
+
+/** The first run of each side of a game, on one timeline. */
+export function Figure({ game, communities = false }: FigureProps) {
+  const { picture, places } = usePicture(game.graphKey, 'graph');
+  const exact = game.graph.names.length <= 1000;
+  const placed = (side: number): HistoryPlace => ({
+    ...{ folder: game.key, graph: 'graph', execution: side + 1, run: 1, exact },
+  });
+  const sides = game.sides.map((_, side) => placed(side));
+  const histories = useHistories(sides);
+  const runs = [0, 1].map((side): PairedRun => {
+    const played: PlayedSide | undefined = game.sides[side];
+    return {
+      place: placed(side),
+      known: histories[side] ?? EMPTY,
+      label: played?.label ?? '',
+      isAtOnce: played?.host.schedule === 'synchronous',
+    };
+  });
+  const [named, move] = useState(START);
+  const pair = usePair(game.graph.names, [runs[0], runs[1]], named, move);
+  useRunKeys(pair.moments, { search: NOTHING, leave: NOTHING });
+  const [link] = useState(createCameraLink);
+  const isReady = picture !== undefined && pair.track !== null && histories[0].isWhole;
+  useEffect(() => {
+    const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
+    if (isReady && !isStill) pair.moments.playback.toggle();
+  }, [isReady]);
+  const [selected, select] = useState<number | null>(null);
+  const { track, beside } = pair;
+  if (picture === undefined || track === null) return <p class="quiet waiting">Playing…</p>;
+  const view = {
+    ...{ picture, places, selected, link, onSelect: select },
+    communities: communities ? game.graph.communities : null,
+  };
+  return (
+    <div class="figure">
+      <div class={beside === null ? 'stages' : 'stages two'}>
+        {[track, beside].map(
+          (one, side) =>
+            one !== null && (
+              <Stage key={side} {...view} track={one}>
+                <h2>{game.sides[side].label}</h2>
+              </Stage>
+            ),
+        )}
+      </div>
+      <Timeline moments={pair.moments} runs={pair.runs} text={track.text} />
+    </div>
+  );
+}

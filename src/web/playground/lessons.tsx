@@ -1,0 +1,190 @@
+import type { ComponentChildren } from 'preact';
+import type { Game, GraphWish, Wish } from './game.ts';
+import { meanRounds } from './rounds.tsx';
+
+/** A short page about one idea, with a figure that its choices change. */
+export interface Lesson {
+  /** The name in the URL. */
+  readonly name: string;
+  readonly title: string;
+  readonly text: ComponentChildren;
+  /** What readers can change. */
+  readonly question: string;
+  readonly choices: readonly { readonly label: string; readonly wish: Wish }[];
+  /** Says what the figure shows, from its numbers. */
+  readonly result: (game: Game) => string;
+  readonly communities?: boolean;
+}
+
+const RUMOR = { start: 'source', seed: 7, repetitions: 30 } as const;
+const plain = (graph: GraphWish, label = 'any neighbor'): Wish => ({
+  graph,
+  sides: [{ label, options: RUMOR }],
+});
+const regular = (nodeCount: number, degree: number): GraphWish => ({
+  ...{ family: 'random-regular', parameters: { nodeCount, degree }, seed: 1 },
+});
+const villages = (between: number): GraphWish => ({
+  family: 'simple-popularity',
+  parameters: {
+    nodeCount: 180,
+    communityCount: 6,
+    probabilityIntraCommunityEdge: 0.2,
+    probabilityInterCommunityEdge: between,
+  },
+  seed: 1,
+});
+const rounds = (game: Game, side = 0) => meanRounds(game.sides[side]).toFixed(1);
+const busiest = ({ sides: [{ rows }] }: Game) =>
+  (rows.reduce((sum, row) => sum + row.max_load, 0) / rows.length).toFixed(0);
+
+export const LESSONS: readonly Lesson[] = [
+  {
+    name: 'gossip',
+    title: 'What gossip is',
+    text: (
+      <>
+        <p>
+          One node knows something. In each round, every node calls one of its neighbors, at random.
+          If one of the two has heard the rumor, both know it afterwards.
+        </p>
+        <p>
+          Nobody leads, and nobody knows the whole network. Still, the rumor reaches everyone, and
+          soon: while few know it, their number grows by a factor in every round. Twice as many
+          nodes need only about one round more.
+        </p>
+      </>
+    ),
+    question: 'How many nodes?',
+    choices: [32, 128, 512, 2000].map((nodes) => ({
+      label: `${nodes}`,
+      wish: plain(regular(nodes, 4)),
+    })),
+    result: (game) => `${game.graph.names.length} nodes need ${rounds(game)} rounds on average.`,
+  },
+  {
+    name: 'hubs',
+    title: 'Hubs',
+    text: (
+      <>
+        <p>
+          In many networks, a few nodes have most of the links. Such a hub hears a rumor early,
+          because many neighbors call it. Then it tells everyone who calls.
+        </p>
+        <p>
+          The price is work. A hub takes part in many exchanges per round, while others wait for
+          their turn. Both networks here have about two links per node.
+        </p>
+      </>
+    ),
+    question: 'Which network?',
+    choices: [
+      {
+        label: 'With hubs',
+        wish: plain({
+          ...{ family: 'barabasi-albert', parameters: { nodeCount: 200, newEdges: 2 }, seed: 1 },
+        }),
+      },
+      { label: 'Without hubs', wish: plain(regular(200, 4)) },
+    ],
+    result: (game) =>
+      `All nodes know the rumor after ${rounds(game)} rounds. The busiest node has ${busiest(game)} exchanges per round.`,
+  },
+  {
+    name: 'communities',
+    title: 'Communities',
+    text: (
+      <>
+        <p>
+          People talk mostly to people near them. Within such a community, a rumor spreads at once.
+          To reach the next one, it has to cross one of few bridges.
+        </p>
+        <p>
+          A node at a bridge rarely picks it, since most of its neighbors are at home. So the rumor
+          waits at the border. Watch whole areas change color one after the other.
+        </p>
+      </>
+    ),
+    question: 'How many bridges?',
+    choices: [
+      { label: 'Few', wish: plain(villages(0.001)) },
+      { label: 'Some', wish: plain(villages(0.004)) },
+      { label: 'Many', wish: plain(villages(0.03)) },
+    ],
+    result: (game) => `With these bridges, the rumor needs ${rounds(game)} rounds on average.`,
+    communities: true,
+  },
+  {
+    name: 'memory',
+    title: 'Memory',
+    text: (
+      <>
+        <p>
+          Calling the same neighbor twice is often a waste. On the right, nodes remember whom they
+          called, and prefer the others next time. Everything else is the same, even the random
+          numbers.
+        </p>
+        <p>
+          Memory needs no knowledge of the network. A node only looks at its own past calls. The
+          timeline shows both runs at the same moment.
+        </p>
+      </>
+    ),
+    question: 'Which network?',
+    choices: (
+      [
+        ['Communities', villages(0.002)],
+        ['Ring', { family: 'ring', parameters: { nodeCount: 60 }, seed: 1 }],
+        [
+          'Hubs',
+          { family: 'barabasi-albert', parameters: { nodeCount: 200, newEdges: 2 }, seed: 1 },
+        ],
+      ] as const
+    ).map(([label, graph]) => ({
+      label,
+      wish: {
+        graph,
+        sides: [
+          { label: 'no memory', options: { ...RUMOR, algorithm: 'default' } },
+          { label: 'memory', options: { ...RUMOR, algorithm: 'default_complex_memory' } },
+        ],
+      },
+    })),
+    result: (game) =>
+      `Over 30 runs, ${rounds(game)} rounds without memory, and ${rounds(game, 1)} with it.`,
+  },
+  {
+    name: 'order',
+    title: 'The order of play',
+    text: (
+      <>
+        <p>
+          What is a round? On the left, nodes take turns, and each exchange counts at once. A rumor
+          can travel several steps within one round.
+        </p>
+        <p>
+          On the right, all nodes call at the same time, and what they hear counts in the next
+          round. Results of two studies are comparable only if both use the same order.
+        </p>
+      </>
+    ),
+    question: 'Which network?',
+    choices: (
+      [
+        ['Grid', { family: 'grid', parameters: { rows: 10, columns: 14 }, seed: 1 }],
+        ['Random', regular(200, 4)],
+      ] as const
+    ).map(([label, graph]) => ({
+      label,
+      wish: {
+        graph,
+        sides: [
+          { label: 'in turn', options: { ...RUMOR, schedule: 'ascending' } },
+          { label: 'all at once', options: { ...RUMOR, schedule: 'synchronous' } },
+        ],
+      },
+    })),
+    result: (game) =>
+      `Over 30 runs, ${rounds(game)} rounds in turn, and ${rounds(game, 1)} all at once.`,
+  },
+];

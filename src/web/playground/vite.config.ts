@@ -1,0 +1,17 @@
+import { defineConfig, mergeConfig } from 'vite';
+import offline from '../offline/vite.config.ts';
+
+/** Builds the playground for `gossip page playground`, which writes it into a single file. */
+export default mergeConfig(
+  offline,
+  defineConfig({
+    root: import.meta.dirname,
+    build: {
+      license: { fileName: 'playground.licenses.md' },
+      rolldownOptions: {
+        input: `${import.meta.dirname}/main.tsx`,
+        output: { entryFileNames: 'playground.js', assetFileNames: 'playground[extname]' },
+      },
+    },
+  }),
+);

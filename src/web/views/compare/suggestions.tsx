@@ -1,0 +1,60 @@
+import { useEffect, useMemo } from 'preact/hooks';
+import { useConnection } from '../../calls/connection.ts';
+import { useSimulations } from '../../calls/simulations.ts';
+import { goTo, placeLink } from '../../place.ts';
+import { conditionsOf, groupTitle, withOf } from '../simulations/answers/group-choice.ts';
+import { groupsOf } from '../simulations/answers/groups.ts';
+
+/**
+ * Offers the comparisons that the stored simulations allow. If nothing is selected, it selects the latest: all strategies on
+ * one graph under the same conditions.
+ */
+export function Suggestions({ list }: { list: readonly string[] }) {
+  const { simulations, isComplete, error } = useSimulations();
+  const { state } = useConnection();
+  const groups = useMemo(() => groupsOf(simulations), [simulations]);
+  const apart = useMemo(() => conditionsOf(groups), [groups]);
+  const links = groups.map(({ members }) => placeLink('compare', { with: withOf(members) }));
+  const [latest] = links;
+  const isEmpty = list.length === 0;
+  useEffect(() => {
+    if (isEmpty && isComplete && latest !== undefined) goTo(latest, { replace: true });
+  }, [isEmpty, isComplete, latest]);
+
+  if (error !== undefined) return <p class="wrong">{error}</p>;
+  if (!isComplete) return isEmpty ? <p class="quiet">Loading simulations…</p> : null;
+  if (latest === undefined && isEmpty) {
+    return (
+      <div class="nothing">
+        <p class="answer-text">Nothing to compare yet.</p>
+        <p>It takes two strategies that ran on the same graph with the same seed.</p>
+        {state !== 'none' && (
+          <p>
+            <a
+              class="button main"
+              href={placeLink('start', { algorithm: ['default', 'default_complex_memory'] })}
+            >
+              Compare two strategies
+            </a>
+          </p>
+        )}
+      </div>
+    );
+  }
+  if (groups.length < 2) return null;
+  const chosen = links.indexOf(placeLink('compare', { with: list }));
+  return (
+    <select
+      aria-label="Comparison"
+      value={`${chosen}`}
+      onChange={({ currentTarget }) => goTo(links[Number(currentTarget.value)])}
+    >
+      {chosen < 0 && <option value="-1">Your selection</option>}
+      {groups.map((group, index) => (
+        <option key={links[index]} value={`${index}`}>
+          {groupTitle(group, apart.get(group))}
+        </option>
+      ))}
+    </select>
+  );
+}

@@ -1,0 +1,65 @@
+import type { RefObject } from 'preact';
+import { useId, useState } from 'preact/hooks';
+import { findNodes } from './find-node.ts';
+
+export interface NodeSearchProps {
+  /** By node. */
+  readonly names: readonly string[];
+  readonly onFind: (node: number) => void;
+  /** A reference to the input, so that a shortcut can focus it. */
+  readonly field?: RefObject<HTMLInputElement | null>;
+}
+
+/** Maximum number of suggestions. */
+const MOST = 12;
+
+/** A search field for nodes. */
+export function NodeSearch({ names, onFind, field }: NodeSearchProps) {
+  const [typed, setTyped] = useState('');
+  const [missed, setMissed] = useState(false);
+  const list = useId();
+  const found = findNodes(names, typed, MOST);
+  const find = (text: string) => {
+    const [node] = findNodes(names, text, 1);
+    setMissed(node === undefined && text.trim() !== '');
+    if (node !== undefined) onFind(node);
+  };
+  return (
+    <form
+      class="node-search"
+      onSubmit={(event) => {
+        event.preventDefault();
+        // The state can be one key behind what was typed.
+        find(event.currentTarget.querySelector('input')!.value);
+      }}
+    >
+      <label>
+        Find node{' '}
+        <input
+          type="search"
+          ref={field}
+          list={list}
+          size={10}
+          maxLength={200}
+          value={typed}
+          onInput={(event) => {
+            const text = event.currentTarget.value;
+            setTyped(text);
+            setMissed(false);
+            // The user selected a suggestion instead of typing.
+            const { inputType } = event as InputEvent;
+            if (inputType === undefined || inputType === 'insertReplacementText') find(text);
+          }}
+        />
+      </label>
+      <datalist id={list}>
+        {found.map((node) => (
+          <option key={node} value={names[node]} />
+        ))}
+      </datalist>
+      <span role="status" class="quiet">
+        {missed ? 'No node has this name.' : ''}
+      </span>
+    </form>
+  );
+}

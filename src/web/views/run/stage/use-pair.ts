@@ -1,0 +1,61 @@
+import type { HistoryPlace, KnownHistory } from '../../../calls/history.ts';
+import { useExchangesNear } from '../playback/use-exchanges.ts';
+import { lastRoundOf, type Moments, useMoments } from '../playback/use-moments.ts';
+import type { Position } from '../run-params.ts';
+import type { TimelineRun } from '../timeline/timeline.tsx';
+import { type Track, useTrack } from './use-track.ts';
+
+/** A run to show. */
+export interface PairedRun {
+  readonly place: HistoryPlace;
+  readonly known: KnownHistory;
+  /** What distinguishes it from the run beside it. */
+  readonly label: string;
+  /** Whether all exchanges of a round take effect at its end. */
+  readonly isAtOnce: boolean;
+}
+
+/** One or two runs at the same moment. */
+export interface Pair {
+  readonly moments: Moments;
+  /** Null while a run is loading. */
+  readonly track: Track | null;
+  readonly beside: Track | null;
+  /** The loaded runs, for the timeline. */
+  readonly runs: readonly TimelineRun[];
+}
+
+/**
+ * Shows two runs on the same graph at the same moment. The second one is not drawn while its history is empty.
+ *
+ * @param names the names of the nodes
+ * @param named the selected position, which `move` changes
+ */
+export function usePair(
+  names: readonly string[],
+  [first, second]: readonly [PairedRun, PairedRun],
+  named: Position,
+  move: (position: Position) => void,
+): Pair {
+  const { known, place } = first;
+  const lastBeside = lastRoundOf(second.known);
+  const moments = useMoments({ known, place, lastBeside, named, move });
+  const { time, exchanges, isSlow } = moments;
+  const round = isSlow ? Math.floor(time) : null;
+  const exchangesBeside = useExchangesNear(second.place, second.known, round);
+  const { position } = moments;
+  const track = useTrack({ ...first, names, exchanges, time, position });
+  const beside = useTrack({ ...second, names, exchanges: exchangesBeside, time });
+  const runs: TimelineRun[] = [];
+  for (const [run, shown, { of, size }] of [
+    [first, track, exchanges],
+    [second, beside, exchangesBeside],
+  ] as const) {
+    if (shown === null) continue;
+    const { label, isAtOnce } = run;
+    const { isMean } = shown.shown;
+    const fine = isAtOnce ? {} : { exchangesOf: of };
+    runs.push({ label, known: run.known, isMean, size, ...fine });
+  }
+  return { moments, track, beside, runs };
+}

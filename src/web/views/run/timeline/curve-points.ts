@@ -1,0 +1,73 @@
+import type { HistoryDecoder } from '../../../../replay/index.ts';
+import type { Exchanges } from '../playback/exchanges.ts';
+
+/** The progress of a run, 0..1, at a time in rounds. */
+export type Point = readonly [time: number, progress: number];
+
+/** Longer curves are thinned out evenly. */
+const MOST_POINTS = 1500;
+
+/**
+ * Returns the progress of a run by round: the share of nodes that hold the final value. For mean, nodes reach it only at
+ * the end, so it is how much the spread of the values has decreased, on a logarithmic scale.
+ */
+export function pointsOf({ beginning, rounds }: HistoryDecoder, isMean: boolean): Point[] {
+  if (beginning === null) return [];
+  const step = Math.ceil(rounds.length / MOST_POINTS);
+  const some = rounds.filter((_, index) => index % step === 0 || index === rounds.length - 1);
+  if (!isMean) return some.map(({ round, holding }) => [round, holding / beginning.nodes]);
+  const [first, end] = [rounds[0]?.spread ?? 0, rounds.at(-1)?.spread ?? 0];
+  const least = Math.max(end, first * 1e-6);
+  const whole = Math.log(first / least) || 1;
+  return some.map(({ round, spread }) => [
+    round,
+    Math.min(1, Math.log(first / Math.max(spread, least)) / whole),
+  ]);
+}
+
+/**
+ * Returns the progress after each exchange, if the exchanges of all rounds are known and take effect at once; otherwise
+ * null.
+ */
+export function exchangePoints(
+  decoder: HistoryDecoder,
+  exchangesOf: (round: number) => Exchanges | undefined,
+): Point[] | null {
+  const { beginning, rounds } = decoder;
+  if (beginning === null || rounds.length < 2) return null;
+  const { nodes, final } = beginning;
+  const points: Point[] = [[0, rounds[0].holding / nodes]];
+  let { holding } = rounds[0];
+  for (const { round } of rounds.slice(1)) {
+    const exchanges = exchangesOf(round);
+    if (exchanges === undefined) return null;
+    const { initiatorsBefore, partnersBefore, initiatorsAfter, partnersAfter } = exchanges;
+    const count = initiatorsBefore.length;
+    for (let index = 0; index < count; index++) {
+      const before =
+        Number(initiatorsBefore[index] === final) + Number(partnersBefore[index] === final);
+      const after =
+        Number(initiatorsAfter[index] === final) + Number(partnersAfter[index] === final);
+      holding += after - before;
+      points.push([round - 1 + (index + 1) / count, holding / nodes]);
+    }
+  }
+  return points;
+}
+
+/** Returns the path of a curve for SVG, in a box of 1000 by 100. */
+export function pathOf(points: readonly Point[], last: number): string {
+  const at = ([time, progress]: Point) =>
+    `${((1000 * time) / Math.max(1, last)).toFixed(1)} ${(100 - 100 * progress).toFixed(1)}`;
+  return points.map((point, index) => `${index === 0 ? 'M' : 'L'}${at(point)}`).join('');
+}
+
+/** Returns the rounds with a label: at most about a dozen. */
+export function labeledRounds(last: number): number[] {
+  const step = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000].find(
+    (one) => last / one <= 12,
+  );
+  const rounds: number[] = [];
+  for (let round = 0; round <= last; round += step ?? last) rounds.push(round);
+  return rounds;
+}

@@ -1,0 +1,147 @@
+import './timeline.css';
+import { useMemo } from 'preact/hooks';
+import type { KnownHistory } from '../../../calls/history.ts';
+import type { Exchanges } from '../playback/exchanges.ts';
+import { stepRound } from '../playback/stepping.ts';
+import { lastRoundOf, type Moments } from '../playback/use-moments.ts';
+import { SPEEDS } from '../playback/use-playback.ts';
+import { exchangePoints, labeledRounds, pathOf, pointsOf } from './curve-points.ts';
+
+/** A run on the timeline. */
+export interface TimelineRun {
+  readonly label: string;
+  readonly known: KnownHistory;
+  readonly isMean: boolean;
+  /** The exchanges of a round, if they take effect one after the other. */
+  readonly exchangesOf?: (round: number) => Exchanges | undefined;
+  /** Number of rounds with known exchanges. */
+  readonly size: number;
+}
+
+export interface TimelineProps {
+  readonly moments: Moments;
+  readonly runs: readonly TimelineRun[];
+  /** A description of the moment, for screen readers. */
+  readonly text: string;
+}
+
+/** The curves of one or two runs, on which users select a moment. */
+export function Timeline({ moments, runs, text }: TimelineProps) {
+  const { time, last, playback, position, go, goTo } = moments;
+  const passed = `${(100 * time) / Math.max(1, last)}%`;
+  const end = runs[0]?.isMean ? 'agreement' : 'share of nodes';
+  return (
+    <fieldset class="timeline">
+      <legend class="unseen">Playback</legend>
+      <button
+        type="button"
+        class="main play"
+        aria-label={playback.isPlaying ? 'Pause' : 'Play'}
+        title={playback.isPlaying ? 'Pause (space)' : 'Play (space)'}
+        onClick={playback.toggle}
+      >
+        <svg viewBox="0 0 20 20" aria-hidden="true">
+          <path d={playback.isPlaying ? 'M5 3h4v14H5zM11 3h4v14h-4z' : 'M6 3l11 7-11 7z'} />
+        </svg>
+      </button>
+      <div class="steps">
+        <button
+          type="button"
+          aria-label="Previous round"
+          title="Previous round (←)"
+          onClick={() => go(stepRound(position, -1, last))}
+        >
+          ‹
+        </button>
+        <button
+          type="button"
+          aria-label="Next round"
+          title="Next round (→)"
+          onClick={() => go(stepRound(position, 1, last))}
+        >
+          ›
+        </button>
+      </div>
+      <div class="track" style={{ '--passed': passed }}>
+        {runs.map((run, index) => (
+          <Curve key={index} run={run} last={last} isSecond={index > 0} />
+        ))}
+        {runs.length > 1 &&
+          runs.map((run, index) => <End key={index} run={run} last={last} isSecond={index > 0} />)}
+        <span class="unit">{end}</span>
+        <span class="playhead" />
+        <input
+          type="range"
+          aria-label="Round"
+          aria-valuetext={text}
+          min={0}
+          max={last}
+          step="any"
+          value={time}
+          onInput={(event) => goTo(snapped(Number(event.currentTarget.value), last))}
+        />
+        <div class="rounds" aria-hidden="true">
+          {labeledRounds(last).map((round) => (
+            <span key={round} style={{ left: `${(100 * round) / Math.max(1, last)}%` }}>
+              {round}
+            </span>
+          ))}
+        </div>
+      </div>
+      <select
+        aria-label="Speed"
+        title="Rounds per second"
+        value={playback.speed}
+        onChange={(event) => playback.setSpeed(Number(event.currentTarget.value))}
+      >
+        {SPEEDS.map((speed) => (
+          <option key={speed} value={speed}>
+            {speed}/s
+          </option>
+        ))}
+      </select>
+    </fieldset>
+  );
+}
+
+function Curve({ run, last, isSecond }: { run: TimelineRun; last: number; isSecond: boolean }) {
+  const { known, isMean, exchangesOf, size } = run;
+  const line = useMemo(() => {
+    const fine =
+      exchangesOf === undefined || isMean ? null : exchangePoints(known.decoder, exchangesOf);
+    return pathOf(fine ?? pointsOf(known.decoder, isMean), last);
+  }, [known, isMean, size, last]);
+  const end = (1000 * lastRoundOf(known)) / Math.max(1, last);
+  const area = line === '' ? '' : `${line}L${end} 100L0 100Z`;
+  return (
+    <svg
+      class={isSecond ? 'second' : ''}
+      viewBox="0 0 1000 100"
+      preserveAspectRatio="none"
+      aria-hidden="true"
+    >
+      <path class="area" d={area} />
+      <path class="area passed" d={area} />
+      <path class="line" d={line} />
+    </svg>
+  );
+}
+
+/** Marks the last round of a run beside another. */
+function End({ run, last, isSecond }: { run: TimelineRun; last: number; isSecond: boolean }) {
+  const end = lastRoundOf(run.known);
+  return (
+    <span
+      class={isSecond ? 'end second' : 'end'}
+      style={{ left: `${(100 * end) / Math.max(1, last)}%` }}
+    >
+      {run.label}: {end}
+    </span>
+  );
+}
+
+/** Rounds are easier to reach than the moments near them. */
+function snapped(time: number, last: number): number {
+  const round = Math.round(time);
+  return Math.abs(time - round) < Math.max(0.05, last / 400) ? round : time;
+}

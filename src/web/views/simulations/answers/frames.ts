@@ -1,0 +1,45 @@
+import type { HistoryDecoder } from '../../../../replay/index.ts';
+import { HEARD, NEWS, UNHEARD } from '../../../sketch/sketch.ts';
+
+/** Number of pictures: two rows of four. */
+export const MOST_FRAMES = 8;
+
+/** A moment of a run. */
+export interface Frame {
+  readonly round: number;
+  /** By node, for a Sketch: whether it holds the final value, and whether it did in the frame before. */
+  readonly states: Uint8Array;
+  /** Number of nodes that hold the final value. */
+  readonly heard: number;
+}
+
+/**
+ * Returns a few rounds of a complete history, from the start to the end. They are evenly spaced in time and in progress, so
+ * that most show rounds in which much happens.
+ */
+export function framesOf(
+  decoder: Pick<HistoryDecoder, 'beginning' | 'rounds' | 'codes' | 'valueOf'>,
+): Frame[] {
+  const { rounds } = decoder;
+  const last = rounds.at(-1)?.round ?? 0;
+  const nodes = decoder.beginning?.nodes ?? 1;
+  const progress = rounds.map(({ round, holding }) => round / Math.max(1, last) + holding / nodes);
+  const [first = 0, end = 0] = [progress[0], progress.at(-1)];
+  const steps = Math.max(1, Math.min(rounds.length, MOST_FRAMES) - 1);
+  const chosen = new Set(
+    Array.from({ length: steps + 1 }, (_, step) =>
+      progress.findLastIndex((at) => at <= first + ((end - first) * step) / steps + 1e-9),
+    ),
+  );
+  const final = decoder.beginning?.final;
+  let before: Uint8Array | null = null;
+  return [...chosen].map((index) => {
+    const { round } = rounds[index];
+    const states = Uint8Array.from(decoder.codes(round), (code, node) => {
+      if (decoder.valueOf(code) !== final) return UNHEARD;
+      return before === null || before[node] !== UNHEARD ? HEARD : NEWS;
+    });
+    before = states;
+    return { round, states, heard: states.filter((state) => state !== UNHEARD).length };
+  });
+}

@@ -1,0 +1,92 @@
+import { giveFiles } from '../../../files.ts';
+import { Field } from '../field.tsx';
+import { type GraphChoice, graphParam, parseGraph } from '../form.ts';
+import { PAGE_FAMILIES } from './families.ts';
+import { generatedGraph } from './generated.ts';
+import type { GraphOptions } from './graph-options.ts';
+
+/** Selects the graph: an example, a graph of the opened files, a stored graph, or a generated one. */
+export function GraphField({
+  options,
+  chosen,
+  problem,
+  onChange,
+}: {
+  options: GraphOptions;
+  chosen: GraphChoice | null;
+  problem?: string;
+  onChange: (graph: GraphChoice | null) => void;
+}) {
+  const groups = [
+    ['Your files', options.files],
+    ['Examples', options.examples],
+    ['Stored graphs', options.stored],
+  ] as const;
+  const all = groups.flatMap(([, graphs]) => graphs.map(graphParam));
+  const value = chosen === null ? '' : graphParam(chosen);
+  return (
+    <Field
+      label="Graph"
+      problem={problem}
+      help="You can also drop a graph file anywhere on this page."
+    >
+      {(described) => (
+        <span class="row">
+          <select
+            {...described}
+            class="grow"
+            value={value}
+            onChange={({ currentTarget }) => onChange(parseGraph(currentTarget.value))}
+          >
+            {value === '' && <option value="">Select a graph</option>}
+            {chosen !== null && !all.includes(value) && (
+              <option value={value}>
+                {chosen.kind === 'generated' ? 'A generated graph' : chosen.name}
+              </option>
+            )}
+            {groups.map(
+              ([title, graphs]) =>
+                graphs.length > 0 && (
+                  <optgroup key={title} label={title}>
+                    {graphs.map((graph) => (
+                      <option key={graphParam(graph)} value={graphParam(graph)}>
+                        {graph.name}
+                      </option>
+                    ))}
+                  </optgroup>
+                ),
+            )}
+          </select>
+          <FileButton />
+          <button
+            type="button"
+            aria-pressed={chosen?.kind === 'generated'}
+            onClick={() => onChange(generatedGraph(PAGE_FAMILIES[0]))}
+          >
+            Generate
+          </button>
+        </span>
+      )}
+    </Field>
+  );
+}
+
+/** Opens files, like dropping them on the page. */
+export function FileButton() {
+  return (
+    <label class="button file">
+      Open file…
+      <input
+        type="file"
+        multiple
+        class="unseen"
+        onChange={({ currentTarget }) => {
+          const files = [...(currentTarget.files ?? [])];
+          // Otherwise the same file could not be opened again after a change.
+          currentTarget.value = '';
+          if (files.length > 0) giveFiles(files);
+        }}
+      />
+    </label>
+  );
+}

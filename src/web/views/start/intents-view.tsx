@@ -1,0 +1,58 @@
+import { useId } from 'preact/hooks';
+import { CONTROL, type Form } from './form.ts';
+import { hasIntent, intentsOf, withIntent } from './intents.ts';
+import type { Known } from './resources.ts';
+
+/** Selects the question that the simulation answers. */
+export function Intents({
+  form,
+  known,
+  onChange,
+}: {
+  form: Form;
+  known: Known;
+  onChange: (changes: Partial<Form>) => void;
+}) {
+  const id = useId();
+  return (
+    <fieldset class="intents">
+      <legend>What do you want to know?</legend>
+      {intentsOf(known).map((intent) => (
+        <label key={intent.title} class="intent">
+          <input
+            type="radio"
+            name={id}
+            checked={hasIntent(form, intent)}
+            onChange={() => onChange(withIntent(form, intent))}
+          />
+          <b>{intent.title}</b>
+          <span class="quiet">{intent.summary}</span>
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+/** The choice to run each simulation also without its faults. */
+export function ControlField({
+  form,
+  onChange,
+}: {
+  form: Form;
+  onChange: (changes: Partial<Form>) => void;
+}) {
+  return (
+    <p>
+      <label class="check">
+        <input
+          type="checkbox"
+          checked={Boolean(form.fields[CONTROL])}
+          onChange={({ currentTarget: { checked } }) =>
+            onChange({ fields: { ...form.fields, [CONTROL]: checked ? 'yes' : '' } })
+          }
+        />
+        Also run without faults, to compare
+      </label>
+    </p>
+  );
+}

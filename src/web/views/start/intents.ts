@@ -1,0 +1,67 @@
+import { CONTROL, type Form } from './form.ts';
+import type { Known } from './resources.ts';
+
+/** A question that a simulation answers, with the settings for it. */
+export interface Intent {
+  readonly title: string;
+  readonly summary: string;
+  readonly algorithms: readonly string[];
+  readonly fields: Readonly<Record<string, string>>;
+}
+
+const INTENTS: readonly Intent[] = [
+  {
+    title: 'Which strategy is fastest?',
+    summary: 'Compare how nodes choose their partners.',
+    algorithms: ['default', 'default_memory', 'default_complex_memory', 'community_probabilities'],
+    fields: {},
+  },
+  {
+    title: 'How does a rumor spread?',
+    summary: 'One node knows it at the start.',
+    algorithms: ['default'],
+    fields: { start: 'source' },
+  },
+  {
+    title: 'How fast do nodes agree?',
+    summary: 'Neighbors average their values, like sensors.',
+    algorithms: ['default'],
+    fields: { aggregate: 'mean' },
+  },
+  {
+    title: 'What if messages are lost?',
+    summary: 'Spread a rumor with 20 % loss, and without loss.',
+    algorithms: ['default'],
+    fields: { start: 'source', 'faults.loss': '0.2', [CONTROL]: 'yes' },
+  },
+];
+/** The algorithms of the first intent. */
+export const FIRST_ALGORITHMS = INTENTS[0].algorithms;
+/** All fields that an intent may set. */
+const FIELDS = [...new Set(INTENTS.flatMap(({ fields }) => Object.keys(fields)))];
+
+/** Returns the intents that this server supports. */
+export function intentsOf({ spec, parameters }: Known): Intent[] {
+  return INTENTS.filter(
+    ({ algorithms, fields }) =>
+      algorithms.every((name) => parameters[name] !== undefined) &&
+      Object.keys(fields).every((name) => name === CONTROL || spec[name] !== undefined),
+  );
+}
+
+/** Returns the form for an intent. Settings that belong to no intent stay. */
+export function withIntent({ fields }: Form, intent: Intent): Pick<Form, 'algorithms' | 'fields'> {
+  const others = Object.entries(fields).filter(([name]) => !FIELDS.includes(name));
+  return {
+    algorithms: intent.algorithms,
+    fields: { ...Object.fromEntries(others), ...intent.fields },
+  };
+}
+
+/** Returns whether the form has the settings of an intent. */
+export function hasIntent({ algorithms, fields }: Form, intent: Intent): boolean {
+  return (
+    `${[...algorithms].sort()}` === `${[...intent.algorithms].sort()}` &&
+    FIELDS.every((name) => (fields[name] ?? '') === (intent.fields[name] ?? ''))
+  );
+}
