@@ -1,11 +1,14 @@
 # Functions with which .ci/run counts its checks. Counts are in the file $work/counts, because some checks run in the
 # background. The output of commands is in the folder $work.
 
-# count PASSED FAILED: adds to the counts.
-count() { echo "$1 $2" >>"$work/counts"; }
+# count PASSED FAILED: adds to the counts, under the caller's $name.
+count() { echo "$1 $2 $name" >>"$work/counts"; }
 
 # counted: prints how many checks have passed and failed so far.
 counted() { awk '{ passed += $1; failed += $2 } END { print passed + 0, failed + 0 }' "$work/counts"; }
+
+# failures: prints the names of all that have failed so far.
+failures() { sed -nE 's/^[0-9]+ [1-9][0-9]* /failed: /p' "$work/counts"; }
 
 # check NAME COMMAND…: counts a command, and prints its output only if it fails.
 check() {
@@ -61,6 +64,7 @@ lines() {
 
 # missing WHAT: counts a check as failed because something is not installed.
 missing() {
+  local name=$1
   count 0 1
   echo "FAIL  $1"
 }

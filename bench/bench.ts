@@ -1,6 +1,6 @@
 /**
  * Measures the host:
- * - `npm run bench`: beside a loop in C
+ * - `npm run bench`: beside a loop in C, and the SI process beside EoN and NDlib
  * - `npm run bench -- --large`: ten million nodes
  * - `npm run bench -- --graphs`: creating and measuring graphs, beside igraph, NetworKit and networkx
  * - `npm run bench -- --sockets`: over TCP
@@ -13,9 +13,11 @@ import { parseArgs } from 'node:util';
 import { COMPILE, compile } from './c-loop.ts';
 import { compare } from './compare.ts';
 import { compareGraphs } from './graphs.ts';
+import { compareLanes } from './lanes.ts';
 import { playLarge } from './large.ts';
 import { soak } from './soak.ts';
 import { sockets } from './sockets.ts';
+import { compareSpreading } from './spreading.ts';
 import { DEGREE } from './workload.ts';
 
 /** Duration in minutes. */
@@ -49,7 +51,7 @@ async function besideC(): Promise<void> {
   process.once('SIGINT', () => process.exit(130));
   const compiled = await compile(folder);
   console.log(
-    `Random graphs of degree ${DEGREE}; aggregate minimum, schedule ascending, start values 0 to 100 at random;\n` +
+    `The loops in JavaScript.\nRandom graphs of degree ${DEGREE}; aggregate minimum, schedule ascending, start values 0 to 100 at random;\n` +
       'as many rounds as uniform choice takes to converge. Million exchanges a second, median of 5 runs after a\n' +
       'warm-up; the time does not include creating graphs and start values.',
   );
@@ -59,6 +61,9 @@ async function besideC(): Promise<void> {
           'participations, and must end with the same values as our uniform. ours/C: median of 5 alternating pairs.\n'
       : `C: not compared, ${compiled.why}\n`,
   );
-  await compare('program' in compiled ? compiled.program : null, folder);
+  const program = 'program' in compiled ? compiled.program : null;
+  await compare(program, folder);
+  await compareLanes(program, folder);
   console.log();
+  await compareSpreading();
 }

@@ -44,6 +44,7 @@ for (const [name, { nodes, repetitions, maxRounds }] of Object.entries(WORKLOADS
     examples: [],
     graphs: [],
     strategies: [],
+    protocols: [],
     jobs: 1,
   });
   if ('problems' in prepared) throw new Error(prepared.problems[0].text);
@@ -57,6 +58,7 @@ for (const [name, { nodes, repetitions, maxRounds }] of Object.entries(WORKLOADS
         results,
         environment: {},
         strategies: [],
+        protocols: [],
         history: 'none' as const,
         timestamp: '2026-01-01-00-00-00',
         jobs: 1,

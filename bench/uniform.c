@@ -33,10 +33,9 @@ static uint32_t *read_words(FILE *file, size_t count) {
   return words;
 }
 
+/* Processor time, which other load on the machine does not change. */
 static double now(void) {
-  struct timespec time;
-  timespec_get(&time, TIME_UTC);
-  return time.tv_sec + time.tv_nsec * 1e-9;
+  return (double)clock() / CLOCKS_PER_SEC;
 }
 
 int main(int argc, char **argv) {

@@ -1,7 +1,12 @@
 import { contentHash } from '../src/graph/content-hash.ts';
 import { randomRegular } from '../src/graph/generators/index.ts';
 import type { Graph } from '../src/graph/graph.ts';
-import { createHost, type Host, type MemoryKind } from '../src/host/index.ts';
+import {
+  createHost,
+  type Host,
+  type HostConfiguration,
+  type MemoryKind,
+} from '../src/host/index.ts';
 import { deriveKey, type Key, Purpose, seedWords, sequence } from '../src/random/index.ts';
 
 export const DEGREE = 8;
@@ -19,14 +24,13 @@ export function randomWeights(graph: Graph): Float64Array {
   return new Float64Array(graph.neighbors.length).map(draw);
 }
 
-/** Creates a host with the settings of `gossip run`: minimum, ascending, random start values from 0 to 100. */
-export async function benchHost(
+/** Returns the settings of `gossip run`: minimum, ascending, random start values from 0 to 100. */
+export function benchConfiguration(
   graph: Graph,
   weights: Float64Array | null,
   memory: MemoryKind,
-): Promise<Host> {
-  const host = createHost();
-  await host.configure({
+): HostConfiguration {
+  return {
     graph,
     graphWords: [...contentHash(graph)],
     seed: SEED,
@@ -38,8 +42,20 @@ export async function benchHost(
     start: { kind: 'random' },
     redraw: 'graph',
     tolerance: 0,
-  });
+  };
+}
+
+/** Creates a host with these settings. */
+export async function benchHost(...settings: Parameters<typeof benchConfiguration>): Promise<Host> {
+  const host = createHost();
+  await host.configure(benchConfiguration(...settings));
   return host;
+}
+
+/** Returns the processor time of this thread in seconds, which other load on the machine does not change. */
+export function processorSeconds(): number {
+  const { user, system } = process.threadCpuUsage();
+  return (user + system) / 1e6;
 }
 
 /** Returns the keys from which a host draws the choices of these rounds. */
@@ -63,14 +79,14 @@ export async function playRun(host: Host, rounds?: number): Promise<Run> {
   let exchanges = 0;
   let useful = 0;
   let round = 0;
-  const start = performance.now();
+  const start = processorSeconds();
   while (rounds === undefined ? !converged : round < rounds) {
     const played = await host.play(++round);
     converged = played.converged;
     exchanges += played.exchanges;
     useful += played.useful;
   }
-  return { rounds: round, seconds: (performance.now() - start) / 1000, exchanges, useful };
+  return { rounds: round, seconds: processorSeconds() - start, exchanges, useful };
 }
 
 /** Returns million exchanges per second. */

@@ -17,6 +17,8 @@ const SUMMARY = /Total: +(\d+)\s+Passed: +(\d+)\s+Skipped: +(\d+)\s+Duration: +.
  */
 const { HOME, XDG_CACHE_HOME = `${HOME}/.cache` } = process.env;
 const compiled = `${XDG_CACHE_HOME}/gossip`;
+/** How long a process may take to exit after its last test, in milliseconds. */
+const PATIENCE = 10_000;
 const texts = process.argv.length > 2 ? process.argv.slice(2) : ['src/'];
 /**
  * Deno 2.9 may crash when an HTTP/2 connection closes (github.com/denoland/deno/issues/36788). Such a file runs once
@@ -88,7 +90,10 @@ async function takeFiles(): Promise<void> {
       count(file, typeof end === 'string' ? [1, 0, 0] : end.slice(1).map(Number), began, said);
     }
     if (child.connected) child.disconnect();
+    // A failed test may leave servers that would keep the process alive.
+    const timer = setTimeout(() => child.kill('SIGKILL'), PATIENCE);
     await ended;
+    clearTimeout(timer);
   }
 }
 

@@ -7,8 +7,8 @@ import { FAMILIES } from '../../src/graph/generators/index.ts';
 export interface BusyPlace {
   /**
    * Folder with strategies/ (`loads` and `weighs` print "stuck" and never return, one when it is loaded, the other when
-   * it is called), results/ with MANY_RUNS runs, weighed/ with a run of `weighs`, its archive weighed.tar.gz, and the
-   * large graph ring.txt.
+   * it is called), results/ with MANY_RUNS runs, weighed/ with a run of `weighs`, its archive weighed.tar.gz, protocols/
+   * with the same `loads`, and the large graph ring.txt.
    */
   readonly folder: string;
   /** host:port of a server that accepts connections and never responds. Kubernetes and MinIO have this address too. */
@@ -57,6 +57,12 @@ export const BUSY: Readonly<Record<string, readonly Busy[]>> = {
   'strategies check': [
     at(/stuck/, ({ folder }) => ['strategies', 'check', join(folder, 'strategies', 'weighs.ts')]),
   ],
+  'protocols list': [
+    at(/stuck/, ({ folder }) => ['protocols', '--protocols', join(folder, 'protocols')]),
+  ],
+  'protocols check': [
+    at(/stuck/, ({ folder }) => ['protocols', 'check', join(folder, 'protocols', 'loads.ts')]),
+  ],
   generate: [at('prints', () => ['generate', 'complete', '--node-count', '3000'])],
   // All of them have the same code.
   ...Object.fromEntries(Object.keys(FAMILIES).map((family) => [`generate ${family}`, []])),
@@ -95,6 +101,8 @@ export const BUSY: Readonly<Record<string, readonly Busy[]>> = {
   ],
   serve: [at(/Gossip is at/, () => ['serve', '--port', '0'])],
   'page export': [calls('page', 'export', 's3://bucket', '--output', 'never.html')],
+  // This command finishes immediately.
+  'page playground': [],
   logs: [calls('logs', 'villages'), calls('logs', 'villages', '--follow')],
   operator: [calls('operator', '--port', '0')],
 };

@@ -37,8 +37,10 @@ export default {
 }
 
 test.before(async () => {
-  mkdirSync(join(folder, 'strategies'));
-  writeFileSync(join(folder, 'strategies', 'loads.ts'), strategy('stick();', ''));
+  for (const kind of ['strategies', 'protocols']) {
+    mkdirSync(join(folder, kind));
+    writeFileSync(join(folder, kind, 'loads.ts'), strategy('stick();', ''));
+  }
   writeFileSync(join(folder, 'strategies', 'weighs.ts'), strategy('', 'stick();'));
   const ring = Array.from({ length: 50_000 }, (_, node) => `${node} ${(node + 1) % 50_000}\n`);
   writeFileSync(join(folder, 'ring.txt'), ring.join(''));
@@ -59,7 +61,7 @@ test('every command has a busy state in this check', async () => {
 /** Returns the names of a command and its subcommands that do something. */
 function leavesOf(command: Command): string[] {
   const below = command.commands.flatMap(leavesOf).map((name) => `${command.name()} ${name}`);
-  const isGroup = ['strategies', 'page'].includes(command.name());
+  const isGroup = ['strategies', 'protocols', 'page'].includes(command.name());
   return isGroup ? below : [command.name(), ...below];
 }
 

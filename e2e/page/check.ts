@@ -12,11 +12,14 @@ import { busy } from './flows/busy.ts';
 import { compare } from './flows/compare.ts';
 import { comparisonDownloads, runDownloads } from './flows/downloads.ts';
 import { badFile, hostileFile, hostileGraph } from './flows/dropped.ts';
+import { faults } from './flows/faults.ts';
+import { firstAnswer } from './flows/first-answer.ts';
 import { firstMinute } from './flows/first-minute.ts';
 import { firstView } from './flows/first-view.ts';
 import { form } from './flows/form.ts';
 import { comparisonLinked, runLinked } from './flows/links.ts';
 import { live } from './flows/live.ts';
+import { motion } from './flows/motion.ts';
 import { protocols } from './flows/protocols.ts';
 import { readingOnly, token } from './flows/reading-only.ts';
 import { restart } from './flows/restart.ts';
@@ -28,13 +31,16 @@ import type { Stage } from './stage.ts';
 /** The flows in order. Later ones use the simulations of earlier ones. */
 const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]>>> = {
   'first minute: karate club and a published graph are offered, and play at a click': firstMinute,
+  'first answer: an edge list that is dropped leads to a ranking in two actions': firstAnswer,
   'form: wrong values are refused beside their fields; what it starts is what gossip run plays':
     form,
   'live: it moves, and cancel keeps what is finished': live,
   'scrub: by keyboard, slider and playback, each round says what is stored': scrub,
   'scrub: each exchange leads from what was before it to what is after it': scrubExchanges,
+  'motion: messages move, unless the user prefers reduced motion': motion,
   'busy browser: rows in sight are drawn, however late it says which are': busy,
   'node: found by its name, it says what it has been through': node,
+  'faults: nodes that are down or cut off, and lost messages, are in sight': faults,
   'compare: the numbers are those of gossip compare, and runs go in step': compare,
   'link to a run, round, exchange and node: another browser shows the same': runLinked,
   'link to a comparison: another browser shows the same': comparisonLinked,

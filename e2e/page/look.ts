@@ -11,7 +11,7 @@ export const PICTURES = 'artifacts/page';
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 /** Axe checks both widths and both color schemes, which are all that can cause problems. */
 const AXE_SEES = ['390-dark', '1440-light'];
-/** Time for animations to finish, in milliseconds. */
+/** Time for the page to adapt to a width or color scheme, in milliseconds. */
 const REST = 400;
 
 /**
@@ -27,7 +27,7 @@ export async function lookAt({ page }: Tab, name: string): Promise<string[]> {
       await page.emulateMedia({ colorScheme });
       await page.waitForTimeout(REST);
       const file = join(PICTURES, `${name}-${width}-${colorScheme}.png`);
-      await page.screenshot({ path: file, fullPage: true });
+      await page.screenshot({ path: file, fullPage: true, animations: 'disabled' });
       const where = `${name}, ${width} pixels, ${colorScheme}`;
       const over = await page.evaluate(
         () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
@@ -45,8 +45,10 @@ export async function lookAt({ page }: Tab, name: string): Promise<string[]> {
 async function objections({ page }: Pick<Tab, 'page'>): Promise<AxeResults['violations']> {
   // The debugger evaluates this, because the Content-Security-Policy of the page does not apply to it.
   await page.evaluate(AXE);
-  const { violations } = await page.evaluate(() =>
-    (globalThis as unknown as { axe: typeof import('axe-core') }).axe.run(),
-  );
+  const { violations } = await page.evaluate(() => {
+    // A busy browser may still be fading from the colors of the other scheme.
+    for (const transition of document.getAnimations()) transition.finish();
+    return (globalThis as unknown as { axe: typeof import('axe-core') }).axe.run();
+  });
   return violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
 }

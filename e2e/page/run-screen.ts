@@ -12,9 +12,14 @@ export interface Said {
   readonly legend: Readonly<Record<string, string>>;
 }
 
-/** Opens the table of values with all rows of a small graph, since rows outside the view are not drawn. */
+/** Opens the table of values with all rows of a small graph. */
 export async function openValues(page: Page): Promise<void> {
   await page.getByText('Node values', { exact: true }).click();
+  await scrollToValues(page);
+}
+
+/** Scrolls to the last rows of the open table of values, since rows outside the view are not drawn. */
+export async function scrollToValues(page: Page): Promise<void> {
   const rows = page.locator('details.values tbody');
   await rows.last().scrollIntoViewIfNeeded();
   await rows.last().locator('td.number').first().waitFor();

@@ -1,17 +1,19 @@
 // node e2e/page/speed.ts [part…]: measures the speed of the page in a headless Chromium, which draws WebGL without a
 // GPU, and the transferred bytes. Prints figures without checking them, since they depend on the machine, which should
-// be idle. Parts (default: all): first, thousand, large, exchanges, wire, followers. Needs Chromium on PATH; followers
-// needs Linux.
+// be idle. Parts (default: all): first, thousand, large, messages, exchanges, wire, followers. Needs Chromium on PATH;
+// followers needs Linux.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { median } from '../../src/statistics/index.ts';
 import { launchChromium } from '../../testing/chromium.ts';
+import { PICTURES } from './look.ts';
 import { serve } from './served.ts';
 import { playFollowed, type Took } from './speed/followed.ts';
-import { type Frames, framesDuring, framesText, scrub } from './speed/frames.ts';
+import { type Frames, framesDuring, framesText, scrub, scrubWithin } from './speed/frames.ts';
 import { processesOf, processorTimes } from './speed/processes.ts';
+import { describeLoading, timeTasks } from './speed/script.ts';
 import { type RunName, storeRun } from './speed/stored.ts';
 import { stepBack } from './speed/threads.ts';
 import { countBytes } from './speed/wire.ts';
@@ -27,7 +29,7 @@ const TIMES = 3;
 /** Number of runs with 500 to 1,000 rounds on 1,000 nodes, which take some seconds. */
 const REPETITIONS = 20;
 
-const PARTS = { first, thousand, large, exchanges, wire, followers };
+const PARTS = { first, thousand, large, messages, exchanges, wire, followers };
 
 const named = process.argv.slice(2) as (keyof typeof PARTS)[];
 const results = mkdtempSync(join(tmpdir(), 'gossip-'));
@@ -52,6 +54,7 @@ async function first(): Promise<void> {
   await page.waitForTimeout(500);
   const bytes = [...taken.values()].reduce((sum: number, each) => sum + (each ?? 0), 0);
   say('first view', `${kB(bytes)} of ${taken.size} requests`);
+  say('first view', await describeLoading(page));
   await page.context().close();
 }
 
@@ -74,6 +77,26 @@ async function large(): Promise<void> {
   await tab.page.reload();
   say('large, opened again', `picture after ${(await firstPicture(tab.page)).toFixed(0)} ms`);
   await tab.close();
+}
+
+/** Measures the first picture, and scrubbing with moving messages, on 1,000, 5,000 and 50,000 nodes. */
+async function messages(): Promise<void> {
+  const frames = 100;
+  for (const name of ['thousand', 'medium', 'largest'] as const) {
+    const { tab, opened } = await openRun(name);
+    const { page } = tab;
+    while (page.workers().length > 0) await page.waitForTimeout(100);
+    await page.keyboard.press('Shift+ArrowRight');
+    await page.locator('.moment .exchange').waitFor();
+    await scrubWithin(page, frames / 2);
+    const { scripts, all } = await timeTasks(page, () => scrubWithin(page, frames));
+    say(
+      name,
+      `picture after ${opened.toFixed(0)} ms; a frame with messages takes ${(all / frames).toFixed(1)} ms of the main thread, ${(scripts / frames).toFixed(1)} ms in scripts`,
+    );
+    await page.screenshot({ path: join(PICTURES, `${name}.png`) });
+    await tab.close();
+  }
 }
 
 /** Measures the exchanges of the karate club. */

@@ -1,15 +1,15 @@
 import { GossipError, inputError } from '../../src/errors/errors.ts';
 import type { GraphSource } from '../../src/graph/index.ts';
-import { communities } from '../../src/graph/measures/index.ts';
-import { createHost, type Host } from '../../src/host/host.ts';
+import { createLouvain } from '../../src/graph/measures/index.ts';
+import type { Host } from '../../src/host/host.ts';
 import { planSimulation, type SimulationPlan, simulationSpec } from '../../src/plan/index.ts';
 import { deriveKey, Purpose, seedWords, sequence } from '../../src/random/index.ts';
-import { createMeasurer, weigh } from '../../src/runner/index.ts';
+import { createMeasurer, createPlayer, type RunSetup } from '../../src/runner/index.ts';
 import { playRun } from '../../src/runner/players/play-run.ts';
-import type { NodeMeasures } from '../../src/runner/view.ts';
 import { type Measure, openStrategies } from '../../src/strategies/index.ts';
 import type { Group } from './runs.ts';
 import { createUnresetHost } from './unreset-host.ts';
+import { createWeigher } from './weigher.ts';
 
 /** The runs to repeat on one graph, as plain data that can be sent to a worker. */
 export interface Task {
@@ -31,6 +31,8 @@ export type Wrong = (typeof WRONG)[number];
 
 const ON_PARTITION: readonly Measure[] = ['community', 'sameCommunity', 'communityProbability'];
 
+/** Number of repetitions whose weights are in memory at a time. */
+const TOGETHER = 32;
 /** Names of an earlier run, for its random draws. */
 const EARLIER = 2 ** 30;
 
@@ -54,16 +56,32 @@ export async function replayGraph(task: Task): Promise<Map<number, number[]>> {
   const lasting = [...asked].filter((measure) => !ON_PARTITION.includes(measure));
   const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice: () => {} });
   const measures = await measurer.measure(planned, lasting, task.seed);
-  const host = task.wrong === 'memory' ? createUnresetHost() : createHost();
-  for (let repetition = 1; repetition <= task.repetitions; repetition++) {
-    const key = [Purpose.community, ...seedWords(task.seed), ...planned.words, repetition];
-    const partition = communities(task.source.graph, sequence(deriveKey(key)));
+  const host = task.wrong === 'memory' ? createUnresetHost() : null;
+  const player = createPlayer();
+  const louvain = createLouvain(task.source.graph);
+  const key = [Purpose.community, ...seedWords(task.seed), ...planned.words];
+  for (let from = 0; from < task.repetitions; from += TOGETHER) {
+    const partitions = Array.from({ length: Math.min(TOGETHER, task.repetitions - from) }, (_, i) =>
+      louvain(sequence(deriveKey([...key, from + i + 1]))),
+    );
+    const weighAll = createWeigher(task.source.graph, measures, partitions);
     for (const [index, plan] of plans) {
-      await configure(host, plan, { ...measures, communities: partition });
-      const run = index * task.repetitions + repetition;
-      // The earlier run, whose memory is kept.
-      if (task.wrong === 'memory') await play(host, plan, EARLIER + run);
-      rounds.get(index)!.push(await play(host, plan, run));
+      const firstRun = index * task.repetitions + 1;
+      const keep = async (run: number, outcome: { rounds: number; converged: boolean }) => {
+        if (!outcome.converged) {
+          throw new GossipError(
+            'failed',
+            `${plan.name}: a run did not converge within ${plan.maxRounds} rounds`,
+          );
+        }
+        rounds.get(index)![run - firstRun] = outcome.rounds;
+      };
+      for (const { weights, indices } of weighAll(plan)) {
+        const setup = createSetup(plan, weights);
+        const runs = indices.map((partition) => firstRun + from + partition);
+        if (host === null) await player.playAll!(setup, runs, keep);
+        else for (const run of runs) await keep(run, await playSecond(host, setup, run));
+      }
     }
   }
   return rounds;
@@ -94,15 +112,15 @@ function planGroup(group: Group, { source, seed, wrong }: Task): Promise<Simulat
   );
 }
 
-async function configure(host: Host, plan: SimulationPlan, measures: NodeMeasures): Promise<void> {
-  const { algorithm, aggregate, schedule, seed, spec } = plan;
+function createSetup(plan: SimulationPlan, weights: Float64Array | null): RunSetup {
+  const { algorithm, aggregate, schedule, seed, spec, maxRounds } = plan;
   const [{ source, words, start }] = plan.graphs;
   const [parameters] = plan.executions;
-  await host.configure({
+  const host = {
     graph: source.graph,
     graphWords: words,
     seed,
-    weights: (await weigh(source.graph, algorithm.strategy, parameters, measures)).slots,
+    weights,
     memory: algorithm.memory,
     priorPartnerFactor: Number(parameters.priorPartnerFactor ?? 1),
     aggregate,
@@ -110,12 +128,13 @@ async function configure(host: Host, plan: SimulationPlan, measures: NodeMeasure
     start,
     redraw: spec.redraw,
     tolerance: spec.tolerance,
-  });
+  };
+  return { host, run: { maxRounds, aggregate } };
 }
 
-async function play(host: Host, { maxRounds, aggregate, name }: SimulationPlan, run: number) {
-  const settings = { maxRounds, aggregate };
-  const { rounds, converged } = await playRun(host, settings, run);
-  if (converged) return rounds;
-  throw new GossipError('failed', `${name}: a run did not converge within ${maxRounds} rounds`);
+/** Plays a run after an earlier one, whose memory the host keeps. */
+async function playSecond(host: Host, setup: RunSetup, run: number) {
+  await host.configure(setup.host);
+  await playRun(host, setup.run, EARLIER + run);
+  return playRun(host, setup.run, run);
 }

@@ -95,6 +95,19 @@ test('a run whose host is killed is repeated on new processes, with the same res
   );
 });
 
+test('a host that is killed in a run with simulated faults is no simulated fault: the run is repeated', async () => {
+  const pause = { kind: 'fixed', rounds: 20 } as const;
+  const outage = { first: pause, down: pause, up: pause, forgets: false };
+  const nodes = { kind: 'random', count: 30 } as const;
+  const faults = { loss: 0.1, outages: [{ ...outage, nodes }], partitions: [] };
+  const faulty: KeptSetup = { host: { ...SETUP.host, faults }, run: SETUP.run };
+  const play = (player: KeepingPlayer) => player.play(faulty, 1);
+  const { outcome } = await disturbed('SIGKILL', 1, { retries: 2 }, play);
+  const { timing, ...rest } = outcome;
+  assert.equal(rest, await keepRounds(createPlayer()).play(faulty, 1));
+  assert.is(timing!.replays, 1);
+});
+
 test('concurrent runs of two setups whose host is killed have the same results, with one message', async () => {
   const other: KeptSetup = {
     host: { ...SETUP.host, schedule: 'ascending', start: { kind: 'numbers' } },

@@ -48,6 +48,17 @@ export const VALUES: Record<string, readonly [unknown, unknown]> = {
   startDeadlineSeconds: [60, 61],
   ttlSecondsAfterFinished: [60, 0],
   strategies: ['mine', 'others'],
+  protocols: ['protocols-a', 'protocols-b'],
+  protocol: ['push', 'pull'],
+  fanOut: [2, 3],
+  interest: [
+    { after: 'blind', by: 'coin', k: 2 },
+    { after: 'feedback', by: 'counter', k: 1 },
+  ],
+  sources: [2, 3],
+  clock: [{ rate: 'degree' }, { rate: 1 }],
+  faults: [{ loss: 0.1 }, { loss: 0.2 }],
+  until: [{ fixed: 8 }, { fixed: 9 }],
   pod: [{ labels: { team: 'a' } }, { labels: { team: 'a' }, nodeSelector: { disk: 'fast' } }],
 };
 

@@ -2,7 +2,7 @@
  * Simulates a busy browser, which reports late, and for several moments at once, which rows are visible. The visible
  * rows must still be drawn.
  */
-import { openValues, runLink, saidAt } from '../run-screen.ts';
+import { findNode, openValues, runLink, saidAt } from '../run-screen.ts';
 import { CLUBS, inTab, type Stage } from '../stage.ts';
 import { storedRun } from '../stored.ts';
 
@@ -31,6 +31,11 @@ export async function busy(stage: Stage): Promise<string[]> {
     const { length } = run.values[0];
     await rows.nth(length - 1).waitFor();
     const drawn = await rows.count();
+    // Keys must reach the search field even if no frame is drawn between them.
+    await page.evaluate(() => {
+      globalThis.requestAnimationFrame = () => 0;
+    });
+    await findNode(page, 33);
     return drawn === length ? [] : [`${drawn} rows are drawn, of ${length}`];
   });
 }

@@ -53,9 +53,8 @@ export function compare(stage: Stage): Promise<string[]> {
   });
 }
 
-/** Opens the curves of all runs, which the server draws. */
+/** Waits for the curves of all runs, which the server draws. */
 async function drawsCurves(page: Page): Promise<void> {
-  await page.getByText('Curves of all runs', { exact: true }).click();
   await page
     .getByRole('img', { name: /on karate$/ })
     .first()
@@ -78,7 +77,7 @@ async function reports(page: Page): Promise<string[]> {
   const { document } = parseHTML(html);
   const figures = document.querySelectorAll('svg').length;
   const text = document.querySelector('.answer')?.textContent ?? '';
-  const [sentence] = answer.split('. ');
+  const [sentence] = answer.replaceAll(/\s+/g, ' ').split('. ');
   if (figures > 2 && text.includes(sentence)) return [];
   return [`the report has ${figures} figures and says ${text}, not ${sentence}`];
 }
@@ -93,6 +92,7 @@ async function saysTheSame(stage: Stage, page: Page, baseline: string): Promise<
   await table.getByRole('columnheader', { name: `Speed-up over ${baseline} (` }).waitFor();
   const answer = await page.getByRole('region', { name: 'Answer' }).locator('p').allInnerTexts();
   const wrong = answer
+    .map((text) => text.replaceAll(/\s+/g, ' '))
     .filter((text, line) => text !== printed[line])
     .map((text) => `the page answers ${text}, gossip compare ${printed[0]}`);
   if (answer.length < 2) wrong.push(`the page answers only ${answer}`);

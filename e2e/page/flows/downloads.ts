@@ -57,7 +57,9 @@ export async function comparisonDownloads(stage: Stage): Promise<string[]> {
         }),
       ),
     );
-    const said = records.map(([, ...record]) => record);
+    // The fastest strategy is first, and the clubs are in alphabetical order.
+    const byName = records.toSorted(([one], [other]) => (one < other ? -1 : one > other ? 1 : 0));
+    const said = byName.map(([, ...record]) => record);
     if (`${said}` !== `${expected}`) wrong.push(`rounds of runs: ${said}, not ${expected}`);
     const runs = `${await downloaded(page, 'Download all runs as CSV')}`;
     if (runs !== (await runsCsvOf(stage.results, folders))) wrong.push(`runs of all: ${runs}`);

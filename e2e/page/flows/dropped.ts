@@ -87,6 +87,7 @@ export function hostileGraph(stage: Stage): Promise<string[]> {
     const { page } = tab;
     await page.getByRole('heading', { level: 1 }).waitFor();
     await drop(page, 'hostile.graphml', ringGraphml(HOSTILE));
+    await page.getByText('How does a rumor spread?', { exact: true }).click();
     await page.getByLabel('Repetitions', { exact: true }).fill('2');
     await page.getByRole('button', { name: 'Start', exact: true }).click();
     await page.getByRole('link', { name: 'View runs' }).click();
@@ -105,7 +106,7 @@ export function hostileGraph(stage: Stage): Promise<string[]> {
 }
 
 /** Drops a file on the page. */
-async function drop(page: Page, name: string, content: string): Promise<void> {
+export async function drop(page: Page, name: string, content: string): Promise<void> {
   const dataTransfer = await page.evaluateHandle(
     ([name, content]) => {
       const transfer = new DataTransfer();

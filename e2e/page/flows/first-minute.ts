@@ -12,7 +12,7 @@ export function firstMinute(stage: Stage): Promise<string[]> {
     await karate.getByRole('button', { name: /^Run / }).first().click();
     await page.getByRole('link', { name: 'View runs' }).click();
     await page
-      .getByText(/^round 0 of \d+: 1 of 34 nodes hold/)
+      .getByText(/^round 0 of \d+: 1 of 34 nodes (hold|heard)/)
       .first()
       .waitFor();
     return wrong;

@@ -1,8 +1,11 @@
-/** Measures what a browser loads for the first view of the page. */
+/** Measures what a browser loads for the first view of the page, and whether its parts stay in their place. */
+import type { Page } from 'playwright-core';
 import type { Stage } from '../stage.ts';
 
 /** Maximum number of transferred bytes, with compression. */
 const MOST = 300_000;
+/** Maximum cumulative layout shift: half of what https://web.dev/articles/cls calls good. */
+const MOST_SHIFT = 0.05;
 
 export async function firstView({ browser, url }: Stage): Promise<string[]> {
   const context = await browser.newContext();
@@ -26,6 +29,10 @@ export async function firstView({ browser, url }: Stage): Promise<string[]> {
       .waitFor();
     console.log(`      the first view loads ${(bytes / 1000).toFixed(0)} kB in ${files} files`);
     const wrong: string[] = [];
+    await page.locator('.film a').first().waitFor();
+    const shift = await layoutShift(page);
+    console.log(`      its layout shift is ${shift.toFixed(3)}`);
+    if (shift > MOST_SHIFT) wrong.push(`a layout shift of ${shift}: at most ${MOST_SHIFT}`);
     if (bytes === 0 || bytes > MOST) wrong.push(`${bytes} bytes: at most ${MOST}`);
     if (`${[...hosts]}` !== new URL(url).host) wrong.push(`it sends requests to ${[...hosts]}`);
     const policy = response?.headers()['content-security-policy'] ?? '';
@@ -35,4 +42,19 @@ export async function firstView({ browser, url }: Stage): Promise<string[]> {
   } finally {
     await context.close();
   }
+}
+
+/** Returns the sum of all layout shifts so far. */
+function layoutShift(page: Page): Promise<number> {
+  return page.evaluate(
+    () =>
+      new Promise<number>((resolve) => {
+        new PerformanceObserver((list) => {
+          const shifts = list.getEntries() as (PerformanceEntry & { value: number })[];
+          resolve(shifts.reduce((sum, { value }) => sum + value, 0));
+        }).observe({ type: 'layout-shift', buffered: true });
+        // Without any shift, the observer is never called.
+        setTimeout(() => resolve(0), 1000);
+      }),
+  );
 }

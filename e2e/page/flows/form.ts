@@ -22,7 +22,7 @@ export function form(stage: Stage): Promise<string[]> {
     await repetitions.fill('a few');
     await page.getByLabel('Seed', { exact: true }).fill('1');
     const wrong = await refused(repetitions, 'Must be a whole number, at least 1');
-    await page.getByText('Advanced', { exact: true }).click();
+    await page.getByText('More settings', { exact: true }).click();
     const name = page.getByLabel('Name', { exact: true });
     await name.fill('a_name');
     wrong.push(...(await refused(name, 'It')));
@@ -30,6 +30,7 @@ export function form(stage: Stage): Promise<string[]> {
 
     await repetitions.fill(`${REPETITIONS}`);
     await name.fill(CLUB);
+    await page.getByText('Strategies', { exact: true }).click();
     await page.getByLabel('default, complex memory', { exact: true }).check();
     await page.locator('.jobs-to-be li').nth(1).waitFor();
     if ((await repetitions.getAttribute('aria-invalid')) !== 'false')

@@ -24,7 +24,11 @@ export async function runLinked(stage: Stage): Promise<string[]> {
     }
     await findNode(page, 33);
     await written(page, ['run=2', 'round=2', 'exchange=5', 'node=33']);
-    return samePage(stage, page, openValues);
+    const wrong = await samePage(stage, page, openValues);
+    await page.getByRole('button', { name: 'Copy link' }).click();
+    const link = await page.getByLabel('Link to this moment').inputValue();
+    const sorted = (url: string) => `${url.split(/[?&]/).sort()}`;
+    return sorted(link) === sorted(page.url()) ? wrong : [...wrong, `it copies ${link}`];
   });
 }
 
@@ -37,7 +41,12 @@ export async function comparisonLinked(stage: Stage): Promise<string[]> {
     await page.getByText('run 3', { exact: true }).first().waitFor();
     await page.getByRole('button', { name: 'Next round' }).click();
     await page.getByRole('button', { name: 'Next round' }).click();
+    await page.getByLabel('Curve').selectOption('distinct');
     await page.getByLabel('Curve').selectOption('holding');
+    await page
+      .getByRole('img', { name: /on karate$/ })
+      .first()
+      .waitFor();
     await written(page, ['run=3', 'round=2', 'curve=holding']);
     return samePage(stage, page);
   });
@@ -61,15 +70,17 @@ async function samePage(
   opened: (page: Page) => Promise<void> = async () => {},
 ): Promise<string[]> {
   await opened(page);
-  const text = await page.locator('main').innerText();
-  return inTab(stage, page.url(), async ({ page: other }) => {
+  const url = page.url();
+  return inTab(stage, url, async ({ page: other }) => {
     await other.locator('h1').waitFor();
     await opened(other);
     const late = Date.now() + PATIENCE;
     for (;;) {
+      // Both are read again: some texts, such as those for screen readers, follow a change after a pause.
+      const here = await page.locator('main').innerText();
       const there = await other.locator('main').innerText();
-      if (there === text) return [];
-      if (Date.now() > late) return [`${page.url()} shows: ${firstDifference(there, text)}`];
+      if (there === here) return [];
+      if (Date.now() > late) return [`${url} shows: ${firstDifference(there, here)}`];
       await other.waitForTimeout(100);
     }
   });

@@ -9,7 +9,7 @@ import { inContext } from '../tab.ts';
 
 /** Browser messages for an unreachable server. */
 const AWAY =
-  /net::ERR_(CONNECTION_(REFUSED|RESET|CLOSED)|INCOMPLETE_CHUNKED_ENCODING|EMPTY_RESPONSE)/;
+  /net::ERR_(CONNECTION_(REFUSED|RESET|CLOSED)|SOCKET_NOT_CONNECTED|INCOMPLETE_CHUNKED_ENCODING|EMPTY_RESPONSE)/;
 
 export async function restart(stage: Stage): Promise<string[]> {
   const folder = await folderOf(stage.results, CLUBS[0]);
@@ -49,6 +49,8 @@ export async function restart(stage: Stage): Promise<string[]> {
       // Changes since then must appear automatically, and requests must work again.
       await list.page.getByRole('link', { name: 'meanwhile-default' }).waitFor();
       await page.bringToFront();
+      // A page that becomes visible first looks for changes.
+      await page.waitForTimeout(2000);
       await findNode(page, 33);
       return [...wrong, ...list.complaints];
     });

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Page } from 'playwright-core';
 import { lookAt } from '../look.ts';
-import { openValues, runLink, type Said, saidAt } from '../run-screen.ts';
+import { openValues, runLink, type Said, saidAt, scrollToValues } from '../run-screen.ts';
 import { CLUBS, inTab, type Stage } from '../stage.ts';
 import { distinctOf, momentOf, type StoredRun, storedRun } from '../stored.ts';
 
@@ -16,6 +16,7 @@ export async function scrub(stage: Stage): Promise<string[]> {
     await openValues(page);
     const wrong: string[] = [];
     const at = async (round: number, how: string) => {
+      await scrollToValues(page);
       const now = await saidAt(page, `round ${round} of ${last}:`);
       wrong.push(...misses(run, round, now).map((text) => `${how}, round ${round}: ${text}`));
     };
@@ -32,7 +33,7 @@ export async function scrub(stage: Stage): Promise<string[]> {
     }
     await page.keyboard.press('End');
     await at(last, 'by End');
-    const slider = page.locator('.slide', { hasText: 'Round' }).getByRole('slider');
+    const slider = page.getByRole('slider', { name: 'Round', exact: true });
     for (let round = 0; round <= last; round++) {
       await slider.fill(`${round}`);
       await at(round, 'by the slider');

@@ -11,8 +11,8 @@ const LONG = 50;
 /** Moves the slider of the round by one in every frame, back and forth, for this time in milliseconds. */
 export function scrub(page: Page, duration: number): Promise<Frames> {
   return page.evaluate((duration) => {
-    const slider = document.querySelector<HTMLInputElement>('.slide input')!;
-    const shown = () => document.querySelector('.slide output')!.textContent!;
+    const slider = document.querySelector<HTMLInputElement>('.timeline [type=range]')!;
+    const shown = () => document.querySelector('.moment b')!.textContent!;
     let [round, way] = [slider.valueAsNumber, 1];
     return new Promise<number[]>((resolve, reject) => {
       const frames: number[] = [];
@@ -22,7 +22,7 @@ export function scrub(page: Page, duration: number): Promise<Frames> {
         else frames.push(now - last);
         last = now;
         // Without waiting for a frame, the last one would be missing from the measurement.
-        if (frames.length > 1 && !shown().startsWith(`${round} /`)) {
+        if (frames.length > 1 && !shown().startsWith(`round ${round.toLocaleString('en')} `)) {
           reject(new Error(`it shows ${shown()} rather than round ${round}`));
         }
         if (now - first > duration) return resolve(frames);
@@ -34,6 +34,18 @@ export function scrub(page: Page, duration: number): Promise<Frames> {
       });
     });
   }, duration);
+}
+
+/** Moves the slider through the first round in this number of frames, so that messages move. */
+export function scrubWithin(page: Page, frames: number): Promise<void> {
+  return page.evaluate(async (frames) => {
+    const slider = document.querySelector<HTMLInputElement>('.timeline [type=range]')!;
+    for (let frame = 0; frame < frames; frame++) {
+      slider.value = `${0.1 + (0.8 * (frame + Math.SQRT1_2)) / frames}`;
+      slider.dispatchEvent(new InputEvent('input', { bubbles: true }));
+      await new Promise(requestAnimationFrame);
+    }
+  }, frames);
 }
 
 /** Records the frames during an action. */

@@ -17,6 +17,8 @@ const RUNS = {
   thousand: ['examples/gnutella.yaml'],
   'thousand-mean': ['examples/holme-kim.yaml', '--aggregate', 'mean'],
   large: ['large.edges', '--start', 'numbers'],
+  medium: ['medium.edges', '--start', 'source'],
+  largest: ['largest.edges', '--start', 'source'],
   'far-minimum': ['lattice.edges', '--start', 'numbers', '--schedule', 'synchronous'],
   'far-mean': ['lattice.edges', '--start', 'random', '--aggregate', 'mean'],
 };
@@ -38,6 +40,8 @@ export function storeRun(results: string, name: RunName): string {
 /** Writes the edge lists for the runs. */
 const GRAPHS = {
   'large.edges': () => edgeList(randomRegular(NODES, DEGREE, sequence(deriveKey([1])))),
+  'medium.edges': () => edgeList(randomRegular(5000, 6, sequence(deriveKey([1])))),
+  'largest.edges': () => edgeList(randomRegular(50_000, 4, sequence(deriveKey([1])))),
   'lattice.edges': lattice,
 };
 

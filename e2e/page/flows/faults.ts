@@ -1,0 +1,65 @@
+/** Opens a run with simulated faults. The page must show which nodes they affect, and which messages they lose. */
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { stringify } from 'yaml';
+import { lookAt } from '../look.ts';
+import { findNode, runLink, saidAt } from '../run-screen.ts';
+import { serve } from '../served.ts';
+import { gossip, inTab, type Stage } from '../stage.ts';
+import { momentOf, storedRun } from '../stored.ts';
+
+/** Node 0 is the only neighbor of node 11. */
+const FAULTS = {
+  pause: { nodes: [0, 33], from: 2, until: 4 },
+  partition: { nodes: [23, 24, 25, 27, 31], from: 1, until: 3 },
+};
+/** What the page must add to the description of each round. */
+const ENDINGS = ['', ', 5 cut off', ', 2 down, 5 cut off', ', 2 down', ''];
+
+export async function faults(stage: Stage): Promise<string[]> {
+  const results = join(stage.folder, 'results-faults');
+  const file = join(stage.folder, 'faults.yaml');
+  const spec = {
+    seed: 1,
+    repetitions: 2,
+    algorithm: 'default',
+    until: { fixed: 5 },
+    faults: FAULTS,
+    graphSelector: { matchLabels: { series: 'examples' } },
+  };
+  await writeFile(
+    file,
+    stringify({
+      apiVersion: 'gossip.io/v1',
+      kind: 'Simulation',
+      metadata: { name: 'faults' },
+      spec,
+    }),
+  );
+  await gossip('run', 'examples/karate.yaml', file, '--results', results);
+  const run = await storedRun(results, 'faults', 'karate');
+  const served = await serve(['--results', results]);
+  const linkTo = (more: string) => served.url + runLink(run.folder, run.graph, 1, more);
+  try {
+    return await inTab(stage, linkTo(''), async (tab) => {
+      const { page } = tab;
+      const wrong: string[] = [];
+      for (const [round, ending] of ENDINGS.entries()) {
+        await page.goto(linkTo(`&round=${round}`));
+        const { moment } = await saidAt(page, `round ${round} of 5:`);
+        const expected = momentOf(run, round) + ending;
+        if (moment !== expected) wrong.push(`${moment}, not ${expected}`);
+      }
+      await page.goto(linkTo('&round=2&exchange=11'));
+      await page
+        .locator('.moment')
+        .getByText(/^11 asked 0: .*, request lost$/)
+        .waitFor();
+      await findNode(page, 33);
+      await page.getByText('This node is down.').waitFor();
+      return [...wrong, ...(await lookAt(tab, 'faults'))];
+    });
+  } finally {
+    await served.stop();
+  }
+}

@@ -1,0 +1,98 @@
+// node e2e/runs/same-behavior.ts [COUNT]: plays random combinations of protocol, fan-out, interest, schedule, clock,
+// aggregate, faults and strategy in memory, in a second, simple implementation, and on 4 processes, two on Node and two on Deno.
+// All rounds must be the same. By default, plays just enough combinations to cover all pairs of values, on karate. With
+// COUNT, also plays them on a graph of 200 nodes. Needs deno.
+import { isDeepStrictEqual } from 'node:util';
+import { generate } from '../../src/graph/generators/index.ts';
+import { readResources } from '../../src/plan/index.ts';
+import {
+  createMeasurer,
+  createPlayer,
+  type KeptRun,
+  keepRounds,
+  setupOf,
+} from '../../src/runner/index.ts';
+import { createProcessPlayer } from '../../src/runner/players/process-player.ts';
+import { startProcesses } from '../../src/runner/players/processes.ts';
+import { CODE, combinations, planOf } from '../../testing/combinations.ts';
+import { createNaivePlayer } from '../../testing/naive-player.ts';
+import { DENO, NODE } from '../../testing/played-files.ts';
+
+const PROCESSES = 4;
+/** Nodes exchange within a host, between the hosts of a process, and between processes. */
+const NODES_PER_HOST = 5;
+/** Number of the slowest combinations to print. */
+const SLOWEST = 3;
+
+const count = Number(process.argv[2] ?? 0);
+const notice = (text: string) => console.log(`  ${text}`);
+const { signal } = new AbortController();
+const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, signal, notice });
+
+const karate = (await readResources(['examples/karate.yaml'])).graphs[0];
+const graphs = count === 0 ? [karate] : [karate, largerGraph()];
+const { chosen, covering } = await combinations([karate], count);
+console.log(`${chosen.length} combinations; the first ${covering} cover all pairs of values`);
+
+const memory = keepRounds(createPlayer());
+const naive = keepRounds(createNaivePlayer());
+const hostArguments = ['--strategies', CODE.strategies, '--protocols', CODE.protocols];
+// All combinations are played on the same processes, which are configured again for each of them.
+const processes = keepRounds(
+  createProcessPlayer({
+    ...{ nodesPerHost: NODES_PER_HOST, processes: PROCESSES, retries: 0, runsAtOnce: 1, notice },
+    start: (count, signal) =>
+      startProcesses(count, {
+        ...{ hostArguments, signal },
+        commandOf: (index) => (index % 2 === 0 ? NODE : DENO),
+      }),
+  }),
+);
+
+let different = 0;
+const times: { seconds: number; what: string }[] = [];
+try {
+  for (const [index, fields] of chosen.entries()) {
+    const plan = await planOf(`combination-${index}`, fields, graphs);
+    for (const [graph, { source }] of plan.graphs.entries()) {
+      const options = { measurer, notice };
+      const setup = await setupOf(plan, { history: 'rounds' }, graph, 0, options, false);
+      const what = `${source.name}: ${JSON.stringify(fields)}`;
+      const expected = await memory.play(setup, 1);
+      const begin = performance.now();
+      const { timing: _, ...onProcesses } = await processes.play(setup, 1);
+      times.push({ seconds: (performance.now() - begin) / 1000, what });
+      const differs = [
+        ...(isDeepStrictEqual(onProcesses, expected) ? [] : ['on processes']),
+        // The simple implementation only has the built-in protocols.
+        ...(plan.protocol.sha256 !== null || isSameBesidesSums(await naive.play(setup, 1), expected)
+          ? []
+          : ['in the simple implementation']),
+      ];
+      if (differs.length === 0) continue;
+      different++;
+      console.log(`differs ${differs.join(' and ')}: ${what}`);
+    }
+  }
+} finally {
+  await processes.close();
+}
+const total = times.reduce((sum, { seconds }) => sum + seconds, 0);
+console.log(
+  `${times.length} runs, ${different} differ; on processes they took ${total.toFixed(1)} s`,
+);
+for (const { seconds, what } of times.sort((a, b) => b.seconds - a.seconds).slice(0, SLOWEST)) {
+  console.log(`  ${seconds.toFixed(1)} s: ${what}`);
+}
+process.exitCode = different === 0 ? 0 : 1;
+
+function isSameBesidesSums(a: KeptRun, b: KeptRun): boolean {
+  const [one, other] = [a, b].map((run) => ({ ...run, further: { ...run.further, sums: null } }));
+  return isDeepStrictEqual(one, other);
+}
+
+function largerGraph(): typeof karate {
+  const parameters = { nodeCount: 200, newEdges: 2, triangleProbability: 0.3 };
+  const { graph } = generate({ family: 'holme-kim', parameters, seed: 1, connect: 'none' });
+  return { ...karate, graph, name: 'holme-kim-200', valueList: null };
+}

@@ -1,0 +1,41 @@
+import { createFaults } from '../src/host/index.ts';
+import { createNaive } from '../src/host/testing/naive.ts';
+import { createOrder } from '../src/host/turns.ts';
+import { type Player, playRun } from '../src/runner/index.ts';
+
+/**
+ * Creates a player whose nodes are those of the naive implementation. It only knows the built-in protocols, and does not
+ * report `further.sums`.
+ */
+export function createNaivePlayer(): Player {
+  return {
+    atOnce: 1,
+    play({ host: configuration, run }, repetition, onRound) {
+      const naive = createNaive(configuration);
+      const order = createOrder(configuration);
+      const faults = createFaults(configuration);
+      let last = 0;
+      const host: Parameters<typeof playRun>[0] = {
+        async reset(next) {
+          order.reset(next);
+          faults?.begin(next);
+          return naive.reset(next);
+        },
+        async play(round) {
+          last = round;
+          return naive.play(round);
+        },
+        values: async () => Float64Array.from(naive.nodes, ({ value }) => value),
+        participations: async () => Uint32Array.from(naive.nodes, (node) => node.participations),
+        timeOf: async (round, place) => order.timeOf(round, place),
+        async damage() {
+          const ofRound = faults?.ofRound(last);
+          return { isDown: (node) => ofRound?.isDown(node) ?? false, sums: null };
+        },
+      };
+      const counted = run.counted && { ...run.counted, sums: false };
+      return playRun(host, { ...run, counted }, repetition, undefined, onRound);
+    },
+    async close() {},
+  };
+}
