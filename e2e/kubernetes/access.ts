@@ -12,6 +12,7 @@ import {
   kubectl,
   NAMESPACE,
   notComplete,
+  PATIENCE,
   read,
   until,
 } from '../../testing/kubernetes/cluster.ts';
@@ -21,8 +22,6 @@ import { DENIED, RIGHTS } from './access/expected-rights.ts';
 import { account, may, rightsOf, writeKubeconfig } from './access/rights.ts';
 
 const INSTALL = ['apply', '-k', 'deploy/try'];
-const READY = 120;
-const PLAYED = 300;
 
 /** Kinds of objects that must not be left in any namespace, or in the cluster. */
 const KINDS = [
@@ -35,7 +34,7 @@ const KINDS = [
 await check('a second installation changes nothing', async () => {
   kubectl(INSTALL);
   for (const name of ['minio', 'gossip-operator', 'gossip-page']) {
-    kubectl(['-n', NAMESPACE, 'rollout', 'status', `deployment/${name}`, `--timeout=${READY}s`]);
+    kubectl(['-n', NAMESPACE, 'rollout', 'status', `deployment/${name}`, `--timeout=${PATIENCE}s`]);
   }
   const lines = kubectl(INSTALL).trimEnd().split('\n');
   return lines.filter((line) => !line.endsWith(' unchanged'));
@@ -92,7 +91,7 @@ await check(
     apply('examples/kubernetes');
     const names = ['villages', 'villages-sweep'];
     const ends = ['Complete', 'Failed', 'Refused'];
-    await until('the end of both', PLAYED, () => {
+    await until('the end of both', PATIENCE, () => {
       look();
       return names.every((name) =>
         ends.includes(
@@ -156,7 +155,7 @@ await check('nothing is left after the documented removal', async () => {
         .split('\n')
         .filter((line) => line !== ''),
     );
-  await until('nothing is left', READY, () => left().length === 0).catch(() => {});
+  await until('nothing is left', PATIENCE, () => left().length === 0).catch(() => {});
   return left();
 });
 process.exitCode = exitCode();

@@ -11,6 +11,7 @@ import {
   notComplete,
   objectsInCluster,
   objectsInMemory,
+  PATIENCE,
   remove,
   type Simulation,
   simulation,
@@ -43,7 +44,6 @@ const SPEC = {
   // Little memory, so that the shared memory of 64 MiB is too much beside a host.
   pod: { resources: { requests: { memory: '64Mi' }, limits: { memory: '96Mi' } } },
 };
-const PLAYED = 300;
 /** Maximum time between the first finished run and the fault, in milliseconds. */
 const MOMENT = 4000;
 
@@ -68,7 +68,7 @@ async function struck({ what, strike }: Fault, fault: string): Promise<void> {
     async () => {
       const name = await caught(fault, moment);
       await strike(name);
-      const done = await ended(name, PLAYED);
+      const done = await ended(name, PATIENCE);
       const wrong = notComplete(done);
       if (wrong.length > 0) return wrong;
       wrong.push(...(await differing(done)));
@@ -87,7 +87,7 @@ async function deleted(fault: string): Promise<void> {
     await remove(name);
     const wrong = leftOf(name);
     apply(resourceOf(name));
-    const done = await ended(name, PLAYED);
+    const done = await ended(name, PATIENCE);
     wrong.push(...notComplete(done), ...(await differing(done)));
     await remove(name);
     return wrong;
@@ -102,7 +102,7 @@ async function caught(fault: string, moment: number): Promise<string> {
     const name = `${fault}-${runs}`;
     const done = () => simulation(name).status?.runs?.done ?? 0;
     apply(resourceOf(name));
-    await until(`the first run of ${name}`, PLAYED, () => done() > 0);
+    await until(`the first run of ${name}`, PATIENCE, () => done() > 0);
     await sleep(moment);
     if (done() < runs) return name;
     await remove(name);

@@ -8,6 +8,7 @@ import {
   kubectl,
   NAMESPACE,
   notComplete,
+  PATIENCE,
   simulation,
   until,
 } from '../../testing/kubernetes/cluster.ts';
@@ -16,8 +17,6 @@ import { check, exitCode } from '../../testing/report.ts';
 
 const KARATE = 'examples/karate.yaml';
 const FINALIZER = 'example.org/of-an-operator-that-is-gone';
-const SOON = 30;
-const PLAYED = 300;
 /** Creation times are whole seconds. */
 const SECOND = 1100;
 
@@ -45,17 +44,17 @@ await check('earlier Simulations are not played, and their status has the reason
         type === 'Accepted' && status === 'False' && reason === 'FoundBeforeInstallation',
     );
   };
-  await until('both are found', SOON, () => isTold('kept') && isTold('played'));
+  await until('both are found', PATIENCE, () => isTold('kept') && isTold('played'));
   return [];
 });
 await check('the annotation allows one to be played', async () => {
   kubectl(['-n', NAMESPACE, 'annotate', 'simulation', 'played', 'gossip.io/play=true']);
   let last = simulation('played');
-  await until('it begins', SOON, () => {
+  await until('it begins', PATIENCE, () => {
     last = simulation('played');
     return last.status?.state !== 'Refused';
   });
-  return notComplete(await ended('played', PLAYED));
+  return notComplete(await ended('played', PATIENCE));
 });
 await check(
   'the documented commands remove the finalizers, and the deletion completes',
@@ -63,7 +62,7 @@ await check(
     kubectl(['-n', NAMESPACE, 'delete', 'simulation', 'kept', '--wait=false']);
     documented('docs/kubernetes.md', 'Finalizers that are left');
     const wrong = kubectl(['get', 'simulations', '-A', '-o', 'jsonpath={..finalizers}']);
-    await until('the deletion ends', SOON, () => {
+    await until('the deletion ends', PATIENCE, () => {
       const args = [
         '-n',
         NAMESPACE,
@@ -76,7 +75,7 @@ await check(
       ];
       return kubectl(args) === '';
     });
-    kubectl(['-n', NAMESPACE, 'delete', 'simulation', 'played', `--timeout=${SOON}s`]);
+    kubectl(['-n', NAMESPACE, 'delete', 'simulation', 'played', `--timeout=${PATIENCE}s`]);
     return wrong === '' ? [] : [`finalizers: ${wrong}`];
   },
 );

@@ -9,6 +9,7 @@ import {
   notComplete,
   objectsInCluster,
   objectsInMemory,
+  PATIENCE,
   remove,
   simulationOf,
 } from '../../testing/kubernetes/cluster.ts';
@@ -18,7 +19,6 @@ import { check, exitCode, report } from '../../testing/report.ts';
 const PUBLISHED = '../shared/published/example';
 const SERIES = ['barab-n20-e1.0', 'barab-n20-e1.1111', 'barab-n20-e1.2222'];
 const KARATE = 'examples/karate.yaml';
-const PLAYED = 300;
 const club = { name: 'karate' };
 /** The runner generates this graph. The operator only knows its parameters. */
 const HAMLETS = {
@@ -112,7 +112,7 @@ async function sameObjects({ what, name, resources, flags }: Case): Promise<void
   await check(
     `${what}: the same objects as in memory, and nothing is left after its deletion`,
     async () => {
-      const done = await ended(name, PLAYED);
+      const done = await ended(name, PATIENCE);
       const wrong = notComplete(done);
       if (wrong.length > 0) return wrong;
       const here = await objectsInMemory(resources, done.status!.seed!, flags);

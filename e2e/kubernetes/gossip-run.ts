@@ -10,6 +10,7 @@ import {
   kubectl,
   leftOf,
   NAMESPACE,
+  PATIENCE,
   read,
   simulation,
   until,
@@ -110,7 +111,7 @@ async function leaves(): Promise<string[]> {
   const command = [...args, '--nodes-per-host', '250'];
   const results = ['--results', join(folder, 'slow')];
   const { child, ended } = gossip([...command, ...results]);
-  await until('it has begun', 60, () => hasBegun('slow-default'));
+  await until('it has begun', PATIENCE, () => hasBegun('slow-default'));
   child.kill('SIGINT');
   const { code, stderr } = await ended;
   const wrong = code === 130 ? [] : [`exit code ${code}: ${stderr}`];
@@ -217,7 +218,7 @@ async function removed(names: readonly string[]): Promise<string[]> {
       .filter((configMap) => configMap.startsWith(`${name}-strategies-`)),
   ];
   try {
-    await until('nothing is left', 120, () => names.flatMap(ofOne).length === 0);
+    await until('nothing is left', PATIENCE, () => names.flatMap(ofOne).length === 0);
     return [];
   } catch {
     return names.flatMap(ofOne).map((what) => `left: ${what}`);

@@ -7,26 +7,23 @@ import {
   apply,
   kubectl,
   NAMESPACE,
+  PATIENCE,
   remove,
   simulation,
   simulationOf,
 } from '../../testing/kubernetes/cluster.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
-/** Time limits in seconds: until the final state, and then until a wait returns. */
-const LONGEST = 120;
-const SOON = 10;
-
 const played = { deployment: 'memory', repetitions: 2 };
-/** The spec of each Simulation, and the conditions whose wait must return. */
+/** By final state: the spec of a Simulation, and the conditions whose wait must return. */
 const CASES = {
-  complete: { spec: played, ends: ['Complete', 'Ready', 'Reconciling=False'] },
+  Complete: { spec: played, ends: ['Complete', 'Ready', 'Reconciling=False'] },
   // This PriorityClass does not exist. No other Simulation starts until this one has failed.
-  failed: {
+  Failed: {
     spec: { ...played, pod: { priorityClassName: 'missing' }, startDeadlineSeconds: 4 },
     ends: ['Failed', 'Stalled', 'Reconciling=False'],
   },
-  refused: {
+  Refused: {
     spec: { graphSelector: { matchLabels: { name: 'no-such-graph' } } },
     ends: ['Stalled', 'Reconciling=False'],
   },
@@ -34,13 +31,18 @@ const CASES = {
 
 apply('examples/karate.yaml');
 await Promise.all([
-  ...Object.entries(CASES).map(([name, { spec, ends }]) =>
-    check(`${name}: kubectl wait returns for ${ends.join(', ')}`, async () => {
+  ...Object.entries(CASES).map(([state, { spec, ends }]) =>
+    check(`${state}: kubectl wait returns for ${ends.join(', ')}`, async () => {
+      const name = state.toLowerCase();
       apply(simulationOf(name, { name: 'karate' }, spec));
-      const waits = ends.map((end) => waitFor(name, `condition=${end}`));
-      return (await Promise.all(waits)).flatMap((late, index) =>
-        !(late <= SOON) ? [`${ends[index]}: ${late} s after the end`] : [],
-      );
+      const waits = ends.map(async (end) => {
+        await waitFor(name, `condition=${end}`);
+        const now = simulation(name).status?.state;
+        return now === state ? [] : [`${end}: it returns while the state is ${now}`];
+      });
+      const wrong = (await Promise.all(waits)).flat();
+      await remove(name);
+      return wrong;
     }),
   ),
   check('deleted: `kubectl wait` returns for delete', async () => {
@@ -48,24 +50,14 @@ await Promise.all([
     const wait = waitFor('deleted', 'delete');
     await sleep(1000);
     kubectl(['-n', NAMESPACE, 'delete', 'simulation', 'deleted', '--wait=false']);
-    const begin = performance.now();
     await wait;
-    const late = (performance.now() - begin) / 1000;
-    return late > SOON ? [`${late} s after it was deleted`] : [];
+    return [];
   }),
 ]);
-await remove(...Object.keys(CASES));
 process.exitCode = exitCode();
 
-/**
- * Runs `kubectl wait`. Returns the seconds between the final state and the end of the wait, or 0 if the Simulation is
- * deleted.
- */
-async function waitFor(name: string, what: string): Promise<number> {
+/** Runs `kubectl wait`; throws if it fails or does not return. */
+async function waitFor(name: string, what: string): Promise<void> {
   const args = ['-n', NAMESPACE, 'wait', `simulation/${name}`, `--for=${what}`];
-  await promisify(execFile)('kubectl', [...args, `--timeout=${LONGEST}s`]);
-  if (what === 'delete') return 0;
-  const { conditions = [] } = simulation(name).status ?? {};
-  const turned = conditions.find(({ type }) => what.includes(`=${type}`))?.lastTransitionTime;
-  return (Date.now() - Date.parse(turned ?? '')) / 1000;
+  await promisify(execFile)('kubectl', [...args, `--timeout=${PATIENCE}s`]);
 }

@@ -8,6 +8,7 @@ import {
   apply,
   ended,
   notComplete,
+  PATIENCE,
   read,
   remove,
   simulationOf,
@@ -26,8 +27,7 @@ const runs = Number(process.argv[2] ?? 0);
 const KARATE = 'examples/karate.yaml';
 const club = { name: 'karate' };
 const DOCS = readFileSync('docs/kubernetes.md', 'utf8');
-/** Time limit in seconds. */
-const STARTED = 180;
+/** Time limit of a sweep, in seconds. */
 const PLAYED = 1200;
 const INTERVAL = 5;
 /** Maximum ratio of the durations with and without scraping. */
@@ -44,7 +44,7 @@ await check('/metrics of operator, page, runner and worker: 200, the documented 
     );
     const wrong: string[] = [];
     const missing = new Set<Component>(COMPONENTS);
-    await until(`all are scraped, but for ${[...missing]}`, STARTED, async () => {
+    await until(`all are scraped, but for ${[...missing]}`, PATIENCE, async () => {
       for (const answer of await scrape([...missing])) {
         if (answer.status === 0) continue;
         missing.delete(answer.component);

@@ -9,6 +9,7 @@ import {
   leftOf,
   NAMESPACE,
   notComplete,
+  PATIENCE,
   remove,
   simulationOf,
   until,
@@ -16,7 +17,6 @@ import {
 import { withMachinesRead } from '../../testing/kubernetes/machine-readers.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
-const PLAYED = 300;
 /** Karate's 34 nodes on 5 hosts, and the runner. */
 const PODS = 6;
 
@@ -25,7 +25,7 @@ await check('hosts larger than any machine are rejected if the operator may list
     apply('examples/karate.yaml');
     const resources = { requests: { memory: '1Pi' } };
     apply(simulationOf('giant', { name: 'karate' }, { pod: { resources } }));
-    const { status } = await ended('giant', 30);
+    const { status } = await ended('giant', PATIENCE);
     await remove('giant');
     const said = status?.conditions?.find(({ type }) => type === 'Accepted');
     return said?.reason === 'DoesNotFit' ? [] : [`it is ${status?.state}: ${said?.message}`];
@@ -38,7 +38,7 @@ await check(
     withQuota(50, async () => {
       apply(circle('circle-200', 200));
       apply(simulationOf('too-large', { name: 'circle-200' }, { startDeadlineSeconds: 20 }));
-      const { status } = await ended('too-large', 60);
+      const { status } = await ended('too-large', PATIENCE);
       const said = (status?.conditions ?? []).map(({ message }) => message).join(' ');
       const wrong: string[] = [];
       if (!['Refused', 'Failed'].includes(status?.state ?? ''))
@@ -46,7 +46,7 @@ await check(
       if (!/quota/i.test(said) || !said.includes('50'))
         wrong.push(`the reason is missing: ${said}`);
       const pods = () => leftOf('too-large').filter((name) => name.startsWith('pod/'));
-      await until('its pods are gone', 60, () => pods().length === 0);
+      await until('its pods are gone', PATIENCE, () => pods().length === 0);
       await remove('too-large');
       return wrong;
     }),
@@ -73,7 +73,7 @@ async function playTwo(names: readonly string[], deployment: object = {}): Promi
     apply(
       simulationOf(name, { name: 'karate' }, { nodesPerHost: 7, repetitions: 5, ...deployment }),
     );
-  const both = await Promise.all(names.map((name) => ended(name, PLAYED)));
+  const both = await Promise.all(names.map((name) => ended(name, PATIENCE)));
   await remove(...names);
   return both.flatMap(notComplete);
 }

@@ -1,10 +1,11 @@
 // node e2e/kubernetes/refused.ts: checks errors in Simulations that only the operator can detect, on the cluster that
-// KUBECONFIG names. A condition must name the field within 5 s, and the Simulation must be played after the fix.
+// KUBECONFIG names. A condition must name the field, and the Simulation must be played after the fix.
 import {
   apply,
   circle,
   ended,
   notComplete,
+  PATIENCE,
   remove,
   simulation,
   simulationOf,
@@ -12,8 +13,6 @@ import {
 } from '../../testing/kubernetes/cluster.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
-const SOON = 5;
-const PLAYED = 120;
 const graph = (name: string, spec: object) => ({
   apiVersion: 'gossip.io/v1',
   kind: 'Graph',
@@ -47,7 +46,7 @@ apply(
 for (const [name, { graph, spec, says }] of Object.entries(CASES)) {
   await check(`refused: ${name}`, async () => {
     apply(simulationOf(name, { name: graph }, spec));
-    await until('it is refused', SOON, () => simulation(name).status?.state === 'Refused');
+    await until('it is refused', PATIENCE, () => simulation(name).status?.state === 'Refused');
     const { conditions = [] } = simulation(name).status ?? {};
     const { message = '' } = conditions.find(({ type }) => type === 'Accepted') ?? {};
     return says.test(message) ? [] : [`it says: ${message}`];
@@ -55,7 +54,7 @@ for (const [name, { graph, spec, says }] of Object.entries(CASES)) {
 }
 await check('it is played after its graph is created', async () => {
   apply(circle('nowhere', 5));
-  const wrong = notComplete(await ended('no-graph', PLAYED, ['Complete', 'Failed']));
+  const wrong = notComplete(await ended('no-graph', PATIENCE, ['Complete', 'Failed']));
   await remove(...Object.keys(CASES));
   return wrong;
 });

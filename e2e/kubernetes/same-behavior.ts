@@ -13,6 +13,7 @@ import {
   notComplete,
   objectsInCluster,
   objectsInMemory,
+  PATIENCE,
   remove,
   simulationOf,
 } from '../../testing/kubernetes/cluster.ts';
@@ -20,8 +21,6 @@ import { differences } from '../../testing/objects.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
 const KARATE = 'examples/karate.yaml';
-/** Deadline for all Simulations, in seconds. */
-const PLAYED = 600;
 /** Nodes per pod, so that each Simulation has two. */
 const NODES = 17;
 
@@ -48,7 +47,7 @@ try {
   apply(KARATE, ...simulations.map(({ resource }) => resource));
   for (const { name, fields, resource } of simulations) {
     await check(`the same objects in pods as in memory: ${JSON.stringify(fields)}`, async () => {
-      const done = await ended(name, PLAYED);
+      const done = await ended(name, PATIENCE);
       const wrong = notComplete(done);
       if (wrong.length > 0) return wrong;
       const here = await objectsInMemory([KARATE, resource], done.status!.seed!, flags);

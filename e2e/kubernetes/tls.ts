@@ -20,6 +20,7 @@ import {
   notComplete,
   objectsInCluster,
   objectsInMemory,
+  PATIENCE,
   read,
   remove,
   simulation,
@@ -36,7 +37,6 @@ const KARATE = 'examples/karate.yaml';
 const DOCS = 'docs/kubernetes.md';
 /** Credentials of the Simulation that the documentation inspects. */
 const NAME = 'villages';
-const STARTED = 120;
 const DRIVE = ['Describe', 'Configure', 'Stop'].map((name) => `/gossip.v1.HostService/${name}`);
 
 /** Credentials of another Simulation. */
@@ -63,8 +63,8 @@ try {
 process.exitCode = exitCode();
 
 async function refused(): Promise<string[]> {
-  await until('hosts play', STARTED, () => simulation(NAME).status?.state === 'Running');
-  await until('the stranger is there', STARTED, () => running('job-name=stranger').length > 0);
+  await until('hosts play', PATIENCE, () => simulation(NAME).status?.state === 'Running');
+  await until('the stranger is there', PATIENCE, () => running('job-name=stranger').length > 0);
   const wrong: string[] = [];
   for (const [caller, { calls, frames }] of Object.entries(attempts())) {
     for (const [method, status] of Object.entries(calls))
@@ -142,7 +142,7 @@ async function unencrypted(): Promise<string[]> {
     const spec = { nodesPerHost: 17, repetitions: 3, tls: 'off' };
     writeFileSync(file, stringify(simulationOf(name, { name: 'karate' }, spec)));
     apply(file);
-    const done = await ended(name, STARTED);
+    const done = await ended(name, PATIENCE);
     const wrong = notComplete(done);
     if (wrong.length > 0) return wrong;
     const events = kubectl(['-n', NAMESPACE, 'events', '--for', `simulation/${name}`]);

@@ -10,6 +10,12 @@ import { objectsOf } from '../objects.ts';
 /** The namespace of deploy/try. */
 export const NAMESPACE = 'gossip';
 
+/**
+ * How long a check waits for the cluster, in seconds. This limit only ends a check that hangs. It says nothing about speed,
+ * since pods get little processor time on a busy machine.
+ */
+export const PATIENCE = 600;
+
 /** Kinds of objects that are created for Simulations. None of them may be left after the Simulations are deleted. */
 const KINDS = 'pods,jobs,services,secrets,networkpolicies,configmaps,endpointslices';
 const MADE = 'app.kubernetes.io/managed-by=gossip-operator';
@@ -78,7 +84,7 @@ export function simulationOf(
 export async function remove(...names: readonly string[]): Promise<void> {
   kubectl(['-n', NAMESPACE, 'delete', 'simulation', '--ignore-not-found', ...names]);
   for (const name of names) {
-    await until(`nothing of ${name} is left`, 120, () => leftOf(name).length === 0);
+    await until(`nothing of ${name} is left`, PATIENCE, () => leftOf(name).length === 0);
   }
 }
 

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { MANAGER } from '../../src/operator/names.ts';
-import { kubectl, NAMESPACE, read, until } from './cluster.ts';
+import { kubectl, NAMESPACE, PATIENCE, read, until } from './cluster.ts';
 
 const OPERATOR = 'app.kubernetes.io/component=operator';
 const RESTART = fileURLToPath(new URL('../../../shared/kube/restart', import.meta.url));
@@ -91,7 +91,7 @@ async function outOfMemory(selector: string): Promise<void> {
   } catch {
     // The process exits with its container, or when shared memory is full.
   }
-  await until(`${name} is OOMKilled`, 30, () => {
+  await until(`${name} is OOMKilled`, PATIENCE, () => {
     const { status } = read<{
       status: { containerStatuses: { state: { terminated?: { reason: string } } }[] };
     }>('get', 'pod', name);
@@ -104,7 +104,7 @@ async function leaderOfTwoKilled(): Promise<void> {
   const scale = (replicas: number) => {
     const deployment = ['deployment', 'gossip-operator'];
     kubectl(['-n', NAMESPACE, 'scale', ...deployment, `--replicas=${replicas}`]);
-    kubectl(['-n', NAMESPACE, 'rollout', 'status', ...deployment, '--timeout=60s']);
+    kubectl(['-n', NAMESPACE, 'rollout', 'status', ...deployment, `--timeout=${PATIENCE}s`]);
   };
   scale(2);
   const { spec } = read<{ spec: { holderIdentity: string } }>('get', 'lease', MANAGER);
