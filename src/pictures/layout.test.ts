@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { complete, ring, star } from '../graph/generators/index.ts';
+import { complete, generate, ring, star } from '../graph/generators/index.ts';
 import { type Graph, graphFromEdges } from '../graph/index.ts';
-import { type Layout, layOut } from './layout.ts';
+import { bounds, type Layout, layOut } from './layout.ts';
 
 /** Four complete graphs of ten nodes each, connected as a ring. Nodes 10 i to 10 i + 9 are the i-th graph. */
 function cliques(): { graph: Graph; communities: number[] } {
@@ -55,6 +55,19 @@ test('separates communities', () => {
     }
   }
   assert.ok(between > within / 4, `${within} within, ${between} between`);
+});
+
+test('nodes of an airy layout keep their distance', () => {
+  for (const nodeCount of [20, 60, 150]) {
+    const parameters = { nodeCount, newEdges: 1 };
+    const { graph } = generate({ family: 'barabasi-albert', parameters, seed: 1, connect: 'none' });
+    const layout = layOut(graph, null, true);
+    const [width, height] = [layout.x, layout.y].map(bounds).map(([least, most]) => most - least);
+    const side = Math.sqrt((width * height) / nodeCount);
+    for (let a = 0; a < nodeCount; a++) {
+      for (let b = 0; b < a; b++) assert.ok(distance(layout, a, b) > 0.4 * side, `${a} and ${b}`);
+    }
+  }
 });
 
 test.run();

@@ -10,6 +10,10 @@ export interface Layout {
 
 /** With more nodes than this, the forces of distant nodes are approximated. */
 const FEW_NODES = 1000;
+/** Up to this number of nodes, a layout has many iterations, and nodes are large enough to cover each other. */
+const LARGE_NODES = 300;
+/** Number of last iterations in which the nodes of an airy layout keep their distance. */
+const SPACING = 100;
 /** Angle between consecutive nodes of a spiral that fills a disk evenly. */
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
 
@@ -17,9 +21,15 @@ const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
  * Computes a layout with ForceAtlas2 (M. Jacomy et al.: ForceAtlas2, a continuous graph layout algorithm for handy
  * network visualization, PLoS ONE 9(6), 2014). It is a pure function of the graph and the communities. Nodes start in a
  * spiral, or in one spiral per community. Edges within a community attract more, which separates the communities.
+ *
+ * @param isAiry whether communities and nodes get more space, for pictures that are large enough to name nodes
  */
-export function layOut(graph: Graph, communities: ArrayLike<number> | null): Layout {
-  const settling = settle(graph, communities);
+export function layOut(
+  graph: Graph,
+  communities: ArrayLike<number> | null,
+  isAiry = false,
+): Layout {
+  const settling = settle(graph, communities, isAiry);
   while (settling.step());
   const { x, y } = settling.layout();
   // Pictures are wider than high.
@@ -37,11 +47,7 @@ export interface Settling {
 /** Numbers per node and per edge in the arrays of `iterate`. */
 const [PER_NODE, PER_EDGE] = [10, 3];
 
-/**
- * Begins the layout that layOut computes.
- *
- * @param isAiry whether communities get more space, for pictures that are large enough to name nodes
- */
+/** Begins the layout that layOut computes. */
 export function settle(
   graph: Graph,
   communities: ArrayLike<number> | null,
@@ -85,23 +91,33 @@ export function settle(
     barnesHutTheta: 1,
   };
   let left = iterationsOf(nodeCount);
+  const layout = () => ({
+    x: Float64Array.from({ length: nodeCount }, (_, node) => nodes[PER_NODE * node]),
+    y: Float64Array.from({ length: nodeCount }, (_, node) => nodes[PER_NODE * node + 1]),
+  });
   return {
     step() {
+      if (isAiry && nodeCount <= LARGE_NODES && left === SPACING) {
+        const radius = radiusIn(layout());
+        for (let node = 0; node < nodeCount; node++) nodes[PER_NODE * node + 8] = radius;
+        settings.adjustSizes = true;
+      }
       iterate(settings, nodes, edges);
       left--;
       return left > 0;
     },
-    layout() {
-      const x = Float64Array.from({ length: nodeCount }, (_, node) => nodes[PER_NODE * node]);
-      const y = Float64Array.from({ length: nodeCount }, (_, node) => nodes[PER_NODE * node + 1]);
-      return { x, y };
-    },
+    layout,
   };
+}
+
+/** Returns the radius with which all nodes together cover about a sixth of a layout. */
+function radiusIn({ x, y }: Layout): number {
+  return 0.23 * Math.sqrt((extent(x) * extent(y)) / x.length);
 }
 
 /** Returns the number of iterations. It is lower for large graphs, so that 10,000 nodes take a few seconds. */
 function iterationsOf(nodeCount: number): number {
-  if (nodeCount <= 300) return 300;
+  if (nodeCount <= LARGE_NODES) return 300;
   return Math.round(Math.min(100, Math.max(20, 500_000 / nodeCount)));
 }
 

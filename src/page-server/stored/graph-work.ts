@@ -57,7 +57,7 @@ export async function doGraphWork(
   if (wanted === 'layout') {
     const key = keyOf({ seed: 0, graphWords: words }, Purpose.community);
     const { layOut } = await import('../../pictures/layout.ts');
-    return { layout: layOut(graph, keepMeasures(graph).communities(key)) };
+    return { layout: layOut(graph, keepMeasures(graph).communities(key), true) };
   }
   if (wanted === 'measures') {
     const isLarge = graph.nodeCount + graph.neighbors.length > LARGE;
