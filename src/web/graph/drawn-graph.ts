@@ -123,6 +123,8 @@ export function drawGraph(
     if (point !== undefined) picked(nodeUnder(point));
   });
 
+  // Sigma's own dimensions do not show whether nodes fit, since it also resizes itself with the window.
+  let fitted = renderer.getDimensions();
   let measure: ArrayLike<number> | null = null;
   const resizeNodes = () => {
     radii = radiiOf(picture.x.length, measure, areaOf(element));
@@ -164,9 +166,8 @@ export function drawGraph(
       renderer.setSettings(themeSettings(picture.sources.length, theme));
     },
     resize() {
-      const { width, height } = renderer.getDimensions();
-      if (element.offsetWidth === width && element.offsetHeight === height) return;
-      renderer.resize();
+      if (element.offsetWidth === fitted.width && element.offsetHeight === fitted.height) return;
+      fitted = renderer.resize().getDimensions();
       if (headroom > 0) fit();
       resizeNodes();
     },
