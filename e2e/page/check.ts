@@ -24,6 +24,7 @@ import { protocols } from './flows/protocols.ts';
 import { readingOnly, token } from './flows/reading-only.ts';
 import { restart } from './flows/restart.ts';
 import { node, scrub, scrubExchanges } from './flows/scrub.ts';
+import { waiting } from './flows/waiting.ts';
 import { openGrpcurl } from './grpcurl.ts';
 import { serve } from './served.ts';
 import type { Stage } from './stage.ts';
@@ -49,6 +50,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'bad file: file, line and field in words, and the page goes on': badFile,
   'hostile YAML: nothing of it becomes markup or a path': hostileFile,
   'hostile graph: it is played, and names of nodes are text': hostileGraph,
+  'waiting: views say that they are loading, and long names fit': waiting,
   'restart: the page says that the server is away, and goes on by itself': restart,
   'first view: under 300 kB, from this server alone, under a strict policy': firstView,
   'reading only: on other addresses the form says so, and nobody starts': readingOnly,
