@@ -29,9 +29,10 @@ export async function waiting(stage: Stage): Promise<string[]> {
         ['overview', '#/', () => page.getByRole('link', { name: /round 0/ }).waitFor()],
         ['run', runLink(folder, GRAPH), () => saidAt(page, 'round 0 of ')],
       ] as const) {
+        // Within the page, a link would show what is already loaded.
+        await page.goto('about:blank');
         const release = await holdCalls(page);
         await page.goto(served.url + link);
-        await page.reload();
         await page.getByText(/^Loading (simulations|the simulation)…$/).waitFor();
         await page.screenshot({ path: join(PICTURES, `loading-${view}.png`) });
         release();
