@@ -33,12 +33,14 @@ test('a layout is reproducible, finite, and wider than high', () => {
   }
 });
 
-test('lays out a single node, and a graph without edges', () => {
-  for (const count of [1, 5]) {
-    const none = new Uint32Array();
-    const { x, y } = layOut(graphFromEdges(count, none, none), null);
-    assert.ok([...x, ...y].every(Number.isFinite));
-    assert.is(new Set(x).size, count);
+test('lays out a single node, a single edge, and a graph without edges', () => {
+  const none = new Uint32Array();
+  for (const graph of [graphFromEdges(1, none, none), graphFromEdges(5, none, none), complete(2)]) {
+    for (const isAiry of [false, true]) {
+      const { x, y } = layOut(graph, null, isAiry);
+      assert.ok([...x, ...y].every(Number.isFinite));
+      assert.is(new Set(x).size, graph.nodeCount);
+    }
   }
 });
 
