@@ -1,6 +1,6 @@
 import { GossipError, inputError } from '../../src/errors/errors.ts';
 import type { GraphSource } from '../../src/graph/index.ts';
-import { createLouvain } from '../../src/graph/measures/index.ts';
+import { communities } from '../../src/graph/measures/index.ts';
 import type { Host } from '../../src/host/host.ts';
 import { planSimulation, type SimulationPlan, simulationSpec } from '../../src/plan/index.ts';
 import { deriveKey, Purpose, seedWords, sequence } from '../../src/random/index.ts';
@@ -58,11 +58,10 @@ export async function replayGraph(task: Task): Promise<Map<number, number[]>> {
   const measures = await measurer.measure(planned, lasting, task.seed);
   const host = task.wrong === 'memory' ? createUnresetHost() : null;
   const player = createPlayer();
-  const louvain = createLouvain(task.source.graph);
   const key = [Purpose.community, ...seedWords(task.seed), ...planned.words];
   for (let from = 0; from < task.repetitions; from += TOGETHER) {
     const partitions = Array.from({ length: Math.min(TOGETHER, task.repetitions - from) }, (_, i) =>
-      louvain(sequence(deriveKey([...key, from + i + 1]))),
+      communities(task.source.graph, sequence(deriveKey([...key, from + i + 1]))),
     );
     const weighAll = createWeigher(task.source.graph, measures, partitions);
     for (const [index, plan] of plans) {

@@ -106,7 +106,7 @@ const PURE = [
   'graph/communities/(attributes|from-attributes|names|numbered)',
   'graph/formats/(?!graph-file|read-chunks).+',
   'graph/measures/(betweenness/(betweenness(-chunk|-sum)?|(fast-)?brandes)|community-probability|eigenvector|hub-score|lanczos|louvain)',
-  'graph/measures/(pivots|round|scores|to-graphology|triangles|tridiagonal)',
+  'graph/measures/(as-graphology|pivots|round|scores|triangles|tridiagonal)',
   'pictures/(forceatlas2\\.d|layout|limits)',
   'plan/(at|block-size|deployment|draw-seed|manifest-of|notices|overrides|part|plan|plan-resources|read-file)',
   'plan/(simulation|simulation-id|used-parameters|behavior/.+|graphs/.+|yaml/.+)',

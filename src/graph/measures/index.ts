@@ -4,7 +4,7 @@ export { eigenvector } from './eigenvector.ts';
 export type { Finding } from './finding.ts';
 export { hubScore } from './hub-score.ts';
 export { keepMeasures } from './kept/kept.ts';
-export { createLouvain } from './louvain.ts';
+export { communities } from './louvain.ts';
 export { type GraphMeasures, measureBy, measureGraph } from './measure.ts';
 export { measureNodes, NODE_MEASURES, type NodeMeasureName } from './nodes.ts';
 export { knownMeasures, loadMeasures, type Measures } from './own/known-measures.ts';

@@ -1,12 +1,17 @@
 import louvainModule from 'graphology-communities-louvain';
+import { inputError } from '../../errors/index.ts';
 import type { Graph } from '../graph.ts';
-import { toGraphology } from './to-graphology.ts';
+import { asGraphology } from './as-graphology.ts';
 
 // The types of this CommonJS package declare a default export. Node returns the module itself, and so do bundlers.
 type Louvain = typeof louvainModule extends { default: infer Default }
   ? Default
   : typeof louvainModule;
-const louvain = louvainModule as unknown as Louvain;
+/** Louvain's method as graphology implements it. */
+export const louvain = louvainModule as unknown as Louvain;
+
+/** Limits the nodes and the edges, since the search keeps objects for them on the JavaScript heap. */
+const MAXIMUM = 2 ** 24;
 
 /**
  * Finds the community of each node by Louvain's method (V. D. Blondel et al.: Fast unfolding of communities in large
@@ -17,22 +22,20 @@ const louvain = louvainModule as unknown as Louvain;
  * @throws GossipError if the graph has more than 2^24 nodes or edges
  */
 export function communities(graph: Graph, draw: () => number): Uint32Array {
-  return createLouvain(graph)(draw);
-}
-
-/** Creates a function that does what `communities` does, for many partitions of one graph. Throws like `communities`. */
-export function createLouvain(graph: Graph): (draw: () => number) => Uint32Array {
-  const nodes = new Uint32Array(graph.nodeCount).map((_, node) => node);
-  if (graph.edgeCount === 0) return () => nodes.slice();
-  const converted = toGraphology(graph);
-  return (draw) => {
-    const found = louvain(converted, { rng: draw, getEdgeWeight: null });
-    const numbers = new Map<number, number>();
-    return nodes.map((node) => {
-      if (!numbers.has(found[node])) numbers.set(found[node], numbers.size);
-      return numbers.get(found[node])!;
-    });
-  };
+  const { nodeCount, edgeCount } = graph;
+  const nodes = new Uint32Array(nodeCount).map((_, node) => node);
+  if (edgeCount === 0) return nodes;
+  if (edgeCount > MAXIMUM || nodeCount > MAXIMUM) {
+    throw inputError(
+      `communities can be found in graphs with up to ${MAXIMUM} nodes and edges; this one has ${nodeCount} nodes and ${edgeCount} edges`,
+    );
+  }
+  const found = louvain(asGraphology(graph), { rng: draw, getEdgeWeight: null });
+  const numbers = new Map<number, number>();
+  return nodes.map((node) => {
+    if (!numbers.has(found[node])) numbers.set(found[node], numbers.size);
+    return numbers.get(found[node])!;
+  });
 }
 
 /** Computes Newman's modularity of a partition of the nodes, from -1/2 to 1; 0 for a graph without edges. */

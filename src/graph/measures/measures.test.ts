@@ -1,4 +1,5 @@
 import * as fc from 'fast-check';
+import { UndirectedGraph } from 'graphology';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { deriveKey } from '../../random/index.ts';
@@ -9,8 +10,9 @@ import { erdosRenyi } from '../generators/families/erdos-renyi.ts';
 import { ring } from '../generators/families/ring.ts';
 import { star } from '../generators/families/star.ts';
 import type { Graph } from '../graph.ts';
+import { asGraphology } from './as-graphology.ts';
 import { communityProbabilities } from './community-probability.ts';
-import { communities, communitySizes, modularity } from './louvain.ts';
+import { communities, communitySizes, louvain, modularity } from './louvain.ts';
 import { roundTo } from './round.ts';
 import { clustering, transitivity, trianglesOf } from './triangles.ts';
 
@@ -100,6 +102,30 @@ test('numbers communities by their first node, and depends only on the draws', (
   );
   const none = graphFromEdges(3, new Uint32Array(0), new Uint32Array(0));
   assert.equal([...communities(none, seededDraw(1))], [0, 1, 2]);
+});
+
+test('Louvain finds the same communities in the view of a graph as in a copy in graphology', () => {
+  const cases = [fc.integer({ min: 2, max: 400 }), fc.nat()] as const;
+  fc.assert(
+    fc.property(...cases, (nodeCount, seed) => {
+      const graph = erdosRenyi(nodeCount, Math.min(1, 4 / nodeCount), deriveKey([seed]));
+      const copy = new UndirectedGraph();
+      for (let node = 0; node < nodeCount; node++) copy.addNode(node);
+      for (let node = 0; node < nodeCount; node++) {
+        for (const other of graph.neighbors.subarray(
+          graph.offsets[node],
+          graph.offsets[node + 1],
+        )) {
+          if (node < other) copy.addEdge(node, other);
+        }
+      }
+      const [found, expected] = [asGraphology(graph), copy].map((one) =>
+        louvain(one, { rng: seededDraw(seed), getEdgeWeight: null }),
+      );
+      assert.equal(found, expected);
+    }),
+    { seed: 1, numRuns: 30 },
+  );
 });
 
 test('computes modularity', () => {
