@@ -22,6 +22,7 @@ import { ratesOf } from './behavior/rates.ts';
 import { untilOf } from './behavior/until-of.ts';
 import { graphError } from './graphs/graph-error.ts';
 import { attributesOf, namedAttributes } from './graphs/node-attributes.ts';
+import { oncePerSource } from './graphs/per-source.ts';
 import { plantedOf, withPlanted } from './graphs/planted.ts';
 import { selectGraphs } from './graphs/select-graphs.ts';
 import { startOf } from './graphs/start.ts';
@@ -85,6 +86,13 @@ const LONGEST_NAME = 230;
 /** Maximum length of a graph's name with `visualize`, whose files have suffixes such as -round-1000.gexf. */
 const LONGEST_PICTURED = 239;
 
+/** Simulations get the same graph, by which its measures are cached. */
+const orderByName = oncePerSource((source) => orderNodes(source, 'name'));
+const hashesOf = oncePerSource((source) => ({
+  words: wordsOfHash(contentHash(source.graph)),
+  sha256: sourceHash(source),
+}));
+
 /** Plans a Simulation on the graphs that it selects. Throws GossipError `input` if it cannot be played. */
 export async function planSimulation(
   simulation: SimulationSource,
@@ -128,7 +136,7 @@ export async function planOn(
     const { source: given, notices } = withPlanted(read, spec);
     warnings.push(...notices);
     const source = useAttributes(
-      orderNodes(given, spec.orderNodes),
+      spec.orderNodes === 'name' ? orderByName(given) : given,
       named.map(({ name }) => name),
     );
     refuseName(source);
@@ -138,10 +146,9 @@ export async function planOn(
     const decimals =
       spec.measureDecimals ?? (nodeCount <= LARGEST_ROUNDED ? PUBLISHED_DECIMALS : null);
     const communities = plantedOf(source, spec);
-    const words = wordsOfHash(contentHash(source.graph));
     const attributes = attributesOf(source, named);
     const rates = ratesOf(source, spec, attributes);
-    const sha256 = sourceHash(source);
+    const { words, sha256 } = hashesOf(source);
     return { source, given, sha256, words, start, rates, attributes, decimals, communities };
   });
   const planned: PlannedGraph[] = [];

@@ -1,5 +1,5 @@
 import { inputError } from '../errors/index.ts';
-import type { GraphSource } from '../graph/index.ts';
+import type { Graph, GraphSource } from '../graph/index.ts';
 import { estimateBetweennessSeconds, hubScore, keepMeasures } from '../graph/measures/index.ts';
 import type { PlannedGraph } from '../plan/index.ts';
 import { withDefaultSignals } from '../program/index.ts';
@@ -45,18 +45,15 @@ const NOTABLE_SECONDS = 5;
 
 /** Creates a measurer that caches its results while the graphs are in use. */
 export function createMeasurer(options: MeasureOptions): Measurer {
-  const known = new WeakMap<
-    MeasurableGraph['source'],
-    Map<string, Promise<Uint32Array | Float64Array>>
-  >();
+  const known = new WeakMap<Graph, Map<string, Promise<Uint32Array | Float64Array>>>();
 
   function once<T extends Uint32Array | Float64Array>(
-    source: MeasurableGraph['source'],
+    graph: Graph,
     name: string,
     compute: () => Promise<T>,
   ): Promise<T> {
-    const ofGraph = known.get(source) ?? new Map();
-    known.set(source, ofGraph);
+    const ofGraph = known.get(graph) ?? new Map();
+    known.set(graph, ofGraph);
     if (!ofGraph.has(name)) ofGraph.set(name, compute());
     return ofGraph.get(name);
   }
@@ -67,11 +64,11 @@ export function createMeasurer(options: MeasureOptions): Measurer {
       const { graph, name } = source;
       const kept = keepMeasures(graph, options);
       const busy = <T extends Uint32Array | Float64Array>(what: string, compute: () => T) =>
-        once(source, what, () => withDefaultSignals(compute));
+        once(graph, what, () => withDefaultSignals(compute));
       return measureNodes(planned, measures, seed, {
         communities: (key) => busy(`communities ${seed}`, () => kept.communities(key)),
         betweenness: (key) =>
-          once(source, `betweenness ${options.sample === null ? '' : seed}`, () =>
+          once(graph, `betweenness ${options.sample === null ? '' : seed}`, () =>
             betweennessOf(source, kept, key, options),
           ),
         eigenvector: () =>

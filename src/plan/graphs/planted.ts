@@ -3,20 +3,19 @@ import type { GraphSource } from '../../graph/index.ts';
 import type { SimulationSpec } from '../simulation.ts';
 import { graphError } from './graph-error.ts';
 import { nodeTexts } from './node-texts.ts';
+import { oncePerSource } from './per-source.ts';
 
-/** Cached results, so that algorithms on one graph get the same source. Measures are cached by the source. */
-const found = new WeakMap<GraphSource, WithCommunities>();
+const readPlanted = oncePerSource(
+  (source): WithCommunities => withAttributes(source) ?? { source, notices: [] },
+);
 
 /**
  * Adds communities from the attributes of the nodes, if a Simulation uses planted communities and the graph has no others.
  * Throws GossipError `input` if the attributes are ambiguous.
  */
 export function withPlanted(source: GraphSource, spec: SimulationSpec): WithCommunities {
-  const asIs = { source, notices: [] };
-  if (spec.communities !== 'planted' || source.communities !== undefined) return asIs;
-  const known = found.get(source) ?? withAttributes(source) ?? asIs;
-  found.set(source, known);
-  return known;
+  const isRead = spec.communities === 'planted' && source.communities === undefined;
+  return isRead ? readPlanted(source) : { source, notices: [] };
 }
 
 /**

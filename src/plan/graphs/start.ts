@@ -4,9 +4,12 @@ import type { Start } from '../../host/index.ts';
 import type { SimulationSpec } from '../simulation.ts';
 import { graphError } from './graph-error.ts';
 import { nodeTexts } from './node-texts.ts';
+import { oncePerSource } from './per-source.ts';
 
 /** Maximum absolute value of a start value. The sum over all nodes must be finite. */
 const GREATEST_VALUE = 1e300;
+
+const valuesOf = oncePerSource((source) => parseValues(source, source.valueList!));
 
 /**
  * Returns the start values of a graph's nodes. `start` takes precedence over valueList and randomInitialization, the fields
@@ -34,7 +37,7 @@ export function startOf(source: GraphSource, spec: SimulationSpec, warnings: str
       throw graphError(file, `start is values, but the graph ${name} has no valueList`, {
         field: 'spec.start',
       });
-    return { kind, values: parseValues(source, valueList) };
+    return { kind, values: valuesOf(source) };
   }
   if (kind !== 'source') return { kind };
   const { sources = 1 } = spec;
