@@ -18,8 +18,10 @@ export interface Background {
  * unless a single one holds more.
  */
 export function createBackground(most: number, mostBytes: number): Background {
-  const running = new Set<Promise<void>>();
+  let running = 0;
   let held = 0;
+  /** Resolves when the next piece of work ends; null while nobody waits for that. */
+  let next: PromiseWithResolvers<void> | null = null;
   const failed = Promise.withResolvers<never>();
   let failure: { readonly error: unknown } | null = null;
   // Prevents an unhandled rejection if nothing awaits it.
@@ -29,27 +31,35 @@ export function createBackground(most: number, mostBytes: number): Background {
     if (failure !== null) throw failure.error;
   };
 
+  function waitForOne(): Promise<void> {
+    next ??= Promise.withResolvers();
+    return next.promise;
+  }
+
+  async function run(bytes: number, work: () => Promise<void>): Promise<void> {
+    running++;
+    held += bytes;
+    try {
+      await work();
+    } catch (error) {
+      failure ??= { error };
+      failed.reject(error);
+    }
+    running--;
+    held -= bytes;
+    next?.resolve();
+    next = null;
+  }
+
   return {
     async start(bytes, work) {
-      while (running.size >= most || (running.size > 0 && held + bytes > mostBytes)) {
-        await Promise.race(running);
-      }
+      while (running >= most || (running > 0 && held + bytes > mostBytes)) await waitForOne();
       throwFailure();
-      held += bytes;
-      const ended: Promise<void> = work()
-        .catch((error) => {
-          failure ??= { error };
-          failed.reject(error);
-        })
-        .then(() => {
-          held -= bytes;
-          running.delete(ended);
-        });
-      running.add(ended);
+      const ended = run(bytes, work);
       if (bytes > mostBytes) await ended;
     },
     async end() {
-      while (running.size > 0) await Promise.race(running);
+      while (running > 0) await waitForOne();
       throwFailure();
     },
     failed: failed.promise,
