@@ -18,7 +18,6 @@ import type { RunFlags } from '../flags/run-flags.ts';
 import { type WatchedRuns, watchRuns } from '../terminal/watched-runs.ts';
 import { answerSettings, printAnswer } from './answer.ts';
 import { askedFor } from './asked.ts';
-import { repetitionOf } from './from-manifest.ts';
 import { resumePlans } from './resume.ts';
 import { warnOfSize } from './warn-of-size.ts';
 
@@ -59,6 +58,7 @@ export async function play(
     const asked = await askedFor(paths, flags);
     return playAsked({ asked, manifests: [], processesOf, print }, flags);
   }
+  const { repetitionOf } = await import('./from-manifest.ts');
   const { plan, manifest } = await repetitionOf(flags.from, paths, flags);
   const asked = [{ plan, drawn: false }];
   return playAsked({ asked, manifests: [manifest], processesOf, print }, flags);

@@ -1,4 +1,3 @@
-import { MultiBar, Presets } from 'cli-progress';
 import { visible } from '../../errors/index.ts';
 import { indented } from './print.ts';
 import { openTerminal } from './visible-output.ts';
@@ -13,9 +12,10 @@ export interface Progress {
 }
 
 /** Creates a progress bar with the remaining time. Without a terminal, it prints only messages. */
-export function createProgress(total: number): Progress {
+export async function createProgress(total: number): Promise<Progress> {
   if (!process.stderr.isTTY)
     return { step() {}, say: (line) => console.error(indented(line)), stop() {} };
+  const { MultiBar, Presets } = await import('cli-progress');
   const bars = new MultiBar(
     {
       stream: openTerminal(),

@@ -1,8 +1,6 @@
 import { type RunPlace, type Storage, timingsCsvKey } from '../../storage/index.ts';
 import type { RunTiming } from '../players/run-timing.ts';
 
-const { compare } = new Intl.Collator('en', { numeric: true });
-
 /** The place of a timed run. */
 type TimedRun = Pick<RunPlace, 'folder' | 'graph' | 'execution' | 'run'>;
 
@@ -59,6 +57,8 @@ export function createTimings(storage: Storage): Timings {
 
   async function write(): Promise<void> {
     for (const folder of changed) {
+      // Created here, since the first collator takes 20 ms, and runs in memory need none.
+      const { compare } = new Intl.Collator('en', { numeric: true });
       // Parallel runs do not finish in order.
       const byRun = [...(await linesOf(folder))].sort(([a], [b]) => compare(a, b));
       const lines = [HEADER, ...byRun.map(([, line]) => line)];
