@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import type { Task } from './replay.ts';
+import { replayGraph, type Task } from './replay.ts';
 
 /** Repeats all tasks in several threads. The results do not depend on their number. */
 export async function replayAll(
@@ -8,6 +8,10 @@ export async function replayAll(
   jobs: number,
 ): Promise<Map<number, number[]>[]> {
   const results: Map<number, number[]>[] = [];
+  if (jobs === 1) {
+    for (const task of tasks) results.push(await replayGraph(task));
+    return results;
+  }
   let next = 0;
   const workers = Array.from(
     { length: Math.min(jobs, tasks.length) },
