@@ -24,7 +24,7 @@ const cases = fc.record({
   nodes: fc.oneof(fc.integer({ min: 2, max: 200 }), fc.integer({ min: 2, max: 5000 })),
   runs: fc.integer({ min: 1, max: 200 }),
   isWeighted: fc.boolean(),
-  isWide: fc.boolean(),
+  lanes: fc.constantFrom(1, 16, 32),
   memory: fc.constantFrom('none', 'none', 'plain', 'complex'),
   seed: fc.nat(),
   aggregate: fc.constantFrom('minimum', 'maximum'),
@@ -47,7 +47,7 @@ export async function roundsInLanes(count: number): Promise<number[]> {
   if (kernel === null) throw new Error('this engine does not support WebAssembly with SIMD');
   const checksums: number[] = [];
   for (const one of fc.sample(cases, { seed: 1, numRuns: count })) {
-    const { family, nodes, runs, isWeighted, isWide, ...fields } = one;
+    const { family, nodes, runs, isWeighted, lanes, ...fields } = one;
     const { seed, aggregate } = fields;
     const { graph } = generate({
       family,
@@ -65,7 +65,7 @@ export async function roundsInLanes(count: number): Promise<number[]> {
     const inLanes: number[] = [];
     const alone: number[] = [];
     await playLanes(
-      createLanes(kernel, configuration, isWide)!,
+      createLanes(kernel, configuration, lanes)!,
       settings,
       repetitions,
       async (run, outcome) => {

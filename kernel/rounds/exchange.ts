@@ -1,19 +1,20 @@
-import { before, codeBytes, lanes, neighbors, offsets, picks, records, useful, words } from './layout';
+import { before, codeBytes, lanes, neighbors, offsets, picks, records, scratch, useful, words } from './layout';
 import { MOST_SLOTS } from './pick';
 import { addMisses, spill } from './runs';
 
-/** Makes the exchanges of a block in ascending order. With 16 lanes, a block has at most 255 nodes. */
-export function exchange(from: u32, to: u32): void {
+/** Makes the exchanges of a block in ascending order. With several lanes, a block has at most 255 nodes. */
+export function exchange(from: u32, to: u32, bits: u32): void {
   // With a constant, the compiler removes the reads of the second copy.
-  if (before == 0) exchangeBlock(from, to, 0, false);
-  else exchangeBlock(from, to, before - records, true);
+  if (before == 0) exchangeBlock(from, to, bits, 0, false);
+  else exchangeBlock(from, to, bits, before - records, true);
 }
 
 /** @param shift distance from a record to its copy from the start of a synchronous round */
 @inline
-function exchangeBlock(from: u32, to: u32, shift: usize, isSynchronous: bool): void {
-  if (lanes == 16) exchangeInLanes<u8>(from, to, shift, isSynchronous);
-  else if (lanes == 8) exchangeInLanes<u16>(from, to, shift, isSynchronous);
+function exchangeBlock(from: u32, to: u32, bits: u32, shift: usize, isSynchronous: bool): void {
+  if (lanes == 32) exchangeInLanes<u8>(from, to, bits, 32, shift, isSynchronous);
+  else if (lanes == 16 && codeBytes == 1) exchangeInLanes<u8>(from, to, bits, 16, shift, isSynchronous);
+  else if (lanes == 16) exchangeInLanes<u16>(from, to, bits, 16, shift, isSynchronous);
   else if (codeBytes == 1) exchangeAlone<u8>(from, to, shift, isSynchronous);
   else if (codeBytes == 2) exchangeAlone<u16>(from, to, shift, isSynchronous);
   else exchangeAlone<u32>(from, to, shift, isSynchronous);
@@ -51,54 +52,105 @@ function exchangeAlone<T>(from: u32, to: u32, shift: usize, isSynchronous: bool)
   store<u32>(useful, load<u32>(useful) + changed);
 }
 
+/** Loads a vector of a record. Only a literal offset becomes part of the instruction. */
 @inline
-function exchangeInLanes<T>(from: u32, to: u32, shift: usize, isSynchronous: bool): void {
+function loadAt(record: usize, offset: u32): v128 {
+  if (offset == 16) return v128.load(record, 16);
+  if (offset == 32) return v128.load(record, 32);
+  return offset == 48 ? v128.load(record, 48) : v128.load(record);
+}
+
+/** Offers codes to a vector of a partner in the lanes that picked it. Returns its codes in these lanes, and otherwise 0. */
+@inline
+function offer<T>(partner: usize, vector: u32, own: v128, picked: v128, shift: usize, isSynchronous: bool): v128 {
+  const held = loadAt(partner, vector);
+  v128.store(partner + vector, v128.max<T>(held, v128.and(own, picked)));
+  return v128.and(isSynchronous ? loadAt(partner + shift, vector) : held, picked);
+}
+
+/** Adds 1 to the counters of the lanes that picked a partner. Returns the counters. */
+@inline
+function receiveInLanes(partner: usize, vector: u32, picked: v128): v128 {
+  const received = i8x16.sub(loadAt(partner, vector), picked);
+  v128.store(partner + vector, received);
+  return received;
+}
+
+/**
+ * Visits every neighbor of a node, and masks the lanes that picked another.
+ * A node's codes fill one vector or two. Names that end in 2 belong to the second.
+ *
+ * @param count number of lanes
+ */
+@inline
+function exchangeInLanes<T>(from: u32, to: u32, bits: u32, count: u32, shift: usize, isSynchronous: bool): void {
+  const width = count * <u32>sizeof<T>();
   const zero = i8x16.splat(0);
   // Derived from a variable, so that it stays in a register.
-  const one = v128.splat<T>(<T>(lanes > 0));
+  const one = i8x16.splat(<i8>(lanes > 0));
   const slots = neighbors;
   const ends = offsets + 4;
   let unchanged = zero;
+  let unchanged2 = zero;
   let first = slots + (load<u32>(offsets + (from << 2)) << 2);
-  for (let node = from, record = records + (from << 5), at = picks; node < to; node++, record += 32, at += 16) {
+  let record = records + from * (width + count);
+  for (let node = from, at = picks; node < to; node++, record += width + count, at += count) {
     const end = slots + (load<u32>(ends + (node << 2)) << 2);
     let changes = zero;
+    let changes2 = zero;
     if (end - first > MOST_SLOTS << 2) {
-      let word = words + (node - from) * (64 / sizeof<T>());
-      for (let lane: usize = 0; lane < 16; lane += sizeof<T>(), word += 4) {
-        const partner = load<u32>(word);
-        store<T>(at + lane, meet<T>(record + lane, partner + lane, shift, isSynchronous));
-        if (receive<T>(partner + lane + 16)) spill<T>(partner);
+      const partners = words + (node - from) * (count << 2);
+      for (let left = bits; left != 0; left &= left - 1) {
+        const lane = ctz(left);
+        const code = lane * sizeof<T>();
+        const partner = load<u32>(partners + (lane << 2));
+        store<T>(scratch + code, meet<T>(record + code, partner + code, shift, isSynchronous));
+        if (receive<u8>(partner + width + lane)) spill<u8>(partner);
       }
-      changes = v128.load(at);
+      changes = v128.load(scratch);
+      changes2 = v128.load(scratch, 16);
     } else if (end != first) {
       const own = v128.load(record + shift);
-      let columns = v128.load(at);
+      const own2 = width == 32 ? v128.load(record + shift, 16) : zero;
+      const columns = v128.load(at);
+      const columns2 = count == 32 ? v128.load(at, 16) : zero;
+      let column = zero;
       // Each lane picks one neighbor, so the union over all slots is the code of that neighbor.
       let others = zero;
+      let others2 = zero;
       let counters = zero;
       let slot = first;
       do {
         const partner = load<u32>(slot);
-        const picked = v128.eq<T>(columns, zero);
-        const held = v128.load(partner);
-        const received = v128.sub<T>(v128.load(partner, 16), picked);
-        others = v128.or(others, v128.and(isSynchronous ? v128.load(partner + shift) : held, picked));
-        v128.store(partner, v128.max<T>(held, v128.and(own, picked)));
-        v128.store(partner, received, 16);
-        counters = v128.or(counters, received);
-        columns = v128.sub<T>(columns, one);
+        let picked = i8x16.eq(columns, column);
+        let picked2 = i8x16.eq(columns2, column);
+        counters = v128.or(counters, receiveInLanes(partner, width, picked));
+        if (count == 32) counters = v128.or(counters, receiveInLanes(partner, 48, picked2));
+        if (sizeof<T>() == 2) {
+          picked2 = i8x16.shuffle(picked, picked, 8, 8, 9, 9, 10, 10, 11, 11, 12, 12, 13, 13, 14, 14, 15, 15);
+          picked = i16x8.extend_low_i8x16_s(picked);
+        }
+        others = v128.or(others, offer<T>(partner, 0, own, picked, shift, isSynchronous));
+        if (width == 32) others2 = v128.or(others2, offer<T>(partner, 16, own2, picked2, shift, isSynchronous));
+        column = i8x16.add(column, one);
       } while ((slot += 4) < end);
-      v128.store(record, v128.max<T>(v128.load(record), others));
+      v128.store(record, v128.max<T>(isSynchronous ? v128.load(record) : own, others));
+      if (width == 32) v128.store(record, v128.max<T>(isSynchronous ? v128.load(record, 16) : own2, others2), 16);
       changes = v128.xor(own, others);
-      if (v128.bitmask<T>(counters)) {
+      changes2 = v128.xor(own2, others2);
+      // A counter has reached half of its range.
+      if (i8x16.bitmask(counters)) {
         for (slot = first; slot < end; slot += 4) {
-          if (v128.bitmask<T>(v128.load(load<u32>(slot), 16))) spill<T>(load<u32>(slot));
+          const partner = load<u32>(slot);
+          const both = v128.or(v128.load(partner + width), v128.load(partner + width + count - 16));
+          if (i8x16.bitmask(both)) spill<u8>(partner);
         }
       }
     }
     unchanged = v128.sub<T>(unchanged, v128.eq<T>(changes, zero));
+    unchanged2 = v128.sub<T>(unchanged2, v128.eq<T>(changes2, zero));
     first = end;
   }
   addMisses<T>(useful, to - from, unchanged);
+  if (width == 32) addMisses<T>(useful + 64 / sizeof<T>(), to - from, unchanged2);
 }

@@ -2,6 +2,7 @@
 export let nodeCount: u32 = 0;
 export let lanes: u32 = 0;
 export let codeBytes: u32 = 0;
+export let recordBytes: u32 = 0;
 export let spillCount: u32 = 0;
 export let isForgetful: u32 = 0;
 export let factor: f64 = 0;
@@ -11,6 +12,7 @@ export let finals: usize = 0;
 export let useful: usize = 0;
 export let holding: usize = 0;
 export let busiest: usize = 0;
+export let scratch: usize = 0;
 export let words: usize = 0;
 export let lowWords: usize = 0;
 export let picks: usize = 0;

@@ -5,18 +5,20 @@ import { alias, aliasBytes, keep, keepBytes, lanes, neighbors, offsets, picks, w
 export const MOST_SLOTS: u32 = 16;
 
 /**
- * Picks the partners of a block. With several lanes and at most MOST_SLOTS neighbors, a node gets a vector in `picks`: the
- * partners' columns (positions among its neighbors). Otherwise its words become the addresses of the partners' records;
- * 0: it has no neighbor.
+ * Picks the partners of a block. With several lanes and at most MOST_SLOTS neighbors, a node gets a byte for each lane in
+ * `picks`: the partner's column (position among its neighbors). Otherwise its words become the addresses of the partners'
+ * records; 0: it has no neighbor.
  */
-export function pick(from: u32, to: u32): void {
-  if (keep == 0) {
-    if (lanes == 1) pickAlone(from, to, false);
-    else if (lanes == 8) pickInLanes<u16>(from, to, false);
-    else pickInLanes<u8>(from, to, false);
-  } else if (lanes == 1) pickAlone(from, to, true);
-  else if (lanes == 8) pickInLanes<u16>(from, to, true);
-  else pickInLanes<u8>(from, to, true);
+export function pick(from: u32, to: u32, bits: u32): void {
+  if (keep == 0) pickBlock(from, to, bits, false);
+  else pickBlock(from, to, bits, true);
+}
+
+@inline
+function pickBlock(from: u32, to: u32, bits: u32, isWeighted: bool): void {
+  if (lanes == 1) pickAlone(from, to, isWeighted);
+  else if (lanes == 16) pickInLanes(from, to, bits, 16, isWeighted);
+  else pickInLanes(from, to, bits, 32, isWeighted);
 }
 
 /** Returns the slot that pickAll in src/host/choice.ts picks. */
@@ -53,54 +55,61 @@ function pickAlone(from: u32, to: u32, isWeighted: bool): void {
   }
 }
 
-/** Estimates word * degree / 2^24 of 8 lanes: the column, and a byte of its fraction. It is exact or too large by 1. */
+/**
+ * Estimates word * degree / 2^20 of 8 lanes: the column in 4 bits, and its fraction in 12. It is too small by less than the
+ * degree.
+ */
 @inline
-function estimate(at: usize, scale: v128): v128 {
-  const tops = i16x8.narrow_i32x4_u(i32x4.shr_u(v128.load(at), 17), i32x4.shr_u(v128.load(at, 16), 17));
-  return i16x8.q15mulr_sat_s(tops, scale);
+function estimate(at: usize, degrees: v128): v128 {
+  const tops = i16x8.narrow_i32x4_s(i32x4.shr_u(v128.load(at), 20), i32x4.shr_u(v128.load(at, 16), 20));
+  return i16x8.mul(tops, degrees);
+}
+
+/** Joins the highest bits of 16 numbers to a vector of bytes. */
+@inline
+function highBits(low: v128, high: v128, bits: i32): v128 {
+  return i8x16.narrow_i16x8_u(i16x8.shr_u(low, 16 - bits), i16x8.shr_u(high, 16 - bits));
+}
+
+/** Writes the columns of 16 lanes. Returns a bit for each lane whose estimate is too close to a border to decide. */
+@inline
+function estimateColumns(at: usize, out: usize, begin: u32, degree: u32, isWeighted: bool): u32 {
+  const degrees = i16x8.splat(<i16>degree);
+  const low = estimate(at, degrees);
+  const high = estimate(at + 32, degrees);
+  const fractions = highBits(i16x8.shl(low, 4), i16x8.shl(high, 4), 8);
+  let columns = highBits(low, high, 4);
+  let doubts = i8x16.eq(fractions, i8x16.splat(-1));
+  if (isWeighted) {
+    const limits = i8x16.swizzle(v128.load(keepBytes + begin), columns);
+    const aliases = i8x16.swizzle(v128.load(aliasBytes + begin), columns);
+    doubts = v128.or(doubts, i8x16.le_u(i8x16.sub(limits, fractions), i8x16.splat(1)));
+    columns = v128.bitselect(aliases, columns, i8x16.ge_u(fractions, limits));
+  }
+  v128.store(out, columns);
+  return i8x16.bitmask(doubts);
 }
 
 @inline
-function highBytes(a: v128, b: v128): v128 {
-  return i8x16.narrow_i16x8_u(i16x8.shr_u(a, 8), i16x8.shr_u(b, 8));
-}
-
-@inline
-function pickInLanes<T>(from: u32, to: u32, isWeighted: bool): void {
-  const count: u32 = 16 / sizeof<T>();
+function pickInLanes(from: u32, to: u32, bits: u32, count: u32, isWeighted: bool): void {
   const starts = offsets;
-  for (let node = from, at = words, out = picks; node < to; node++, at += count << 2, out += 16) {
+  for (let node = from, at = words, out = picks; node < to; node++, at += count << 2, out += count) {
     const begin = load<u32>(starts + (node << 2));
     const degree = load<u32>(starts + (node << 2), 4) - begin;
-    if (degree <= 1) {
-      v128.store(out, i8x16.splat(0));
-      continue;
-    }
     if (degree > MOST_SLOTS) {
-      for (let lane: u32 = 0; lane < count; lane++) {
-        const slot = pickSlot(load<u32>(at + (lane << 2)), node, lane, begin, degree, isWeighted);
-        store<u32>(at + (lane << 2), load<u32>(neighbors + (slot << 2)));
+      for (let left = bits; left != 0; left &= left - 1) {
+        const word = at + (ctz(left) << 2);
+        const slot = pickSlot(load<u32>(word), node, ctz(left), begin, degree, isWeighted);
+        store<u32>(word, load<u32>(neighbors + (slot << 2)));
       }
-      continue;
-    }
-    const scale = i16x8.splat(<i16>(degree << 8));
-    const low = estimate(at, scale);
-    const high = sizeof<T>() == 1 ? estimate(at + 32, scale) : low;
-    const fractions = highBytes(i16x8.shl(low, 8), i16x8.shl(high, 8));
-    let columns = highBytes(low, high);
-    let doubts = i8x16.eq(fractions, i8x16.splat(0));
-    if (isWeighted) {
-      const limits = i8x16.swizzle(v128.load(keepBytes + begin), columns);
-      const aliases = i8x16.swizzle(v128.load(aliasBytes + begin), columns);
-      doubts = v128.or(doubts, i8x16.le_u(i8x16.sub(fractions, limits), i8x16.splat(1)));
-      columns = v128.bitselect(aliases, columns, i8x16.ge_u(fractions, limits));
-    }
-    v128.store(out, sizeof<T>() == 1 ? columns : i16x8.extend_low_i8x16_u(columns));
-    // About one lane in a hundred is so close to a border that the estimate does not decide.
-    for (let left: u32 = i8x16.bitmask(doubts) & ((1 << count) - 1); left != 0; left &= left - 1) {
-      const lane = ctz(left);
-      const slot = pickSlot(load<u32>(at + (lane << 2)), node, lane, begin, degree, isWeighted);
-      store<T>(out + lane * sizeof<T>(), <T>(slot - begin));
+    } else if (degree != 0) {
+      let doubts = estimateColumns(at, out, begin, degree, isWeighted);
+      if (count == 32) doubts |= estimateColumns(at + 64, out + 16, begin, degree, isWeighted) << 16;
+      // About one lane in a hundred with weights, and fewer without.
+      for (doubts &= bits; doubts != 0; doubts &= doubts - 1) {
+        const lane = ctz(doubts);
+        store<u8>(out + lane, pickSlot(load<u32>(at + (lane << 2)), node, lane, begin, degree, isWeighted) - begin);
+      }
     }
   }
 }

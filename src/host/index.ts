@@ -25,7 +25,7 @@ export { hasLedger } from './faults/ledger.ts';
 export type { Duration, FaultSettings, Outage, Partition, Selection } from './faults/settings.ts';
 export { createHost, type Host } from './host.ts';
 export { loadRoundsKernel, type RoundsKernel } from './lanes/kernel.ts';
-export { createLanes, isForLanes, type Lanes } from './lanes/lanes.ts';
+export { createLanes, isForLanes, type LaneCount, type Lanes } from './lanes/lanes.ts';
 export type { MemoryKind } from './memory.ts';
 export {
   addParts,

@@ -17,6 +17,8 @@ const PAGE = 2 ** 16;
 const MOST_PAGES = 2 ** 16 - 1;
 /** Areas begin at cache lines, so that no small record lies in two of them. */
 const LINE = 64;
+/** The modules are compiled on the promise that no area begins below this address. */
+const UNUSED = 1024;
 
 /** Instances of the same module share its optimized code. */
 const modules = new Map<string, WebAssembly.Module>();
@@ -53,7 +55,7 @@ function createKernel<Functions>(module: WebAssembly.Module): Kernel<Functions> 
     set,
     divide(sizes) {
       const at: Record<string, number> = {};
-      let end = LINE;
+      let end = UNUSED;
       for (const [area, size] of Object.entries<number>(sizes)) {
         at[area] = size === 0 ? 0 : end;
         end += Math.ceil(size / LINE) * LINE;

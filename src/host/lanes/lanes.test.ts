@@ -11,39 +11,43 @@ import { createLanes, isForLanes, type Lanes } from './lanes.ts';
 const kernel = loadRoundsKernel()!;
 /** Number of configurations to try; .ci/long tries more. */
 const CONFIGURATIONS = Number(process.env.GOSSIP_FUZZ ?? 100);
-/** Lanes that have played this many rounds get the next repetition. */
+/** Number of rounds of a run. Its lane is then idle for one round. */
 const ROUNDS = 5;
 
-/** Plays repetitions in several lanes and in one, and checks every round against a host. */
+/** Plays repetitions in every number of lanes, and checks every round against a host. */
 async function check(configuration: HostConfiguration): Promise<void> {
-  for (const isWide of [true, false]) {
-    await checkLanes(createLanes(kernel, configuration, isWide)!, configuration);
+  let count = 0;
+  for (const wanted of [1, 16, 32] as const) {
+    const lanes = createLanes(kernel, configuration, wanted)!;
+    if (lanes.count > count) await checkLanes(lanes, configuration);
+    count = lanes.count;
   }
 }
 
 async function checkLanes(lanes: Lanes, configuration: HostConfiguration): Promise<void> {
-  const repetitions = lanes.count + 1;
   const hosts = Array.from({ length: lanes.count }, createHost);
   await Promise.all(hosts.map((host) => host.configure(configuration)));
-  const isBegun = hosts.map(() => false);
   let next = 1;
-  // Lanes begin at different times.
-  for (let time = 0; next <= repetitions; time++) {
-    for (const [lane, host] of hosts.entries()) {
-      if ((time + lane) % ROUNDS !== 0) continue;
-      isBegun[lane] = true;
-      const { holding } = await host.reset(next);
+  for (let time = 0; time < ROUNDS + 3; time++) {
+    // Lanes begin at different times: in the upper half, all four of a vector of draws together.
+    const roundOf = (lane: number) =>
+      (time + 1 - ((2 * lane < lanes.count ? lane : lane >> 2) % 3)) % (ROUNDS + 1);
+    const playing = [...hosts.keys()].filter((lane) => roundOf(lane) > 0);
+    for (const lane of playing.filter((one) => roundOf(one) === 1)) {
+      const { holding } = await hosts[lane].reset(next);
       assert.is(lanes.begin(lane, next++), holding);
     }
     const rounds = lanes.play();
-    const busiest = lanes.busiest();
-    for (const [lane, host] of hosts.entries()) {
-      if (!isBegun[lane]) continue;
-      const round = 1 + ((time + lane) % ROUNDS);
-      const { exchanges, useful, holding } = await host.play(round);
-      assert.equal({ exchanges: lanes.exchanges, ...rounds[lane] }, { exchanges, useful, holding });
+    for (const lane of playing) {
+      const host = hosts[lane];
+      const { exchanges, useful, holding } = await host.play(roundOf(lane));
+      assert.equal(
+        [lanes.exchanges, rounds.useful[lane], rounds.holding[lane]],
+        [exchanges, useful, holding],
+      );
       assert.equal(lanes.valuesOf(lane), await host.values());
-      assert.is(busiest[lane], Math.max(0, ...(await host.participations())));
+      if (roundOf(lane) < ROUNDS && time < ROUNDS + 2) continue;
+      assert.equal(lanes.end([lane]), [Math.max(0, ...(await host.participations()))]);
     }
   }
 }
@@ -126,7 +130,27 @@ test('plays any start values, or leaves them to the host', async () => {
   ]) {
     await check(from(...values));
   }
-  assert.is(createLanes(kernel, from(0, -0, 1), true), null);
+  assert.is(createLanes(kernel, from(0, -0, 1), 16), null);
+});
+
+test('lanes take other weights, and nothing else', async () => {
+  for (const graph of [ring(40), complete(70)]) {
+    for (const memory of ['none', 'complex'] as const) {
+      const first = { ...BASE, graph, memory, weights: randomWeights(graph, 1) };
+      const second = { ...first, weights: randomWeights(graph, 2) };
+      const lanes = createLanes(kernel, first, 16)!;
+      await checkLanes(lanes, first);
+      assert.ok(lanes.reweigh(second));
+      const others: Partial<HostConfiguration>[] = [
+        { weights: null },
+        { seed: first.seed + 1 },
+        { priorPartnerFactor: 0.123 },
+        { graph: star(graph.nodeCount) },
+      ];
+      for (const other of others) assert.not.ok(lanes.reweigh({ ...first, ...other }));
+      await checkLanes(lanes, second);
+    }
+  }
 });
 
 test('rejects simulations with other exchanges, or other rules for the end of runs', () => {

@@ -28,7 +28,7 @@ export async function playLanes(
   listenTo?: ListenTo,
   signal?: AbortSignal,
 ): Promise<void> {
-  const { nodeCount } = lanes;
+  const { nodeCount, exchanges } = lanes;
   const waiting = [...repetitions].reverse();
 
   function begin(lane: number): LaneRun | null {
@@ -47,18 +47,18 @@ export async function playLanes(
     for (let lane = 0; lane < runs.length; lane++) {
       const run = runs[lane];
       if (run === null) continue;
-      const { useful, holding } = rounds[lane];
-      run.tally.add({ exchanges: lanes.exchanges, useful, holding }, holding);
+      const holding = rounds.holding[lane];
+      run.tally.add({ exchanges, useful: rounds.useful[lane], holding }, holding);
       const isOver = holding === nodeCount || run.tally.rounds === maxRounds;
       run.onRound?.(run.tally.rounds, lanes.valuesOf(lane), isOver);
       if (isOver) over.push(lane);
     }
-    const busiest = over.length > 0 ? lanes.busiest() : [];
-    for (const lane of over) {
+    const busiest = over.length > 0 ? lanes.end(over) : [];
+    for (const [index, lane] of over.entries()) {
       const { repetition, tally } = runs[lane]!;
-      const converged = rounds[lane].holding === nodeCount;
+      const converged = rounds.holding[lane] === nodeCount;
       const value = converged ? lanes.finalOf(lane) : null;
-      const outcome = tally.end(busiest[lane], { converged, value, further: {} });
+      const outcome = tally.end(busiest[index], { converged, value, further: {} });
       runs[lane] = begin(lane);
       await done(repetition, outcome);
     }

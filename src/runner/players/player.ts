@@ -3,6 +3,7 @@ import {
   createLanes,
   type HostConfiguration,
   isForLanes,
+  type LaneCount,
   type Lanes,
   loadRoundsKernel,
   type RoundsKernel,
@@ -39,8 +40,16 @@ export interface Player {
 const FEWEST_TOGETHER = 7;
 /** On more nodes, one lane is faster than many, since its records fit into the processor's cache. */
 const MOST_NODES_TOGETHER = 2 ** 19;
+/** On more nodes, 16 lanes are faster than 32, for the same reason. */
+const MOST_NODES_WIDE = 2 ** 13;
 /** With fewer nodes in all runs together, loading the kernel takes longer than it saves. */
 const FEWEST_NODES = 500;
+
+/** Returns the number of lanes that plays these repetitions in the shortest time. */
+function chooseLanes(repetitions: number, nodeCount: number): LaneCount {
+  if (repetitions < FEWEST_TOGETHER || nodeCount > MOST_NODES_TOGETHER) return 1;
+  return repetitions > 3 * 16 && nodeCount <= MOST_NODES_WIDE ? 32 : 16;
+}
 
 /** Creates a player that runs in this thread. GOSSIP_KERNEL=js makes it play all runs in JavaScript. */
 export function createPlayer(): Player {
@@ -49,15 +58,20 @@ export function createPlayer(): Player {
   const { signal } = abort;
   let configured: RunSetup | null = null;
   let kernel: RoundsKernel | null = null;
-  let prepared: { setup: RunSetup; isWide: boolean; lanes: Lanes | null } | null = null;
+  let prepared: { setup: RunSetup; wanted: LaneCount; lanes: Lanes | null } | null = null;
 
   function lanesFor(setup: RunSetup, repetitions: number): Lanes | null {
     const { nodeCount } = setup.host.graph;
     if (repetitions * nodeCount < FEWEST_NODES || !isForLanes(setup.host)) return null;
     kernel ??= loadRoundsKernel();
-    const isWide = repetitions >= FEWEST_TOGETHER && nodeCount <= MOST_NODES_TOGETHER;
-    if (prepared?.setup !== setup || prepared.isWide !== isWide) {
-      prepared = { setup, isWide, lanes: kernel && createLanes(kernel, setup.host, isWide) };
+    const wanted = chooseLanes(repetitions, nodeCount);
+    if (
+      prepared?.wanted === wanted &&
+      (prepared.setup === setup || prepared.lanes?.reweigh(setup.host))
+    ) {
+      prepared.setup = setup;
+    } else {
+      prepared = { setup, wanted, lanes: kernel && createLanes(kernel, setup.host, wanted) };
     }
     return prepared.lanes;
   }
