@@ -1,6 +1,7 @@
 /**
  * Computes the same as src/graph/measures/betweenness/brandes.ts, to the last bit. `npm run kernel` compiles this
  * AssemblyScript to src/gen/kernel.ts. Variables are the addresses of the areas that fast-brandes.ts describes.
+ * A node is the address of its depth.
  */
 export let offsets: usize = 0;
 export let neighbors: usize = 0;
@@ -14,24 +15,37 @@ export let steps: usize = 0;
 const DEPENDENCY: usize = 8;
 const FARTHER: usize = 4;
 
+/** The depth of a node that is reached, until its edges are listed. A node that is not reached has the highest bit too. */
+const REACHED: u32 = 0x7fffffff;
+
 let orderEnd: usize = 0;
 let stepsEnd: usize = 0;
 
-/** Adds the dependencies of a source to `sums`. Returns false if there are more paths than a double can count. */
-export function addDependencies(source: u32): bool {
+/** Returns the address of a node's entry in an area whose entries have 4 << shift bytes. */
+@inline
+function find(area: usize, node: u32, shift: u32): usize {
+  return area + ((node - depths) << shift);
+}
+
+/** Adds the dependencies of a source (by index) to `sums`. Returns false if there are more paths than a double can count. */
+export function addDependencies(index: u32): bool {
+  const source = <u32>depths + (index << 2);
   search(source);
-  store<f64>(numbers + (source << 4), 1);
+  store<f64>(find(numbers, source, 2), 1);
   if (!countPaths()) countManyPaths();
   findDependencies();
-  store<f64>(numbers + (source << 4), 0, DEPENDENCY);
+  store<f64>(find(numbers, source, 2), 0, DEPENDENCY);
+  const firstNumbers = find(numbers, 0, 2);
+  const firstSum = find(sums, 0, 1);
   let isCounted = true;
-  for (let at = order; at < orderEnd; at += 4) {
+  for (let at = order, end = orderEnd; at < end; at += 4) {
     const node = load<u32>(at);
-    const own = numbers + (node << 4);
+    const own = firstNumbers + (node << 2);
+    const sum = firstSum + (node << 1);
     if (load<f64>(own) == Infinity) isCounted = false;
-    store<f64>(sums + (node << 3), load<f64>(sums + (node << 3)) + load<f64>(own, DEPENDENCY));
+    store<f64>(sum, load<f64>(sum) + load<f64>(own, DEPENDENCY));
     v128.store(own, f64x2.splat(0));
-    store<i32>(depths + (node << 2), -1);
+    store<i32>(node, -1);
   }
   return isCounted;
 }
@@ -39,14 +53,18 @@ export function addDependencies(source: u32): bool {
 /**
  * Writes the edges of a part of `order` to `out` in the form of steps, and returns their end. One loop over this list is
  * faster than a short loop for each node. Copies 8 edges at a time, so it reads and writes up to 8 too many.
+ * Also gives the nodes their depth.
  */
 @inline
-function listEdges(head: usize, tail: usize, out: usize): usize {
+function listEdges(head: usize, tail: usize, depth: u32, out: usize): usize {
+  const firstOffset = find(offsets, 0, 0);
+  const slots = neighbors;
   for (; head < tail; head += 4) {
     const node = load<u32>(head);
     const nodes = i32x4.splat(node);
-    const end = neighbors + (load<u32>(offsets + (node << 2), 4) << 2);
-    let slot = neighbors + (load<u32>(offsets + (node << 2)) << 2);
+    const end = slots + (load<u32>(firstOffset + node, 4) << 2);
+    let slot = slots + (load<u32>(firstOffset + node) << 2);
+    store<u32>(node, depth);
     let to = out;
     out += (end - slot) << 1;
     do {
@@ -66,23 +84,21 @@ function writePairs(to: usize, firsts: v128, seconds: v128): void {
 
 /** Searches breadth first. No branch depends on a neighbor's depth, since the processor could not predict it. */
 function search(source: u32): void {
-  const depthOf = depths;
   let tail = order + 4;
   let step = steps;
   store<u32>(order, source);
-  store<u32>(depthOf + (source << 2), 0);
   for (let head = order, own: u32 = 0; head < tail; own++) {
-    const end = listEdges(head, tail, step);
+    const end = listEdges(head, tail, own, step);
     head = tail;
     for (let at = step; at < end; at += 8) {
       const edge = load<u64>(at);
       const neighbor = <u32>edge;
-      const depth = load<u32>(depthOf + (neighbor << 2));
-      store<u32>(depthOf + (neighbor << 2), min(depth, own + 1));
+      const depth = load<u32>(neighbor);
+      store<u32>(neighbor, depth & REACHED);
       store<u32>(tail, neighbor);
       tail += (depth >> 31) << 2;
       store<u64>(step, edge);
-      step += (<u32>(depth < own)) << 3;
+      step += (((depth & REACHED) - own) >> 31) << 3;
     }
   }
   orderEnd = tail;
@@ -91,10 +107,10 @@ function search(source: u32): void {
 
 /** Counts the shortest paths to each node. Returns false if a count is too large to be exact. */
 function countPaths(): bool {
-  const base = numbers;
+  const base = find(numbers, 0, 2);
   for (let step = steps, end = stepsEnd; step < end; step += 8) {
-    const farther = base + (load<u32>(step, FARTHER) << 4);
-    const count = load<f64>(farther) + load<f64>(base + (load<u32>(step) << 4));
+    const farther = base + (load<u32>(step, FARTHER) << 2);
+    const count = load<f64>(farther) + load<f64>(base + (load<u32>(step) << 2));
     if (count > f64.MAX_SAFE_INTEGER) return false;
     store<f64>(farther, count);
   }
@@ -103,25 +119,25 @@ function countPaths(): bool {
 
 /** Counts in the order of the search, as the reference does, since the order decides the rounding. */
 function countManyPaths(): void {
-  for (let at = order + 4; at < orderEnd; at += 4) store<f64>(numbers + (load<u32>(at) << 4), 0);
+  for (let at = order + 4; at < orderEnd; at += 4) store<f64>(find(numbers, load<u32>(at), 2), 0);
   for (let at = order; at < orderEnd; at += 4) {
     const node = load<u32>(at);
-    const own = load<u32>(depths + (node << 2));
-    const count = load<f64>(numbers + (node << 4));
-    const end = neighbors + (load<u32>(offsets + (node << 2), 4) << 2);
-    for (let slot = neighbors + (load<u32>(offsets + (node << 2)) << 2); slot < end; slot += 4) {
+    const own = load<u32>(node);
+    const count = load<f64>(find(numbers, node, 2));
+    const end = neighbors + (load<u32>(find(offsets, node, 0), 4) << 2);
+    for (let slot = neighbors + (load<u32>(find(offsets, node, 0)) << 2); slot < end; slot += 4) {
       const neighbor = load<u32>(slot);
-      if (load<u32>(depths + (neighbor << 2)) <= own) continue;
-      store<f64>(numbers + (neighbor << 4), load<f64>(numbers + (neighbor << 4)) + count);
+      if (load<u32>(neighbor) <= own) continue;
+      store<f64>(find(numbers, neighbor, 2), load<f64>(find(numbers, neighbor, 2)) + count);
     }
   }
 }
 
 function findDependencies(): void {
-  const base = numbers;
+  const base = find(numbers, 0, 2);
   for (let step = stepsEnd - 8, first = steps; step >= first; step -= 8) {
-    const nearer = base + (load<u32>(step) << 4);
-    const farther = base + (load<u32>(step, FARTHER) << 4);
+    const nearer = base + (load<u32>(step) << 2);
+    const farther = base + (load<u32>(step, FARTHER) << 2);
     const share = (1 + load<f64>(farther, DEPENDENCY)) / load<f64>(farther);
     store<f64>(nearer, load<f64>(nearer, DEPENDENCY) + load<f64>(nearer) * share, DEPENDENCY);
   }

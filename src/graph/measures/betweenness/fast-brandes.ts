@@ -20,6 +20,7 @@ export function createKernelBrandes(
   const kernel = loadKernel<{ addDependencies(source: number): 0 | 1 }>(BRANDES);
   const memory = kernel?.divide({
     offsets: offsets.byteLength,
+    /** Here and below, a node is the address of its depth. */
     neighbors: neighbors.byteLength,
     /** By node: its distance from the source; -1: not reached. */
     depths: 4 * nodeCount,
@@ -34,7 +35,9 @@ export function createKernelBrandes(
   if (!kernel || !memory) return null;
   const { buffer, at } = memory;
   new Uint32Array(buffer, at.offsets).set(offsets);
-  new Uint32Array(buffer, at.neighbors).set(neighbors);
+  const addresses = new Uint32Array(buffer, at.neighbors);
+  for (let slot = 0; slot < neighbors.length; slot++)
+    addresses[slot] = at.depths + 4 * neighbors[slot];
   new Int32Array(buffer, at.depths, nodeCount).fill(-1);
   const sums = new Float64Array(buffer, at.sums, nodeCount);
   return (sources) => {
