@@ -2,4 +2,4 @@
  * The start of the SHA-256 of the code that computes cached measures. It is part of the cache keys, so a changed
  * algorithm never returns the results of an earlier one. kept.test.ts reports the correct value.
  */
-export const ALGORITHMS = '7f6eada0db0ac9f2';
+export const ALGORITHMS = '08bd92cee6ba19e5';
