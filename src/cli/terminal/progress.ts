@@ -1,3 +1,4 @@
+import { MultiBar, Presets } from 'cli-progress';
 import { visible } from '../../errors/index.ts';
 import { indented } from './print.ts';
 import { openTerminal } from './visible-output.ts';
@@ -12,10 +13,9 @@ export interface Progress {
 }
 
 /** Creates a progress bar with the remaining time. Without a terminal, it prints only messages. */
-export async function createProgress(total: number): Promise<Progress> {
+export function createProgress(total: number): Progress {
   if (!process.stderr.isTTY)
     return { step() {}, say: (line) => console.error(indented(line)), stop() {} };
-  const { MultiBar, Presets } = await import('cli-progress');
   const bars = new MultiBar(
     {
       stream: openTerminal(),
