@@ -38,7 +38,8 @@ async function checkLanes(lanes: Lanes, configuration: HostConfiguration): Promi
       assert.is(lanes.begin(lane, next++), holding);
     }
     const rounds = lanes.play();
-    for (const lane of playing) {
+    const busiest = lanes.busiest(playing);
+    for (const [index, lane] of playing.entries()) {
       const host = hosts[lane];
       const { exchanges, useful, holding } = await host.play(roundOf(lane));
       assert.equal(
@@ -46,8 +47,8 @@ async function checkLanes(lanes: Lanes, configuration: HostConfiguration): Promi
         [exchanges, useful, holding],
       );
       assert.equal(lanes.valuesOf(lane), await host.values());
-      if (roundOf(lane) < ROUNDS && time < ROUNDS + 2) continue;
-      assert.equal(lanes.end([lane]), [Math.max(0, ...(await host.participations()))]);
+      assert.is(busiest[index], Math.max(0, ...(await host.participations())));
+      if (roundOf(lane) === ROUNDS || time === ROUNDS + 2) lanes.end(lane);
     }
   }
 }

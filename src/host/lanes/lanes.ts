@@ -38,8 +38,10 @@ export interface Lanes {
   finalOf(lane: number): number;
   /** Returns the current values of a lane by node, valid until the next call. */
   valuesOf(lane: number): Float64Array;
-  /** Ends the runs of these lanes. Returns for each the largest number of exchanges in which a node took part. */
-  end(lanes: readonly number[]): number[];
+  /** Returns for each of these lanes the largest number of exchanges in which a node took part. */
+  busiest(lanes: readonly number[]): number[];
+  /** Ends the run of a lane, so that later rounds skip its draws. */
+  end(lane: number): void;
 }
 
 /**
@@ -157,12 +159,13 @@ export function createLanes(
       }
       return values;
     },
-    end(lanes) {
-      const bits = lanes.reduce((all, lane) => all | (1 << lane), 0);
-      playing &= ~bits;
-      findBusiest(bits);
+    busiest(lanes) {
+      findBusiest(lanes.reduce((bits, lane) => bits | (1 << lane), 0));
       // Every node with a neighbor initiates an exchange in each round.
       return lanes.map((lane) => (exchanges === 0 ? 0 : areas.busiest[lane] + runs[lane].round));
+    },
+    end(lane) {
+      playing &= ~(1 << lane);
     },
   };
 }

@@ -53,12 +53,13 @@ export async function playLanes(
       run.onRound?.(run.tally.rounds, lanes.valuesOf(lane), isOver);
       if (isOver) over.push(lane);
     }
-    const busiest = over.length > 0 ? lanes.end(over) : [];
+    const busiest = over.length > 0 ? lanes.busiest(over) : [];
     for (const [index, lane] of over.entries()) {
       const { repetition, tally } = runs[lane]!;
       const converged = rounds.holding[lane] === nodeCount;
       const value = converged ? lanes.finalOf(lane) : null;
       const outcome = tally.end(busiest[index], { converged, value, further: {} });
+      lanes.end(lane);
       runs[lane] = begin(lane);
       await done(repetition, outcome);
     }
