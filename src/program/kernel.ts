@@ -71,3 +71,13 @@ function createKernel<Functions>(module: WebAssembly.Module): Kernel<Functions> 
     },
   };
 }
+
+/** Writes the address of each node's entry in an area that begins at `first` and has `stride` bytes for each node. */
+export function writeAddresses(
+  nodes: Uint32Array,
+  first: number,
+  stride: number,
+  out: Record<number, number>,
+): void {
+  for (let slot = 0; slot < nodes.length; slot++) out[slot] = first + stride * nodes[slot];
+}

@@ -5,6 +5,7 @@ import * as assert from 'uvu/assert';
 import { deriveKey } from '../../random/index.ts';
 import { seededDraw } from '../../statistics/seeded-draw.fixture.ts';
 import { graphFromEdges } from '../csr.ts';
+import { edgeListOf } from '../edge-list.ts';
 import { complete } from '../generators/families/complete.ts';
 import { erdosRenyi } from '../generators/families/erdos-renyi.ts';
 import { ring } from '../generators/families/ring.ts';
@@ -111,14 +112,8 @@ test('Louvain finds the same communities in the view of a graph as in a copy in 
       const graph = erdosRenyi(nodeCount, Math.min(1, 4 / nodeCount), deriveKey([seed]));
       const copy = new UndirectedGraph();
       for (let node = 0; node < nodeCount; node++) copy.addNode(node);
-      for (let node = 0; node < nodeCount; node++) {
-        for (const other of graph.neighbors.subarray(
-          graph.offsets[node],
-          graph.offsets[node + 1],
-        )) {
-          if (node < other) copy.addEdge(node, other);
-        }
-      }
+      const { sources, targets } = edgeListOf(graph);
+      for (let edge = 0; edge < graph.edgeCount; edge++) copy.addEdge(sources[edge], targets[edge]);
       const [found, expected] = [asGraphology(graph), copy].map((one) =>
         louvain(one, { rng: seededDraw(seed), getEdgeWeight: null }),
       );

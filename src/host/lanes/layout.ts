@@ -1,3 +1,4 @@
+import { writeAddresses } from '../../program/kernel.ts';
 import type { Choice } from '../choice.ts';
 import { type AliasTables, largestDegree } from '../draws/sampling.ts';
 import type { RoundsKernel } from './kernel.ts';
@@ -123,10 +124,6 @@ export function layOut(kernel: RoundsKernel, choice: Choice, shape: Shape) {
 }
 
 type View = Uint8Array | Uint16Array | Uint32Array;
-
-function writeAddresses(nodes: Uint32Array, first: number, stride: number, out: View): void {
-  for (let slot = 0; slot < nodes.length; slot++) out[slot] = first + stride * nodes[slot];
-}
 
 function writeBytes(offsets: Uint32Array, tables: AliasTables, keep: View, alias: View): void {
   for (let node = 0; node + 1 < offsets.length; node++) {

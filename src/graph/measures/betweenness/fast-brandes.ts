@@ -1,5 +1,5 @@
 import { BRANDES } from '../../../gen/kernel.ts';
-import { loadKernel } from '../../../program/kernel.ts';
+import { loadKernel, writeAddresses } from '../../../program/kernel.ts';
 import { createBrandes, type SumSources } from './brandes.ts';
 
 /** On smaller graphs, loading the kernel takes longer than it saves. */
@@ -35,9 +35,7 @@ export function createKernelBrandes(
   if (!kernel || !memory) return null;
   const { buffer, at } = memory;
   new Uint32Array(buffer, at.offsets).set(offsets);
-  const addresses = new Uint32Array(buffer, at.neighbors);
-  for (let slot = 0; slot < neighbors.length; slot++)
-    addresses[slot] = at.depths + 4 * neighbors[slot];
+  writeAddresses(neighbors, at.depths, 4, new Uint32Array(buffer, at.neighbors));
   new Int32Array(buffer, at.depths, nodeCount).fill(-1);
   const sums = new Float64Array(buffer, at.sums, nodeCount);
   return (sources) => {
