@@ -45,7 +45,7 @@ export async function playOnKubernetes(
   const cluster = openCluster(connection, { fieldManager: FIELD_MANAGER });
   const namespace = flags.namespace ?? cluster.namespace;
   const folders = codeFolders(flags);
-  const progress = createProgress(countRuns(asked.map(({ plan }) => plan)));
+  const progress = await createProgress(countRuns(asked.map(({ plan }) => plan)));
   const notice = (text: string) => progress.say(`gossip: ${text}`);
   for (const warning of new Set(asked.flatMap(({ plan }) => plan.warnings))) notice(warning);
   const interruption = onSignals();

@@ -28,7 +28,7 @@ export async function watchRuns(
   play: (runs: WatchedRuns) => Promise<void>,
   goingOn = () => '',
 ): Promise<number> {
-  const progress = createProgress(total);
+  const progress = await createProgress(total);
   let finished = 0;
   const kept = () => `${finished} of ${total} runs are finished and stored in ${results}`;
   const sayInterrupted = () => {
