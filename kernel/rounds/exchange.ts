@@ -96,8 +96,8 @@ function exchangeInLanes<T>(from: u32, to: u32, bits: u32, count: u32, shift: us
   let record = records + from * (width + count);
   for (let node = from, at = picks; node < to; node++, record += width + count, at += count) {
     const end = slots + (load<u32>(ends + (node << 2)) << 2);
-    let changes = zero;
-    let changes2 = zero;
+    let same = i8x16.splat(-1);
+    let same2 = same;
     if (end - first > MOST_SLOTS << 2) {
       const partners = words + (node - from) * (count << 2);
       for (let left = bits; left != 0; left &= left - 1) {
@@ -107,8 +107,8 @@ function exchangeInLanes<T>(from: u32, to: u32, bits: u32, count: u32, shift: us
         store<T>(scratch + code, meet<T>(record + code, partner + code, shift, isSynchronous));
         if (receive<u8>(partner + width + lane)) spill<u8>(partner);
       }
-      changes = v128.load(scratch);
-      changes2 = v128.load(scratch, 16);
+      same = v128.eq<T>(v128.load(scratch), zero);
+      same2 = v128.eq<T>(v128.load(scratch, 16), zero);
     } else if (end != first) {
       const own = v128.load(record + shift);
       const own2 = width == 32 ? v128.load(record + shift, 16) : zero;
@@ -136,8 +136,8 @@ function exchangeInLanes<T>(from: u32, to: u32, bits: u32, count: u32, shift: us
       } while ((slot += 4) < end);
       v128.store(record, v128.max<T>(isSynchronous ? v128.load(record) : own, others));
       if (width == 32) v128.store(record, v128.max<T>(isSynchronous ? v128.load(record, 16) : own2, others2), 16);
-      changes = v128.xor(own, others);
-      changes2 = v128.xor(own2, others2);
+      same = v128.eq<T>(own, others);
+      same2 = v128.eq<T>(own2, others2);
       // A counter has reached half of its range.
       if (i8x16.bitmask(counters)) {
         for (slot = first; slot < end; slot += 4) {
@@ -147,8 +147,8 @@ function exchangeInLanes<T>(from: u32, to: u32, bits: u32, count: u32, shift: us
         }
       }
     }
-    unchanged = v128.sub<T>(unchanged, v128.eq<T>(changes, zero));
-    unchanged2 = v128.sub<T>(unchanged2, v128.eq<T>(changes2, zero));
+    unchanged = v128.sub<T>(unchanged, same);
+    unchanged2 = v128.sub<T>(unchanged2, same2);
     first = end;
   }
   addMisses<T>(useful, to - from, unchanged);

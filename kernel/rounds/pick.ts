@@ -77,17 +77,18 @@ function estimateColumns(at: usize, out: usize, begin: u32, degree: u32, isWeigh
   const degrees = i16x8.splat(<i16>degree);
   const low = estimate(at, degrees);
   const high = estimate(at + 32, degrees);
-  const fractions = highBits(i16x8.shl(low, 4), i16x8.shl(high, 4), 8);
-  let columns = highBits(low, high, 4);
-  let doubts = i8x16.eq(fractions, i8x16.splat(-1));
-  if (isWeighted) {
-    const limits = i8x16.swizzle(v128.load(keepBytes + begin), columns);
-    const aliases = i8x16.swizzle(v128.load(aliasBytes + begin), columns);
-    doubts = v128.or(doubts, i8x16.le_u(i8x16.sub(limits, fractions), i8x16.splat(1)));
-    columns = v128.bitselect(aliases, columns, i8x16.ge_u(fractions, limits));
+  const columns = highBits(low, high, 4);
+  if (!isWeighted) {
+    const error = i16x8.splat(<i16>(degree - 1));
+    v128.store(out, columns);
+    return i8x16.bitmask(i8x16.gt_s(highBits(i16x8.add(low, error), i16x8.add(high, error), 4), columns));
   }
-  v128.store(out, columns);
-  return i8x16.bitmask(doubts);
+  const fractions = highBits(i16x8.shl(low, 4), i16x8.shl(high, 4), 8);
+  const limits = i8x16.swizzle(v128.load(keepBytes + begin), columns);
+  const aliases = i8x16.swizzle(v128.load(aliasBytes + begin), columns);
+  v128.store(out, v128.bitselect(aliases, columns, i8x16.ge_u(fractions, limits)));
+  const isNearLimit = i8x16.le_u(i8x16.sub(limits, fractions), i8x16.splat(1));
+  return i8x16.bitmask(v128.or(isNearLimit, i8x16.eq(fractions, i8x16.splat(-1))));
 }
 
 @inline

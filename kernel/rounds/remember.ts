@@ -103,7 +103,7 @@ function rememberAs<T>(from: u32, to: u32): void {
       changed++;
       const behind = select(initiator, partner, own < other);
       store<T>(behind, max(own, other));
-      if (isForgetful) forget((behind - records) / (2 * sizeof<T>()));
+      if (isForgetful) forget(<u32>((behind - records) / (2 * sizeof<T>())));
     }
     store<f64>(weights + (slot << 3), load<f64>(lowered + (slot << 3)) * factor);
     store<f64>(weights + (back << 3), load<f64>(lowered + (back << 3)) * factor);

@@ -58,10 +58,13 @@ export async function sumDependencies(
   const total = new Float64Array(work.offsets.length - 1);
   let squares = 0;
   const addUp = (sums: Float64Array) => {
+    // A variable of the closure would be allocated anew for each node.
+    let all = squares;
     for (let node = 0; node < total.length; node++) {
       total[node] += sums[node];
-      squares += sums[node] * sums[node];
+      all += sums[node] * sums[node];
     }
+    squares = all;
   };
   const add = adder(addUp, chunkCount(work), onProgress);
   const threads = Math.min(jobs, chunkCount(work));

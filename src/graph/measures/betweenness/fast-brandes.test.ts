@@ -12,7 +12,10 @@ function compare(nodeCount: number, edges: readonly (readonly number[])[]): Floa
   const kernel = createKernelBrandes(offsets, neighbors)!;
   const reference = createBrandes(offsets, neighbors);
   for (const sources of [[0, 1, nodeCount - 1], [nodeCount >> 1]]) {
-    assert.equal([...kernel(sources)], [...reference(sources)]);
+    const expected = reference(sources);
+    // A diff of long arrays would take many minutes.
+    const node = kernel(sources).findIndex((sum, at) => !Object.is(sum, expected[at]));
+    assert.is(node, -1, 'the first node with another sum');
   }
   return kernel([0]);
 }
@@ -36,6 +39,14 @@ test('the kernel has the same bits as the reference on any graph', () => {
 test('it rounds large numbers of paths in the same way, and reports too many', () => {
   assert.ok(compare(800, joinLayers(100)).every(Number.isFinite));
   assert.ok(compare(4800, joinLayers(600)).every(Number.isNaN));
+});
+
+test('it counts large numbers of paths at depths beyond 16 bits', () => {
+  // A path from node 0 leads to the layers, and ends shortly before depth 2^16.
+  const length = 2 ** 16 - 50;
+  const path = Array.from({ length }, (_, node) => [node, node + 1]);
+  const layers = joinLayers(100).map((edge) => edge.map((node) => node + length));
+  assert.ok(compare(length + 800, [...path, ...layers]).every(Number.isFinite));
 });
 
 test.run();

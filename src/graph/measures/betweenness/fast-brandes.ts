@@ -4,6 +4,8 @@ import { createBrandes, type SumSources } from './brandes.ts';
 
 /** On smaller graphs, loading the kernel takes longer than it saves. */
 const FEWEST_NODES = 100;
+/** The marks of a node before a search, as kernel/brandes.ts leaves them. */
+const UNREACHED = 4 << 16;
 
 /** Creates the accumulation of createBrandes in WebAssembly, or in JavaScript if that is not available. */
 export function createFastBrandes(offsets: Uint32Array, neighbors: Uint32Array): SumSources {
@@ -20,10 +22,10 @@ export function createKernelBrandes(
   const kernel = loadKernel<{ addDependencies(source: number): 0 | 1 }>(BRANDES);
   const memory = kernel?.divide({
     offsets: offsets.byteLength,
-    /** Here and below, a node is the address of its depth. */
+    /** Here and below, a node is the address of its marks. */
     neighbors: neighbors.byteLength,
-    /** By node: its distance from the source; -1: not reached. */
-    depths: 4 * nodeCount,
+    /** By node: what the search knows about it. */
+    marks: 4 * nodeCount,
     /** By node: the number of shortest paths to it, and the source's dependency on it. */
     numbers: 16 * nodeCount,
     sums: 8 * nodeCount,
@@ -35,8 +37,8 @@ export function createKernelBrandes(
   if (!kernel || !memory) return null;
   const { buffer, at } = memory;
   new Uint32Array(buffer, at.offsets).set(offsets);
-  writeAddresses(neighbors, at.depths, 4, new Uint32Array(buffer, at.neighbors));
-  new Int32Array(buffer, at.depths, nodeCount).fill(-1);
+  writeAddresses(neighbors, at.marks, 4, new Uint32Array(buffer, at.neighbors));
+  new Int32Array(buffer, at.marks, nodeCount).fill(UNREACHED);
   const sums = new Float64Array(buffer, at.sums, nodeCount);
   return (sources) => {
     sums.fill(0);

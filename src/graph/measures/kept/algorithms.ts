@@ -2,4 +2,4 @@
  * The start of the SHA-256 of the code that computes cached measures. It is part of the cache keys, so a changed
  * algorithm never returns the results of an earlier one. kept.test.ts reports the correct value.
  */
-export const ALGORITHMS = '39f7fe5452da2d6c';
+export const ALGORITHMS = 'f6d53a1a9971df55';
