@@ -58,8 +58,12 @@ export interface Tally {
  * @param height the first number of the curve
  */
 export function createTally(nodeCount: number, holding: number, height: number): Tally {
-  const shares = [0.5, 0.9, 0.99].map((share) => Math.ceil(share * nodeCount));
-  const reached: (number | null)[] = shares.map((share) => (holding >= share ? 0 : null));
+  const half = Math.ceil(0.5 * nodeCount);
+  const most = Math.ceil(0.9 * nodeCount);
+  const nearlyAll = Math.ceil(0.99 * nodeCount);
+  let t50 = holding >= half ? 0 : null;
+  let t90 = holding >= most ? 0 : null;
+  let t99 = holding >= nearlyAll ? 0 : null;
   const curve = createCurve();
   curve.add(height);
   let exchanges = 0;
@@ -71,9 +75,9 @@ export function createTally(nodeCount: number, holding: number, height: number):
       const rounds = ++tally.rounds;
       exchanges += played.exchanges;
       useful += played.useful;
-      for (let i = 0; i < shares.length; i++) {
-        if (reached[i] === null && played.holding >= shares[i]) reached[i] = rounds;
-      }
+      if (played.holding >= half) t50 ??= rounds;
+      if (played.holding >= most) t90 ??= rounds;
+      if (played.holding >= nearlyAll) t99 ??= rounds;
       curve.add(next);
     },
     end: (busiest, { converged, value, further }) => ({
@@ -82,9 +86,9 @@ export function createTally(nodeCount: number, holding: number, height: number):
       value,
       exchanges,
       useful,
-      t50: reached[0],
-      t90: reached[1],
-      t99: reached[2],
+      t50,
+      t90,
+      t99,
       maxLoad: busiest / tally.rounds,
       curve: curve.values,
       further,
