@@ -38,7 +38,7 @@ export async function play(plan: SimulationPlan, settings: PlaySettings): Promis
     settings.onSetup(setup.host, setup.run.maxRounds);
     const execution = index + 1;
     const place = { simulation: plan.name, graph, execution };
-    const summary = playedAlgorithm(plan, parameters);
+    const played = playedAlgorithm(plan, parameters);
     // The id of a simulation covers the files of its custom code, and a value has no file.
     const described = {
       ...cellsOf(graph, execution),
@@ -50,7 +50,7 @@ export async function play(plan: SimulationPlan, settings: PlaySettings): Promis
       const rounds: Float64Array[] = [];
       const keep = (_round: number, values: Float64Array) => void rounds.push(values.slice());
       const outcome = await playRun(host, setup.run, run, signal, keepRounds ? keep : undefined);
-      const record = recordOf({ place, aggregate, seed, summary }, run, outcome);
+      const record = recordOf({ place, aggregate, seed, played }, run, outcome);
       onRun({ ...rowOfRecord(record), ...described } as Row, rounds);
     }
   }

@@ -149,6 +149,12 @@ function recordedPublishedExecution(
   { factor, priorPartnerFactor, weightingParamA }: Parameters,
   timestamp: string,
 ): RecordedExecution {
+  const played = {
+    algorithm: variables.ALGORITHM,
+    factor: factor as number | undefined,
+    priorPartnerFactor: priorPartnerFactor as number | undefined,
+    weightingParamA: weightingParamA as number | undefined,
+  };
   return {
     place: {
       simulation: variables.SIMULATION,
@@ -162,20 +168,18 @@ function recordedPublishedExecution(
     hasCurves: true,
     aggregate: 'minimum',
     seed: variables.SEED ?? null,
-    summary: {
+    played,
+    summarize: () => ({
       timestamp,
-      algorithm: variables.ALGORITHM,
+      ...played,
       adjacencyText,
-      factor: factor as number | undefined,
-      priorPartnerFactor: priorPartnerFactor as number | undefined,
-      weightingParamA: weightingParamA as number | undefined,
       graphMetadata: {
         properties: variables.GRAPH_PROPERTIES,
         graphType: null, // part of the properties
         nodeCommunities: variables.NODE_COMMUNITIES,
       },
       algorithmMetadata: variables.SIMULATION_PROPERTIES,
-    },
+    }),
   };
 }
 

@@ -34,7 +34,7 @@ export function createBlockRecorder(
   recorded: RecordedExecution,
   { size, begun, read }: Blocks,
 ): Recorder {
-  const placeOf = (run: number): RunPlace => ({ run, ...recorded.place });
+  const placeOf = (run: number): RunPlace => ({ ...recorded.place, run });
 
   return {
     async finished(run) {

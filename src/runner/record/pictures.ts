@@ -69,9 +69,9 @@ export async function createDrawer(settings: DrawerSettings): Promise<Drawer | n
 }
 
 /** Returns a caption such as "karate · weighted_factor · factor 1.5 · run 3". */
-function captionOf({ place, summary }: RecordedExecution, run: number): string {
-  const parts = [place.graph, summary.algorithm];
-  const { factor, priorPartnerFactor, weightingParamA } = summary;
+function captionOf({ place, played }: RecordedExecution, run: number): string {
+  const parts = [place.graph, played.algorithm];
+  const { factor, priorPartnerFactor, weightingParamA } = played;
   for (const [name, value] of Object.entries({ factor, priorPartnerFactor, weightingParamA })) {
     if (value != null) parts.push(`${name} ${value}`);
   }

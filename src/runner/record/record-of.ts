@@ -10,7 +10,7 @@ export interface RowsOrigin {
   readonly aggregate: Aggregate;
   /** Null if the nodes draw from unknown seeds. */
   readonly seed: number | null;
-  readonly summary: PlayedAlgorithm;
+  readonly played: PlayedAlgorithm;
 }
 
 /** An algorithm and the parameters that the published system has; null if the algorithm lacks them. */
@@ -21,17 +21,17 @@ export type PlayedAlgorithm = Pick<
 
 /** Returns the record of a run. */
 export function recordOf(
-  { place, seed, summary, aggregate }: RowsOrigin,
+  { place, seed, played, aggregate }: RowsOrigin,
   run: number,
   outcome: RunOutcome,
 ): RunRecord {
   return {
     simulation: place.simulation,
     graph: place.graph,
-    algorithm: summary.algorithm,
-    factor: summary.factor ?? null,
-    prior_partner_factor: summary.priorPartnerFactor ?? null,
-    weighting_param_a: summary.weightingParamA ?? null,
+    algorithm: played.algorithm,
+    factor: played.factor ?? null,
+    prior_partner_factor: played.priorPartnerFactor ?? null,
+    weighting_param_a: played.weightingParamA ?? null,
     execution: place.execution,
     run,
     seed,

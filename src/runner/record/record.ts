@@ -41,7 +41,8 @@ export function createRecorder(
   recorded: RecordedExecution,
   drawer: Drawer | null = null,
 ): Recorder {
-  const { history, summary, hasCurves } = recorded;
+  const { history, hasCurves } = recorded;
+  const summary = recorded.summarize();
   const place = (run: number): RunPlace => ({ ...recorded.place, run });
 
   return {

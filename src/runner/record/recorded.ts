@@ -1,5 +1,4 @@
 import { adjacencyText, type GraphSource, numberOf } from '../../graph/index.ts';
-import type { Aggregate } from '../../host/index.ts';
 import {
   executionAt,
   type HistoryKind,
@@ -7,19 +6,16 @@ import {
   type SimulationPlan,
 } from '../../plan/index.ts';
 import type { RunPlace, Summary } from '../../storage/index.ts';
-import type { Parameters } from '../../strategies/index.ts';
-import { playedAlgorithm } from './record-of.ts';
+import { playedAlgorithm, type RowsOrigin } from './record-of.ts';
 
 /** The properties of a simulation, a graph and an execution that the objects of runs contain. */
-export interface RecordedExecution {
+export interface RecordedExecution extends RowsOrigin {
   readonly place: Omit<RunPlace, 'run'>;
   readonly history: HistoryKind;
   /** Whether the curves of runs are kept with their rows. */
   readonly hasCurves: boolean;
-  readonly aggregate: Aggregate;
-  /** Null if the nodes draw from unknown seeds. */
-  readonly seed: number | null;
-  readonly summary: Omit<Summary, 'rounds'>;
+  /** Returns what the summaries of runs contain. It takes a pass over the graph, which runs in blocks do not need. */
+  summarize(): Omit<Summary, 'rounds'>;
 }
 
 /** Longer adjacency texts are left out of the summaries of runs, in characters. */
@@ -34,13 +30,15 @@ export function recordedExecution(
   graphIndex: number,
   execution: number,
 ): RecordedExecution {
+  const played = playedAlgorithm(plan, plan.executions[execution - 1]);
   return {
     place: placeOfExecution(plan, graphIndex, execution),
     history: manifest.history,
     hasCurves: manifest.format > 1,
     aggregate: plan.aggregate,
     seed: plan.seed,
-    summary: summaryOf(plan, manifest, graphIndex, plan.executions[execution - 1]),
+    played,
+    summarize: () => summaryOf(plan, manifest, graphIndex, played),
   };
 }
 
@@ -70,7 +68,7 @@ function summaryOf(
   plan: SimulationPlan,
   manifest: Manifest,
   graphIndex: number,
-  parameters: Parameters,
+  played: RowsOrigin['played'],
 ): Omit<Summary, 'rounds'> {
   const { source } = plan.graphs[graphIndex];
   const adjacency =
@@ -79,7 +77,7 @@ function summaryOf(
       : (source.adjacencyText ?? adjacencyText(source.graph));
   return {
     timestamp: manifest.timestamp,
-    ...playedAlgorithm(plan, parameters),
+    ...played,
     adjacencyText: adjacency === '' || adjacency.length > LONGEST_ADJACENCY ? null : adjacency,
     graphMetadata: {
       properties: source.properties,
