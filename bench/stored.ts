@@ -22,7 +22,7 @@ const { values: flags } = parseArgs({
   },
 });
 const repetitions = Number(flags.runs);
-const TIMES = 3;
+const TIMES = 9;
 
 const folder = mkdtempSync(join(tmpdir(), 'gossip-bench-'));
 const { signal } = new AbortController();
