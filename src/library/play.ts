@@ -38,7 +38,7 @@ export async function play(plan: SimulationPlan, settings: PlaySettings): Promis
     settings.onSetup(setup.host, setup.run.maxRounds);
     const execution = index + 1;
     const place = { simulation: plan.name, graph, execution };
-    const played = playedAlgorithm(plan, parameters);
+    const played = playedAlgorithm(algorithm.name, parameters);
     // The id of a simulation covers the files of its custom code, and a value has no file.
     const described = {
       ...cellsOf(graph, execution),

@@ -18,7 +18,7 @@ export { createRoundsKeeper, type KeptRun } from './record/kept-rounds.ts';
 export { readRow } from './record/kept-runs.ts';
 export { createDrawer, type Drawer } from './record/pictures.ts';
 export { createRecorder } from './record/record.ts';
-export { recordOf } from './record/record-of.ts';
+export { playedAlgorithm, recordOf } from './record/record-of.ts';
 export { type RecordedExecution, recordedExecution } from './record/recorded.ts';
 export { runsCsvOf } from './record/rows.ts';
 export { graphText, readCode } from './record/sources.ts';

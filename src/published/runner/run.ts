@@ -7,6 +7,7 @@ import {
   createRecorder,
   createRoundsKeeper,
   type Drawer,
+  playedAlgorithm,
   playRun,
   type RecordedExecution,
 } from '../../runner/index.ts';
@@ -146,15 +147,10 @@ function byNode({ graph, nodes }: PublishedEnvironment, values: Float64Array): F
 function recordedPublishedExecution(
   { variables, folder, executions, adjacencyText }: PublishedEnvironment,
   execution: number,
-  { factor, priorPartnerFactor, weightingParamA }: Parameters,
+  parameters: Parameters,
   timestamp: string,
 ): RecordedExecution {
-  const played = {
-    algorithm: variables.ALGORITHM,
-    factor: factor as number | undefined,
-    priorPartnerFactor: priorPartnerFactor as number | undefined,
-    weightingParamA: weightingParamA as number | undefined,
-  };
+  const played = playedAlgorithm(variables.ALGORITHM, parameters);
   return {
     place: {
       simulation: variables.SIMULATION,

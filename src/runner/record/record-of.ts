@@ -1,5 +1,4 @@
 import type { Aggregate } from '../../host/index.ts';
-import type { SimulationPlan } from '../../plan/index.ts';
 import type { RunPlace, RunRecord, Summary } from '../../storage/index.ts';
 import type { Parameters } from '../../strategies/index.ts';
 import type { RunOutcome } from '../players/tally.ts';
@@ -75,13 +74,10 @@ function toFourDecimals(number: number): number {
   return Math.round(number * 1e4) / 1e4;
 }
 
-/** Returns the algorithm of a plan under the parameters of an execution. */
-export function playedAlgorithm(
-  { algorithm }: Pick<SimulationPlan, 'algorithm'>,
-  parameters: Parameters,
-): PlayedAlgorithm {
+/** Returns an algorithm (by name) under the parameters of an execution. */
+export function playedAlgorithm(algorithm: string, parameters: Parameters): PlayedAlgorithm {
   return {
-    algorithm: algorithm.name,
+    algorithm,
     factor: numberIn(parameters, 'factor'),
     priorPartnerFactor: numberIn(parameters, 'priorPartnerFactor'),
     weightingParamA: numberIn(parameters, 'weightingParamA'),

@@ -30,7 +30,7 @@ export function recordedExecution(
   graphIndex: number,
   execution: number,
 ): RecordedExecution {
-  const played = playedAlgorithm(plan, plan.executions[execution - 1]);
+  const played = playedAlgorithm(plan.algorithm.name, plan.executions[execution - 1]);
   return {
     place: placeOfExecution(plan, graphIndex, execution),
     history: manifest.history,
