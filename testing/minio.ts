@@ -1,7 +1,7 @@
 /** Starts a real MinIO server on the loopback address, for checks. */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -22,23 +22,18 @@ export interface MinioServer {
   stop(): Promise<void>;
 }
 
-const TOOL = fileURLToPath(new URL('../../shared/tools/minio', import.meta.url));
+const TOOL = fileURLToPath(new URL('minio-server', import.meta.url));
 const USER = 'gossip-ci';
 const PASSWORD = 'gossip-ci-password';
 const DEADLINE = 30_000;
 const MOST_SAID = 10_000;
 
-/** Returns the path of the server: MINIO_BIN, the build of ../shared/tools/minio, or minio on the PATH. */
-function program(): string {
-  const { MINIO_BIN } = process.env;
-  if (MINIO_BIN) return MINIO_BIN;
-  if (!existsSync(TOOL)) return 'minio';
-  return execFileSync(TOOL, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim();
-}
-
 /** Starts a server with a temporary folder on a free port. Resolves when the server responds. */
 export async function startMinio(below = tmpdir()): Promise<MinioServer> {
-  const binary = program();
+  const binary = execFileSync(TOOL, {
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'inherit'],
+  }).trim();
   const folder = mkdtempSync(join(below, 'gossip-minio-'));
   const port = await freePort();
   const client = new Client({
