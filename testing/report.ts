@@ -7,6 +7,11 @@ export function report(what: string, wrong: readonly string[]): void {
   if (wrong.length > 0) failures++;
 }
 
+/** Prints that a check was left out, and why. It counts neither as passed nor as failed. */
+export function skip(what: string, why: string): void {
+  console.log(`skip  ${what}: ${why}`);
+}
+
 /** Runs a check, which returns its problems. An error also counts as a problem. */
 export async function check(what: string, action: () => Promise<readonly string[]>): Promise<void> {
   const begin = performance.now();

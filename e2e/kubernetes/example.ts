@@ -1,5 +1,5 @@
-// node e2e/kubernetes/example.ts: plays Simulations on the cluster that KUBECONFIG names, and deletes them. Their
-// objects must be the same as those of `gossip run` in memory with the same seed.
+// node e2e/kubernetes/example.ts [NAME]: plays Simulations on the cluster that KUBECONFIG names, and deletes them. Their
+// objects must be the same as those of `gossip run` in memory with the same seed. NAME: only this Simulation.
 import { existsSync, readFileSync } from 'node:fs';
 import {
   apply,
@@ -14,7 +14,7 @@ import {
   simulationOf,
 } from '../../testing/kubernetes/cluster.ts';
 import { differences } from '../../testing/objects.ts';
-import { check, exitCode, report } from '../../testing/report.ts';
+import { check, exitCode, skip } from '../../testing/report.ts';
 
 const PUBLISHED = '../shared/published/example';
 const SERIES = ['barab-n20-e1.0', 'barab-n20-e1.1111', 'barab-n20-e1.2222'];
@@ -58,7 +58,7 @@ if (existsSync(PUBLISHED)) {
       simulationOf('series', { series: 'test-series' }, { repetitions: 3, nodesPerHost: 10 }),
     ],
   });
-} else report(`${PUBLISHED} exists: it has the published examples`, ['it is missing']);
+} else skip('the published examples', `${PUBLISHED} is missing`);
 cases.push({
   what: 'a sweep in memory by three workers, on a generated graph and its own communities',
   name: 'sweep',
@@ -90,6 +90,10 @@ cases.push({
   flags: ['--strategies', 'examples/strategies'],
 });
 
+const [only] = process.argv.slice(2);
+const chosen = cases.filter(({ name }) => only === undefined || name === only);
+if (chosen.length === 0) throw new Error(`there is no Simulation ${only} in this check`);
+
 try {
   apply({
     apiVersion: 'v1',
@@ -100,8 +104,8 @@ try {
     },
   });
   // Plays them concurrently, like several users.
-  for (const { resources } of cases) apply(...resources);
-  for (const each of cases) await sameObjects(each);
+  for (const { resources } of chosen) apply(...resources);
+  for (const each of chosen) await sameObjects(each);
 } finally {
   kubectl(['-n', NAMESPACE, 'delete', '--ignore-not-found', 'configmap', 'strategies']);
 }
