@@ -6,7 +6,7 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { globSync, statSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
+import { availableParallelism, homedir } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 
@@ -15,7 +15,7 @@ const SUMMARY = /Total: +(\d+)\s+Passed: +(\d+)\s+Skipped: +(\d+)\s+Duration: +.
 /**
  * The compile cache of Node, as in bin/gossip.js. Without it, short tests would spend most of their time on loading.
  */
-const { HOME, XDG_CACHE_HOME = `${HOME}/.cache` } = process.env;
+const { XDG_CACHE_HOME = `${homedir()}/.cache` } = process.env;
 const compiled = `${XDG_CACHE_HOME}/gossip`;
 /** How long a process may take to exit after its last test, in milliseconds. */
 const PATIENCE = 10_000;
@@ -32,6 +32,8 @@ const begin = performance.now();
 
 // Long files are first, since otherwise one of them could run alone at the end.
 const files = globSync('{src,e2e}/**/*.test.ts')
+  // Windows separates folders by backslashes.
+  .map((file) => file.replaceAll('\\', '/'))
   .filter((file) => texts.some((text) => file.includes(text)))
   .map((file) => ({ file, size: statSync(file).size }))
   .sort((a, b) => b.size - a.size)
