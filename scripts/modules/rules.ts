@@ -42,6 +42,7 @@ export const MODULES: Readonly<Record<string, string>> = {
 
   // The package that other programs import.
   library: 'graph host plan protocols runner storage strategies',
+  deprecated: 'graph strategies',
 
   // Readers of results. `gossip verify` plays runs again.
   results: 'graph plan runner storage strategies',
@@ -146,7 +147,8 @@ export const RULES: readonly IForbiddenRuleType[] = [
   },
   {
     name: 'modules are imported through their entry points',
-    from: { ...production, path: '^src/([^/]+)/' },
+    // Deprecated names come from their files, so that no index has to keep them.
+    from: { path: '^src/([^/]+)/', pathNot: [...production.pathNot, modules('deprecated')] },
     to: {
       path: '^src/',
       pathNot: ['^src/$1/', ...code(ENTRY_POINTS)],

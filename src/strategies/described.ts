@@ -25,7 +25,7 @@ const REMEMBERS: Readonly<Record<MemoryKind, string>> = {
  * @throws GossipError `input` if its file is not a strategy
  */
 export async function describeStrategy(
-  strategies: Strategies,
+  strategies: Pick<Strategies, 'load'>,
   name: string,
 ): Promise<DescribedStrategy> {
   const { strategy, parameters, memory } = await strategies.load(name);
