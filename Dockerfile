@@ -6,6 +6,7 @@ ARG BASE=node:24.21.0-bookworm-slim@sha256:d6aa754f16b3197301076f047b5def2f02ea1
 FROM --platform=$BUILDPLATFORM $BASE AS build
 WORKDIR /build
 COPY package.json package-lock.json ./
+COPY scripts/own-node scripts/own-node
 RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY . .
 RUN node build.ts && mv dist /gossip && install -d -o node -g node /gossip/compiled

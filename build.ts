@@ -6,17 +6,19 @@
 import { globSync } from 'node:fs';
 import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
-import { join, relative, resolve } from 'node:path';
+import { join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Metafile, type Plugin } from 'esbuild';
 import { build as buildPage, type Rolldown } from 'vite';
 import manifest from './package.json' with { type: 'json' };
-import { buildLibrary, exportsOf, OUTPUT } from './scripts/library.ts';
+import { buildLibrary, DEPRECATED, EXPORTS, errorsOfLibrary, OUTPUT } from './scripts/library.ts';
 
 const BUNDLE = 'dist';
-const LIBRARY = 'library';
-/** It is opened from its package, which a packed folder keeps only if its manifest says so. */
-const BUNDLED = '@resvg/resvg-wasm';
+/**
+ * The only entry of `dependencies`, because a file is opened from its package. All that is imported is in the bundle and
+ * in `devDependencies`: whoever installs from git gets the `dependencies` of the checkout, whatever is built here.
+ */
+const [BUNDLED] = manifest.bundleDependencies;
 
 /** What is opened at run time and not imported. */
 const OPENED = [
@@ -77,8 +79,11 @@ const host = await bundle(['src/cli/node-main.ts']);
 if (Object.keys(host.metafile.inputs).some((file) => file.includes('/@kubernetes/'))) {
   throw new Error('gossip node would load the Kubernetes client');
 }
-for (const { inputs } of [all.metafile, host.metafile]) refuseLazyCommonJs(inputs);
-const modules = Object.keys(all.metafile.inputs);
+// By themselves, too: the command is not cut into more files for them.
+const deprecated = await bundle(DEPRECATED, errorsOfLibrary);
+const bundled = [all, host, deprecated].map(({ metafile }) => metafile.inputs);
+for (const inputs of bundled) refuseLazyCommonJs(inputs);
+const modules = bundled.flatMap(Object.keys);
 for (const configFile of PAGES) {
   const built = await buildPage({ configFile, logLevel: 'error' });
   modules.push(...modulesOf(built as Rolldown.RolldownOutput | Rolldown.RolldownOutput[]));
@@ -86,14 +91,17 @@ for (const configFile of PAGES) {
 for (const path of OPENED) await cp(path, `${BUNDLE}/${path}`, { recursive: true });
 await mkdir(`${BUNDLE}/bin`);
 const program = await readFile('bin/gossip.js', 'utf8');
-await writeFile(`${BUNDLE}/bin/gossip.js`, program.replaceAll(".ts')", ".js')"), { mode: 0o755 });
-modules.push(...(await buildLibrary(`${BUNDLE}/${LIBRARY}`)));
+await writeFile(
+  `${BUNDLE}/bin/gossip.js`,
+  program.replaceAll(".ts')", ".js')").replace('isBuilt = false', 'isBuilt = true'),
+  { mode: 0o755 },
+);
+modules.push(...(await buildLibrary(BUNDLE)));
 await cp('docs/library.md', `${BUNDLE}/README.md`);
-const { name, version, description, license, type, engines, bin } = manifest;
+const { name, version, description, license, type, engines, bin, dependencies } = manifest;
 const own = {
-  ...{ name, version, description, license, type, engines, bin },
-  exports: exportsOf(LIBRARY),
-  dependencies: { [BUNDLED]: manifest.dependencies[BUNDLED] },
+  ...{ name, version, description, license, type, engines, bin, dependencies },
+  exports: EXPORTS,
   bundleDependencies: [BUNDLED],
 };
 await writeFile(`${BUNDLE}/package.json`, `${JSON.stringify(own, null, 2)}\n`);
@@ -108,7 +116,7 @@ function modulesOf(built: Rolldown.RolldownOutput | Rolldown.RolldownOutput[]): 
       : // Fonts, which are named relative to the page.
         file.originalFileNames.map((name) => resolve('src/web', name)),
   );
-  return modules.map((module) => relative('.', module));
+  return modules.map((module) => relative('.', module).replaceAll(sep, '/'));
 }
 
 /**
@@ -129,7 +137,7 @@ function refuseLazyCommonJs(inputs: Metafile['inputs']): void {
 }
 
 /** Modules and all they import, in files that they share. */
-function bundle(entryPoints: string[]) {
+function bundle(entryPoints: string[], ...plugins: Plugin[]) {
   return build({
     ...OUTPUT,
     entryPoints,
@@ -143,7 +151,7 @@ function bundle(entryPoints: string[]) {
     banner: {
       js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
     },
-    plugins: [builtinsWithoutGetters, dataInModules],
+    plugins: [builtinsWithoutGetters, dataInModules, ...plugins],
   });
 }
 

@@ -1,10 +1,20 @@
 #!/usr/bin/env node
 // Plain JavaScript, so that an older Node can say what is missing instead of failing to parse TypeScript.
 const [major, minor] = process.versions.node.split('.').map(Number);
-if (major < 22 || (major === 22 && minor < 18)) {
+// build.ts sets this.
+const isBuilt = false;
+if (!isBuilt && import.meta.url.includes('/node_modules/')) {
+  console.error(`gossip was installed without being built, and TypeScript does not run in node_modules.
+Install it from its git URL with npm, and let npm run scripts:
+  npm uninstall gossip && npm install --ignore-scripts=false GIT_URL
+Or install the file that npm run package writes in a checkout, which needs no scripts.`);
+  process.exitCode = 2;
+} else if (major < 22 || (major === 22 && minor < 18)) {
   console.error(`gossip needs Node 22.18 or newer; this is ${process.versions.node}.`);
   console.error(
-    'In a checkout: npm ci, then npx --no gossip, which brings its own Node on Linux x64.',
+    isBuilt
+      ? 'Install a newer one from https://nodejs.org.'
+      : 'In a checkout: npm ci, then npx --no gossip, which brings its own Node on Linux x64.',
   );
   process.exitCode = 2;
 } else {

@@ -2,16 +2,28 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join, posix, resolve } from 'node:path';
 import { type BuildOptions, build, type Plugin } from 'esbuild';
+import manifest from '../package.json' with { type: 'json' };
 
-/** The files that the package exports, and their modules in src/. */
-const ENTRIES = {
-  index: 'library/index',
-  strategies: 'strategies/strategy',
-  protocols: 'protocols/protocol',
-  measures: 'graph/measures/own/own-measure',
-} as const;
+/** The folder of the library in the package. */
+const LIBRARY = 'library';
+/** The module of GossipError. */
+const ERRORS = 'src/errors/errors.ts';
+
+/** The modules that package.json exports, such as ./src/library/index.ts. */
+const ENTRIES = Object.values(manifest.exports).flatMap((target) =>
+  typeof target === 'string' ? target : Object.values(target),
+);
+
+/** The exported modules that need Node. build.ts bundles them to the paths that they have in the checkout. */
+export const DEPRECATED = ENTRIES.filter((module) => module.startsWith('./src/deprecated/'));
+
+/** The exported modules that also run in browsers. */
+const PORTABLE = ENTRIES.filter((module) => !DEPRECATED.includes(module));
+
+/** The `exports` of the package: those of the checkout, with what is built of each module in its place. */
+export const EXPORTS = { ...built(manifest.exports), './package.json': './package.json' };
 
 /** The form of all bundled JavaScript. Names and short lines stay, so stack traces are readable without a source map. */
 export const OUTPUT = {
@@ -30,7 +42,7 @@ export const OUTPUT = {
 const zodInParts: Plugin = {
   name: 'zod-in-parts',
   setup({ onLoad }) {
-    onLoad({ filter: /\/src\/.*\.ts$/ }, async ({ path }) => {
+    onLoad({ filter: /[\\/]src[\\/].*\.ts$/ }, async ({ path }) => {
       const text = await readFile(path, 'utf8');
       return {
         contents: text.replace("import { z } from 'zod'", "import * as z from 'zod'"),
@@ -40,26 +52,29 @@ const zodInParts: Plugin = {
   },
 };
 
-/** Returns the `exports` of the package. `folder` is the path of the library in the package. */
-export function exportsOf(folder: string): Record<string, unknown> {
-  const entries = Object.entries(ENTRIES).map(([name, module]) => [
-    name === 'index' ? '.' : `./${name}`,
-    { types: `./${folder}/types/${module}.d.ts`, default: `./${folder}/${name}.js` },
-  ]);
-  return { ...Object.fromEntries(entries), './package.json': './package.json' };
-}
+/** Gives the deprecated entries the library's GossipError instead of a copy, so that `instanceof` knows their errors. */
+export const errorsOfLibrary: Plugin = {
+  name: 'errors-of-library',
+  setup({ onResolve }) {
+    onResolve({ filter: /\/errors\.ts$/ }, ({ path, resolveDir }) =>
+      resolve(resolveDir, path) === resolve(ERRORS)
+        ? // Entries and chunks both lie two folders deep.
+          { path: `../../${LIBRARY}/errors.js`, external: true }
+        : null,
+    );
+  },
+};
 
 /**
- * Builds the library into a folder: JavaScript for Node, Deno and browsers, and its types. Returns the paths of the modules
- * in it. Throws if one of them imports a Node module.
+ * Builds the library into the folder of the package: JavaScript for Node, Deno and browsers, and the types of all
+ * entries. Returns the paths of the modules in it. Throws if one of them imports a Node module.
  */
 export async function buildLibrary(folder: string): Promise<string[]> {
   const { metafile } = await build({
     ...OUTPUT,
-    entryPoints: Object.fromEntries(
-      Object.entries(ENTRIES).map(([name, module]) => [name, `src/${module}.ts`]),
-    ),
-    outdir: folder,
+    entryPoints: [...PORTABLE, ERRORS],
+    outdir: join(folder, LIBRARY),
+    entryNames: '[name]',
     chunkNames: '[name]-[hash]',
     // esbuild then refuses Node modules.
     platform: 'browser',
@@ -68,27 +83,60 @@ export async function buildLibrary(folder: string): Promise<string[]> {
     alias: { 'csv-parse': 'csv-parse/browser/esm' },
     plugins: [zodInParts],
   });
-  writeTypes(join(folder, 'types'));
+  writeTypes(join(folder, LIBRARY, 'types'));
   return Object.keys(metafile.inputs);
+}
+
+/** Returns a part of `exports` with the types and the JavaScript of each module in place of its source. */
+function built(target: string | object): object {
+  if (typeof target !== 'string') {
+    return Object.fromEntries(Object.entries(target).map(([key, inner]) => [key, built(inner)]));
+  }
+  const file = DEPRECATED.includes(target) ? target : `./${LIBRARY}/${basename(target)}`;
+  return {
+    types: `./${LIBRARY}/types/${declarationOf(target)}`,
+    default: file.replace(/\.ts$/, '.js'),
+  };
+}
+
+/** Returns the path of a module's declarations in the folder of the types. */
+function declarationOf(module: string): string {
+  return posix.relative('src', module).replace(/\.ts$/, '.d.ts');
 }
 
 /** Writes the type declarations of the exported files, and of the files that these import. */
 function writeTypes(folder: string): void {
   const made = mkdtempSync(join(tmpdir(), 'gossip-types-'));
-  const compiler = ['node_modules/typescript/bin/tsc', '-p', 'scripts/library.json'];
-  execFileSync(process.execPath, [...compiler, '--outDir', made], { stdio: 'inherit' });
-  const found = new Set<string>(Object.values(ENTRIES));
-  for (const module of found) {
-    const text = readFileSync(join(made, `${module}.d.ts`), 'utf8').replaceAll(
-      /(from ')(\.[^']+)\.ts'/g,
+  const project = {
+    extends: resolve('tsconfig.json'),
+    compilerOptions: {
+      ...{ noEmit: false, declaration: true, emitDeclarationOnly: true, noCheck: true },
+      ...{ incremental: false, tsBuildInfoFile: null, rootDir: resolve('src'), outDir: made },
+      typeRoots: [resolve('node_modules/@types')],
+    },
+    include: [],
+    files: ENTRIES.map((module) => resolve(module)),
+  };
+  writeFileSync(join(made, 'tsconfig.json'), JSON.stringify(project));
+  const compiler = 'node_modules/typescript/bin/tsc';
+  execFileSync(process.execPath, [compiler, '-p', made], { stdio: 'inherit' });
+  const written = new Set<string>();
+  const write = (module: string, head: string): void => {
+    if (written.has(module)) return;
+    written.add(module);
+    const text = readFileSync(join(made, declarationOf(module)), 'utf8').replaceAll(
+      /((?:from |import\()['"])(\.[^'"]+)\.ts\b/g,
       (_, from, path) => {
-        found.add(join(dirname(module), path));
-        return `${from}${path}.js'`;
+        write(`./${posix.join(posix.dirname(module), path)}.ts`, head);
+        return `${from}${path}.js`;
       },
     );
-    const file = join(folder, `${module}.d.ts`);
+    const file = join(folder, declarationOf(module));
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, text);
-  }
+    writeFileSync(file, head + text);
+  };
+  for (const module of PORTABLE) write(module, '');
+  // These name types of Node, zod and graphology. In a project without them, they become `any` instead of errors.
+  for (const module of DEPRECATED) write(module, '// @ts-nocheck\n');
   rmSync(made, { recursive: true });
 }
