@@ -1,4 +1,6 @@
 import { GossipError, readGraph, simulate } from 'gossip';
+import 'gossip/measures';
+import { MEASURES } from 'gossip/strategies';
 import lowDegree from '../../examples/strategies/low_degree.ts';
 
 /** The algorithms to compare. FLAGS has the same options for `gossip run`. */
@@ -44,5 +46,7 @@ export async function compareRows(yaml: string, csv: string): Promise<string> {
   }
   const refused = await simulate('0 1', { algorithm: 'defualt' }).catch((error) => error);
   if (!(refused instanceof GossipError)) throw new Error(`an unknown algorithm gave ${refused}`);
+  // Browsers get other files than Node for this entry and for gossip/measures.
+  if (!MEASURES.includes('degree')) throw new Error(`the measures are ${MEASURES}`);
   return `${rows.length} rows are equal`;
 }
