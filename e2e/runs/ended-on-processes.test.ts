@@ -26,7 +26,7 @@ async function inMidRun(
     child: ChildProcess;
     ended: ReturnType<typeof startGossip>['ended'];
     hosts: number[];
-    ports: number[];
+    ports: string[];
     results: string;
   }) => Promise<void>,
 ): Promise<void> {

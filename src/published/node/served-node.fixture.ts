@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { connect, createServer } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { createClient } from '@connectrpc/connect';
 import { createGrpcTransport } from '@connectrpc/connect-node';
@@ -8,6 +9,8 @@ import { Gossip } from '../../gen/gossip/gossip_pb.ts';
 import { within } from '../../transport/within.fixture.ts';
 import { readNodeEnvironment } from './environment.ts';
 import { type ServedNode, type ServeOptions, serveNode } from './serve-node.ts';
+
+export { freePort } from '../../../testing/free-port.ts';
 
 /** For tests: environment variables like those of the published operator. */
 export const NODE: Readonly<Record<string, string>> = {
@@ -60,7 +63,8 @@ export function sendRaw(port: number, ...writes: readonly string[]): Promise<str
     const socket = connect({ port, host: '127.0.0.1', noDelay: true }, async () => {
       for (const text of writes) {
         socket.write(text);
-        if (writes.length > 1) await new Promise((done) => setTimeout(done, 30));
+        // A node in this process needs turns of the event loop to accept and to read, however long each takes.
+        for (let turn = 0; writes.length > 1 && turn < 6; turn++) await sleep(5);
       }
     });
     socket.on('data', (bytes) => (answer += bytes.toString('latin1')));
@@ -94,18 +98,6 @@ export async function withPeer(
   } finally {
     server.close();
   }
-}
-
-/** For tests: returns an unused port of 127.0.0.1. */
-export async function freePort(): Promise<number> {
-  let port = 0;
-  await withPeer(
-    () => null,
-    async (address) => {
-      port = address.port;
-    },
-  );
-  return port;
 }
 
 /** For tests: starts `gossip node` in a separate process, on the same runtime as the tests. */

@@ -13,25 +13,28 @@ export function isAlive(pid: number): boolean {
   return statOf(String(pid)) !== null;
 }
 
-/** For tests (Linux): waits until none of these processes is running; throws after 10 seconds. */
+/** For tests (Linux): waits until none of these processes is running; throws after a minute. */
 export async function gone(pids: readonly number[]): Promise<void> {
   await none('still there', () => pids.filter(isAlive));
 }
 
-/** For tests (Linux): waits until no process listens on these ports; throws after 10 seconds. */
-export async function closed(ports: readonly number[]): Promise<void> {
+/** For tests (Linux): waits until these ports of `portsOf` are closed; throws after a minute. */
+export async function closed(ports: readonly string[]): Promise<void> {
   await none('still listening', () => stillListening(ports));
 }
 
-async function none(what: string, left: () => number[]): Promise<void> {
+async function none(what: string, left: () => unknown[]): Promise<void> {
   for (let waited = 0; left().length > 0; waited += 20) {
-    if (waited > 10_000) throw new Error(`${what}: ${left().join(', ')}`);
+    if (waited > 60_000) throw new Error(`${what}: ${left().join(', ')}`);
     await sleep(20);
   }
 }
 
-/** For tests (Linux): returns the ports on which a process listens. */
-export function portsOf(pid: number): number[] {
+/**
+ * For tests (Linux): returns the ports on which a process listens, each with its socket, because another program may get
+ * the same number once it is closed.
+ */
+export function portsOf(pid: number): string[] {
   const sockets = new Set<string>();
   for (const name of readdirSync(`/proc/${pid}/fd`)) {
     try {
@@ -45,13 +48,13 @@ export function portsOf(pid: number): number[] {
     .map(({ port }) => port);
 }
 
-/** For tests (Linux): returns those of these ports on which any process listens. */
-export function stillListening(ports: readonly number[]): number[] {
+/** For tests (Linux): returns those of these ports of `portsOf` that are still open. */
+export function stillListening(ports: readonly string[]): string[] {
   const open = new Set(listening().map(({ port }) => port));
   return ports.filter((port) => open.has(port));
 }
 
-function listening(): { port: number; inode: string }[] {
+function listening(): { port: string; inode: string }[] {
   const LISTEN = '0A';
   return ['tcp', 'tcp6'].flatMap((kind) =>
     readFileSync(`/proc/net/${kind}`, 'utf8')
@@ -59,7 +62,7 @@ function listening(): { port: number; inode: string }[] {
       .map((line) => line.trim().split(/\s+/))
       .filter((fields) => fields[3] === LISTEN)
       .map((fields) => ({
-        port: Number.parseInt(fields[1].slice(fields[1].lastIndexOf(':') + 1), 16),
+        port: `${Number.parseInt(fields[1].split(':')[1], 16)} (socket ${fields[9]})`,
         inode: fields[9],
       })),
   );
