@@ -39,12 +39,10 @@ for (const [signal, code] of [
 
 testInTime(
   'process: StopApplication finishes the current exchange, rejects later ones, and exits with 0',
-  () =>
-    withPeer(
-      async () => {
-        await sleep(400);
-        return '127.0.0.1:3';
-      },
+  () => {
+    const reply = Promise.withResolvers<string>();
+    return withPeer(
+      () => reply.promise,
       async ({ port: peerPort }, received) => {
         // Its only neighbor is our peer. All peers use the same address and port.
         const node = { ...NODE, HOSTNAME: '127.0.0.2', NEIGHBORS: '127.0.0.1' };
@@ -57,9 +55,10 @@ testInTime(
         const queued = runner.gossip({}).catch(ConnectError.from);
         await runner.currentValue({});
         await runner.stopApplication({});
-        const late = runner.gossip({}).catch(ConnectError.from);
+        const late = await runner.gossip({}).catch(ConnectError.from);
+        reply.resolve('127.0.0.1:3');
         await inHand;
-        for (const refused of [await queued, await late]) {
+        for (const refused of [await queued, late]) {
           assert.instance(refused, ConnectError);
           assert.is((refused as ConnectError).code, Code.Unavailable);
         }
@@ -67,7 +66,8 @@ testInTime(
         assert.is(code, 0);
         assert.equal(received.map(String), ['127.0.0.2:50']);
       },
-    ),
+    );
+  },
 );
 
 testInTime('process: bad input ends it with 2 and a sentence', async () => {

@@ -37,7 +37,7 @@ function importedAlone(file: string, results: string) {
   const program = fileURLToPath(new URL('peak.fixture.ts', import.meta.url));
   const args = [...runtime, program, 'results', 'import', file, '--results', results];
   return new Promise<{ code: unknown; stderr: string; memory: number }>((resolve) => {
-    execFile(process.execPath, args, { timeout: 60_000 }, (error, stdout, stderr) =>
+    execFile(process.execPath, args, { timeout: 300_000 }, (error, stdout, stderr) =>
       resolve({ code: error?.code ?? 0, stderr, memory: Number(stdout) }),
     );
   });

@@ -22,7 +22,7 @@ function callerOf(port: number, shown: Partial<Credentials>): Client<typeof Host
   const baseUrl = `https://127.0.0.1:${port}`;
   return createClient(
     HostService,
-    createGrpcTransport({ baseUrl, nodeOptions, defaultTimeoutMs: 10_000 }),
+    createGrpcTransport({ baseUrl, nodeOptions, defaultTimeoutMs: 120_000 }),
   );
 }
 

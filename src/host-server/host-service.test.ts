@@ -400,9 +400,12 @@ timedTest('Stop closes everything before the deadline, even during rounds and wi
     })().catch((error: Error) => error);
     while (!isWatching) await sleep(5);
     // The other host does not play, so the rounds of this one do not finish, and exchanges wait at both.
-    const playing = refusal(
-      driver.clients[0].play({ epoch: 1n, repetition: 1, firstRound: 2, rounds: 3 }),
+    const plays = [0, 1].map(() =>
+      refusal(driver.clients[0].play({ epoch: 1n, repetition: 1, firstRound: 2, rounds: 3 })),
     );
+    // The refusal of one call shows that the rounds of the other are in progress.
+    const refused = await Promise.race(plays.map((play, index) => play.then(() => index)));
+    const playing = plays[1 - refused];
     await sleep(100);
     await driver.clients[0].stop({ deadlineMilliseconds: 10_000 });
     await within('it stops', host.stopped);

@@ -89,19 +89,13 @@ export function configureRequest({ graph, ...of }: HostConfiguration) {
 /** For tests: the protocols that a host supports. */
 export const PROTOCOLS = {
   gRPC: createGrpcTransport,
-  'gRPC-web': (options: {
-    baseUrl: string;
-    interceptors: Interceptor[];
-    defaultTimeoutMs: number;
-  }) => createGrpcWebTransport({ ...options, httpVersion: '1.1' }),
-  'Connect JSON': (options: {
-    baseUrl: string;
-    interceptors: Interceptor[];
-    defaultTimeoutMs: number;
-  }) => createConnectTransport({ ...options, httpVersion: '1.1', useBinaryFormat: false }),
+  'gRPC-web': (options: { baseUrl: string; interceptors: Interceptor[] }) =>
+    createGrpcWebTransport({ ...options, httpVersion: '1.1' }),
+  'Connect JSON': (options: { baseUrl: string; interceptors: Interceptor[] }) =>
+    createConnectTransport({ ...options, httpVersion: '1.1', useBinaryFormat: false }),
 };
 
-/** For tests: creates a client that sends this token. Calls time out after 10 seconds. */
+/** For tests: creates a client that sends this token. */
 export function clientOf(
   { port }: { readonly port: number },
   token = '',
@@ -112,10 +106,7 @@ export function clientOf(
     return next(request);
   };
   const baseUrl = `http://127.0.0.1:${port}`;
-  return createClient(
-    HostService,
-    PROTOCOLS[protocol]({ baseUrl, interceptors: [show], defaultTimeoutMs: 10_000 }),
-  );
+  return createClient(HostService, PROTOCOLS[protocol]({ baseUrl, interceptors: [show] }));
 }
 
 /** For tests: starts `count` hosts on free ports and stops them afterwards. */

@@ -9,7 +9,12 @@ import type { Cluster } from './cluster.ts';
 import { CONFIG_MAP, type ConfigMap } from './kinds.ts';
 import { type WatchAllOptions, type WatchTiming, watchAll } from './watch.ts';
 
-const QUICK: WatchTiming = { stream: 800, resync: 3_600_000, firstPause: 2, longestPause: 20 };
+const QUICK: WatchTiming = {
+  stream: 3_600_000,
+  resync: 3_600_000,
+  firstPause: 2,
+  longestPause: 20,
+};
 
 /** Returns an object in the namespace ns with this uid and version. */
 const object = (name: string, version: number, uid = name): ConfigMap => ({
@@ -124,12 +129,16 @@ timedTest('continues from the last version or bookmark when a stream ends on tim
   };
   const next = stream([line('ADDED', object('b', 51))], 'hold');
   const script = { lists: [list(10, object('a', 5))], watches: [inTime, next] };
-  await watching(script, async ({ changes, change }, asked) => {
-    await change('b 51 b');
-    assert.equal(changes, ['a 5 a', 'b 51 b']);
-    assert.equal(watchesIn(asked), ['10', '50']);
-    assert.is(asked.length, 3, 'one list');
-  });
+  await watching(
+    script,
+    async ({ changes, change }, asked) => {
+      await change('b 51 b');
+      assert.equal(changes, ['a 5 a', 'b 51 b']);
+      assert.equal(watchesIn(asked), ['10', '50']);
+      assert.is(asked.length, 3, 'one list');
+    },
+    { stream: 800 },
+  );
 });
 
 timedTest('after a broken stream, a new list reports exactly the missed changes', async () => {
@@ -198,7 +207,7 @@ timedTest('a resync reports all objects, changed or not', async () => {
       await change('c 17 c');
       assert.equal(changes, ['a 5 a', 'b 6 b', 'b gone', 'a 5 a', 'c 17 c']);
     },
-    { resync: 1 },
+    { stream: 800, resync: 1 },
   );
 });
 
@@ -259,7 +268,7 @@ timedTest('cache and reported changes match the server, however streams end', as
       };
       const timing = { ...QUICK, firstPause: 1, longestPause: 2 };
       await whileWatching(cluster, { onChange, timing }, async (objects) => {
-        for (let change = 0; change < 400; change++) {
+        for (let change = 0; change < 400 || server.ends() <= 10; change++) {
           server.change();
           if (change % 2 === 0) await sleep(1);
         }

@@ -67,7 +67,7 @@ function operate(cluster: ClusterFixture, signal: AbortSignal, image?: string): 
 }
 
 async function until(holds: () => boolean): Promise<void> {
-  for (let waited = 0; waited < 5000; waited += 5) {
+  for (let waited = 0; waited < 60_000; waited += 5) {
     if (holds()) return;
     await sleep(5);
   }

@@ -6,7 +6,7 @@ import { type RetryOptions, retry } from './retry.ts';
 const HOUR = 3_600_000;
 const OPTIONS: RetryOptions = {
   delayOf: () => 0,
-  patience: 10_000,
+  patience: HOUR / 2,
   firstPause: 1,
   longestPause: 2,
   onRetry() {},
@@ -50,7 +50,7 @@ test('throws the last error when the time limit is reached', async () => {
 test('waits for the requested delay, but not longer than the longest pause', async () => {
   // A longer wait would exceed the time limit of the test.
   assert.is(await retry(failing(2), { ...OPTIONS, delayOf: () => HOUR }), 3);
-  const asked = { ...OPTIONS, delayOf: () => 50_000, longestPause: 50_000 };
+  const asked = { ...OPTIONS, delayOf: () => HOUR, longestPause: HOUR };
   assert.is(await messageOf(retry(failing(1), asked)), 'failure 1');
 });
 

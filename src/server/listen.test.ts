@@ -1,6 +1,8 @@
+import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { HELD, withHeldTimers } from '../../testing/clocks.ts';
 import { testInTime } from '../published/node/served-node.fixture.ts';
 import { listenOn, resolveHost } from './listen.ts';
 import { atMostOneASecond } from './log.ts';
@@ -65,32 +67,33 @@ async function connections(port: number, texts: readonly string[]) {
 
 testInTime(
   'silent connections: passes on those that send, and closes late ones and the oldest of too many',
-  async () => {
-    const heard: string[] = [];
-    const spoken: Socket[] = [];
-    const silent = silentConnections(
-      200,
-      (socket, head) => {
-        heard.push(head.toString());
-        spoken.push(socket);
-      },
-      3,
-    );
-    const server = createServer((socket) => silent.add(socket));
-    const port = await listenOn(server, { host: '127.0.0.1', port: 0 }, '');
-    const all = await connections(port, ['hello', '', '', '', '']);
-    await all[1].closed;
-    assert.is(all[4].socket.closed, false, 'the newest stays');
-    await Promise.all(all.slice(2).map(({ closed }) => closed));
-    assert.equal(heard, ['hello']);
-    assert.is(all[0].socket.closed, false, 'a deadline for silence alone');
-    const [last] = await connections(port, ['']);
-    await new Promise((resolve) => setTimeout(resolve, 20));
-    silent.close();
-    await last.closed;
-    for (const socket of spoken) socket.destroy();
-    server.close();
-  },
+  () =>
+    withHeldTimers(async (expire) => {
+      const heard: string[] = [];
+      const spoken: Socket[] = [];
+      const silent = silentConnections(
+        HELD,
+        (socket, head) => {
+          heard.push(head.toString());
+          spoken.push(socket);
+        },
+        3,
+      );
+      const server = createServer((socket) => silent.add(socket));
+      const port = await listenOn(server, { host: '127.0.0.1', port: 0 }, '');
+      const all = await connections(port, ['hello', '', '', '', '']);
+      await all[1].closed;
+      assert.is(all[4].socket.closed, false, 'the newest stays');
+      expire();
+      await Promise.all(all.slice(2).map(({ closed }) => closed));
+      assert.equal(heard, ['hello']);
+      assert.is(all[0].socket.closed, false, 'a deadline for silence alone');
+      const [[last]] = await Promise.all([connections(port, ['']), once(server, 'connection')]);
+      silent.close();
+      await last.closed;
+      for (const socket of spoken) socket.destroy();
+      server.close();
+    }),
 );
 
 test('limits a log to one line per second', () => {

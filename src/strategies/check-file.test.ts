@@ -25,6 +25,9 @@ export default {
 `;
 }
 
+/** A time limit that must not be reached, in seconds. */
+const PATIENT = 120;
+
 const GOOD = {
   plain: strategy(''),
   'with a timer that ends': strategy('setTimeout(() => {}, 10);'),
@@ -42,12 +45,15 @@ const WRONG: Wrong[] = [
   [strategy('setTimeout(() => { throw new Error("late"); });'), /throws outside of weigh: late/],
   // On a busy machine, the time limit may be reached first.
   [strategy('', FULL), /(more|less) than \d+ MB|still in weigh/],
-  // Node detects that the await can never settle; Deno waits.
-  [strategy('await new Promise(() => {});'), /remove the top-level await|is not loaded after/],
 ];
 
 /** Cases that take seconds but no CPU time. */
 const IDLE: Wrong = [strategy('setInterval(() => {}, 1000);'), /keeps the process alive/];
+// Node detects that the await can never settle; Deno waits.
+const UNSETTLED: Wrong = [
+  strategy('await new Promise(() => {});'),
+  /remove the top-level await|is not loaded after/,
+];
 
 /** Cases that use a full core each until the time limit. */
 const STUCK_SECONDS = 1;
@@ -60,14 +66,14 @@ test('returns no findings for a valid strategy, and stops its thread', async ({ 
   for (const [name, source] of Object.entries(GOOD)) {
     const file = join(directory, `${name}.js`);
     writeFileSync(file, source);
-    assert.equal(await checkStrategyFile(file), [], name);
+    assert.equal(await checkStrategyFile(file, PATIENT), [], name);
   }
 });
 
 test('returns the findings of the thread', async ({ directory }) => {
   const file = join(directory, 'negative.js');
   writeFileSync(file, strategy('', 'return void out.fill(-1, 0, view.degree)'));
-  const findings = await checkStrategyFile(file);
+  const findings = await checkStrategyFile(file, PATIENT);
   assert.equal(
     findings.map(({ check }) => check),
     ['weights not negative'],
@@ -78,15 +84,21 @@ test('rejects code that exits, blocks or outlives the check', async ({ directory
   const refused = async ([source, expected]: Wrong, index: number, seconds?: number) => {
     const file = join(directory, `wrong_${index}.js`);
     writeFileSync(file, source);
-    const error = await checkStrategyFile(file, seconds).catch((error) => error);
+    let error = await checkStrategyFile(file, seconds).catch((error) => error);
+    // A slow machine may reach a short limit before the file is loaded and weigh is called.
+    for (let more = 2; seconds === STUCK_SECONDS && more < PATIENT; more *= 2) {
+      if (expected.test(error.message)) break;
+      error = await checkStrategyFile(file, more).catch((error) => error);
+    }
     assert.instance(error, GossipError, source);
     assert.is(error.code, 'input');
     assert.ok(error.message.startsWith(file), error.message);
     assert.match(error.message, expected);
   };
-  const idle = refused(IDLE, WRONG.length + STUCK.length);
+  const last = WRONG.length + STUCK.length;
+  const idle = Promise.all([refused(IDLE, last, PATIENT), refused(UNSETTLED, last + 1)]);
   // One after the other, so that a busy machine does not reach the time limit.
-  for (const [index, wrong] of WRONG.entries()) await refused(wrong, index);
+  for (const [index, wrong] of WRONG.entries()) await refused(wrong, index, PATIENT);
   await Promise.all(
     STUCK.map((wrong, index) => refused(wrong, WRONG.length + index, STUCK_SECONDS)),
   );

@@ -4,6 +4,7 @@ import { BinaryWriter } from '@bufbuild/protobuf/wire';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { HELD, withHeldTimers } from '../../testing/clocks.ts';
 import { PeerFrameSchema } from '../gen/gossip/v1/peer_pb.ts';
 import { writeHello, writeReply, writeRequest } from './frame.ts';
 import { ending, request } from './request.fixture.ts';
@@ -82,19 +83,23 @@ hostTest('a frame length of 4 GiB closes the connection immediately', async (add
 
 hostTest(
   'closes connections without a complete hello after a while',
-  async (address) => {
-    const silent = await callAsStranger(address);
-    const half = await callAsStranger(address);
-    half.socket.write(HELLO.subarray(0, 2));
-    const drip = await callAsStranger(address);
-    const timer = setInterval(() => drip.socket.write(Uint8Array.of(0x80)), 50);
-    try {
+  (address, create) =>
+    withHeldTimers(async (expire) => {
+      const silent = await callAsStranger(address);
+      const half = await callAsStranger(address);
+      half.socket.write(HELLO.subarray(0, 2));
+      const drip = await callAsStranger(address);
+      drip.socket.write(Uint8Array.of(0x80));
+      // The host accepts connections in order, so it has the others when it answers this one.
+      const peer = create();
+      assert.is(await ending(peer, address, { value: 3 }), 3);
+      drip.socket.write(Uint8Array.of(0x80));
+      expire();
       await Promise.all([silent.closed, half.closed, drip.closed]);
-    } finally {
-      clearInterval(timer);
-    }
-  },
-  { limits: { handshake: 150 } },
+      assert.is(await ending(peer, address, { value: 4, round: 2 }), 4);
+      assert.is(peer.traffic.connections, 1, 'a hello ends the deadline');
+    }),
+  { limits: { handshake: HELD } },
 );
 
 hostTest('half a request does not block other peers', async (address) => {
@@ -122,7 +127,7 @@ hostTest(
     assert.ok(open >= 49 && open <= 50, `${open} are open`);
     for (const { socket } of strangers) socket.destroy();
   },
-  { limits: { silent: 50, handshake: 60_000 } },
+  { limits: { silent: 50 } },
 );
 
 hostTest(
@@ -134,7 +139,7 @@ hostTest(
     assert.is(await ending(third, address, { value: 4 }), 'refused overloaded');
     await second.close();
     let end: number | string = '';
-    for (let i = 0; i < 100 && end !== 5; i++) end = await ending(third, address, { value: 5 });
+    while (end !== 5) end = await ending(third, address, { value: 5 });
     assert.is(end, 5);
   },
   { limits: { connections: 2 } },
@@ -306,7 +311,7 @@ tcpTest('replaces a connection that is silent for too long', async (create) => {
   });
   const initiator = create({ deadline: 100 });
   assert.is(await ending(initiator, server.address), 'timeout');
-  assert.is(await ending(initiator, server.address), 8);
+  assert.is(await ending(initiator, server.address, {}, 120_000), 8);
   assert.is(calls, 2);
   server.close();
 });

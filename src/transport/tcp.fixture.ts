@@ -2,7 +2,9 @@ import { test } from 'uvu';
 import { createTcp, type TcpSettings, type TcpTransport } from './tcp.ts';
 import { within } from './within.fixture.ts';
 
-/** For tests: creates a transport that is closed when the test ends. */
+const HOUR = 3_600_000;
+
+/** For tests: creates a transport that is closed when the test ends. Its deadlines only pass if the test sets them. */
 export type CreateTcp = (settings?: TcpSettings) => TcpTransport;
 
 /** Defines a test of TCP transports with a time limit. */
@@ -10,7 +12,8 @@ export function tcpTest(title: string, body: (create: CreateTcp) => Promise<void
   test(title, async () => {
     const made: TcpTransport[] = [];
     const create: CreateTcp = (settings) => {
-      const transport = createTcp(settings);
+      const limits = { handshake: HOUR, ...settings?.limits };
+      const transport = createTcp({ deadline: HOUR, ...settings, limits });
       made.push(transport);
       return transport;
     };

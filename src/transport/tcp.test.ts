@@ -13,20 +13,17 @@ import { within } from './within.fixture.ts';
 /** Over a socket, no answer can arrive before `send` has returned. */
 const CHAINED = 1000;
 
-transportConformance(
-  'tcp',
-  () => (address) =>
-    createTcp({ listen: address === undefined ? undefined : parseAddress(address) }),
-  CHAINED,
-);
+/** Returns the settings of a transport at an address, whose deadlines a slow machine does not reach. */
+const at = (address?: string) => ({
+  listen: address === undefined ? undefined : parseAddress(address),
+  deadline: 120_000,
+  limits: { handshake: 120_000 },
+});
+
+transportConformance('tcp', () => (address) => createTcp(at(address)), CHAINED);
 
 const { host: credentials } = await makeCertificates(new Date(Date.now() + 3_600_000));
-transportConformance(
-  'tls',
-  () => (address) =>
-    createTcp({ listen: address === undefined ? undefined : parseAddress(address), credentials }),
-  CHAINED,
-);
+transportConformance('tls', () => (address) => createTcp({ ...at(address), credentials }), CHAINED);
 
 /** Returns the error of a host that listens on an address. */
 async function listenError(create: CreateTcp, host: string, port: number): Promise<GossipError> {

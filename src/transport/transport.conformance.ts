@@ -6,6 +6,9 @@ import type { ExchangeRequest, Outcome, Transport } from './transport.ts';
 import { type RefusalReason, refused } from './transport-error.ts';
 import { within } from './within.fixture.ts';
 
+/** A deadline that must not pass, in milliseconds. */
+const LONG = 120_000;
+
 /**
  * Creates transports that can reach each other. One that is created with the address of a closed transport replaces it.
  */
@@ -147,7 +150,8 @@ export function transportConformance(
         }),
     );
     const initiator = create();
-    const long = outcome(initiator, peer, { value: 1 }, 5000);
+    const long = outcome(initiator, peer, { value: 1 }, LONG);
+    await until(() => answers.length === 1);
     assert.is(await ending(initiator, peer, { value: -1, initiator: 1 }, 50), 'timeout');
     answers[0]({ value: 7 });
     assert.equal(await long, { value: 7 });
@@ -160,7 +164,7 @@ export function transportConformance(
     );
     const initiator = create();
     assert.is(await ending(initiator, peer, {}, 50), 'timeout');
-    const second = ending(initiator, peer, { round: 2 }, 5000);
+    const second = ending(initiator, peer, { round: 2 }, LONG);
     await until(() => answers.length === 2);
     answers[0]({ value: 1 });
     answers[1]({ value: 2 });
@@ -172,7 +176,7 @@ export function transportConformance(
     const initiator = create();
     const controller = new AbortController();
     const { signal } = controller;
-    const options = { signal, deadline: 200 };
+    const options = { signal, deadline: LONG };
     const waiting = exchange(initiator, peer, request(), options).catch((error) => error);
     setTimeout(() => controller.abort(), 10);
     assert.is((await waiting).reason, 'canceled');

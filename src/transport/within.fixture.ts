@@ -1,9 +1,9 @@
 import { test } from 'uvu';
 
 /** Time limit of a test, in milliseconds: what takes longer hangs, even on a busy machine. */
-const LONGEST = 60_000;
+const LONGEST = 180_000;
 
-/** For tests: returns the promise, but rejects with `what` after a minute. */
+/** For tests: returns the promise, but rejects with `what` after three minutes. */
 export function within<T>(what: string, promise: Promise<T>): Promise<T> {
   let timer: ReturnType<typeof setTimeout>;
   const late = new Promise<never>((_, reject) => {

@@ -1,7 +1,9 @@
+import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../errors/errors.ts';
+import { alikeWarning } from './alike-labels.ts';
 import { readGraphFile } from './graph-file.ts';
 import { hostileFile } from './hostile-files.fixture.ts';
 import { chunksOf } from './read-chunks.ts';
@@ -42,11 +44,11 @@ test('rejects a table with hardly any edges', async () => {
 });
 
 test('compares long labels that look like numbers in linear time', async () => {
-  const before = process.cpuUsage().user;
   const lines = Array.from({ length: 20_000 }, (_, i) => `a${i} ${'0'.repeat(990)}x${i}\n`);
   assert.is(await refusal('.txt', lines.join('')), '');
-  // This once took a minute.
-  assert.ok(process.cpuUsage().user - before < 20e6);
+  // With a label of this length, quadratic work takes hours. Only `vm` can end code that never yields.
+  const compare = () => alikeWarning('a.txt', [`${'0'.repeat(4_000_000)}x`]);
+  assert.equal(runInNewContext('compare()', { compare }, { timeout: 120_000 }), []);
 });
 
 test.run();

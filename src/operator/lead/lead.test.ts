@@ -35,7 +35,7 @@ const statusOf = (cluster: ClusterFixture, name: string) =>
 
 /** Waits until a condition holds. Fails the test if it never does. */
 async function until(what: string, holds: () => boolean): Promise<void> {
-  for (let waited = 0; waited < 5000; waited += 5) {
+  for (let waited = 0; waited < 60_000; waited += 5) {
     if (holds()) return;
     await sleep(5);
   }

@@ -1,9 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { withClock } from '../../../testing/clocks.ts';
 import type { Cluster, Lease } from '../../kubernetes/index.ts';
 import { seededDraw } from '../../statistics/seeded-draw.fixture.ts';
-import { timedTest } from '../../transport/within.fixture.ts';
+import { timedTest, within } from '../../transport/within.fixture.ts';
 import { type CampaignTiming, campaign } from './leader.ts';
 import { heldLease, nextStep, releasedLease } from './lease.ts';
 
@@ -125,26 +126,42 @@ timedTest(
   },
 );
 
-timedTest('a killed leader is replaced when its Lease has expired, and not before', async () => {
-  const server = leaseServer();
-  const before = heldLease({ metadata: KEY }, 'killed', 1, DATE);
-  await server.cluster.create({} as never, before);
-  const { candidate, leads } = election(server);
-  const begin = performance.now();
-  const b = candidate('b');
-  await leads('b');
-  assert.ok(performance.now() - begin >= 1000, 'the time is over');
-  assert.is(server.lease()?.spec?.leaseTransitions, 1);
-  await b.leave();
-});
+/** Defines a test in which Leases only expire when it moves the clock. */
+const clockTest = (title: string, body: (clock: { now: number }) => Promise<void>) =>
+  test(title, () => withClock((clock) => within(title, body(clock))));
 
-timedTest('a leader that cannot renew stops, and leads again when it can renew', async () => {
+clockTest(
+  'a killed leader is replaced when its Lease has expired, and not before',
+  async (clock) => {
+    let requests = 0;
+    const server = leaseServer(() => {
+      requests++;
+      return null;
+    });
+    const before = heldLease({ metadata: KEY }, 'killed', 1, DATE);
+    await server.cluster.create({} as never, before);
+    const { candidate, leads, terms } = election(server);
+    const b = candidate('b');
+    for (const now of [0, 999]) {
+      clock.now = now;
+      for (const enough = requests + 3; requests < enough; ) await sleep(2);
+      assert.equal(terms, [], `after ${now} ms`);
+    }
+    clock.now = 1000;
+    await leads('b');
+    assert.is(server.lease()?.spec?.leaseTransitions, 1);
+    await b.leave();
+  },
+);
+
+clockTest('a leader that cannot renew stops, and leads again when it can renew', async (clock) => {
   let cutOff = false;
   const server = leaseServer(() => (cutOff ? 'before' : null));
   const { candidate, leads, leaders, terms } = election(server);
   const a = candidate('a');
   await leads('a');
   cutOff = true;
+  clock.now += QUICK.giveUp;
   while (leaders.length > 0) await sleep(2);
   cutOff = false;
   await leads('a');
@@ -152,7 +169,7 @@ timedTest('a leader that cannot renew stops, and leads again when it can renew',
   await a.leave();
 });
 
-timedTest('a leader stops if another process took its Lease', async () => {
+clockTest('a leader stops if another process took its Lease', async () => {
   const server = leaseServer();
   const { candidate, leads, leaders } = election(server);
   const a = candidate('a');
@@ -167,7 +184,7 @@ timedTest('a leader stops if another process took its Lease', async () => {
   assert.is(server.lease()?.spec?.holderIdentity, 'thief', 'it is not released by another');
 });
 
-timedTest('rejects with the error of the leader, and releases the Lease', async () => {
+clockTest('rejects with the error of the leader, and releases the Lease', async () => {
   const server = leaseServer();
   const { signal } = new AbortController();
   const options = { ...server, ...KEY, identity: 'a', signal, timing: QUICK };
@@ -178,10 +195,12 @@ timedTest('rejects with the error of the leader, and releases the Lease', async 
   assert.is(server.lease()?.spec?.leaseTransitions, 1, 'what ends of its own ends the campaign');
 });
 
-timedTest('there are never two leaders, however requests fail', async () => {
+clockTest('there are never two leaders, however requests fail', async (clock) => {
   const draw = seededDraw(11);
   let failures = 0;
   const fails = () => {
+    // Each request takes a millisecond.
+    clock.now++;
     const number = draw();
     if (number >= failures) return null;
     return number < failures / 2 ? 'before' : 'after';
@@ -192,7 +211,7 @@ timedTest('there are never two leaders, however requests fail', async () => {
   const candidates = ['a', 'b', 'c'].map((identity) => candidate(identity));
   for (const some of [0.3, 0.6, 0.9, 0.3]) {
     failures = some;
-    await sleep(300);
+    for (const end = clock.now + 300; clock.now < end; ) await sleep(2);
   }
   failures = 0;
   while (leaders.length === 0) await sleep(2);

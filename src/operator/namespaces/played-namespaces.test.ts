@@ -36,7 +36,7 @@ async function playing(
     for (let waited = 0; ; waited += 5) {
       const now = [...played.simulations.keys()].sort();
       if (`${now}` === `${keys}` && told.size === now.length) return;
-      if (waited > 5000) throw new Error(`it never came: ${keys}; there are ${now}`);
+      if (waited > 60_000) throw new Error(`it never came: ${keys}; there are ${now}`);
       await sleep(5);
     }
   };

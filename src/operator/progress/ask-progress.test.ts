@@ -11,7 +11,7 @@ async function answered(listener: RequestListener) {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
   try {
-    return await askProgress('127.0.0.1', port);
+    return await askProgress('127.0.0.1', port, 120_000);
   } finally {
     server.closeAllConnections();
     server.close();

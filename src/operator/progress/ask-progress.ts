@@ -5,11 +5,15 @@ import { type PlayProgress, parseProgress } from '../runner-messages.ts';
 const DEADLINE = 2000;
 const LONGEST = 16 * 1024;
 
-/** Asks a pod for its progress. Returns null if it does not answer, or the response is invalid. */
-export function askProgress(address: string, port = PROGRESS_PORT): Promise<PlayProgress | null> {
+/** Asks a pod for its progress. Returns null if it does not answer within the deadline, in milliseconds, or the response is invalid. */
+export function askProgress(
+  address: string,
+  port = PROGRESS_PORT,
+  deadline = DEADLINE,
+): Promise<PlayProgress | null> {
   return new Promise((resolve) => {
     const request = get(
-      { host: address, port, path: '/progress', signal: AbortSignal.timeout(DEADLINE) },
+      { host: address, port, path: '/progress', signal: AbortSignal.timeout(deadline) },
       (response) => {
         let text = '';
         response.setEncoding('utf8');

@@ -1,8 +1,10 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { LineCounter } from 'yaml';
 import { GossipError } from '../../errors/errors.ts';
 import { parseResources } from '../resources.ts';
+import { parseDocuments } from './documents.ts';
 import { hostileYaml, LONG_YAML } from './hostile-yaml.fixture.ts';
 
 const parse = (text: string) =>
@@ -128,13 +130,13 @@ test('refuses directives other than YAML 1.2', async () => {
 });
 
 test('reads long files of any kind in linear time', async () => {
-  const before = process.cpuUsage().user;
   for (const [kind, textOf] of Object.entries(LONG_YAML)) {
     const count = kind === 'ordered keys' ? 50_000 : 5000;
     assert.ok((await refusal(textOf(count))).length < 400, kind);
   }
-  // If each ordered key were compared with all earlier ones, this alone would take longer.
-  assert.ok(process.cpuUsage().user - before < 20e6);
+  // The library finds a repeated key by comparing each key with all earlier ones, so it must not look for any.
+  for (const text of ['!!omap [k: 1, k: 2]', '{k: 1, k: 2}'])
+    assert.is([...parseDocuments('a.yaml', text, new LineCounter())].length, 1, text);
 });
 
 test('whatever is read is taken or refused with a GossipError', () =>

@@ -158,21 +158,22 @@ testInTime('initiator: counts a reply with a larger value, or with blanks, as an
   ),
 );
 
-testInTime('initiator: answers the call only after the exchange', () =>
-  withPeer(
-    async () => {
-      await sleep(150);
-      return 'sim-g0-n2:20';
-    },
-    (address) =>
+testInTime('initiator: answers the call only after the exchange', () => {
+  const reply = Promise.withResolvers<string>();
+  return withPeer(
+    () => reply.promise,
+    (address, received) =>
       withNode({}, { addressOf: () => address }, async ({ host }, url) => {
-        const call = runnerOf(url).gossip({});
+        const call = runnerOf(url)
+          .gossip({})
+          .then(() => host.node.value());
+        while (received.length === 0) await sleep(5);
         assert.is((await runnerOf(url).currentValue({})).value, 50);
-        await call;
-        assert.is(host.node.value(), 20);
+        reply.resolve('sim-g0-n2:20');
+        assert.is(await call, 20);
       }),
-  ),
-);
+  );
+});
 
 testInTime(
   'initiator: a neighbor that is unreachable is logged, answered OK, and changes nothing',

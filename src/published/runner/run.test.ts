@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Code, ConnectError } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { HELD, withHeldTimers } from '../../../testing/clocks.ts';
 import { GossipError } from '../../errors/errors.ts';
 import { createDirectoryStorage, type RunRow } from '../../storage/index.ts';
 import { timedTest } from '../../transport/within.fixture.ts';
@@ -197,8 +198,14 @@ onRing('VISUALIZE: each round as GEXF, whatever the order of play', [5, 1, 7, 3]
 });
 
 onRing('a node that hangs ends the run at the deadline', [4, 5, 6, 7], async (ring) => {
-  ring.before = (call) => (call === 'gossip 1' ? forever : undefined);
-  const { error } = await played({ NODES: ring.names.join(',') }, { callDeadline: 300 });
+  const { error } = await withHeldTimers((expire) => {
+    ring.before = async (call) => {
+      if (call !== 'gossip 1') return;
+      expire();
+      await forever;
+    };
+    return played({ NODES: ring.names.join(',') }, { callDeadline: HELD });
+  });
   assert.match(String(error), /round 1: node 1 .* did not answer Gossip: .*deadline/i);
 });
 

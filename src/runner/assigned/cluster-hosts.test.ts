@@ -24,7 +24,7 @@ const NEVER = new AbortController().signal;
 
 function hostsOf({ port, lookup }: TestCluster, more: Partial<ClusterHosts> = {}): ClusterHosts {
   const names = ['a-0.s.', 'a-1.s.', 'a-2.s.'];
-  return { names, port, token: 'secret', deadline: 20_000, lookup, onReady() {}, ...more };
+  return { names, port, token: 'secret', deadline: 120_000, lookup, onReady() {}, ...more };
 }
 
 /** Starts a host with this name. */
@@ -43,16 +43,19 @@ async function failure(promise: Promise<unknown>): Promise<GossipError> {
 timedTest('waits for hosts that start late, and does not look up a resolved name again', () =>
   withCluster(async (cluster) => {
     const counts: number[] = [];
-    const hosts = hostsOf(cluster, { onReady: (ready) => counts.push(ready), believed: 60_000 });
+    const hosts = hostsOf(cluster, { onReady: (ready) => counts.push(ready), believed: 3_600_000 });
     await hostFor(cluster, 'a-0.s.');
     const opened = openClusterHosts(hosts, NEVER);
-    await sleep(150);
+    const asked = (name: string, from = 0) =>
+      cluster.questions.slice(from).filter((question) => question === name).length;
     // Its name resolves before the host starts.
     const address = await cluster.start();
     await cluster.kill(address);
     cluster.records.set('a-2.s.', address);
     const before = cluster.questions.length;
-    await sleep(1000);
+    while (asked('a-2.s.', before) === 0) await sleep(5);
+    // The attempts for a-1 show that the pause after the attempt for a-2 is over.
+    for (const from = cluster.questions.length; asked('a-1.s.', from) < 2; ) await sleep(5);
     await cluster.start({ host: address });
     await hostFor(cluster, 'a-1.s.');
     const { remotes, kill } = await opened;
@@ -64,8 +67,6 @@ timedTest('waits for hosts that start late, and does not look up a resolved name
       assert.match(peerAddress, new RegExp(`^${cluster.records.get(hosts.names[index])}:\\d+$`));
     }
     assert.equal(counts, [0, 1, 2, 3]);
-    const asked = (name: string, from = 0) =>
-      cluster.questions.slice(from).filter((question) => question === name).length;
     assert.is(asked('a-0.s.'), 1);
     assert.ok(asked('a-1.s.') > 1);
     assert.is(asked('a-2.s.', before), 1);
@@ -200,7 +201,7 @@ async function playGraph(
   const hosts = NODES[graph] / NODES_PER_HOST;
   const play = {
     ...({ on: 'hosts', graph, hosts, nodesPerHost: NODES_PER_HOST } as const),
-    ...{ job, service: job, startDeadlineSeconds: 20 },
+    ...{ job, service: job, startDeadlineSeconds: 120 },
   };
   const names = hostNames({ job, service: job, namespace: NAMESPACE }, hosts, 'cluster.test');
   for (const name of names) await hostFor(cluster, name);

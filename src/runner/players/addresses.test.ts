@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { hostConformance } from '../../host/host.conformance.ts';
@@ -9,14 +8,14 @@ import { openHosts } from './addresses.ts';
 import { openHostOn } from './remote-host.fixture.ts';
 
 test('aborting during the lookup of addresses does not wait for the hosts', async () => {
-  const silent = await listenAsStranger(() => {});
+  let calls = 0;
+  const silent = await listenAsStranger(() => void calls++);
   try {
     const abort = new AbortController();
     const opened = openHosts([silent.address], { token: '' }, abort.signal);
     abort.abort('not wanted');
-    // A host that does not answer has 10 s.
-    const late = sleep(5000, 'late', { ref: false });
-    assert.is(await Promise.race([opened.catch((reason) => reason), late]), 'not wanted');
+    assert.is(await opened.catch((reason) => reason), 'not wanted');
+    assert.is(calls, 0);
   } finally {
     silent.close();
   }

@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ring } from '../../graph/generators/index.ts';
@@ -25,7 +25,7 @@ test('closing a player during the start of its processes leaves none', async () 
     run: { maxRounds: 10, aggregate: BASE.aggregate },
   };
   const outcome = player.play(setup, 1).catch((error: Error) => error.message);
-  await sleep(20);
+  while (begun === null) await nextTurn();
   await player.close();
   assert.is(await outcome, 'the player is closed');
   assert.is(

@@ -1,5 +1,4 @@
 import { execFile } from 'node:child_process';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
@@ -40,10 +39,12 @@ test('a failed start explains the cause and leaves no process', async () => {
     ],
     ['it is silent', shell('exec sleep 60'), /^a host process did not start within 500 ms$/],
   ];
+  const fine = shell(`echo '{ "port": 1 }'; exec sleep 600`);
   for (const [name, command, said] of cases) {
     // The first process is fine, and must not outlive the others.
-    const commandOf = (index: number) => (index === 0 ? ['sh', '-c', 'exec sleep 60'] : command());
-    const error = await startProcesses(2, { commandOf, startDeadline: 500 }).catch((e) => e);
+    const commandOf = (index: number) => (index === 0 ? fine() : command());
+    const startDeadline = name === 'it is silent' ? 500 : undefined;
+    const error = await startProcesses(2, { commandOf, startDeadline }).catch((e) => e);
     assert.instance(error, GossipError, name);
     assert.is(error.code, 'failed', name);
     assert.match(error.message, said, name);
@@ -81,7 +82,6 @@ test('aborting a start ends it immediately', async () => {
   const before = childrenOf(process.pid);
   const abort = new AbortController();
   const started = startProcesses(20, { signal: abort.signal }).catch((error) => error);
-  await sleep(50);
   const begun = childrenOf(process.pid).filter((pid) => !before.includes(pid));
   assert.ok(begun.length > 0 && begun.length < 20, String(begun.length));
   abort.abort('not wanted');

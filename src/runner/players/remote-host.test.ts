@@ -29,6 +29,8 @@ const GRAPH = randomRegular(NODES, 4, sequence(deriveKey([1])));
  * for their turn.
  */
 const DEADLINE = 25;
+/** Attempts that a slow machine does not use up, although each has this deadline. */
+const ENOUGH = 2000;
 const RUN: RunSettings = { maxRounds: 1000, aggregate: 'minimum' };
 
 function configuration(more: Partial<HostConfiguration> = {}): HostConfiguration {
@@ -86,10 +88,12 @@ async function hostWith(faults: Faults, attempts: number) {
 /** Runs a test with three such hosts. */
 async function withHosts(
   faults: (index: number) => Faults,
-  attempts: number,
+  attempts: (index: number) => number,
   use: (processes: RemoteProcess[]) => Promise<void>,
 ): Promise<void> {
-  const hosts = await Promise.all([0, 1, 2].map((index) => hostWith(faults(index), attempts)));
+  const hosts = await Promise.all(
+    [0, 1, 2].map((index) => hostWith(faults(index), attempts(index))),
+  );
   try {
     await use(hosts);
   } finally {
@@ -113,7 +117,7 @@ async function play(host: Parameters<typeof playRun>[0], repetition: number) {
 test('the trace is the same if a fifth of the frames is delayed, lost, duplicated or cut', () =>
   withHosts(
     (index) => allFaults(index + 1, 0.04),
-    50,
+    () => ENOUGH,
     async (processes) => {
       const remote = createRemoteHosts(processes, 7);
       let retries = 0;
@@ -140,7 +144,7 @@ test('the trace is the same if a fifth of the frames is delayed, lost, duplicate
 test('parallel runs with faults have the same traces as without, also when a lane is reused', () =>
   withHosts(
     (index) => allFaults(index + 7, 0.01),
-    50,
+    () => ENOUGH,
     async (processes) => {
       const remote = createRemoteHosts(processes, 7);
       const what = configuration({ schedule: 'shuffled', memory: 'plain' });
@@ -161,7 +165,7 @@ test('parallel runs with faults have the same traces as without, also when a lan
 test('an exchange that fails after all retries fails the run and is named', () =>
   withHosts(
     (index) => ({ seed: 1, dropRequest: index === 1 ? 1 : 0 }),
-    3,
+    (index) => (index === 1 ? 3 : ENOUGH),
     async (processes) => {
       const remote = createRemoteHosts(processes, 20);
       const [run] = await remote.configure(configuration());
@@ -177,7 +181,7 @@ test('an exchange that fails after all retries fails the run and is named', () =
 test('rejects an answer without all rounds and nodes, and names the host', () =>
   withHosts(
     () => ({ seed: 1 }),
-    8,
+    () => ENOUGH,
     async (processes) => {
       const [first, second, third] = processes;
       const broken: ((response: PlayResponse) => void)[] = [

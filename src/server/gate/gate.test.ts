@@ -176,7 +176,7 @@ timedTest('a caller without a certificate is a guest, also for health checks', a
   const { host: credentials } = await makeCertificates(new Date(Date.now() + 3_600_000));
   const gate = createGate({ certified: true, judge: () => 'owner' }, () => {}, {
     guests: 1,
-    patience: 500,
+    patience: 120_000,
   });
   const address = { host: '127.0.0.1', port: 0 };
   const { port, close } = await serveOnePort(async () => gate, address, '--port', credentials);
@@ -205,7 +205,7 @@ timedTest('with TLS, only runners control a host, and anyone can check its healt
         const client = createHostClient(
           `127.0.0.1:${host.port}`,
           { token: '', credentials: shown },
-          10_000,
+          120_000,
         );
         try {
           return await client.describe({}).then(

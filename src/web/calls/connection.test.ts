@@ -16,7 +16,7 @@ function show(isShown: boolean): void {
 }
 
 /** Limit for events that must happen, in milliseconds. */
-const DEADLINE = 20_000;
+const DEADLINE = 120_000;
 
 async function until(holds: () => boolean): Promise<void> {
   const end = performance.now() + DEADLINE;

@@ -64,14 +64,15 @@ test('pauses grow, and are reset when the server responds', async () => {
     },
     {
       signal,
-      firstPause: 1000,
+      // So long that the time between two readings of the clock does not matter.
+      firstPause: 1e7,
       onAway: (_, next) => {
         pauses.push(next - Date.now());
         setTimeout(wake, 0);
       },
     },
   );
-  const scale = pauses.map((pause) => Math.round(Math.log2(pause / 875)));
+  const scale = pauses.map((pause) => Math.round(Math.log2(pause / 0.875e7)));
   assert.equal(scale, [0, 1, 2, 0, 1]);
 });
 
