@@ -5,7 +5,9 @@ import { type Browser, chromium } from 'playwright-core';
 /** Names of the program on different systems. */
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'chrome'];
 /** Maximum time to start, in milliseconds. The first start reads the program from disk. */
-const START_DEADLINE = 60_000;
+const START_DEADLINE = 300_000;
+/** Time limit of each step on a page, in milliseconds. A busy machine reaches the 30 s of Playwright. */
+const STEP_DEADLINE = 180_000;
 
 /**
  * Starts the Chromium of this machine, headless. It stops when it is closed, or with this process.
@@ -21,7 +23,20 @@ export async function launchChromium(): Promise<Browser> {
   }
   // The sandbox does not run as root.
   const args = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
-  return chromium.launch({ executablePath, args, headless: true, timeout: START_DEADLINE });
+  const browser = await chromium.launch({
+    executablePath,
+    args,
+    headless: true,
+    timeout: START_DEADLINE,
+  });
+  // Playwright has no time limit for a whole browser. `newPage` calls this too.
+  const newContext = browser.newContext.bind(browser);
+  browser.newContext = async (options) => {
+    const context = await newContext(options);
+    context.setDefaultTimeout(STEP_DEADLINE);
+    return context;
+  };
+  return browser;
 }
 
 /** Returns the path of the program, or null. */

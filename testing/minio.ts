@@ -25,7 +25,7 @@ export interface MinioServer {
 const TOOL = fileURLToPath(new URL('minio-server', import.meta.url));
 const USER = 'gossip-ci';
 const PASSWORD = 'gossip-ci-password';
-const DEADLINE = 30_000;
+const DEADLINE = 300_000;
 const MOST_SAID = 10_000;
 
 /** Starts a server with a temporary folder on a free port. Resolves when the server responds. */

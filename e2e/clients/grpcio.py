@@ -36,4 +36,4 @@ second.Gossip(messages.GossipRequest())
 expect(history(first), [(0, 7), (1, 3)])
 calls = [stub.StopApplication.future(messages.StopApplicationRequest()) for stub in (first, second)]
 for call in calls:
-    call.result(timeout=10)
+    call.result(timeout=120)

@@ -30,7 +30,8 @@ function referenceFile(): string {
   if (process.env.GOSSIP_GRAPHS === undefined)
     return new URL('families/networkx.json', import.meta.url).pathname;
   const file = join(temporaryFolder(), 'networkx.json');
-  python('e2e/graphs/families/reference.py', file, String(Date.now() % 1e6));
+  // networkx.json has the default seed, 1.
+  python('e2e/graphs/families/reference.py', file, '2');
   return file;
 }
 

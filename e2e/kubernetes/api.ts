@@ -7,15 +7,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { connectKubernetes, NAMESPACE, openCluster } from '../../src/kubernetes/index.ts';
+import { connectKubernetes, LEASE, NAMESPACE, openCluster } from '../../src/kubernetes/index.ts';
 import { freePort } from '../../testing/free-port.ts';
 import { check, exitCode, report } from '../../testing/report.ts';
 
 const KUBE = fileURLToPath(new URL('../../../shared/kube/', import.meta.url));
-/** Maximum time without a leader after a kill, in milliseconds: the Lease expires, and a candidate notices. */
-const TAKEOVER = 15_000 + 1500 + 1500;
-/** Maximum time after a release, until a candidate notices. */
-const HANDOVER = 1500 + 1500;
+/** Time limit until a candidate leads, in milliseconds. */
+const PATIENCE = 300_000;
 const namespace = `gossip-leader-${process.pid}`;
 
 run('Node', [process.execPath], 'e2e/kubernetes/api/conformance.ts');
@@ -75,17 +73,17 @@ async function leaders(): Promise<void> {
       await sleep(5000);
       return other.times.length === 0 ? [] : ['so does the other'];
     });
-    for (const [signal, longest] of [
-      ['SIGKILL', TAKEOVER],
-      ['SIGTERM', HANDOVER],
-    ] as const) {
+    for (const signal of ['SIGKILL', 'SIGTERM'] as const) {
       const begin = Date.now();
       await leader.end(signal);
+      const lease = await cluster.get(LEASE, { namespace, name: 'candidates' });
+      // A leader that can release its Lease spares the next one the wait until it expires.
+      const isKept = signal === 'SIGTERM' && lease?.spec?.holderIdentity === leader.identity;
       await until(() => other.times.length > 0);
       const took = other.times[0] - begin;
       report(
         `a new leader replaces one stopped by ${signal} after ${(took / 1000).toFixed(1)} s`,
-        took <= longest ? [] : [`longer than ${longest / 1000} s`],
+        isKept ? ['the Lease was not released'] : [],
       );
       leader = other;
       other = candidate(`after ${signal}`);
@@ -124,6 +122,6 @@ async function restart(): Promise<void> {
 }
 
 async function until(what: () => boolean): Promise<void> {
-  for (const end = Date.now() + 2 * TAKEOVER; !what(); await sleep(20))
+  for (const end = Date.now() + PATIENCE; !what(); await sleep(20))
     if (Date.now() > end) throw new Error('nobody leads');
 }

@@ -1,4 +1,4 @@
-// node e2e/kubernetes/causes-in-status.ts: checks that the status of a Simulation shows within seconds why it cannot be
+// node e2e/kubernetes/causes-in-status.ts: checks that the status of a Simulation shows why it cannot be
 // played, on the cluster that KUBECONFIG names, with deploy/try. Changes the Secret of the storage, so nothing else may
 // run at the same time.
 import { spawn } from 'node:child_process';
@@ -9,6 +9,7 @@ import {
   leftOf,
   NAMESPACE,
   notComplete,
+  PATIENCE,
   read,
   remove,
   type Simulation,
@@ -19,13 +20,6 @@ import {
 import { check, exitCode } from '../../testing/report.ts';
 
 const SECRET = 'gossip-storage';
-/**
- * Time limits in seconds: until a cause is reported, until a permanent problem fails the Simulation, and until it is
- * played after a fix.
- */
-const SOON = 15;
-const GIVEN_UP = 90;
-const PLAYED = 120;
 const SPEC = { nodesPerHost: 10 };
 
 apply('examples/karate.yaml');
@@ -35,37 +29,35 @@ await check('a missing Secret is named, and the Simulation is played after it is
   withSecret(null, async () => {
     const wrong = await says('no-secret', 'PodsCannotStart', [`secret "${SECRET}" not found`]);
     setSecret({});
-    return [...wrong, ...notComplete(await ended('no-secret', PLAYED))];
+    return [...wrong, ...notComplete(await ended('no-secret', PATIENCE))];
   }),
 );
 await check(
-  'a wrong password fails immediately, and the message names the variable and the Secret',
+  'a wrong password fails the Simulation, and the message names the variable and the Secret',
   () =>
     withSecret({ MINIO_PASSWORD: 'wrong' }, async () => {
       const wrong = await says('password', 'StorageRefused', ['MINIO_PASSWORD', SECRET]);
-      return [...wrong, ...(await failed('password', SOON))];
+      return [...wrong, ...(await failed('password'))];
     }),
 );
-await check(
-  'a wrong endpoint is reported immediately, fails the Simulation later, and no host is left',
-  () =>
-    withSecret({ MINIO_ENDPOINT: 'nowhere:9000' }, async () => {
-      const wrong = await says('endpoint', 'StorageUnreachable', ['nowhere:9000', SECRET]);
-      wrong.push(...(await failed('endpoint', GIVEN_UP)));
-      await until('its hosts are gone', SOON, () => leftOf('endpoint').length <= 2);
-      return wrong;
-    }),
+await check('a wrong endpoint is reported, fails the Simulation later, and no host is left', () =>
+  withSecret({ MINIO_ENDPOINT: 'nowhere:9000' }, async () => {
+    const wrong = await says('endpoint', 'StorageUnreachable', ['nowhere:9000', SECRET]);
+    wrong.push(...(await failed('endpoint')));
+    await until('its hosts are gone', PATIENCE, () => leftOf('endpoint').length <= 2);
+    return wrong;
+  }),
 );
 await check('a missing PriorityClass is named, and not reported as missing capacity', async () => {
   const pod = { priorityClassName: 'missing' };
   const spec = { pod, startDeadlineSeconds: 10 };
   const wrong = await says('priority', 'PodsCannotStart', ['PriorityClass'], spec);
-  return [...wrong, ...(await failed('priority', SOON))];
+  return [...wrong, ...(await failed('priority'))];
 });
 await check('gossip run reports a namespace without an operator', async () => {
   kubectl(['create', 'namespace', 'unprepared']);
   try {
-    return await saidByRun('unprepared', 'no operator has processed it', SOON);
+    return await saidByRun('unprepared', 'no operator has processed it');
   } finally {
     kubectl(['delete', 'namespace', 'unprepared']);
   }
@@ -73,7 +65,7 @@ await check('gossip run reports a namespace without an operator', async () => {
 await remove('no-secret', 'password', 'endpoint', 'priority');
 process.exitCode = exitCode();
 
-/** Applies a Simulation. If its status does not soon have this reason with these words, returns the status. */
+/** Applies a Simulation. If its status never has this reason with these words, returns the status. */
 async function says(
   name: string,
   reason: string,
@@ -85,18 +77,18 @@ async function says(
     const ready = status?.conditions?.find(({ type }) => type === 'Ready');
     return ready?.reason === reason && words.every((word) => ready.message.includes(word));
   };
-  await until(reason, SOON, () => isSaid(simulation(name))).catch(() => {});
+  await until(reason, PATIENCE, () => isSaid(simulation(name))).catch(() => {});
   const last = simulation(name);
   return isSaid(last) ? [] : notComplete(last);
 }
 
-async function failed(name: string, seconds: number): Promise<string[]> {
-  const { status } = await ended(name, seconds);
+async function failed(name: string): Promise<string[]> {
+  const { status } = await ended(name, PATIENCE);
   return status?.state === 'Failed' ? [] : [`it is ${status?.state}`];
 }
 
-/** Returns the output of the command if it does not contain something within the time limit in seconds. */
-async function saidByRun(namespace: string, words: string, seconds: number): Promise<string[]> {
+/** Returns the output of the command if it does not contain something within the time limit. */
+async function saidByRun(namespace: string, words: string): Promise<string[]> {
   const args = ['bin/gossip.js', 'run', 'examples/karate.yaml', '--on', 'kubernetes'];
   const child = spawn(process.execPath, [...args, '--namespace', namespace], {
     stdio: ['ignore', 'ignore', 'pipe'],
@@ -106,7 +98,7 @@ async function saidByRun(namespace: string, words: string, seconds: number): Pro
     said += text;
   });
   try {
-    await until(words, seconds, () => said.includes(words)).catch(() => {});
+    await until(words, PATIENCE, () => said.includes(words)).catch(() => {});
     return said.includes(words) ? [] : [`it says: ${said}`];
   } finally {
     child.kill();

@@ -52,7 +52,7 @@ await check(
   async () => {
     kubectl(['create', 'namespace', BARE]);
     kubectl(['label', 'namespace', BARE, `${LABEL}=true`]);
-    await until('it is named', 30, () => said().includes(`namespace ${BARE} are not played`));
+    await until('it is named', SECONDS, () => said().includes(`namespace ${BARE} are not played`));
     kubectl(['apply', '-k', 'deploy/namespace']);
     const storage = ['MINIO_ENDPOINT=minio.gossip:9000', 'MINIO_USER=gossip'];
     const literals = [...storage, 'MINIO_PASSWORD=only-to-try'].map(
@@ -72,7 +72,7 @@ await check(
       `--timeout=${SECONDS}s`,
     ]);
     kubectl(['label', 'namespace', LABELED, `${LABEL}-`]);
-    await until('it is left', 30, () => said().includes(`left the namespace ${LABELED}`));
+    await until('it is left', SECONDS, () => said().includes(`left the namespace ${LABELED}`));
     return [];
   },
 );
@@ -82,8 +82,15 @@ await check('a namespace can be deleted while a Simulation is played there', asy
   const spec = { deployment: 'memory', repetitions: 100_000 };
   const endless = simulationOf('endless', { name: 'karate' }, spec);
   kubectl(['-n', LABELED, 'apply', '-f', '-'], JSON.stringify(endless));
-  kubectl(['-n', LABELED, 'wait', 'sim/endless', '--for=condition=Running', '--timeout=60s']);
-  kubectl(['delete', 'namespace', LABELED, BARE, '--timeout=60s']);
+  kubectl([
+    '-n',
+    LABELED,
+    'wait',
+    'sim/endless',
+    '--for=condition=Running',
+    `--timeout=${SECONDS}s`,
+  ]);
+  kubectl(['delete', 'namespace', LABELED, BARE, `--timeout=${SECONDS}s`]);
   return [];
 });
 

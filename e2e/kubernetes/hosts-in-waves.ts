@@ -29,7 +29,7 @@ await check(
   () =>
     withMachinesRead(async () => {
       apply(simulationOf('refused', { name: NAME }, spec));
-      const { status } = await ended('refused', 60);
+      const { status } = await ended('refused', ENDS);
       await remove('refused');
       const said = status?.conditions?.find(({ type }) => type === 'Accepted');
       if (said?.reason !== 'DoesNotFit' || !/: give nodesPerHost: \d+$/.test(said.message))

@@ -62,7 +62,7 @@ await check(
     apply(queued('patient', spec));
     await until('its first run', PLAYED, () => (simulation('patient').status?.runs?.done ?? 0) > 0);
     apply(queued('urgent', HOSTS, { 'kueue.x-k8s.io/priority-class': 'urgent' }));
-    await until('it waits', 60, () => reasonOf('patient') === 'WaitingForQueue');
+    await until('it waits', PLAYED, () => reasonOf('patient') === 'WaitingForQueue');
     const wrong = notComplete(await ended('urgent', PLAYED));
     const before = simulation('patient').status?.state;
     if (before === 'Complete') wrong.push('it was complete before it was preempted');

@@ -7,6 +7,7 @@ import {
   ended,
   kubectl,
   NAMESPACE,
+  PATIENCE,
   read,
   remove,
   simulation,
@@ -18,18 +19,12 @@ import { withScraper } from '../../testing/kubernetes/scrape.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
 const WORKERS = 3;
-/** Time limit in seconds. */
-const STARTED = 120;
-const PLAYED = 300;
-/** Longer than the grace period of a pod. */
-const GONE = 60;
-const TOLD = 15;
 /** Number of runs that take longer than a check. */
 const ENDLESS = 1_000_000;
 
 apply('examples/karate.yaml');
 for (const [name, repetitions, end] of [
-  ['complete', 3000, async (sim: string) => void (await ended(sim, PLAYED))],
+  ['complete', 3000, async (sim: string) => void (await ended(sim, PATIENCE))],
   ['suspended', ENDLESS, (sim: string) => patch('simulation', sim, { suspend: true })],
   ['preempted', ENDLESS, (sim: string) => patch('job', jobOf(sim), { suspend: true })],
   ['deleted', ENDLESS, (sim: string) => kubectl(['-n', NAMESPACE, 'delete', 'simulation', sim])],
@@ -39,7 +34,7 @@ for (const [name, repetitions, end] of [
     const before = await failures();
     stopped(podsOf(name, 'worker'));
     await end(name);
-    await until('its pods have ended', GONE, () => running(name) === 0);
+    await until('its pods have ended', PATIENCE, () => running(name) === 0);
     await sleep(2000);
     const wrong = lost(name);
     const after = await failures();
@@ -52,7 +47,7 @@ for (const [name, repetitions, end] of [
 await check('a worker that is killed during play is reported as lost', async () => {
   await started('killed', ENDLESS);
   killed(podsOf('killed', 'worker'));
-  await until('an Event says so', TOLD, () => lost('killed').length > 0);
+  await until('an Event says so', PATIENCE, () => lost('killed').length > 0);
   await remove('killed');
   return [];
 });
@@ -61,7 +56,7 @@ process.exitCode = exitCode();
 async function started(name: string, repetitions: number): Promise<void> {
   const spec = { deployment: 'memory', parallelism: WORKERS, repetitions };
   apply(simulationOf(name, { name: 'karate' }, spec));
-  await until('all workers play', STARTED, () => {
+  await until('all workers play', PATIENCE, () => {
     const { hosts, runs } = simulation(name).status ?? {};
     return hosts?.ready === WORKERS && (runs?.done ?? 0) > 0;
   });

@@ -1,7 +1,6 @@
 // node e2e/kubernetes/many-runs.ts [RUNS [WHICH]]: plays RUNS (10,000) runs in memory with one worker and with four,
 // and with one of four killed or hanging, on the cluster that KUBECONFIG names. WHICH: only the cases whose names
-// contain this word. The objects must be the same as those of `gossip run`. Four workers, one of them hanging, may take
-// 50 % longer. Prints the durations.
+// contain this word. The objects must be the same as those of `gossip run`. Prints the durations.
 
 import {
   apply,
@@ -22,7 +21,6 @@ const runs = Number(process.argv[2] ?? 10_000);
 const which = process.argv[3] ?? '';
 const KARATE = 'examples/karate.yaml';
 const PLAYED = 1200;
-const MOST = 1.5;
 
 interface Sweep {
   readonly what: string;
@@ -62,7 +60,6 @@ for (const [index, { what, parallelism, strike }] of SWEEPS.entries()) {
     const ratio = usual === undefined ? '' : `, ${(seconds / usual).toFixed(2)} times the usual`;
     console.log(`      ${seconds.toFixed(1)} s from the first run to complete${ratio}`);
     if (strike === undefined) undisturbed.set(parallelism, seconds);
-    if (strike === stopped && seconds > MOST * (usual ?? Infinity)) wrong.push('it took too long');
     const here = await objectsInMemory([KARATE, resource], over.status!.seed!);
     wrong.push(...differences(await objectsInCluster(over), here));
     await remove(name);

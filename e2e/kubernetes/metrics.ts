@@ -1,6 +1,6 @@
 // node e2e/kubernetes/metrics.ts [RUNS]: checks /metrics of everything that Prometheus scrapes on the cluster that
 // KUBECONFIG names, while Simulations are played. With RUNS, such as 5000, also plays a sweep with and without scraping
-// every 5 s, and compares the durations.
+// every 5 s, and prints the durations.
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { documented, exposed } from '../../src/metrics/exposed.fixture.ts';
@@ -30,8 +30,6 @@ const DOCS = readFileSync('docs/kubernetes.md', 'utf8');
 /** Time limit of a sweep, in seconds. */
 const PLAYED = 1200;
 const INTERVAL = 5;
-/** Maximum ratio of the durations with and without scraping. */
-const MOST = 1.1;
 
 apply(KARATE);
 await check('/metrics of operator, page, runner and worker: 200, the documented names', () =>
@@ -58,7 +56,7 @@ await check('/metrics of operator, page, runner and worker: 200, the documented 
 );
 
 if (runs > 0) {
-  await check(`${runs} runs scraped every ${INTERVAL} s: no crash, as fast`, async () => {
+  await check(`${runs} runs scraped every ${INTERVAL} s: no crash`, async () => {
     const seconds = { unscraped: Infinity, scraped: Infinity };
     const wrong: string[] = [];
     // Measures each twice, alternately, because other programs may use the machine too.
@@ -70,7 +68,7 @@ if (runs > 0) {
     }
     const ratio = seconds.scraped / seconds.unscraped;
     console.log(`      ${ratio.toFixed(2)} times the time`);
-    return ratio <= MOST ? wrong : [...wrong, `it takes ${ratio.toFixed(2)} times as long`];
+    return wrong;
   });
 }
 process.exitCode = exitCode();

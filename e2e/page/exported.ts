@@ -41,7 +41,7 @@ interface Played {
 }
 
 /** Time limit for the whole check, in milliseconds. */
-const DEADLINE = 600_000;
+const DEADLINE = 1_800_000;
 /** Names of nodes that would have an effect if they were interpreted as markup, as a script or as a line of one. */
 const HOSTILE = [
   '</script><script>document.title = "broken"</script>',

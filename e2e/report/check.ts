@@ -18,7 +18,7 @@ import { launchChromium } from '../../testing/chromium.ts';
 const PICTURES = 'artifacts/report';
 const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 /** Time limit for the whole check, in milliseconds. */
-const DEADLINE = 600_000;
+const DEADLINE = 1_800_000;
 /** Maximum size of a report of over 30 algorithms with their parameters on 3 graphs, in bytes. */
 const LARGEST = 1.5e6;
 const HOSTILE = '<img src=x onerror="document.title=1">';

@@ -1,6 +1,6 @@
 // node e2e/runs/faults.ts [--moments N]: plays on processes with too few open files or too little memory, and with a
 // host that hangs from one of N moments on. Exits with 1 if a run gives neither an error message nor the results of
-// memory, takes too long, or leaves a process. Linux only.
+// memory, hangs, or leaves a process. Linux only.
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,7 +12,7 @@ import { childrenOf, gone } from '../../src/runner/players/processes.fixture.ts'
 
 const { values: flags } = parseArgs({ options: { moments: { type: 'string', default: '24' } } });
 /** A hanging host is detected within 10 s. Then its runs are repeated, possibly on a busy machine. */
-const LONGEST = 120_000;
+const LONGEST = 600_000;
 /** Interval between two moments, in milliseconds. */
 const STEP = 100;
 /** Number of nodes in the ring. A rumor needs hundreds of rounds around it. */

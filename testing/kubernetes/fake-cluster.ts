@@ -49,6 +49,6 @@ export async function openFakeCluster(nodes: number): Promise<void> {
   }
   execFileSync('testing/kubernetes/images', { stdio: QUIET });
   execFileSync('kubectl', ['apply', '-k', 'deploy/try'], { stdio: QUIET });
-  const rollout = ['-n', 'gossip', 'rollout', 'status', 'deployment', '--timeout=180s'];
+  const rollout = ['-n', 'gossip', 'rollout', 'status', 'deployment', '--timeout=600s'];
   execFileSync('kubectl', rollout, { stdio: QUIET });
 }

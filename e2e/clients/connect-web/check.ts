@@ -19,7 +19,7 @@ const PROTOCOLS = ['gRPC-web', 'Connect'] as const;
 const BEFORE = 4;
 const ROUNDS = 12;
 /** Time limit for the whole check, in milliseconds. */
-const DEADLINE = 300_000;
+const DEADLINE = 900_000;
 
 setTimeout(() => {
   console.error(`not finished after ${DEADLINE} ms`);

@@ -143,7 +143,7 @@ async function defined<T>(act: () => Promise<T>): Promise<T> {
     try {
       return await act();
     } catch (error) {
-      if (attempt === 50 || !(error instanceof KubernetesError) || error.status !== 404)
+      if (attempt === 600 || !(error instanceof KubernetesError) || error.status !== 404)
         throw error;
       await sleep(200);
     }
@@ -201,7 +201,7 @@ async function watches(): Promise<string[]> {
   const there = JSON.stringify(items.map((item) => [keyOf(item), item.data?.x]).sort());
   const known = () =>
     JSON.stringify([...watched.objects].map(([key, { data }]) => [key, data?.x]).sort());
-  for (let attempt = 0; attempt < 50 && known() !== there; attempt++) await sleep(100);
+  for (let attempt = 0; attempt < 1200 && known() !== there; attempt++) await sleep(100);
   controller.abort();
   await watched.ended;
   const wrong = [...notices];

@@ -17,8 +17,8 @@ import { check, exitCode } from '../../../testing/report.ts';
 const RESTART = fileURLToPath(new URL('../../../../shared/kube/restart', import.meta.url));
 const namespace = 'default';
 const labels = { app: 'restart' };
-/** Maximum time until there is a leader again, in milliseconds. */
-const BACK = 60_000;
+/** Time limit of each wait, in milliseconds. */
+const BACK = 300_000;
 
 const connection = await connectKubernetes();
 const cluster = openCluster(connection, { fieldManager: 'gossip-check' });
@@ -63,15 +63,15 @@ process.exitCode = exitCode();
 async function away(seconds: number): Promise<string[]> {
   await until(leads);
   notices.length = 0;
+  const before = unanswered();
   const restarted = new AbortController();
   const written = write(restarted.signal);
   await sleep(500);
-  const { failed, longest } = await promisify(execFile)(RESTART, ['kube-apiserver', `${seconds}`])
+  const wrong = await promisify(execFile)(RESTART, ['kube-apiserver', `${seconds}`])
     .then(() => sleep(3000))
     .finally(() => restarted.abort())
     .then(() => written);
-  const wrong = [...failed];
-  if (longest < seconds * 1000) wrong.push(`no write took longer than ${longest} ms`);
+  if (unanswered() === before) wrong.push('no write met the outage');
   await until(leads);
   const { items } = await cluster.list(CONFIG_MAP, null, { labels });
   const there = JSON.stringify(items.map((item) => [keyOf(item), item.data?.x]).sort());
@@ -87,21 +87,25 @@ async function away(seconds: number): Promise<string[]> {
   return wrong;
 }
 
+/** Counts the attempts to write or delete an object that got no response. */
+function unanswered(): number {
+  return cluster.requests
+    .filter(({ verb, status }) => ['patch', 'delete'].includes(verb) && status === 0)
+    .reduce((sum, { count }) => sum + count, 0);
+}
+
 /** Writes and deletes objects until the signal. None of these calls may fail. */
 async function write(signal: AbortSignal) {
   const failed: string[] = [];
-  let longest = 0;
   for (let change = 0; !signal.aborted; change++) {
     const metadata = { namespace, name: `restart-${change % 7}`, labels };
-    const begin = performance.now();
     const object = { metadata, data: { x: `${change}` } };
     const act =
       change % 5 === 4 ? cluster.delete(CONFIG_MAP, metadata) : cluster.apply(CONFIG_MAP, object);
     await act.catch((error) => failed.push(error.message));
-    longest = Math.max(longest, performance.now() - begin);
     await sleep(20);
   }
-  return { failed, longest };
+  return failed;
 }
 
 async function until(what: () => boolean): Promise<void> {

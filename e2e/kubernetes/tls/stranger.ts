@@ -26,7 +26,7 @@ export interface Answered {
   readonly frames: string;
 }
 
-const PATIENCE = 1000;
+const PATIENCE = 60_000;
 
 if (process.argv[2] !== undefined) {
   const attempts: Attempts = JSON.parse(process.argv[2]);

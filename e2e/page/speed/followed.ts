@@ -17,7 +17,7 @@ export interface Took {
 /** Interval between measurements, in milliseconds. */
 const PAUSE = 10;
 /** Time limit in milliseconds. It is long because many pages share few processors. */
-const AT_LAST = { timeout: 90_000 };
+const AT_LAST = { timeout: 600_000 };
 
 /** Plays several long runs of mean on 1,000 nodes while these pages follow, and returns the duration. */
 export async function playFollowed(
