@@ -8,7 +8,7 @@ import { type Processes, startProcesses } from './processes.ts';
 
 // Lost hosts are tested in e2e/runs/lost-hosts.test.ts.
 test('closing a player during the start of its processes leaves none', async () => {
-  let begun: Promise<Processes> | null = null;
+  let begun = null as Promise<Processes> | null;
   const player = createProcessPlayer({
     nodesPerHost: 1,
     processes: 9,
@@ -29,7 +29,7 @@ test('closing a player during the start of its processes leaves none', async () 
   await player.close();
   assert.is(await outcome, 'the player is closed');
   assert.is(
-    await begun!.then(
+    await begun.then(
       () => 'started',
       () => 'ended',
     ),
