@@ -2,10 +2,6 @@
 import { type Locate, type UnlistedGraph, unlistedGraph } from '../graph/formats/index.ts';
 
 export {
-  /** @deprecated Use `readGraph` of `gossip`. */
-  readGraphFile,
-} from '../graph/formats/graph-file.ts';
-export {
   /** @deprecated Internal to gossip; there is no replacement. */
   fieldError,
   /** @deprecated Use `gossip generate` to write graphs. */
@@ -49,6 +45,7 @@ export {
   /** @deprecated Use `readGraph` of `gossip`. */
   readChunks,
 } from '../graph/formats/read-chunks.ts';
+export { readGraphFile } from './read-graph-file.ts';
 
 /**
  * A Graph resource whose graph is an object in a storage.
