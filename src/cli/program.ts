@@ -31,24 +31,7 @@ export async function runProgram(
   const done = (result: number) => {
     code = result;
   };
-  const program = new Command('gossip')
-    .description('Simulates gossip protocols on networks and measures how fast a value spreads.')
-    .version(VERSION.gossip)
-    // Without their arguments, all commands fit on one line each.
-    .configureHelp({ subcommandTerm: (command) => command.name() })
-    .exitOverride()
-    // A command and its subcommands may have options with the same name.
-    .enablePositionalOptions()
-    .showSuggestionAfterError(false)
-    .showHelpAfterError('(see gossip --help)');
-  const [asked] = args;
-  for (const name of Object.hasOwn(commands, asked) ? [asked] : Object.keys(commands)) {
-    const create = await commands[name]();
-    const group = Object.keys(groups).find((heading) => groups[heading].includes(name));
-    program.addCommand(create(done).helpGroup(group ?? ''));
-  }
-  for (const command of program.commands) complete(command, program);
-  suggest(program);
+  const program = await createProgram(commands, args[0], groups, done);
   try {
     await program.parseAsync(args, { from: 'user' });
     return code;
@@ -61,6 +44,33 @@ export async function runProgram(
     console.error(error);
     return FAILED;
   }
+}
+
+/** Creates the program with the command that is asked for, or with all commands if there is no such command. */
+export async function createProgram(
+  commands: Commands,
+  asked: string,
+  groups: Readonly<Record<string, readonly string[]>>,
+  done: (code: number) => void,
+): Promise<Command> {
+  const program = new Command('gossip')
+    .description('Simulates gossip protocols on networks and measures how fast a value spreads.')
+    .version(VERSION.gossip)
+    // Without their arguments, all commands fit on one line each.
+    .configureHelp({ subcommandTerm: (command) => command.name() })
+    .exitOverride()
+    // A command and its subcommands may have options with the same name.
+    .enablePositionalOptions()
+    .showSuggestionAfterError(false)
+    .showHelpAfterError('(see gossip --help)');
+  for (const name of Object.hasOwn(commands, asked) ? [asked] : Object.keys(commands)) {
+    const create = await commands[name]();
+    const group = Object.keys(groups).find((heading) => groups[heading].includes(name));
+    program.addCommand(create(done).helpGroup(group ?? ''));
+  }
+  for (const command of program.commands) complete(command, program);
+  suggest(program);
+  return program;
 }
 
 /** Adds the settings that all commands share to a command and its subcommands. */

@@ -11,12 +11,13 @@ export function integerFlag(minimum: number, maximum: number): (text: string) =>
   };
 }
 
-/** Returns a parser for a flag whose value is one of these words. */
+/** Returns a parser for a flag whose value is one of these words. It has them as `words`, for the list of the public interface. */
 export function wordFlag(words: readonly string[]): (text: string) => string {
-  return (text) => {
+  const parse = (text: string) => {
     if (words.includes(text)) return text;
     throw new InvalidArgumentError(`It must be one of ${words.join(', ')}.`);
   };
+  return Object.assign(parse, { words });
 }
 
 /**
