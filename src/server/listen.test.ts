@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { HELD, withHeldTimers } from '../../testing/clocks.ts';
+import { HELD, withHeldTimers } from '../program/clocks.fixture.ts';
 import { testInTime } from '../published/node/served-node.fixture.ts';
 import { listenOn, resolveHost } from './listen.ts';
 import { atMostOneASecond } from './log.ts';

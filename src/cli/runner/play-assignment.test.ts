@@ -8,7 +8,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
-import { freePort } from '../../../testing/free-port.ts';
 import {
   accepted,
   comparable,
@@ -18,6 +17,7 @@ import {
 } from '../../runner/assigned/assignment.fixture.ts';
 import type { RunnerProgress } from '../../runner/assigned/progress.ts';
 import { withCollector } from '../../tracing/collector.fixture.ts';
+import { freePort } from '../../transport/free-port.fixture.ts';
 import { timedTest } from '../../transport/within.fixture.ts';
 import {
   commandLine,

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { withClock } from '../../../testing/clocks.ts';
 import type { Cluster, Lease } from '../../kubernetes/index.ts';
+import { withClock } from '../../program/clocks.fixture.ts';
 import { seededDraw } from '../../statistics/seeded-draw.fixture.ts';
 import { timedTest, within } from '../../transport/within.fixture.ts';
 import { type CampaignTiming, campaign } from './leader.ts';

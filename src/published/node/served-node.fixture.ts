@@ -10,7 +10,7 @@ import { within } from '../../transport/within.fixture.ts';
 import { readNodeEnvironment } from './environment.ts';
 import { type ServedNode, type ServeOptions, serveNode } from './serve-node.ts';
 
-export { freePort } from '../../../testing/free-port.ts';
+export { freePort } from '../../transport/free-port.fixture.ts';
 
 /** For tests: environment variables like those of the published operator. */
 export const NODE: Readonly<Record<string, string>> = {
