@@ -1,4 +1,4 @@
-# The checks of .ci/run as parallel jobs. Each step runs a script that also works on your machine.
+# The suites of .ci/run as parallel jobs. `published` is left out, because its data is not in the repository.
 name: CI
 on:
   push:
@@ -11,94 +11,66 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  lint:
+  suites:
+    name: ${{ matrix.suites }}
     runs-on: ubuntu-latest
-    timeout-minutes: 15
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        suites:
+          - lint released
+          - unit deno
+          - processes fuzz
+          - storage
+          - files theory docs
+          - page clients
+          - package
+          - smoke deploy
+          - kubernetes
+    env:
+      CLUSTER: ${{ contains(matrix.suites, 'smoke') || matrix.suites == 'kubernetes' }}
     steps:
       - uses: actions/checkout@v4
-        with: { fetch-depth: 2 }
+        # `released` compares with earlier commits.
+        with: { fetch-depth: 0 }
       - uses: actions/setup-node@v4
         with: { node-version-file: .nvmrc, cache: npm }
-      - run: npm ci
-      - run: npm run lint
-      - run: npm run lint:links
-      - run: npm run types
-      - run: npm run lint:proto
-      - run: go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.7
+      - uses: actions/setup-python@v5
+        with: { python-version: '3.12' }
+      - uses: actions/setup-go@v5
+        with: { go-version: stable, cache: false }
+      - uses: denoland/setup-deno@v2
+        with: { deno-version: v2.9.x }
+      - name: Keep the programs that Go builds
+        uses: actions/cache@v4
+        with:
+          path: ~/.cache/gossip-tools/bin
+          key: tools-${{ matrix.suites }}-${{ hashFiles('.ci/suites.sh', 'testing/minio-server', 'testing/helm.ts', 'e2e/deploy/kstatus/*') }}
+      - if: env.CLUSTER == 'true'
+        uses: helm/kind-action@v1
+        with: { cluster_name: gossip }
+      - if: env.CLUSTER == 'true'
+        run: |
+          testing/kubernetes/images gossip
+          echo "KUBECONFIG=$HOME/.kube/config" >>"$GITHUB_ENV"
+      - if: matrix.suites != 'storage'
+        run: bash .ci/run ${{ matrix.suites }}
+      # It mounts a small disk.
+      - if: matrix.suites == 'storage'
+        run: sudo -E env "PATH=$PATH" "HOME=$HOME" bash .ci/run storage
 
-  node:
+  # The suite `unit` uses the Node that the checkout brings.
+  other-nodes:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
-        node: [22, 24, 26]
+        node: [22, 26]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with: { node-version: '${{ matrix.node }}', cache: npm }
       - run: npm ci
-      # Not `npm test`, which would use the Node that the checkout brings.
       - run: node testing/run.ts
-
-  deno:
-    runs-on: ubuntu-latest
-    timeout-minutes: 40
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with: { node-version-file: .nvmrc, cache: npm }
-      - uses: denoland/setup-deno@v2
-        with: { deno-version: v2.9.x }
-      - run: npm ci
-      - run: deno task test
-
-  e2e:
-    runs-on: ubuntu-latest
-    timeout-minutes: 40
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          - name: lost hosts and signals
-            run: node testing/run.ts e2e/ && node e2e/commands/ends.ts
-          - name: page
-            run: npm run page && node e2e/page/check.ts && node e2e/page/exported.ts && node e2e/report/check.ts
-          - name: docs
-            run: node e2e/readme.ts README.md docs/*.md
-          - name: bundle
-            run: e2e/bundle/check
-          - name: package
-            run: e2e/package/check
-          - name: files and statistics
-            run: node e2e/graphs/graph-files.ts && e2e/statistics/scipy
-    name: e2e (${{ matrix.name }})
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with: { node-version-file: .nvmrc, cache: npm }
-      - uses: actions/setup-python@v5
-        with: { python-version: '3.12' }
-      - run: pip install deno networkx numpy scipy statsmodels pandas pillow pyarrow
-      - run: npm ci
-      - run: sudo ln -sf "$(command -v google-chrome)" /usr/local/bin/chromium
-      - run: ${{ matrix.run }}
-
-  kubernetes:
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with: { node-version-file: .nvmrc, cache: npm }
-      - run: npm ci
-      - uses: helm/kind-action@v1
-        with: { cluster_name: gossip }
-      - run: scripts/image gossip:dev
-      - name: Build the image of the tests' MinIO server
-        run: |
-          context=$(mktemp -d)
-          docker cp "$(docker create minio/minio)":/usr/bin/minio "$context/minio"
-          docker build --tag minio:dev --file testing/kubernetes/minio.Dockerfile "$context"
-      - run: kind load docker-image gossip:dev minio:dev --name gossip
-      - run: KUBECONFIG=~/.kube/config e2e/kubernetes/run

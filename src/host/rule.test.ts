@@ -25,7 +25,7 @@ import { createSteps } from './steps.ts';
 import { createHosts } from './testing/hosts.ts';
 import { createNaive } from './testing/naive.ts';
 
-/** Number of configurations to try; .ci/long tries more. */
+/** Number of configurations to try; `.ci/run long-fuzz` tries more. */
 const CONFIGURATIONS = Number(process.env.GOSSIP_FUZZ ?? 100);
 /** Number of rounds that shards play per call. */
 const AT_ONCE = 3;

@@ -66,7 +66,7 @@ export function standardError(values: ArrayLike<number>): number {
   return Math.sqrt(squares(values) / (values.length - 1) / values.length);
 }
 
-/** For tests: returns the number of runs to measure. GOSSIP_RUNS=full selects the large number, which .ci/long uses. */
+/** For tests: returns the number of runs to measure. GOSSIP_RUNS=full selects the large number, which `.ci/run long-theory` uses. */
 export function runsOf(few: number, full: number): number {
   return process.env.GOSSIP_RUNS === 'full' ? full : few;
 }

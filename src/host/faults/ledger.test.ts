@@ -8,7 +8,7 @@ import type { HostConfiguration } from '../configuration.ts';
 import { createHost } from '../host.ts';
 import { createHosts } from '../testing/hosts.ts';
 
-/** Number of configurations to try; .ci/long tries more. */
+/** Number of configurations to try; `.ci/run long-fuzz` tries more. */
 const CONFIGURATIONS = Number(process.env.GOSSIP_FUZZ ?? 200);
 
 test('the ledger of a sum adds up after each round for random faults, and does not depend on hosts', async () => {

@@ -9,7 +9,7 @@ import { loadRoundsKernel } from './kernel.ts';
 import { createLanes, isForLanes, type Lanes } from './lanes.ts';
 
 const kernel = loadRoundsKernel()!;
-/** Number of configurations to try; .ci/long tries more. */
+/** Number of configurations to try; `.ci/run long-fuzz` tries more. */
 const CONFIGURATIONS = Number(process.env.GOSSIP_FUZZ ?? 100);
 /** Number of rounds of a run. Its lane is then idle for one round. */
 const ROUNDS = 5;

@@ -12,7 +12,7 @@ import { all, memoryStorage, ownObjects } from '../storage.fixture.ts';
 import { archiveOf } from './archive.fixture.ts';
 import { unpackSimulation } from './unpack.ts';
 
-/** Number of archives; .ci/long uses more. */
+/** Number of archives; `.ci/run long-fuzz` uses more. */
 const ARCHIVES = Number(process.env.GOSSIP_FUZZ ?? 100);
 const MOST = 1e7;
 

@@ -9,7 +9,7 @@ import type { KeptRun } from '../record/kept-rounds.ts';
 import { createThreadPlayer } from '../thread-player.ts';
 import { createPlayer } from './player.ts';
 
-/** Number of simulations to try; .ci/long tries more. */
+/** Number of simulations to try; `.ci/run long-fuzz` tries more. */
 const SIMULATIONS = Number(process.env.GOSSIP_FUZZ ?? 12);
 
 /** Families with the parameters of their graphs of about n nodes. */

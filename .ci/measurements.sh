@@ -1,0 +1,94 @@
+# The suites of measurements, and of checks at full size. They print figures, and `.ci/run all` leaves them out. Run them
+# on a quiet machine. docs/speed.md has the current figures.
+#   suite NAME GROUPS MINUTES NEEDS COVERS
+
+suite bench-memory long 30 'cc shared' 'exchanges per second in memory, beside C, and the times of whole commands'
+suite_bench-memory() {
+  measure 'million exchanges a second beside C' npm run --silent bench
+  measure 'ten million nodes' npm run --silent bench -- --large
+  measure 'whole commands, with and without the kernel' node bench/commands.ts
+}
+
+suite bench-sockets long 45 '' 'exchanges over TCP, silent connections, half an hour of runs'
+suite_bench-sockets() {
+  measure 'sockets' npm run --silent bench -- --sockets
+  measure 'one exchange' node bench/transport.ts
+  measure '10,000 connections that say nothing' node bench/silent-connections.ts
+  measure '80,000 calls without a message' node bench/silent-calls.ts
+  measure 'half an hour of runs and watchers' npm run --silent bench -- --soak
+}
+
+suite bench-page long 15 chromium 'frames per second, transferred bytes, cost of followers'
+suite_bench-page() {
+  alone check 'the page builds' npm run --silent page
+  measure 'frames per second, transferred bytes, cost of followers' node e2e/page/speed.ts
+}
+
+suite long-storage long 30 minio 'objects per second, and runners that are killed at 50 moments'
+suite_long-storage() {
+  measure 'objects stored per second' node bench/storage.ts
+  measure 'runners are killed at 50 moments each, and resumed' node e2e/storage/killed-and-resumed.ts 50
+}
+
+suite long-processes long 30 deno 'hosts that lack files or memory or hang, and 200 combinations of settings'
+suite_long-processes() {
+  measure 'too few files or too little memory, and hosts that hang from 24 moments on' node e2e/runs/faults.ts
+  measure '200 combinations of protocol, schedule, faults and strategy, on processes of Node and Deno and in a second implementation' node e2e/runs/same-behavior.ts 200
+}
+
+suite long-fuzz long 30 'deno chromium' 'thousands of random inputs for servers, readers and engines'
+suite_long-fuzz() {
+  measure 'servers: 20,000 random or hostile inputs, and attacks' node e2e/fuzz/run.ts
+  measure '20,000 randomly changed archives' env GOSSIP_FUZZ=20000 uvu src/results 'changed-archives\.test\.ts$'
+  measure '20,000 changed files of each kind' env GOSSIP_FUZZ=20000 uvu src '(yaml/yaml|formats/hostile-files|lists/(other-formats|tables))\.test\.ts$'
+  measure '20,000 configurations, each played in all ways' env GOSSIP_FUZZ=20000 uvu src 'host/(rule|faults/ledger)\.test\.ts$'
+  measure '2,000 configurations and 2,000 simulations, with repetitions in lanes and one by one' env GOSSIP_FUZZ=2000 uvu src '(host/lanes/lanes|players/play-lanes)\.test\.ts$'
+  measure '300 simulations in lanes in Chromium' node e2e/runs/lanes-in-browser.ts 300
+}
+
+suite long-files long 30 'python shared' '100,000 graph files, and measures and families compared with networkx'
+suite_long-files() {
+  measure '100,000 graphs written by networkx, csv and pandas' node e2e/graphs/graph-files.ts 100000 2
+  measure 'measures of every node of the published graphs, compared with networkx' node e2e/graphs/measures.ts --all examples ../shared/published/graphs
+  measure 'Holme-Kim graphs, compared with the published ones' node e2e/graphs/published-families.ts
+  measure '200 graphs of each random family, compared with 200 new ones of networkx' env GOSSIP_GRAPHS=200 node e2e/graphs/families.test.ts
+}
+
+suite long-theory long 30 '' 'intervals from a million runs, figures of the theory at full size, all studies in docs/'
+suite_long-theory() {
+  measure 'coverage of intervals, errors of tests and estimated numbers of runs, from a million runs' node e2e/statistics/coverage.ts 1000000
+  measure 'coverage of intervals in 4,000 studies with `until`' node e2e/statistics/until.ts 4000
+  measure 'all studies in docs/studies, compared with the program' node scripts/studies/write.ts --check
+  measure 'published figures of rumors, clocks and averages, from thousands of runs each' env GOSSIP_RUNS=full uvu src 'host/(clocks|rumors)\.test\.ts$'
+  measure 'numbers of the theory under faults, within 1 to 5 %' env GOSSIP_RUNS=full uvu src 'library/fault-theory\.test\.ts$'
+}
+
+suite long-published long 30 shared 'published runs with three seeds and four wrong engines, averaging on 100 networks'
+suite_long-published() {
+  local seed wrong
+  measure 'averaging on 100 community networks, compared with published rates' node e2e/published/averaging.ts ../shared/sirocchi/open.csv
+  measure 'published speed-ups in docs/studies, computed again' bash -c 'node scripts/studies/published.ts ../shared && git diff --exit-code scripts/studies/published.json'
+  for seed in 1 2 3; do
+    measure "published runs, seed $seed" published_ends_in 0 --seed "$seed"
+  done
+  for wrong in delayed shuffled favor memory; do
+    measure "published runs disagree with a deliberately wrong engine: $wrong" published_ends_in 1 --wrong "$wrong"
+  done
+}
+
+suite long-kubernetes long 120 'cluster go root shared' 'thousands of hosts and runs, faults at 20 moments, Helm, Kueue'
+suite_long-kubernetes() {
+  measure 'the API client, 200 hosts, sweeps of 10,000 runs, causes in the status, lost pods, faults at 20 moments each' e2e/kubernetes/run api many-hosts many-runs causes-in-status lost-pods 'chaos 20'
+  measure '400 hosts on a machine of 300 pods' e2e/kubernetes/run 'hosts-in-waves 400'
+  measure 'a sweep of 5,000 runs, scraped every 5 s' e2e/kubernetes/run 'metrics 5000'
+  measure '1,000 hosts in network namespaces' bash -c 'node build.ts && node e2e/kubernetes/namespaces.ts'
+  measure '4,000 hosts on fake nodes' node e2e/kubernetes/fake-nodes.ts
+  measure 'the Helm chart' e2e/kubernetes/run chart
+  measure 'queues of Kueue' e2e/kubernetes/run kueue
+}
+
+# published_ends_in CODE FLAG…: compares our runs with the published ones, and prints the verdict. Code 0: they agree.
+published_ends_in() {
+  npm run --silent published -- ../shared/published "${@:2}" | tail -n 7
+  [ "${PIPESTATUS[0]}" = "$1" ]
+}

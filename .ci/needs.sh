@@ -1,0 +1,76 @@
+# What suites need. Each function installs one thing unless it is there, or fails and says how to get it. `.ci/run --list`
+# shows the comments.
+
+tools=${XDG_CACHE_HOME:-$HOME/.cache}/gossip-tools
+PYTHON_PACKAGES='networkx numpy scipy statsmodels pandas pillow pyarrow'
+provided=
+
+# provide NEED…: provides each thing once, as a check, and makes it known to the checks that follow.
+provide() {
+  local need
+  for need; do
+    [[ "$provided " != *" $need "* ]] || continue
+    provided+=" $need"
+    current=needs run_check by_exit_code "$need" "need_$need"
+    case $need in
+      deno) PATH=$PATH:$tools/deno/bin ;;
+      python) export PATH=$tools/python/bin:$PATH PYTHON=$tools/python/bin/python ;;
+      cluster) [ -n "${KUBECONFIG:-}" ] || PATH=${MINIKLUSTER_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/minikluster}/bin:$PATH ;;
+    esac
+  done
+}
+
+# from_pypi NAME PACKAGE…: keeps the packages in a virtual environment in the user's cache.
+from_pypi() {
+  local folder=$tools/$1
+  shift
+  [ "$(cat "$folder/packages" 2>/dev/null)" = "$*" ] && "$folder/bin/python" -c '' && return
+  python3 -m venv --clear "$folder" && "$folder/bin/pip" install --quiet "$@" && echo "$*" >"$folder/packages"
+}
+
+from_debian() {
+  local root=(env)
+  [ "$(id -u)" = 0 ] || root=(sudo -n)
+  "${root[@]}" apt-get update -qq &&
+    "${root[@]}" DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends "$1" ||
+    missing "$1 could not be installed with apt-get: install it yourself"
+}
+
+missing() { echo "$1" && return 1; }
+
+# npm writes this file last, so it shows that all packages are installed.
+need_npm() { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci; }
+
+# need_deno: Deno on the PATH, or else installed from PyPI
+need_deno() { command -v deno || from_pypi deno deno; }
+
+# need_python: Python 3; networkx, SciPy, pandas and others are installed from PyPI
+need_python() { from_pypi python $PYTHON_PACKAGES; }
+
+# need_chromium: Chromium or Chrome on the PATH, or else installed with apt-get
+need_chromium() { command -v chromium chromium-browser google-chrome chrome || from_debian chromium; }
+
+# need_lua: Lua on the PATH, or else installed with apt-get
+need_lua() { command -v lua5.1 lua lua5.4 || from_debian lua5.1; }
+
+# need_go: Go, which builds actionlint, grpcurl, Helm and kstatus
+need_go() { command -v go || missing 'Go is not on the PATH: install it from https://go.dev/dl'; }
+
+# need_cc: a C compiler
+need_cc() { command -v cc || from_debian gcc; }
+
+# need_minio: a MinIO server in MINIO_BIN or on the PATH, or else built with Go (4 minutes, once)
+need_minio() { testing/minio-server; }
+
+# need_cluster: the cluster that KUBECONFIG names, with the images of deploy/try, or else one of ../shared/kube (10 minutes, once)
+need_cluster() {
+  [ -z "${KUBECONFIG:-}" ] || { kubectl version; return; }
+  [ -x ../shared/kube/build ] || missing 'no Kubernetes: set KUBECONFIG to a cluster, or provide ../shared/kube to create one' || return
+  ../shared/kube/build && testing/minio-server
+}
+
+# need_root: the user root, to mount a small disk or to create network namespaces
+need_root() { [ "$(id -u)" = 0 ] || missing 'run this suite as root: sudo -E env "PATH=$PATH" .ci/run SUITE'; }
+
+# need_shared: the published runs and graphs, which are not in the repository: ../shared/published, sirocchi and cases
+need_shared() { ls -d ../shared/{published,sirocchi/open.csv,cases}; }

@@ -1,0 +1,175 @@
+# The suites of checks, in the order in which they run. .ci/paths says which of them a change calls for.
+#   suite NAME GROUPS MINUTES NEEDS COVERS
+
+# It is first, so that it finds nothing that other suites install.
+suite unit 'plain all' 5 '' "the README's test command: all unit tests on Node, with the stored results of released commits"
+suite_unit() {
+  alone tests 'npm cit' keeping_total node npm cit
+}
+
+suite lint 'plain all' 1 go 'lint and format of all code, types of the source, generated code, links, workflows'
+suite_lint() {
+  check 'lint and format' npm run --silent lint
+  check 'types' npm run --silent types
+  check 'generated code is up to date' generated_is_fresh
+  check 'links in the docs' npm run --silent lint:links
+  check 'protocols: lint and format' npm run --silent lint:proto
+  check 'workflows' workflows_are_valid
+  check 'every test file runs its tests' every_test_runs
+  tests 'suites and their paths' node scripts/suites.test.ts
+}
+
+suite released 'plain all' 1 '' 'exports, flags, routes and protocols of released commits still exist'
+suite_released() {
+  check 'the public interface only grows' node e2e/interface/check.ts
+  tests 'a removed export, flag or route is found' node testing/run.ts e2e/interface/
+  check 'protocols are compatible with every released commit' protocols_are_compatible
+}
+
+suite smoke 'plain all' 4 'deno chromium minio cluster' 'one short path through each real part'
+suite_smoke() {
+  # This also builds the page.
+  alone lines 'the installed package' e2e/package/check short
+  lines 'a Simulation on a cluster' e2e/kubernetes/run 'example own'
+  check "the README's commands" node e2e/readme.ts README.md
+  lines 'the page in Chromium' node e2e/page/check.ts 'first minute' 'first answer'
+  tests 'Deno: processes, stored results and the library' deno task test cli/on-processes cli/earlier-results library/simulate.
+  check 'processes are killed and resumed, with results in a folder and in MinIO' node e2e/storage/killed-and-resumed.ts 1 processes
+}
+
+suite deno all 10 deno 'all unit tests on Deno'
+suite_deno() {
+  alone tests 'unit tests' keeping_total deno deno task test src/
+  [ ! -e "$work/node.total" ] || check 'Node and Deno ran the same number of unit tests' diff "$work"/{node,deno}.total
+}
+
+suite processes all 10 'deno python' 'hosts and commands as processes on Node and Deno: same results, signals, lost hosts'
+suite_processes() {
+  on_node_and_deno 'tests with processes' e2e/commands/ e2e/runs/
+  check 'the same seed gives the same results in memory and on processes' node e2e/runs/same-traces.ts
+  check 'every pair of protocol, clock, faults, strategy and other fields: the same rounds in memory and on processes' node e2e/runs/same-behavior.ts
+  check 'SIGTERM stops every command while it is busy' node e2e/commands/ends.ts
+  check 'SIGTERM stops every command on Deno' deno run -A e2e/commands/ends.ts
+}
+
+suite storage all 5 'deno minio root' 'results in folders and in MinIO: outages, kills, full disks, 10,000 runs'
+suite_storage() {
+  check 'results in MinIO are the same as in a folder' node e2e/storage/minio.ts
+  check 'results are resumed after a kill' node e2e/storage/killed-and-resumed.ts 1
+  check '10,000 runs are read in little memory' node e2e/storage/read-back.ts
+  check 'a full disk' node e2e/storage/full-disk.ts
+}
+
+suite files all 5 'deno python' 'graph files, families and pictures, compared with networkx, pandas and Pillow'
+suite_files() {
+  on_node_and_deno 'tests of graphs' e2e/graphs/
+  check 'graph files of networkx, csv and pandas are read correctly or rejected' node e2e/graphs/graph-files.ts
+  check 'randomly changed XML: the same graph as networkx, or a message' node e2e/graphs/xml-files.ts
+  check 'networkx reads GEXF files, Pillow reads GIF files, Deno draws the same pictures' node e2e/runs/pictures.ts
+}
+
+suite theory all 3 python 'statistics: coverage of intervals, and the numbers of SciPy and statsmodels'
+suite_theory() {
+  check 'intervals of `until` have the coverage that docs/studies.md states' node e2e/statistics/until.ts 400
+  check 'confidence intervals have the stated coverage' node e2e/statistics/coverage.ts 12000
+  check 'SciPy and statsmodels compute the same numbers as gossip compare' e2e/statistics/scipy
+}
+
+suite published all 5 'python shared' 'our runs and measures, compared with published ones'
+suite_published() {
+  check 'measures agree with networkx' node e2e/graphs/measures.ts examples ../shared/published/graphs
+  check 'our runs agree with the published runs' npm run --silent published -- ../shared/published
+  check 'averaging on 10 community networks has the published rates' node e2e/published/averaging.ts ../shared/sirocchi/open.csv 10 1
+  check 'files that were once misread without a message' node e2e/graphs/once-misread.ts
+  on_node_and_deno 'tests of the published protocol' e2e/published/
+}
+
+suite fuzz all 2 deno 'servers under random and hostile input'
+suite_fuzz() {
+  check 'servers keep working for their owners' node e2e/fuzz/run.ts --inputs 300 --seconds 0
+}
+
+suite clients all 2 'deno python chromium go' 'independent clients: grpcurl, Python grpcio, connect-web'
+suite_clients() {
+  check 'grpcurl and Python grpcio work with a node' bash e2e/clients/grpc.sh
+  check 'connect-web in Chromium reads a host, but only from allowed origins' node e2e/clients/connect-web/check.ts
+}
+
+suite page all 10 'deno chromium go' 'the page, its export, the playground, reports and the engine in Chromium'
+suite_page() {
+  alone check 'the page builds' npm run --silent page
+  lines 'flows of the page' node e2e/page/check.ts
+  check 'an exported page repeats stored runs, from disk and without a network' node e2e/page/exported.ts
+  check 'the playground opens from disk, and its commands print the same numbers' node e2e/page/playground.ts
+  check 'a report opens without a network, and its figures are vector graphics' node e2e/report/check.ts
+  check 'Chromium and Node generate the same graphs' node e2e/graphs/browser.ts
+  check 'Chromium and Node play the same runs in lanes' node e2e/runs/lanes-in-browser.ts
+}
+
+suite docs all 4 'deno python' 'every command in the README and in docs/ prints what they show'
+suite_docs() {
+  check 'every command in the README and in docs/' node e2e/readme.ts README.md docs/*.md
+  check 'docs/studies/karate.md has the current output' node scripts/studies/write.ts --check karate
+}
+
+suite deploy all 1 'go lua cluster' 'the Helm chart, and the health of a Simulation in Flux and Argo CD'
+suite_deploy() {
+  lines 'the Helm chart' node e2e/deploy/chart.ts
+  lines 'kstatus' node e2e/deploy/kstatus.ts
+  lines 'Argo CD' node e2e/deploy/argocd.ts
+}
+
+suite package all 5 'deno chromium' 'the bundle, the tarball and the install from git, on Node, Deno and in Chromium'
+suite_package() {
+  alone check 'the bundle behaves like the sources' e2e/bundle/check
+  alone lines 'the installed package' e2e/package/check
+}
+
+suite kubernetes all 17 cluster 'the image, the operator and Simulations on a real cluster'
+suite_kubernetes() {
+  # Its pods use all cores.
+  alone lines 'Simulations on a cluster' e2e/kubernetes/run
+}
+
+# keeping_total NAME COMMAND…: runs tests, and writes their number to $work/NAME.total.
+keeping_total() {
+  "${@:2}" 2>&1 | tee "$work/$1.said"
+  local code=${PIPESTATUS[0]}
+  grep '^ *Total:' "$work/$1.said" | tail -n 1 >"$work/$1.total"
+  return "$code"
+}
+
+# on_node_and_deno NAME PATH…: runs the test files below these paths on both runtimes, which must find as many tests.
+on_node_and_deno() {
+  tests "$1, on Node" keeping_total "$current-node" node testing/run.ts "${@:2}"
+  alone tests "$1, on Deno" keeping_total "$current-deno" deno task test "${@:2}"
+  check "$1: as many on Node as on Deno" diff "$work/$current"-{node,deno}.total
+}
+
+every_test_runs() {
+  local silent
+  silent=$(git ls-files -co --exclude-standard '*.test.ts' | xargs grep -LE 'test\.run\(\)|\.run\(\);')
+  [ -z "$silent" ] || { echo "these test files do not run their tests: $silent"; return 1; }
+}
+
+generated_is_fresh() {
+  # Uses another folder, because other checks import the code in src/gen at the same time.
+  buf generate --output "$work/generated" && node scripts/kernel.ts "$work/generated/src/gen" &&
+    diff -r "$work/generated/src/gen" src/gen
+}
+
+workflows_are_valid() {
+  local actionlint
+  actionlint=$(testing/go-tool github.com/rhysd/actionlint/cmd/actionlint@v1.7.7) && "$actionlint"
+}
+
+# Every commit of main counts as released. The two named ones wrote the results of format 1 and format 2.
+protocols_are_compatible() {
+  local commits commit
+  commits=$(git rev-parse ffea970 a56ef66 && git rev-list a56ef66..HEAD -- proto) ||
+    { echo 'This check needs the whole history: git fetch --unshallow'; return 1; }
+  for commit in $commits; do
+    git archive --output "$work/released.tar" "$commit" buf.yaml proto &&
+      buf breaking --against "$work/released.tar" || { echo "compared with commit $commit"; return 1; }
+  done
+}
