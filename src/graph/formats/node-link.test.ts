@@ -106,6 +106,16 @@ test('returns null for a resource', () => {
   assert.is(parseNodeLink('g.json', 'apiVersion: gossip.io/v1'), null);
 });
 
+test('an attribute that is an object is not a number, whatever its fields are called', async () => {
+  const nodes = [
+    { id: 0, size: { toString: false } },
+    { id: 1, size: [{ toString: 1 }] },
+  ];
+  const { graph, warnings } = await read({ nodes, links: [{ source: 0, target: 1 }] });
+  assert.is(adjacencyText(graph), '0 1,1');
+  assert.match(warnings[0], 'node size (2)');
+});
+
 test('reads or rejects any JSON', () =>
   fc.assert(
     fc.asyncProperty(

@@ -14,7 +14,8 @@ const NUMBER = /^\s*[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?\s*$/i;
 
 /** Checks whether the value of an attribute is a finite number. */
 export function isNumeric(value: unknown): boolean {
-  return NUMBER.test(String(value)) && Number.isFinite(Number(value));
+  // `String` throws for an object with a field "toString".
+  return typeof value !== 'object' && NUMBER.test(String(value)) && Number.isFinite(Number(value));
 }
 
 /** Creates a collector for one file. It keeps values only up to the first node that has no number, or several. */
