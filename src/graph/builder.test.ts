@@ -93,6 +93,7 @@ test('builds the same graph as a naive implementation, also with long rows', () 
         assert.is(graph.offsets[61], graph.neighbors.length);
       },
     ),
+    { seed: 1 },
   );
 });
 
@@ -112,7 +113,7 @@ test('builds the same rows for sparse and dense numbers', () => {
       assert.is(edges.length - sparse.loops - sparse.doubles, sparse.graph.edgeCount);
       assert.equal(build(edges.map(([a, b]) => [`${a}`, `${b}`])), dense);
     }),
-    { examples: [[[[0, 0]]]] },
+    { examples: [[[[0, 0]]]], seed: 1 },
   );
 });
 

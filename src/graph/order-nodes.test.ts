@@ -44,6 +44,7 @@ test("sorts by name independently of the file's order, and keeps start values wi
       assert.equal(values(other), values(one));
       assert.is(sourceHash(orderNodes(one, 'name')), sourceHash(one));
     }),
+    { seed: 1 },
   );
 });
 

@@ -24,6 +24,7 @@ test('maps the edge from i to j to the edge from j to i', () => {
         assert.is(graph.neighbors[opposite], from[edge]);
       });
     }),
+    { seed: 1 },
   );
 });
 

@@ -63,7 +63,7 @@ test('reads the graph and its values back from the file', () => {
         assert.is(value, held[node] + 0);
       }
     }),
-    { numRuns: 50 },
+    { numRuns: 50, seed: 1 },
   );
 });
 

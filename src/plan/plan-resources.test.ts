@@ -168,7 +168,7 @@ test('the command line, the page and a cluster agree on any Simulation', async (
     fc.asyncProperty(spec, async (fields) => {
       await everywhere(fields);
     }),
-    { numRuns: 60 },
+    { numRuns: 60, seed: 1 },
   );
 });
 

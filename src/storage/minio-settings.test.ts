@@ -96,6 +96,7 @@ test('any endpoint gives a valid host and port, or an input error', () => {
         assert.is((error as { code: string }).code, 'input', String(error));
       }
     }),
+    { seed: 1 },
   );
 });
 

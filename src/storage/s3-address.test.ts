@@ -58,6 +58,7 @@ test('any text is a bucket with a safe prefix, or an input error', () => {
         }
       },
     ),
+    { seed: 1 },
   );
 });
 

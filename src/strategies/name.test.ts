@@ -51,6 +51,7 @@ test('splits any valid base with any suffix', () => {
       assert.equal(parseAlgorithmName(`${name}_memory`), { base: name, memory: 'plain' });
       assert.equal(parseAlgorithmName(`${name}_complex_memory`), { base: name, memory: 'complex' });
     }),
+    { seed: 1 },
   );
 });
 
@@ -63,6 +64,7 @@ test('rejects any other text, or returns a safe file name', () => {
         assert.instance(error, GossipError);
       }
     }),
+    { seed: 1 },
   );
 });
 

@@ -134,6 +134,7 @@ test('returns every combination once', () => {
         expected,
       );
     }),
+    { seed: 1 },
   );
 });
 
@@ -146,6 +147,7 @@ test('accepts any value unchanged or rejects it with a GossipError', () => {
         assert.instance(error, GossipError);
       }
     }),
+    { seed: 1 },
   );
 });
 

@@ -71,6 +71,7 @@ test('reads every graph back unchanged from its resource', () => {
         assert.equal(back.labels, labels);
       },
     ),
+    { seed: 1 },
   );
 });
 
@@ -104,6 +105,7 @@ test('keeps the adjacency list of a resource unchanged', () => {
       assert.is(back.adjacencyText, source.adjacencyText);
       assert.is(sourceHash(back), sourceHash(source));
     }),
+    { seed: 1 },
   );
 });
 

@@ -90,7 +90,7 @@ test('reads the same graph from every format', async () => {
         assert.equal(contentHash(source.graph), expected, source.file);
       }
     }),
-    { numRuns: 40 },
+    { numRuns: 40, seed: 1 },
   );
 });
 

@@ -42,6 +42,7 @@ test('derives a valid name from any file, or rejects it', () => {
       } catch {}
       assert.is(nameProblem(name), null);
     }),
+    { seed: 1 },
   );
 });
 

@@ -128,6 +128,7 @@ test('reads or rejects any JSON', () =>
         }
       },
     ),
+    { seed: 1 },
   ));
 
 test.run();

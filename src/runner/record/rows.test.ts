@@ -27,6 +27,7 @@ test('looks up all rows, first those that are far apart', () => {
         assert.ok(soon.some((place) => place >= from && place <= from + Math.ceil(size / 4)));
       }
     }),
+    { seed: 1 },
   );
 });
 

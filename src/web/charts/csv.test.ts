@@ -26,6 +26,7 @@ test('a CSV parser returns the same fields', () => {
     fc.property(fc.array(fc.array(field, { minLength: 1, maxLength: 4 })), (records) => {
       assert.equal([...csvRecords(csv(records))], records);
     }),
+    { seed: 1 },
   );
 });
 

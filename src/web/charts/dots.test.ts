@@ -113,6 +113,7 @@ test('every run is in one dot, and all dots fit', () => {
         assert.is(places.size, dots.length, 'no dot hides another');
       }
     }),
+    { seed: 1 },
   );
 });
 

@@ -37,6 +37,7 @@ test('escapes texts and attributes so that an XML parser returns the same elemen
       assert.is(elements[2].getAttribute('fill'), color);
       assert.is(elements[3].firstChild!.nodeName, 'title');
     }),
+    { seed: 1 },
   );
 });
 

@@ -124,6 +124,7 @@ test('reads or rejects any text', () =>
         await read(words.join(' ')).catch((error) => assert.is(error.name, 'GossipError', error));
       },
     ),
+    { seed: 1 },
   ));
 
 test.run();

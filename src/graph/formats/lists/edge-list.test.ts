@@ -159,6 +159,7 @@ test('reads random edge lists in any layout', async () => {
       );
       assert.equal(source.graph, expected);
     }),
+    { seed: 1 },
   );
 });
 

@@ -112,7 +112,7 @@ test('reads or rejects any text', async () => {
       );
       if (error !== null && error.name !== 'GossipError') throw error;
     }),
-    { numRuns: Number(process.env.GOSSIP_FUZZ ?? 500) },
+    { numRuns: Number(process.env.GOSSIP_FUZZ ?? 500), seed: 1 },
   );
 });
 

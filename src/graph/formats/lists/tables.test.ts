@@ -112,7 +112,7 @@ test('reads a file the same with and without quotes', async () => {
         plain.warnings.map((warning) => warning.replace(/^.*?: /, '')),
       );
     }),
-    { numRuns: Number(process.env.GOSSIP_FUZZ ?? 60) },
+    { numRuns: Number(process.env.GOSSIP_FUZZ ?? 60), seed: 1 },
   );
 });
 

@@ -60,6 +60,7 @@ test('finds no graphs and Simulations in arbitrary content', () =>
         assert.equal([graphs, simulations], [[], []]);
       },
     ),
+    { seed: 1 },
   ));
 
 test('ignores names that are not texts', async () => {
