@@ -1,7 +1,7 @@
 import { defineConfig } from 'vite';
 
 /**
- * The server behind the page in development (scripts/dev). It accepts only its own page, so requests get its origin.
+ * The server behind the page in development (scripts/dev.ts). It accepts only its own page, so requests get its origin.
  */
 const server = 'http://localhost:8080';
 
