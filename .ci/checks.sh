@@ -24,7 +24,7 @@ alone() {
 measure() {
   wait
   printf '\n== %s\n' "$1"
-  HANG=0 shown=/dev/stdout alone check "$@"
+  HANG=0 shown=yes alone check "$@"
 }
 
 # begin_checks: creates the folder $work, which has the counts and the output of commands.

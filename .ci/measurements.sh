@@ -1,5 +1,5 @@
 # The suites of measurements, and of checks at full size. They print figures, and `.ci/run all` leaves them out. Run them
-# on a quiet machine. docs/speed.md has the current figures.
+# on a quiet machine.
 #   suite NAME GROUPS MINUTES NEEDS COVERS
 
 suite bench-memory long 30 'cc shared' 'exchanges per second in memory, beside C, and the times of whole commands'
@@ -18,9 +18,8 @@ suite_bench-sockets() {
   measure 'half an hour of runs and watchers' npm run --silent bench -- --soak
 }
 
-suite bench-page long 15 chromium 'frames per second, transferred bytes, cost of followers'
+suite bench-page long 15 'chromium page' 'frames per second, transferred bytes, cost of followers'
 suite_bench-page() {
-  alone check 'the page builds' npm run --silent page
   measure 'frames per second, transferred bytes, cost of followers' node e2e/page/speed.ts
 }
 
@@ -36,7 +35,7 @@ suite_long-processes() {
   measure '200 combinations of protocol, schedule, faults and strategy, on processes of Node and Deno and in a second implementation' node e2e/runs/same-behavior.ts 200
 }
 
-suite long-fuzz long 30 'deno chromium' 'thousands of random inputs for servers, readers and engines'
+suite long-fuzz long 30 'chromium page' 'thousands of random inputs for servers, readers and engines'
 suite_long-fuzz() {
   measure 'servers: 20,000 random or hostile inputs, and attacks' node e2e/fuzz/run.ts
   measure '20,000 randomly changed archives' env GOSSIP_FUZZ=20000 uvu src/results 'changed-archives\.test\.ts$'
@@ -76,7 +75,7 @@ suite_long-published() {
   done
 }
 
-suite long-kubernetes long 120 'cluster go root shared' 'thousands of hosts and runs, faults at 20 moments, Helm, Kueue'
+suite long-kubernetes long 120 'deno go cluster root shared' 'thousands of hosts and runs, faults at 20 moments, Helm, Kueue'
 suite_long-kubernetes() {
   measure 'the API client, 200 hosts, sweeps of 10,000 runs, causes in the status, lost pods, faults at 20 moments each' e2e/kubernetes/run api many-hosts many-runs causes-in-status lost-pods 'chaos 20'
   measure '400 hosts on a machine of 300 pods' e2e/kubernetes/run 'hosts-in-waves 400'

@@ -11,6 +11,8 @@ provide() {
   for need; do
     [[ "$provided " != *" $need "* ]] || continue
     provided+=" $need"
+    # Checks that are running may serve the page.
+    [ "$need" != page ] || wait
     current=needs run_check by_exit_code "$need" "need_$need"
     case $need in
       deno) PATH=$PATH:$tools/deno/bin ;;
@@ -40,6 +42,10 @@ missing() { echo "$1" && return 1; }
 
 # npm writes this file last, so it shows that all packages are installed.
 need_npm() { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci; }
+
+# Commands build the page when they miss it, and two at the same time would remove each other's files.
+# need_page: the page, which is built again
+need_page() { npm run --silent page; }
 
 # need_deno: Deno on the PATH, or else installed from PyPI
 need_deno() { command -v deno || from_pypi deno deno; }

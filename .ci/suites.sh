@@ -2,7 +2,7 @@
 #   suite NAME GROUPS MINUTES NEEDS COVERS
 
 # It is first, so that it finds nothing that other suites install.
-suite unit 'plain all' 5 '' "the README's test command: all unit tests on Node, with the stored results of released commits"
+suite unit 'plain all' 3 '' "the README's test command: all unit tests on Node, with the stored results of released commits"
 suite_unit() {
   alone tests 'npm cit' keeping_total node npm cit
 }
@@ -37,13 +37,13 @@ suite_smoke() {
   check 'processes are killed and resumed, with results in a folder and in MinIO' node e2e/storage/killed-and-resumed.ts 1 processes
 }
 
-suite deno all 10 deno 'all unit tests on Deno'
+suite deno all 3 deno 'all unit tests on Deno'
 suite_deno() {
   alone tests 'unit tests' keeping_total deno deno task test src/
   [ ! -e "$work/node.total" ] || check 'Node and Deno ran the same number of unit tests' diff "$work"/{node,deno}.total
 }
 
-suite processes all 10 'deno python' 'hosts and commands as processes on Node and Deno: same results, signals, lost hosts'
+suite processes all 5 'deno page' 'hosts and commands as processes on Node and Deno: same results, signals, lost hosts'
 suite_processes() {
   on_node_and_deno 'tests with processes' e2e/commands/ e2e/runs/
   check 'the same seed gives the same results in memory and on processes' node e2e/runs/same-traces.ts
@@ -52,7 +52,7 @@ suite_processes() {
   check 'SIGTERM stops every command on Deno' deno run -A e2e/commands/ends.ts
 }
 
-suite storage all 5 'deno minio root' 'results in folders and in MinIO: outages, kills, full disks, 10,000 runs'
+suite storage all 2 'deno minio root' 'results in folders and in MinIO: outages, kills, full disks, 10,000 runs'
 suite_storage() {
   check 'results in MinIO are the same as in a folder' node e2e/storage/minio.ts
   check 'results are resumed after a kill' node e2e/storage/killed-and-resumed.ts 1
@@ -60,7 +60,7 @@ suite_storage() {
   check 'a full disk' node e2e/storage/full-disk.ts
 }
 
-suite files all 5 'deno python' 'graph files, families and pictures, compared with networkx, pandas and Pillow'
+suite files all 1 'deno python' 'graph files, families and pictures, compared with networkx, pandas and Pillow'
 suite_files() {
   on_node_and_deno 'tests of graphs' e2e/graphs/
   check 'graph files of networkx, csv and pandas are read correctly or rejected' node e2e/graphs/graph-files.ts
@@ -68,14 +68,14 @@ suite_files() {
   check 'networkx reads GEXF files, Pillow reads GIF files, Deno draws the same pictures' node e2e/runs/pictures.ts
 }
 
-suite theory all 3 python 'statistics: coverage of intervals, and the numbers of SciPy and statsmodels'
+suite theory all 1 python 'statistics: coverage of intervals, and the numbers of SciPy and statsmodels'
 suite_theory() {
   check 'intervals of `until` have the coverage that docs/studies.md states' node e2e/statistics/until.ts 400
   check 'confidence intervals have the stated coverage' node e2e/statistics/coverage.ts 12000
   check 'SciPy and statsmodels compute the same numbers as gossip compare' e2e/statistics/scipy
 }
 
-suite published all 5 'python shared' 'our runs and measures, compared with published ones'
+suite published all 1 'python shared' 'our runs and measures, compared with published ones'
 suite_published() {
   check 'measures agree with networkx' node e2e/graphs/measures.ts examples ../shared/published/graphs
   check 'our runs agree with the published runs' npm run --silent published -- ../shared/published
@@ -84,20 +84,19 @@ suite_published() {
   on_node_and_deno 'tests of the published protocol' e2e/published/
 }
 
-suite fuzz all 2 deno 'servers under random and hostile input'
+suite fuzz all 1 page 'servers under random and hostile input'
 suite_fuzz() {
   check 'servers keep working for their owners' node e2e/fuzz/run.ts --inputs 300 --seconds 0
 }
 
-suite clients all 2 'deno python chromium go' 'independent clients: grpcurl, Python grpcio, connect-web'
+suite clients all 1 'deno python chromium go' 'independent clients: grpcurl, Python grpcio, connect-web'
 suite_clients() {
   check 'grpcurl and Python grpcio work with a node' bash e2e/clients/grpc.sh
   check 'connect-web in Chromium reads a host, but only from allowed origins' node e2e/clients/connect-web/check.ts
 }
 
-suite page all 10 'deno chromium go' 'the page, its export, the playground, reports and the engine in Chromium'
+suite page all 5 'deno chromium go page' 'the page, its export, the playground, reports and the engine in Chromium'
 suite_page() {
-  alone check 'the page builds' npm run --silent page
   lines 'flows of the page' node e2e/page/check.ts
   check 'an exported page repeats stored runs, from disk and without a network' node e2e/page/exported.ts
   check 'the playground opens from disk, and its commands print the same numbers' node e2e/page/playground.ts
@@ -106,7 +105,7 @@ suite_page() {
   check 'Chromium and Node play the same runs in lanes' node e2e/runs/lanes-in-browser.ts
 }
 
-suite docs all 4 'deno python' 'every command in the README and in docs/ prints what they show'
+suite docs all 4 python 'every command in the README and in docs/ prints what they show'
 suite_docs() {
   check 'every command in the README and in docs/' node e2e/readme.ts README.md docs/*.md
   check 'docs/studies/karate.md has the current output' node scripts/studies/write.ts --check karate
@@ -125,7 +124,7 @@ suite_package() {
   alone lines 'the installed package' e2e/package/check
 }
 
-suite kubernetes all 17 cluster 'the image, the operator and Simulations on a real cluster'
+suite kubernetes all 14 cluster 'the image, the operator and Simulations on a real cluster'
 suite_kubernetes() {
   # Its pods use all cores.
   alone lines 'Simulations on a cluster' e2e/kubernetes/run

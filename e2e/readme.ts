@@ -18,7 +18,8 @@ for (const file of files) {
     cpSync('.', folder, {
       recursive: true,
       verbatimSymlinks: true,
-      filter: (path) => !['.git', 'node_modules', 'results'].includes(path),
+      // Other checks write to artifacts/ meanwhile.
+      filter: (path) => !['.git', 'artifacts', 'node_modules', 'results'].includes(path),
     });
     // These are tens of thousands of files, which no command changes.
     symlinkSync(resolve('node_modules'), join(folder, 'node_modules'));
