@@ -29,13 +29,13 @@ suite_long-storage() {
   measure 'runners are killed at 50 moments each, and resumed' node e2e/storage/killed-and-resumed.ts 50
 }
 
-suite long-processes long 30 deno 'hosts that lack files or memory or hang, and 200 combinations of settings'
+suite long-processes long 10 deno 'hosts that lack files or memory or hang, and 200 combinations of settings'
 suite_long-processes() {
   measure 'too few files or too little memory, and hosts that hang from 24 moments on' node e2e/runs/faults.ts
   measure '200 combinations of protocol, schedule, faults and strategy, on processes of Node and Deno and in a second implementation' node e2e/runs/same-behavior.ts 200
 }
 
-suite long-fuzz long 30 'chromium page' 'thousands of random inputs for servers, readers and engines'
+suite long-fuzz long 20 'chromium page' 'thousands of random inputs for servers, readers and engines'
 suite_long-fuzz() {
   measure 'servers: 20,000 random or hostile inputs, and attacks' node e2e/fuzz/run.ts
   measure '20,000 randomly changed archives' env GOSSIP_FUZZ=20000 uvu src/results 'changed-archives\.test\.ts$'
