@@ -4,7 +4,7 @@ inputs:
   - directory: proto
 plugins:
   - local: protoc-gen-es
-    out: src/gen
+    out: src/base/gen
     opt:
       - target=ts
       - import_extension=ts

@@ -1,6 +1,6 @@
 /**
  * Bundles the program into dist/, which then needs neither node_modules nor a compiler: `node dist/bin/gossip.js`.
- * Whatever is named by a path (src/program/own-files.ts) lies at the same path below dist/ as in the checkout. With the
+ * Whatever is named by a path (src/base/runtime/own-files.ts) lies at the same path below dist/ as in the checkout. With the
  * library in it, dist/ also is the package that others install.
  */
 import { globSync } from 'node:fs';
@@ -23,22 +23,24 @@ const [BUNDLED] = manifest.bundleDependencies;
 /** What is opened at run time and not imported. */
 const OPENED = [
   'LICENSE',
-  'src/pictures/font/inter-latin-400.woff',
-  'src/pictures/font/inter-latin-400.woff2',
-  'src/pictures/font/inter-latin-600.woff2',
-  'src/pictures/font/OFL.txt',
+  'src/simulation/pictures/font/inter-latin-400.woff',
+  'src/simulation/pictures/font/inter-latin-400.woff2',
+  'src/simulation/pictures/font/inter-latin-600.woff2',
+  'src/simulation/pictures/font/OFL.txt',
   `node_modules/${BUNDLED}/index_bg.wasm`,
   `node_modules/${BUNDLED}/package.json`,
-  'src/report/document/page.css',
-  'src/report/document/page.js',
-  'src/web/dist',
+  'src/analysis/report/document/page.css',
+  'src/analysis/report/document/page.js',
+  'src/apps/page/web/dist',
   'examples/karate.yaml',
   'examples/gnutella.yaml',
   'examples/holme-kim.yaml',
 ];
 
 /** The page, and then what an exported one is made of: the first empties their folder. */
-const PAGES = ['web', 'web/offline', 'web/playground'].map((page) => `src/${page}/vite.config.ts`);
+const PAGES = ['', 'offline/', 'playground/'].map(
+  (page) => `src/apps/page/web/${page}vite.config.ts`,
+);
 
 /**
  * Node's own modules are asked for as CommonJS asks for them. An `import` reads all their exports, also those that load
@@ -69,13 +71,13 @@ const dataInModules: Plugin = {
 process.chdir(fileURLToPath(new URL('.', import.meta.url)));
 await rm(BUNDLE, { recursive: true, force: true });
 const all = await bundle([
-  'src/cli/main.ts',
-  'src/program/own-files.ts',
+  'src/apps/cli/main.ts',
+  'src/base/runtime/own-files.ts',
   ...globSync('src/**/*.worker.ts'),
-  ...globSync('src/strategies/builtin/*.ts'),
+  ...globSync('src/model/strategies/builtin/*.ts'),
 ]);
 // By itself, since modules are shared by being cut into files, each of which takes time to load.
-const host = await bundle(['src/cli/node-main.ts']);
+const host = await bundle(['src/apps/cli/node-main.ts']);
 if (Object.keys(host.metafile.inputs).some((file) => file.includes('/@kubernetes/'))) {
   throw new Error('gossip node would load the Kubernetes client');
 }
@@ -114,7 +116,7 @@ function modulesOf(built: Rolldown.RolldownOutput | Rolldown.RolldownOutput[]): 
     file.type === 'chunk'
       ? file.moduleIds
       : // Fonts, which are named relative to the page.
-        file.originalFileNames.map((name) => resolve('src/web', name)),
+        file.originalFileNames.map((name) => resolve('src/apps/page/web', name)),
   );
   return modules.map((module) => relative('.', module).replaceAll(sep, '/'));
 }
@@ -143,8 +145,8 @@ function bundle(entryPoints: string[], ...plugins: Plugin[]) {
     entryPoints,
     outdir: BUNDLE,
     outbase: '.',
-    // As deep as src/program/own-files.ts is.
-    chunkNames: 'src/chunks/[name]-[hash]',
+    // As deep as src/base/runtime/own-files.ts is.
+    chunkNames: 'src/base/chunks/[name]-[hash]',
     platform: 'node',
     target: 'node22',
     // Packages in CommonJS ask for Node's own modules by require.

@@ -38,10 +38,10 @@ suite_long-processes() {
 suite long-fuzz long 20 'chromium page' 'thousands of random inputs for servers, readers and engines'
 suite_long-fuzz() {
   measure 'servers: 20,000 random or hostile inputs, and attacks' node e2e/fuzz/run.ts
-  measure '20,000 randomly changed archives' env GOSSIP_FUZZ=20000 uvu src/results 'changed-archives\.test\.ts$'
+  measure '20,000 randomly changed archives' env GOSSIP_FUZZ=20000 uvu src/analysis/results 'changed-archives\.test\.ts$'
   measure '20,000 changed files of each kind' env GOSSIP_FUZZ=20000 uvu src '(yaml/yaml|formats/hostile-files|lists/(other-formats|tables))\.test\.ts$'
-  measure '20,000 configurations, each played in all ways' env GOSSIP_FUZZ=20000 uvu src 'host/(rule|faults/ledger)\.test\.ts$'
-  measure '2,000 configurations and 2,000 simulations, with repetitions in lanes and one by one' env GOSSIP_FUZZ=2000 uvu src '(host/lanes/lanes|players/play-lanes)\.test\.ts$'
+  measure '20,000 configurations, each played in all ways' env GOSSIP_FUZZ=20000 uvu src '(node/exchange|faults/balance)\.test\.ts$'
+  measure '2,000 configurations and 2,000 simulations, with repetitions in lanes and one by one' env GOSSIP_FUZZ=2000 uvu src '(lanes/lanes|players/play-lanes)\.test\.ts$'
   measure '300 simulations in lanes in Chromium' node e2e/runs/lanes-in-browser.ts 300
 }
 
@@ -58,7 +58,7 @@ suite_long-theory() {
   measure 'coverage of intervals, errors of tests and estimated numbers of runs, from a million runs' node e2e/statistics/coverage.ts 1000000
   measure 'coverage of intervals in 4,000 studies with `until`' node e2e/statistics/until.ts 4000
   measure 'all studies in docs/studies, compared with the program' node scripts/studies/write.ts --check
-  measure 'published figures of rumors, clocks and averages, from thousands of runs each' env GOSSIP_RUNS=full uvu src 'host/(clocks|rumors)\.test\.ts$'
+  measure 'published figures of rumors, clocks and averages, from thousands of runs each' env GOSSIP_RUNS=full uvu src '(schedule/clocks|engine/rumors)\.test\.ts$'
   measure 'numbers of the theory under faults, within 1 to 5 %' env GOSSIP_RUNS=full uvu src 'library/fault-theory\.test\.ts$'
 }
 

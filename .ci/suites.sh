@@ -152,9 +152,9 @@ every_test_runs() {
 }
 
 generated_is_fresh() {
-  # Uses another folder, because other checks import the code in src/gen at the same time.
-  buf generate --output "$work/generated" && node scripts/kernel.ts "$work/generated/src/gen" &&
-    diff -r "$work/generated/src/gen" src/gen
+  # Uses another folder, because other checks import the code in src/base/gen at the same time.
+  buf generate --output "$work/generated" && node scripts/kernel.ts "$work/generated/src/base/gen" &&
+    diff -r "$work/generated/src/base/gen" src/base/gen
 }
 
 workflows_are_valid() {

@@ -3,9 +3,9 @@ import { closeSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { type Key, mix } from '../src/base/random/index.ts';
+import type { Host } from '../src/engine/index.ts';
 import type { Graph } from '../src/graph/index.ts';
-import type { Host } from '../src/host/index.ts';
-import { type Key, mix } from '../src/random/index.ts';
 
 const execute = promisify(execFile);
 const source = fileURLToPath(new URL('uniform.c', import.meta.url));

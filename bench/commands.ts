@@ -6,9 +6,9 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { edgeList } from '../src/cli/command.fixture.ts';
+import { edgeList } from '../src/apps/cli/command.fixture.ts';
+import { median } from '../src/base/statistics/index.ts';
 import { generate } from '../src/graph/generators/index.ts';
-import { median } from '../src/statistics/index.ts';
 
 const STUDIES = {
   'without memory': 'default,betweenness_weighted,community_probabilities',

@@ -1,8 +1,8 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { median } from '../src/base/statistics/index.ts';
+import type { Host } from '../src/engine/index.ts';
 import type { Graph } from '../src/graph/index.ts';
-import type { Host } from '../src/host/index.ts';
-import { median } from '../src/statistics/index.ts';
 import { type CRun, checksumOf, runC, writeInput } from './c-loop.ts';
 import {
   benchGraph,
@@ -80,7 +80,7 @@ function requireEqual(run: Run, checksum: number, c: CRun): void {
   if (run.useful === c.useful && checksum === c.checksum) return;
   throw new Error(
     `the C loop did other work than ours: ${c.useful} useful exchanges and checksum ${c.checksum}, ` +
-      `where ours has ${run.useful} and ${checksum}; uniform.c must draw and exchange as src/host does`,
+      `where ours has ${run.useful} and ${checksum}; uniform.c must draw and exchange as src/engine does`,
   );
 }
 

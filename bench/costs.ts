@@ -3,11 +3,11 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { startProcesses } from '../src/cluster/processes/processes.ts';
+import { createRemoteHosts } from '../src/cluster/processes/remote-host.ts';
 import { contentHash, wordsOfHash } from '../src/graph/content-hash.ts';
 import { graphFromEdges } from '../src/graph/csr.ts';
-import type { HostConfiguration } from '../src/host/index.ts';
-import { startProcesses } from '../src/runner/players/processes.ts';
-import { createRemoteHosts } from '../src/runner/players/remote-host.ts';
+import type { HostConfiguration } from '../src/model/index.ts';
 
 const COUNT = 3000;
 /** Numbers of concurrent operations. */

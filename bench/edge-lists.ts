@@ -8,10 +8,10 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
+import { median } from '../src/base/statistics/index.ts';
 import { contentHash } from '../src/graph/content-hash.ts';
 import { readGraphFile } from '../src/graph/formats/graph-file.ts';
 import type { GraphSource } from '../src/graph/source.ts';
-import { median } from '../src/statistics/index.ts';
 
 const { values: flags, positionals } = parseArgs({
   allowPositionals: true,

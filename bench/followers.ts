@@ -6,10 +6,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createClient, createRouterTransport } from '@connectrpc/connect';
 import { stringify } from 'yaml';
-import { SimulationService } from '../src/gen/gossip/v1/simulation_pb.ts';
-import { createJob } from '../src/page-server/jobs/job.ts';
-import { prepare } from '../src/page-server/jobs/prepare.ts';
-import { median } from '../src/statistics/index.ts';
+import { createJob } from '../src/apps/page/server/jobs/job.ts';
+import { prepare } from '../src/apps/page/server/jobs/prepare.ts';
+import { SimulationService } from '../src/base/gen/gossip/v1/simulation_pb.ts';
+import { median } from '../src/base/statistics/index.ts';
 
 const [times = 5, followers = 30] = process.argv.slice(2).map(Number);
 

@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
+import { median } from '../src/base/statistics/index.ts';
 import { generate, type Parameters } from '../src/graph/generators/index.ts';
 import { betweenness, measureGraph } from '../src/graph/measures/index.ts';
-import { median } from '../src/statistics/index.ts';
 
 /** How often each library runs a task, alternately with ours. */
 const TIMES = 3;

@@ -5,11 +5,15 @@
  */
 import { parseArgs } from 'node:util';
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
-import { ReadHistoryResponseSchema } from '../src/gen/gossip/v1/simulation_pb.ts';
+import {
+  createHistoryDecoder,
+  createHistoryEncoder,
+  createReplay,
+} from '../src/apps/page/replay/index.ts';
+import { ReadHistoryResponseSchema } from '../src/base/gen/gossip/v1/simulation_pb.ts';
 import { ring } from '../src/graph/generators/index.ts';
 import { type Graph, graphFromEdges } from '../src/graph/index.ts';
-import type { HostConfiguration } from '../src/host/index.ts';
-import { createHistoryDecoder, createHistoryEncoder, createReplay } from '../src/replay/index.ts';
+import type { HostConfiguration } from '../src/model/index.ts';
 
 const { values: flags } = parseArgs({
   options: {

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import type { HostConfiguration, Start } from '../src/host/index.ts';
-import { createPlayer } from '../src/runner/index.ts';
-import { median } from '../src/statistics/index.ts';
+import { median } from '../src/base/statistics/index.ts';
+import type { HostConfiguration, Start } from '../src/model/index.ts';
+import { createPlayer } from '../src/simulation/index.ts';
 import { runC, writeInput } from './c-loop.ts';
 import {
   benchConfiguration,

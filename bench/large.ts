@@ -1,4 +1,4 @@
-import { createPlayer } from '../src/runner/index.ts';
+import { createPlayer } from '../src/simulation/index.ts';
 import { benchConfiguration, benchGraph, DEGREE, processorSeconds, speed } from './workload.ts';
 
 const NODES = 10_000_000;

@@ -7,10 +7,10 @@ import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
-import { Health } from '../src/gen/grpc/health/v1/health_pb.ts';
-import { createCaller } from '../src/host-client/caller.ts';
-import { freePort } from '../src/published/node/served-node.fixture.ts';
-import { openSilentCalls } from '../src/server/silent-calls.fixture.ts';
+import { Health } from '../src/base/gen/grpc/health/v1/health_pb.ts';
+import { createCaller } from '../src/cluster/host/client/caller.ts';
+import { openSilentCalls } from '../src/cluster/http/silent-calls.fixture.ts';
+import { freePort } from '../src/cluster/published/node/served-node.fixture.ts';
 import { figuresOf } from '../testing/process-figures.ts';
 
 const CALLS = 80_000;

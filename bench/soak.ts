@@ -1,8 +1,8 @@
 /** Plays for a long time: `npm run bench -- --soak [minutes] [--share cores]`. */
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { deriveKey, sequence } from '../src/random/index.ts';
-import { createProcessPlayer } from '../src/runner/players/process-player.ts';
+import { deriveKey, sequence } from '../src/base/random/index.ts';
+import { createProcessPlayer } from '../src/cluster/processes/process-player.ts';
 import { type Figures, figuresOf } from '../testing/process-figures.ts';
 import { collectGarbage } from './collect-garbage.ts';
 import { type MeasuredHosts, startMeasured } from './measured-hosts.ts';

@@ -1,11 +1,12 @@
 /** Measures hosts that exchange over TCP: `npm run bench -- --sockets`. */
 import { readFileSync } from 'node:fs';
+import { startProcesses } from '../src/cluster/processes/processes.ts';
+import { createRemoteHosts } from '../src/cluster/processes/remote-host.ts';
+import { createHost, type Host } from '../src/engine/index.ts';
 import { contentHash, wordsOfHash } from '../src/graph/content-hash.ts';
 import type { Graph } from '../src/graph/graph.ts';
-import { createHost, type Host, type HostConfiguration } from '../src/host/index.ts';
-import { readResources } from '../src/plan/index.ts';
-import { startProcesses } from '../src/runner/players/processes.ts';
-import { createRemoteHosts } from '../src/runner/players/remote-host.ts';
+import type { HostConfiguration } from '../src/model/index.ts';
+import { readResources } from '../src/simulation/plan/index.ts';
 import { costs } from './costs.ts';
 import { benchGraph } from './workload.ts';
 

@@ -7,12 +7,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { edgeList } from '../src/cli/command.fixture.ts';
-import { planSimulation, readResources, simulationSpec } from '../src/plan/index.ts';
-import { createMeasurer, playRows, runSimulations } from '../src/runner/index.ts';
-import { median } from '../src/statistics/index.ts';
-import { createDirectoryStorage } from '../src/storage/index.ts';
-import { openStrategies } from '../src/strategies/index.ts';
+import { edgeList } from '../src/apps/cli/command.fixture.ts';
+import { median } from '../src/base/statistics/index.ts';
+import { createMeasurer, playRows, runSimulations } from '../src/simulation/index.ts';
+import { planSimulation, readResources, simulationSpec } from '../src/simulation/plan/index.ts';
+import { openStrategies } from '../src/simulation/plugins/strategies/index.ts';
+import { createDirectoryStorage } from '../src/simulation/storage/index.ts';
 import { benchGraph } from './workload.ts';
 
 const { values: flags } = parseArgs({

@@ -1,6 +1,6 @@
 /*
  * The plain loop that the benchmark measures against: uniform gossip for the minimum, in ascending order, on the graph
- * of a binary file, with the random numbers of src/random/random.ts.
+ * of a binary file, with the random numbers of src/base/random/random.ts.
  *
  * The file, all uint32 in this machine's byte order: nodes n, entries m, rounds r; r pairs of words, the rounds' keys;
  * n + 1 offsets; m neighbors; n start values. The run is played twice and the second one is timed. Printed: seconds,

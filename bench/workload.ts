@@ -1,13 +1,9 @@
+import { deriveKey, type Key, Purpose, seedWords, sequence } from '../src/base/random/index.ts';
+import { createHost, type Host } from '../src/engine/index.ts';
 import { contentHash } from '../src/graph/content-hash.ts';
 import { randomRegular } from '../src/graph/generators/index.ts';
 import type { Graph } from '../src/graph/graph.ts';
-import {
-  createHost,
-  type Host,
-  type HostConfiguration,
-  type MemoryKind,
-} from '../src/host/index.ts';
-import { deriveKey, type Key, Purpose, seedWords, sequence } from '../src/random/index.ts';
+import type { HostConfiguration, MemoryKind } from '../src/model/index.ts';
 
 export const DEGREE = 8;
 const SEED = 1;

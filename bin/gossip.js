@@ -48,8 +48,8 @@ Or install the file that npm run package writes in a checkout, which needs no sc
   const args = process.argv.slice(2);
   const { main } =
     args[0] === 'node'
-      ? await import('../src/cli/node-main.ts')
-      : await import('../src/cli/main.ts');
+      ? await import('../src/apps/cli/node-main.ts')
+      : await import('../src/apps/cli/main.ts');
   // A host leaves when it is told to; other commands are done when `main` says so.
   let isDone = args[0] === 'node';
   process.on('exit', (code) => {

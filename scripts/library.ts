@@ -9,15 +9,15 @@ import manifest from '../package.json' with { type: 'json' };
 /** The folder of the library in the package. */
 const LIBRARY = 'library';
 /** The module of GossipError. */
-const ERRORS = 'src/errors/errors.ts';
+const ERRORS = 'src/base/errors/errors.ts';
 
-/** The modules that package.json exports, such as ./src/library/index.ts. */
+/** The modules that package.json exports, such as ./src/apps/library/index.ts. */
 const ENTRIES = Object.values(manifest.exports).flatMap((target) =>
   typeof target === 'string' ? target : Object.values(target),
 );
 
 /** The exported modules that need Node. build.ts bundles them to the paths that they have in the checkout. */
-export const DEPRECATED = ENTRIES.filter((module) => module.startsWith('./src/deprecated/'));
+export const DEPRECATED = ENTRIES.filter((module) => module.startsWith('./src/apps/deprecated/'));
 
 /** The exported modules that also run in browsers. */
 const PORTABLE = ENTRIES.filter((module) => !DEPRECATED.includes(module));
@@ -58,8 +58,8 @@ export const errorsOfLibrary: Plugin = {
   setup({ onResolve }) {
     onResolve({ filter: /\/errors\.ts$/ }, ({ path, resolveDir }) =>
       resolve(resolveDir, path) === resolve(ERRORS)
-        ? // Entries and chunks both lie two folders deep.
-          { path: `../../${LIBRARY}/errors.js`, external: true }
+        ? // Entries and chunks both lie three folders deep.
+          { path: `../../../${LIBRARY}/errors.js`, external: true }
         : null,
     );
   },

@@ -1,8 +1,12 @@
-import { planSimulation, type SimulationPlan, simulationSpec } from '../src/plan/index.ts';
-import { openProtocols } from '../src/protocols/files/index.ts';
-import { deriveKey, sequence } from '../src/random/index.ts';
-import { refuseOnProcesses } from '../src/runner/index.ts';
-import { openStrategies } from '../src/strategies/index.ts';
+import { deriveKey, sequence } from '../src/base/random/index.ts';
+import { refuseOnProcesses } from '../src/cluster/index.ts';
+import {
+  planSimulation,
+  type SimulationPlan,
+  simulationSpec,
+} from '../src/simulation/plan/index.ts';
+import { openProtocols } from '../src/simulation/plugins/protocols/index.ts';
+import { openStrategies } from '../src/simulation/plugins/strategies/index.ts';
 
 type Graphs = Parameters<typeof planSimulation>[1];
 

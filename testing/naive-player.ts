@@ -1,7 +1,7 @@
-import { createFaults } from '../src/host/index.ts';
-import { createNaive } from '../src/host/testing/naive.ts';
-import { createOrder } from '../src/host/turns.ts';
-import { type Player, playRun } from '../src/runner/index.ts';
+import { createNaive } from '../src/engine/testing/naive.ts';
+import { createFaults } from '../src/model/index.ts';
+import { createOrder } from '../src/model/schedule/turns.ts';
+import { type Player, playRun } from '../src/simulation/index.ts';
 
 /**
  * Creates a player whose nodes are those of the naive implementation. It only knows the built-in protocols, and does not

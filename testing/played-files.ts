@@ -1,10 +1,10 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { SimulationPlan } from '../src/plan/index.ts';
-import { createMeasurer, runSimulations } from '../src/runner/index.ts';
-import { startProcesses } from '../src/runner/players/processes.ts';
-import { createDirectoryStorage } from '../src/storage/index.ts';
+import { startProcesses } from '../src/cluster/processes/processes.ts';
+import { createMeasurer, runSimulations } from '../src/simulation/index.ts';
+import type { SimulationPlan } from '../src/simulation/plan/index.ts';
+import { createDirectoryStorage } from '../src/simulation/storage/index.ts';
 
 /** The command of this program on Node. */
 export const NODE: readonly string[] = [process.execPath, 'bin/gossip.js'];

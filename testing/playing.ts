@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
+import { deriveKey, sequence } from '../src/base/random/index.ts';
+import { configureRequest } from '../src/cluster/processes/configure-request.ts';
+import type { RemoteProcess } from '../src/cluster/processes/remote-process.ts';
+import { createHost } from '../src/engine/index.ts';
 import { contentHash, wordsOfHash } from '../src/graph/content-hash.ts';
 import { randomRegular } from '../src/graph/generators/index.ts';
-import { createHost, type HostConfiguration } from '../src/host/index.ts';
-import { deriveKey, sequence } from '../src/random/index.ts';
-import { configureRequest } from '../src/runner/players/configure-request.ts';
-import type { RemoteProcess } from '../src/runner/players/remote-process.ts';
+import type { HostConfiguration } from '../src/model/index.ts';
 
 const NODES = 100;
 const DEGREE = 8;

@@ -1,12 +1,12 @@
 /** Measures the memory of a host process, which holds the whole graph and plays some of its nodes. Linux only. */
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { hostBytes } from '../../src/estimate/pods.ts';
+import { configureRequest } from '../../src/cluster/processes/configure-request.ts';
+import { startProcesses } from '../../src/cluster/processes/processes.ts';
 import { contentHash, wordsOfHash } from '../../src/graph/content-hash.ts';
-import type { HostConfiguration, MemoryKind } from '../../src/host/index.ts';
-import { runsFor } from '../../src/plan/sharing.ts';
-import { configureRequest } from '../../src/runner/players/configure-request.ts';
-import { startProcesses } from '../../src/runner/players/processes.ts';
+import type { HostConfiguration, MemoryKind } from '../../src/model/index.ts';
+import { hostBytes } from '../../src/simulation/estimate/pods.ts';
+import { runsFor } from '../../src/simulation/plan/sharing.ts';
 import { benchGraph, DEGREE, randomWeights } from '../workload.ts';
 
 /** A host to measure, on a graph of degree 8. */

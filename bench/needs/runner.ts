@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { memoryBytes, runnerBytes } from '../../src/estimate/pods.ts';
 import type { Graph } from '../../src/graph/index.ts';
+import { memoryBytes, runnerBytes } from '../../src/simulation/estimate/pods.ts';
 import { benchGraph, DEGREE } from '../workload.ts';
 import { memoryOf } from './hosts.ts';
 

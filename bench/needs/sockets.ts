@@ -2,14 +2,14 @@
  * Measures the CPU time of playing on processes, in seconds: for the runner, and for all hosts together. Linux only.
  */
 import { readFileSync } from 'node:fs';
-import type { SimulationSizes } from '../../src/estimate/index.ts';
-import { configureSeconds, runOnHosts, type Work } from '../../src/estimate/work.ts';
+import { startProcesses } from '../../src/cluster/processes/processes.ts';
+import { createRemoteHosts } from '../../src/cluster/processes/remote-host.ts';
 import { contentHash, wordsOfHash } from '../../src/graph/content-hash.ts';
-import type { HostConfiguration, MemoryKind } from '../../src/host/index.ts';
-import { runsFor } from '../../src/plan/sharing.ts';
-import { playRun } from '../../src/runner/players/play-run.ts';
-import { startProcesses } from '../../src/runner/players/processes.ts';
-import { createRemoteHosts } from '../../src/runner/players/remote-host.ts';
+import type { HostConfiguration, MemoryKind } from '../../src/model/index.ts';
+import type { SimulationSizes } from '../../src/simulation/estimate/index.ts';
+import { configureSeconds, runOnHosts, type Work } from '../../src/simulation/estimate/work.ts';
+import { runsFor } from '../../src/simulation/plan/sharing.ts';
+import { playRun } from '../../src/simulation/run/players/play-run.ts';
 import { benchGraph, DEGREE } from '../workload.ts';
 
 interface Case {
@@ -35,7 +35,7 @@ const WARM_UP = 1;
 const RUNS = 3;
 const CLOCK = 100;
 
-/** Prints both times, beside the estimate of src/estimate/costs.ts. */
+/** Prints both times, beside the estimate of src/simulation/estimate/costs.ts. */
 export async function sockets(program: readonly string[]): Promise<void> {
   console.log('\nSeconds of CPU time, runner + hosts');
   console.log(

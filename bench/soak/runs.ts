@@ -1,7 +1,12 @@
 import assert from 'node:assert/strict';
 import { contentHash, wordsOfHash } from '../../src/graph/content-hash.ts';
-import type { HostConfiguration } from '../../src/host/index.ts';
-import { createPlayer, type KeptSetup, keepRounds, type Player } from '../../src/runner/index.ts';
+import type { HostConfiguration } from '../../src/model/index.ts';
+import {
+  createPlayer,
+  type KeptSetup,
+  keepRounds,
+  type Player,
+} from '../../src/simulation/index.ts';
 import { benchGraph } from '../workload.ts';
 
 const NODES = 100;

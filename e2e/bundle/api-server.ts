@@ -1,10 +1,10 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { parse } from 'yaml';
-import { kubeConfig } from '../../src/kubernetes/api-server.fixture.ts';
-import { LABELS, namesOf } from '../../src/operator/names.ts';
-import { GRAPHS } from '../../src/runner/assigned/assignment.fixture.ts';
-import { spansOf } from '../../src/tracing/collector.fixture.ts';
+import { kubeConfig } from '../../src/cluster/kubernetes/api/api-server.fixture.ts';
+import { GRAPHS } from '../../src/cluster/kubernetes/assignment/assignment.fixture.ts';
+import { LABELS, namesOf } from '../../src/cluster/kubernetes/operator/names.ts';
+import { spansOf } from '../../src/cluster/telemetry/tracing/collector.fixture.ts';
 
 /** An API server of a cluster with Graphs and one finished Simulation. It also collects traces. */
 export interface ApiServer {

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createClient } from '@connectrpc/connect';
 import { createGrpcTransport } from '@connectrpc/connect-node';
-import { Health } from '../../src/gen/grpc/health/v1/health_pb.ts';
-import { ServerReflection } from '../../src/gen/grpc/reflection/v1/reflection_pb.ts';
-import { exposed } from '../../src/metrics/exposed.fixture.ts';
+import { Health } from '../../src/base/gen/grpc/health/v1/health_pb.ts';
+import { ServerReflection } from '../../src/base/gen/grpc/reflection/v1/reflection_pb.ts';
+import { exposed } from '../../src/cluster/telemetry/metrics/exposed.fixture.ts';
 
 /** Maximum time until a server listens on a busy machine, in milliseconds. */
 const STARTED = 120_000;
@@ -46,7 +46,7 @@ export async function servicesAt(url: string): Promise<string> {
 
 /** Returns the paths of the files that a page consists of, in the folder of a program. */
 export function pageFiles(program: string): string[] {
-  const folder = join(program, 'src/web/dist');
+  const folder = join(program, 'src/apps/page/web/dist');
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name).slice(folder.length))

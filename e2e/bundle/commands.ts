@@ -3,9 +3,9 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
-import type { COMMANDS } from '../../src/cli/main.ts';
+import type { COMMANDS } from '../../src/apps/cli/main.ts';
 
-const main = resolve(process.argv[2], 'src/cli/main.');
+const main = resolve(process.argv[2], 'src/apps/cli/main.');
 const program = (await import(existsSync(`${main}js`) ? `${main}js` : `${main}ts`)) as {
   COMMANDS: typeof COMMANDS;
 };

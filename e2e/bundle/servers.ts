@@ -6,8 +6,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { NODE } from '../../src/published/node/served-node.fixture.ts';
-import { accepted } from '../../src/runner/assigned/assignment.fixture.ts';
+import { accepted } from '../../src/cluster/kubernetes/assignment/assignment.fixture.ts';
+import { NODE } from '../../src/cluster/published/node/served-node.fixture.ts';
 import { PLAYED, startApiServer } from './api-server.ts';
 import { pageAt, pageFiles, servicesAt, waitFor } from './ask.ts';
 

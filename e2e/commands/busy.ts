@@ -1,6 +1,6 @@
 /** A busy state of each command, in which it is told to stop. */
 import { dirname, join } from 'node:path';
-import { KARATE } from '../../src/cli/command.fixture.ts';
+import { KARATE } from '../../src/apps/cli/command.fixture.ts';
 import { FAMILIES } from '../../src/graph/generators/index.ts';
 
 /** Inputs for busy commands. */

@@ -10,8 +10,8 @@ import {
   inFolder,
   KARATE,
   startGossip,
-} from '../../src/cli/command.fixture.ts';
-import { timedTest, within } from '../../src/transport/within.fixture.ts';
+} from '../../src/apps/cli/command.fixture.ts';
+import { timedTest, within } from '../../src/cluster/transport/within.fixture.ts';
 
 const RUN = [KARATE, '--seed', '3', '--repetitions', '3', '--format', 'csv'];
 /** A token of characters that HTTP/2 does not compress, so that it would be visible in the traffic. */

@@ -11,7 +11,7 @@ import {
   inFolder,
   KARATE,
   startGossip,
-} from '../../src/cli/command.fixture.ts';
+} from '../../src/apps/cli/command.fixture.ts';
 
 /** Counts the runs that are stored in a folder, separately or in blocks. */
 const finished = (folder: string) =>

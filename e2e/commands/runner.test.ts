@@ -8,15 +8,15 @@ import {
   inFolder,
   KARATE,
   type Said,
-} from '../../src/cli/command.fixture.ts';
-import { withPublishedNodes } from '../../src/cli/published-nodes.fixture.ts';
+} from '../../src/apps/cli/command.fixture.ts';
+import { withPublishedNodes } from '../../src/apps/cli/published-nodes.fixture.ts';
+import { VERSION } from '../../src/base/runtime/version.ts';
+import { type ServedHost, serveHost } from '../../src/cluster/host/server/index.ts';
+import { timedTest } from '../../src/cluster/transport/within.fixture.ts';
 import { parseGraphResource } from '../../src/graph/formats/index.ts';
 import { graphFromEdges } from '../../src/graph/index.ts';
-import { type ServedHost, serveHost } from '../../src/host-server/index.ts';
-import { readResources } from '../../src/plan/index.ts';
-import { VERSION } from '../../src/program/version.ts';
-import { RUN_COLUMNS } from '../../src/storage/index.ts';
-import { timedTest } from '../../src/transport/within.fixture.ts';
+import { readResources } from '../../src/simulation/plan/index.ts';
+import { RUN_COLUMNS } from '../../src/simulation/storage/index.ts';
 
 async function withHosts(
   tokens: readonly string[],

@@ -1,9 +1,14 @@
 // node e2e/deploy/kstatus.ts: checks that kstatus, which Flux uses, recognizes each state of a Simulation. Needs Go,
 // but no cluster.
 import { execFileSync } from 'node:child_process';
-import { acceptance, over, simulation, world } from '../../src/operator/decide/decide.fixture.ts';
-import type { SeenSimulation } from '../../src/operator/observation.ts';
-import { UNSEEN } from '../../src/operator/status.ts';
+import {
+  acceptance,
+  over,
+  simulation,
+  world,
+} from '../../src/cluster/kubernetes/operator/decide/decide.fixture.ts';
+import type { SeenSimulation } from '../../src/cluster/kubernetes/operator/observation.ts';
+import { UNSEEN } from '../../src/cluster/kubernetes/operator/status.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
 /** The expected results of kstatus for a Simulation in consecutive states. */

@@ -1,8 +1,8 @@
 import { create, toBinary } from '@bufbuild/protobuf';
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 import fc from 'fast-check';
-import { PeerFrameSchema, PeerRequestSchema } from '../../src/gen/gossip/v1/peer_pb.ts';
-import { writeHello } from '../../src/transport/frame.ts';
+import { PeerFrameSchema, PeerRequestSchema } from '../../src/base/gen/gossip/v1/peer_pb.ts';
+import { writeHello } from '../../src/cluster/transport/frame.ts';
 import { spoiled } from './bytes.ts';
 import { anyMessage } from './messages.ts';
 

@@ -1,4 +1,10 @@
-import { FLAG, FRAME, frame, GREETING, packed } from '../../src/server/http2-frames.fixture.ts';
+import {
+  FLAG,
+  FRAME,
+  frame,
+  GREETING,
+  packed,
+} from '../../src/cluster/http/http2-frames.fixture.ts';
 
 /** Returns a request as bytes. */
 export interface Request {

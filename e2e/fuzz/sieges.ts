@@ -1,6 +1,12 @@
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { FLAG, FRAME, frame, GREETING, packed } from '../../src/server/http2-frames.fixture.ts';
+import {
+  FLAG,
+  FRAME,
+  frame,
+  GREETING,
+  packed,
+} from '../../src/cluster/http/http2-frames.fixture.ts';
 
 /** Number of concurrent connections, each from a different address. */
 const CONNECTIONS = 10;

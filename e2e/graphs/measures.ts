@@ -7,7 +7,7 @@ import { generate, type Parameters } from '../../src/graph/generators/index.ts';
 import { type Graph, type GraphSource, numberOf } from '../../src/graph/index.ts';
 import { measureGraph, measureNodes } from '../../src/graph/measures/index.ts';
 import { edgesOf } from '../../src/graph/writers/edges.ts';
-import { readResources } from '../../src/plan/index.ts';
+import { readResources } from '../../src/simulation/plan/index.ts';
 import { python } from '../../testing/python.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 

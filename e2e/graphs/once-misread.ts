@@ -14,7 +14,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { gossip, KARATE } from '../../src/cli/command.fixture.ts';
+import { gossip, KARATE } from '../../src/apps/cli/command.fixture.ts';
 
 const CASES = resolve('../shared/cases');
 /** Nodes and edges of a graph, or the message if it is rejected. */
@@ -138,7 +138,7 @@ const COMMANDS: Readonly<Record<string, (folder: string) => Promise<string | nul
     return code === 0 ? null : stderr;
   },
 };
-/** This case needs a process with a closed standard error; src/cli has a test of it. */
+/** This case needs a process with a closed standard error; src/apps/cli has a test of it. */
 const ELSEWHERE = ['24-stderr-epipe'];
 
 if (!existsSync(CASES)) throw new Error('needs ../shared/cases');

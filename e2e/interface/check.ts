@@ -2,8 +2,8 @@
 // and exits with 1 if they differ. --update first adds the new ones to the list.
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { COMMANDS } from '../../src/cli/main.ts';
-import { createProgram } from '../../src/cli/program.ts';
+import { COMMANDS } from '../../src/apps/cli/main.ts';
+import { createProgram } from '../../src/apps/cli/program.ts';
 import { listCommand } from './commands.ts';
 import { listExports } from './exports.ts';
 import { compareWithList, isShallow, updateList } from './list.ts';

@@ -20,7 +20,7 @@ export function listExports(folder: string): string[] {
     Object.entries(PLATFORMS).flatMap(([platform, conditions]) => {
       const file = resolve(target, conditions);
       // Deprecated entry points import Node modules.
-      if (platform !== '' && file?.startsWith('./src/deprecated/')) return [];
+      if (platform !== '' && file?.startsWith('./src/apps/deprecated/')) return [];
       return file ? [{ specifier: name + path.slice(1), platform, file: join(folder, file) }] : [];
     }),
   );

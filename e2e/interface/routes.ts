@@ -5,12 +5,12 @@ import type { DescMethod, DescService } from '@bufbuild/protobuf';
 import { Code, ConnectError } from '@connectrpc/connect';
 import { createAsyncIterable } from '@connectrpc/connect/protocol';
 import { createGrpcTransport, Http2SessionManager } from '@connectrpc/connect-node';
-import { serveRunnerPages } from '../../src/cli/runner/pages.ts';
-import { serveHost } from '../../src/host-server/index.ts';
-import { serveMetrics } from '../../src/operator/monitoring/serve-metrics.ts';
-import { withServer } from '../../src/page-server/server.fixture.ts';
-import { withNode } from '../../src/published/node/served-node.fixture.ts';
-import { createProgressKeeper } from '../../src/runner/index.ts';
+import { serveRunnerPages } from '../../src/apps/cli/runner/pages.ts';
+import { withServer } from '../../src/apps/page/server/server.fixture.ts';
+import { serveHost } from '../../src/cluster/host/server/index.ts';
+import { createProgressKeeper } from '../../src/cluster/index.ts';
+import { serveMetrics } from '../../src/cluster/kubernetes/operator/monitoring/serve-metrics.ts';
+import { withNode } from '../../src/cluster/published/node/served-node.fixture.ts';
 
 const SOURCE = join(import.meta.dirname, '../../src');
 const LOOPBACK = '127.0.0.1';
@@ -101,7 +101,7 @@ async function isImplemented(baseUrl: string, method: DescMethod): Promise<boole
 
 /** Returns the methods of all generated services. Those that stop a server are last. */
 async function findMethods(): Promise<DescMethod[]> {
-  const files = globSync('gen/**/*_pb.ts', { cwd: SOURCE });
+  const files = globSync('base/gen/**/*_pb.ts', { cwd: SOURCE });
   const modules = await Promise.all(
     files.map((file) => import(pathToFileURL(join(SOURCE, file)).href)),
   );

@@ -7,8 +7,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { connectKubernetes, LEASE, NAMESPACE, openCluster } from '../../src/kubernetes/index.ts';
-import { freePort } from '../../src/transport/free-port.fixture.ts';
+import {
+  connectKubernetes,
+  LEASE,
+  NAMESPACE,
+  openCluster,
+} from '../../src/cluster/kubernetes/api/index.ts';
+import { freePort } from '../../src/cluster/transport/free-port.fixture.ts';
 import { check, exitCode, report } from '../../testing/report.ts';
 
 const KUBE = fileURLToPath(new URL('../../../shared/kube/', import.meta.url));

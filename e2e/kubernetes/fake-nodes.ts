@@ -2,7 +2,7 @@
 // each, and one with a quarter of them, on fake nodes of a separate cluster. Prints the cost for the operator and the
 // API server, its growth with the number of hosts, and an extrapolation to 100,000 hosts.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { quantityOf } from '../../src/schema/quantity.ts';
+import { quantityOf } from '../../src/base/schema/quantity.ts';
 import {
   apply,
   circle,

@@ -8,11 +8,11 @@ import { mkdtempSync, openSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { runnerResources } from '../../src/estimate/pods.ts';
-import type { Assignment } from '../../src/plan/assignment.ts';
-import { simulationSpec } from '../../src/plan/simulation.ts';
-import { hostNames } from '../../src/runner/assigned/cluster-names.ts';
-import { openStorage } from '../../src/storage/index.ts';
+import { hostNames } from '../../src/cluster/kubernetes/assignment/cluster-names.ts';
+import { runnerResources } from '../../src/simulation/estimate/pods.ts';
+import type { Assignment } from '../../src/simulation/plan/assignment.ts';
+import { simulationSpec } from '../../src/simulation/plan/simulation.ts';
+import { openStorage } from '../../src/simulation/storage/index.ts';
 import {
   circle,
   NAMESPACE,

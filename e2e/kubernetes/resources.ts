@@ -2,9 +2,9 @@
 // names accepts and rejects. Applies the CRDs in deploy/base/crds first. Needs no operator.
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { simulationStatus } from '../../src/cluster/kubernetes/operator/status.ts';
 import { graphResource } from '../../src/graph/formats/index.ts';
-import { simulationStatus } from '../../src/operator/status.ts';
-import { simulationResource } from '../../src/plan/index.ts';
+import { simulationResource } from '../../src/simulation/plan/index.ts';
 import { exitCode, report, skip } from '../../testing/report.ts';
 import {
   attempt,

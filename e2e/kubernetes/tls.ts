@@ -4,13 +4,16 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
-import { documented as documentedMetrics, exposed } from '../../src/metrics/exposed.fixture.ts';
-import { HOST_PORT, PEER_PORT } from '../../src/operator/objects/hosts-job.ts';
-import { makeCertificates } from '../../src/tls/make-certificates.ts';
-import { writeHello, writeRequest } from '../../src/transport/frame.ts';
-import { request } from '../../src/transport/request.fixture.ts';
-import { answersIn, bytesOf } from '../../src/transport/stranger.fixture.ts';
-import { TOKEN_HEADER } from '../../src/transport/token.ts';
+import { HOST_PORT, PEER_PORT } from '../../src/cluster/kubernetes/operator/objects/hosts-job.ts';
+import {
+  documented as documentedMetrics,
+  exposed,
+} from '../../src/cluster/telemetry/metrics/exposed.fixture.ts';
+import { makeCertificates } from '../../src/cluster/tls/make-certificates.ts';
+import { writeHello, writeRequest } from '../../src/cluster/transport/frame.ts';
+import { request } from '../../src/cluster/transport/request.fixture.ts';
+import { answersIn, bytesOf } from '../../src/cluster/transport/stranger.fixture.ts';
+import { TOKEN_HEADER } from '../../src/cluster/transport/token.ts';
 import {
   apply,
   ended,

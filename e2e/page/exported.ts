@@ -11,7 +11,7 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import type { Client } from '@connectrpc/connect';
 import type { Page } from 'playwright-core';
-import type { SimulationService } from '../../src/gen/gossip/v1/simulation_pb.ts';
+import type { SimulationService } from '../../src/base/gen/gossip/v1/simulation_pb.ts';
 import { launchChromium } from '../../testing/chromium.ts';
 import { ringGraphml } from './ring-graphml.ts';
 

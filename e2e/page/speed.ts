@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { median } from '../../src/statistics/index.ts';
+import { median } from '../../src/base/statistics/index.ts';
 import { launchChromium } from '../../testing/chromium.ts';
 import { PICTURES } from './look.ts';
 import { serve } from './served.ts';

@@ -1,11 +1,11 @@
+import { deriveKey, sequence } from '../../src/base/random/index.ts';
+import { mean, normalQuantile } from '../../src/base/statistics/index.ts';
+import { createHost } from '../../src/engine/index.ts';
 import { generate } from '../../src/graph/generators/index.ts';
 import { components, type Graph } from '../../src/graph/index.ts';
-import { PLAIN } from '../../src/host/behavior/settings.ts';
-import { createHost } from '../../src/host/index.ts';
-import { deriveKey, sequence } from '../../src/random/index.ts';
-import { mean, normalQuantile } from '../../src/statistics/index.ts';
-import labelPropagation from '../../src/strategies/builtin/community_label_propagation.ts';
-import { createLearnerOf } from '../../src/strategies/learner.ts';
+import { PLAIN } from '../../src/model/node/settings.ts';
+import labelPropagation from '../../src/model/strategies/builtin/community_label_propagation.ts';
+import { createLearnerOf } from '../../src/model/strategies/learner.ts';
 
 /** A published network of Sirocchi and Bogliolo: the parameters of FARZ, and a number for our seeds. */
 export interface Network {

@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import { mean, standardDeviation } from '../../src/statistics/index.ts';
+import { mean, standardDeviation } from '../../src/base/statistics/index.ts';
 import { type Network, type Rates, slope } from './average-network.ts';
 
 /** A row of the file. */

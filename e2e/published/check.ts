@@ -5,9 +5,9 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { Command, CommanderError } from 'commander';
-import { integerFlag, wordFlag } from '../../src/cli/flags/flags.ts';
-import { inputError } from '../../src/errors/errors.ts';
-import { MAXIMUM_SEED, readResources } from '../../src/plan/index.ts';
+import { integerFlag, wordFlag } from '../../src/apps/cli/flags/flags.ts';
+import { inputError } from '../../src/base/errors/errors.ts';
+import { MAXIMUM_SEED, readResources } from '../../src/simulation/plan/index.ts';
 import { compare, LIMIT, UNUSUAL } from './compare.ts';
 import { WRONG, type Wrong } from './replay.ts';
 import { replayAll } from './replay-all.ts';

@@ -4,7 +4,7 @@ import {
   standardDeviation,
   studentProbability,
   studentQuantile,
-} from '../../src/statistics/index.ts';
+} from '../../src/base/statistics/index.ts';
 
 /** Rounds of a group on one graph. */
 export interface GraphRounds {

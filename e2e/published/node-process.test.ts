@@ -4,15 +4,15 @@ import { Code, ConnectError, createClient } from '@connectrpc/connect';
 import { createConnectTransport } from '@connectrpc/connect-node';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { gossipWith } from '../../src/cli/command.fixture.ts';
-import { Gossip } from '../../src/gen/gossip/gossip_pb.ts';
+import { gossipWith } from '../../src/apps/cli/command.fixture.ts';
+import { Gossip } from '../../src/base/gen/gossip/gossip_pb.ts';
+import { listenOn } from '../../src/cluster/http/listen.ts';
 import {
   NODE,
   startNode,
   testInTime,
   withPeer,
-} from '../../src/published/node/served-node.fixture.ts';
-import { listenOn } from '../../src/server/listen.ts';
+} from '../../src/cluster/published/node/served-node.fixture.ts';
 
 const HERE = ['--host', '127.0.0.1', '--port', '0', '--peer-port', '0'];
 

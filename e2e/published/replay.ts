@@ -1,12 +1,17 @@
-import { GossipError, inputError } from '../../src/errors/errors.ts';
+import { GossipError, inputError } from '../../src/base/errors/errors.ts';
+import { deriveKey, Purpose, seedWords, sequence } from '../../src/base/random/index.ts';
+import type { Host } from '../../src/engine/host.ts';
 import type { GraphSource } from '../../src/graph/index.ts';
 import { communities } from '../../src/graph/measures/index.ts';
-import type { Host } from '../../src/host/host.ts';
-import { planSimulation, type SimulationPlan, simulationSpec } from '../../src/plan/index.ts';
-import { deriveKey, Purpose, seedWords, sequence } from '../../src/random/index.ts';
-import { createMeasurer, createPlayer, type RunSetup } from '../../src/runner/index.ts';
-import { playRun } from '../../src/runner/players/play-run.ts';
-import { type Measure, openStrategies } from '../../src/strategies/index.ts';
+import type { Measure } from '../../src/model/strategies/index.ts';
+import { createMeasurer, createPlayer, type RunSetup } from '../../src/simulation/index.ts';
+import {
+  planSimulation,
+  type SimulationPlan,
+  simulationSpec,
+} from '../../src/simulation/plan/index.ts';
+import { openStrategies } from '../../src/simulation/plugins/strategies/index.ts';
+import { playRun } from '../../src/simulation/run/players/play-run.ts';
 import type { Group } from './runs.ts';
 import { createUnresetHost } from './unreset-host.ts';
 import { createWeigher } from './weigher.ts';

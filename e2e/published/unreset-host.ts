@@ -1,8 +1,8 @@
-import type { HostConfiguration } from '../../src/host/configuration.ts';
-import { createEngine, type Engine } from '../../src/host/engine/engine.ts';
-import { playInTurn } from '../../src/host/engine/in-turn.ts';
-import type { Host } from '../../src/host/host.ts';
-import { createTurns } from '../../src/host/turns.ts';
+import type { Host } from '../../src/engine/host.ts';
+import { createEngine, type Engine } from '../../src/engine/rounds/engine.ts';
+import { playInTurn } from '../../src/engine/rounds/fast/in-turn.ts';
+import type { HostConfiguration } from '../../src/model/configuration.ts';
+import { createTurns } from '../../src/model/schedule/turns.ts';
 
 /**
  * A deliberately wrong host: `reset` restores the start values, but keeps the memory. Does not support the synchronous

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Graph } from '../../src/graph/index.ts';
-import type { SimulationPlan } from '../../src/plan/index.ts';
-import { weigh } from '../../src/runner/index.ts';
-import type { NodeMeasures } from '../../src/runner/view.ts';
+import { weigh } from '../../src/model/strategies/index.ts';
+import type { NodeMeasures } from '../../src/model/strategies/view.ts';
+import type { SimulationPlan } from '../../src/simulation/plan/index.ts';
 
 /** Weights by slot, and the indices of the partitions that lead to them. Their runs can be played together. */
 interface SharedWeights {

@@ -3,8 +3,13 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { filesBelow, inFolder, startGossip } from '../../src/cli/command.fixture.ts';
-import { childrenOf, closed, gone, portsOf } from '../../src/runner/players/processes.fixture.ts';
+import { filesBelow, inFolder, startGossip } from '../../src/apps/cli/command.fixture.ts';
+import {
+  childrenOf,
+  closed,
+  gone,
+  portsOf,
+} from '../../src/cluster/processes/processes.fixture.ts';
 
 /**
  * Two hosts share a ring. A rumor needs more than a hundred rounds around it. The first runs finish soon, and there are

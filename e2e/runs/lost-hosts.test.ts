@@ -1,18 +1,22 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { GossipError } from '../../src/errors/errors.ts';
+import { GossipError } from '../../src/base/errors/errors.ts';
+import type { HostClient } from '../../src/cluster/host/client/host-client.ts';
+import { createProcessPlayer } from '../../src/cluster/processes/process-player.ts';
+import type { ProcessSettings } from '../../src/cluster/processes/process-settings.ts';
+import { gone } from '../../src/cluster/processes/processes.fixture.ts';
+import { type Processes, startProcesses } from '../../src/cluster/processes/processes.ts';
+import { within } from '../../src/cluster/transport/within.fixture.ts';
 import { contentHash } from '../../src/graph/content-hash.ts';
 import { ring } from '../../src/graph/generators/index.ts';
-import type { HostClient } from '../../src/host-client/host-client.ts';
-import { type KeepingPlayer, type KeptSetup, keepRounds } from '../../src/runner/keeping-player.ts';
-import { createPlayer } from '../../src/runner/players/player.ts';
-import { createProcessPlayer } from '../../src/runner/players/process-player.ts';
-import type { ProcessSettings } from '../../src/runner/players/process-settings.ts';
-import { gone } from '../../src/runner/players/processes.fixture.ts';
-import { type Processes, startProcesses } from '../../src/runner/players/processes.ts';
-import type { KeptRun } from '../../src/runner/record/kept-rounds.ts';
-import { within } from '../../src/transport/within.fixture.ts';
+import type { KeptRun } from '../../src/simulation/record/history.ts';
+import { createPlayer } from '../../src/simulation/run/players/player.ts';
+import {
+  type KeepingPlayer,
+  type KeptSetup,
+  keepRounds,
+} from '../../src/simulation/run/players/recording-player.ts';
 
 const NODES = 300;
 const graph = ring(NODES);

@@ -8,7 +8,7 @@ import {
   graphYaml,
   inFolder,
   simulationYaml,
-} from '../../src/cli/command.fixture.ts';
+} from '../../src/apps/cli/command.fixture.ts';
 
 /** One node more than the limit for pictures. */
 const STAR = ['0', ...Array.from({ length: 2000 }, (_, leaf) => `${leaf + 1} 0`)];

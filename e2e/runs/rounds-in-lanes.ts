@@ -1,15 +1,11 @@
 import fc from 'fast-check';
+import { mix } from '../../src/base/random/index.ts';
+import { createHost, createLanes, loadRoundsKernel } from '../../src/engine/index.ts';
 import { generate } from '../../src/graph/generators/index.ts';
-import { BASE, randomWeights } from '../../src/host/configuration.fixture.ts';
-import {
-  createHost,
-  createLanes,
-  type HostConfiguration,
-  loadRoundsKernel,
-} from '../../src/host/index.ts';
-import { mix } from '../../src/random/index.ts';
-import { playLanes } from '../../src/runner/players/play-lanes.ts';
-import { type OnRound, playRun } from '../../src/runner/players/play-run.ts';
+import { BASE, randomWeights } from '../../src/model/configuration.fixture.ts';
+import type { HostConfiguration } from '../../src/model/index.ts';
+import { playLanes } from '../../src/simulation/run/players/play-lanes.ts';
+import { type OnRound, playRun } from '../../src/simulation/run/players/play-run.ts';
 
 /** Limits nodes times repetitions, since large cases take long in JavaScript. */
 const MOST_NODES = 40_000;

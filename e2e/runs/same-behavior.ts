@@ -3,17 +3,17 @@
 // All rounds must be the same. By default, plays just enough combinations to cover all pairs of values, on karate. With
 // COUNT, also plays them on a graph of 200 nodes. Needs deno.
 import { isDeepStrictEqual } from 'node:util';
+import { createProcessPlayer } from '../../src/cluster/processes/process-player.ts';
+import { startProcesses } from '../../src/cluster/processes/processes.ts';
 import { generate } from '../../src/graph/generators/index.ts';
-import { readResources } from '../../src/plan/index.ts';
 import {
   createMeasurer,
   createPlayer,
   type KeptRun,
   keepRounds,
   setupOf,
-} from '../../src/runner/index.ts';
-import { createProcessPlayer } from '../../src/runner/players/process-player.ts';
-import { startProcesses } from '../../src/runner/players/processes.ts';
+} from '../../src/simulation/index.ts';
+import { readResources } from '../../src/simulation/plan/index.ts';
 import { CODE, combinations, planOf } from '../../testing/combinations.ts';
 import { createNaivePlayer } from '../../testing/naive-player.ts';
 import { DENO, NODE } from '../../testing/played-files.ts';

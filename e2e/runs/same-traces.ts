@@ -6,8 +6,8 @@ import {
   readResources,
   type SimulationPlan,
   simulationSpec,
-} from '../../src/plan/index.ts';
-import { openStrategies } from '../../src/strategies/index.ts';
+} from '../../src/simulation/plan/index.ts';
+import { openStrategies } from '../../src/simulation/plugins/strategies/index.ts';
 import { DENO, NODE, playedFiles } from '../../testing/played-files.ts';
 
 const ALGORITHMS = ['default', 'community_probabilities_complex_memory', 'low_degree'];

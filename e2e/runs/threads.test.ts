@@ -2,9 +2,15 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { edgeList, filesBelow, gossip, inFolder, timeless } from '../../src/cli/command.fixture.ts';
+import {
+  edgeList,
+  filesBelow,
+  gossip,
+  inFolder,
+  timeless,
+} from '../../src/apps/cli/command.fixture.ts';
+import { deriveKey, sequence } from '../../src/base/random/index.ts';
 import { randomRegular } from '../../src/graph/generators/index.ts';
-import { deriveKey, sequence } from '../../src/random/index.ts';
 
 test('worker threads do not change the results', () =>
   inFolder({}, async (folder) => {

@@ -3,7 +3,7 @@
  * karate club whose true means are known from many more runs: `node e2e/statistics/coverage.ts [runs of each algorithm,
  * 120000]`. Exits with 1 if one does not.
  */
-import { deriveKey, Purpose, sequence } from '../../src/random/index.ts';
+import { deriveKey, Purpose, sequence } from '../../src/base/random/index.ts';
 import {
   mean,
   meanInterval,
@@ -14,7 +14,7 @@ import {
   runsNeeded,
   separateMeans,
   studentQuantile,
-} from '../../src/statistics/index.ts';
+} from '../../src/base/statistics/index.ts';
 import { playRounds } from './play.ts';
 
 const RUNS = Number(process.argv[2] ?? 120_000);

@@ -1,8 +1,8 @@
 /** Plays runs in this process without storing them. */
-import { createHost } from '../../src/host/index.ts';
-import { planOn, readResources, simulationSpec } from '../../src/plan/index.ts';
-import { createMeasurer, playRun, setupOf } from '../../src/runner/index.ts';
-import { openStrategies } from '../../src/strategies/index.ts';
+import { createHost } from '../../src/engine/index.ts';
+import { createMeasurer, playRun, setupOf } from '../../src/simulation/index.ts';
+import { planOn, readResources, simulationSpec } from '../../src/simulation/plan/index.ts';
+import { openStrategies } from '../../src/simulation/plugins/strategies/index.ts';
 
 const quiet = () => {};
 const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice: quiet });

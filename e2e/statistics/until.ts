@@ -6,13 +6,14 @@
  * and more until its interval is narrow enough. Exits with 1 if fewer than 93 % of the 95 % intervals contain the true
  * value. With fewer than 4,000 studies, three standard errors are tolerated.
  */
-import { exactness, nextRepetitions } from '../../src/cli/study/until.ts';
-import type { Comparison } from '../../src/compare/index.ts';
-import { planOn, readResources, simulationSpec } from '../../src/plan/index.ts';
-import { deriveKey, sequence } from '../../src/random/index.ts';
-import { createMeasurer, playRows } from '../../src/runner/index.ts';
-import { mean, pairedMeans, ratioInterval } from '../../src/statistics/index.ts';
-import { openStrategies } from '../../src/strategies/index.ts';
+
+import type { Comparison } from '../../src/analysis/compare/index.ts';
+import { exactness, nextRepetitions } from '../../src/apps/cli/study/until.ts';
+import { deriveKey, sequence } from '../../src/base/random/index.ts';
+import { mean, pairedMeans, ratioInterval } from '../../src/base/statistics/index.ts';
+import { createMeasurer, playRows } from '../../src/simulation/index.ts';
+import { planOn, readResources, simulationSpec } from '../../src/simulation/plan/index.ts';
+import { openStrategies } from '../../src/simulation/plugins/strategies/index.ts';
 
 const POPULATION = 40_000;
 const CONFIDENCE = 0.95;

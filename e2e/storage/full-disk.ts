@@ -2,7 +2,7 @@
 // complete. Needs root, to mount a small disk.
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { filesBelow, KARATE, startGossip } from '../../src/cli/command.fixture.ts';
+import { filesBelow, KARATE, startGossip } from '../../src/apps/cli/command.fixture.ts';
 import { exitCode, report } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 

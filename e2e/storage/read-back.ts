@@ -14,7 +14,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createDirectoryStorage } from '../../src/storage/index.ts';
+import { createDirectoryStorage } from '../../src/simulation/storage/index.ts';
 import { startMinio } from '../../testing/minio.ts';
 import { differences, objectsOf } from '../../testing/objects.ts';
 

@@ -1,6 +1,6 @@
 import { keys, lanes, lowWords, words } from './layout';
 
-/** The multipliers of `mix` in src/random. As exported variables they stay in registers, which constants do not. */
+/** The multipliers of `mix` in src/base/random. As exported variables they stay in registers, which constants do not. */
 export let FIRST: u32 = 0x21f0aaad;
 export let SECOND: u32 = 0xd35a2d97;
 /** Distance from the k0 of a lane to its k1. */
@@ -21,14 +21,14 @@ function stir(x: v128, second: v128): v128 {
   return v128.xor(x, i32x4.shr_u(x, 15));
 }
 
-/** Finishes `word` of src/random after its first `mix`. */
+/** Finishes `word` of src/base/random after its first `mix`. */
 @inline
 function finish(half: v128, k1: v128, first: v128, second: v128): v128 {
   return i32x4.add(stir(i32x4.mul(fold(i32x4.add(half, k1)), first), second), half);
 }
 
 /**
- * Writes `word(k0, k1, node, 0)` of src/random to `words`, by node and lane, and attempt 1 to `lowWords` if that area
+ * Writes `word(k0, k1, node, 0)` of src/base/random to `words`, by node and lane, and attempt 1 to `lowWords` if that area
  * exists. A block must begin at a multiple of 16, and not cross a multiple of 2^16. The words of nodes after its end and of
  * lanes without a bit mean nothing.
  */
@@ -86,13 +86,13 @@ function drawVectors(begin: usize, end: usize, stride: usize, nodes: v128, step:
   for (let at = begin; at < end; at += stride) v128.store(at, finish(v128.load(at), k1, first, second));
 }
 
-/** Joins two words to a number in [0, 1), as `unit` of src/random does. */
+/** Joins two words to a number in [0, 1), as `unit` of src/base/random does. */
 @inline
 export function toUnit(high: u32, low: u32): f64 {
   return <f64>(((<i64>high) << 21) | (low >> 11)) * (1.0 / 9007199254740992.0);
 }
 
-/** Returns `unit(k0, k1, node, attempt)` of src/random for a lane. */
+/** Returns `unit(k0, k1, node, attempt)` of src/base/random for a lane. */
 export function drawUnit(node: u32, lane: u32, attempt: u32): f64 {
   const first = i32x4.splat(FIRST);
   const second = i32x4.splat(SECOND);

@@ -8,12 +8,12 @@ import {
 import { pickByAlias } from './pick';
 import { spill } from './runs';
 
-/** As in src/host/draws/sampling.ts. */
+/** As in src/model/partners/sampling.ts. */
 const LARGE_DEGREE: u32 = 64;
 const REJECTIONS: u32 = 4;
 
 /**
- * Does the same as pickByScan in src/host/draws. It takes four weights at a time, since the processor cannot predict the end
+ * Does the same as pickByScan in src/engine/draws. It takes four weights at a time, since the processor cannot predict the end
  * of a loop over single ones. Up to three of them belong to later nodes, and their sums are too large to count.
  */
 @inline
@@ -50,7 +50,7 @@ function pickByScan(unit: f64, begin: u32, degree: u32): u32 {
   return begin + column;
 }
 
-/** Does the same as pickByRejection in src/host/draws. */
+/** Does the same as pickByRejection in src/engine/draws. */
 function pickByRejection(node: u32, begin: u32, degree: u32): u32 {
   for (let attempt: u32 = 0; attempt < REJECTIONS; attempt++) {
     const slot = pickByAlias(drawUnit(node, 0, 2 * attempt), begin, degree);
@@ -78,7 +78,7 @@ function forget(node: u32): void {
   }
 }
 
-/** Picks the partners of a block and makes its exchanges, as exchangeWithMemory in src/host/engine does. */
+/** Picks the partners of a block and makes its exchanges, as exchangeWithMemory in src/engine/rounds/fast does. */
 export function remember(from: u32, to: u32): void {
   if (codeBytes == 1) rememberAs<u8>(from, to);
   else if (codeBytes == 2) rememberAs<u16>(from, to);

@@ -9,7 +9,7 @@ import { RULES } from './rules.ts';
 /** Maximum number of files in a folder, without tests. Larger folders need subfolders. */
 const MOST_FILES = 25;
 /** Generated files. */
-const GENERATED = 'src/web/dist';
+const GENERATED = 'src/apps/page/web/dist';
 
 /** The number of files, and one line for each import or folder that breaks a rule. */
 export interface Checked {

@@ -13,16 +13,16 @@ type Files = Readonly<Record<string, string>>;
 
 /** A small project that follows all rules. */
 const PROJECT: Files = {
-  'src/errors/index.ts': "export { inputError } from './errors.ts';",
-  'src/errors/errors.ts': 'export const inputError = Error;',
+  'src/base/errors/index.ts': "export { inputError } from './errors.ts';",
+  'src/base/errors/errors.ts': 'export const inputError = Error;',
   'src/graph/index.ts': "export type { Graph } from './graph.ts';",
   'src/graph/graph.ts': "import '../errors/index.ts';\nexport type Graph = 1;",
   'src/graph/measures/index.ts': "import 'node:fs';",
-  'src/host/index.ts': "export type { Graph as Host } from '../graph/index.ts';",
-  'src/host/host.fixture.ts': "import '../graph/graph.ts';",
-  'src/host/host.test.ts': "import 'node:fs';\nimport './host.fixture.ts';",
-  'src/runner/index.ts': '',
-  'bench/bench.ts': "import '../src/host/index.ts';",
+  'src/engine/index.ts': "export type { Graph as Host } from '../graph/index.ts';",
+  'src/engine/host.fixture.ts': "import '../graph/graph.ts';",
+  'src/engine/host.test.ts': "import 'node:fs';\nimport './host.fixture.ts';",
+  'src/simulation/index.ts': '',
+  'bench/bench.ts': "import '../src/engine/index.ts';",
 };
 
 /** For each rule, files that break it, and the expected message. */
@@ -30,12 +30,12 @@ const BREACHES: readonly (readonly [rule: string, files: Files, message: string]
   [
     'graph may not import',
     { 'src/graph/up.ts': "import type { Host } from '../host/index.ts';" },
-    'src/graph/up.ts → src/host/index.ts',
+    'src/graph/up.ts → src/engine/index.ts',
   ],
   [
     'host-server may not import',
-    { 'src/host-server/lazy.ts': "import('../runner/index.ts');" },
-    'src/host-server/lazy.ts → src/runner/index.ts',
+    { 'src/cluster/host/server/lazy.ts': "import('../runner/index.ts');" },
+    'src/cluster/host/server/lazy.ts → src/simulation/index.ts',
   ],
   [
     'every module is in the table',
@@ -45,44 +45,46 @@ const BREACHES: readonly (readonly [rule: string, files: Files, message: string]
   [
     'modules are imported through their entry points',
     { 'src/graph/deep.ts': "import '../errors/errors.ts';" },
-    'src/graph/deep.ts → src/errors/errors.ts',
+    'src/graph/deep.ts → src/base/errors/errors.ts',
   ],
   [
     'no circular imports',
     {
-      'src/tls/a.ts': "import type { B } from './b.ts';",
-      'src/tls/b.ts': "export type { C } from './c.ts';",
-      'src/tls/c.ts': "import('./a.ts');",
+      'src/cluster/tls/a.ts': "import type { B } from './b.ts';",
+      'src/cluster/tls/b.ts': "export type { C } from './c.ts';",
+      'src/cluster/tls/c.ts': "import('./a.ts');",
     },
-    'src/tls/a.ts → src/tls/b.ts → src/tls/c.ts → src/tls/a.ts',
+    'src/cluster/tls/a.ts → src/cluster/tls/b.ts → src/cluster/tls/c.ts → src/cluster/tls/a.ts',
   ],
   [
     'no Node modules in a browser',
-    { 'src/replay/read.ts': "import { readFile } from 'node:fs/promises';" },
-    'src/replay/read.ts → fs/promises',
+    { 'src/apps/page/replay/read.ts': "import { readFile } from 'node:fs/promises';" },
+    'src/apps/page/replay/read.ts → fs/promises',
   ],
   [
     'the engine in a browser imports only itself',
     {
-      'src/host/read.ts': "import '../graph/measures/index.ts';",
-      'src/host/type.ts': "import type {} from '../graph/measures/index.ts';",
+      'src/engine/read.ts': "import '../graph/measures/index.ts';",
+      'src/engine/type.ts': "import type {} from '../graph/measures/index.ts';",
     },
-    'src/host/read.ts → src/graph/measures/index.ts',
+    'src/engine/read.ts → src/graph/measures/index.ts',
   ],
   [
     'only tests import test files',
-    { 'src/host/tried.ts': "import './host.fixture.ts';" },
-    'src/host/tried.ts → src/host/host.fixture.ts',
+    { 'src/engine/tried.ts': "import './host.fixture.ts';" },
+    'src/engine/tried.ts → src/engine/host.fixture.ts',
   ],
   [
     'src/ imports no other folder',
-    { 'src/host/slow.test.ts': "import '../../bench/bench.ts';" },
-    'src/host/slow.test.ts → bench/bench.ts',
+    { 'src/engine/slow.test.ts': "import '../../bench/bench.ts';" },
+    'src/engine/slow.test.ts → bench/bench.ts',
   ],
   [
     'at most 25 files in a folder',
-    Object.fromEntries(Array.from({ length: 26 }, (_, index) => [`src/schema/${index}.ts`, ''])),
-    'src/schema has 26',
+    Object.fromEntries(
+      Array.from({ length: 26 }, (_, index) => [`src/base/schema/${index}.ts`, '']),
+    ),
+    'src/base/schema has 26',
   ],
 ];
 
@@ -114,9 +116,9 @@ test('reports the import or folder that breaks each rule', async () => {
 test('knip reports an unused file and an unused export', async () => {
   const files = {
     'package.json': '{}',
-    'src/cli/main.ts': "import '../tls/used.ts';",
-    'src/tls/used.ts': 'export const unused = 1;',
-    'src/tls/alone.ts': '',
+    'src/apps/cli/main.ts': "import '../tls/used.ts';",
+    'src/cluster/tls/used.ts': 'export const unused = 1;',
+    'src/cluster/tls/alone.ts': '',
   };
   const { stdout, status } = await inProject(files, (folder) =>
     spawnSync(

@@ -162,7 +162,7 @@ export const RULES: readonly IForbiddenRuleType[] = [
   },
   {
     name: 'no Node modules in a browser',
-    from: { ...production, path: [...code([...PURE, ...CHARTS]), '^src/web/'] },
+    from: { ...production, path: [...code([...PURE, ...CHARTS]), '^src/apps/page/web/'] },
     to: { dependencyTypes: ['core'] },
   },
   {

@@ -1,8 +1,8 @@
-import type { Comparison } from '../../src/compare/index.ts';
-import type { TextTable } from '../../src/compare/texts/index.ts';
-import { createNames } from '../../src/compare/texts/names.ts';
-import { withInterval } from '../../src/compare/texts/numbers.ts';
-import type { Interval } from '../../src/statistics/index.ts';
+import type { Comparison } from '../../src/analysis/compare/index.ts';
+import type { TextTable } from '../../src/analysis/compare/texts/index.ts';
+import { createNames } from '../../src/analysis/compare/texts/names.ts';
+import { withInterval } from '../../src/analysis/compare/texts/numbers.ts';
+import type { Interval } from '../../src/base/statistics/index.ts';
 
 /** How many times as fast as `default` an algorithm was in published runs. */
 export interface Claim {

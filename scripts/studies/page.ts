@@ -1,11 +1,11 @@
-import type { Comparison } from '../../src/compare/index.ts';
+import type { Comparison } from '../../src/analysis/compare/index.ts';
 import {
   answerOf,
   captionOf,
   markdownTable,
   markdownText,
   tablesOf,
-} from '../../src/compare/texts/index.ts';
+} from '../../src/analysis/compare/texts/index.ts';
 import { type Claim, testClaims } from './claims.ts';
 
 /** What a page is made of. */

@@ -7,8 +7,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readGroups } from '../../e2e/published/runs.ts';
-import { ratioOverGraphs } from '../../src/compare/ratio-over-graphs.ts';
-import { mean } from '../../src/statistics/index.ts';
+import { ratioOverGraphs } from '../../src/analysis/compare/ratio-over-graphs.ts';
+import { mean } from '../../src/base/statistics/index.ts';
 import type { Claim } from './claims.ts';
 
 /** The series of published runs that each study plays again. */

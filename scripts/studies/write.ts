@@ -8,7 +8,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs, promisify } from 'node:util';
-import type { Comparison } from '../../src/compare/index.ts';
+import type { Comparison } from '../../src/analysis/compare/index.ts';
 import type { Claim } from './claims.ts';
 import { speedUpFigure } from './figure.ts';
 import { pageOf } from './page.ts';

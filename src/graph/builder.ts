@@ -1,4 +1,4 @@
-import { inputError } from '../errors/index.ts';
+import { inputError } from '../base/errors/index.ts';
 import { type BuiltGraph, buildFromEdges } from './csr.ts';
 import { orderNumbers } from './node-numbers.ts';
 import { createPairList, type PairList } from './pair-list.ts';

@@ -1,5 +1,5 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { createSha256, type Sha256 } from '../program/sha256.ts';
+import { createSha256, type Sha256 } from '../base/runtime/sha256.ts';
 import { adjacencyText as canonicalText } from './adjacency-text.ts';
 import type { Graph } from './graph.ts';
 import type { GraphSource } from './source.ts';

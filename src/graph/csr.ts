@@ -1,4 +1,4 @@
-import { inputError } from '../errors/index.ts';
+import { inputError } from '../base/errors/index.ts';
 import type { Graph } from './graph.ts';
 
 /** A graph without self-loops and duplicate edges, and the number of edges that were removed. */

@@ -1,6 +1,6 @@
 // node testing/results/make.ts CHECKOUT FOLDER: creates small results folders of each kind with the code of a checkout.
 // The results are committed (format-1 …), and every later version must list, verify, resume and repeat them
-// (src/cli/earlier-results.test.ts). They are created once for each format, and never again with a later version.
+// (src/apps/cli/earlier-results.test.ts). They are created once for each format, and never again with a later version.
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -75,7 +75,7 @@ function leaveHalf(whole: string, results: string): void {
 
 /** Writes results of the published system, which we did not create. */
 function published(results: string): void {
-  const objects = new URL('../../src/storage/fixtures/', import.meta.url);
+  const objects = new URL('../../src/simulation/storage/fixtures/', import.meta.url);
   rmSync(results, { recursive: true, force: true });
   for (const run of [1, 2]) {
     const to = join(

@@ -4,11 +4,12 @@
 import * as assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
+import { configureRequest } from '../../../src/cluster/processes/configure-request.ts';
+import { type Processes, startProcesses } from '../../../src/cluster/processes/processes.ts';
+import { createHost, type Host } from '../../../src/engine/index.ts';
 import { contentHash, wordsOfHash } from '../../../src/graph/content-hash.ts';
-import { createHost, type Host, type HostConfiguration } from '../../../src/host/index.ts';
-import { readResources } from '../../../src/plan/index.ts';
-import { configureRequest } from '../../../src/runner/players/configure-request.ts';
-import { type Processes, startProcesses } from '../../../src/runner/players/processes.ts';
+import type { HostConfiguration } from '../../../src/model/index.ts';
+import { readResources } from '../../../src/simulation/plan/index.ts';
 import { launchChromium } from '../../../testing/chromium.ts';
 import { openPage, type Tab } from './open-page.ts';
 import type { Seen } from './page.ts';

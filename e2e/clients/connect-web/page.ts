@@ -3,7 +3,7 @@
 // one line of JSON each.
 import { ConnectError, createClient } from '@connectrpc/connect';
 import { createConnectTransport, createGrpcWebTransport } from '@connectrpc/connect-web';
-import { HostService, type NodeValue } from '../../../src/gen/gossip/v1/host_pb.ts';
+import { HostService, type NodeValue } from '../../../src/base/gen/gossip/v1/host_pb.ts';
 
 /** A line of output. */
 export type Said =

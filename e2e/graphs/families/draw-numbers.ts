@@ -1,9 +1,9 @@
+import { mean, standardDeviation } from '../../../src/base/statistics/index.ts';
 import { generate, type Parameters } from '../../../src/graph/generators/index.ts';
 import { degreeOf, type Graph } from '../../../src/graph/index.ts';
 import { distancesFrom } from '../../../src/graph/measures/distances/distances.ts';
 import { allNodes } from '../../../src/graph/measures/pivots.ts';
 import { transitivity } from '../../../src/graph/measures/triangles.ts';
-import { mean, standardDeviation } from '../../../src/statistics/index.ts';
 
 /** The measures of each graph, as in reference.py. */
 export const NAMES = [

@@ -10,8 +10,8 @@ import {
   keyOf,
   openCluster,
   watchAll,
-} from '../../../src/kubernetes/index.ts';
-import { campaign } from '../../../src/operator/lead/leader.ts';
+} from '../../../src/cluster/kubernetes/api/index.ts';
+import { campaign } from '../../../src/cluster/kubernetes/operator/lead/leader.ts';
 import { check, exitCode } from '../../../testing/report.ts';
 
 const RESTART = fileURLToPath(new URL('../../../../shared/kube/restart', import.meta.url));

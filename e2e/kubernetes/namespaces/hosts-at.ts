@@ -1,9 +1,12 @@
 // node e2e/kubernetes/namespaces/hosts-at.ts ADDRESS…: serves a host at each address in this process, with the ports
 // and the token of a pod. Reports this on standard output, and exits when standard input closes.
 
-import { serveHost } from '../../../src/host-server/serve-host.ts';
-import { HOST_PORT, PEER_PORT } from '../../../src/operator/objects/hosts-job.ts';
-import { VERSION } from '../../../src/program/version.ts';
+import { VERSION } from '../../../src/base/runtime/version.ts';
+import { serveHost } from '../../../src/cluster/host/server/serve-host.ts';
+import {
+  HOST_PORT,
+  PEER_PORT,
+} from '../../../src/cluster/kubernetes/operator/objects/hosts-job.ts';
 
 for (const host of process.argv.slice(2)) {
   await serveHost({

@@ -7,12 +7,15 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import pMap from 'p-map';
 import {
+  HOST_PORT,
+  PEER_PORT,
+} from '../../../src/cluster/kubernetes/operator/objects/hosts-job.ts';
+import {
   hostBytes,
   hostResources,
   nodeOptions,
   type PodGraph,
-} from '../../../src/estimate/pods.ts';
-import { HOST_PORT, PEER_PORT } from '../../../src/operator/objects/hosts-job.ts';
+} from '../../../src/simulation/estimate/pods.ts';
 import { machineName, onMachine } from './machines.ts';
 
 export interface HostsToStart {

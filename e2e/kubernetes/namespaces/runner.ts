@@ -4,9 +4,9 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { nodeOptions } from '../../../src/estimate/pods.ts';
-import type { Assignment } from '../../../src/plan/assignment.ts';
-import type { RunnerProgress } from '../../../src/runner/assigned/progress.ts';
+import type { RunnerProgress } from '../../../src/cluster/kubernetes/assignment/progress.ts';
+import { nodeOptions } from '../../../src/simulation/estimate/pods.ts';
+import type { Assignment } from '../../../src/simulation/plan/assignment.ts';
 import { type Figures, figuresOf } from '../../../testing/process-figures.ts';
 import { onMachine, RUNNERS } from './machines.ts';
 

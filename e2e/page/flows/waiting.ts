@@ -2,8 +2,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { edgeList } from '../../../src/cli/command.fixture.ts';
-import { readResources } from '../../../src/plan/index.ts';
+import { edgeList } from '../../../src/apps/cli/command.fixture.ts';
+import { readResources } from '../../../src/simulation/plan/index.ts';
 import { lookAt, PICTURES } from '../look.ts';
 import { runLink, saidAt } from '../run-screen.ts';
 import { serve } from '../served.ts';

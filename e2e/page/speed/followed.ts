@@ -4,7 +4,7 @@ import { createClient } from '@connectrpc/connect';
 import { createGrpcTransport } from '@connectrpc/connect-node';
 import type { Page } from 'playwright-core';
 import { stringify } from 'yaml';
-import { SimulationService } from '../../../src/gen/gossip/v1/simulation_pb.ts';
+import { SimulationService } from '../../../src/base/gen/gossip/v1/simulation_pb.ts';
 import type { Served } from '../served.ts';
 import { workerSeconds } from './threads.ts';
 

@@ -1,6 +1,6 @@
 /** Measures the frames of a browser with requestAnimationFrame while the view moves. */
 import type { Page } from 'playwright-core';
-import { median, quantile } from '../../../src/statistics/index.ts';
+import { median, quantile } from '../../../src/base/statistics/index.ts';
 
 /** Times between frames, in milliseconds. */
 export type Frames = readonly number[];

@@ -2,9 +2,9 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { deriveKey, sequence } from '../../../src/base/random/index.ts';
 import { randomRegular } from '../../../src/graph/generators/index.ts';
 import type { Graph } from '../../../src/graph/index.ts';
-import { deriveKey, sequence } from '../../../src/random/index.ts';
 
 /** Rows of the lattice: 500 rows of 10,000 nodes, so that a value needs hundreds of rounds from end to end. */
 const WIDTH = 20;

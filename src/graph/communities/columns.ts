@@ -1,4 +1,4 @@
-import { inputError } from '../../errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import { communityName, mayBeCommunity } from './names.ts';
 import type { Table } from './table.ts';
 

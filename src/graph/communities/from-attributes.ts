@@ -1,4 +1,4 @@
-import { inputError } from '../../errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import { labelOf } from '../graph.ts';
 import type { GraphSource } from '../source.ts';
 import { communityName } from './names.ts';

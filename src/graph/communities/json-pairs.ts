@@ -1,4 +1,4 @@
-import { inputError } from '../../errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 
 /** Matches valid JSON strings only, because JSON.parse would throw on others later. */
 const TEXT = String.raw`"((?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[\da-fA-F]{4})){0,5000})"`;

@@ -1,4 +1,4 @@
-import { inputError } from '../../errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 
 /** Attributes that name a node's community in gossip, networkx, Gephi, igraph and d3, and other common names. */
 const NAMES = /^(community|modularity[ _]class|membership|partition|block|cluster|group|club)$/i;

@@ -1,4 +1,4 @@
-import { inputError } from '../../errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import type { Separator } from '../formats/lists/cells.ts';
 import { openText } from '../formats/lists/open-text.ts';
 import { readQuotedRows } from '../formats/lists/quoted-rows.ts';

@@ -1,4 +1,4 @@
-import { inputError } from '../../errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import { createGraphBuilder, integerOf } from '../builder.ts';
 import type { Graph } from '../graph.ts';
 import { type Locate, placeOf } from './field-error.ts';

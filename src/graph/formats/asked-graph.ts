@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { GossipError, inputError, type Place } from '../../errors/index.ts';
+import { GossipError, inputError, type Place } from '../../base/errors/index.ts';
 import {
   describe,
   familyNamed,

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { type GossipError, inputError, nearest, type Place } from '../../errors/index.ts';
+import { type GossipError, inputError, nearest, type Place } from '../../base/errors/index.ts';
 
 /** Returns the line of a field in its file, if known. */
 export type Locate = (path: (string | number)[]) => number | undefined;

@@ -1,4 +1,4 @@
-import { inputError } from '../../errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import type { BuiltGraph } from '../csr.ts';
 import type { GraphSource, NodeAttributes, NumericAttributes } from '../source.ts';
 import { alikeWarning } from './alike-labels.ts';

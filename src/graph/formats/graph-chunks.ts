@@ -1,4 +1,4 @@
-import { inputError } from '../../errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import type { GraphSource } from '../source.ts';
 import { readGml } from './gml/gml.ts';
 import { readAdjacencyList } from './lists/adjacency-list.ts';

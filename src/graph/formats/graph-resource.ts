@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { inputError } from '../../errors/index.ts';
-import { byName, mapOf, withRules } from '../../schema/index.ts';
+import { inputError } from '../../base/errors/index.ts';
+import { byName, mapOf, withRules } from '../../base/schema/index.ts';
 import { generateSpec, MOST_EDGES } from '../generators/index.ts';
 import type { GraphSource } from '../source.ts';
 import { parseAdjacency, withoutComma } from './adjacency-lines.ts';

@@ -2,7 +2,7 @@ import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { GossipError } from '../../errors/errors.ts';
+import { GossipError } from '../../base/errors/errors.ts';
 import { alikeWarning } from './alike-labels.ts';
 import { readGraphFile } from './graph-file.ts';
 import { hostileFile } from './hostile-files.fixture.ts';

@@ -1,4 +1,4 @@
-import { inputError } from '../../errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import type { PairList } from '../pair-list.ts';
 import { firstFrom } from '../search.ts';
 

@@ -1,4 +1,4 @@
-import { inputError, type Place } from '../../errors/index.ts';
+import { inputError, type Place } from '../../base/errors/index.ts';
 import type { Label } from '../builder.ts';
 
 const zero = 48;

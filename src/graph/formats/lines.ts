@@ -1,4 +1,4 @@
-import { inputError } from '../../errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import { joinBytes } from './join-bytes.ts';
 
 /** Receives one line: bytes[start..end), without its line ending. The bytes are valid only during the call. */

@@ -1,4 +1,4 @@
-import { inputError, type Place, placeText } from '../../errors/index.ts';
+import { inputError, type Place, placeText } from '../../base/errors/index.ts';
 import { createGraphBuilder } from '../builder.ts';
 import { createNodeAttributes } from '../communities/attributes.ts';
 import { mayBeCommunity } from '../communities/names.ts';

@@ -1,4 +1,4 @@
-import { type GossipError, inputError } from '../../errors/index.ts';
+import { type GossipError, inputError } from '../../base/errors/index.ts';
 import { createGraphBuilder } from '../builder.ts';
 import { createPairList } from '../pair-list.ts';
 import type { GraphSource } from '../source.ts';

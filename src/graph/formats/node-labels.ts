@@ -1,4 +1,4 @@
-import { inputError, type Place } from '../../errors/index.ts';
+import { inputError, type Place } from '../../base/errors/index.ts';
 import type { Graph } from '../graph.ts';
 import { checkLabel } from './label.ts';
 

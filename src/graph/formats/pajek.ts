@@ -1,4 +1,4 @@
-import { inputError, type Place } from '../../errors/index.ts';
+import { inputError, type Place } from '../../base/errors/index.ts';
 import { createPairList } from '../pair-list.ts';
 import type { GraphSource } from '../source.ts';
 import { countUnused, type Unused } from './file-source.ts';

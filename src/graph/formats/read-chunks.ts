@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { GossipError, inputError } from '../../errors/index.ts';
+import { GossipError, inputError } from '../../base/errors/index.ts';
 
 const chunkBytes = 1 << 18;
 

@@ -1,4 +1,4 @@
-import { type Key, unit } from '../../random/index.ts';
+import { type Key, unit } from '../../base/random/index.ts';
 import { type Components, components } from '../components.ts';
 import { createEdgeList, edgeListOf } from '../edge-list.ts';
 import type { Made } from './family.ts';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { deriveKey, sequence } from '../../random/index.ts';
+import { deriveKey, sequence } from '../../base/random/index.ts';
 import { checkSimple, rows } from './check-simple.fixture.ts';
 import { generate, type Parameters } from './generate.ts';
 import { graphOfDegrees } from './graph-of-degrees.ts';

@@ -1,5 +1,5 @@
-import { inputError } from '../../errors/index.ts';
-import { byName } from '../../schema/index.ts';
+import { inputError } from '../../base/errors/index.ts';
+import { byName } from '../../base/schema/index.ts';
 import type { Graph } from '../graph.ts';
 import type { GraphSource, Origin } from '../source.ts';
 import type { Connected } from './connect.ts';

@@ -1,4 +1,4 @@
-import { integer, type Key, pow, unit } from '../../random/index.ts';
+import { integer, type Key, pow, unit } from '../../base/random/index.ts';
 import { firstAbove } from '../search.ts';
 
 /** A distribution of positive integers. */

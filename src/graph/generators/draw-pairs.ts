@@ -1,5 +1,5 @@
-import { inputError } from '../../errors/index.ts';
-import { type Key, unit } from '../../random/index.ts';
+import { inputError } from '../../base/errors/index.ts';
+import { type Key, unit } from '../../base/random/index.ts';
 import { createEdgeList } from '../edge-list.ts';
 import type { Graph } from '../graph.ts';
 import { complementOf } from './complement.ts';

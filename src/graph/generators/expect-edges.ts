@@ -1,4 +1,4 @@
-import { inputError } from '../../errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import { createEdgeList, type EdgeList } from '../edge-list.ts';
 import { MOST_EDGES } from './parameters.ts';
 

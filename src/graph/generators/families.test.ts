@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { deriveKey } from '../../random/index.ts';
-import { seededDraw } from '../../statistics/seeded-draw.fixture.ts';
+import { deriveKey } from '../../base/random/index.ts';
+import { seededDraw } from '../../base/statistics/seeded-draw.fixture.ts';
 import { checkSimple, rows } from './check-simple.fixture.ts';
 import { complete } from './families/complete.ts';
 import { erdosRenyi } from './families/erdos-renyi.ts';

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { Key } from '../../random/index.ts';
+import type { Key } from '../../base/random/index.ts';
 import type { Graph } from '../graph.ts';
 
 /** A graph made by a family. */
@@ -21,7 +21,7 @@ export interface Size {
 
 /**
  * A family of graphs: one file in `families`, and a line in its index. All random choices depend only on the key and
- * the position in the graph, through `src/random`. Logarithms and powers must also come from there, because those give
+ * the position in the graph, through `src/base/random`. Logarithms and powers must also come from there, because those give
  * the same result on every engine.
  */
 export interface Family<P extends z.ZodObject = z.ZodObject> {

@@ -1,5 +1,5 @@
-import { inputError, nearest } from '../../errors/index.ts';
-import { deriveKey, Purpose, seedWords } from '../../random/index.ts';
+import { inputError, nearest } from '../../base/errors/index.ts';
+import { deriveKey, Purpose, seedWords } from '../../base/random/index.ts';
 import { fieldError } from '../formats/field-error.ts';
 import { type Connect, type Connected, connect } from './connect.ts';
 import { FAMILIES } from './families/index.ts';

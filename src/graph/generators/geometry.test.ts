@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { deriveKey, unit } from '../../random/index.ts';
+import { deriveKey, unit } from '../../base/random/index.ts';
 import type { Graph } from '../graph.ts';
 import { rows } from './check-simple.fixture.ts';
 import hyperbolic from './families/hyperbolic.ts';

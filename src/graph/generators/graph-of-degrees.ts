@@ -1,4 +1,4 @@
-import { inputError } from '../../errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import type { Graph } from '../graph.ts';
 import { complementOf } from './complement.ts';
 import type { Size } from './family.ts';

@@ -1,4 +1,4 @@
-import { inputError } from '../../errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 
 /** The neighbors of each node in a growing graph, and a mark for each node, initially 0. */
 export interface GrowingNeighbors {

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { deriveKey, sequence } from '../../random/index.ts';
+import { deriveKey, sequence } from '../../base/random/index.ts';
 import { transitivity } from '../measures/triangles.ts';
 import { rows } from './check-simple.fixture.ts';
 import barabasiAlbert from './families/barabasi-albert.ts';

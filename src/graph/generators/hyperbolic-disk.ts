@@ -1,4 +1,4 @@
-import { exp, type Key, log, pow, unit } from '../../random/index.ts';
+import { exp, type Key, log, pow, unit } from '../../base/random/index.ts';
 import type { EdgeList } from '../edge-list.ts';
 import { expectEdges } from './expect-edges.ts';
 import { groupBy } from './group-by.ts';

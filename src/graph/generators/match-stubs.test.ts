@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { deriveKey } from '../../random/index.ts';
+import { deriveKey } from '../../base/random/index.ts';
 import { checkSimple, rows as rowsOf } from './check-simple.fixture.ts';
 import { matchStubs } from './match-stubs.ts';
 import { createRows, graphFromRows } from './neighbor-rows.ts';

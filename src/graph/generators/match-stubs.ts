@@ -1,4 +1,4 @@
-import { integer, type Key } from '../../random/index.ts';
+import { integer, type Key } from '../../base/random/index.ts';
 import { createEdgeList, type EdgeList } from '../edge-list.ts';
 import { firstAbove } from '../search.ts';
 import { addEdge, hasEdge, type NeighborRows, removeEdge } from './neighbor-rows.ts';

@@ -1,4 +1,4 @@
-import { inputError } from '../../errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import { real } from './parameters.ts';
 
 /** Creates the parameter for the number of edges that each new node adds to a growing graph. */

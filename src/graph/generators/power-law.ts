@@ -1,5 +1,5 @@
-import { inputError } from '../../errors/index.ts';
-import { log, pow } from '../../random/index.ts';
+import { inputError } from '../../base/errors/index.ts';
+import { log, pow } from '../../base/random/index.ts';
 import { real } from './parameters.ts';
 
 /** Parameters of a power-law distribution of degrees. */

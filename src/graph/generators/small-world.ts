@@ -1,5 +1,5 @@
-import { inputError } from '../../errors/index.ts';
-import { type Key, sequence } from '../../random/index.ts';
+import { inputError } from '../../base/errors/index.ts';
+import { type Key, sequence } from '../../base/random/index.ts';
 import { graphFromEdges } from '../csr.ts';
 import type { Graph } from '../graph.ts';
 import type { Size } from './family.ts';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { deriveKey } from '../../random/index.ts';
+import { deriveKey } from '../../base/random/index.ts';
 import { graphFromEdges } from '../csr.ts';
 import { complete } from '../generators/families/complete.ts';
 import { erdosRenyi } from '../generators/families/erdos-renyi.ts';

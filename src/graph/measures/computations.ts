@@ -1,14 +1,14 @@
-import { keyOf, Purpose } from '../../random/index.ts';
+import { keyOf, Purpose } from '../../base/random/index.ts';
 import { components } from '../components.ts';
 import { contentHash, wordsOfHash } from '../content-hash.ts';
 import { degreeOf, type Graph } from '../graph.ts';
 import type { SumOptions } from './betweenness/betweenness-sum.ts';
+import { keepMeasures } from './cache/cache.ts';
 import { neighborDegrees } from './degrees/neighbor-degrees.ts';
 import { powerLaw } from './degrees/power-law.ts';
 import { richClub } from './degrees/rich-club.ts';
 import { diameter } from './distances/diameter.ts';
 import { hubScore } from './hub-score.ts';
-import { keepMeasures } from './kept/kept.ts';
 import { pageRank } from './page-rank.ts';
 import type { Scores } from './scores.ts';
 import { clustering, trianglesOf } from './triangles.ts';

@@ -1,4 +1,4 @@
-import { mean, standardDeviation, studentQuantile } from '../../statistics/index.ts';
+import { mean, standardDeviation, studentQuantile } from '../../base/statistics/index.ts';
 import type { Scores } from './scores.ts';
 
 /** The result of one measure of a graph. */

@@ -1,9 +1,9 @@
 export { betweenness } from './betweenness/betweenness.ts';
 export { estimateBetweennessSeconds } from './betweenness/betweenness-seconds.ts';
+export { keepMeasures } from './cache/cache.ts';
 export { eigenvector } from './eigenvector.ts';
 export type { Finding } from './finding.ts';
 export { hubScore } from './hub-score.ts';
-export { keepMeasures } from './kept/kept.ts';
 export { communities } from './louvain.ts';
 export { type GraphMeasures, measureBy, measureGraph } from './measure.ts';
 export { measureNodes, NODE_MEASURES, type NodeMeasureName } from './nodes.ts';

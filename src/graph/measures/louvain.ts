@@ -1,5 +1,5 @@
 import louvainModule from 'graphology-communities-louvain';
-import { inputError } from '../../errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import type { Graph } from '../graph.ts';
 import { asGraphology } from './as-graphology.ts';
 

@@ -1,4 +1,4 @@
-import { inputError } from '../../../errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 
 /** A line `key value` of a GML text. The value of a list is more pairs. */
 export interface GmlPair {

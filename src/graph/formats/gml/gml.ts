@@ -1,4 +1,4 @@
-import { inputError } from '../../../errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import { mayBeCommunity } from '../../communities/names.ts';
 import { createPairList } from '../../pair-list.ts';
 import type { GraphSource } from '../../source.ts';

@@ -1,4 +1,4 @@
-import { type GossipError, inputError } from '../../../errors/index.ts';
+import { type GossipError, inputError } from '../../../base/errors/index.ts';
 import { createGraphBuilder, type Label } from '../../builder.ts';
 import type { GraphSource } from '../../source.ts';
 import { fileSource } from '../file-source.ts';

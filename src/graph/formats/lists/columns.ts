@@ -1,4 +1,4 @@
-import { inputError } from '../../../errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import { isData, type Separator } from './cells.ts';
 import { fraction, namedEnds } from './column-names.ts';
 

@@ -1,4 +1,4 @@
-import { inputError } from '../../../errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import type { Separator } from './cells.ts';
 
 /** Distinguishes comments from labels that begin with # or %, and counts the comments. */

@@ -1,4 +1,4 @@
-import { inputError } from '../../../errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import { cellsOf, isData, type Separator } from './cells.ts';
 import { namedEnds } from './column-names.ts';
 import { type Columns, findColumns } from './columns.ts';

@@ -1,4 +1,4 @@
-import { type GossipError, inputError } from '../../../errors/index.ts';
+import { type GossipError, inputError } from '../../../base/errors/index.ts';
 import { joinBytes } from '../join-bytes.ts';
 
 /** A text file with its beginning already read. */

@@ -1,4 +1,4 @@
-import { inputError } from '../../../errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import { dataIndex, type Separator } from './cells.ts';
 import { cutsBrackets } from './separator.ts';
 

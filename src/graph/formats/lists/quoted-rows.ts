@@ -1,5 +1,5 @@
 import { CsvError, type Parser, parse } from 'csv-parse';
-import { inputError } from '../../../errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import { type Separator, trimBlanks } from './cells.ts';
 
 /** Receives the cells of a row. `marked` is true if a cell in quotes has a # or %. */

@@ -1,4 +1,4 @@
-import { inputError } from '../../../errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import { cellsOf, dataIndex, type Separator, trimBlanks } from './cells.ts';
 
 const names = new Map<Separator, string>([

@@ -1,4 +1,4 @@
-import { type GossipError, inputError } from '../../../errors/index.ts';
+import { type GossipError, inputError } from '../../../base/errors/index.ts';
 import { createGraphBuilder } from '../../builder.ts';
 import { createNodeAttributes } from '../../communities/attributes.ts';
 import { mayBeCommunity } from '../../communities/names.ts';

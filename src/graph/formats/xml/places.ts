@@ -1,4 +1,4 @@
-import { inputError } from '../../../errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import type { XmlFormat } from './format.ts';
 import { readXml, type XmlElement } from './xml.ts';
 

@@ -1,4 +1,4 @@
-import { type GossipError, inputError, type Place } from '../../../errors/index.ts';
+import { type GossipError, inputError, type Place } from '../../../base/errors/index.ts';
 
 /** The first bytes of files that reveal their encoding: a byte order mark, or a "<" of two bytes. */
 const beginnings: readonly [encoding: string, ...bytes: number[]][] = [

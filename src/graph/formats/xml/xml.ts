@@ -1,5 +1,5 @@
 import { SaxesParser } from 'saxes';
-import { inputError } from '../../../errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import { joinBytes } from '../join-bytes.ts';
 import { decodeXml } from './text.ts';
 

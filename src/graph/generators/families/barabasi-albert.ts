@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { sequence } from '../../../random/index.ts';
+import { sequence } from '../../../base/random/index.ts';
 import { expectEdges } from '../expect-edges.ts';
 import { createFamily } from '../family.ts';
 import { drawCount, newEdges, requireNodesFor } from '../new-edges.ts';

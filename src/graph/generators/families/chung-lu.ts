@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { log, sequence } from '../../../random/index.ts';
+import { log, sequence } from '../../../base/random/index.ts';
 import { expectEdges } from '../expect-edges.ts';
 import { createFamily } from '../family.ts';
 import { nodeCount } from '../parameters.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { inputError } from '../../../errors/index.ts';
-import { deriveKey, sequence } from '../../../random/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { deriveKey, sequence } from '../../../base/random/index.ts';
 import { createFamily } from '../family.ts';
 import { graphOfDegrees, sizeOfDegrees } from '../graph-of-degrees.ts';
 import { nodeCount, text } from '../parameters.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type Key, log, unit } from '../../../random/index.ts';
+import { type Key, log, unit } from '../../../base/random/index.ts';
 import type { EdgeList } from '../../edge-list.ts';
 import type { Graph } from '../../graph.ts';
 import { drawPairs } from '../draw-pairs.ts';

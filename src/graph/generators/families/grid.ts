@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { inputError } from '../../../errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import { createEdgeList } from '../../edge-list.ts';
 import { createFamily } from '../family.ts';
 import { integer, MOST_EDGES } from '../parameters.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { inputError } from '../../../errors/index.ts';
-import { exp, log } from '../../../random/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { exp, log } from '../../../base/random/index.ts';
 import { createFamily } from '../family.ts';
 import { drawDisk, joinDisk } from '../hyperbolic-disk.ts';
 import { nodeCount, real } from '../parameters.ts';

@@ -1,4 +1,4 @@
-import { inputError } from '../../../errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 
 /**
  * Checks a number of nodes.

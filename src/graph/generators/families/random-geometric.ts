@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type Key, unit } from '../../../random/index.ts';
+import { type Key, unit } from '../../../base/random/index.ts';
 import type { EdgeList } from '../../edge-list.ts';
 import { expectEdges } from '../expect-edges.ts';
 import { createFamily } from '../family.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { inputError } from '../../../errors/index.ts';
-import { sequence } from '../../../random/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { sequence } from '../../../base/random/index.ts';
 import type { Graph } from '../../graph.ts';
 import { createFamily } from '../family.ts';
 import { graphOfDegrees, sizeOfDegrees } from '../graph-of-degrees.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { deriveKey, type Key, sequence } from '../../../random/index.ts';
+import { deriveKey, type Key, sequence } from '../../../base/random/index.ts';
 import { createEdgeList, type EdgeList } from '../../edge-list.ts';
 import { expectEdges } from '../expect-edges.ts';
 import { createFamily } from '../family.ts';

@@ -1,5 +1,5 @@
 import type { Graph } from '../../graph.ts';
-import { keepMeasures } from '../kept/kept.ts';
+import { keepMeasures } from '../cache/cache.ts';
 import { isLarge } from './betweenness-sum.ts';
 import { createFastBrandes } from './fast-brandes.ts';
 

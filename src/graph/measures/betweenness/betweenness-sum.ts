@@ -1,4 +1,4 @@
-import { nextTurn } from '../../../program/next-turn.ts';
+import { nextTurn } from '../../../base/runtime/next-turn.ts';
 import { type BetweennessWork, chunkCount, sumChunk } from './betweenness-chunk.ts';
 import { createFastBrandes } from './fast-brandes.ts';
 

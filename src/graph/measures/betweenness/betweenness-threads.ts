@@ -1,5 +1,5 @@
 import type { Worker } from 'node:worker_threads';
-import { startThread } from '../../../program/index.ts';
+import { startThread } from '../../../base/runtime/index.ts';
 import { type BetweennessWork, chunkCount } from './betweenness-chunk.ts';
 import type { SumInThreads } from './betweenness-sum.ts';
 

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { deriveKey } from '../../../random/index.ts';
-import { seededDraw } from '../../../statistics/seeded-draw.fixture.ts';
+import { deriveKey } from '../../../base/random/index.ts';
+import { seededDraw } from '../../../base/statistics/seeded-draw.fixture.ts';
 import { graphFromEdges } from '../../csr.ts';
 import { complete } from '../../generators/families/complete.ts';
 import { erdosRenyi } from '../../generators/families/erdos-renyi.ts';

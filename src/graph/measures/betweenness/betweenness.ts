@@ -1,5 +1,5 @@
-import { GossipError, inputError } from '../../../errors/index.ts';
-import { studentQuantile } from '../../../statistics/index.ts';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { studentQuantile } from '../../../base/statistics/index.ts';
 import type { Graph } from '../../graph.ts';
 import { allNodes, drawPivots } from '../pivots.ts';
 import {

@@ -1,5 +1,5 @@
-import { BRANDES } from '../../../gen/kernel.ts';
-import { loadKernel, writeAddresses } from '../../../program/kernel.ts';
+import { BRANDES } from '../../../base/gen/kernel.ts';
+import { loadKernel, writeAddresses } from '../../../base/runtime/kernel.ts';
 import { createBrandes, type SumSources } from './brandes.ts';
 
 /** On smaller graphs, loading the kernel takes longer than it saves. */

@@ -1,4 +1,4 @@
-import { log, pow } from '../../../random/index.ts';
+import { log, pow } from '../../../base/random/index.ts';
 import { degreeOf, type Graph } from '../../graph.ts';
 
 /** A power law x^-exponent that describes the degrees from a lower bound on. */

@@ -1,5 +1,5 @@
-import { inputError } from '../../../errors/index.ts';
-import { findCodeFiles } from '../../../program/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { findCodeFiles } from '../../../base/plugins/index.ts';
 import { MEASURES, type Measure } from '../table.ts';
 import { loadMeasureFile } from './load-measure.ts';
 

@@ -1,6 +1,7 @@
 import { z } from 'zod';
-import { inputError } from '../../../errors/index.ts';
-import { describeThrown, loadCodeFile, withDefaultSignals } from '../../../program/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { describeThrown, loadCodeFile } from '../../../base/plugins/index.ts';
+import { withDefaultSignals } from '../../../base/runtime/index.ts';
 import { exactly, missing } from '../finding.ts';
 import type { Measure } from '../table.ts';
 import type { OwnMeasure } from './own-measure.ts';

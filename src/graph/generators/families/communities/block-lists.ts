@@ -1,4 +1,4 @@
-import { inputError } from '../../../../errors/index.ts';
+import { inputError } from '../../../../base/errors/index.ts';
 
 /**
  * Parses community sizes such as "100,200,300".

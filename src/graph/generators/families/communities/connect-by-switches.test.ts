@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { deriveKey } from '../../../../random/index.ts';
+import { deriveKey } from '../../../../base/random/index.ts';
 import { components } from '../../../components.ts';
 import { checkSimple } from '../../check-simple.fixture.ts';
 import { joinCommunities } from './join-communities.ts';

@@ -1,4 +1,4 @@
-import { integer, type Key } from '../../../../random/index.ts';
+import { integer, type Key } from '../../../../base/random/index.ts';
 import { components } from '../../../components.ts';
 import type { Graph } from '../../../graph.ts';
 import { groupBy } from '../../group-by.ts';

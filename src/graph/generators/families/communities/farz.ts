@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { inputError } from '../../../../errors/index.ts';
-import { sequence } from '../../../../random/index.ts';
+import { inputError } from '../../../../base/errors/index.ts';
+import { sequence } from '../../../../base/random/index.ts';
 import { createFamily } from '../../family.ts';
 import { integer, nodeCount, probability, real } from '../../parameters.ts';
 import { growFarz } from './grow-farz.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { inputError } from '../../../../errors/index.ts';
-import { deriveKey, integer as drawInteger, type Key } from '../../../../random/index.ts';
+import { inputError } from '../../../../base/errors/index.ts';
+import { deriveKey, integer as drawInteger, type Key } from '../../../../base/random/index.ts';
 import { createEdgeSet, type EdgeSet } from '../../edge-set.ts';
 import { createFamily } from '../../family.ts';
 import { integer, MOST_EDGES, nodeCount } from '../../parameters.ts';

@@ -1,4 +1,4 @@
-import { pow } from '../../../../random/index.ts';
+import { pow } from '../../../../base/random/index.ts';
 import { firstAbove } from '../../../search.ts';
 import { expectEdges } from '../../expect-edges.ts';
 import type { Made } from '../../family.ts';

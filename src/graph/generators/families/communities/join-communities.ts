@@ -1,4 +1,4 @@
-import { deriveKey, type Key } from '../../../../random/index.ts';
+import { deriveKey, type Key } from '../../../../base/random/index.ts';
 import type { Graph } from '../../../graph.ts';
 import { matchStubs } from '../../match-stubs.ts';
 import { createRows, type NeighborRows } from '../../neighbor-rows.ts';

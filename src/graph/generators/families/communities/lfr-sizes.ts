@@ -1,5 +1,5 @@
-import { inputError } from '../../../../errors/index.ts';
-import { type Key, unit } from '../../../../random/index.ts';
+import { inputError } from '../../../../base/errors/index.ts';
+import { type Key, unit } from '../../../../base/random/index.ts';
 import { powerLawBetween, valueAt } from '../../distribution.ts';
 
 /**

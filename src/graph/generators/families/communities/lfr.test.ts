@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { deriveKey } from '../../../../random/index.ts';
+import { deriveKey } from '../../../../base/random/index.ts';
 import { checkSimple } from '../../check-simple.fixture.ts';
 import lfr from './lfr.ts';
 import { planted } from './planted.fixture.ts';

@@ -1,5 +1,5 @@
-import { inputError } from '../../../../errors/index.ts';
-import { deriveKey, type Key } from '../../../../random/index.ts';
+import { inputError } from '../../../../base/errors/index.ts';
+import { deriveKey, type Key } from '../../../../base/random/index.ts';
 import type { Made } from '../../family.ts';
 
 const TRIES = 10;

@@ -1,4 +1,4 @@
-import { exp, log } from '../../../../random/index.ts';
+import { exp, log } from '../../../../base/random/index.ts';
 import { createDistribution, type Distribution, powerLawOfMean } from '../../distribution.ts';
 
 /** Distributions of positive integers that a parameter can name. With `regular`, all values are the mean. */

@@ -1,4 +1,4 @@
-import { integer, type Key } from '../../../../random/index.ts';
+import { integer, type Key } from '../../../../base/random/index.ts';
 import type { Layout } from './sizes.ts';
 
 /**

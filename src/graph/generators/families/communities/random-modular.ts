@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { inputError } from '../../../../errors/index.ts';
-import { deriveKey, type Key, unit } from '../../../../random/index.ts';
+import { inputError } from '../../../../base/errors/index.ts';
+import { deriveKey, type Key, unit } from '../../../../base/random/index.ts';
 import { type Distribution, drawEvenly, valueAt } from '../../distribution.ts';
 import { mostEdges } from '../../expect-edges.ts';
 import { createFamily, type Made } from '../../family.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { deriveKey } from '../../../../random/index.ts';
+import { deriveKey } from '../../../../base/random/index.ts';
 import { expectEdges } from '../../expect-edges.ts';
 import { createFamily } from '../../family.ts';
 import { integer, nodeCount, probability } from '../../parameters.ts';

@@ -1,5 +1,5 @@
-import { inputError } from '../../../../errors/index.ts';
-import { integer, type Key } from '../../../../random/index.ts';
+import { inputError } from '../../../../base/errors/index.ts';
+import { integer, type Key } from '../../../../base/random/index.ts';
 
 /** Nodes ordered by community: the first nodes belong to community 0. */
 export interface Layout {

@@ -1,0 +1,31 @@
+import type { Start } from '../../model/index.ts';
+import type { SimulationSpec } from '../../simulation/plan/index.ts';
+
+/** How the runs of a simulation start on one graph, in words. */
+export interface Beginning {
+  /** "random", "source" …; "random each run" if each run draws new values. */
+  readonly start: string;
+  /** The population that intervals apply to: "further runs on the same graph with the same start values". */
+  readonly furtherRuns: string;
+}
+
+const RUNS = 'further runs on the same graph';
+
+/** Describes how runs start. `redraw: run` only affects random starts, not a named source. */
+export function beginningOf(start: Start, redraw: SimulationSpec['redraw']): Beginning {
+  const isAgain = redraw === 'run';
+  if (start.kind === 'source') {
+    const { count = 1 } = start;
+    const source = count === 1 ? 'source' : `${count} sources`;
+    const node = count === 1 ? 'informed node' : 'informed nodes';
+    return isAgain && start.source === 'random'
+      ? {
+          start: `random ${source} each run`,
+          furtherRuns: `${RUNS}, each from ${count === 1 ? 'a ' : ''}newly drawn ${node}`,
+        }
+      : { start: source, furtherRuns: `${RUNS} from the same ${node}` };
+  }
+  return isAgain && start.kind === 'random'
+    ? { start: 'random each run', furtherRuns: `${RUNS}, each with newly drawn start values` }
+    : { start: start.kind, furtherRuns: `${RUNS} with the same start values` };
+}

@@ -1,0 +1,69 @@
+import { describeEnd } from '../../../simulation/plan/model/until-of.ts';
+import { conditionsKey } from '../conditions.ts';
+import { type Contrast, contrastOf } from '../contrast.ts';
+import type { Sample } from '../sample.ts';
+
+/** The effect of simulated faults on an algorithm. `ratio` is its mean rounds with them / its mean rounds without. */
+export interface Slowdown
+  extends Pick<Sample, 'algorithm' | 'parameters' | 'behavior' | 'seed' | 'folder'>,
+    Pick<Contrast, 'ratio' | 'interval'> {
+  /** The index of the table without faults. */
+  readonly graph: number;
+  readonly faults: string;
+}
+
+/** The default rules for the end of runs. They mean the same if the value reaches all nodes. */
+const USUAL_ENDS = [undefined, describeEnd({}), describeEnd({ faults: {} })];
+
+/**
+ * Compares samples that differ only in whether they have faults. Intervals are adjusted for all of these comparisons. A
+ * sample is left out unless all its runs bring the final value to all nodes, since a run that loses the value ends early.
+ *
+ * @param tables the samples by table
+ */
+export function findSlowdowns(tables: readonly (readonly Sample[])[]): Slowdown[] {
+  const usual = tables
+    .flatMap((samples, graph) => samples.map((sample) => ({ sample, graph })))
+    .filter(({ sample }) => USUAL_ENDS.includes(sample.conditions.fields.end));
+  const pairs = [...Map.groupBy(usual, ({ sample }) => keyWithoutFaults(sample)).values()].flatMap(
+    (twins) => {
+      const control = twins.find(({ sample }) => sample.conditions.fields.faults === undefined);
+      if (control === undefined) return [];
+      return twins.flatMap(({ sample }) =>
+        isCompleteWithFaults(sample) ? [{ sample, control }] : [],
+      );
+    },
+  );
+  return pairs.flatMap(({ sample, control }) => {
+    const contrast = contrastOf(sample, control.sample, pairs.length);
+    if (contrast === null) return [];
+    const { algorithm, parameters, behavior, seed, folder, conditions } = sample;
+    const { ratio, interval } = contrast;
+    const { faults } = conditions.fields;
+    return {
+      algorithm,
+      parameters,
+      behavior,
+      seed,
+      folder,
+      ratio,
+      interval,
+      faults,
+      graph: control.graph,
+    };
+  });
+}
+
+function isCompleteWithFaults({ conditions, runs }: Sample): boolean {
+  return conditions.fields.faults !== undefined && runs.every(({ reached }) => reached === 1);
+}
+
+function keyWithoutFaults({ conditions, algorithm, parameters, behavior }: Sample): string {
+  const { faults: _, end: __, ...fields } = conditions.fields;
+  return JSON.stringify([
+    conditionsKey({ ...conditions, fields }),
+    algorithm,
+    parameters,
+    behavior,
+  ]);
+}

@@ -1,0 +1,115 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import type { SpeedUpSchema } from '../../base/gen/gossip/v1/simulation_pb.ts';
+import type { ComparedRow } from './compared-graph.ts';
+import { hasRumors } from './compared-reach.ts';
+import { compare } from './comparison.ts';
+import { type Conditions, conditionsKey } from './conditions.ts';
+import type { Contrast } from './contrast.ts';
+import { defaultBaseline } from './default-baseline.ts';
+import type { DescribedSample, Sample } from './sample.ts';
+import { answerOf } from './texts/answer.ts';
+import { captionOf, problemsOf } from './texts/notes.ts';
+
+export type { DescribedSample, Sample };
+
+/**
+ * Compares samples for a response of SimulationService, with the same texts and numbers as `gossip compare`. Used by
+ * the server, and by exported pages, which have no server.
+ *
+ * @param samples at least one
+ * @param asked number of the baseline sample, from 1; 0: `default`, or else the first
+ * @returns the fields of the response that depend on the comparison, and the comparison itself
+ */
+export function comparisonMessage(samples: readonly Sample[], asked: number) {
+  const baseline =
+    asked === 0 ? defaultBaseline(samples.map(({ algorithm }) => algorithm)) : asked - 1;
+  const chosen = samples[baseline];
+  // If several samples have the baseline's algorithm, the first one is the baseline.
+  const ordered =
+    asked === 0 ? samples : [chosen, ...samples.filter((sample) => sample !== chosen)];
+  const comparison = compare(ordered, chosen.algorithm, asked === 0 ? null : chosen);
+  const rows = comparison.graphs.flatMap((graph) =>
+    graph.rows.map((row) => ({
+      row,
+      key: conditionsKey(graph.conditions),
+      isReach: hasRumors(graph),
+    })),
+  );
+  const contestants = samples.map((sample) => {
+    const key = conditionsKey(sample.conditions);
+    const index = rows.findIndex(
+      ({ row, key: other }) =>
+        other === key && row.folder === sample.folder && row.execution === sample.execution,
+    );
+    const { row, isReach } = rows[index];
+    const hasBaseline = rows.some((other) => other.key === key && other.row.isBaseline);
+    return {
+      place: index + 1,
+      ranks: row.ranks ?? undefined,
+      speedUp: row.contrast === null ? undefined : speedUpMessage(row.contrast),
+      unpaired:
+        row.isBaseline || row.contrast !== null
+          ? ''
+          : hasBaseline
+            ? unendedText(row, isReach)
+            : wellFormed(differenceText(chosen, sample)),
+    };
+  });
+  return {
+    comparison,
+    baseline: baseline + 1,
+    answer: answerOf(comparison).map(wellFormed),
+    problems: problemsOf(comparison).map(wellFormed),
+    // The page has no table over several graphs.
+    caption: captionOf({ ...comparison, series: [] }, 2).map(wellFormed),
+    contestants,
+  };
+}
+
+/** Replaces lone surrogates, which names may contain but UTF-8 messages may not. */
+const wellFormed = (text: string) => text.toWellFormed();
+
+function speedUpMessage({
+  ratio,
+  interval,
+  probability,
+  isSame,
+}: Contrast): MessageInitShape<typeof SpeedUpSchema> {
+  return {
+    ratio,
+    interval: interval ?? undefined,
+    probability: probability ?? undefined,
+    sameRuns: isSame,
+  };
+}
+
+function unendedText({ runs, converged }: ComparedRow, isReach: boolean): string {
+  if (isReach) return 'nodes can lose interest, so runs are compared by what they reach';
+  return converged < runs
+    ? `${runs - converged} of its ${runs} runs did not converge, so it has no mean`
+    : 'some runs of the baseline did not converge, so the baseline has no mean';
+}
+
+/** Describes how the conditions of a sample differ from those of the baseline. */
+function differenceText(baseline: Sample, sample: Sample): string {
+  const [one, other] = [baseline.conditions, sample.conditions];
+  const unknown = [baseline, sample].find(({ conditions }) => conditions.sha256 === null);
+  if (one.sha256 !== other.sha256 && one.graph !== other.graph) {
+    return `its graph is ${other.graph}, but the baseline's is ${one.graph}`;
+  }
+  if (unknown !== undefined) {
+    return `${unknown.folder} has no manifest, so the conditions of its runs are unknown`;
+  }
+  if (one.sha256 !== other.sha256) {
+    return `its graph ${other.graph} differs from the baseline's graph of the same name`;
+  }
+  const name = differingField(one, other);
+  const called = name === 'rules' ? 'rules version' : name;
+  const said = ({ fields }: Conditions) => fields[name] ?? 'not set';
+  return `its ${called} is ${said(other)}, but the baseline's is ${said(one)}`;
+}
+
+function differingField(one: Conditions, other: Conditions): string {
+  const names = Object.keys({ ...one.fields, ...other.fields });
+  return names.find((name) => one.fields[name] !== other.fields[name])!;
+}

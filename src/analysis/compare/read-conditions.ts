@@ -1,0 +1,69 @@
+import { RULES } from '../../base/runtime/index.ts';
+import type { Start } from '../../model/index.ts';
+import { type Manifest, rulesOf, type SimulationPlan } from '../../simulation/plan/index.ts';
+import { describeFields } from '../../simulation/plan/model/describe-fields.ts';
+import { describeEnd } from '../../simulation/plan/model/until-of.ts';
+import { beginningOf } from './beginning.ts';
+import type { Conditions } from './conditions.ts';
+
+/** The data that conditions are read from. */
+interface Played extends Pick<Manifest, 'spec' | 'schedule' | 'seed'> {
+  readonly rules: number;
+  readonly graph: Omit<Conditions, 'graph' | 'fields' | 'furtherRuns'> & { readonly name: string };
+  readonly start: Start['kind'];
+}
+
+/** Returns the conditions of a stored simulation's runs on one of its graphs. */
+export function conditionsOf(manifest: Manifest, index: number): Conditions {
+  const { start, randomInitialization } = manifest.spec;
+  const graph = manifest.graphs[index];
+  // Manifests of format 1 do not say whether a graph has its own values, so they count as drawn.
+  const guess = randomInitialization === false ? 'numbers' : 'random';
+  const kind = 'start' in graph ? graph.start : ((start as Start['kind'] | undefined) ?? guess);
+  return read({ ...manifest, rules: rulesOf(manifest), graph, start: kind });
+}
+
+/** Returns the conditions of a planned simulation's runs on one of its graphs. */
+export function conditionsOfPlan(plan: SimulationPlan, index: number): Conditions {
+  const { source, sha256, start } = plan.graphs[index];
+  const { nodeCount: nodes, edgeCount: edges } = source.graph;
+  const graph = { name: source.name, sha256, nodes, edges };
+  return read({ ...plan, rules: RULES, graph, start: start.kind });
+}
+
+/** Returns the conditions of runs without a manifest, such as those of the published system. */
+export function unknownConditions(graph: string): Conditions {
+  return {
+    ...{ graph, sha256: null, nodes: null, edges: null, fields: {} },
+    furtherRuns: 'further runs on the same graph',
+  };
+}
+
+function read({ spec, schedule, seed, rules, graph, start }: Played): Conditions {
+  const { aggregate, tolerance, redraw } = spec;
+  const { sources = 1, clock } = spec;
+  const source = String(spec.source ?? 'random');
+  const which = sources > 1 ? `${source} (${sources} nodes)` : source;
+  const isDrawn = start === 'random' || (start === 'source' && source === 'random');
+  return {
+    ...{ graph: graph.name, sha256: graph.sha256, nodes: graph.nodes, edges: graph.edges },
+    fields: {
+      ...{ schedule, aggregate },
+      ...(clock !== undefined && { 'clock rate': String(clock.rate) }),
+      ...(aggregate === 'mean' && { tolerance: String(tolerance) }),
+      start: `${start}${start === 'source' ? ` ${which}` : ''}${isDrawn && redraw === 'run' ? ' each run' : ''}`,
+      ...(spec.faults !== undefined && { faults: describeFields(spec.faults) }),
+      ...((spec.faults ?? spec.until ?? spec.interest) !== undefined && { end: describeEnd(spec) }),
+      // Another seed draws other start values, which alone can make runs slower or faster.
+      ...(isDrawn && redraw === 'graph' && { 'seed of the start': String(seed) }),
+      rules: String(rules),
+    },
+    furtherRuns: beginningOf(beginning(start, isDrawn, sources), redraw).furtherRuns,
+  };
+}
+
+/** Returns a start of this kind without its data, which its description does not need. */
+function beginning(kind: Start['kind'], isDrawn: boolean, count: number): Start {
+  if (kind === 'source') return { kind, source: isDrawn ? 'random' : 'max-degree', count };
+  return kind === 'values' ? { kind, values: new Float64Array() } : { kind };
+}

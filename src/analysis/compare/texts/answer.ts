@@ -1,0 +1,166 @@
+import { FEWEST_FOR_INTERVAL } from '../../../base/statistics/index.ts';
+import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
+import { hasRumors } from '../compared-reach.ts';
+import type { ComparedSeries } from '../compared-series.ts';
+import type { Comparison } from '../comparison.ts';
+import type { Slowdown } from '../faults/slowdowns.ts';
+import { createNames, listText, type Names } from './names.ts';
+import { aboutRuns, withInterval } from './numbers.ts';
+import { reachText } from './reach.ts';
+
+/** With more graphs than this, sentences only cover all graphs together. Each graph still has its table. */
+const MOST_GRAPHS = 3;
+/** More effects of faults than this are only in the JSON output. */
+const MOST_SLOWDOWNS = 6;
+
+/**
+ * Returns the answer in paragraphs: the fastest algorithm, the uncertainty, and the runs or graphs that it applies to.
+ */
+export function answerOf(comparison: Comparison): string[] {
+  const { graphs, series, baseline, slowdowns = [] } = comparison;
+  const names = createNames(comparison);
+  const over = series.map((one) => overGraphs(one, baseline, names));
+  const isFew = graphs.length <= MOST_GRAPHS || series.length === 0;
+  const each = isFew
+    ? [
+        ...(slowdowns.length <= MOST_SLOWDOWNS ? slowdowns : []).map((one) =>
+          describeSlowdown(one, names),
+        ),
+        ...graphs.map((graph, index) => onGraph(graph, index, baseline, names)),
+        ...orderUnderAll(graphs, names),
+      ]
+    : [];
+  return [...over, ...each, scopeOf(comparison)];
+}
+
+function describeSlowdown(slowdown: Slowdown, { graphName, rowName }: Names): string {
+  const { graph, faults, ratio, interval } = slowdown;
+  return `On ${graphName(graph)}, ${rowName(slowdown)} takes ${withInterval(ratio, interval)} times as many rounds with ${faults} as without faults.`;
+}
+
+/** States which runs the answer applies to. */
+function scopeOf({ graphs, series }: Comparison): string {
+  if (!graphs.some(({ rows }) => rows.some(({ interval }) => interval !== null))) {
+    return 'These results describe only the runs that were played: without confidence intervals, they allow no conclusions about further runs.';
+  }
+  const runs = new Set(graphs.map(({ conditions }) => conditions.furtherRuns));
+  const what = series.length === 0 ? 'these results' : 'results for a single graph';
+  return `With 95 % confidence, ${what} also apply to ${[...runs].join(', or ')}.`;
+}
+
+function onGraph(graph: ComparedGraph, index: number, baseline: string, names: Names): string {
+  const place = names.graphName(index);
+  const { rows, fastest, fastestKnowingNothing: simple } = graph;
+  if (hasRumors(graph)) return reachText(graph, place, names);
+  if (rows.length === 1) return alone(rows[0], place, names);
+  if (fastest.length === 0) {
+    return `On ${place}, the fastest algorithm is unknown: none has at least 5 runs that all converged.`;
+  }
+  const isPart = rows.some(({ ranks }) => ranks === null);
+  const which = isPart ? ', among algorithms with at least 5 runs that all converged' : '';
+  const texts = [`On ${place}${which}, ${leadText(graph, fastest, baseline, names)}`];
+  const [best] = fastest;
+  if (fastest.length === 1) texts.push(costText(rows[best]));
+  if (simple.length > 0 && !fastest.some((row) => simple.includes(row))) {
+    texts.push(
+      `Among algorithms that need no knowledge of the graph, ${leadText(graph, simple, baseline, names)}`,
+    );
+  }
+  return texts.join(' ');
+}
+
+/** Returns "a is fastest: 5.40 rounds, …" or "a and b may each be the fastest: …". */
+function leadText(
+  { rows, fastest, runsForDifference }: ComparedGraph,
+  places: readonly number[],
+  baseline: string,
+  names: Names,
+): string {
+  const leaders = places.map((place) => rows[place]);
+  const [first] = leaders;
+  if (leaders.length === 1) {
+    return `${names.rowName(first)} is fastest: ${roundsText(first)}${speedUpText(first, baseline)}.`;
+  }
+  const [least, most] = [first, leaders.at(-1)!].map(({ meanRounds }) => meanRounds!.toFixed(2));
+  const runs = Math.min(...leaders.map((row) => row.runs));
+  const more =
+    runsForDifference === null || places !== fastest
+      ? ''
+      : runsForDifference <= runs
+        ? ' These runs are enough to detect a difference of 5 %.'
+        : ` Detecting a difference of 5 % takes ${aboutRuns(runsForDifference)} runs of each.`;
+  return `${listText(leaders.map(names.rowName))} may each be the fastest: their means, ${least} to ${most} rounds, do not differ significantly with ${runs} runs.${more}`;
+}
+
+function roundsText({ meanRounds }: ComparedRow): string {
+  return `${meanRounds!.toFixed(2)} rounds`;
+}
+
+function speedUpText({ isBaseline, contrast }: ComparedRow, baseline: string): string {
+  if (isBaseline || contrast === null) return '';
+  return `, ${withInterval(contrast.ratio, contrast.interval)} times as fast as ${baseline}`;
+}
+
+/** States what the algorithm needs: knowledge of the graph, and the load of the busiest node. */
+function costText({ knows, maxLoad }: ComparedRow): string {
+  const load =
+    maxLoad === null
+      ? []
+      : [`busiest node takes part in ${maxLoad.toFixed(1)} exchanges per round`];
+  if (knows === null) return load.map((text) => `The ${text}.`).join('');
+  const known =
+    knows === 'nothing' ? 'Nodes need no knowledge of the graph' : `Each node must know ${knows}`;
+  return `${[known, ...load.map((text) => `the ${text}`)].join('; ')}.`;
+}
+
+function alone(row: ComparedRow, place: string, names: Names): string {
+  const { meanRounds, interval, runs, converged } = row;
+  const name = names.rowName(row);
+  return meanRounds === null
+    ? `On ${place}, ${runs - converged} of ${runs} runs of ${name} did not converge.`
+    : `On ${place}, ${name} takes ${withInterval(meanRounds, interval)} rounds.`;
+}
+
+function overGraphs(series: ComparedSeries, baseline: string, names: Names): string {
+  const { rows, graphs } = series;
+  const [first] = rows;
+  const name = names.rowName(first);
+  const range = `${first.range.low.toFixed(2)} to ${first.range.high.toFixed(2)} times as fast as ${baseline}`;
+  const place = `Over ${names.seriesName(series)}`;
+  if (first.isBaseline) return `${place}, ${name} takes the fewest rounds${surely(rows)}.`;
+  const mean =
+    graphs.length < FEWEST_FOR_INTERVAL
+      ? `; ${graphs.length} graphs are too few for conclusions about other graphs`
+      : first.interval === null
+        ? ''
+        : `; the estimate for similar graphs is ${withInterval(first.ratio, first.interval)}`;
+  const differ = first.isHeterogeneous ? ' The speed-up depends on the graph.' : '';
+  return `${place}, ${name} takes the fewest rounds${surely(rows)}: ${range}${mean}.${differ}`;
+}
+
+function surely(rows: ComparedSeries['rows']): string {
+  const [{ ranks }] = rows;
+  if (ranks === null || ranks.last === 1) return '';
+  return ranks.last === 2
+    ? ' (1 other is not significantly slower)'
+    : ` (${ranks.last - 1} others are not significantly slower)`;
+}
+
+/** For graphs with several sets of conditions: states how much of the order is significant under all of them. */
+function orderUnderAll(graphs: readonly ComparedGraph[], names: Names): string[] {
+  const same = Map.groupBy(graphs, ({ conditions }) => conditions.sha256 ?? '');
+  return [...same].flatMap(([sha256, tables]) => {
+    if (sha256 === '' || tables.length < 2) return [];
+    const orders = tables.map(({ rows }) =>
+      rows.map((row, place) => (row.ranks?.last === place + 1 ? names.rowName(row) : null)),
+    );
+    const differs = orders[0].findIndex(
+      (name, place) => name === null || orders.some((order) => order[place] !== name),
+    );
+    const sure = differs < 0 ? orders[0].length : differs;
+    if (sure === 0) return [];
+    const what = sure === 1 ? 'The fastest algorithm' : `The order of the first ${sure}`;
+    const all = tables.length === 2 ? 'both' : `all ${tables.length}`;
+    return `${what} is the same under ${all} sets of conditions on ${tables[0].conditions.graph}.`;
+  });
+}

@@ -1,0 +1,35 @@
+import type { Interval } from '../../../base/statistics/index.ts';
+import type { Ranks } from '../ranks.ts';
+
+/** Text in place of a speed-up if all runs are identical to those of the baseline. */
+export const SAME_RUNS = 'identical runs';
+
+/** Returns "5.40 (5.20 to 5.61)", or only the number if there is no interval. */
+export function withInterval(value: number, interval: Interval | null): string {
+  if (interval === null) return value.toFixed(2);
+  return `${value.toFixed(2)} (${interval.low.toFixed(2)} to ${interval.high.toFixed(2)})`;
+}
+
+/** Returns "2" or "1 to 3". */
+export function rankText(ranks: Ranks | null): string {
+  if (ranks === null) return '-';
+  return ranks.first === ranks.last ? `${ranks.first}` : `${ranks.first} to ${ranks.last}`;
+}
+
+/** Returns "0.013" or "< 0.001". */
+export function probabilityText(probability: number | null): string {
+  if (probability === null) return '-';
+  return probability < 0.001 ? '< 0.001' : rounded(probability);
+}
+
+/** Rounds to three decimals. A value just below 0.05 is shown as "< 0.05", so that it still looks significant. */
+function rounded(probability: number): string {
+  const text = probability.toFixed(3);
+  return text === '0.050' && probability < 0.05 ? '< 0.05' : text;
+}
+
+/** Returns "about 210": the number is an estimate, so it is rounded up to two digits. */
+export function aboutRuns(runs: number): string {
+  const step = 10 ** Math.max(0, Math.floor(Math.log10(runs)) - 1);
+  return `about ${(Math.ceil(runs / step) * step).toLocaleString('en-US')}`;
+}

@@ -1,0 +1,50 @@
+import type { Knowledge } from '../../../model/strategies/index.ts';
+import type { Canvas } from './canvas.ts';
+import { knowledgeColor } from './palette.ts';
+
+const SVG = 'http://www.w3.org/2000/svg';
+const ORDER: readonly (Knowledge | null)[] = ['nothing', 'its neighbors', 'the whole graph', null];
+
+interface Knowing {
+  readonly knows: Knowledge | null;
+}
+
+function kindsOf(rows: readonly Knowing[]): (Knowledge | null)[] {
+  return ORDER.filter((kind) => rows.some(({ knows }) => knows === kind));
+}
+
+/** Checks whether a figure needs the key, since its rows have several colors. */
+export function hasKnowledgeKey(rows: readonly Knowing[]): boolean {
+  return kindsOf(rows).length > 1;
+}
+
+/**
+ * Adds a key in the top left corner: the color of each kind of knowledge. Adds nothing if all rows have the same kind.
+ */
+export function addKnowledgeKey(
+  svg: SVGSVGElement,
+  { document, palette }: Canvas,
+  rows: readonly Knowing[],
+): SVGSVGElement {
+  if (!hasKnowledgeKey(rows)) return svg;
+  const part = (text: string, attributes: Readonly<Record<string, string>>) => {
+    const element = document.createElementNS(SVG, 'tspan');
+    for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
+    element.textContent = text;
+    return element;
+  };
+  const line = document.createElementNS(SVG, 'text');
+  for (const [name, value] of Object.entries({ x: '2', y: '17', 'text-anchor': 'start' })) {
+    line.setAttribute(name, value);
+  }
+  const quiet = { fill: palette.quiet, 'font-size': '11' };
+  line.append(part('A node must know ', quiet));
+  for (const kind of kindsOf(rows)) {
+    line.append(
+      part('\u2022\u00a0', { fill: knowledgeColor(kind, palette), 'font-size': '18' }),
+      part(`${kind ?? 'unknown'}\u2002\u2002`, quiet),
+    );
+  }
+  svg.append(line);
+  return svg;
+}

@@ -1,0 +1,58 @@
+import type { Knowledge } from '../../../model/strategies/index.ts';
+
+/** The CSS colors of a figure. */
+export interface Palette {
+  readonly ground: string;
+  readonly ink: string;
+  readonly quiet: string;
+  readonly line: string;
+  /** The next three colors show what nodes must know. */
+  readonly nothing: string;
+  readonly neighbors: string;
+  readonly graph: string;
+}
+
+/** Colors for print. The last three are from the color-blind safe palette of M. Okabe and K. Ito (2008). */
+export const PAPER: Palette = {
+  ground: '#ffffff',
+  ink: '#16191f',
+  quiet: '#565d6b',
+  line: '#dfe2e8',
+  nothing: '#0072b2',
+  neighbors: '#009e73',
+  graph: '#d55e00',
+};
+
+/** Colors on a dark background. */
+const DARK: Palette = {
+  ground: '#14161a',
+  ink: '#e8eaee',
+  quiet: '#a3abb9',
+  line: '#343943',
+  nothing: '#56b4e9',
+  neighbors: '#2cc79b',
+  graph: '#f28e4b',
+};
+
+/** CSS variables instead of colors, so that the page around the figure defines them. */
+export const VARIABLES = Object.fromEntries(
+  Object.keys(PAPER).map((name) => [name, `var(--${name})`]),
+) as unknown as Palette;
+
+/** The colors as CSS values that follow the color scheme of the page. */
+export const LIGHT_DARK = Object.fromEntries(
+  (Object.keys(PAPER) as (keyof Palette)[]).map((name) => [
+    name,
+    `light-dark(${PAPER[name]}, ${DARK[name]})`,
+  ]),
+) as unknown as Palette;
+
+/** Returns the color for what nodes must know; null: unknown. */
+export function knowledgeColor(knows: Knowledge | null, palette: Palette): string {
+  if (knows === null) return palette.quiet;
+  const names = { nothing: 'nothing', 'its neighbors': 'neighbors', 'the whole graph': 'graph' };
+  return palette[names[knows] as keyof Palette];
+}
+
+/** Colors for individual algorithms, from the same palette; they are legible on light and dark backgrounds. */
+export const SERIES = ['#0072b2', '#e69f00', '#009e73', '#cc79a7', '#56b4e9', '#d55e00'] as const;

@@ -1,0 +1,126 @@
+import { axisX, gridX, type Markish, rectY, ruleX, text } from '@observablehq/plot';
+import type { Knowledge } from '../../../model/strategies/index.ts';
+import { type Canvas, drawPlot, widthOf } from './canvas.ts';
+import { addKnowledgeKey, hasKnowledgeKey } from './knowledge-key.ts';
+import { fittingSize, textWidth, wrapName } from './labels.ts';
+import { knowledgeColor } from './palette.ts';
+import { type Axis, ticksOf } from './ticks.ts';
+
+/** A row of a chart, for one algorithm. */
+export interface ChartRow {
+  readonly name: string;
+  readonly knows: Knowledge | null;
+  /** Its value as text, shown on the right. */
+  readonly value: string;
+}
+
+/** Position of a row, in pixels from the top, and its color. */
+export interface Lane {
+  readonly middle: number;
+  readonly height: number;
+  readonly color: string;
+}
+
+export interface RowChart {
+  readonly rows: readonly ChartRow[];
+  /** Heading of the values. */
+  readonly valueTitle: string;
+  readonly x: Axis & { readonly label: string };
+  /** Position of a line across all rows (default: no line). */
+  readonly line?: number;
+  /** Returns the marks of all rows, drawn over the grid. */
+  readonly marks: (lanes: readonly Lane[]) => Markish[];
+}
+
+const SIZE = 11;
+/** 6 points in print. */
+const SMALLEST = 9;
+/** Distance of a name's middle above its row, in pixels. */
+const NEAR = 5;
+const BOTTOM = 36;
+/** With more rows than this, rows are lower. */
+const MANY = 12;
+/** Maximum width of the column of names, in pixels. */
+const NAMES = 215;
+
+/**
+ * Draws rows with their names on one axis. On a narrow canvas, names are above the rows instead of beside them, and
+ * values are only in the table.
+ */
+export function drawRows(canvas: Canvas, chart: RowChart): SVGSVGElement {
+  const { rows, valueTitle, x, line, marks } = chart;
+  const { isNarrow, palette } = canvas;
+  const width = widthOf(canvas);
+  const { size, above, height, names } = rowsLayout(rows, isNarrow, width);
+  const left = isNarrow ? 8 : Math.max(...names.flat().map((one) => textWidth(one, size))) + 16;
+  const values = [valueTitle, ...rows.map(({ value }) => value)];
+  const right = isNarrow ? 8 : Math.max(...values.map((value) => textWidth(value, SIZE))) + 18;
+  const top = isNarrow && !hasKnowledgeKey(rows) ? 6 : 34;
+  const bottom = top + rows.length * (above + height);
+  const lanes = rows.map(
+    ({ knows }, index): Lane => ({
+      middle: top + index * (above + height) + above + height / 2,
+      height,
+      color: knowledgeColor(knows, palette),
+    }),
+  );
+  const nameAt = ({ middle }: Lane) => (isNarrow ? middle - height / 2 - NEAR : middle);
+  const ticks = ticksOf(x, isNarrow ? 5 : 8);
+  const onLeft = { frameAnchor: 'left', textAnchor: 'start', dx: -left } as const;
+  const onRight = { frameAnchor: 'right', textAnchor: 'end', dx: right, fontSize: SIZE } as const;
+  const svg = drawPlot(canvas, {
+    height: bottom + BOTTOM,
+    marginTop: top,
+    marginBottom: BOTTOM,
+    marginLeft: left,
+    marginRight: right,
+    x: { type: x.type, domain: x.domain, label: null },
+    y: { type: 'identity', axis: null },
+    marks: [
+      gridX({ stroke: palette.line, strokeOpacity: 1, ...ticks }),
+      axisX({
+        ...{ label: x.label, labelAnchor: 'center', labelArrow: 'none', tickSize: 0, ...ticks },
+        fill: palette.quiet,
+      }),
+      line === undefined ? null : ruleX([line], { stroke: palette.ink }),
+      // A background behind the names keeps them legible over the grid.
+      isNarrow
+        ? rectY(lanes, {
+            y1: (lane) => nameAt(lane) - above + NEAR,
+            y2: (lane) => nameAt(lane) + NEAR,
+            fill: palette.ground,
+          })
+        : text([valueTitle], { y: [top - 14], fill: palette.quiet, ...onRight }),
+      text(lanes, {
+        ...{ y: nameAt, text: (_, index) => names[index].join('\n'), lineHeight: 1.05 },
+        ...{ fontSize: size, fill: palette.ink, ...onLeft, dx: isNarrow ? -6 : -left },
+      }),
+      isNarrow
+        ? null
+        : text(lanes, {
+            y: 'middle',
+            text: (_, index) => rows[index].value,
+            fill: palette.ink,
+            ...onRight,
+          }),
+      ...marks(lanes),
+    ],
+  });
+  return addKnowledgeKey(svg, canvas, rows);
+}
+
+/** Chooses the height of rows, and a font size and line breaks with which the longest name fits. */
+function rowsLayout(rows: readonly ChartRow[], isNarrow: boolean, width: number) {
+  const isMany = rows.length > MANY;
+  if (isNarrow) {
+    const longest = Math.max(...rows.map(({ name }) => name.length));
+    const size = Math.max(SMALLEST, fittingSize(longest, SIZE, width - 10));
+    const names = rows.map(({ name }) => wrapName(name, size, width - 8, 1));
+    return { size, above: 16, height: isMany ? 17 : 26, names };
+  }
+  const wrap = (size: number, most: number) =>
+    rows.map(({ name }) => wrapName(name, size, NAMES, most));
+  const isLong = wrap(SIZE, 9).some(({ length }) => length > 2);
+  const size = isLong ? 10 : SIZE;
+  return { size, above: 0, height: isMany ? 32 : 44, names: wrap(size, isLong ? 3 : 2) };
+}

@@ -1,0 +1,57 @@
+import { createHash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { ownFile } from '../../../base/runtime/index.ts';
+import { LIGHT_DARK } from '../charts/palette.ts';
+import { type Html, html } from './html.ts';
+
+const FONTS = { 400: 'inter-latin-400.woff2', 600: 'inter-latin-600.woff2' } as const;
+
+/**
+ * Returns a self-contained HTML document. Its Content-Security-Policy allows only its own script and style, and no
+ * requests.
+ */
+export async function documentOf(title: string, content: Html): Promise<string> {
+  const read = (path: string) => readFile(ownFile(`src/analysis/report/document/${path}`), 'utf8');
+  const fonts = await Promise.all(Object.entries(FONTS).map(fontFace));
+  const style = [...fonts, colors(), await read('page.css')].join('\n');
+  const script = await read('page.js');
+  const policy = [
+    "default-src 'none'",
+    `script-src '${hashOf(script)}'`,
+    `style-src '${hashOf(style)}'`,
+    'font-src data:',
+    'img-src data: blob:',
+    "base-uri 'none'",
+    "form-action 'none'",
+  ].join('; ');
+  return html`<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${{ html: policy }}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${title}</title>
+<style>${{ html: style }}</style>
+</head>
+<body>
+${content}
+<script type="module">${{ html: script }}</script>
+</body>
+</html>
+`.html;
+}
+
+async function fontFace([weight, file]: [string, string]): Promise<string> {
+  const data = await readFile(ownFile(`src/simulation/pictures/font/${file}`), 'base64');
+  return `@font-face { font-family: Inter; font-weight: ${weight}; src: url(data:font/woff2;base64,${data}) }`;
+}
+
+/** Returns CSS variables with the light and dark colors of figures. */
+function colors(): string {
+  const lines = Object.entries(LIGHT_DARK).map(([name, color]) => `--${name}: ${color};`);
+  return `:root { ${lines.join(' ')} }`;
+}
+
+function hashOf(text: string): string {
+  return `sha256-${createHash('sha256').update(text).digest('base64')}`;
+}

@@ -1,0 +1,45 @@
+import type { GraphMeasures, MeasureName } from '../../graph/measures/index.ts';
+import type { ComparedGraph, Comparison } from '../compare/index.ts';
+
+/** Measures that are known to affect spreading and are fast to compute. */
+const MEASURED = [
+  'nodeCount',
+  'averageNodeDegree',
+  'averagePathLength',
+  'transitivity',
+  'assortativity',
+  'modularity',
+] as const satisfies readonly MeasureName[];
+
+/** One measure of all graphs of a comparison. */
+export interface ComparedMeasure {
+  /** Name of the measure, such as "modularity". */
+  readonly name: string;
+  /** Values parallel to the comparison's graphs; null: unknown. */
+  readonly values: readonly (number | null)[];
+}
+
+/**
+ * Measures the graphs of a comparison, if it has a series of them: only figures over several graphs need measures.
+ *
+ * @param measure returns the named measures of a graph, or null if it cannot be measured; called once per graph
+ */
+export async function measureCompared(
+  { graphs, series }: Comparison,
+  measure: (
+    graph: ComparedGraph,
+    names: readonly MeasureName[],
+  ) => Promise<GraphMeasures['findings'] | null>,
+): Promise<ComparedMeasure[]> {
+  if (series.length === 0) return [];
+  // A graph without a hash is not known.
+  const known = new Map<string | null, GraphMeasures['findings'] | null>([[null, null]]);
+  for (const graph of graphs) {
+    const { sha256 } = graph.conditions;
+    if (!known.has(sha256)) known.set(sha256, await measure(graph, MEASURED));
+  }
+  return MEASURED.map((name) => ({
+    name,
+    values: graphs.map(({ conditions }) => known.get(conditions.sha256)?.get(name)?.value ?? null),
+  }));
+}

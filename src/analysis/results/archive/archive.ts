@@ -1,0 +1,138 @@
+import { createReadStream } from 'node:fs';
+import type { Writable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { createGunzip, createGzip } from 'node:zlib';
+import { extract, pack } from 'tar-stream';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { keySegments } from '../../../simulation/storage/index.ts';
+
+/** An object in an archive. */
+export interface ArchivedObject {
+  readonly key: string;
+  /** Size in bytes. */
+  readonly size: number;
+  /** Content in pieces. Read it before the next object, or not at all. */
+  readonly pieces: AsyncIterable<Uint8Array>;
+}
+
+/** Maximum size of an object in bytes, since storing it needs as much memory. */
+const LARGEST_OBJECT = 2 ** 30;
+/** Maximum number of bytes besides the objects: per entry for its header, and once for the zeros at the end. */
+const MOST_OF_ENTRY = 4096;
+const MOST_OF_END = 2 ** 20;
+/** File attributes in archives. They are constant, so that the same objects give the same archive. */
+const FILE = { mode: 0o644, mtime: new Date(0) };
+
+/** Writes objects to a .tar.gz, one at a time. */
+export async function writeArchive(
+  to: Writable,
+  objects: AsyncIterable<{ readonly key: string; readonly bytes: Uint8Array }>,
+  signal?: AbortSignal,
+): Promise<void> {
+  const tar = pack();
+  const written = pipeline(tar, createGzip(), to, { signal });
+  const packed = (async () => {
+    for await (const { key, bytes } of objects) {
+      if (bytes.length > LARGEST_OBJECT) throw tooLarge(key, bytes.length);
+      await new Promise<void>((resolve, reject) => {
+        const content = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+        tar.entry({ ...FILE, name: key, size: bytes.length }, content, (error) =>
+          error ? reject(error) : resolve(),
+        );
+      });
+    }
+    tar.finalize();
+  })();
+  // If one of the two fails, the other stops.
+  packed.catch((error) => tar.destroy(error));
+  await Promise.all([written, packed]);
+}
+
+/**
+ * Yields the objects in a .tar.gz, one at a time. The archive is untrusted: every entry must be a file with a valid key
+ * as its name, and the unpacked size, the number of bytes besides the objects and the size of each object have limits.
+ *
+ * @param most maximum unpacked size, in bytes
+ * @throws GossipError `input` with the invalid entry, or if the archive is incomplete
+ */
+export async function* readArchive(file: string, most: number): AsyncGenerator<ArchivedObject> {
+  const tar = extract();
+  const source = createReadStream(file);
+  const room = { all: most, beyondObjects: MOST_OF_END };
+  const read = pipeline(source, createGunzip(), limited(room, file, most), tar);
+  // The error is handled below. Without this line, it would be reported as unhandled before.
+  read.catch(() => {});
+  try {
+    for await (const entry of tar) {
+      const { name, type, size = 0 } = entry.header;
+      const shown = `${file}: the entry ${JSON.stringify(name.slice(0, 200))}`;
+      room.beyondObjects += MOST_OF_ENTRY;
+      if (type === 'directory') {
+        entry.resume();
+        continue;
+      }
+      if (type !== 'file') {
+        throw inputError(`${shown} is not a file (${type}); an archive of results has only files`);
+      }
+      keySegments(name);
+      if (size > LARGEST_OBJECT) throw tooLarge(shown, size);
+      room.beyondObjects += size;
+      let taken = false;
+      async function* pieces() {
+        taken = true;
+        try {
+          for await (const piece of entry) yield piece as Uint8Array;
+        } catch (error) {
+          throw readable(error, file);
+        }
+      }
+      yield { key: name, size, pieces: pieces() };
+      if (!taken) entry.resume();
+    }
+    await read;
+  } catch (error) {
+    throw readable(error, file);
+  } finally {
+    tar.destroy();
+    source.destroy();
+  }
+}
+
+/** Passes bytes through up to the limits, since a small file can unpack to more than a disk can store. */
+function limited(room: { all: number; beyondObjects: number }, file: string, most: number) {
+  return async function* (source: AsyncIterable<Buffer>) {
+    for await (const piece of source) {
+      room.all -= piece.length;
+      room.beyondObjects -= piece.length;
+      if (room.all < 0) {
+        throw inputError(
+          `${file} is larger than ${most / 1e9} GB unpacked; if this is correct, raise the limit with --most`,
+        );
+      }
+      if (room.beyondObjects < 0) {
+        throw inputError(
+          `${file} is not an archive of results: it has too many bytes besides its objects`,
+        );
+      }
+      yield piece;
+    }
+  };
+}
+
+function tooLarge(what: string, size: number): GossipError {
+  return inputError(
+    `${what} has ${size} bytes, but the limit for archives is ${LARGEST_OBJECT}; copy the folder instead`,
+  );
+}
+
+function readable(error: unknown, file: string): unknown {
+  if (error instanceof GossipError) return error;
+  const { syscall, code, message } = error as NodeJS.ErrnoException;
+  if (syscall !== undefined) {
+    const reason = code === 'ENOENT' ? 'there is no such file' : message;
+    return inputError(`cannot read ${file}: ${reason}`, { cause: error });
+  }
+  return inputError(`${file} is not a complete archive of gossip results export: ${message}`, {
+    cause: error,
+  });
+}

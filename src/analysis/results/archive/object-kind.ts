@@ -1,0 +1,106 @@
+import { customCodeOf, LARGEST_MANIFEST, type Manifest } from '../../../simulation/plan/index.ts';
+import {
+  averageKey,
+  blockOfKey,
+  changesKey,
+  codeKey,
+  gexfKey,
+  gifKey,
+  graphKey,
+  historyKey,
+  manifestKey,
+  nodesKey,
+  pngKey,
+  type RunPlace,
+  runKey,
+  runsCsvKey,
+  summaryKey,
+  timingsCsvKey,
+} from '../../../simulation/storage/index.ts';
+
+const MIB = 2 ** 20;
+
+/** Maximum size of each kind of object, in bytes. Objects that are parsed have lower limits. */
+export const LARGEST = {
+  manifest: LARGEST_MANIFEST,
+  code: 16 * MIB,
+  summary: 16 * MIB,
+  average: 16 * MIB,
+  run: 16 * MIB,
+  block: 256 * MIB,
+  runs: 256 * MIB,
+  graph: 256 * MIB,
+  picture: 256 * MIB,
+  nodes: 1024 * MIB,
+  timings: 1024 * MIB,
+  history: 1024 * MIB,
+} as const;
+
+/** The kind of an object in a simulation. */
+export type ObjectKind = keyof typeof LARGEST;
+
+/** A simulation in an archive. */
+export interface ArchivedSimulation {
+  readonly folder: string;
+  readonly name: string;
+  /** Null for results of the published system, which have no manifest. */
+  readonly manifest: Manifest | null;
+}
+
+/** Names are DNS-1123 subdomains, except that some end in the name of an algorithm. */
+const PLACE =
+  /^[^/]+\/(?:_gossip\/)?([a-z0-9][a-z0-9.-]*)(?:\/exec-([1-9]\d{0,8}))?(?:\/run-([1-9]\d{0,8}))?\//;
+
+/** Creates a function that returns the kind of an object by its key, or null if the simulation has no such object. */
+export function createKindOf({
+  folder,
+  name: simulation,
+  manifest,
+}: ArchivedSimulation): (key: string) => ObjectKind | null {
+  const graphs = new Set(manifest?.graphs.map(({ name }) => name));
+  const codes = manifest === null ? [] : customCodeOf(manifest);
+  const ofAll = new Map<string, ObjectKind>([
+    [manifestKey(folder), 'manifest'],
+    [runsCsvKey(folder), 'runs'],
+    [timingsCsvKey(folder), 'timings'],
+    ...codes.map((code): [string, ObjectKind] => [codeKey(folder, code), 'code']),
+  ]);
+
+  return (key) => {
+    const [, graph, execution, run] = PLACE.exec(key) ?? [];
+    if (graph === undefined) return ofAll.get(key) ?? null;
+    if (manifest !== null && !graphs.has(graph)) return null;
+    // Without a manifest, only the key shows whether there are several.
+    const several = (part: string | undefined) =>
+      part === undefined ? 1 : Number.MAX_SAFE_INTEGER;
+    const place: RunPlace = {
+      ...{ simulation, folder, graph },
+      execution: Number(execution ?? 1),
+      executions: manifest?.executions.length ?? several(execution),
+      run: Number(run ?? 1),
+      repetitions: manifest?.spec.repetitions ?? several(run),
+    };
+    const { executions, repetitions } = place;
+    if (place.execution > executions || place.run > repetitions) return null;
+    const block = blockOfKey(key);
+    if (block !== null) return block.last <= executions * repetitions ? 'block' : null;
+    return kindIn(place, key);
+  };
+}
+
+function kindIn(place: RunPlace, key: string): ObjectKind | null {
+  const [, round] = /-round-(\d{1,9})\.gexf$/.exec(key) ?? [];
+  const kinds: Readonly<Record<string, ObjectKind>> = {
+    [summaryKey(place)]: 'summary',
+    [averageKey(place)]: 'average',
+    [historyKey(place)]: 'history',
+    [changesKey(place)]: 'history',
+    [runKey(place)]: 'run',
+    [graphKey(place)]: 'graph',
+    [nodesKey(place)]: 'nodes',
+    [gexfKey(place, Number(round))]: 'picture',
+    [gifKey(place)]: 'picture',
+    [pngKey(place)]: 'picture',
+  };
+  return Object.hasOwn(kinds, key) ? kinds[key] : null;
+}

@@ -1,0 +1,113 @@
+import { createWriteStream } from 'node:fs';
+import type { Writable } from 'node:stream';
+import { pMapIterable } from 'p-map';
+import {
+  blockOfKey,
+  leaseOfKey,
+  logsFolder,
+  manifestKey,
+  runsCsvKey,
+  type Storage,
+} from '../../../simulation/storage/index.ts';
+import { writeWhole } from '../output-file.ts';
+import { writeArchive } from './archive.ts';
+import { type ArchivedSimulation, createKindOf } from './object-kind.ts';
+
+/** Number of objects to read concurrently. It is low, because some objects are large. */
+const AT_ONCE = 4;
+
+/** An additional object for an archive. */
+export interface PackedObject {
+  readonly key: string;
+  readonly bytes: Uint8Array;
+}
+
+/** Options for packing an archive. */
+export interface PackOptions {
+  readonly signal: AbortSignal;
+  /** Additional objects that are not in the storage. */
+  readonly more?: AsyncIterable<PackedObject>;
+  /** Is called for each object that is not packed. */
+  readonly notice: (text: string) => void;
+}
+
+/**
+ * Packs the objects of a simulation into one file (.tar.gz), atomically. Keeps a few objects in memory at a time.
+ * Returns the number of objects.
+ */
+export async function packSimulation(
+  storage: Storage,
+  simulation: ArchivedSimulation,
+  file: string,
+  options: PackOptions,
+): Promise<number> {
+  let count = 0;
+  await writeWhole(file, async (temporary) => {
+    count = await packInto(storage, simulation, createWriteStream(temporary), options);
+  });
+  return count;
+}
+
+/** Packs the objects of a simulation into a stream. Returns the number of objects. */
+export async function packInto(
+  storage: Storage,
+  simulation: ArchivedSimulation,
+  to: Writable,
+  { signal, more = none(), notice }: PackOptions,
+): Promise<number> {
+  const kindOf = createKindOf(simulation);
+  let count = 0;
+  async function* keys() {
+    for await (const key of keysOf(storage, simulation.folder)) {
+      if (kindOf(key) !== null) yield key;
+      else notice(`${key} is not packed: it is not an object of a simulation`);
+    }
+  }
+  async function* objects() {
+    const get = async (key: string) => ({ key, bytes: await storage.get(key) });
+    for await (const { key, bytes } of pMapIterable(keys(), get, { concurrency: AT_ONCE })) {
+      if (bytes === null) continue;
+      count++;
+      yield { key, bytes };
+    }
+    for await (const object of more) {
+      count++;
+      yield object;
+    }
+  }
+  await writeArchive(to, objects(), signal);
+  return count;
+}
+
+/**
+ * Order in which the objects of a simulation are written: lower ranks first. The manifest is first, because it
+ * identifies the simulation. Objects that mark others as complete are written after these. So a partially written
+ * simulation is recognized as incomplete, and its missing runs can be played.
+ */
+export const RANKS = [0, 1, 2, 3, 4] as const;
+
+/** Returns the rank of an object. */
+export function rankOf(folder: string, key: string): (typeof RANKS)[number] {
+  if (key === manifestKey(folder)) return 0;
+  if (key === runsCsvKey(folder)) return 4;
+  if (key.endsWith('_run.json') || blockOfKey(key) !== null) return 3;
+  return key.endsWith('_summary.json') ? 2 : 1;
+}
+
+/**
+ * Yields the keys of a simulation's results. Marks of finished runs are first, so that their runs are complete when
+ * they are read, even while the simulation is being played.
+ */
+async function* keysOf(storage: Storage, folder: string): AsyncGenerator<string> {
+  yield runsCsvKey(folder);
+  for (const marks of [true, false]) {
+    for await (const key of storage.list(marks ? `${folder}/_gossip/` : `${folder}/`)) {
+      // Leases and logs are only useful in the original storage.
+      if (leaseOfKey(key) !== null || key.startsWith(`${logsFolder(folder)}/`)) continue;
+      const rank = rankOf(folder, key);
+      if (rank < 4 && (rank === 3) === marks) yield key;
+    }
+  }
+}
+
+async function* none(): AsyncGenerator<PackedObject> {}

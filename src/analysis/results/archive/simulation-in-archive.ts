@@ -1,0 +1,98 @@
+import { inputError } from '../../../base/errors/index.ts';
+import { type Manifest, parseManifest } from '../../../simulation/plan/index.ts';
+import { simulationFolder } from '../../../simulation/storage/index.ts';
+import { runOfKey } from '../run-key.ts';
+import { readArchive } from './archive.ts';
+import { type ArchivedSimulation, createKindOf, LARGEST, type ObjectKind } from './object-kind.ts';
+
+/** Maximum number of objects, since their keys are kept in memory. */
+const MOST_OBJECTS = 2_000_000;
+
+/**
+ * Checks the names and sizes in an archive, and returns the simulation that all its objects belong to.
+ *
+ * @param most maximum unpacked size of the archive, in bytes
+ * @throws GossipError `input` with the invalid object
+ */
+export async function simulationInArchive(
+  file: string,
+  most: number,
+): Promise<ArchivedSimulation & { readonly keys: readonly string[] }> {
+  const sizes = new Map<string, number>();
+  let manifest: Manifest | null = null;
+  for await (const { key, size, pieces } of readArchive(file, most)) {
+    if (sizes.has(key)) throw inputError(`${file} has ${JSON.stringify(key)} twice`);
+    sizes.set(key, size);
+    if (sizes.size > MOST_OBJECTS) {
+      throw inputError(`${file} has more than ${MOST_OBJECTS} objects; copy the folder instead`);
+    }
+    if (/^[^/]+\/manifest\.json$/.test(key)) {
+      refuseLarge(file, key, size, 'manifest');
+      manifest = parseManifest(Buffer.concat(await Array.fromAsync(pieces)), `${file}: ${key}`);
+    } else if (!/\.(gif|png)$/.test(key)) {
+      for await (const piece of pieces) {
+        if (piece.includes(0)) throw inputError(`${file}: ${JSON.stringify(key)} is not text`);
+      }
+    }
+  }
+  const keys = [...sizes.keys()];
+  const simulation = { ...simulationOf(file, keys, manifest), keys };
+  const kindOf = createKindOf(simulation);
+  for (const [key, size] of sizes) {
+    const kind = kindOf(key);
+    if (kind === null) {
+      throw inputError(
+        `${file}: the entry ${JSON.stringify(key)} is not an object of ${simulation.name}`,
+      );
+    }
+    refuseLarge(file, key, size, kind);
+    // Without a manifest, only the summary describes the run.
+    const summary = key.replace('/_gossip/', '/').replace(/_run\.json$/, '_summary.json');
+    if (kind === 'run' && manifest === null && !sizes.has(summary)) {
+      throw inputError(`${file} has ${JSON.stringify(key)}, but neither ${summary} nor a manifest`);
+    }
+  }
+  return simulation;
+}
+
+function refuseLarge(file: string, key: string, size: number, kind: ObjectKind): void {
+  if (size <= LARGEST[kind]) return;
+  throw inputError(
+    `${file}: the entry ${JSON.stringify(key)} has ${size} bytes, but the limit for such an object is ${LARGEST[kind]}`,
+  );
+}
+
+/** Returns the simulation that objects with these keys belong to. */
+function simulationOf(
+  file: string,
+  keys: readonly string[],
+  manifest: Manifest | null,
+): ArchivedSimulation {
+  const folder = keys[0]?.split('/', 1)[0];
+  const outside = keys.find((key) => !key.startsWith(`${folder}/`));
+  if (outside !== undefined) {
+    throw inputError(
+      `${file}: the entry ${JSON.stringify(outside)} is not in the folder ${folder}; an archive has one simulation, in its folder`,
+    );
+  }
+  const name = manifest?.simulation ?? firstRun(keys)?.simulation;
+  if (folder === undefined || name === undefined) {
+    throw inputError(`${file} has no simulation: it has neither a manifest nor a run's summary`);
+  }
+  const isItsFolder =
+    manifest === null
+      ? folder.startsWith(`${name}-`)
+      : folder === simulationFolder(name, manifest.id);
+  if (isItsFolder) return { folder, name, manifest };
+  throw inputError(
+    `${file}: its folder is ${JSON.stringify(folder)}, but its simulation belongs in ${JSON.stringify(simulationFolder(name, manifest?.id ?? '…'))}`,
+  );
+}
+
+function firstRun(keys: readonly string[]) {
+  for (const key of keys) {
+    const run = runOfKey(key);
+    if (run !== null) return run;
+  }
+  return null;
+}

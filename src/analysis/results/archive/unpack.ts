@@ -1,0 +1,138 @@
+import { inputError } from '../../../base/errors/index.ts';
+import type { Manifest } from '../../../simulation/plan/index.ts';
+import { type Storage, timingsCsvKey } from '../../../simulation/storage/index.ts';
+import { type ArchivedObject, readArchive } from './archive.ts';
+import { checkObjects } from './check-objects.ts';
+import { RANKS, rankOf } from './pack.ts';
+import { simulationInArchive } from './simulation-in-archive.ts';
+
+/**
+ * Maximum number of objects to write concurrently, which helps with a remote storage, and their approximate total size.
+ */
+const MOST_AT_ONCE = 16;
+const MOST_HELD = 16 * 2 ** 20;
+
+/** The result of unpacking an archive. */
+export interface Unpacked {
+  readonly folder: string;
+  /** Number of new objects. */
+  readonly written: number;
+  /** Number of objects that already existed with the same content. */
+  readonly found: number;
+  /** Null for results of the published system, which have no manifest. */
+  readonly manifest: Manifest | null;
+}
+
+/**
+ * Restores a simulation from a file of packSimulation. The file is untrusted: nothing is written before all objects are
+ * checked and compared with existing ones. Objects are written in the order of `RANKS`, so an interrupted import can be
+ * repeated, or its missing runs can be played.
+ *
+ * @param most maximum unpacked size of the archive, in bytes
+ * @throws GossipError `input` if the archive is invalid, or if an existing object differs
+ */
+export async function unpackSimulation(
+  file: string,
+  storage: Storage,
+  most: number,
+  signal?: AbortSignal,
+): Promise<Unpacked> {
+  const simulation = await simulationInArchive(file, most);
+  const { folder, manifest, keys } = simulation;
+  await checkObjects(file, most, simulation);
+  await refuseDifferent(file, storage, folder, most);
+  let written = 0;
+  let found = 0;
+  const ranks = new Set(keys.map((key) => rankOf(folder, key)));
+  for (const rank of RANKS.filter((rank) => ranks.has(rank))) {
+    for await (const batch of batches(readArchive(file, most), folder, rank)) {
+      signal?.throwIfAborted();
+      const done = await Promise.all(batch.map((object) => restore(storage, object, folder)));
+      written += done.filter(Boolean).length;
+      found += done.filter((wrote) => !wrote).length;
+    }
+  }
+  return { folder, written, found, manifest };
+}
+
+/** Throws GossipError `input` if the storage has an object of the archive with different content. */
+async function refuseDifferent(
+  file: string,
+  storage: Storage,
+  folder: string,
+  most: number,
+): Promise<void> {
+  const there = new Set<string>();
+  for await (const key of storage.list(`${folder}/`)) there.add(key);
+  if (there.size === 0) return;
+  for await (const { key, pieces } of readArchive(file, most)) {
+    if (there.has(key))
+      await compare(storage, { key, pieces: await Array.fromAsync(pieces) }, folder);
+  }
+}
+
+interface HeldObject {
+  readonly key: string;
+  readonly pieces: readonly Uint8Array[];
+}
+
+/** Yields the objects of a rank in batches that can be written concurrently. */
+async function* batches(
+  objects: AsyncIterable<ArchivedObject>,
+  folder: string,
+  rank: number,
+): AsyncGenerator<readonly HeldObject[]> {
+  let batch: HeldObject[] = [];
+  let size = 0;
+  for await (const object of objects) {
+    const { key } = object;
+    if (rankOf(folder, key) !== rank) continue;
+    batch.push({ key, pieces: await Array.fromAsync(object.pieces) });
+    size += object.size;
+    if (batch.length < MOST_AT_ONCE && size < MOST_HELD) continue;
+    yield batch;
+    batch = [];
+    size = 0;
+  }
+  if (batch.length > 0) yield batch;
+}
+
+/** Writes an object. Returns false if it already exists. */
+async function restore(storage: Storage, object: HeldObject, folder: string): Promise<boolean> {
+  const { key, pieces } = object;
+  const contentType = contentTypeOf(key);
+  if (await storage.put(key, pieces, { ifAbsent: true, contentType })) return true;
+  await compare(storage, object, folder);
+  return false;
+}
+
+/** Throws GossipError `input` if an object differs from the existing one. */
+async function compare(storage: Storage, { key, pieces }: HeldObject, folder: string) {
+  // Times are measured, so they differ between two plays of a simulation.
+  if (key === timingsCsvKey(folder) || isEqual(await storage.get(key), pieces)) return;
+  throw inputError(
+    `${storage.describe()}/${key} exists and differs from the archive; nothing was overwritten. Choose another --results`,
+  );
+}
+
+function isEqual(there: Uint8Array | null, pieces: readonly Uint8Array[]): boolean {
+  let end = 0;
+  for (const piece of pieces) {
+    const begin = end;
+    end += piece.length;
+    if (there === null || Buffer.compare(there.subarray(begin, end), piece) !== 0) return false;
+  }
+  return there?.length === end;
+}
+
+function contentTypeOf(key: string): string {
+  const types: Readonly<Record<string, string>> = {
+    json: 'application/json',
+    jsonl: 'application/json',
+    csv: 'text/csv',
+    gexf: 'application/xml',
+    gif: 'image/gif',
+    png: 'image/png',
+  };
+  return types[key.slice(key.lastIndexOf('.') + 1)] ?? 'application/octet-stream';
+}

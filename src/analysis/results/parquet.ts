@@ -1,0 +1,83 @@
+import { fileWriter, parquetWriteRows } from 'hyparquet-writer';
+import type { Column } from '../../simulation/index.ts';
+import { type Cell, RUN_COLUMNS } from '../../simulation/storage/index.ts';
+import type { RunsTable } from './runs-table.ts';
+
+type Type = 'STRING' | 'BOOLEAN' | 'DOUBLE' | 'INT64';
+
+/** Types of the columns of a run's row. Integers have 64 bits, because seeds go up to 2^53. */
+const ROW_TYPES: Readonly<Record<(typeof RUN_COLUMNS)[number], Type>> = {
+  simulation: 'STRING',
+  graph: 'STRING',
+  algorithm: 'STRING',
+  factor: 'DOUBLE',
+  prior_partner_factor: 'DOUBLE',
+  weighting_param_a: 'DOUBLE',
+  execution: 'INT64',
+  run: 'INT64',
+  seed: 'INT64',
+  num_rounds: 'INT64',
+  converged: 'BOOLEAN',
+  value: 'DOUBLE',
+  exchanges: 'INT64',
+  useful: 'INT64',
+  t50: 'INT64',
+  t90: 'INT64',
+  t99: 'INT64',
+  max_load: 'DOUBLE',
+};
+const TYPES: Readonly<Record<Column['type'], Type>> = {
+  text: 'STRING',
+  integer: 'INT64',
+  number: 'DOUBLE',
+};
+
+/** A column and its type. */
+export interface TypedColumn {
+  readonly name: string;
+  readonly type: Type;
+}
+
+/** Number of rows per group, which are kept in memory until they are written. */
+const ROW_GROUP = 10_000;
+
+/** Writes a table as a Parquet file with the columns of runs.csv; unknown values are null. */
+export async function writeParquet(path: string, { columns, rows }: RunsTable): Promise<void> {
+  const typed = [
+    ...RUN_COLUMNS.map((name) => ({ name: name as string, type: ROW_TYPES[name] })),
+    ...columns.map(({ name, type }) => ({ name, type: TYPES[type] })),
+  ];
+  await writeParquetRows(path, typed, rows);
+}
+
+/** Writes rows as a Parquet file with these columns; missing values are null. */
+export async function writeParquetRows(
+  path: string,
+  columns: readonly TypedColumn[],
+  rows: AsyncIterable<Readonly<Record<string, Cell | undefined>>>,
+): Promise<void> {
+  await parquetWriteRows({
+    writer: fileWriter(path),
+    rows: encoded(rows, columns),
+    columns: [...columns],
+    rowGroupSize: ROW_GROUP,
+    createdBy: 'gossip',
+  });
+}
+
+async function* encoded(
+  rows: AsyncIterable<Readonly<Record<string, Cell | undefined>>>,
+  columns: readonly TypedColumn[],
+) {
+  for await (const row of rows) {
+    yield Object.fromEntries(
+      columns.map(({ name, type }) => [name, encodedCell(row[name] ?? null, type)]),
+    );
+  }
+}
+
+function encodedCell(cell: Cell, type: Type): Cell | bigint {
+  if (cell === null) return null;
+  if (type === 'INT64') return BigInt(Number(cell));
+  return type === 'STRING' ? String(cell) : cell;
+}

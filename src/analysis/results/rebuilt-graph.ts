@@ -1,0 +1,152 @@
+import { GossipError } from '../../base/errors/index.ts';
+import { sourceHash } from '../../graph/content-hash.ts';
+import { parseGraphResource } from '../../graph/formats/index.ts';
+import type { GraphSource } from '../../graph/index.ts';
+import type { Manifest } from '../../simulation/plan/index.ts';
+import { csvRecords, graphKey, nodesKey, type Storage } from '../../simulation/storage/index.ts';
+import { roundsOf } from './difference.ts';
+import { objectOf } from './object.ts';
+import { publishedFolder, runOfKey, type StoredRun } from './run-key.ts';
+import { parseSummary, type StoredSummary } from './summary.ts';
+
+/** Maximum size of a graph in bytes, since strings cannot be much longer. */
+const LARGEST_GRAPH = 2 ** 28;
+
+/**
+ * Returns a graph of a manifest from its results, or null if no graph there has the SHA-256 of the manifest. Results of
+ * format 1 do not store the graph itself. It is rebuilt from the adjacency list and properties in a summary, the node
+ * names in nodes.csv, and the start values in round 0.
+ */
+export async function rebuiltGraph(
+  storage: Storage,
+  { graphs }: Manifest,
+  folder: string,
+  index: number,
+): Promise<GraphSource | null> {
+  const { name, sha256 } = graphs[index];
+  const stored = await storedGraph(storage, folder, name);
+  if (stored !== null) return sourceHash(stored) === sha256 ? stored : null;
+  const run = await firstRun(storage, folder, name);
+  if (run === null) return null;
+  const summary = await summaryOf(storage, run);
+  if (summary === null) return null;
+  const guess = (valueList: string | null) => resource(name, summary, valueList, run.key);
+
+  async function* guesses() {
+    yield guess(null);
+    yield withNames(storage, folder, guess(null));
+    const values = await startValues(storage, run!);
+    yield guess(values);
+    yield withNames(storage, folder, guess(values));
+  }
+
+  for await (const source of guesses()) {
+    if (source !== null && sourceHash(source) === sha256) return source;
+  }
+  return null;
+}
+
+/**
+ * Returns the graph from the summary of the first run on it, without start values and node names. Null if the summary
+ * has no graph.
+ */
+export async function summarizedGraph(
+  storage: Storage,
+  folder: string,
+  name: string,
+): Promise<GraphSource | null> {
+  const run = await firstRun(storage, folder, name);
+  const summary = run && (await summaryOf(storage, run));
+  return summary && resource(name, summary, null, run!.key);
+}
+
+/** Returns the graph from its own object, or null if the object is missing or invalid. */
+async function storedGraph(
+  storage: Storage,
+  folder: string,
+  graph: string,
+): Promise<GraphSource | null> {
+  const key = graphKey({ folder, graph });
+  const bytes = await storage.get(key);
+  if (bytes === null || bytes.length > LARGEST_GRAPH) return null;
+  try {
+    const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
+    // Results always list the edges of their graphs. Generating a graph from untrusted input could use any amount of
+    // memory.
+    const room = { bytes: 0 };
+    return parseGraphResource(value, `${storage.describe()}/${key}`, () => undefined, room);
+  } catch (error) {
+    if (error instanceof GossipError || error instanceof SyntaxError) return null;
+    throw error;
+  }
+}
+
+async function firstRun(storage: Storage, folder: string, graph: string) {
+  for await (const key of storage.list(`${folder}/${graph}/`)) {
+    const run = runOfKey(key);
+    if (run?.kind === 'summary') return run;
+  }
+  return null;
+}
+
+async function summaryOf(storage: Storage, run: StoredRun): Promise<StoredSummary | null> {
+  try {
+    return parseSummary(await objectOf(storage, run.key), run.key);
+  } catch (error) {
+    if (error instanceof GossipError) return null;
+    throw error;
+  }
+}
+
+/** Converts a summary to the Graph resource that it may have been created from. */
+function resource(
+  name: string,
+  { adj_list, graph_metadata = {} }: StoredSummary,
+  valueList: string | null,
+  place: string,
+): GraphSource | null {
+  if (adj_list === undefined) return null;
+  const { graphType, nodeCommunities: _, ...graphProperties } = graph_metadata;
+  const value = {
+    apiVersion: 'gossip.io/v1',
+    kind: 'Graph',
+    metadata: { name },
+    spec: {
+      adjacencyList: adj_list.split(','),
+      ...{ graphType, graphProperties },
+      ...(valueList === null ? {} : { valueList }),
+    },
+  };
+  try {
+    return parseGraphResource(value, place, () => undefined);
+  } catch (error) {
+    if (error instanceof GossipError) return null;
+    throw error;
+  }
+}
+
+/** Returns the graph with the node names of nodes.csv, or null if that file is missing. */
+async function withNames(
+  storage: Storage,
+  folder: string,
+  source: GraphSource | null,
+): Promise<GraphSource | null> {
+  if (source === null) return null;
+  const bytes = await storage.get(nodesKey({ folder, graph: source.name }));
+  if (bytes === null) return null;
+  const lines = [...csvRecords(new TextDecoder().decode(bytes))].slice(1);
+  const labels = lines.map((fields) => fields?.[1] ?? '');
+  return { ...source, graph: { ...source.graph, labels } };
+}
+
+/** Returns the start values of a run in the format of `valueList`, or null if they were not stored. */
+async function startValues(storage: Storage, run: StoredRun): Promise<string | null> {
+  const published = `${publishedFolder(run)}${run.simulation}_node_value_history.json`;
+  const own = `${run.folder}/_gossip/${published.slice(run.folder.length + 1)}`;
+  for (const key of [published, own.replace('_node_value_history.json', '_changes.jsonl')]) {
+    const bytes = await storage.get(key);
+    const first = bytes === null ? null : roundsOf(key, new TextDecoder().decode(bytes))?.[0];
+    if (first) return Object.values(first.nodes).join(',');
+  }
+  return null;
+}

@@ -1,0 +1,142 @@
+import { pMapIterable } from 'p-map';
+import { inputError } from '../../base/errors/index.ts';
+import type { Manifest } from '../../simulation/plan/index.ts';
+import {
+  blockOfKey,
+  csvRecords,
+  describeRun,
+  firstLines,
+  type PartialRunRow,
+  parseBlock,
+  parseRunRecord,
+  parseRunsCsv,
+  type RunBlock,
+  type RunCurve,
+  type RunName,
+  rowOfRecord,
+  runsCsvKey,
+  type Storage,
+} from '../../simulation/storage/index.ts';
+import { objectOf } from './object.ts';
+import { isKept, runOfKey, type StoredRun } from './run-key.ts';
+import type { StoredSimulation } from './simulations.ts';
+import { parseSummary, rowOfSummary } from './summary.ts';
+
+/** Number of objects to read concurrently, which helps with a remote storage. */
+const AT_ONCE = 16;
+/** Number of blocks to read concurrently. It is low, because blocks have many runs. */
+const BLOCKS_AT_ONCE = 2;
+
+/**
+ * Yields the rows of a simulation's finished runs in the order of runs.csv: graph, execution, run. They are read from
+ * its runs.csv, or else from the objects of its runs. Keeps the keys of one graph and a few objects in memory at a
+ * time.
+ *
+ * @param graphs names of the graphs to read; null: all
+ * @throws GossipError `input` with the line and the field if an object does not match its key
+ */
+export async function* readRows(
+  storage: Storage,
+  simulation: StoredSimulation,
+  graphs: readonly string[] | null,
+): AsyncGenerator<PartialRunRow> {
+  const isWanted = (graph: string) => graphs === null || graphs.includes(graph);
+  if (simulation.hasRunsCsv) {
+    for await (const row of tableOf(storage, simulation)) if (isWanted(row.graph)) yield row;
+    return;
+  }
+  for (const graph of simulation.graphs.filter(isWanted)) {
+    for await (const record of readRecords(storage, simulation, graph)) yield rowOfRecord(record);
+  }
+}
+
+/**
+ * Yields the row and, if it exists, the curve of each finished run on a graph, ordered by execution and run. They are
+ * read from the objects of the runs. Errors are those of readRows.
+ */
+export async function* readRecords(
+  storage: Storage,
+  simulation: StoredSimulation,
+  graph: string,
+): AsyncGenerator<PartialRunRow & RunCurve> {
+  const { runs, blocks } = await runsOn(storage, simulation, graph);
+  yield* pMapIterable(runs, (run) => recordOf(storage, run), { concurrency: AT_ONCE });
+  const repetitions = simulation.manifest?.spec.repetitions ?? 1;
+  const read = async ({ key, block }: (typeof blocks)[number]) => {
+    const bytes = await objectOf(storage, key);
+    return parseBlock(bytes, block, repetitions, `${storage.describe()}/${key}`);
+  };
+  const all = pMapIterable(blocks, read, { concurrency: BLOCKS_AT_ONCE });
+  for await (const records of all) yield* records;
+}
+
+async function* tableOf(
+  storage: Storage,
+  { folder, manifest }: StoredSimulation,
+): AsyncGenerator<PartialRunRow> {
+  const key = runsCsvKey(folder);
+  const place = `${storage.describe()}/${key}`;
+  const bytes = await objectOf(storage, key);
+  const expected = runsOfManifest(manifest!);
+  let record = 1;
+  const edited = (why: string) => {
+    const line = firstLines(csvRecords(new TextDecoder().decode(bytes)))[record];
+    return inputError(
+      `${place}, line ${line}: ${why}; remove the file, and its runs are read from their own objects`,
+    );
+  };
+  for (const row of parseRunsCsv(bytes, place)) {
+    const wanted = expected.next().value;
+    if (wanted === undefined) throw edited('there are more runs than in its manifest');
+    if (
+      row.graph !== wanted.graph ||
+      row.execution !== wanted.execution ||
+      row.run !== wanted.run
+    ) {
+      throw edited(`expected ${describeRun(wanted)}, found ${describeRun(row)}`);
+    }
+    record++;
+    yield row;
+  }
+  const missing = expected.next().value;
+  if (missing !== undefined) {
+    throw edited(`this line is missing, and all later lines: ${describeRun(missing)}`);
+  }
+}
+
+/** Yields the runs of a manifest in the order of runs.csv. */
+function* runsOfManifest({ graphs, executions, spec }: Manifest): Generator<RunName, undefined> {
+  for (const { name: graph } of graphs) {
+    for (let execution = 1; execution <= executions.length; execution++) {
+      for (let run = 1; run <= spec.repetitions; run++) yield { graph, execution, run };
+    }
+  }
+}
+
+/** Returns the stored runs of a simulation on one graph: separate objects, ordered by execution and run, or blocks. */
+async function runsOn(
+  storage: Storage,
+  { folder, kind, manifest }: StoredSimulation,
+  graph: string,
+): Promise<{ runs: StoredRun[]; blocks: { key: string; block: RunBlock }[] }> {
+  const runs: StoredRun[] = [];
+  const blocks: { key: string; block: RunBlock }[] = [];
+  const own = kind === 'finished' ? '_gossip/' : '';
+  for await (const key of storage.list(`${folder}/${own}${graph}/`)) {
+    if (!isKept(manifest, key)) continue;
+    const run = runOfKey(key);
+    if (run !== null) runs.push(run);
+    const block = blockOfKey(key);
+    if (block !== null) blocks.push({ key, block });
+  }
+  runs.sort((a, b) => a.execution - b.execution || a.run - b.run);
+  blocks.sort((a, b) => a.block.first - b.block.first);
+  return { runs, blocks };
+}
+
+async function recordOf(storage: Storage, run: StoredRun): Promise<PartialRunRow> {
+  const bytes = await objectOf(storage, run.key);
+  const place = `${storage.describe()}/${run.key}`;
+  if (run.kind === 'finished') return parseRunRecord(bytes, place, run);
+  return rowOfSummary(run, parseSummary(bytes, place));
+}

@@ -1,0 +1,176 @@
+import { pMapIterable } from 'p-map';
+import { GossipError, inputError } from '../../base/errors/index.ts';
+import { type Manifest, parseManifest } from '../../simulation/plan/index.ts';
+import {
+  blockOfKey,
+  manifestKey,
+  parseRunObject,
+  runsCsvKey,
+  type Storage,
+} from '../../simulation/storage/index.ts';
+import { objectOf } from './object.ts';
+import { isKept, publishedFolder, runOfKey, type StoredRun } from './run-key.ts';
+import { parseSummary } from './summary.ts';
+
+/** A simulation in a storage. */
+export interface StoredSimulation {
+  readonly folder: string;
+  readonly name: string;
+  /** The part of the folder's name after the simulation's name. */
+  readonly id: string;
+  readonly algorithm: string;
+  /** Null: unknown, as in results of the published system. */
+  readonly seed: number | null;
+  /** Start time, or the end of the first run if the start is unknown: YYYY-MM-DD-HH-MM-SS. */
+  readonly timestamp: string;
+  readonly graphs: readonly string[];
+  /** Number of finished runs. */
+  readonly finished: number;
+  /** Total number of runs; null: unknown. */
+  readonly runs: number | null;
+  /** Null for results of the published system, and of a runner with nodes that use the published protocol. */
+  readonly manifest: Manifest | null;
+  /** The objects that identify its runs: our records, or summaries of the published system. */
+  readonly kind: StoredRun['kind'];
+  /**
+   * Whether its runs.csv exists and has all runs. Without a manifest, this is unknown and false: several runners may
+   * write the file, one per graph, and the last one may not have seen all runs of the others.
+   */
+  readonly hasRunsCsv: boolean;
+}
+
+/** A filter for simulations; null: all. */
+export interface Wanted {
+  /** The only folder to search. */
+  readonly folder: string | null;
+  /** Names of simulations or of their folders. */
+  readonly simulations: readonly string[] | null;
+  readonly algorithms: readonly string[] | null;
+}
+
+/** Number of folders to search concurrently, which helps with a remote storage. */
+const AT_ONCE = 8;
+
+/**
+ * Yields the simulations in a storage, in the order of their folders. For a finished simulation, only the manifest is
+ * read. For others, the keys are listed to find the finished runs. Invalid simulations are reported to `onProblem` and
+ * skipped.
+ */
+export async function* findSimulations(
+  storage: Storage,
+  wanted: Wanted,
+  onProblem: (problem: GossipError) => void,
+): AsyncGenerator<StoredSimulation> {
+  const folders = wanted.folder === null ? storage.folders('') : [wanted.folder];
+  const find = async (folder: string) => {
+    if (!mayBeWanted(folder, wanted)) return null;
+    try {
+      return await simulationIn(storage, folder);
+    } catch (error) {
+      if (error instanceof GossipError && error.code === 'input') return error;
+      throw error;
+    }
+  };
+  for await (const simulation of pMapIterable(folders, find, { concurrency: AT_ONCE })) {
+    if (simulation instanceof GossipError) onProblem(simulation);
+    else if (simulation !== null && isWanted(simulation, wanted)) yield simulation;
+  }
+}
+
+/** Returns the simulation in a folder, or null if there is none. */
+async function simulationIn(storage: Storage, folder: string): Promise<StoredSimulation | null> {
+  const key = manifestKey(folder);
+  const bytes = await storage.get(key);
+  if (bytes === null) return withoutManifest(storage, folder);
+  const manifest = parseManifest(bytes, `${storage.describe()}/${key}`);
+  const { simulation, id, spec, seed, timestamp, graphs, executions } = manifest;
+  const runs = graphs.length * executions.length * spec.repetitions;
+  const hasRunsCsv = await isThere(storage, runsCsvKey(folder));
+  const kept = hasRunsCsv ? null : await runsBelow(storage, `${folder}/_gossip/`, manifest);
+  return {
+    ...{ folder, name: simulation, id, algorithm: spec.algorithm, seed, timestamp },
+    graphs: graphs.map(({ name }) => name),
+    finished: kept?.finished.count ?? runs,
+    ...{ runs, manifest, kind: 'finished', hasRunsCsv },
+  };
+}
+
+async function withoutManifest(storage: Storage, folder: string): Promise<StoredSimulation | null> {
+  const found = await runsBelow(storage, `${folder}/`, null);
+  const kind = found.finished.count > 0 ? 'finished' : 'summary';
+  const { first, count, graphs } = found[kind];
+  if (first === null) {
+    if (count === 0) return null;
+    throw inputError(
+      `${storage.describe()}/${folder} has runs, but their manifest.json is missing; repeat the simulation to restore it`,
+    );
+  }
+  const name = first.simulation;
+  const placeOf = (key: string) => `${storage.describe()}/${key}`;
+  const key = `${publishedFolder(first)}${name}_summary.json`;
+  const { algorithm, timestamp } = parseSummary(await objectOf(storage, key), placeOf(key));
+  const row =
+    kind === 'summary'
+      ? null
+      : parseRunObject(await objectOf(storage, first.key), placeOf(first.key), first);
+  return {
+    ...{ folder, name, algorithm, seed: row?.seed ?? null, timestamp },
+    id: folder.startsWith(`${name}-`) ? folder.slice(name.length + 1) : '',
+    graphs: [...graphs],
+    ...{ finished: count, runs: null, manifest: null, kind, hasRunsCsv: false },
+  };
+}
+
+interface FoundRuns {
+  count: number;
+  first: StoredRun | null;
+  readonly graphs: Set<string>;
+}
+
+async function runsBelow(
+  storage: Storage,
+  prefix: string,
+  manifest: Manifest | null,
+): Promise<Record<StoredRun['kind'], FoundRuns>> {
+  const found = {
+    finished: { count: 0, first: null, graphs: new Set<string>() } as FoundRuns,
+    summary: { count: 0, first: null, graphs: new Set<string>() } as FoundRuns,
+  };
+  for await (const key of storage.list(prefix)) {
+    if (!isKept(manifest, key)) continue;
+    const block = blockOfKey(key);
+    if (block !== null) {
+      found.finished.count += block.last - block.first + 1;
+      found.finished.graphs.add(block.graph);
+    }
+    const run = runOfKey(key);
+    if (run === null) continue;
+    const runs = found[run.kind];
+    runs.count++;
+    runs.first ??= run;
+    runs.graphs.add(run.graph);
+  }
+  return found;
+}
+
+/** Checks whether an object exists, without reading it. */
+async function isThere(storage: Storage, key: string): Promise<boolean> {
+  for await (const found of storage.list(key)) return found === key;
+  return false;
+}
+
+/** Checks whether the name of a folder can be that of a wanted simulation. */
+function mayBeWanted(folder: string, { simulations }: Wanted): boolean {
+  return (
+    simulations === null ||
+    simulations.some((name) => folder === name || folder.startsWith(`${name}-`))
+  );
+}
+
+function isWanted(simulation: StoredSimulation, { simulations, algorithms }: Wanted): boolean {
+  const { name, folder, algorithm } = simulation;
+  return (
+    (simulations === null || simulations.includes(name) || simulations.includes(folder)) &&
+    (algorithms === null || algorithms.includes(algorithm))
+  );
+}

@@ -1,0 +1,52 @@
+import { describeRuns } from '../../simulation/index.ts';
+import type { Cell } from '../../simulation/storage/index.ts';
+import type { StoredSimulation } from './simulations.ts';
+
+/** The fields of a simulation, with all values in the column of its runs. */
+export type Fields = ReadonlyMap<string, readonly Cell[]>;
+
+/** Fields that only differ together with another one, or that the list of simulations already shows. */
+const IMPLIED = ['id', 'version', 'nodes', 'edges'];
+/** Maximum number of executions to read, since sweeps may be long. */
+const MOST_EXECUTIONS = 1000;
+
+/** Returns the fields of a simulation, or none if it has no manifest. */
+export function fieldsOf({ manifest }: Pick<StoredSimulation, 'manifest'>): Fields {
+  const fields = new Map<string, Cell[]>();
+  if (manifest === null) return fields;
+  const { columns, cellsOf } = describeRuns(manifest);
+  const add = (name: string, value: Cell) => {
+    const values = fields.get(name) ?? [];
+    fields.set(name, values);
+    if (!values.includes(value)) values.push(value);
+  };
+  for (const [index, parameters] of manifest.executions.slice(0, MOST_EXECUTIONS).entries()) {
+    for (const name of ['factor', 'priorPartnerFactor', 'weightingParamA']) {
+      const value = parameters[name];
+      // Values that are not numbers have a separate column.
+      add(name, typeof value === 'number' ? value : null);
+    }
+    const cells = cellsOf(manifest.graphs[0]?.name ?? '', index + 1);
+    for (const { name } of columns) {
+      if (!IMPLIED.includes(name) && name !== 'graph_hash') add(name, cells[name]);
+    }
+  }
+  for (const { name, sha256 } of manifest.graphs) add(`graph ${name}`, sha256.slice(0, 8));
+  return fields;
+}
+
+/**
+ * Returns the names of fields in which these simulations differ. Graphs are only compared with graphs of the same name.
+ */
+export function differingFields(simulations: readonly Fields[]): string[] {
+  const names = new Set(simulations.flatMap((fields) => [...fields.keys()]));
+  return [...names].filter((name) => {
+    const known = simulations.filter((fields) => fields.has(name) || !name.startsWith('graph '));
+    return new Set(known.map((fields) => textOf(fields.get(name)))).size > 1;
+  });
+}
+
+/** Returns the values of a field as text: "1.5, 3". */
+export function textOf(values: readonly Cell[] | undefined): string {
+  return (values ?? []).map((value) => value ?? '-').join(', ') || '-';
+}

@@ -1,0 +1,44 @@
+import { basename, dirname, resolve } from 'node:path';
+import { manifestKey, type Storage } from '../../simulation/storage/index.ts';
+import { runOfKey } from './run-key.ts';
+
+/** A storage, or the folder of one simulation in it. */
+export interface Place {
+  readonly storage: Storage;
+  /** Folder of the simulation; null: the whole storage. */
+  readonly folder: string | null;
+}
+
+/** Opens the storage at `where`, which may also be the folder of one simulation in a storage. */
+export async function openResults(
+  where: string,
+  open: (where: string) => Promise<Storage>,
+): Promise<Place> {
+  const storage = await open(where);
+  const split = splitWhere(where);
+  if (split === null || !(await isSimulation(storage, split.folder))) {
+    return { storage, folder: null };
+  }
+  return { storage: await open(split.parent), folder: split.folder };
+}
+
+/** Splits a location into its parent and its last part; null if there is only one part. */
+function splitWhere(where: string): { parent: string; folder: string } | null {
+  const bucket = /^(s3:\/\/[^/]+(?:\/.+)?)\/([^/]+)\/*$/.exec(where);
+  if (bucket !== null) return { parent: bucket[1], folder: bucket[2] };
+  if (where.startsWith('s3://')) return null;
+  const path = /^\.*$/.test(basename(where)) ? resolve(where) : where;
+  return basename(path) === '' ? null : { parent: dirname(path), folder: basename(path) };
+}
+
+/** Checks whether a storage contains the objects of one simulation whose folder has this name. */
+async function isSimulation(storage: Storage, folder: string): Promise<boolean> {
+  const file = manifestKey(folder).slice(folder.length + 1);
+  if ((await storage.get(file)) !== null) return true;
+  for await (const key of storage.list('')) {
+    const run = runOfKey(`${folder}/${key}`);
+    if (run !== null && folder.startsWith(`${run.simulation}-`)) return true;
+    if (runOfKey(key) !== null) return false;
+  }
+  return false;
+}

@@ -1,0 +1,183 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { constants, tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Graph } from '../../graph/index.ts';
+import { main } from './main.ts';
+
+// Tests must not use the user's cache of measures.
+process.env.GOSSIP_CACHE = '';
+
+/** For tests: the karate club graph in examples/. */
+export const KARATE = fileURLToPath(new URL('../../../examples/karate.yaml', import.meta.url));
+
+/** The exit code and output of a command. */
+export interface Said {
+  readonly code: number;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** For tests: runs a command line in this process, as if its output went to a file. */
+export function gossip(...args: string[]): Promise<Said> {
+  return run(args, false);
+}
+
+/** For tests: does the same with these environment variables. */
+export async function gossipWith(
+  variables: Readonly<Record<string, string>>,
+  ...args: string[]
+): Promise<Said> {
+  const before = { ...process.env };
+  Object.assign(process.env, variables);
+  try {
+    return await gossip(...args);
+  } finally {
+    for (const name of Object.keys(variables)) {
+      if (before[name] === undefined) delete process.env[name];
+      else process.env[name] = before[name];
+    }
+  }
+}
+
+/** For tests: does the same, as if standard output were a terminal. */
+export function gossipAtTerminal(...args: string[]): Promise<Said> {
+  return run(args, true);
+}
+
+async function run(args: readonly string[], atTerminal: boolean): Promise<Said> {
+  const { log, error } = console;
+  const write = { stdout: process.stdout.write, stderr: process.stderr.write };
+  const { columns, isTTY: stdoutIsTTY } = process.stdout;
+  const { isTTY } = process.stderr;
+  const said: Record<'stdout' | 'stderr', string[]> = { stdout: [], stderr: [] };
+  const keep = (stream: 'stdout' | 'stderr', end: string) => (text: unknown) =>
+    said[stream].push(`${text}${end}`) > 0;
+  Object.assign(console, { log: keep('stdout', '\n'), error: keep('stderr', '\n') });
+  process.stdout.write = keep('stdout', '');
+  // The output must not depend on the terminal of the test run, with its width and progress bars.
+  Object.assign(process.stdout, { columns: undefined, isTTY: atTerminal });
+  Object.assign(process.stderr, { isTTY: false });
+  process.stderr.write = keep('stderr', '');
+  try {
+    const code = await main(args);
+    return { code, stdout: said.stdout.join(''), stderr: said.stderr.join('') };
+  } finally {
+    Object.assign(console, { log, error });
+    process.stdout.write = write.stdout;
+    Object.assign(process.stdout, { columns, isTTY: stdoutIsTTY });
+    Object.assign(process.stderr, { isTTY });
+    process.stderr.write = write.stderr;
+  }
+}
+
+/** For tests: returns the program and arguments that run a command line, on the same runtime as the tests. */
+export function commandLine(...args: string[]): [program: string, args: string[]] {
+  const program = fileURLToPath(new URL('../../../bin/gossip.js', import.meta.url));
+  const runtime = 'Deno' in globalThis ? ['run', '-A'] : [];
+  return [process.execPath, [...runtime, program, ...args]];
+}
+
+/** For tests: starts a command line in a separate process, on the same runtime as the tests. */
+export function startGossip(...args: string[]): { child: ChildProcess; ended: Promise<Said> } {
+  const child = spawn(...commandLine(...args));
+  const stdout: Buffer[] = [];
+  const stderr: Buffer[] = [];
+  child.stdout.on('data', (chunk) => stdout.push(chunk));
+  child.stderr.on('data', (chunk) => stderr.push(chunk));
+  const ended = new Promise<Said>((resolve, reject) => {
+    child.on('error', reject);
+    child.on('close', (code, signal) =>
+      resolve({
+        // The convention of shells. On Deno, a second signal can arrive after its listener was removed.
+        code: code ?? 128 + constants.signals[signal!],
+        stdout: Buffer.concat(stdout).toString(),
+        stderr: `${Buffer.concat(stderr)}${signal === null ? '' : `ended by ${signal}\n`}`,
+      }),
+    );
+  });
+  return { child, ended };
+}
+
+/** For tests: creates a folder with these files (path to text), and removes it after `use`. */
+export async function inFolder<T>(
+  files: Readonly<Record<string, string>>,
+  use: (folder: string) => Promise<T>,
+): Promise<T> {
+  const folder = mkdtempSync(join(tmpdir(), 'gossip-'));
+  try {
+    for (const [name, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(folder, name)), { recursive: true });
+      writeFileSync(join(folder, name), text);
+    }
+    return await use(folder);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/**
+ * For tests: returns the texts of all files in a folder by path, sorted by path. Empty if the folder does not exist.
+ */
+export function filesBelow(folder: string): Record<string, string> {
+  try {
+    const paths = (readdirSync(folder, { recursive: true, withFileTypes: true }) ?? [])
+      .filter((entry) => entry.isFile())
+      .map((entry) => join(entry.parentPath, entry.name).slice(folder.length + 1))
+      .sort();
+    return Object.fromEntries(
+      paths.map((path) => [path, readFileSync(join(folder, path), 'utf8')]),
+    );
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return {};
+    throw error;
+  }
+}
+
+/** For tests: removes the timestamps from the files of simulations. */
+export function timeless(files: Readonly<Record<string, string>>): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(files).map(([path, text]) => [
+      path,
+      text.replace(/"timestamp": "[-0-9]+"/, '"timestamp": ""'),
+    ]),
+  );
+}
+
+/** For tests: formats a graph as an edge list. */
+export function edgeList({ nodeCount, offsets, neighbors }: Graph): string {
+  let text = '';
+  for (let node = 0; node < nodeCount; node++) {
+    for (const other of neighbors.subarray(offsets[node], offsets[node + 1])) {
+      if (other > node) text += `${node} ${other}\n`;
+    }
+  }
+  return text;
+}
+
+/** For tests: returns a Graph resource. */
+export function graphYaml(name: string, lines: readonly string[], ...more: string[]): string {
+  return `apiVersion: gossip.io/v1
+kind: Graph
+metadata:
+  name: ${name}
+  labels:
+    series: tests
+spec:
+  adjacencyList:
+${lines.map((line) => `  - "${line},"\n`).join('')}${more.map((line) => `  ${line}\n`).join('')}`;
+}
+
+/** For tests: returns a Simulation resource that selects the series "tests". @param spec lines with further fields */
+export function simulationYaml(name: string, ...spec: string[]): string {
+  return `apiVersion: gossip.io/v1
+kind: Simulation
+metadata:
+  name: ${name}
+spec:
+  graphSelector:
+    matchLabels:
+      series: tests
+${spec.map((line) => `  ${line}\n`).join('')}`;
+}

@@ -1,0 +1,122 @@
+import { Command } from 'commander';
+import { compare } from '../../analysis/compare/index.ts';
+import { inputError } from '../../base/errors/index.ts';
+import { openStorage } from '../../simulation/storage/index.ts';
+import {
+  COMPARISON_FORMATS,
+  type ComparisonFormat,
+  printComparison,
+  samplesPlayed,
+} from './compare/print.ts';
+import { readSamples, resultsIn } from './compare/stored.ts';
+import {
+  checkWritten,
+  drawnSeed,
+  WRITTEN,
+  type WrittenFlags,
+  writeAsked,
+  writtenOptions,
+} from './compare/written.ts';
+import { DEFAULT_RESULTS } from './flags/default-results.ts';
+import { formatExamples } from './flags/examples.ts';
+import { listFlag } from './flags/flags.ts';
+import type { RunFlags } from './flags/run-flags.ts';
+import { runOptions } from './flags/run-options.ts';
+import { notice, runStoppable } from './results/place.ts';
+import { play } from './run/play.ts';
+
+interface CompareFlags extends Omit<RunFlags, 'format'>, WrittenFlags {
+  readonly format: ComparisonFormat;
+  readonly simulation?: readonly string[];
+  readonly graph?: readonly string[];
+}
+
+/** Flags that apply to stored results. All others require new runs. */
+const OF_RESULTS = [
+  ...['algorithm', 'baseline', 'format', 'graph', 'simulation', 'strategies'],
+  ...WRITTEN,
+];
+
+/** Creates `gossip compare [RESULTS…|PATH…]`, which ranks algorithms by their rounds, with confidence intervals. */
+export function compareCommand(done: (code: number) => void): Command {
+  const command = new Command('compare')
+    .description('rank algorithms by speed, with confidence intervals')
+    .argument(
+      '[where...]',
+      'results to compare (folders, s3://bucket[/prefix]), or graphs to run on first, as for gossip run',
+      [DEFAULT_RESULTS],
+    )
+    .option('--simulation <a,b,…>', 'only stored simulations with these names', listFlag)
+    .option('--graph <a,b,…>', 'only stored runs on these graphs', listFlag)
+    .addHelpText(
+      'after',
+      formatExamples(
+        'gossip compare results --baseline default',
+        'gossip compare graph.txt --algorithm default,default_memory --report report.html',
+      ),
+    );
+  return runOptions(writtenOptions(command), COMPARISON_FORMATS).action(
+    (where: string[], flags: CompareFlags) =>
+      runStoppable(done, async (signal) => {
+        checkWritten(flags);
+        const places = [];
+        for (const one of where) places.push(await resultsIn(one, signal));
+        const results = places.filter((place) => place !== null);
+        const given = command.options
+          .map((option) => option.attributeName())
+          .filter((flag) => command.getOptionValueSource(flag) === 'cli');
+        if (results.length === 0) return playAndCompare(where, flags, given);
+        if (results.length < places.length) {
+          throw inputError(
+            `${where[places.indexOf(null)]} has no results, but other arguments have: name either results or graphs`,
+          );
+        }
+        const wrong = given.find((flag) => !OF_RESULTS.includes(flag));
+        if (wrong !== undefined) {
+          const { long } = command.options.find((option) => option.attributeName() === wrong)!;
+          throw inputError(
+            `${long} applies to new runs only, but ${where[0]} has stored results: remove the flag`,
+          );
+        }
+        const { samples, failed } = await readSamples(results, flags, signal);
+        const comparison = compare(samples, flags.baseline);
+        await printComparison(comparison, flags.format);
+        await writeAsked(
+          comparison,
+          flags,
+          results.map(({ storage }) => storage),
+        );
+        return failed === 0 ? 0 : 1;
+      }),
+  );
+}
+
+function playAndCompare(
+  paths: readonly string[],
+  flags: CompareFlags,
+  given: readonly string[],
+): Promise<number> {
+  if (paths[0] === DEFAULT_RESULTS) {
+    throw inputError(
+      `there are no results in ${DEFAULT_RESULTS}: name a folder with results, or graphs to run on`,
+    );
+  }
+  const wrong = (['simulation', 'graph'] as const).find((flag) => given.includes(flag));
+  if (wrong !== undefined)
+    throw inputError(`--${wrong} requires stored results, but the arguments are graphs`);
+  if (flags.withMeasures !== undefined)
+    throw inputError(
+      '--with-measures is not supported by gossip compare: use gossip run or gossip results',
+    );
+  return play(
+    paths,
+    { ...flags, format: 'table' },
+    () => null,
+    async (simulations, { baseline }) => {
+      const comparison = compare(samplesPlayed(simulations), baseline);
+      await printComparison(comparison, flags.format);
+      const storage = await openStorage(flags.results ?? DEFAULT_RESULTS, process.env, { notice });
+      await writeAsked(comparison, flags, [storage], drawnSeed(simulations, flags));
+    },
+  );
+}

@@ -1,0 +1,56 @@
+import { type Sample, samplesOf } from '../../../analysis/compare/index.ts';
+import { findSimulations, type Place, readRows } from '../../../analysis/results/index.ts';
+import { createKnowledge } from '../../../simulation/plugins/strategies/index.ts';
+import type { CodeFlags } from '../flags/code-folders.ts';
+import { openNamedCode } from '../flags/named-code.ts';
+import { chosenSimulations } from '../results/chosen.ts';
+import { type ChoiceFlags, createProblemCounter, notice, openPlace } from '../results/place.ts';
+
+/** Samples read from stored results. */
+export interface StoredResults {
+  readonly samples: readonly Sample[];
+  /** The number of simulations that could not be read. Each was reported. */
+  readonly failed: number;
+}
+
+/** Opens stored results. Returns null if there are none, as in a folder with graphs. */
+export async function resultsIn(where: string, signal: AbortSignal): Promise<Place | null> {
+  const place = await openPlace(where, signal);
+  if (place.folder !== null || where.startsWith('s3://')) return place;
+  let isThere = false;
+  const wanted = { folder: null, simulations: null, algorithms: null };
+  const found = findSimulations(place.storage, wanted, () => {
+    isThere = true;
+  });
+  const { done } = await found.next();
+  await found.return(undefined);
+  return isThere || !done ? place : null;
+}
+
+/** Reads the samples to compare. A simulation that is stored in several places counts once. */
+export async function readSamples(
+  places: readonly Place[],
+  flags: ChoiceFlags & CodeFlags,
+  signal: AbortSignal,
+): Promise<StoredResults> {
+  const knows = createKnowledge(openNamedCode(flags));
+  const failed = createProblemCounter();
+  const samples: Sample[] = [];
+  const seen = new Set<string>();
+  for (const place of places) {
+    for await (const simulation of chosenSimulations(place, flags, failed)) {
+      signal.throwIfAborted();
+      const { folder, algorithm } = simulation;
+      if (seen.has(folder)) {
+        notice(
+          `ignored ${place.storage.describe()}/${folder}: the same simulation was read before`,
+        );
+        continue;
+      }
+      seen.add(folder);
+      const rows = await Array.fromAsync(readRows(place.storage, simulation, flags.graph ?? null));
+      samples.push(...samplesOf(simulation, await knows(algorithm), rows));
+    }
+  }
+  return { samples, failed: failed.count };
+}

@@ -1,0 +1,90 @@
+import { writeFile } from 'node:fs/promises';
+import { extname } from 'node:path';
+import { type Command, InvalidArgumentError } from 'commander';
+import type { Comparison } from '../../../analysis/compare/index.ts';
+import { checkFolderOf, writeWhole } from '../../../analysis/results/index.ts';
+import { shellWord } from '../../../base/errors/index.ts';
+import type { PlayedSimulation } from '../../../simulation/index.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
+import { notice } from '../terminal/print.ts';
+
+/** Names of the flags in WrittenFlags. */
+export const WRITTEN = ['report', 'figures', 'table'] as const;
+
+/** Matches files that tables can be written to. */
+export const TABLE_FILE = /\.(tex|md|csv)$/;
+
+/** Adds the flags of all commands that write reports. */
+export function writtenOptions(command: Command): Command {
+  return command
+    .option('--report <file.html>', 'write an HTML report with figures, tables and methods')
+    .option('--figures <folder>', 'write the figures for a paper, as SVG and PDF')
+    .option('--table <file>', 'write the tables for a paper, as .tex, .md or .csv', (file) => {
+      if (TABLE_FILE.test(file)) return file;
+      throw new InvalidArgumentError('It must end in .tex, .md or .csv.');
+    });
+}
+
+/** The files that are written for a comparison. */
+export interface WrittenFlags {
+  /** The file of the report. */
+  readonly report?: string;
+  /** The folder of the figures. */
+  readonly figures?: string;
+  /** The file of the tables. Its extension selects the format. */
+  readonly table?: string;
+}
+
+/** Checks before any run that the files can be written. Throws GossipError `input` if a folder does not exist. */
+export function checkWritten({ report, table }: WrittenFlags): void {
+  if (report !== undefined) checkFolderOf(report);
+  if (table !== undefined) checkFolderOf(table);
+}
+
+/**
+ * Writes the requested report, figures and tables for a comparison, with data from the runs in these storages.
+ *
+ * @param more arguments that the command line needs to repeat the same runs; the report prints them
+ */
+export async function writeAsked(
+  comparison: Comparison,
+  { report, figures, table }: WrittenFlags,
+  storages: readonly Storage[],
+  more: readonly string[] = [],
+): Promise<void> {
+  if (table !== undefined) {
+    await writeTable(comparison, table);
+    console.error(`Table: ${table}`);
+  }
+  if (report === undefined && figures === undefined) return;
+  const { readShown, writeFigures, writeReport } = await import(
+    '../../../analysis/report/index.ts'
+  );
+  const shown = await readShown(comparison, storages, notice);
+  if (report !== undefined) {
+    const command = ['gossip', ...process.argv.slice(2), ...more].map(shellWord).join(' ');
+    await writeReport(comparison, { ...shown, command }, report);
+    console.error(`Report: ${report}`);
+  }
+  if (figures !== undefined) {
+    const files = await writeFigures(comparison, shown, figures);
+    console.error(`Figures: ${files.length} files in ${figures}`);
+  }
+}
+
+async function writeTable(comparison: Comparison, file: string): Promise<void> {
+  const { csvOf, latexOf, markdownOf } = await import('../../../analysis/compare/texts/index.ts');
+  const textOf = { '.tex': latexOf, '.md': markdownOf, '.csv': csvOf }[extname(file)]!;
+  await writeWhole(file, (path) => writeFile(path, textOf(comparison)));
+}
+
+/** Returns the --seed flag that repeats these simulations, or nothing if the command line already has it. */
+export function drawnSeed(
+  simulations: readonly PlayedSimulation[],
+  { seed, from }: { readonly seed?: number; readonly from?: string },
+): string[] {
+  const seeds = new Set(simulations.map(({ plan }) => plan.seed));
+  return seed === undefined && from === undefined && seeds.size === 1
+    ? ['--seed', `${[...seeds][0]}`]
+    : [];
+}

@@ -1,0 +1,39 @@
+import type { CodeFolders } from '../../../simulation/plugins/open-code.ts';
+
+/** The flags of all commands that load custom code. */
+export const STRATEGIES_FLAG = [
+  '--strategies <dir>',
+  'load custom strategies from this folder (env: STRATEGY_DIR)',
+] as const;
+export const PROTOCOLS_FLAG = [
+  '--protocols <dir>',
+  'load custom protocols from this folder (env: PROTOCOL_DIR)',
+] as const;
+
+/** The values of these flags. */
+export interface CodeFlags {
+  readonly strategies?: string;
+  readonly protocols?: string;
+}
+
+/** Returns the folders with custom code: those of the flags, and those of STRATEGY_DIR and PROTOCOL_DIR. */
+export function codeFolders({ strategies, protocols }: CodeFlags): CodeFolders {
+  return {
+    strategies: given(strategies, process.env.STRATEGY_DIR),
+    protocols: given(protocols, process.env.PROTOCOL_DIR),
+  };
+}
+
+/** Returns these flags as arguments for another process, which inherits the environment. */
+export function codeArguments({ strategies, protocols }: CodeFlags): string[] {
+  return [
+    ...(strategies === undefined ? [] : ['--strategies', strategies]),
+    ...(protocols === undefined ? [] : ['--protocols', protocols]),
+  ];
+}
+
+function given(...directories: (string | undefined)[]): string[] {
+  return directories.filter(
+    (directory): directory is string => directory !== undefined && directory !== '',
+  );
+}

@@ -1,0 +1,94 @@
+import type { Command } from 'commander';
+import { inputError } from '../../../base/errors/index.ts';
+import type { DeploymentSpec } from '../../../simulation/plan/index.ts';
+import { createChoiceOption, integerFlag } from './flags.ts';
+
+/** The flags of `gossip run --on kubernetes` that describe the deployment. */
+export interface KubernetesFlags {
+  readonly namespace?: string;
+  readonly context?: string;
+  readonly deployment?: 'hosts' | 'memory';
+  readonly parallelism?: number;
+  readonly nodesPerHost?: number;
+}
+
+/** Flags that require --on kubernetes. */
+const KUBERNETES_ONLY = ['namespace', 'context', 'deployment', 'parallelism'] as const;
+
+/** Flags that --on kubernetes does not support, each with what to do instead. */
+const REFUSED: Readonly<Record<string, string>> = {
+  jobs: 'use --deployment memory with --parallelism to set the number of workers',
+  processes: 'use --nodes-per-host to set the number of nodes per pod',
+  runsAtOnce: 'the runner in the cluster chooses the number of concurrent runs',
+  retries: 'Kubernetes restarts failed pods',
+  from: 'a manifest is repeated on this machine; name its original files and its --seed instead',
+  resume: 'run the same command again to follow an existing Simulation',
+  history: 'Simulation resources have no such field',
+  exact: 'Simulation resources have no such field',
+  sample: 'Simulation resources have no such field',
+};
+
+/** The flag that names a context of the kubeconfig. */
+export const CONTEXT_FLAG = [
+  '--context <name>',
+  'kubeconfig context (default: the current context)',
+] as const;
+
+/** Adds the flags that require --on kubernetes. */
+export function kubernetesOptions(command: Command): Command {
+  return command
+    .optionsGroup('With --on kubernetes:')
+    .option('--namespace <name>', "namespace of the Simulations (default: the context's namespace)")
+    .option(...CONTEXT_FLAG)
+    .addOption(
+      createChoiceOption(
+        '--deployment <how>',
+        'run nodes in host pods, or whole runs in worker pods',
+        ['hosts', 'memory'],
+        'hosts',
+      ),
+    )
+    .option(
+      '--parallelism <w>',
+      'with --deployment memory: number of worker pods (default: 1)',
+      integerFlag(1, 1000),
+    );
+}
+
+/**
+ * Rejects flags that --on kubernetes does not support, or, without it, flags that require it.
+ *
+ * @param given whether a flag was on the command line; its value may also be a default
+ * @param more further flags of this command that require --on kubernetes
+ * @throws GossipError `input`
+ */
+export function refuseElsewhere(
+  flags: { readonly on: string },
+  given: (flag: string) => boolean,
+  more: readonly string[] = [],
+): void {
+  const isThere = (flag: string) => Object.hasOwn(flags, flag) && given(flag);
+  if (flags.on !== 'kubernetes') {
+    const wrong = [...KUBERNETES_ONLY, ...more].find(isThere);
+    if (wrong !== undefined) throw inputError(`${writtenFlag(wrong)} requires --on kubernetes`);
+    return;
+  }
+  for (const [flag, why] of Object.entries(REFUSED)) {
+    if (isThere(flag))
+      throw inputError(`${writtenFlag(flag)} cannot be combined with --on kubernetes: ${why}`);
+  }
+}
+
+function writtenFlag(name: string): string {
+  return `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+}
+
+/** Returns the deployment fields that are set by flags. */
+export function deploymentFlags(flags: KubernetesFlags): DeploymentSpec {
+  const { deployment, parallelism, nodesPerHost } = flags;
+  return {
+    ...(deployment !== undefined && { deployment }),
+    ...(parallelism !== undefined && { parallelism }),
+    ...(nodesPerHost !== undefined && { nodesPerHost }),
+  };
+}

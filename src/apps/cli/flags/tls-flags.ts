@@ -1,0 +1,79 @@
+import type { Command } from 'commander';
+import { inputError } from '../../../base/errors/index.ts';
+import type { Credentials } from '../../../cluster/tls/index.ts';
+import { isLoopback } from '../../../cluster/transport/address.ts';
+
+/** The TLS flags of a command, as commander parses them. */
+export interface TlsFlags {
+  readonly tlsCert?: string;
+  readonly tlsKey?: string;
+  readonly tlsCa?: string;
+  readonly insecure?: boolean;
+}
+
+/**
+ * Adds the options of TlsFlags.
+ *
+ * @param ca the description of --tls-ca
+ */
+export function tlsOptions(
+  command: Command,
+  ca = 'certificate authority (CA) that must have issued the certificate of the other side',
+): Command {
+  return command
+    .optionsGroup('Encryption:')
+    .option('--tls-cert <file>', 'TLS certificate (gossip certificates creates one)')
+    .option('--tls-key <file>', 'private key of the certificate')
+    .option('--tls-ca <file>', ca)
+    .option('--insecure', 'allow sending a token over an unencrypted network');
+}
+
+/**
+ * Reads the credentials with which hosts and their callers authenticate each other.
+ *
+ * @returns undefined if no flag names a file
+ * @throws GossipError `input` that names the missing flag or the invalid file
+ */
+export async function credentialsOf(flags: TlsFlags): Promise<Required<Credentials> | undefined> {
+  const { tlsCert, tlsKey, tlsCa } = flags;
+  if (tlsCert === undefined && tlsKey === undefined && tlsCa === undefined) return undefined;
+  if (tlsCert === undefined || tlsKey === undefined || tlsCa === undefined) {
+    throw inputError(
+      '--tls-cert, --tls-key and --tls-ca must be given together: hosts and their callers both present certificates',
+    );
+  }
+  // Loaded on demand, since hundreds of hosts may start at once.
+  const { readCredentials } = await import('../../../cluster/tls/read-credentials.ts');
+  return readCredentials({ tlsCert, tlsKey, tlsCa });
+}
+
+/** A token and the addresses that it is sent to or received at. */
+export interface TokenPath {
+  readonly token: string;
+  /** The environment variable with the token, for messages. */
+  readonly variable?: string;
+  readonly addresses: readonly { readonly host: string }[];
+  readonly credentials?: Credentials;
+}
+
+/**
+ * Rejects a token that would cross a network unencrypted. With --insecure it only prints a warning.
+ *
+ * @throws GossipError `input`
+ */
+export function guardToken(
+  { token, variable = 'GOSSIP_TOKEN', addresses, credentials }: TokenPath,
+  { insecure = false }: TlsFlags,
+  say: (text: string) => void,
+): void {
+  const far = addresses.find(({ host }) => !isLoopback(host));
+  if (token === '' || credentials !== undefined || far === undefined) return;
+  if (!insecure) {
+    throw inputError(
+      `${variable} would cross the network unencrypted (${far.host}): use --tls-cert, --tls-key and --tls-ca (gossip certificates creates the files), or allow it with --insecure`,
+    );
+  }
+  say(
+    `traffic at ${far.host} is not encrypted: others on the network can read and use ${variable}`,
+  );
+}

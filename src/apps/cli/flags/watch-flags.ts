@@ -1,0 +1,43 @@
+import type { EventEmitter } from 'node:events';
+import type { Command, Option } from 'commander';
+import { inputError } from '../../../base/errors/index.ts';
+
+/** Returns whether a flag takes a list, so that it may be given several times. Help shows it as <a,b,…>. */
+export function isList({ flags, variadic }: Option): boolean {
+  return variadic || flags.includes('…');
+}
+
+/**
+ * Makes a command reject invalid flags and arguments: empty ones, flags that are given twice but take no list, and
+ * flags without a value, for which commander would take the next flag. Each is a GossipError `input` that names the
+ * flag.
+ */
+export function watchFlags(command: Command): void {
+  const given = new Set<Option>();
+  for (const option of command.options) {
+    const refuse = (problem: string) => {
+      throw inputError(`${option.long} ${problem}`);
+    };
+    const check = (value: string | null | undefined) => {
+      if (given.has(option) && !isList(option)) refuse('is given twice: give it once');
+      given.add(option);
+      // The flag has no value, or its optional value was left out.
+      if (typeof value !== 'string') return;
+      if (value.trim() === '') refuse('is empty: add a value, or remove the flag');
+      if (command.options.some(({ long }) => long === value)) {
+        refuse(`has no value: ${value} follows it`);
+      }
+      if (option.flags.includes(',…') && value.split(',').some((item) => item.trim() === '')) {
+        refuse(`has an empty item in ${JSON.stringify(value)}: remove the extra comma`);
+      }
+    };
+    // This must run before commander's own listener, which consumes the value.
+    (command as unknown as EventEmitter).prependListener(`option:${option.name()}`, check);
+  }
+  command.hook('preAction', (_, { args, registeredArguments }) => {
+    const empty = args.findIndex((text) => text.trim() === '');
+    if (empty === -1) return;
+    const { [empty]: argument = registeredArguments.at(-1) } = registeredArguments;
+    throw inputError(`the argument ${argument?.name()} is empty: add a value, or remove it`);
+  });
+}

@@ -1,0 +1,35 @@
+import { hostMetrics } from '../../../cluster/host/server/metrics.ts';
+import { createProgressKeeper, runnerMetrics } from '../../../cluster/index.ts';
+import { createMetrics } from '../../../cluster/kubernetes/operator/monitoring/metrics.ts';
+import type { PublishedHost } from '../../../cluster/published/node/host.ts';
+import { nodeMetrics } from '../../../cluster/published/node/metrics.ts';
+import { metricsText } from '../../../cluster/telemetry/metrics/metrics-text.ts';
+import { serverMetrics } from '../../page/server/metrics.ts';
+
+/** For tests: returns /metrics of each program, with a sample of every metric. */
+export async function scrapes(): Promise<Record<string, string>> {
+  const operator = createMetrics({
+    leader: () => ({
+      queueDepth: 0,
+      simulations: { Running: 1 },
+      namespaces: { played: 1 },
+      longestQueued: 0,
+      podFailures: { worker: 1 },
+    }),
+    requests: [{ verb: 'get', kind: 'Job', status: 200, count: 1 }],
+  });
+  const page = serverMetrics({
+    calls: { ended: new Map([['GetServer ok', 1]]), streams: 0 },
+    jobs: () => ({ finished: 1 }),
+  });
+  const traffic = { sentBytes: 0, receivedBytes: 0, connections: 0, retries: 0 };
+  const node = { value: () => 0, history: () => [0] };
+  const published = nodeMetrics({ node, counters: { initiated: 1 } } as unknown as PublishedHost);
+  return {
+    operator: await operator.text(),
+    page: await metricsText(page)(),
+    runner: await metricsText(runnerMetrics(createProgressKeeper()))(),
+    host: await metricsText(hostMetrics({ traffic }))(),
+    'published node': await metricsText(published, { node: 'a' })(),
+  };
+}

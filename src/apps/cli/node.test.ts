@@ -1,0 +1,67 @@
+import type { ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { within } from '../../cluster/transport/within.fixture.ts';
+import { gossip, startGossip } from './command.fixture.ts';
+
+/** Starts a host as a child process with open standard input. `stop` calls its method Stop. */
+async function startHost() {
+  const { child, ended } = startGossip('node', '--with-parent', '--port', '0', '--peer-port', '0');
+  const [line] = await within('a host says its ports', once(child.stdout!, 'data'));
+  const url = `http://127.0.0.1:${JSON.parse(String(line)).port}/gossip.v1.HostService/Stop`;
+  const headers = { 'content-type': 'application/json' };
+  const stop = async () => (await fetch(url, { method: 'POST', headers, body: '{}' })).text();
+  return { child, ended, stop };
+}
+
+/** Kills a host that is still running. Does not use child.kill, which on Deno also closes standard input. */
+function end({ exitCode, signalCode, pid }: ChildProcess): void {
+  if (exitCode === null && signalCode === null) process.kill(pid!, 'SIGKILL');
+}
+
+test('a host exits with 0 after a stop request while its parent runs', async () => {
+  const { child, ended, stop } = await startHost();
+  try {
+    assert.is(await stop(), '{}');
+    assert.is((await within('leaving after Stop', ended)).code, 0);
+  } finally {
+    end(child);
+  }
+});
+
+test('a host exits with 143 after SIGTERM while its parent runs', async () => {
+  const { child, ended } = await startHost();
+  try {
+    process.kill(child.pid!, 'SIGTERM');
+    assert.is((await within('leaving after SIGTERM', ended)).code, 143);
+  } finally {
+    end(child);
+  }
+});
+
+test('a host exits when its parent is gone', async () => {
+  const { child, ended } = await startHost();
+  try {
+    child.stdin!.end();
+    assert.is((await within('leaving with its parent', ended)).code, 1);
+  } finally {
+    end(child);
+  }
+});
+
+test('a host that other machines can reach requires a token, certificates or --no-token', async () => {
+  const ports = ['--port', '0', '--peer-port', '0', '--host', '0.0.0.0'];
+  const { code, stderr } = await gossip('node', ...ports);
+  assert.is(code, 2);
+  assert.match(
+    stderr,
+    /^gossip: everyone who can reach 0\.0\.0\.0 .* set GOSSIP_TOKEN, .* --no-token\n$/,
+  );
+  const { child, ended } = startGossip('node', '--with-parent', '--no-token', ...ports);
+  await within('a host says its ports', once(child.stdout!, 'data'));
+  child.stdin!.end();
+  assert.is((await within('leaving with its parent', ended)).code, 1);
+});
+
+test.run();

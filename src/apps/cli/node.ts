@@ -1,0 +1,154 @@
+import { Command, InvalidArgumentError } from 'commander';
+import { inputError } from '../../base/errors/index.ts';
+import { VERSION } from '../../base/runtime/index.ts';
+import { serveHost } from '../../cluster/host/server/index.ts';
+import { jsonLog } from '../../cluster/http/index.ts';
+import { isLoopback } from '../../cluster/transport/address.ts';
+import type { NodeCode } from '../../model/node/code.ts';
+import {
+  type CodeFlags,
+  codeArguments,
+  codeFolders,
+  PROTOCOLS_FLAG,
+  STRATEGIES_FLAG,
+} from './flags/code-folders.ts';
+import { formatExamples } from './flags/examples.ts';
+import { integerFlag } from './flags/flags.ts';
+import { credentialsOf, guardToken, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
+import { exitCodeOf, onSignals } from './terminal/interruption.ts';
+
+const HOST_PORT = 50051;
+const HOST_PEER_PORT = 50052;
+/** Maximum time for an orderly exit, in milliseconds. */
+const STOP_DEADLINE = 1500;
+
+interface NodeFlags extends TlsFlags, CodeFlags {
+  readonly withParent?: boolean;
+  /** False if --no-token is given. */
+  readonly token: boolean;
+  readonly port?: number;
+  readonly peerPort?: number;
+  readonly host?: string;
+  readonly allowOrigin?: string[];
+}
+
+/** Creates `gossip node`, which serves a host for a runner, or one node of the published system. */
+export function nodeCommand(done: (code: number) => void): Command {
+  const port = integerFlag(0, 65535);
+  const command = new Command('node')
+    .summary('serve a host, whose nodes a runner configures')
+    .description(
+      'serve a host, whose nodes a runner configures (gossip runner --hosts)\n\nIf the environment describes a node of the published system (HOSTNAME, NEIGHBORS, ALGORITHM …), this command serves that node instead. GRPC_PORT (default: 50051) sets its port for the runner, on all addresses. PEER_PORT (default: 90) sets its port for exchanges, on the address of HOSTNAME.',
+    )
+    .option(
+      '--port <n>',
+      `port for the runner: gRPC, gRPC-web and Connect (default: ${HOST_PORT})`,
+      port,
+    )
+    .option(
+      '--peer-port <n>',
+      `port for exchanges between nodes (default: ${HOST_PEER_PORT})`,
+      port,
+    )
+    .option('--host <address>', 'address to listen on (default: 127.0.0.1)')
+    .option('--allow-origin <origin...>', 'allow browser requests from these origins', origins)
+    .option(...STRATEGIES_FLAG)
+    .option(...PROTOCOLS_FLAG)
+    .option('--no-token', 'allow everyone who can reach this host to control it')
+    .option('--with-parent', 'print the ports, and exit when standard input closes')
+    .addHelpText(
+      'after',
+      formatExamples('gossip node', 'gossip node --port 50061 --peer-port 50062'),
+    );
+  return tlsOptions(command).action(async (flags: NodeFlags) => done(await serve(flags)));
+}
+
+async function serve(flags: NodeFlags): Promise<number> {
+  const { signal, stop } = onSignals();
+  const interrupted = Promise.withResolvers<number>();
+  signal.addEventListener('abort', () => interrupted.resolve(exitCodeOf(signal)));
+  let code: number;
+  try {
+    const node = isPublishedNode() ? await publishedNode(flags) : await host(flags);
+    code = await Promise.race([node.stopped.then(() => 0), interrupted.promise]);
+    // From now on the parent cannot change the exit code by closing standard input.
+    if (flags.withParent) process.stdin.removeAllListeners();
+    await node.stop(STOP_DEADLINE);
+  } finally {
+    stop();
+  }
+  // Standard input is still open as long as the parent runs, and would keep this process alive.
+  if (flags.withParent) process.exit(code);
+  return code;
+}
+
+/** Returns whether the environment describes a published node. Otherwise a runner configures this host. */
+function isPublishedNode(): boolean {
+  return process.env.ALGORITHM !== undefined || process.env.NEIGHBORS !== undefined;
+}
+
+async function publishedNode({ allowOrigin: allowOrigins, ...flags }: NodeFlags) {
+  if (flags.tlsCert ?? flags.tlsKey ?? flags.tlsCa) {
+    throw inputError(
+      'the environment describes a node of the published system (ALGORITHM, NEIGHBORS), which does not support TLS: remove --tls-cert, --tls-key and --tls-ca',
+    );
+  }
+  const [flag] = codeArguments(flags);
+  if (flag !== undefined) {
+    throw inputError(
+      `the environment describes a node of the published system, which does not support ${flag}: set STRATEGY_DIR for custom strategies`,
+    );
+  }
+  const { readNodeEnvironment, serveNode } = await import('../../cluster/published/node/index.ts');
+  return serveNode(readNodeEnvironment(process.env), { ...flags, allowOrigins, log: jsonLog });
+}
+
+async function host(flags: NodeFlags) {
+  const { port, peerPort, host = '127.0.0.1', allowOrigin = [], withParent } = flags;
+  const token = process.env.GOSSIP_TOKEN ?? '';
+  const credentials = await credentialsOf(flags);
+  if (token === '' && credentials === undefined && !isLoopback(host) && flags.token) {
+    throw inputError(
+      `everyone who can reach ${host} could control this host: set GOSSIP_TOKEN, use --tls-cert, --tls-key and --tls-ca, or allow it with --no-token`,
+    );
+  }
+  guardToken({ token, addresses: [{ host }], credentials }, flags, jsonLog);
+  const served = await serveHost({
+    port: port ?? HOST_PORT,
+    peerPort: peerPort ?? HOST_PEER_PORT,
+    host,
+    token,
+    credentials,
+    code: await codeOf(flags),
+    version: VERSION.gossip,
+    allowOrigins: allowOrigin,
+    log: jsonLog,
+  });
+  if (withParent) {
+    // The parent can wait for this line. This process exits with its parent.
+    console.log(JSON.stringify({ port: served.port, peerAddress: served.peerAddress }));
+    leaveWithParent();
+  }
+  return served;
+}
+
+/** Opens the custom code that runners may name; undefined if there is none, so that hosts start fast. */
+async function codeOf(flags: CodeFlags): Promise<NodeCode | undefined> {
+  const folders = codeFolders(flags);
+  if (folders.strategies.length + folders.protocols.length === 0) return undefined;
+  const { openCode } = await import('../../simulation/plugins/open-code.ts');
+  return openCode(folders);
+}
+
+function leaveWithParent(): void {
+  const leave = () => process.exit(1);
+  process.stdin.on('end', leave).on('error', leave).on('close', leave).resume();
+}
+
+function origins(text: string, before: string[] = []): string[] {
+  const origin = URL.canParse(text) ? new URL(text).origin : null;
+  if (origin !== text) {
+    throw new InvalidArgumentError('It must be an origin, such as http://localhost:8080.');
+  }
+  return [...before, text];
+}

@@ -1,0 +1,126 @@
+import { randomUUID } from 'node:crypto';
+import { hostname } from 'node:os';
+import { Command } from 'commander';
+import { inputError } from '../../base/errors/index.ts';
+import { jsonLog } from '../../cluster/http/index.ts';
+import { connectKubernetes, openCluster } from '../../cluster/kubernetes/api/index.ts';
+import { runOperator } from '../../cluster/kubernetes/operator/index.ts';
+import { tracingEnvironment } from '../../cluster/telemetry/tracing/index.ts';
+import { parseS3Address } from '../../simulation/storage/index.ts';
+import { integerFlag, listFlag } from './flags/flags.ts';
+import { onSignals } from './terminal/interruption.ts';
+
+interface OperatorFlags {
+  readonly namespaces?: readonly string[];
+  readonly namespaceSelector?: string;
+  readonly deployment: string;
+  readonly image?: string;
+  readonly simulationsAtOnce: number;
+  readonly mostHosts: number;
+  readonly autoscaled?: boolean;
+  readonly results: string;
+  readonly storageSecret: string;
+  readonly port: number;
+}
+
+const NAMESPACE = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
+/** A label's name with an optional prefix and an optional value. */
+const LABEL =
+  /^([a-z0-9][a-z0-9.-]{0,251}[a-z0-9]\/)?[a-z0-9]([\w.-]{0,61}[a-z0-9])?(=([a-z0-9]([\w.-]{0,61}[a-z0-9])?)?)?$/i;
+const MOST_HOSTS = 100_000;
+
+/** Creates `gossip operator`, which runs the Simulations of a cluster. */
+export function operatorCommand(done: (code: number) => void): Command {
+  return new Command('operator')
+    .summary('run the Simulations of a Kubernetes cluster')
+    .description(
+      'run the Simulations of a Kubernetes cluster\n\nThis command runs in the cluster. The manifests in deploy/ install it.',
+    )
+    .option(
+      '--namespaces <a,b,…>',
+      "namespaces whose Simulations run (default: the operator's own, env: POD_NAMESPACE)",
+      namespacesOf,
+    )
+    .option(
+      '--namespace-selector <label=value>',
+      'also run Simulations in namespaces with this label (requires deploy/cluster-reader)',
+      labelOf,
+    )
+    .option(
+      '--deployment <name>',
+      "name of the operator's own Deployment, whose image the pods use",
+      'gossip-operator',
+    )
+    .option('--image <image>', "image of the pods (default: the operator's own image)")
+    .option(
+      '--simulations-at-once <n>',
+      'number of concurrent Simulations; others are queued',
+      integerFlag(1, 1000),
+      4,
+    )
+    .option(
+      '--most-hosts <n>',
+      'maximum number of hosts or workers of a Simulation; larger ones are refused',
+      integerFlag(1, MOST_HOSTS),
+      5000,
+    )
+    .option(
+      '--autoscaled',
+      'accept Simulations that do not fit the current machines, since an autoscaler adds more',
+    )
+    .option('--results <place>', 'where to store results', placeOf, 's3://simulations')
+    .option(
+      '--storage-secret <name>',
+      'Secret in each namespace with MINIO_ENDPOINT, MINIO_USER and MINIO_PASSWORD',
+      'gossip-storage',
+    )
+    .option('--port <n>', 'port for /metrics, /healthz and /readyz', integerFlag(0, 65535), 8080)
+    .action(async (flags: OperatorFlags) => done(await operate(flags)));
+}
+
+async function operate(flags: OperatorFlags): Promise<number> {
+  const { namespaces, namespaceSelector, deployment, image, port, ...settings } = flags;
+  const { signal, stop } = onSignals();
+  const connection = await connectKubernetes();
+  const namespace = process.env.POD_NAMESPACE || connection.namespace;
+  const cluster = openCluster(connection, { fieldManager: 'gossip-operator' });
+  try {
+    await runOperator({
+      cluster,
+      installation: { namespace, deployment, image },
+      namespaces: namespaces ?? [namespace],
+      namespaceSelector,
+      settings: { ...settings, environment: tracingEnvironment() },
+      port,
+      identity: `${process.env.POD_NAME || hostname()}-${randomUUID().slice(0, 8)}`,
+      notice: jsonLog,
+      signal,
+    });
+    // Stopped by a signal: running pods continue, and the next operator takes over.
+    return 0;
+  } finally {
+    cluster.close();
+    stop();
+  }
+}
+
+function namespacesOf(text: string, before: readonly string[] = []): string[] {
+  const names = listFlag(text, before);
+  const wrong = names.find((name) => !NAMESPACE.test(name));
+  if (wrong === undefined) return [...new Set(names)];
+  throw inputError(
+    `--namespaces: ${JSON.stringify(wrong.slice(0, 100))} is not a valid namespace: use up to 63 lowercase letters, digits and "-"`,
+  );
+}
+
+function labelOf(text: string): string {
+  if (LABEL.test(text)) return text;
+  throw inputError(
+    `--namespace-selector: ${JSON.stringify(text.slice(0, 100))} is not a valid label: use one such as gossip.io/simulations=true`,
+  );
+}
+
+function placeOf(text: string): string {
+  parseS3Address(text);
+  return text.replace(/\/$/, '');
+}

@@ -1,0 +1,139 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { create } from '@bufbuild/protobuf';
+import { Code, ConnectError } from '@connectrpc/connect';
+import { Command } from 'commander';
+import { findSimulations, type Place, writeWhole } from '../../analysis/results/index.ts';
+import { inputError } from '../../base/errors/index.ts';
+import { GetServerResponseSchema } from '../../base/gen/gossip/v1/simulation_pb.ts';
+import { VERSION } from '../../base/runtime/index.ts';
+import { offlineFolder, playgroundFolder } from '../page/server/index.ts';
+import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from './flags/code-folders.ts';
+import { DEFAULT_RESULTS } from './flags/default-results.ts';
+import { formatExamples } from './flags/examples.ts';
+import { openNamedCode } from './flags/named-code.ts';
+import { exportedDocument, type PageParts, playgroundDocument } from './page/document.ts';
+import { gather } from './page/gather.ts';
+import { openSource } from './page/source.ts';
+import {
+  createNotFoundError,
+  notice,
+  openPlace,
+  PLACE_ARGUMENT,
+  runStoppable,
+  wantedOf,
+} from './results/place.ts';
+
+interface ExportFlags extends CodeFlags {
+  readonly output: string;
+}
+
+/** Maximum size of an exported page, in bytes, so that browsers open it quickly. */
+const LARGEST = 32 * 2 ** 20;
+
+/** Creates `gossip page`, which writes pages that need no server. */
+export function pageCommand(done: (code: number) => void): Command {
+  const command = new Command('page').description(
+    'write pages that need no server, each as one file',
+  );
+  command
+    .command('export')
+    .description('write an HTML file that shows and replays stored simulations without a server')
+    .argument('[where]', PLACE_ARGUMENT, DEFAULT_RESULTS)
+    .argument('[simulation...]', 'names or folders of simulations (default: all)')
+    .requiredOption('--output <file>', 'HTML file to write, such as lecture.html')
+    .option(...STRATEGIES_FLAG)
+    .option(...PROTOCOLS_FLAG)
+    .addHelpText('after', formatExamples('gossip page export results --output lecture.html'))
+    .action((where: string, names: string[], flags: ExportFlags) =>
+      runStoppable(done, async (signal) => {
+        const place = await openPlace(where, signal);
+        await exportPage(place, names, flags, signal).catch(throwInputError);
+        return 0;
+      }),
+    );
+  command
+    .command('playground')
+    .description(
+      'write an HTML file that teaches gossip and plays small simulations in the browser',
+    )
+    .requiredOption('--output <file>', 'HTML file to write, such as playground.html')
+    .addHelpText('after', formatExamples('gossip page playground --output playground.html'))
+    .action(({ output }: Pick<ExportFlags, 'output'>) =>
+      runStoppable(done, async () => {
+        const parts = await readParts(await playgroundFolder(notice), 'playground');
+        const document = playgroundDocument(parts);
+        await writeWhole(output, (temporary) => writeFile(temporary, document));
+        console.log(`${output}: ${megabytes(Buffer.byteLength(document))}`);
+        return 0;
+      }),
+    );
+  return command;
+}
+
+/** Reads the script, the style and the licenses of a page from the folder of built pages. */
+async function readParts(folder: URL, name: string): Promise<PageParts> {
+  const [script, style, licenses] = await Promise.all(
+    ['js', 'css', 'licenses.md'].map((end) => readFile(new URL(`${name}.${end}`, folder), 'utf8')),
+  );
+  return { script, style, licenses };
+}
+
+async function exportPage(
+  place: Place,
+  names: readonly string[],
+  { output, ...flags }: ExportFlags,
+  signal: AbortSignal,
+): Promise<void> {
+  const folders = await foldersOf(place, names);
+  const source = openSource({
+    storage: place.storage,
+    strategies: openNamedCode(flags),
+    ...{ signal, notice },
+  });
+  const server = create(GetServerResponseSchema, {
+    version: VERSION.gossip,
+    storage: 'exported page',
+  });
+  const exported = await gather(source, server, folders, signal);
+  const parts = await readParts(await offlineFolder(notice), 'offline');
+  const document = exportedDocument(exported, parts);
+  const bytes = Buffer.byteLength(document);
+  if (bytes > LARGEST) {
+    throw inputError(
+      `the page would have ${megabytes(bytes)}, but the limit is ${megabytes(LARGEST)}: name fewer simulations`,
+    );
+  }
+  await writeWhole(output, (temporary) => writeFile(temporary, document));
+  const runs = exported.simulations.reduce((sum, simulation) => sum + simulation.runs.length, 0);
+  const count = folders.length === 1 ? '1 simulation' : `${folders.length} simulations`;
+  console.log(`${output}: ${count}, ${runs} runs, ${megabytes(bytes)}`);
+}
+
+/** Returns the folders of the named simulations without duplicates, or of all if no name is given. */
+async function foldersOf(place: Place, names: readonly string[]): Promise<string[]> {
+  const folders: string[] = [];
+  const fail = (problem: Error) => {
+    throw problem;
+  };
+  for (const name of names.length === 0 ? [undefined] : names) {
+    const flags = name === undefined ? {} : { simulation: [name] };
+    const before = folders.length;
+    for await (const { folder } of findSimulations(place.storage, wantedOf(place, flags), fail)) {
+      folders.push(folder);
+    }
+    if (folders.length === before) throw createNotFoundError(place, flags);
+  }
+  return [...new Set(folders)];
+}
+
+/** Turns an error of the page's service into a GossipError `input`, since its cause is in the exported results. */
+function throwInputError(error: unknown): never {
+  if (error instanceof ConnectError && error.code !== Code.Internal) {
+    throw inputError(error.rawMessage, { cause: error });
+  }
+  throw error;
+}
+
+function megabytes(bytes: number): string {
+  return `${(bytes / 1e6).toFixed(1)} MB`;
+}

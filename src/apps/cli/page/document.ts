@@ -1,0 +1,81 @@
+import { createHash } from 'node:crypto';
+import { gzipSync } from 'node:zlib';
+import type { Exported } from '../../page/web/offline/exported.ts';
+import { EXPORTED_ID } from '../../page/web/offline/unpack.ts';
+
+/** The parts of the page that are the same in every export. */
+export interface PageParts {
+  /** A module without imports. */
+  readonly script: string;
+  readonly style: string;
+  /** The licenses of the bundled packages, which must be distributed with them. */
+  readonly licenses: string;
+}
+
+/**
+ * Returns the page as one HTML document. Its Content-Security-Policy allows only its own script, style and font, and
+ * no connections.
+ *
+ * @throws Error if a part contains text that would end its HTML element early
+ */
+export function exportedDocument(exported: Exported, parts: PageParts): string {
+  const data = gzipSync(JSON.stringify(exported), { level: 9 }).toString('base64');
+  return documentOf(parts, `<script type="text/plain" id="${EXPORTED_ID}">${data}</script>`, []);
+}
+
+/** Returns the playground as one HTML document. Its script may also start workers from its own text. */
+export function playgroundDocument(parts: PageParts): string {
+  return documentOf(parts, '', ['worker-src blob:']);
+}
+
+function documentOf(parts: PageParts, data: string, allowed: readonly string[]): string {
+  const script = insideScript(parts.script);
+  const licenses = insideScript(parts.licenses);
+  // The font is in the file, so there is no reason to do without it.
+  const style = parts.style.replaceAll('font-display:optional', 'font-display:block');
+  if (/<\/style|\r/i.test(style)) {
+    throw new Error('the style has an end tag, or a carriage return, in it');
+  }
+  const policy = [
+    "default-src 'none'",
+    `script-src '${hashOf(script)}'`,
+    `style-src '${hashOf(style)}'`,
+    'img-src data: blob:',
+    'font-src data:',
+    ...allowed,
+    "connect-src 'none'",
+    "base-uri 'none'",
+    "form-action 'none'",
+  ].join('; ');
+  return `<!doctype html>
+<html lang="en">
+  <head>
+    <meta charset="utf-8" />
+    <meta http-equiv="Content-Security-Policy" content="${policy}" />
+    <meta name="viewport" content="width=device-width, initial-scale=1" />
+    <meta name="color-scheme" content="light dark" />
+    <title>Gossip</title>
+    <style>${style}</style>
+  </head>
+  <body>
+    <div id="app"></div>
+    <noscript>This page needs JavaScript.</noscript>
+    ${data}
+    <script type="text/plain" id="licenses">${licenses}</script>
+    <script type="module">${script}</script>
+  </body>
+</html>
+`;
+}
+
+/** Escapes a text for a script element, which an end tag closes even within a string. */
+function insideScript(text: string): string {
+  if (/<!--|\r/.test(text)) {
+    throw new Error('a script has the beginning of a comment, or a carriage return, in it');
+  }
+  return text.replaceAll(/<\/(script)/gi, '<\\/$1');
+}
+
+function hashOf(text: string): string {
+  return `sha256-${createHash('sha256').update(text).digest('base64')}`;
+}

@@ -1,0 +1,205 @@
+import { create, toJson } from '@bufbuild/protobuf';
+import { type Client, Code, ConnectError } from '@connectrpc/connect';
+import {
+  type DescribedSample,
+  describeSample,
+  type SampledSimulation,
+} from '../../../analysis/compare/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import {
+  ComparedSchema,
+  type GetServerResponse,
+  GetServerResponseSchema,
+  GetSimulationResponseSchema,
+  GraphPictureSchema,
+  MeasureGraphResponseSchema,
+  type Run,
+  RunPlaceSchema,
+  RunSchema,
+  type SimulationService,
+} from '../../../base/gen/gossip/v1/simulation_pb.ts';
+import type { HostConfiguration } from '../../../model/index.ts';
+import { parseManifest } from '../../../simulation/plan/index.ts';
+import type { OpenRun } from '../../page/replay/index.ts';
+import type {
+  Exported,
+  ExportedContestant,
+  ExportedGraph,
+  ExportedPlay,
+  ExportedSimulation,
+} from '../../page/web/offline/exported.ts';
+import { playOf, playProblem } from '../../page/web/offline/play.ts';
+
+/** The service that provides the exported simulations. */
+export interface Source {
+  readonly client: Pick<
+    Client<typeof SimulationService>,
+    'getSimulation' | 'listRuns' | 'getGraph' | 'getMeasure' | 'measureGraph' | 'compareSimulations'
+  >;
+  readonly openRun: OpenRun;
+}
+
+/** Maximum number of nodes of a graph that a browser replays within a moment. */
+const MOST_NODES = 20_000;
+/** Maximum numbers for all simulations together. More would exceed the maximum file size by far. */
+const MOST_RUNS = 100_000;
+const MOST_WEIGHTS = 4_000_000;
+const MEASURES = ['degree', 'betweenness', 'eigenvector', 'hubScore'] as const;
+
+/**
+ * Collects all data that a page needs to show these simulations and replay their runs without a server.
+ *
+ * @param folders the folders of the simulations
+ * @throws GossipError `input` if one cannot be exported; ConnectError if its results cannot be read
+ */
+export async function gather(
+  { client, openRun }: Source,
+  server: GetServerResponse,
+  folders: readonly string[],
+  signal: AbortSignal,
+): Promise<Exported> {
+  let listed = 0;
+  let weighed = 0;
+  const graphs: ExportedGraph[] = [];
+  const placeOf = new Map<string, number>();
+  const simulations: ExportedSimulation[] = [];
+  const contestants: ExportedContestant[] = [];
+  for (const folder of folders) {
+    signal.throwIfAborted();
+    const told = await client.getSimulation({ folder });
+    refuse(folder, told.manifest, told.graphs);
+    const manifest = parseManifest(Buffer.from(told.manifest), `${folder}/manifest.json`);
+    const { maxRounds } = manifest.spec;
+    const simulation = { folder, algorithm: told.simulation!.algorithm, manifest };
+    const runs = await allRuns(folder);
+    listed += runs.length;
+    if (listed > MOST_RUNS) {
+      throw inputError(
+        `an exported page can have at most ${MOST_RUNS} runs: name fewer simulations`,
+      );
+    }
+    const plays: ExportedPlay[] = [];
+    for (const first of firstRuns(runs)) {
+      const { graph, execution, run } = first;
+      const { replay } = await openRun(create(RunPlaceSchema, { folder, graph, execution, run }));
+      if ('problem' in replay) {
+        throw inputError(`${folder} cannot be replayed on ${graph}: ${replay.problem}`);
+      }
+      const host = replay.configuration;
+      const problem = playProblem(host);
+      if (problem !== null) {
+        throw inputError(
+          `${folder} cannot be exported, because ${problem}: name other simulations, or use gossip serve`,
+        );
+      }
+      weighed += host.weights?.length ?? 0;
+      if (weighed > MOST_WEIGHTS) {
+        throw inputError(
+          'the weights of these simulations are too large for one file: name fewer simulations',
+        );
+      }
+      const on = await graphOf(folder, graph, host);
+      plays.push(playOf(host, { graph, execution, on, maxRounds: maxRounds! }));
+      contestants.push(await contestantOf(simulation, first));
+    }
+    simulations.push({
+      folder,
+      told: toJson(GetSimulationResponseSchema, told),
+      runs: runs.map((run) => toJson(RunSchema, run)),
+      plays,
+    });
+  }
+  return {
+    format: 1,
+    server: toJson(GetServerResponseSchema, server),
+    graphs,
+    simulations,
+    contestants,
+  };
+
+  async function allRuns(folder: string): Promise<Run[]> {
+    const all: Run[] = [];
+    let pageToken = '';
+    do {
+      const { runs, nextPageToken } = await client.listRuns({
+        folder,
+        pageSize: 10_000,
+        pageToken,
+      });
+      all.push(...runs);
+      pageToken = nextPageToken;
+    } while (pageToken !== '');
+    return all;
+  }
+
+  /** Returns the index of a graph in `graphs`, and adds it if it is new. */
+  async function graphOf(folder: string, name: string, host: HostConfiguration): Promise<number> {
+    const { graph: picture } = await client.getGraph({ folder, graph: name });
+    const json = toJson(GraphPictureSchema, picture!);
+    const key = JSON.stringify([json, host.graphWords]);
+    if (!placeOf.has(key)) {
+      const measures: Record<string, number[] | string> = {};
+      for (const measure of MEASURES) measures[measure] = await measured(folder, name, measure);
+      placeOf.set(key, graphs.length);
+      const whole = toJson(
+        MeasureGraphResponseSchema,
+        await client.measureGraph({ folder, graph: name }),
+      );
+      graphs.push({ picture: json, words: host.graphWords, measures, whole });
+    }
+    return placeOf.get(key)!;
+  }
+
+  async function measured(folder: string, graph: string, measure: string) {
+    try {
+      return (await client.getMeasure({ folder, graph, measure })).values;
+    } catch (error) {
+      // Some measures are undefined for some graphs.
+      if (error instanceof ConnectError && error.code === Code.InvalidArgument) {
+        return error.rawMessage;
+      }
+      throw error;
+    }
+  }
+
+  /** Returns the comparison data of all runs with the same graph and execution as this one. */
+  async function contestantOf(
+    simulation: SampledSimulation,
+    { graph, execution }: Run,
+  ): Promise<ExportedContestant> {
+    const contestant = { folder: simulation.folder, graph, execution };
+    const answer = await client.compareSimulations({ contestants: [contestant] });
+    const [alone] = answer.contestants;
+    const knows = (alone.knows || null) as DescribedSample['knows'];
+    return {
+      alone: toJson(ComparedSchema, alone),
+      sample: describeSample(simulation, knows, contestant),
+    };
+  }
+}
+
+/** Rejects a simulation that cannot be exported. Throws GossipError `input`. */
+function refuse(
+  folder: string,
+  manifest: string,
+  graphs: readonly { readonly name: string; readonly nodes: number }[],
+): void {
+  if (manifest === '') {
+    throw inputError(
+      `${folder} has no manifest, so its seed is unknown and its runs cannot be replayed: name other simulations`,
+    );
+  }
+  const large = graphs.find(({ nodes }) => nodes > MOST_NODES);
+  if (large === undefined) return;
+  throw inputError(
+    `${folder} has runs on ${large.name} with ${large.nodes} nodes, but an exported page supports at most ${MOST_NODES}: name other simulations, or use gossip serve`,
+  );
+}
+
+/** Returns the first run of each execution on each graph, in order. */
+function firstRuns(runs: readonly Run[]): Run[] {
+  return runs.filter(({ graph, execution }, index) => {
+    const before = runs[index - 1];
+    return before?.graph !== graph || before.execution !== execution;
+  });
+}

@@ -1,0 +1,105 @@
+import { Command, InvalidArgumentError } from 'commander';
+import { inputError } from '../../base/errors/index.ts';
+import { quantityOf } from '../../base/schema/index.ts';
+import type { Needs, Way } from '../../simulation/estimate/index.ts';
+import { formatExamples } from './flags/examples.ts';
+import { integerFlag, numberFlag } from './flags/flags.ts';
+import { refuseElsewhere } from './flags/on-kubernetes-flags.ts';
+import type { RunFlags } from './flags/run-flags.ts';
+import { runOptions } from './flags/run-options.ts';
+import { localWay, needsOfEach, type Planned, waysOf } from './plan/needs.ts';
+import { type RoomFlags, roomOf } from './plan/room.ts';
+import { needsText } from './plan/text.ts';
+import { askedFor } from './run/asked.ts';
+import { repetitionOf } from './run/from-manifest.ts';
+import { type WhereFlags, whereOptions } from './run.ts';
+
+type PlanFlags = RunFlags & WhereFlags & RoomFlags;
+
+const BAD_INPUT = 2;
+/** Flags that describe a cluster. */
+const ROOM = ['mostPods', 'machines', 'cpu'] as const;
+
+/**
+ * Creates `gossip plan [PATH…]`, which estimates the needs of `gossip run` with the same flags and checks that they
+ * fit.
+ */
+export function planCommand(done: (code: number) => void): Command {
+  const command = new Command('plan')
+    .summary('estimate the time, memory and pods that simulations need')
+    .description(
+      'estimate the time, memory and pods that simulations need\n\nTakes the arguments and flags of gossip run, but stores nothing.',
+    )
+    .argument('[path...]', 'files and folders, as for gossip run')
+    .addHelpText(
+      'after',
+      formatExamples(
+        'gossip plan graph.txt --repetitions 1000',
+        'gossip plan graph.txt --on kubernetes --nodes-per-host 10 --most-pods 100',
+      ),
+    );
+  return whereOptions(runOptions(command))
+    .option('--most-pods <n>', 'maximum number of pods', integerFlag(1, 1e9))
+    .option(
+      '--machines <n>',
+      'number of machines (default: those of the cluster, or one per 110 pods)',
+      integerFlag(1, 1e6),
+    )
+    .option('--cpu <cores>', 'available cores of all machines', numberFlag)
+    .optionsGroup('Capacity:')
+    .option(
+      '--memory <bytes>',
+      'available memory, such as 16Gi (default: all memory of this machine; unlimited on kubernetes)',
+      quantityFlag,
+    )
+    .action(async (paths: string[], flags: PlanFlags) => {
+      const isGiven = (flag: string) => command.getOptionValueSource(flag) === 'cli';
+      done(await plan(paths, flags, isGiven));
+    });
+}
+
+async function plan(
+  paths: readonly string[],
+  flags: PlanFlags,
+  isGiven: (flag: string) => boolean,
+): Promise<number> {
+  refuse(flags, isGiven);
+  const { limits, fits } = await roomOf(flags);
+  const all: { readonly name: string; readonly on: Way['on']; readonly needs: Needs }[] = [];
+  const texts: string[] = [];
+  const planned = await plannedOf(paths, flags);
+  for await (const { plan, way, sizes, needs } of needsOfEach(planned, flags, limits)) {
+    all.push({ name: plan.name, on: way.on, needs });
+    texts.push(needsText(sizes, way, needs, fits));
+  }
+  if (flags.format === 'json') {
+    const simulations = all.map(({ name, on, needs }) => ({ name, on, ...needs }));
+    console.log(JSON.stringify({ simulations }, null, 2));
+  } else console.log(texts.join('\n\n'));
+  return all.every(({ needs }) => needs.problems.length === 0) ? 0 : BAD_INPUT;
+}
+
+/** Returns the requested simulations and where each will run. Throws GossipError `input` if one cannot run. */
+async function plannedOf(paths: readonly string[], flags: PlanFlags): Promise<Planned[]> {
+  if (flags.from !== undefined) {
+    const { plan } = await repetitionOf(flags.from, paths, flags);
+    return [{ plan, way: localWay([plan], flags) }];
+  }
+  return waysOf(await askedFor(paths, flags), flags);
+}
+
+/** Rejects flags that have no effect here or contradict each other. */
+function refuse(flags: PlanFlags, isGiven: (flag: string) => boolean): void {
+  if (flags.resume)
+    throw inputError('--resume is not supported by gossip plan, which estimates whole simulations');
+  if (flags.format === 'csv')
+    throw inputError('--format csv is not supported by gossip plan: use table or json');
+  refuseElsewhere(flags, isGiven, ROOM);
+}
+
+/** Parses a flag whose value is a Kubernetes quantity above 0 ("16Gi"). */
+function quantityFlag(text: string): number {
+  const value = quantityOf(text);
+  if (value !== null && value > 0) return value;
+  throw new InvalidArgumentError('It must be an amount above 0, such as 500M or 16Gi.');
+}

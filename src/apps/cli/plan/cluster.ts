@@ -1,0 +1,61 @@
+import { GossipError } from '../../../base/errors/index.ts';
+import {
+  connectKubernetes,
+  machinesOf,
+  openCluster,
+  quotasIn,
+} from '../../../cluster/kubernetes/api/index.ts';
+import type { Limits } from '../../../simulation/estimate/index.ts';
+import type { KubernetesFlags } from '../flags/on-kubernetes-flags.ts';
+
+/** The capacity of a cluster, as far as it is known. */
+export interface ClusterRoom {
+  readonly limits: Pick<Limits, 'quotas' | 'cluster'>;
+  /** The sentences to print if a simulation fits these limits. */
+  readonly fits: string;
+}
+
+/** Limits for a cluster that no flag names: one attempt, with a deadline in milliseconds. */
+const BRIEFLY = { patience: 0, deadline: 5000 };
+
+/**
+ * Reads the ResourceQuotas of a namespace and the machines of its cluster. Uses the same cluster as kubectl.
+ *
+ * @throws GossipError if the cluster does not answer, but only if flags name it or its namespace
+ */
+export async function roomInCluster(flags: KubernetesFlags): Promise<ClusterRoom> {
+  const isNamed = flags.namespace !== undefined || flags.context !== undefined;
+  try {
+    return await ask(flags, isNamed ? {} : BRIEFLY);
+  } catch (error) {
+    if (isNamed || !(error instanceof GossipError)) throw error;
+    const fits = `Whether it fits a cluster is unknown, because no cluster answered: ${error.message}.`;
+    return { limits: {}, fits };
+  }
+}
+
+async function ask(
+  { namespace, context }: KubernetesFlags,
+  options: Partial<typeof BRIEFLY>,
+): Promise<ClusterRoom> {
+  const connection = await connectKubernetes(process.env, context);
+  const cluster = openCluster(connection, { fieldManager: 'gossip-plan' });
+  try {
+    const where = namespace ?? cluster.namespace;
+    const quotas = await quotasIn(cluster, where, options);
+    const machines = await machinesOf(cluster, options);
+    // The namespace may not exist either. Finding that out takes the permission to list namespaces.
+    const inQuotas =
+      quotas.length === 0
+        ? `The namespace ${where} has no quota.`
+        : `It fits the quotas of the namespace ${where}.`;
+    const onMachines =
+      machines === null
+        ? "The cluster's machines were not checked, which requires permission to list nodes."
+        : "It fits the cluster's machines if nothing else runs there.";
+    const limits = { quotas, ...(machines !== null && { cluster: machines }) };
+    return { limits, fits: `${inQuotas} ${onMachines}` };
+  } finally {
+    cluster.close();
+  }
+}

@@ -1,0 +1,74 @@
+import { availableParallelism } from 'node:os';
+import { refuseOnProcesses } from '../../../cluster/index.ts';
+import {
+  type Limits,
+  type Needs,
+  needsOf,
+  type SimulationSizes,
+  sizesOf,
+  type Way,
+} from '../../../simulation/estimate/index.ts';
+import { createMeasurer, tryRounds } from '../../../simulation/index.ts';
+import type {
+  HistoryKind,
+  PlannedSimulation,
+  SimulationPlan,
+} from '../../../simulation/plan/index.ts';
+import { deploymentFlags } from '../flags/on-kubernetes-flags.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
+import { processesOf, type WhereFlags } from '../run.ts';
+
+/** A simulation and where it will run. */
+export interface Planned {
+  readonly plan: SimulationPlan;
+  readonly way: Way;
+}
+
+/** Returns where each of these simulations will run. Throws GossipError `input` if one cannot run there. */
+export function waysOf(
+  asked: readonly PlannedSimulation[],
+  flags: WhereFlags & Pick<RunFlags, 'jobs'>,
+): Planned[] {
+  if (flags.on === 'kubernetes') {
+    return asked.map(({ plan, simulation }) => {
+      const deployment = { ...simulation.deployment, ...deploymentFlags(flags) };
+      return { plan, way: { on: 'kubernetes', deployment } };
+    });
+  }
+  const plans = asked.map(({ plan }) => plan);
+  const way = localWay(plans, flags);
+  return plans.map((plan) => ({ plan, way }));
+}
+
+/** Returns how simulations will run on this machine. Throws as waysOf. */
+export function localWay(
+  plans: readonly SimulationPlan[],
+  flags: WhereFlags & Pick<RunFlags, 'jobs'>,
+): Way {
+  const settings = processesOf(flags, () => {});
+  if (settings === null) return { on: 'memory', jobs: flags.jobs };
+  refuseOnProcesses(plans, settings);
+  const { nodesPerHost, processes, runsAtOnce } = settings;
+  return { on: 'processes', cores: availableParallelism(), nodesPerHost, processes, runsAtOnce };
+}
+
+/** Estimates the needs of each simulation, from trial runs in memory. */
+export async function* needsOfEach(
+  all: readonly Planned[],
+  {
+    jobs,
+    sample = null,
+    history = null,
+  }: {
+    readonly jobs: number;
+    readonly sample?: number | null;
+    readonly history?: HistoryKind | null;
+  },
+  limits: Limits,
+): AsyncGenerator<Planned & { readonly sizes: SimulationSizes; readonly needs: Needs }> {
+  const measurer = createMeasurer({ jobs, exact: true, sample, notice: () => {} });
+  for (const { plan, way } of all) {
+    const sizes = sizesOf(plan, history);
+    yield { plan, way, sizes, needs: needsOf(sizes, way, limits, await tryRounds(plan, measurer)) };
+  }
+}

@@ -1,0 +1,123 @@
+import {
+  bytesText,
+  coresText,
+  countText,
+  manyText,
+  type Needs,
+  type Pods,
+  type SimulationSizes,
+  secondsText,
+  type Way,
+} from '../../../simulation/estimate/index.ts';
+import { plainTable } from '../terminal/table.ts';
+
+/** A row of the table. */
+type Line = readonly [what: string, amount: string, details: string];
+
+/**
+ * Formats the needs of a simulation as a table with notes.
+ *
+ * @param fits the sentences to print if there are no problems
+ */
+export function needsText(sizes: SimulationSizes, way: Way, needs: Needs, fits: string): string {
+  const lines = [...holderLines(way, needs), ...commonLines(sizes, needs)];
+  const table = plainTable(['', 'amount', 'details'], lines, ['left', 'right', 'left']);
+  const { problems, notes } = needs;
+  const said = [
+    ...problems.map((problem) => `Does not fit: ${problem}.`),
+    ...notes.map((note) => `Note: ${note}.`),
+    ...(problems.length === 0 ? [fits] : []),
+  ];
+  return [heading(sizes, way, needs), '', table, '', ...said].join('\n');
+}
+
+function heading({ name, graphs }: SimulationSizes, way: Way, { runs }: Needs): string {
+  const nodes = graphs.map((graph) => graph.nodes);
+  const [least, most] = [Math.min(...nodes), Math.max(...nodes)];
+  const size = least === most ? countText(most) : `${countText(least)} to ${countText(most)}`;
+  const of = graphs.length === 1 ? 'a graph' : manyText(graphs.length, 'graph');
+  const where = { memory: 'in memory', processes: 'on processes', kubernetes: 'on Kubernetes' };
+  return `${name}: ${manyText(runs, 'run')} on ${of} of ${size} nodes, ${where[way.on]}`;
+}
+
+/** Returns the rows for the processes or pods that hold the nodes. */
+function holderLines(way: Way, { cluster, processes, memory }: Needs): Line[] {
+  if (way.on === 'memory')
+    return [['memory', bytesText(memory), `at most, with ${manyText(way.jobs, 'thread')}`]];
+  if (way.on === 'processes') {
+    return [
+      [
+        'processes',
+        countText(processes),
+        `${manyText(way.nodesPerHost, 'node')} per host; plus the runner`,
+      ],
+      ['addresses', countText(2 * processes), 'ports on this machine, two per process'],
+      ['memory', bytesText(memory), 'at most, for all processes'],
+    ];
+  }
+  const { holders, runner, pods, machines, requests, limits, objects, bytes, graphBytes } =
+    cluster!;
+  const each =
+    runner === null
+      ? 'they share the runs'
+      : `${manyText(way.deployment.nodesPerHost ?? 1, 'node')} each`;
+  const atMost = limits.memory === null ? '' : `; limits ${bytesText(limits.memory)}`;
+  return [
+    [
+      runner === null ? 'workers' : 'hosts',
+      manyText(holders.count, 'pod'),
+      `${each}; ${podText(holders)}`,
+    ],
+    ...(runner === null ? [] : [['runner', manyText(1, 'pod'), podText(runner)] as const]),
+    ['machines', countText(machines), 'assumed in the estimate of the time'],
+    [
+      'addresses',
+      countText(pods),
+      runner === null ? 'one per pod' : 'one per pod; hosts listen on ports 50051 and 50052',
+    ],
+    ['CPU', coresText(requests.cpu), 'requested'],
+    ['memory', bytesText(requests.memory), `requested${atMost}`],
+    ['API objects', countText(sum(objects)), objectsText(objects)],
+    ['in etcd', bytesText(bytes), `largest Graph ${bytesText(graphBytes)}; the limit is 1.5 MiB`],
+  ];
+}
+
+function commonLines({ graphs }: SimulationSizes, { results, rounds, time }: Needs): Line[] {
+  const mean = rounds.byGraph.reduce((sum, count) => sum + count, 0) / graphs.length;
+  return [
+    ['results', manyText(results.objects, 'object'), bytesText(results.bytes)],
+    ['rounds', `${Number(mean.toPrecision(2))} per run`, roundsText(rounds)],
+    ['time', secondsText(time.total), timeText(time)],
+  ];
+}
+
+function roundsText({ tried, unfinished }: Needs['rounds']): string {
+  if (tried === 0)
+    return 'rough guess from the number of nodes, which is too large for a trial run';
+  if (unfinished > 0)
+    return `at least; ${unfinished} of ${manyText(tried, 'trial run')} did not finish in time`;
+  return `estimated from ${manyText(tried, 'trial run')} in memory`;
+}
+
+function timeText({ starting, measuring, configuring, playing, storing }: Needs['time']): string {
+  const parts = { starting, measuring, configuring, playing, storing };
+  return Object.entries(parts)
+    .filter(([, seconds]) => seconds >= 0.05)
+    .map(([name, seconds]) => `${name} ${secondsText(seconds)}`)
+    .join(', ');
+}
+
+function podText({ requests, limits }: Pods): string {
+  return `${requests.cpu} CPU, ${requests.memory} memory (at most ${limits.memory})`;
+}
+
+function objectsText(objects: Readonly<Record<string, number>>): string {
+  return Object.entries(objects)
+    .filter(([, count]) => count > 0)
+    .map(([kind, count]) => manyText(count, kind))
+    .join(', ');
+}
+
+function sum(counts: Readonly<Record<string, number>>): number {
+  return Object.values(counts).reduce((sum, count) => sum + count, 0);
+}

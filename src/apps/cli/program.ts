@@ -1,0 +1,107 @@
+import { Command, CommanderError } from 'commander';
+import { GossipError, nearest } from '../../base/errors/index.ts';
+import { VERSION } from '../../base/runtime/index.ts';
+import { watchFlags } from './flags/watch-flags.ts';
+import { notice } from './terminal/print.ts';
+import { makeOutputVisible } from './terminal/visible-output.ts';
+
+/** Exit codes: 0 done, 1 a run or a write failed, 2 bad input, 130 interrupted. */
+const FAILED = 1;
+const BAD_INPUT = 2;
+
+/** Loads the module of a command. The returned function creates the command, which passes its exit code to `done`. */
+type Load = () => Promise<(done: (code: number) => void) => Command>;
+
+/** Commands by name. */
+export type Commands = Readonly<Record<string, Load>>;
+
+/**
+ * Runs one command line and returns the exit code. Prints errors to standard error.
+ *
+ * @param args the command line without the program's name
+ * @param groups the headings of the help, each with the names of its commands
+ */
+export async function runProgram(
+  commands: Commands,
+  args: readonly string[],
+  groups: Readonly<Record<string, readonly string[]>> = {},
+): Promise<number> {
+  makeOutputVisible();
+  let code = 0;
+  const done = (result: number) => {
+    code = result;
+  };
+  const program = await createProgram(commands, args[0], groups, done);
+  try {
+    await program.parseAsync(args, { from: 'user' });
+    return code;
+  } catch (error) {
+    if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : BAD_INPUT;
+    if (error instanceof GossipError) {
+      notice(error.message);
+      return error.code === 'input' ? BAD_INPUT : FAILED;
+    }
+    console.error(error);
+    return FAILED;
+  }
+}
+
+/** Creates the program with the command that is asked for, or with all commands if there is no such command. */
+export async function createProgram(
+  commands: Commands,
+  asked: string,
+  groups: Readonly<Record<string, readonly string[]>>,
+  done: (code: number) => void,
+): Promise<Command> {
+  const program = new Command('gossip')
+    .description('Simulates gossip protocols on networks and measures how fast a value spreads.')
+    .version(VERSION.gossip)
+    // Without their arguments, all commands fit on one line each.
+    .configureHelp({ subcommandTerm: (command) => command.name() })
+    .exitOverride()
+    // A command and its subcommands may have options with the same name.
+    .enablePositionalOptions()
+    .showSuggestionAfterError(false)
+    .showHelpAfterError('(see gossip --help)');
+  for (const name of Object.hasOwn(commands, asked) ? [asked] : Object.keys(commands)) {
+    const create = await commands[name]();
+    const group = Object.keys(groups).find((heading) => groups[heading].includes(name));
+    program.addCommand(create(done).helpGroup(group ?? ''));
+  }
+  for (const command of program.commands) complete(command, program);
+  suggest(program);
+  return program;
+}
+
+/** Adds the settings that all commands share to a command and its subcommands. */
+function complete(command: Command, from: Command): void {
+  command.copyInheritedSettings(from).showHelpAfterError(`(see ${pathOf(command)} --help)`);
+  watchFlags(command);
+  for (const one of [...command.options, ...command.registeredArguments]) {
+    // By default, commander prints texts in quotes.
+    if (one.defaultValue !== undefined) one.defaultValueDescription ??= `${one.defaultValue}`;
+  }
+  suggest(command);
+  for (const child of command.commands) complete(child, command);
+}
+
+/** Returns the words that call a command, such as "gossip results export". */
+function pathOf(command: Command): string {
+  return command.parent === null ? command.name() : `${pathOf(command.parent)} ${command.name()}`;
+}
+
+/** Makes errors about unknown flags and commands suggest a similar one, if there is any. */
+function suggest(command: Command): void {
+  command.configureOutput({
+    outputError(text, write) {
+      // The word may be --factr, -factr or --factr=2.
+      const [, dashes = '', word = ''] = /^error: unknown \w+ '(-*)([^=']*)/.exec(text) ?? [];
+      const known = dashes === '' ? command.commands : command.options;
+      const near = nearest(
+        word,
+        known.map((one) => one.name()),
+      );
+      write(near === null ? text : `${text.trimEnd()}; did you mean ${dashes && '--'}${near}?\n`);
+    },
+  });
+}

@@ -1,0 +1,142 @@
+import { existsSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { Command } from 'commander';
+import {
+  packInto,
+  packSimulation,
+  unpackSimulation,
+} from '../../analysis/results/archive/index.ts';
+import { missingSources } from '../../analysis/results/index.ts';
+import { inputError, shellWord } from '../../base/errors/index.ts';
+import { customCodeOf, type Manifest } from '../../simulation/plan/index.ts';
+import { codeKey, manifestKey, openStorageToWrite } from '../../simulation/storage/index.ts';
+import { DEFAULT_RESULTS } from './flags/default-results.ts';
+import { formatExamples } from './flags/examples.ts';
+import { createChoiceOption, listFlag, numberFlag } from './flags/flags.ts';
+import { MEASURES_FLAG } from './flags/measure-names.ts';
+import {
+  choiceOptions,
+  notice,
+  oneSimulation,
+  openPlace,
+  PLACE_ARGUMENT,
+  runInterruptible,
+  runStoppable,
+} from './results/place.ts';
+import { printSimulations, type ResultsFlags, writeRuns } from './results/runs.ts';
+import { OUTPUT_FLAG } from './terminal/write-texts.ts';
+
+interface ExportFlags {
+  readonly output?: string;
+  readonly withoutGraphs?: boolean;
+}
+
+/** Ignores that the reader of the output closed it. */
+function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
+  if (error.code !== 'EPIPE') throw error;
+}
+
+/** Prints how to run the custom code of an imported simulation, which never runs unless the user asks for it. */
+function printCodeAdvice(place: string, manifest: Manifest): void {
+  const codes = customCodeOf(manifest);
+  const folders = codes.flatMap((code) => [code.flag, dirname(codeKey(place, code))]);
+  const words = ['gossip', 'run', '--from', manifestKey(place), ...folders];
+  for (const code of codes) {
+    const { kind, sha256, flag } = code;
+    const file = codeKey(place, code);
+    const how = existsSync(file)
+      ? `review ${file}, then run it with\n  ${words.map(shellWord).join(' ')}`
+      : `review it, then name its folder with ${flag}`;
+    notice(`the simulation has a custom ${kind}, which was not run (SHA-256 ${sha256}): ${how}`);
+  }
+}
+
+/** Creates `gossip results`, which prints, exports and imports stored simulations. */
+export function resultsCommand(done: (code: number) => void): Command {
+  const command = new Command('results')
+    .description('list, export and import stored simulations')
+    .argument('[where]', PLACE_ARGUMENT, DEFAULT_RESULTS);
+  choiceOptions(command)
+    .option('--graph <a,b,…>', 'only these graphs', listFlag)
+    .addOption(
+      createChoiceOption('--format <format>', 'print all runs instead of the simulations', [
+        'table',
+        'csv',
+        'json',
+        'parquet',
+      ]),
+    )
+    .option('--with-measures <a,b,…>', 'add columns with these measures of the graphs', listFlag)
+    .option(...MEASURES_FLAG)
+    .option(...OUTPUT_FLAG)
+    .addHelpText(
+      'after',
+      formatExamples(
+        'gossip results',
+        'gossip results --algorithm default --format csv --output runs.csv',
+        'gossip results export results karate-default --output karate.tar.gz',
+      ),
+    )
+    .action((where: string, flags: ResultsFlags) =>
+      (flags.output === undefined ? runStoppable : runInterruptible)(done, async (signal) => {
+        const ofRuns = (['output', 'withMeasures'] as const).find((flag) => flags[flag]);
+        if (ofRuns !== undefined && flags.format === undefined) {
+          const flag = ofRuns === 'output' ? ofRuns : 'with-measures';
+          throw inputError(`--${flag} requires --format: use table, csv, json or parquet`);
+        }
+        if (flags.measures !== undefined && flags.withMeasures === undefined)
+          throw inputError('--measures requires --with-measures, which selects the measures');
+        const place = await openPlace(where, signal);
+        return flags.format === undefined
+          ? printSimulations(place, flags, signal)
+          : writeRuns(place, flags, signal);
+      }),
+    );
+  command
+    .command('export')
+    .description('pack a simulation into one .tar.gz file')
+    .argument('<where>', PLACE_ARGUMENT)
+    .argument('[simulation]', 'name or folder of the simulation, if there are several')
+    .option('--output <file>', 'file to write, or - for standard output (default: FOLDER.tar.gz)')
+    .option('--without-graphs', 'leave out graph files that the results do not contain')
+    .action((where: string, name: string | undefined, flags: ExportFlags) =>
+      (flags.output === '-' ? runStoppable : runInterruptible)(done, async (signal) => {
+        const place = await openPlace(where, signal);
+        const simulation = await oneSimulation(place, name);
+        const { folder } = simulation;
+        const { withoutGraphs = false } = flags;
+        const more = missingSources(place.storage, simulation, { withoutGraphs, notice });
+        const options = { signal, more, notice };
+        if (flags.output === '-') {
+          await packInto(place.storage, simulation, process.stdout, options).catch(
+            ignoreClosedPipe,
+          );
+          return 0;
+        }
+        const file = flags.output ?? `${folder}.tar.gz`;
+        const count = await packSimulation(place.storage, simulation, file, options);
+        console.log(`${file}: ${folder}, ${count} objects`);
+        return 0;
+      }),
+    );
+  command
+    .command('import')
+    .description('unpack an exported simulation; existing files are not overwritten')
+    .argument('<file>', 'file written by gossip results export')
+    .option('--results <where>', 'results folder or s3://bucket[/prefix]', DEFAULT_RESULTS)
+    .option('--most <gb>', 'maximum unpacked size, in GB', numberFlag, 10)
+    .action((file: string, { results, most }: { results: string; most: number }) =>
+      runStoppable(done, async (signal) => {
+        const storage = await openStorageToWrite(results, process.env, { notice, signal });
+        const unpacked = await unpackSimulation(file, storage, most * 1e9, signal);
+        const { folder, written, found, manifest } = unpacked;
+        const place = `${storage.describe()}/${folder}`;
+        const before = found === 0 ? '' : `, ${found} already existed`;
+        const objects = written === 1 ? 'object' : 'objects';
+        console.log(`${place}: ${written} ${objects} written${before}`);
+        if (manifest !== null) printCodeAdvice(place, manifest);
+        return 0;
+      }),
+    );
+  return command;
+}

@@ -1,0 +1,124 @@
+import type { Command } from 'commander';
+import {
+  findSimulations,
+  openResults,
+  type Place,
+  type StoredSimulation,
+  type Wanted,
+} from '../../../analysis/results/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { openStorage } from '../../../simulation/storage/index.ts';
+import { listFlag } from '../flags/flags.ts';
+import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
+import { notice } from '../terminal/print.ts';
+
+export { notice };
+
+/** The description of the argument that names stored results. */
+export const PLACE_ARGUMENT =
+  'results folder, s3://bucket[/prefix], or the folder of one simulation in it';
+
+/** Flags that select simulations. */
+export interface ChoiceFlags {
+  readonly simulation?: readonly string[];
+  readonly algorithm?: readonly string[];
+  /** Not all commands have this flag. */
+  readonly graph?: readonly string[];
+}
+
+/** Adds the options that select simulations. */
+export function choiceOptions(command: Command): Command {
+  return command
+    .option('--simulation <a,b,…>', 'only simulations with these names or folders', listFlag)
+    .option('--algorithm <a,b,…>', 'only these algorithms', listFlag);
+}
+
+/** Returns which simulations of a place the flags select. */
+export function wantedOf({ folder }: Place, { simulation, algorithm }: ChoiceFlags): Wanted {
+  return { folder, simulations: simulation ?? null, algorithms: algorithm ?? null };
+}
+
+/** Opens the results folder, bucket or simulation folder that an argument names. */
+export function openPlace(where: string, signal: AbortSignal): Promise<Place> {
+  return openResults(where, (name) => openStorage(name, process.env, { notice, signal }));
+}
+
+/** Runs an action that can stop in an orderly way on Ctrl-C, and passes its exit code on. */
+export async function runInterruptible(
+  done: (code: number) => void,
+  action: (signal: AbortSignal) => Promise<number>,
+): Promise<void> {
+  const interruption = onSignals();
+  try {
+    done(await action(interruption.signal));
+  } catch (error) {
+    if (!interruption.signal.aborted) throw error;
+    console.error('gossip: interrupted');
+    done(exitCodeOf(interruption.signal));
+  } finally {
+    interruption.stop();
+  }
+}
+
+/**
+ * Runs an action that Ctrl-C may stop at once, since it leaves nothing half written. This also works if the reader of
+ * the output is blocked or a strategy does not return. Passes the exit code on.
+ */
+export async function runStoppable(
+  done: (code: number) => void,
+  action: (signal: AbortSignal) => Promise<number>,
+): Promise<void> {
+  done(await action(new AbortController().signal));
+}
+
+/** Creates a counter of simulations that cannot be read, which prints each problem. */
+export function createProblemCounter() {
+  const found = {
+    count: 0,
+    add({ message }: Error) {
+      found.count++;
+      notice(`skipped: ${message}`);
+    },
+  };
+  return found;
+}
+
+/** Returns the error for a place in which no simulation matches the flags. */
+export function createNotFoundError({ storage, folder }: Place, flags: ChoiceFlags): Error {
+  const place = folder === null ? storage.describe() : `${storage.describe()}/${folder}`;
+  const { simulation, algorithm, graph } = flags;
+  if (simulation === undefined && algorithm === undefined && graph === undefined) {
+    return inputError(
+      `there is no simulation in ${place}: name the folder or s3://bucket that was used as --results`,
+    );
+  }
+  const names = simulation === undefined ? '' : ` ${simulation.join(' or ')}`;
+  const algorithms = algorithm === undefined ? '' : ` with ${algorithm.join(' or ')}`;
+  const graphs = graph === undefined ? '' : ` on the graph ${graph.join(' or ')}`;
+  return inputError(
+    `there is no simulation${names}${algorithms}${graphs} in ${place}; gossip results ${place} lists all simulations`,
+  );
+}
+
+/**
+ * Returns the only simulation, or the only one with this name. Throws GossipError `input` if there is none or several.
+ */
+export async function oneSimulation(
+  place: Place,
+  name: string | undefined,
+): Promise<StoredSimulation> {
+  const flags = name === undefined ? {} : { simulation: [name] };
+  const found: StoredSimulation[] = [];
+  const fail = (problem: Error) => {
+    throw problem;
+  };
+  for await (const simulation of findSimulations(place.storage, wantedOf(place, flags), fail)) {
+    found.push(simulation);
+  }
+  if (found.length === 1) return found[0];
+  if (found.length === 0) throw createNotFoundError(place, flags);
+  const folders = found.slice(0, 20).map(({ folder }) => folder);
+  throw inputError(
+    `there are ${found.length} simulations${name === undefined ? '' : ` with the name ${name}`} in ${place.storage.describe()}: name the folder of one: ${folders.join(', ')}${found.length > 20 ? ' …' : ''}`,
+  );
+}

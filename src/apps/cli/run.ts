@@ -1,0 +1,125 @@
+import { Command } from 'commander';
+import { inputError } from '../../base/errors/index.ts';
+import type { ProcessSettings } from '../../cluster/index.ts';
+import { type CodeFlags, codeArguments } from './flags/code-folders.ts';
+import { formatExamples } from './flags/examples.ts';
+import { createChoiceOption, integerFlag } from './flags/flags.ts';
+import {
+  type KubernetesFlags,
+  kubernetesOptions,
+  refuseElsewhere,
+} from './flags/on-kubernetes-flags.ts';
+import type { RunFlags } from './flags/run-flags.ts';
+import { runOptions } from './flags/run-options.ts';
+import { askedFor } from './run/asked.ts';
+import { play } from './run/play.ts';
+
+/** The flags of `gossip run` for where nodes run, as commander parses them. */
+export interface WhereFlags extends KubernetesFlags, CodeFlags {
+  readonly on: 'memory' | 'processes' | 'kubernetes';
+  readonly processes?: number;
+  readonly runsAtOnce?: number;
+  readonly retries?: number;
+}
+
+/** How often a run that failed on other processes is repeated. */
+export const DEFAULT_RETRIES = 2;
+/** Maximum number of concurrent runs that a host accepts. */
+export const MOST_RUNS_AT_ONCE = 64;
+
+/** Flags of all commands that run simulations on other processes. */
+export const RUNS_AT_ONCE_FLAG = [
+  '--runs-at-once <n>',
+  'number of concurrent runs (default: chosen for speed)',
+] as const;
+export const RETRIES_FLAG = [
+  '--retries <n>',
+  `how often to repeat a failed run (default: ${DEFAULT_RETRIES})`,
+] as const;
+
+/**
+ * Creates `gossip run [PATH…]`, which runs the Simulations in the files. Without any, it runs one simulation on all
+ * graphs, as defined by the flags.
+ */
+export function runCommand(done: (code: number) => void): Command {
+  const command = new Command('run')
+    .description('run simulations and report how fast a value spreads')
+    .argument(
+      '[path...]',
+      'files and folders with graphs (edge list, adjlist, GEXF, GraphML, GML, Pajek, MatrixMarket, node-link JSON) or with Graph and Simulation resources (YAML)',
+    )
+    .addHelpText(
+      'after',
+      formatExamples(
+        'gossip run graph.txt',
+        'gossip run graph.txt --algorithm default,default_memory --repetitions 100',
+        'gossip run graph.yaml simulation.yaml --results s3://simulations',
+      ),
+    );
+  return whereOptions(runOptions(command)).action(
+    async (paths: string[], flags: RunFlags & WhereFlags) => {
+      refuseElsewhere(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
+      if (flags.on === 'kubernetes') {
+        const { playOnKubernetes } = await import('./run/on-kubernetes.ts');
+        return done(await playOnKubernetes(await askedFor(paths, flags), flags));
+      }
+      done(await play(paths, flags, (_, notice) => processesOf(flags, notice)));
+    },
+  );
+}
+
+/** Adds the options of WhereFlags. */
+export function whereOptions(command: Command): Command {
+  command
+    .optionsGroup('Deployment:')
+    .addOption(
+      createChoiceOption('--on <where>', 'where nodes run', [
+        'memory',
+        'processes',
+        'kubernetes',
+      ]).default('memory'),
+    )
+    .option(
+      '--nodes-per-host <n>',
+      'nodes per host, on processes and kubernetes (default: 1)',
+      integerFlag(1, 2 ** 32),
+    )
+    .optionsGroup('With --on processes:')
+    .option(
+      '--processes <p>',
+      'number of processes that share the hosts (default: one per host)',
+      integerFlag(1, 1024),
+    )
+    .option(...RUNS_AT_ONCE_FLAG, integerFlag(1, MOST_RUNS_AT_ONCE))
+    .option(...RETRIES_FLAG, integerFlag(0, 100));
+  return kubernetesOptions(command);
+}
+
+/**
+ * Returns the settings for other processes, or null if the simulation runs in memory.
+ *
+ * @throws GossipError `input` for flags that require --on processes
+ */
+export function processesOf(
+  flags: WhereFlags,
+  notice: (text: string) => void,
+): ProcessSettings | null {
+  const { on, nodesPerHost, processes, runsAtOnce, retries } = flags;
+  if (on === 'memory') {
+    const given = [nodesPerHost, processes, runsAtOnce, retries];
+    if (given.every((flag) => flag === undefined)) return null;
+    throw inputError(
+      nodesPerHost === undefined
+        ? '--processes, --runs-at-once and --retries require --on processes'
+        : '--nodes-per-host requires --on processes or --on kubernetes',
+    );
+  }
+  return {
+    nodesPerHost: nodesPerHost ?? 1,
+    processes: processes ?? null,
+    runsAtOnce: runsAtOnce ?? null,
+    retries: retries ?? DEFAULT_RETRIES,
+    hostArguments: codeArguments(flags),
+    notice,
+  };
+}

@@ -1,0 +1,77 @@
+import { baselineOf, report } from '../../../analysis/compare/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
+import { type PlayedSimulation, runsCsvOf } from '../../../simulation/index.ts';
+import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import { measureNames } from '../flags/measure-names.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
+import { forReader, notice } from '../terminal/print.ts';
+import { measureGraphs, valuesOf } from './measured-graphs.ts';
+import { errorsText } from './report-measures.ts';
+import { reportTable } from './report-table.ts';
+
+/** How to print the results of a command. */
+export interface AnswerSettings extends Pick<RunFlags, 'format' | 'jobs'> {
+  /** The algorithm that the others are compared with. */
+  readonly baseline: string;
+  /** The measures to print for each graph. */
+  readonly measures: readonly MeasureName[];
+}
+
+/**
+ * Reads the settings from flags. Call this before any run, so that errors are reported first.
+ *
+ * @throws GossipError `input` for an unknown baseline or measure
+ */
+export function answerSettings(
+  plans: readonly SimulationPlan[],
+  { format, jobs, baseline, withMeasures }: RunFlags,
+): AnswerSettings {
+  if (baseline !== undefined && format === 'csv') {
+    throw inputError('--baseline requires --format table or json: csv has no speed-ups');
+  }
+  const measures = measureNames('--with-measures', withMeasures ?? [], MEASURES);
+  const parameters = plans.flatMap(({ executions }) => executions.flatMap(Object.keys));
+  const twice = measures.find((name) => parameters.includes(name));
+  if (twice !== undefined && format === 'csv') {
+    throw inputError(
+      `--with-measures ${twice}: a parameter of the algorithm already has the column ${twice}; use --format json`,
+    );
+  }
+  return { format, jobs, baseline: baselineOf(plans, baseline), measures };
+}
+
+/** Prints the results of simulations and the measures of their graphs. */
+export async function printAnswer(
+  simulations: readonly PlayedSimulation[],
+  { format, jobs, baseline, measures }: AnswerSettings,
+): Promise<void> {
+  const plans = simulations.map(({ plan }) => plan);
+  const measured = await measureGraphs(plans, measures, { jobs, notice });
+  const valuesOn = (graph: string) => valuesOf(measured, graph);
+  if (format !== 'table') {
+    for (const [graph, found] of measured.findings) {
+      const errors = errorsText(found);
+      if (errors !== '') notice(`${graph}: estimated: ${errors}`);
+    }
+  }
+  if (format === 'csv') {
+    process.stdout.write(
+      forReader(runsCsvOf(simulations, { columns: measures, cellsOn: valuesOn })),
+    );
+    return;
+  }
+  const rows = report(simulations, baseline);
+  if (format === 'json') {
+    const names = simulations.map(({ plan }) => ({
+      name: plan.name,
+      id: plan.id,
+      folder: plan.folder,
+      seed: plan.seed,
+    }));
+    const described = rows.map((row) => ({ ...row, ...valuesOn(row.graph) }));
+    console.log(JSON.stringify({ simulations: names, baseline, rows: described }, null, 2));
+    return;
+  }
+  console.log(reportTable(rows, baseline, process.stdout.columns, measured));
+}

@@ -1,0 +1,64 @@
+import { basename, resolve } from 'node:path';
+import { inputError } from '../../../base/errors/index.ts';
+import { nameFromFile } from '../../../graph/formats/index.ts';
+import {
+  type PlannedSimulation,
+  plainSimulation,
+  planResources,
+  readResources,
+  type SimulationSource,
+} from '../../../simulation/plan/index.ts';
+import { openNamedCode } from '../flags/named-code.ts';
+import { overridesOf, type RunFlags } from '../flags/run-flags.ts';
+import { notice } from '../terminal/print.ts';
+import { communitiesOf } from './communities.ts';
+
+/**
+ * Plans the Simulations of the files. If the files have none, plans one simulation on all graphs, as defined by the
+ * flags.
+ *
+ * @throws GossipError `input` if a simulation cannot run
+ */
+export async function askedFor(
+  paths: readonly string[],
+  flags: RunFlags,
+): Promise<readonly PlannedSimulation[]> {
+  if (paths.length === 0)
+    throw inputError('no graphs: name files or folders, such as examples/karate.yaml');
+  const strategies = openNamedCode(flags);
+  const { graphs, simulations, warnings } = await readResources(paths);
+  for (const warning of warnings) notice(warning);
+  if (flags.name !== undefined && simulations.length > 1) {
+    throw inputError(
+      `--name cannot be combined with ${simulations.length} Simulations, which have their own names`,
+    );
+  }
+  if (simulations.length + graphs.length === 0) {
+    throw inputError(
+      `there is no graph in ${paths.join(', ').slice(0, 200)}: name a file with one, such as examples/karate.yaml`,
+    );
+  }
+  const complete = await communitiesOf(flags);
+  const overrides = overridesOf(
+    complete === undefined ? flags : { ...flags, communities: 'planted' },
+  );
+  const planning = await planResources({
+    strategies,
+    complete,
+    ...(simulations.length > 0
+      ? { resources: { graphs, simulations }, overrides }
+      : {
+          resources: { graphs, simulations: [simulationOf(paths, flags)] },
+          overrides: { ...overrides, algorithms: flags.algorithm ?? ['default'] },
+        }),
+  });
+  for (const warning of planning.warnings) notice(warning);
+  const [problem] = planning.problems;
+  if (problem !== undefined) throw problem.error;
+  return planning.planned;
+}
+
+/** Returns a Simulation on all graphs. Flags override its other fields. */
+function simulationOf([first]: readonly string[], { name }: RunFlags): SimulationSource {
+  return plainSimulation(name ?? nameFromFile(basename(resolve(first))), 'the command line');
+}

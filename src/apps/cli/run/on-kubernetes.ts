@@ -1,0 +1,178 @@
+import { findSimulations, readRows } from '../../../analysis/results/index.ts';
+import { GossipError } from '../../../base/errors/index.ts';
+import {
+  type Cluster,
+  connectKubernetes,
+  openCluster,
+} from '../../../cluster/kubernetes/api/index.ts';
+import { SIMULATION } from '../../../cluster/kubernetes/operator/index.ts';
+import {
+  type Begun,
+  begin,
+  type Ended,
+  fetchResults,
+  follow,
+  isLeftRunning,
+  type Source,
+} from '../../../cluster/kubernetes/submit/index.ts';
+import { countRuns, type PlayedSimulation } from '../../../simulation/index.ts';
+import { type Manifest, type PlannedSimulation, withSeed } from '../../../simulation/plan/index.ts';
+import {
+  openStorageToWrite,
+  type RunRow,
+  type Storage,
+} from '../../../simulation/storage/index.ts';
+import { codeFolders } from '../flags/code-folders.ts';
+import { DEFAULT_RESULTS } from '../flags/default-results.ts';
+import { deploymentFlags, type KubernetesFlags } from '../flags/on-kubernetes-flags.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
+import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
+import { createProgress } from '../terminal/progress.ts';
+import { answerSettings, printAnswer } from './answer.ts';
+
+/** The field manager of the objects that this command creates in the cluster. */
+const FIELD_MANAGER = 'gossip-run';
+
+/**
+ * Runs simulations in a cluster with the operator, as for `gossip run --on kubernetes`. Follows them, downloads their
+ * results, and returns the exit code.
+ *
+ * @param print prints the results; by default as `gossip run` does
+ */
+export async function playOnKubernetes(
+  asked: readonly PlannedSimulation[],
+  flags: RunFlags & KubernetesFlags,
+  print: typeof printAnswer = printAnswer,
+): Promise<number> {
+  const deployment = deploymentFlags(flags);
+  const answer = answerSettings(
+    asked.map(({ plan }) => plan),
+    flags,
+  );
+  const connection = await connectKubernetes(process.env, flags.context);
+  const cluster = openCluster(connection, { fieldManager: FIELD_MANAGER });
+  const namespace = flags.namespace ?? cluster.namespace;
+  const folders = codeFolders(flags);
+  const progress = await createProgress(countRuns(asked.map(({ plan }) => plan)));
+  const notice = (text: string) => progress.say(`gossip: ${text}`);
+  for (const warning of new Set(asked.flatMap(({ plan }) => plan.warnings))) notice(warning);
+  const interruption = onSignals();
+  const { signal } = interruption;
+  const begun: Begun[] = [];
+  const ended: Ended[] = [];
+  try {
+    // Reports problems with the storage before anything runs.
+    const storage = await openStorageToWrite(flags.results ?? DEFAULT_RESULTS, process.env, {
+      notice,
+      signal,
+    });
+    const beginning = { cluster, namespace, deployment, ...folders, signal, notice };
+    await begin(asked, beginning, begun);
+    await follow(begun, cluster, namespace, { progress, signal, ended });
+    // In the order of the command line.
+    const complete = begun.flatMap(({ name }) =>
+      ended.filter((one) => one.name === name && one.problem === null),
+    );
+    if (complete.length > 0) {
+      const fetching = { connection, cluster, namespace, signal, notice };
+      await fetchResults(complete.map(sourceOf), storage, fetching);
+      const finished: PlayedSimulation[] = [];
+      for (const one of complete) finished.push(await readFinished(one, storage));
+      progress.stop();
+      interruption.stop();
+      await print(finished, answer);
+      const folders = finished.map(({ plan }) => `${storage.describe()}/${plan.folder}`);
+      console.error(`Results: ${folders.join(', ')}`);
+    }
+    progress.stop();
+    return exitCode(ended);
+  } catch (error) {
+    progress.stop();
+    if (!signal.aborted) throw error;
+    // The deadline after a signal must not apply while the user answers a question.
+    interruption.stop();
+    await interrupted(begun, ended, cluster, namespace, signal.reason === 'SIGINT');
+    return exitCodeOf(signal);
+  } finally {
+    interruption.stop();
+    cluster.close();
+  }
+}
+
+/** Returns 0 if all are complete, 1 if one failed, and 2 if all problems are invalid input. */
+function exitCode(ended: readonly Ended[]): number {
+  const codes = ended.flatMap(({ problem }) => (problem === null ? [] : [problem.code]));
+  if (codes.length === 0) return 0;
+  return codes.includes('failed') ? 1 : 2;
+}
+
+function sourceOf({ name, uid, status }: Ended): Source {
+  const { results } = status;
+  if (results !== undefined) return { name, uid, results };
+  throw new GossipError('failed', `${name} is complete, but its status does not name its results`);
+}
+
+/** Reads a simulation whose results were downloaded, in the same form as one that ran on this machine. */
+async function readFinished(
+  { asked, name, status }: Ended,
+  storage: Storage,
+): Promise<PlayedSimulation> {
+  const plan = withSeed(asked.plan, status.seed ?? asked.plan.seed);
+  const folder = (status.results ?? '').replace(/^.*\//, '');
+  if (folder !== plan.folder) {
+    throw new GossipError(
+      'failed',
+      `the results of ${name} are in ${storage.describe()}/${folder}, not in ${plan.folder} as expected: the cluster has another version of gossip; show them with gossip results ${storage.describe()}/${folder} --format table`,
+    );
+  }
+  const rows: RunRow[] = [];
+  let manifest: Manifest | null = null;
+  const fail = (problem: Error) => {
+    throw problem;
+  };
+  const wanted = { folder, simulations: null, algorithms: null };
+  for await (const simulation of findSimulations(storage, wanted, fail)) {
+    manifest = simulation.manifest;
+    for await (const row of readRows(storage, simulation, null)) rows.push(row as RunRow);
+  }
+  return { plan, manifest: manifest!, rows };
+}
+
+/**
+ * Leaves unfinished simulations running, or deletes them if the user wants that.
+ *
+ * @param byHand whether Ctrl-C was pressed, so that there is a user to ask
+ */
+async function interrupted(
+  begun: readonly Begun[],
+  ended: readonly Ended[],
+  cluster: Cluster,
+  namespace: string,
+  byHand: boolean,
+): Promise<void> {
+  const names = begun.map(({ name }) => name).filter((name) => !ended.some((e) => e.name === name));
+  if (names.length === 0) {
+    console.error(
+      begun.length === 0
+        ? 'gossip: interrupted'
+        : 'gossip: interrupted; run the same command again to download the results',
+    );
+    return;
+  }
+  const all = names.join(' ');
+  const [verb, object] = names.length > 1 ? ['continue', 'them'] : ['continues', 'it'];
+  const question = `gossip: leave ${names.join(', ')} running in the cluster?`;
+  if (!byHand || (await isLeftRunning(question))) {
+    console.error(
+      `gossip: ${names.join(', ')} ${verb} in the namespace ${namespace}: run the same command again to follow ${object} and download the results, or delete ${object} with kubectl delete simulation ${all} -n ${namespace}`,
+    );
+    return;
+  }
+  for (const name of names) {
+    const { uid } = begun.find((one) => one.name === name)!;
+    await cluster.delete(SIMULATION, { name, namespace, uid });
+  }
+  console.error(
+    `gossip: deleted ${names.join(', ')}; graphs and stored results remain in the cluster`,
+  );
+}

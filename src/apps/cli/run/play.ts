@@ -1,0 +1,136 @@
+import { inputError } from '../../../base/errors/index.ts';
+import type { ProcessSettings } from '../../../cluster/index.ts';
+import { countRuns, createMeasurer, runSimulations } from '../../../simulation/index.ts';
+import {
+  type Manifest,
+  type PlannedSimulation,
+  type SimulationPlan,
+  sampleOf,
+  timestamp,
+} from '../../../simulation/plan/index.ts';
+import { openStorageToWrite } from '../../../simulation/storage/index.ts';
+import { DEFAULT_RESULTS } from '../flags/default-results.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
+import { type WatchedRuns, watchRuns } from '../terminal/watched-runs.ts';
+import { answerSettings, printAnswer } from './answer.ts';
+import { askedFor } from './asked.ts';
+import { resumePlans } from './resume.ts';
+import { warnOfSize } from './warn-of-size.ts';
+
+/** Returns the settings for other processes that run these plans, or null to run them in memory. */
+export type ProcessesOf = (
+  plans: readonly SimulationPlan[],
+  notice: (text: string) => void,
+) => ProcessSettings | null;
+
+/** The simulations to run, and how. */
+export interface Playing {
+  readonly asked: readonly Pick<PlannedSimulation, 'plan' | 'drawn'>[];
+  /** The manifests of repeated simulations; empty for new ones. */
+  readonly manifests: readonly Manifest[];
+  readonly processesOf: ProcessesOf;
+  readonly print: typeof printAnswer;
+  /** The time in manifests of new simulations, as YYYY-MM-DD-HH-MM-SS. Default: now. */
+  readonly timestamp?: string;
+  /** A sentence on how to continue after an interruption. Default: with the seed. */
+  readonly goingOn?: string;
+}
+
+/**
+ * Runs the simulations that the flags of `gossip run` or `gossip runner` define, prints the results, and returns the
+ * exit code.
+ *
+ * @param print prints the results; by default as `gossip run` does
+ */
+export async function play(
+  paths: readonly string[],
+  flags: RunFlags,
+  processesOf: ProcessesOf,
+  print: typeof printAnswer = printAnswer,
+): Promise<number> {
+  if (flags.from !== undefined && flags.resume)
+    throw inputError('--resume cannot be combined with --from, which already resumes');
+  if (flags.from === undefined) {
+    const asked = await askedFor(paths, flags);
+    return playAsked({ asked, manifests: [], processesOf, print }, flags);
+  }
+  const { repetitionOf } = await import('./from-manifest.ts');
+  const { plan, manifest } = await repetitionOf(flags.from, paths, flags);
+  const asked = [{ plan, drawn: false }];
+  return playAsked({ asked, manifests: [manifest], processesOf, print }, flags);
+}
+
+/** Runs planned simulations, prints the results, and returns the exit code. */
+export async function playAsked(
+  { asked, manifests, processesOf, print, ...playing }: Playing,
+  flags: RunFlags,
+): Promise<number> {
+  const isRepeated = manifests.length > 0;
+  const answer = answerSettings(
+    asked.map(({ plan }) => plan),
+    flags,
+  );
+  const results = flags.results ?? DEFAULT_RESULTS;
+  const sample = isRepeated
+    ? (manifests.map(sampleOf).find((one) => one !== null) ?? null)
+    : (flags.sample ?? null);
+  let plans = asked.map(({ plan }) => plan);
+
+  async function playAll({ signal, step, end, ...runs }: WatchedRuns): Promise<void> {
+    let found = 0;
+    const said = new Set<string>();
+    const notice = (text: string) => {
+      if (!said.has(text)) runs.notice(text);
+      said.add(text);
+    };
+    for (const { warnings } of plans) warnings.forEach(notice);
+    warnOfSize(plans, flags, notice);
+    const storage = await openStorageToWrite(results, process.env, { notice, signal });
+    if (flags.resume) plans = await resumePlans(asked, storage);
+    const simulations = await runSimulations(plans, {
+      storage,
+      measurer: createMeasurer({
+        jobs: flags.jobs,
+        exact: flags.exact === true || isRepeated,
+        sample,
+        signal,
+        notice,
+      }),
+      jobs: flags.jobs,
+      processes: processesOf(plans, notice),
+      history: manifests[0]?.history ?? flags.history ?? null,
+      sample,
+      timestamp: playing.timestamp ?? timestamp(new Date()),
+      manifests,
+      signal,
+      notice,
+      onRun(_, played) {
+        if (!played) found++;
+        step();
+      },
+    });
+    end();
+    if (found > 0)
+      console.error(
+        `gossip: skipped ${found} of ${countRuns(plans)} runs, which were already finished`,
+      );
+    await print(simulations, answer);
+    const place = storage.describe();
+    const folders = plans.map(({ folder }) => `${place}/${folder}`);
+    console.error(`Results: ${folders.join(', ')}`);
+  }
+
+  return watchRuns(
+    countRuns(plans),
+    results,
+    playAll,
+    () => `. ${playing.goingOn ?? goingOn(plans)}`,
+  );
+}
+
+/** Returns a sentence on how to run what is missing. */
+function goingOn(plans: readonly SimulationPlan[]): string {
+  const seeds = new Set(plans.map(({ seed }) => seed));
+  if (seeds.size === 1) return `To continue, run the same command with --seed ${plans[0].seed}.`;
+  return 'To continue, use gossip run --from MANIFEST.json with the same --results for each simulation.';
+}

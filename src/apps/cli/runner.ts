@@ -1,0 +1,176 @@
+import { Command } from 'commander';
+import { inputError } from '../../base/errors/index.ts';
+import type { Identity } from '../../cluster/host/client/index.ts';
+import { openHosts, stopHosts } from '../../cluster/index.ts';
+import { parseAddress } from '../../cluster/transport/address.ts';
+import type { SimulationPlan } from '../../simulation/plan/index.ts';
+import { DEFAULT_RESULTS } from './flags/default-results.ts';
+import { formatExamples } from './flags/examples.ts';
+import { integerFlag, listFlag } from './flags/flags.ts';
+import { type RunFlags, simulationFlags } from './flags/run-flags.ts';
+import { runOptions } from './flags/run-options.ts';
+import { credentialsOf, guardToken, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
+import { type ProcessesOf, play } from './run/play.ts';
+import { DEFAULT_RETRIES, MOST_RUNS_AT_ONCE, RETRIES_FLAG, RUNS_AT_ONCE_FLAG } from './run.ts';
+import { playPublished } from './runner/play-published.ts';
+import { notice } from './terminal/print.ts';
+
+interface RunnerFlags extends RunFlags, TlsFlags {
+  readonly assignment?: string;
+  readonly hosts?: string[];
+  readonly nodesPerHost?: number;
+  readonly runsAtOnce?: number;
+  readonly retries?: number;
+  readonly stop?: boolean;
+  readonly port?: number;
+}
+
+/** The default port of published nodes, and the bucket of their runner. */
+const PUBLISHED_PORT = 50051;
+const PUBLISHED_RESULTS = 's3://simulations';
+/** Flags that require --hosts. */
+const HOSTS_ONLY = [
+  'from',
+  'resume',
+  'nodesPerHost',
+  'runsAtOnce',
+  'retries',
+  'stop',
+  'strategies',
+  'protocols',
+  'exact',
+  'baseline',
+  'withMeasures',
+  'tlsCert',
+  'tlsKey',
+  'tlsCa',
+  'insecure',
+] as const;
+/** Flags that can be combined with --assignment, which defines everything else. */
+const WITH_ASSIGNMENT = [
+  ...['assignment', 'strategies', 'protocols', 'jobs', 'port'],
+  ...['tlsCert', 'tlsKey', 'tlsCa', 'insecure'],
+];
+
+/**
+ * Creates `gossip runner`, which runs simulations on hosts that are already running: those of --hosts, those of an
+ * operator's --assignment, or, with the environment of the published runner, nodes of the published system.
+ */
+export function runnerCommand(done: (code: number) => void): Command {
+  const command = new Command('runner')
+    .summary('run simulations on running hosts')
+    .description(
+      'run simulations on running hosts (gossip node)\n\nWithout --hosts, this command acts as the runner of the published system. The environment (SIMULATION, NODES, ADJ_LIST …) then defines the simulation and its nodes.',
+    )
+    .argument('[path...]', 'files and folders, as for gossip run')
+    .addHelpText(
+      'after',
+      formatExamples('gossip runner graph.txt --hosts localhost:50051,localhost:50061'),
+    );
+  runOptions(command)
+    .optionsGroup('Hosts:')
+    .option(
+      '--hosts <host:port,…>',
+      'addresses of running hosts; GOSSIP_TOKEN is their token',
+      listFlag,
+    )
+    .option(
+      '--nodes-per-host <n>',
+      'nodes per host; an address can serve several hosts (default: shared evenly)',
+      integerFlag(1, 2 ** 32),
+    )
+    .option(...RUNS_AT_ONCE_FLAG, integerFlag(1, MOST_RUNS_AT_ONCE))
+    .option(...RETRIES_FLAG, integerFlag(0, 100))
+    .option('--stop', 'stop the hosts after a successful simulation')
+    .optionsGroup('Without --hosts:')
+    .option('--assignment <file>', 'run the assignment of an operator (set in its runner pods)')
+    .option(
+      '--port <n>',
+      'port of nodes that have none in NODES (default: 50051); with --assignment: port for /progress, /metrics and /healthz (default: 8080)',
+      integerFlag(1, 65535),
+    );
+  return tlsOptions(command).action(async (paths: string[], flags: RunnerFlags) =>
+    done(await playOn(paths, flags, command)),
+  );
+}
+
+function playOn(paths: string[], flags: RunnerFlags, command: Command): Promise<number> {
+  if (flags.assignment !== undefined) return onAssignment(flags.assignment, paths, flags, command);
+  return flags.hosts === undefined ? onPublished(paths, flags) : onHosts(paths, flags);
+}
+
+async function onAssignment(
+  file: string,
+  paths: string[],
+  flags: RunnerFlags,
+  command: Command,
+): Promise<number> {
+  const given = command.options.filter(
+    (option) =>
+      command.getOptionValueSource(option.attributeName()) === 'cli' &&
+      !WITH_ASSIGNMENT.includes(option.attributeName()),
+  );
+  const [wrong] = [...paths, ...given.map(({ long }) => long)];
+  if (wrong !== undefined) {
+    throw inputError(
+      `${wrong} cannot be combined with --assignment, which defines the whole simulation`,
+    );
+  }
+  // Loaded on demand, since only runners in a cluster need these modules.
+  const { playAssigned } = await import('./runner/play-assignment.ts');
+  return playAssigned(file, flags);
+}
+
+async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<number> {
+  const { hosts = [], nodesPerHost, runsAtOnce = null, retries = DEFAULT_RETRIES } = flags;
+  const twice = hosts.find((host, index) => hosts.indexOf(host) < index);
+  if (twice !== undefined)
+    throw inputError(`--hosts: ${twice} is given twice: name each host once`);
+  if (flags.port !== undefined)
+    throw inputError('--port cannot be combined with --hosts, whose addresses have ports');
+  const token = process.env.GOSSIP_TOKEN ?? '';
+  const identity: Identity = { token, credentials: await credentialsOf(flags) };
+  guardToken({ ...identity, addresses: hosts.map(parseAddress) }, flags, notice);
+  // Checks that all hosts answer before anything is measured or written.
+  await (await openHosts(hosts, identity)).kill();
+  const processesOf: ProcessesOf = (plans, notice) => ({
+    nodesPerHost: nodesPerHost ?? Math.ceil(largestOf(plans) / hosts.length),
+    processes: hosts.length,
+    runsAtOnce,
+    retries,
+    notice,
+    start: (count, signal) => openHosts(hosts.slice(0, count), identity, signal),
+  });
+  const code = await play(paths, flags, processesOf);
+  if (code !== 0 || !flags.stop) return code;
+  for (const problem of await stopHosts(hosts, identity)) notice(problem);
+  return code;
+}
+
+function largestOf(plans: readonly SimulationPlan[]): number {
+  return Math.max(
+    ...plans.flatMap(({ graphs }) => graphs.map(({ source }) => source.graph.nodeCount)),
+  );
+}
+
+function onPublished(paths: readonly string[], flags: RunnerFlags): Promise<number> {
+  if (process.env.SIMULATION === undefined && process.env.NODES === undefined) {
+    throw inputError(
+      'there are no hosts to run on: use --hosts host:port,…, or set the environment of the published runner (SIMULATION, NODES …)',
+    );
+  }
+  const others = HOSTS_ONLY.filter((name) => flags[name] !== undefined).map(
+    (name) => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`,
+  );
+  const [wrong] = [...paths, ...simulationFlags({ ...flags, maxRounds: undefined }), ...others];
+  if (wrong !== undefined) {
+    throw inputError(
+      `${wrong} requires --hosts: without them, the environment defines the simulation`,
+    );
+  }
+  const { maxRounds = null, port = PUBLISHED_PORT, format } = flags;
+  // The published runner always writes to this bucket.
+  const results =
+    flags.results ?? (process.env.MINIO_ENDPOINT ? PUBLISHED_RESULTS : DEFAULT_RESULTS);
+  return playPublished({ results, maxRounds, port, format });
+}

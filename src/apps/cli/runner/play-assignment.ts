@@ -1,0 +1,147 @@
+import { readFile } from 'node:fs/promises';
+import { inputError } from '../../../base/errors/index.ts';
+import type { Identity } from '../../../cluster/host/client/index.ts';
+import type { Log } from '../../../cluster/http/index.ts';
+import {
+  clusterDomain,
+  createLookup,
+  createProgressKeeper,
+  type PlayedAssignment,
+  type ProgressKeeper,
+  playAssignment,
+} from '../../../cluster/index.ts';
+import { openTracing } from '../../../cluster/telemetry/tracing/index.ts';
+import { type Assignment, parseAssignment } from '../../../simulation/plan/index.ts';
+import type { CodeFlags } from '../flags/code-folders.ts';
+import { openNamedCode } from '../flags/named-code.ts';
+import { credentialsOf, guardToken, type TlsFlags } from '../flags/tls-flags.ts';
+import { openPatiently } from '../patient-storage.ts';
+import { onSignals } from '../terminal/interruption.ts';
+import { serveRunnerPages } from './pages.ts';
+import { createPodReport } from './pod-report.ts';
+import { traceRunner } from './trace.ts';
+
+/** The flags that can be combined with --assignment. */
+export interface AssignmentFlags extends TlsFlags, CodeFlags {
+  readonly jobs: number;
+  /** The port of /progress, /metrics and /healthz. Default: 8080. */
+  readonly port?: number;
+}
+
+const PAGES_PORT = 8080;
+const HOST_PORT = 50051;
+/** The folder in which custom strategies are mounted, unless --strategies names another one. */
+const STRATEGIES = '/etc/gossip-strategies';
+
+/** Functions that close resources, called in reverse order. If the pod failed, they get the error message. */
+type Open = ((failure?: string) => unknown)[];
+
+/**
+ * Runs the assignment of an operator in this pod and returns the exit code. Serves its progress over HTTP. Logs the
+ * result and leaves it as the termination message of the pod.
+ */
+export async function playAssigned(file: string, flags: AssignmentFlags): Promise<number> {
+  const progress = createProgressKeeper();
+  const report = createPodReport(progress);
+  const interruption = onSignals(() => void report.interrupted(signal));
+  const { signal } = interruption;
+  const open: Open = [() => interruption.stop()];
+  let assignment: Assignment | undefined;
+  let failure: string | undefined;
+  try {
+    assignment = parseAssignment(await textOf(file), file);
+    const { log } = report;
+    return report.finished(await play(assignment, flags, { progress, log, signal, open }));
+  } catch (error) {
+    failure = (error as Error).message;
+    const code = signal.aborted ? report.interrupted(signal) : report.failed(error as Error);
+    if (assignment !== undefined) await report.storeLog(assignment.results);
+    return code;
+  } finally {
+    for (const close of open.reverse()) await close(failure);
+  }
+}
+
+interface Playing {
+  readonly progress: ProgressKeeper;
+  readonly log: Log;
+  readonly signal: AbortSignal;
+  readonly open: Open;
+}
+
+/** Opens the resources that an assignment needs, and runs it. */
+async function play(
+  assignment: Assignment,
+  flags: AssignmentFlags,
+  { progress, log, signal, open }: Playing,
+): Promise<PlayedAssignment> {
+  const pages = await serveRunnerPages(progress, flags.port ?? PAGES_PORT);
+  open.push(() => pages.close());
+  const tracing = await openTracing('gossip-runner', log);
+  const trace = tracing && traceRunner(tracing, assignment.simulation.uid, progress);
+  open.push((failure) => trace?.end(failure));
+  // Loaded on demand, since it is large.
+  const { openGraphs } = await import('../../../cluster/kubernetes/api/graphs.ts');
+  const graphs = await openGraphs();
+  open.push(() => graphs.close());
+  const notice = noticeOnce(log);
+  const storage = await openPatiently(assignment.results, {
+    notice,
+    onTrouble: (trouble) => progress.update({ trouble }),
+    signal,
+  });
+  return playAssignment(assignment, {
+    readGraph: (namespace, name) => graphs.read(namespace, name, signal),
+    storage: trace?.storage(storage) ?? storage,
+    strategies: openNamedCode({
+      strategies: flags.strategies ?? (assignment.strategies ? STRATEGIES : undefined),
+      protocols: flags.protocols,
+    }),
+    worker: workerOf(process.env.JOB_COMPLETION_INDEX),
+    jobs: flags.jobs,
+    identity: await identityOf(assignment, flags, notice),
+    domain: clusterDomain(await readFile('/etc/resolv.conf', 'utf8').catch(() => '')),
+    hostPort: HOST_PORT,
+    lookup: createLookup(),
+    progress: trace?.progress ?? progress,
+    signal,
+    notice,
+  });
+}
+
+/** Returns the token and credentials for the hosts of an assignment, which run in other pods. */
+async function identityOf(
+  { play }: Assignment,
+  flags: AssignmentFlags,
+  notice: (text: string) => void,
+): Promise<Identity> {
+  const identity = {
+    token: process.env.GOSSIP_TOKEN ?? '',
+    credentials: await credentialsOf(flags),
+  };
+  const addresses = play.on === 'hosts' ? [{ host: 'its hosts' }] : [];
+  guardToken({ ...identity, addresses }, flags, notice);
+  return identity;
+}
+
+async function textOf(file: string): Promise<string> {
+  try {
+    return await readFile(file, 'utf8');
+  } catch (error) {
+    throw inputError(`--assignment ${file}: ${(error as Error).message}`, { cause: error });
+  }
+}
+
+/** Returns a function that logs each message once, since many runs may cause the same one. */
+function noticeOnce(log: Log): (text: string) => void {
+  const said = new Set<string>();
+  return (text) => {
+    if (!said.has(text)) log(text);
+    said.add(text);
+  };
+}
+
+function workerOf(text = '0'): number {
+  if (/^\d{1,9}$/.test(text)) return Number(text);
+  throw inputError(`JOB_COMPLETION_INDEX is ${JSON.stringify(text)}: it must be a number from 0`);
+}

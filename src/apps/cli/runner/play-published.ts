@@ -1,0 +1,62 @@
+import { mean } from '../../../base/statistics/index.ts';
+import {
+  playPublishedNodes,
+  readPublishedEnvironment,
+} from '../../../cluster/published/runner/index.ts';
+import { timestamp } from '../../../simulation/plan/index.ts';
+import { openStorageToWrite, type RunRow, runsCsv } from '../../../simulation/storage/index.ts';
+import { forReader } from '../terminal/print.ts';
+import { watchRuns } from '../terminal/watched-runs.ts';
+
+/** The flags that complement the published environment. */
+export interface PublishedFlags {
+  readonly results: string;
+  readonly maxRounds: number | null;
+  readonly port: number;
+  readonly format: 'table' | 'json' | 'csv';
+}
+
+/**
+ * Runs the simulation that the environment of the published runner defines, prints its rounds, and returns the exit
+ * code.
+ */
+export async function playPublished({
+  results,
+  format,
+  ...flags
+}: PublishedFlags): Promise<number> {
+  const environment = readPublishedEnvironment(process.env);
+  const { variables, executions, folder } = environment;
+  const total = executions.length * variables.REPETITIONS;
+  return watchRuns(total, results, async ({ signal, notice, step, end }) => {
+    const storage = await openStorageToWrite(results, process.env, { notice, signal });
+    const rows = await playPublishedNodes(environment, {
+      ...flags,
+      storage,
+      timestamp: timestamp(new Date()),
+      signal,
+      notice,
+      onRun: step,
+    });
+    end();
+    if (format === 'csv') process.stdout.write(forReader(runsCsv(rows)));
+    else if (format === 'json') console.log(JSON.stringify(rows, null, 2));
+    else for (const line of linesOf(rows, variables.REPETITIONS)) console.log(line);
+    console.error(`Results: ${storage.describe()}/${folder}`);
+  });
+}
+
+/** Returns one line per execution, with graph, algorithm, parameters and mean number of rounds. */
+function* linesOf(rows: readonly RunRow[], repetitions: number): Generator<string> {
+  for (let first = 0; first < rows.length; first += repetitions) {
+    const runs = rows.slice(first, first + repetitions);
+    const { graph, algorithm, factor, prior_partner_factor, weighting_param_a } = runs[0];
+    const parameters = Object.entries({ factor, prior_partner_factor, weighting_param_a })
+      .filter(([, value]) => value !== null)
+      .map(([name, value]) => ` ${name}=${value}`);
+    const rounds = mean(runs.map(({ num_rounds }) => num_rounds));
+    const lost = runs.filter(({ converged }) => !converged).length;
+    const note = lost === 0 ? '' : `, ${lost} not converged`;
+    yield `${graph} ${algorithm}${parameters.join('')}: ${Number(rounds.toFixed(2))} rounds (${runs.length} ${runs.length === 1 ? 'run' : 'runs'}${note})`;
+  }
+}

@@ -1,0 +1,59 @@
+import type { ProgressKeeper } from '../../../cluster/index.ts';
+import type { Tracing } from '../../../cluster/telemetry/tracing/index.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
+
+/** Records the spans of one runner or worker. */
+export interface RunnerTrace {
+  /** Wraps the progress, and records a span for each phase. */
+  readonly progress: ProgressKeeper;
+  /** Wraps a storage, and records one span from its first to its last written object. */
+  storage(storage: Storage): Storage;
+  /** Records the open spans, and sends all spans. */
+  end(error?: string): Promise<void>;
+}
+
+/** Starts the trace of a runner, as part of the trace of the Simulation with this UID. */
+export function traceRunner(
+  tracing: Tracing,
+  uid: string,
+  progress: ProgressKeeper,
+  now = Date.now,
+): RunnerTrace {
+  let phaseBegan = now();
+  const stored = { begin: 0, end: 0, objects: 0 };
+
+  function recordPhase(name: string, error?: string): void {
+    const { runsDone, hosts } = progress.now();
+    const attributes = { 'gossip.runs': runsDone, 'gossip.hosts': hosts };
+    tracing.record({ uid, name, begin: phaseBegan, end: now(), attributes, error });
+    phaseBegan = now();
+  }
+
+  return {
+    progress: {
+      ...progress,
+      update(changes) {
+        const { phase } = progress.now();
+        progress.update(changes);
+        if (progress.now().phase !== phase) recordPhase(phase);
+      },
+    },
+    storage: (storage) => ({
+      ...storage,
+      async put(...object) {
+        stored.begin ||= now();
+        const isPut = await storage.put(...object);
+        stored.end = now();
+        stored.objects++;
+        return isPut;
+      },
+    }),
+    async end(error) {
+      recordPhase(progress.now().phase, error);
+      const { begin, end, objects } = stored;
+      const attributes = { 'gossip.objects': objects };
+      if (objects > 0) tracing.record({ uid, name: 'storing', begin, end, attributes });
+      await tracing.close();
+    },
+  };
+}

@@ -1,0 +1,196 @@
+import { once } from 'node:events';
+import { Command, InvalidArgumentError } from 'commander';
+import { openResults } from '../../analysis/results/index.ts';
+import { inputError } from '../../base/errors/index.ts';
+import type { Identity } from '../../cluster/host/client/index.ts';
+import { isLocal, jsonLog } from '../../cluster/http/index.ts';
+import type { Credentials } from '../../cluster/tls/index.ts';
+import { formatAddress, parseAddress } from '../../cluster/transport/address.ts';
+import { pageFolder, serveSimulations } from '../page/server/index.ts';
+import type { Limits } from '../page/server/jobs/index.ts';
+import {
+  type CodeFlags,
+  codeFolders,
+  PROTOCOLS_FLAG,
+  STRATEGIES_FLAG,
+} from './flags/code-folders.ts';
+import { DEFAULT_RESULTS } from './flags/default-results.ts';
+import { formatExamples } from './flags/examples.ts';
+import { integerFlag, listFlag } from './flags/flags.ts';
+import { credentialsOf, guardToken, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
+import { openPatiently } from './patient-storage.ts';
+import { notice, runInterruptible } from './results/place.ts';
+import { exitCodeOf } from './terminal/interruption.ts';
+
+interface ServeFlags extends TlsFlags, CodeFlags {
+  readonly results: string;
+  readonly host: string;
+  readonly port: number;
+  readonly publicUrl?: readonly URL[];
+  readonly allowStart?: boolean;
+  readonly mostNodes?: number;
+  readonly mostRuns?: number;
+  readonly mostWaiting?: number;
+  readonly simulationsAtOnce: number;
+  readonly hosts?: readonly string[];
+}
+
+/** Default limits of simulations that other machines may start. Local users have none. */
+const LIMITS = { nodes: 10_000, runs: 1000, waiting: 20 } as const;
+const NO_LIMITS = { nodes: 0, runs: 0, waiting: 0 } as const;
+/** Addresses that mean all interfaces. The printed URL has the loopback address instead. */
+const ALL_ADDRESSES = ['0.0.0.0', '::'];
+/** Minimum length of a token, in characters. Shorter ones could be guessed. */
+const SHORTEST_TOKEN = 16;
+/** Maximum time for an orderly exit, in milliseconds. */
+const STOP_DEADLINE = 1500;
+
+/** Creates `gossip serve`, which serves a page that shows and starts simulations. */
+export function serveCommand(done: (code: number) => void): Command {
+  const limit = integerFlag(0, 2 ** 32 - 1);
+  const command = new Command('serve')
+    .summary('show and start simulations in a browser')
+    .description(
+      'show and start simulations in a browser\n\nThe page and its gRPC service share one port. On addresses other than loopback they are read-only, unless --allow-start is given.',
+    )
+    .option('--results <where>', 'results folder or s3://bucket[/prefix]', DEFAULT_RESULTS)
+    .option('--port <n>', 'port to listen on; 0: any free port', integerFlag(0, 65535), 8080)
+    .option('--host <address>', 'address to listen on', '127.0.0.1')
+    .option(
+      '--public-url <url…>',
+      'URL of the page behind a proxy, such as https://gossip.example.org',
+      publicUrl,
+    )
+    .option(
+      '--allow-start',
+      'let everyone who has the token (env: GOSSIP_TOKEN) start and cancel simulations',
+    )
+    .option(
+      '--most-nodes <n>',
+      `maximum nodes of a graph in a started simulation; 0: no limit (default: ${LIMITS.nodes}, on loopback 0)`,
+      limit,
+    )
+    .option(
+      '--most-runs <n>',
+      `maximum runs of a started simulation; 0: no limit (default: ${LIMITS.runs}, on loopback 0)`,
+      limit,
+    )
+    .option(
+      '--most-waiting <n>',
+      `maximum number of queued simulations; 0: no limit (default: ${LIMITS.waiting}, on loopback 0)`,
+      limit,
+    )
+    .option(
+      '--simulations-at-once <n>',
+      'number of concurrent simulations; others are queued',
+      integerFlag(1, 1000),
+      1,
+    )
+    .option(...STRATEGIES_FLAG)
+    .option(...PROTOCOLS_FLAG)
+    .option(
+      '--hosts <host:port,…>',
+      'show these hosts while a runner uses them; GOSSIP_HOSTS_TOKEN is their token',
+      listFlag,
+    )
+    .addHelpText(
+      'after',
+      formatExamples('gossip serve', 'gossip serve --results s3://simulations --port 9000'),
+    );
+  return tlsOptions(
+    command,
+    'certificate authority of --hosts, which then also receive the certificate',
+  ).action((flags: ServeFlags) => runInterruptible(done, (signal) => serve(flags, signal)));
+}
+
+async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
+  const { results, host, port, publicUrl = [], allowStart, hosts = [] } = flags;
+  const token = allowStart ? tokenOf(process.env.GOSSIP_TOKEN) : null;
+  const credentials = await pageCredentials(flags);
+  guardToken({ token: token ?? '', addresses: [{ host }], credentials }, flags, notice);
+  const identity = await hostsIdentity(flags);
+  // The storage may start after this server, for example when a cluster restarts.
+  const place = await openResults(results, (name) => openPatiently(name, { notice, signal }));
+  if (place.folder !== null) {
+    throw inputError(
+      `--results ${results} is the folder of one simulation: use ${place.storage.describe()}`,
+    );
+  }
+  const server = await serveSimulations({
+    storage: place.storage,
+    results,
+    environment: process.env,
+    ...codeFolders(flags),
+    limits: limitsOf(flags),
+    hosts,
+    identity,
+    notice,
+    host,
+    port,
+    credentials,
+    publicUrls: publicUrl,
+    token,
+    page: await pageFolder(notice),
+    log: jsonLog,
+  });
+  const here = ALL_ADDRESSES.includes(host) ? '127.0.0.1' : host;
+  const url = `${credentials === undefined ? 'http' : 'https'}://${formatAddress({ host: here, port: server.port })}/`;
+  console.log(`Gossip is at ${publicUrl[0] ?? url}`);
+  if (!server.mayStart)
+    notice('the page is read-only; --allow-start lets users with a token start simulations');
+  if (!signal.aborted) await once(signal, 'abort');
+  await server.stop(STOP_DEADLINE);
+  return exitCodeOf(signal);
+}
+
+/** Reads the certificate and key of the page. Without them the page is served over plain HTTP. */
+async function pageCredentials({ tlsCert, tlsKey }: ServeFlags): Promise<Credentials | undefined> {
+  if (tlsCert === undefined && tlsKey === undefined) return undefined;
+  if (tlsCert === undefined || tlsKey === undefined) {
+    throw inputError('--tls-cert and --tls-key must be given together');
+  }
+  const { readCredentials } = await import('../../cluster/tls/read-credentials.ts');
+  return readCredentials({ tlsCert, tlsKey });
+}
+
+/**
+ * Returns the token and credentials for the hosts that the page shows. Their token is separate from GOSSIP_TOKEN, so
+ * that users who may start simulations cannot control these hosts.
+ */
+async function hostsIdentity(flags: ServeFlags): Promise<Identity> {
+  const { hosts = [], tlsCa } = flags;
+  if (tlsCa !== undefined && hosts.length === 0) {
+    throw inputError(
+      '--tls-ca requires --hosts: the page itself does not ask browsers for certificates',
+    );
+  }
+  const token = process.env.GOSSIP_HOSTS_TOKEN ?? '';
+  const credentials = tlsCa === undefined ? undefined : await credentialsOf(flags);
+  const addresses = hosts.map(parseAddress);
+  guardToken({ token, variable: 'GOSSIP_HOSTS_TOKEN', addresses, credentials }, flags, notice);
+  return { token, credentials };
+}
+
+function limitsOf({ host, publicUrl: publicUrls = [], ...flags }: ServeFlags): Limits {
+  const standard = isLocal({ host, publicUrls }) ? NO_LIMITS : LIMITS;
+  return {
+    nodes: flags.mostNodes ?? standard.nodes,
+    runs: flags.mostRuns ?? standard.runs,
+    waiting: flags.mostWaiting ?? standard.waiting,
+    atOnce: flags.simulationsAtOnce,
+  };
+}
+
+function tokenOf(token = ''): string {
+  // The token is sent in an HTTP header, which allows no other characters.
+  if (token.length >= SHORTEST_TOKEN && /^[\x21-\x7e]+$/.test(token)) return token;
+  throw inputError(
+    `--allow-start requires GOSSIP_TOKEN with at least ${SHORTEST_TOKEN} ASCII characters and no spaces; create one with openssl rand -hex 16`,
+  );
+}
+
+function publicUrl(text: string, before: URL[] = []): URL[] {
+  const url = URL.canParse(text) ? new URL(text) : null;
+  if (url !== null && /^https?:$/.test(url.protocol)) return [...before, url];
+  throw new InvalidArgumentError('It must be a URL, such as https://gossip.example.org.');
+}

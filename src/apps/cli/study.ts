@@ -1,0 +1,88 @@
+import { Command } from 'commander';
+import { inputError } from '../../base/errors/index.ts';
+import { COMPARISON_FORMATS } from './compare/print.ts';
+import { WRITTEN, writtenOptions } from './compare/written.ts';
+import { RESULTS_FLAG } from './flags/default-results.ts';
+import { formatExamples } from './flags/examples.ts';
+import { createChoiceOption } from './flags/flags.ts';
+import { refuseElsewhere } from './flags/on-kubernetes-flags.ts';
+import { preparingOptions } from './flags/run-options.ts';
+import { personAtTerminal } from './generate/ask-missing.ts';
+import { whereOptions } from './run.ts';
+import { estimateStudy } from './study/estimate.ts';
+import { initStudy } from './study/init.ts';
+import { isStudyManifest } from './study/manifest.ts';
+import { planStudy, playStudy, repeatStudy, type StudyFlags } from './study/play.ts';
+import { notice } from './terminal/print.ts';
+
+interface DryRun {
+  readonly dryRun?: boolean;
+}
+
+/** Creates `gossip study FILE`, which runs and compares the simulations of a study. */
+export function studyCommand(done: (code: number) => void): Command {
+  const command = new Command('study')
+    .summary('run and compare the simulations of a study file')
+    .description(
+      'run and compare the simulations of a study file\n\nAn interrupted study continues when you run the same command again.',
+    )
+    .argument('[file]', 'study file (YAML), or the .study.json of its results to repeat it')
+    .option(...RESULTS_FLAG);
+  writtenOptions(preparingOptions(command))
+    .option('--dry-run', 'estimate runs, time and storage without running anything')
+    .addOption(
+      createChoiceOption('--format <format>', 'output format', COMPARISON_FORMATS).default('table'),
+    )
+    .addHelpText(
+      'after',
+      formatExamples(
+        'gossip study init study.yaml',
+        'gossip study study.yaml --dry-run',
+        'gossip study study.yaml --report report.html',
+      ),
+    );
+  command.addCommand(
+    new Command('init')
+      .description('create a study file, interactively or with default values')
+      .argument('[file]', 'file to create', 'study.yaml')
+      .action(async (file: string) => {
+        await initStudy(file, personAtTerminal());
+        notice(
+          `created ${file}; run it with gossip study ${file}, or estimate its time with --dry-run`,
+        );
+        // Reports invalid answers now instead of at the first run.
+        await planStudy(file, {});
+      }),
+  );
+  return whereOptions(command).action(
+    async (file: string | undefined, flags: StudyFlags & DryRun) => {
+      if (file === undefined) {
+        throw inputError('no study file: name one, such as examples/studies/karate.yaml');
+      }
+      refuseElsewhere(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
+      if (flags.dryRun) refuseWithDryRun(flags);
+      if (isStudyManifest(file)) {
+        if (flags.dryRun) throw inputError('--dry-run requires the YAML file of a study');
+        if (flags.sample !== undefined)
+          throw inputError(
+            '--sample requires the YAML file of a study: its manifest fixes the sample',
+          );
+        if (flags.on === 'kubernetes')
+          throw inputError('--on kubernetes requires the YAML file of a study, not its manifest');
+        return done(await repeatStudy(file, flags));
+      }
+      const planned = await planStudy(file, flags);
+      done(await (flags.dryRun ? estimateStudy : playStudy)(planned, flags));
+    },
+  );
+}
+
+/** Rejects flags that need finished runs. */
+function refuseWithDryRun(flags: StudyFlags): void {
+  const { format } = flags;
+  const written = WRITTEN.find((flag) => flags[flag] !== undefined);
+  if (written !== undefined)
+    throw inputError(`--${written} cannot be combined with --dry-run, which runs nothing`);
+  if (!['table', 'json'].includes(format))
+    throw inputError(`--format ${format} cannot be combined with --dry-run: use table or json`);
+}

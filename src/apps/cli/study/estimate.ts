@@ -1,0 +1,69 @@
+import {
+  bytesText,
+  countText,
+  manyText,
+  type Needs,
+  secondsText,
+} from '../../../simulation/estimate/index.ts';
+import { needsOfEach, waysOf } from '../plan/needs.ts';
+import { roomOf } from '../plan/room.ts';
+import { plainTable } from '../terminal/table.ts';
+import type { PlannedStudy, StudyFlags } from './play.ts';
+
+const BAD_INPUT = 2;
+
+/** Prints the estimated needs of a study, as gossip plan does, without running it. Returns the exit code. */
+export async function estimateStudy(
+  { study, simulations }: PlannedStudy,
+  flags: StudyFlags,
+): Promise<number> {
+  const { until, history } = study.spec;
+  const { limits } = await roomOf(flags);
+  const all: { readonly name: string; readonly needs: Needs }[] = [];
+  const planned = waysOf(simulations, flags);
+  for await (const { plan, needs } of needsOfEach(planned, { ...flags, history }, limits)) {
+    all.push({ name: plan.name, needs });
+  }
+  const problems = [...new Set(all.flatMap(({ needs }) => needs.problems))];
+  const runs = sumOf(all, ({ runs }) => runs);
+  const bytes = sumOf(all, ({ results }) => results.bytes);
+  // All simulations share one start of the program.
+  const starting = Math.max(...all.map(({ needs }) => needs.time.starting));
+  const seconds = starting + sumOf(all, ({ time }) => time.total - time.starting);
+  if (flags.format === 'json') {
+    const nodes = simulations[0].plan.graphs.map(({ source }) => source.graph.nodeCount);
+    const total = {
+      ...{ graphs: nodes.length, nodes: [Math.min(...nodes), Math.max(...nodes)] },
+      ...{ runs, bytes, seconds, until: until ?? null },
+    };
+    console.log(
+      JSON.stringify({ study: study.name, ...total, problems, simulations: all }, null, 2),
+    );
+  } else {
+    const rows = all.map(({ name, needs }) =>
+      lineOf(name, needs.runs, needs.results.bytes, needs.time.total - needs.time.starting),
+    );
+    const head = ['simulation', 'runs', 'results', 'time'];
+    const lines = [...rows, lineOf('all', runs, bytes, seconds)];
+    console.log(plainTable(head, lines, ['left', 'right', 'right', 'right']));
+    const graphs = manyText(simulations[0].plan.graphs.length, 'graph');
+    console.log(
+      `\n${study.name}: ${manyText(runs, 'run')} on ${graphs}, estimated from a few trial runs. No results were stored.`,
+    );
+    if (until !== undefined) {
+      console.log(
+        `This is for ${until.atMost} repetitions, the maximum of until. Fewer are used, but at least ${until.atLeast}, if they give all speed-ups the requested accuracy. Finding the number takes up to the same time again.`,
+      );
+    }
+    for (const problem of problems) console.log(`Does not fit: ${problem}.`);
+  }
+  return problems.length === 0 ? 0 : BAD_INPUT;
+}
+
+function lineOf(name: string, runs: number, bytes: number, seconds: number): string[] {
+  return [name, countText(runs), bytesText(bytes), secondsText(seconds)];
+}
+
+function sumOf(all: readonly { readonly needs: Needs }[], numberOf: (needs: Needs) => number) {
+  return all.reduce((sum, { needs }) => sum + numberOf(needs), 0);
+}

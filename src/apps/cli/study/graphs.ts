@@ -1,0 +1,87 @@
+import { dirname, isAbsolute, join } from 'node:path';
+import { inputError } from '../../../base/errors/index.ts';
+import { readCommunities } from '../../../graph/communities/index.ts';
+import { familyNamed } from '../../../graph/generators/index.ts';
+import type { GraphSource } from '../../../graph/index.ts';
+import { at, readResources, refuseDoubles } from '../../../simulation/plan/index.ts';
+import type { Given } from '../generate/ask-missing.ts';
+import { askedGraphs } from '../generate/asked-graphs.ts';
+import { makeGraphs, refuseName } from '../generate/made-graphs.ts';
+import { parameterFlags } from '../generate/parameter-flags.ts';
+import { notice } from '../terminal/print.ts';
+import type { Study } from './read.ts';
+import type { GeneratedGraphs, StudyGraphs } from './spec.ts';
+
+/**
+ * Reads and generates the graphs of a study. Paths are relative to the folder of the study.
+ *
+ * @throws GossipError `input`
+ */
+export async function graphsOfStudy({ file, spec }: Study): Promise<readonly GraphSource[]> {
+  const all: GraphSource[] = [];
+  for (const [index, one] of spec.graphs.entries()) {
+    const place = { file, field: `graphs[${index}]` };
+    if (one.generate !== undefined) {
+      const { generate } = one;
+      all.push(...(await at({ ...place, field: `${place.field}.generate` }, () => made(generate))));
+    } else all.push(...(await read(one, dirname(file))));
+  }
+  refuseDoubles(all);
+  if (all.length > 0) return all;
+  throw inputError('these files have no graph', { place: { file, field: 'graphs' } });
+}
+
+/** Reads the graphs of a file or folder, and adds the communities of a file if one is named. */
+async function read(
+  { file = '', communities }: StudyGraphs,
+  folder: string,
+): Promise<readonly GraphSource[]> {
+  const { graphs, simulations, warnings } = await readResources([pathFrom(folder, file)]);
+  for (const warning of warnings) notice(warning);
+  if (simulations.length > 0) {
+    const names = simulations.map(({ name }) => name).join(', ');
+    notice(`ignored the Simulations ${names}: a study uses only graphs`);
+  }
+  if (communities === undefined) return graphs;
+  const give = await readCommunities(pathFrom(folder, communities));
+  return graphs.map((graph) => {
+    const { source, notices } = give(graph);
+    notices.forEach(notice);
+    return source;
+  });
+}
+
+/**
+ * Joins a path with the folder that it is relative to. The result stays relative if the folder is, since manifests
+ * contain it and must be equal on all machines.
+ */
+export function pathFrom(folder: string, path: string): string {
+  return isAbsolute(path) ? path : join(folder, path);
+}
+
+async function made({ family, ...asked }: GeneratedGraphs): Promise<readonly GraphSource[]> {
+  const { seed, count, near, connect, name, values, ...parameters } = asked;
+  refuseName('name', name);
+  const flags = parameterFlags(familyNamed(family)).map((flag) => ({
+    ...flag,
+    written: flag.name,
+  }));
+  const given = Object.entries(parameters).filter(([, value]) => value !== undefined);
+  const wrong = given.find(([field]) => !flags.some((flag) => flag.name === field));
+  if (wrong !== undefined) {
+    throw inputError(
+      `${family} has no parameter ${wrong[0]}; choose from ${flags.map((one) => one.name).join(', ')}`,
+    );
+  }
+  const texts: Given = Object.fromEntries(given.map(([field, value]) => [field, String(value)]));
+  const chosen = await askedGraphs(family, flags, texts, {
+    count: `${count}`,
+    near,
+    seed,
+    connect,
+  });
+  return Array.from(
+    makeGraphs(chosen.requests, { name, values }, chosen.near),
+    ({ source }) => source,
+  );
+}

@@ -1,0 +1,95 @@
+import { writeFile } from 'node:fs/promises';
+import { basename, dirname, relative } from 'node:path';
+import { createInterface } from 'node:readline/promises';
+import { inputError } from '../../../base/errors/index.ts';
+import type { Person } from '../generate/ask-missing.ts';
+
+/** The questions at a terminal. An empty answer selects the default. */
+const QUESTIONS = {
+  graphs: 'Graphs: files and folders, separated by commas (default: generate one)',
+  algorithms: 'Algorithms, separated by commas (gossip strategies lists them all)',
+  exactness: 'Accuracy of speed-ups, such as 2 % (default: use 30 repetitions)',
+};
+type Answers = Readonly<Record<keyof typeof QUESTIONS, string>>;
+const DEFAULT_ALGORITHMS = 'default, default_complex_memory, betweenness_weighted';
+
+/**
+ * Writes a new study file.
+ *
+ * @param person answers the questions; null selects all defaults
+ * @throws GossipError `input` if the file already exists
+ */
+export async function initStudy(file: string, person: Person | null): Promise<void> {
+  const text = studyText(file, person === null ? null : await ask(person));
+  try {
+    await writeFile(file, text, { flag: 'wx' });
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    const why = code === 'EEXIST' ? 'the file already exists: name another one' : message;
+    throw inputError(why, { place: file, cause: error });
+  }
+}
+
+async function ask(person: Person): Promise<Answers> {
+  const terminal = createInterface(person);
+  const answers: Record<string, string> = {};
+  try {
+    for (const [name, question] of Object.entries(QUESTIONS)) {
+      answers[name] = (await terminal.question(`${question}: `)).trim();
+    }
+  } finally {
+    terminal.close();
+  }
+  return answers as Answers;
+}
+
+function studyText(file: string, answers: Answers | null): string {
+  const paths = itemsOf(answers?.graphs ?? '').map((path) => relative(dirname(file), path));
+  const graphs =
+    paths.length > 0
+      ? paths.map((path) => `  - ${quoted(path)}`)
+      : [
+          '  # Or the path of an edge list, GEXF, GraphML …, relative to this file.',
+          '  - generate: {family: holme-kim, nodeCount: 500, newEdges: 2, triangleProbability: 0.5}',
+        ];
+  const algorithms = itemsOf(answers?.algorithms || DEFAULT_ALGORITHMS);
+  const exactness = answers?.exactness ?? '';
+  return `# Run this study with gossip study ${basename(file)}. Run it again to continue after an interruption.
+# The fields are those of a Simulation. Most take a list, and the study runs each value.
+
+graphs:
+${graphs.join('\n')}
+
+# How nodes choose partners; gossip strategies lists all algorithms. The others are compared with the baseline.
+algorithm: [${algorithms.map(quoted).join(', ')}]
+baseline: ${quoted(algorithms.includes('default') ? 'default' : algorithms[0])}
+
+# The order in which nodes initiate exchanges: ascending, shuffled, random, synchronous.
+schedule: [ascending]
+
+# The random seed.
+seed: 1
+
+${
+  exactness === ''
+    ? `# Or as many as needed for speed-ups with an accuracy of 2 %:
+# until: {ratioCI: 2 %, atLeast: 30, atMost: 2000}
+repetitions: 30`
+    : `# As many repetitions as needed for speed-ups with this accuracy.
+until: {ratioCI: ${quoted(exactness)}, atLeast: 30, atMost: 2000}`
+}
+`;
+}
+
+function itemsOf(list: string): string[] {
+  return list
+    .split(',')
+    .map((item) => item.trim())
+    .filter((item) => item !== '');
+}
+
+/** Quotes a text for YAML if YAML would read it as another type. */
+function quoted(text: string): string {
+  const isPlain = /^[a-z./][\w./ -]*$/i.test(text) && !/^(true|false|null)$/i.test(text);
+  return isPlain ? text : JSON.stringify(text);
+}

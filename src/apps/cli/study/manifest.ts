@@ -1,0 +1,97 @@
+import { createHash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { z } from 'zod';
+import { inputError } from '../../../base/errors/index.ts';
+import type { PlannedSimulation } from '../../../simulation/plan/index.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
+import { type Repetition, repetitionOf } from '../run/from-manifest.ts';
+import type { Study } from './read.ts';
+import { MEASURE_NAMES } from './spec.ts';
+
+const name = z.string().regex(/^[a-z0-9][a-z0-9.-]{0,252}$/, 'it must be a name');
+
+/** The manifest of a study, stored beside its simulations. It lists them and what was decided at the start. */
+const studyManifest = z.strictObject({
+  format: z.literal(1),
+  study: name,
+  /** A hash of everything that the study runs. */
+  id: z.string().regex(/^[0-9a-f]{8}$/, 'it must be 8 hex digits'),
+  /** The time of the first start, which all its simulations share. */
+  timestamp: z.string().regex(/^\d{4}(-\d\d){5}$/, 'it must be YYYY-MM-DD-HH-MM-SS'),
+  baseline: z.string().nullable(),
+  measures: z.array(z.enum(MEASURE_NAMES)),
+  repetitions: z.int().min(1),
+  /** The folders of the simulations, in the order in which they run. */
+  simulations: z.array(name).min(1).max(100_000),
+});
+export type StudyManifest = Readonly<z.output<typeof studyManifest>>;
+
+const ENDING = '.study.json';
+const LARGEST = 2 ** 25;
+
+/** Returns whether a file is the manifest of a study, by its name. */
+export function isStudyManifest(file: string): boolean {
+  return file.endsWith(ENDING);
+}
+
+/** Returns the key of a study's manifest in its results. */
+export function studyKey({ study, id }: Pick<StudyManifest, 'study' | 'id'>): string {
+  return `${study}-${id}${ENDING}`;
+}
+
+/** Returns the id of a study. `most` are its simulations with the maximum number of repetitions. */
+export function studyId({ spec }: Study, most: readonly PlannedSimulation[]): string {
+  const content = [
+    ...[spec.until ?? null, spec.baseline ?? null, spec.measures ?? null],
+    most.map(({ plan }) => plan.folder),
+  ];
+  return createHash('sha256').update(JSON.stringify(content)).digest('hex').slice(0, 8);
+}
+
+/**
+ * Reads the manifest of a study that was started before, or returns null.
+ *
+ * @throws GossipError `input` if the object is not a manifest
+ */
+export async function begunStudy(storage: Storage, key: string): Promise<StudyManifest | null> {
+  const bytes = await storage.get(key);
+  return bytes && parse(bytes, `${storage.describe()}/${key}`);
+}
+
+/** Stores the manifest of a study. */
+export async function keepStudy(storage: Storage, manifest: StudyManifest): Promise<void> {
+  const text = JSON.stringify(manifest, null, 2);
+  await storage.put(studyKey(manifest), text, { contentType: 'application/json' });
+}
+
+/** Reads the manifest of a study and of its simulations, which are in the same folder, to repeat them. */
+export async function repetitionOfStudy(
+  file: string,
+  { jobs, strategies, protocols }: Pick<RunFlags, 'jobs' | 'strategies' | 'protocols'>,
+): Promise<{ readonly manifest: StudyManifest; readonly simulations: readonly Repetition[] }> {
+  const bytes = await readFile(file).catch((cause: Error) => {
+    throw inputError(cause.message, { place: file, cause });
+  });
+  const manifest = parse(bytes, file);
+  const simulations: Repetition[] = [];
+  for (const folder of manifest.simulations) {
+    const one = join(dirname(file), folder, 'manifest.json');
+    simulations.push(await repetitionOf(one, [], { jobs, strategies, protocols, format: 'table' }));
+  }
+  return { manifest, simulations };
+}
+
+function parse(bytes: Uint8Array, place: string): StudyManifest {
+  let json: unknown = null;
+  try {
+    if (bytes.length <= LARGEST) json = JSON.parse(new TextDecoder().decode(bytes));
+  } catch {
+    // Invalid JSON is reported below, as any other invalid manifest.
+  }
+  const { success, data, error } = studyManifest.safeParse(json);
+  if (success) return data;
+  const { path, message } = error.issues[0];
+  throw inputError(`this is not the manifest of a study: ${path.join('.')}: ${message}`, { place });
+}

@@ -1,0 +1,163 @@
+import { dirname } from 'node:path';
+import { baselineOf } from '../../../analysis/compare/index.ts';
+import { createMeasurer } from '../../../simulation/index.ts';
+import {
+  type PlannedSimulation,
+  timestamp,
+  withRepetitions,
+} from '../../../simulation/plan/index.ts';
+import { openStorageToWrite, type Storage } from '../../../simulation/storage/index.ts';
+import type { ComparisonFormat } from '../compare/print.ts';
+import { checkWritten, type WrittenFlags, writeAsked } from '../compare/written.ts';
+import { DEFAULT_RESULTS } from '../flags/default-results.ts';
+import { openNamedCode } from '../flags/named-code.ts';
+import { type Playing, playAsked } from '../run/play.ts';
+import { processesOf, type WhereFlags } from '../run.ts';
+import { notice } from '../terminal/print.ts';
+import { printStudy } from './answer.ts';
+import { graphsOfStudy, pathFrom } from './graphs.ts';
+import {
+  begunStudy,
+  keepStudy,
+  repetitionOfStudy,
+  type StudyManifest,
+  studyId,
+  studyKey,
+} from './manifest.ts';
+import { readStudy, type Study } from './read.ts';
+import { enoughRepetitions, untilText } from './repetitions.ts';
+import { simulationsOf } from './simulations.ts';
+
+/** The flags of `gossip study`. */
+export interface StudyFlags extends WhereFlags, WrittenFlags {
+  readonly results?: string;
+  readonly strategies?: string;
+  readonly protocols?: string;
+  readonly exact?: boolean;
+  readonly sample?: number;
+  readonly jobs: number;
+  readonly format: ComparisonFormat;
+}
+
+/** A study and its simulations. With `until`, these have the maximum number of repetitions. */
+export interface PlannedStudy {
+  readonly study: Study;
+  readonly simulations: readonly PlannedSimulation[];
+}
+
+/** Reads and plans a study. Throws GossipError `input` if one of its simulations cannot run. */
+export async function planStudy(
+  file: string,
+  flags: Pick<StudyFlags, 'strategies' | 'protocols'>,
+): Promise<PlannedStudy> {
+  const study = await readStudy(file);
+  const graphs = await graphsOfStudy(study);
+  const strategies = openNamedCode(flags);
+  const simulations = await simulationsOf(study, graphs, strategies);
+  baselineOf(
+    simulations.map(({ plan }) => plan),
+    study.spec.baseline,
+  );
+  return { study, simulations };
+}
+
+/** Runs what is missing of a study, prints its results, and returns the exit code. */
+export async function playStudy(planned: PlannedStudy, flags: StudyFlags): Promise<number> {
+  const { study } = planned;
+  const { until, history, baseline } = study.spec;
+  const written = { ...writtenBy(study), ...flags };
+  checkWritten(written);
+  const storage = await storageOf(flags);
+  const manifest = await begin(planned, storage, flags);
+  const { repetitions, measures } = manifest;
+  const asked = planned.simulations.map(({ simulation, plan, ...rest }) => ({
+    ...rest,
+    simulation: { ...simulation, spec: { ...simulation.spec, repetitions } },
+    plan: withRepetitions(plan, repetitions),
+  }));
+  const print: Playing['print'] = async (simulations, answer) => {
+    const comparison = await printStudy(simulations, { ...answer, measures }, flags);
+    await writeAsked(comparison, written, [storage]);
+    if (until === undefined) return;
+    notice(untilText(until, repetitions, comparison));
+  };
+  const settings = { ...flags, format: 'table', history, baseline } as const;
+  if (flags.on === 'kubernetes') {
+    const { playOnKubernetes } = await import('../run/on-kubernetes.ts');
+    return playOnKubernetes(asked, settings, print);
+  }
+  return playAsked(
+    { ...ways(flags), asked, manifests: [], print, timestamp: manifest.timestamp },
+    settings,
+  );
+}
+
+/** Repeats the study of a manifest, which writes the same bytes. Returns the exit code. */
+export async function repeatStudy(file: string, flags: StudyFlags): Promise<number> {
+  checkWritten(flags);
+  const { manifest, simulations } = await repetitionOfStudy(file, flags);
+  const { measures } = manifest;
+  const storage = await storageOf(flags);
+  await keepStudy(storage, manifest);
+  const playing: Playing = {
+    ...ways(flags),
+    asked: simulations.map(({ plan }) => ({ plan, drawn: false })),
+    manifests: simulations.map((one) => one.manifest),
+    print: async (played, { baseline }) =>
+      writeAsked(await printStudy(played, { baseline, measures }, flags), flags, [storage]),
+  };
+  const baseline = manifest.baseline ?? undefined;
+  return playAsked(playing, { ...flags, format: 'table', baseline });
+}
+
+/** Returns the report, figures and tables that a study file asks for. Their paths are relative to its folder. */
+function writtenBy({ file, spec: { report, figures, table } }: Study): WrittenFlags {
+  const folder = dirname(file);
+  return {
+    report: report && pathFrom(folder, report),
+    figures: figures && pathFrom(folder, figures),
+    table: table && pathFrom(folder, table),
+  };
+}
+
+/** Returns the manifest of a study that was started before, or creates one. */
+async function begin(
+  { study, simulations }: PlannedStudy,
+  storage: Storage,
+  flags: StudyFlags,
+): Promise<StudyManifest> {
+  const { until, baseline, measures } = study.spec;
+  const plans = simulations.map(({ plan }) => plan);
+  const id = studyId(study, simulations);
+  const begun = await begunStudy(storage, studyKey({ study: study.name, id }));
+  if (begun !== null) return begun;
+  const options = { jobs: flags.jobs, notice };
+  const exact = { exact: flags.exact === true, sample: flags.sample ?? null };
+  const manifest: StudyManifest = {
+    ...{ format: 1, study: study.name, id, timestamp: timestamp(new Date()) },
+    baseline: baseline ?? null,
+    measures: [...(measures ?? [])],
+    repetitions:
+      until === undefined
+        ? plans[0].spec.repetitions
+        : await enoughRepetitions(plans, until, {
+            ...{ ...options, baseline, measurer: createMeasurer({ ...options, ...exact }) },
+          }),
+    simulations: [],
+  };
+  const folders = plans.map((plan) => withRepetitions(plan, manifest.repetitions).folder);
+  const whole = { ...manifest, simulations: folders };
+  await keepStudy(storage, whole);
+  return whole;
+}
+
+function storageOf({ results = DEFAULT_RESULTS }: StudyFlags): Promise<Storage> {
+  return openStorageToWrite(results, process.env, { notice });
+}
+
+function ways(flags: StudyFlags): Pick<Playing, 'processesOf' | 'goingOn'> {
+  return {
+    processesOf: (_, notice) => processesOf(flags, notice),
+    goingOn: 'To continue, run the same command again.',
+  };
+}

@@ -1,0 +1,60 @@
+import { baselineOf, type Comparison, compare } from '../../../analysis/compare/index.ts';
+import { type Measurer, type PlayedSimulation, playRows } from '../../../simulation/index.ts';
+import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import { samplesPlayed } from '../compare/print.ts';
+import type { Until } from './spec.ts';
+import { exactness, nextRepetitions } from './until.ts';
+
+interface Deciding {
+  readonly baseline: string | undefined;
+  readonly jobs: number;
+  readonly measurer: Measurer;
+  readonly notice: (text: string) => void;
+}
+
+/**
+ * Finds the number of repetitions that gives all ratios to the baseline the accuracy of `until`, up to `atMost`. It
+ * depends only on the plans. The runs are played in memory, where they take the same rounds as anywhere else, and are
+ * not stored. So the size of each simulation is known before it starts.
+ */
+export async function enoughRepetitions(
+  plans: readonly SimulationPlan[],
+  until: Until,
+  { baseline, ...options }: Deciding,
+): Promise<number> {
+  const compared = baselineOf(plans, baseline);
+  options.notice(
+    `determining the number of repetitions, from ${until.atLeast} to ${until.atMost}; no results are stored yet`,
+  );
+  let played: readonly PlayedSimulation[] = [];
+  for (let count = 0, next: number | null = until.atLeast; ; ) {
+    const more = await playRows(plans, { first: count + 1, end: next + 1 }, options);
+    played = more.map((one, i) => ({ ...one, rows: [...(played[i]?.rows ?? []), ...one.rows] }));
+    count = next;
+    const known = exactness(compare(samplesPlayed(played), compared), until.confidence);
+    next = nextRepetitions(count, known, until);
+    if (next === null) return count;
+  }
+}
+
+/** Returns a sentence on the accuracy that was reached. */
+export function untilText(until: Until, repetitions: number, comparison: Comparison): string {
+  const confidence = `with ${percent(until.confidence)} confidence`;
+  const others = comparison.graphs.flatMap(({ rows }) => rows.filter((row) => !row.isBaseline));
+  const compared = others.filter(({ contrast }) => contrast !== null).length;
+  if (compared === 0) {
+    const why = others.length === 0 ? 'there is only one algorithm' : 'runs did not converge';
+    return `${repetitions} repetitions: there are no speed-ups, because ${why}`;
+  }
+  const known = exactness(comparison, until.confidence);
+  if (known <= until.ratioCI) {
+    const which =
+      compared < others.length ? 'all speed-ups of runs that converged' : 'all speed-ups';
+    return `${repetitions} repetitions: ${which} are accurate to ±${percent(known)} or better, ${confidence}`;
+  }
+  return `${repetitions} repetitions, the maximum (atMost): speed-ups are accurate only to ±${percent(known)} instead of ±${percent(until.ratioCI)}, ${confidence}`;
+}
+
+function percent(share: number): string {
+  return `${Number((100 * share).toPrecision(3))} %`;
+}

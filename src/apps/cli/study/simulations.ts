@@ -1,0 +1,118 @@
+import { inputError } from '../../../base/errors/index.ts';
+import type { GraphSource } from '../../../graph/index.ts';
+import type { Strategies } from '../../../model/strategies/index.ts';
+import {
+  type PlannedSimulation,
+  planResources,
+  simulationSpec,
+} from '../../../simulation/plan/index.ts';
+import { describeFields } from '../../../simulation/plan/model/describe-fields.ts';
+import { notice } from '../terminal/print.ts';
+import { groupsOf } from './groups.ts';
+import type { Study } from './read.ts';
+import type { StudySpec } from './spec.ts';
+
+const DEFAULT_REPETITIONS = 30;
+/** A fixed seed, so that a study file alone determines the results. */
+const DEFAULT_SEED = 1;
+
+/** Maximum number of simulations, since planning each takes time. */
+const MOST = 10_000;
+
+/** Fields that may have several values. All algorithms run with each combination. */
+const CONDITIONS = [
+  ...(['schedule', 'aggregate', 'start', 'source', 'redraw', 'communities', 'seed'] as const),
+  ...(['protocol', 'fanOut', 'interest', 'sources', 'clock', 'faults'] as const),
+];
+/** Fields that have the same value in all simulations. */
+const COMMON = [
+  ...(['randomInitialization', 'tolerance', 'maxRounds'] as const),
+  ...(['measureDecimals', 'orderNodes', 'simulationProperties'] as const),
+];
+
+/**
+ * Plans the simulations of a study. They have the same ids and folders as if gossip run --name ran each of the
+ * conditions. With `until`, each has the maximum number of repetitions.
+ *
+ * @throws GossipError `input` if one cannot run
+ */
+export async function simulationsOf(
+  { name, file, spec }: Study,
+  graphs: readonly GraphSource[],
+  strategies: Strategies,
+): Promise<readonly PlannedSimulation[]> {
+  const planned = new Map<string, PlannedSimulation>();
+  const repetitions = spec.until?.atMost ?? spec.repetitions ?? DEFAULT_REPETITIONS;
+  const groups = await groupsOf(spec, file, strategies);
+  const common = Object.fromEntries(COMMON.map((field) => [field, spec[field]]));
+  const said = new Set<string>();
+  const combinations = CONDITIONS.reduce((all, field) => all * (spec[field]?.length ?? 1), 1);
+  if (combinations * spec.algorithm.length > MOST) {
+    const place = { file, field: 'algorithm' };
+    throw inputError(`the study has more than ${MOST} simulations: use fewer values`, { place });
+  }
+  for (const conditions of conditionsOf(spec)) {
+    const several = CONDITIONS.filter((field) => (spec[field]?.length ?? 0) > 1);
+    const words = several.flatMap((field) => nameWords(field, conditions[field]));
+    for (const { algorithms, fields, parameters } of groups) {
+      const given = Object.entries({ ...common, ...conditions, ...fields, repetitions });
+      const planning = await planResources({
+        resources: { graphs, simulations: [{ name, place: file, spec: PLAIN }] },
+        strategies,
+        overrides: {
+          name: [name, ...words].join('-'),
+          algorithms,
+          fields: Object.fromEntries(given.filter(([, value]) => value !== undefined)),
+          parameters,
+          written: (field) => `${file}: ${field}`,
+        },
+      });
+      const [problem] = planning.problems;
+      if (problem !== undefined) throw problem.error;
+      for (const warning of planning.warnings) said.add(warning);
+      for (const one of planning.planned) {
+        if (planned.has(one.plan.folder))
+          throw inputError(`${one.plan.name} is defined twice: name each value once`, {
+            place: file,
+          });
+        planned.set(one.plan.folder, one);
+      }
+    }
+  }
+  for (const warning of said) notice(warning);
+  return [...planned.values()];
+}
+
+const PLAIN = simulationSpec.parse({ graphSelector: { matchLabels: {} } });
+
+/** Returns all combinations of values. */
+function conditionsOf(spec: StudySpec): Record<string, unknown>[] {
+  let all: Record<string, unknown>[] = [{ seed: DEFAULT_SEED }];
+  for (const field of CONDITIONS) {
+    const values: readonly unknown[] = spec[field] ?? [];
+    if (values.length === 0) continue;
+    all = all.flatMap((some) => {
+      // Only start: source uses the field source.
+      const isLeftOut =
+        field === 'source' && spec.start?.includes('source') && some.start !== 'source';
+      return isLeftOut ? [some] : values.map((value) => ({ ...some, [field]: value }));
+    });
+  }
+  return all;
+}
+
+/** Returns the words that identify a value in the name of a simulation. */
+function nameWords(field: string, value: unknown): string[] {
+  if (value === undefined) return [];
+  const text =
+    field === 'faults'
+      ? describeFields(value!)
+      : typeof value === 'object'
+        ? Object.values(value!).join('-')
+        : String(value);
+  const word = text
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/^-|-$/g, '');
+  return [typeof value === 'number' || field === 'clock' ? `${field.toLowerCase()}-${word}` : word];
+}

@@ -1,0 +1,141 @@
+import { z } from 'zod';
+import { CONNECT, generateSpec } from '../../../graph/generators/index.ts';
+import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
+import { simulationSpec } from '../../../simulation/plan/index.ts';
+import { TABLE_FILE } from '../compare/written.ts';
+import { oneOrMore } from './one-or-more.ts';
+
+const { shape } = simulationSpec;
+/** The names of all measures of graphs. */
+export const MEASURE_NAMES = Object.keys(MEASURES) as [MeasureName, ...MeasureName[]];
+const text = z.string().min(1).max(1000);
+const numbers = oneOrMore(z.number()).optional();
+/** A seed for graphs. The limit leaves room for the seeds of further graphs. */
+const seed = z
+  .int()
+  .min(0)
+  .max(2 ** 52);
+
+/** A parameter of a family: one value, or several in the syntax of gossip generate. */
+const swept = z
+  .union(
+    [z.number(), z.boolean(), text, z.array(z.number()).min(1).max(1000)],
+    'it must be a value, a list such as [1, 2], or a range such as 1..10',
+  )
+  .optional();
+const { family, seed: _, connect: __, ...parameters } = generateSpec.shape;
+
+/** Generated graphs. The fields are the flags of gossip generate. */
+const generated = z.strictObject({
+  family,
+  seed: seed.default(0).describe('seed of the first graph; each further graph uses the next seed'),
+  count: z.union([z.int().min(1), text], 'it must be a number, or 4x3, or 5/100').default(1),
+  near: text.optional().describe('measure and value, such as modularity=0.9'),
+  connect: z.enum(CONNECT).default('edges'),
+  name: text.optional(),
+  values: z.boolean().default(false).describe('start values from 1 to the number of nodes'),
+  ...Object.fromEntries(Object.keys(parameters).map((name) => [name, swept])),
+});
+export type GeneratedGraphs = z.output<typeof generated> & Readonly<Record<string, unknown>>;
+
+const graphs = z
+  .strictObject({
+    file: text.optional(),
+    communities: text.optional().describe('file with the community of each node'),
+    generate: generated.optional(),
+  })
+  .refine(
+    (one) => (one.file === undefined) !== (one.generate === undefined),
+    'it must have either file or generate',
+  )
+  .refine(({ file, communities }) => communities === undefined || file !== undefined, {
+    path: ['communities'],
+    error: 'it requires file; generated graphs have their own communities',
+  });
+export type StudyGraphs = z.output<typeof graphs>;
+
+/** Fields of a Simulation that are parameters of algorithms. */
+const parameterFields = {
+  factor: numbers,
+  favor: shape.favor,
+  priorPartnerFactor: numbers,
+  weightingParamA: numbers,
+  parameters: shape.parameters,
+};
+
+const algorithm = z.strictObject({ algorithm: text, ...parameterFields });
+
+/** Returns the schema of a percentage. Its output is a fraction: "2 %" becomes 0.02. */
+const percent = (example: string) =>
+  z
+    .string(`write it with %, such as ${example}`)
+    .regex(/^\d{1,2}(\.\d{1,6})? *%$/, `write it with %, such as ${example}`)
+    .transform((written) => Number(written.replace(/ *%$/, '')) / 100)
+    .refine((share) => share > 0, 'it must be above 0 %');
+
+/** Minimum number of runs. With fewer, the intervals miss the true value too often (e2e/statistics/until.ts). */
+const FEWEST = 20;
+const runs = z.int().min(FEWEST, `it must be at least ${FEWEST}`).max(1_000_000);
+/** The accuracy that determines the number of repetitions. */
+const until = z
+  .strictObject({
+    ratioCI: percent('2 %').describe('maximum half width of the interval of a ratio'),
+    confidence: percent('95 %').default(0.95),
+    atLeast: runs.default(30),
+    atMost: runs.default(2000),
+  })
+  .refine(({ atLeast, atMost }) => atLeast <= atMost, {
+    path: ['atLeast'],
+    error: 'it must not be above atMost',
+  });
+export type Until = z.output<typeof until>;
+
+/** The fields of a study file: algorithms, graphs and conditions. They have the names of Simulation fields. */
+export const studySpec = z
+  .strictObject({
+    name: text.optional(),
+    graphs: oneOrMore(graphs, 'file'),
+    algorithm: oneOrMore(algorithm, 'algorithm'),
+    ...parameterFields,
+    baseline: text.optional(),
+    repetitions: z.int().min(1).max(1_000_000).optional(),
+    until: until.optional(),
+    // Conditions. All algorithms run with each combination.
+    schedule: oneOrMore(shape.schedule).optional(),
+    aggregate: oneOrMore(shape.aggregate).optional(),
+    start: oneOrMore(shape.start.unwrap()).optional(),
+    source: oneOrMore(shape.source.unwrap()).optional(),
+    redraw: oneOrMore(shape.redraw).optional(),
+    communities: oneOrMore(shape.communities.unwrap()).optional(),
+    seed: oneOrMore(seed).optional(),
+    protocol: oneOrMore(shape.protocol.unwrap()).optional(),
+    fanOut: oneOrMore(shape.fanOut.unwrap()).optional(),
+    interest: oneOrMore(shape.interest.unwrap()).optional(),
+    sources: oneOrMore(shape.sources.unwrap()).optional(),
+    clock: oneOrMore(shape.clock.unwrap()).optional(),
+    faults: oneOrMore(shape.faults.unwrap()).optional(),
+    // Fields with one value for all simulations.
+    randomInitialization: shape.randomInitialization,
+    tolerance: shape.tolerance.unwrap().optional(),
+    maxRounds: shape.maxRounds,
+    measureDecimals: shape.measureDecimals,
+    orderNodes: shape.orderNodes,
+    simulationProperties: shape.simulationProperties.unwrap().optional(),
+    measures: oneOrMore(z.enum(MEASURE_NAMES, 'it must be a measure of gossip measure')).optional(),
+    report: text.optional().describe('file for an HTML report with figures, tables and methods'),
+    figures: text.optional().describe('folder for the figures, as SVG and PDF'),
+    table: text
+      .regex(TABLE_FILE, 'it must end in .tex, .md or .csv')
+      .optional()
+      .describe('file for the tables, as .tex, .md or .csv'),
+    history: z.enum(['rounds', 'changes', 'summaries', 'none']).default('none'),
+  })
+  .refine(({ repetitions, until }) => repetitions === undefined || until === undefined, {
+    path: ['repetitions'],
+    error: 'until already determines the number: remove one of them',
+  })
+  .refine(({ interest, until }) => interest === undefined || until === undefined, {
+    path: ['until'],
+    error: 'it needs speed-ups, which do not exist if nodes lose interest: set repetitions instead',
+  });
+export type StudySpec = z.output<typeof studySpec>;

@@ -1,0 +1,28 @@
+import { MultiBar, Presets } from 'cli-progress';
+import { visible } from '../../../base/errors/index.ts';
+import { indented } from './print.ts';
+import { openTerminal } from './visible-output.ts';
+
+/** Creates a bar on the terminal that counts to `total` runs, and shows the remaining time. */
+export function createProgressBar(total: number) {
+  const bars = new MultiBar(
+    {
+      stream: openTerminal(),
+      format: '{bar} {value} of {total} runs, {eta_formatted} left',
+      clearOnComplete: true,
+      // A hidden cursor would stay hidden if a signal terminated the process.
+      hideCursor: false,
+      linewrap: true,
+      stopOnComplete: false,
+      // Commands handle Ctrl-C themselves.
+      gracefulExit: false,
+    },
+    Presets.shades_classic,
+  );
+  const bar = bars.create(total, 0);
+  return {
+    step: () => bar.increment(),
+    say: (line: string) => bars.log(`${indented(visible(line))}\n`),
+    stop: () => bars.stop(),
+  };
+}

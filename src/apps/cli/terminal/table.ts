@@ -1,0 +1,35 @@
+import Table from 'cli-table3';
+import { visible } from '../../../base/errors/index.ts';
+
+/** Formats a table whose only border is a line below the head. */
+export function plainTable(
+  head: readonly string[],
+  rows: readonly (readonly string[])[],
+  colAligns: ('left' | 'right')[],
+): string {
+  const table = new Table({
+    head: [...head],
+    style: { head: [], border: [], compact: true, 'padding-left': 0, 'padding-right': 0 },
+    chars: ONLY_BELOW_HEAD,
+    colAligns,
+  });
+  // Visible control characters are longer, so they must be replaced before the layout.
+  for (const row of rows) table.push(row.map(visible));
+  return table
+    .toString()
+    .split('\n')
+    .map((line) => line.trimEnd())
+    .join('\n');
+}
+
+/** Returns whether no line of a table is longer than `width` characters. */
+export function fits(table: string, width: number): boolean {
+  return table.split('\n').every((line) => line.length <= width);
+}
+
+/** Characters for a table without borders, except for the line below the head that the compact style keeps. */
+const ONLY_BELOW_HEAD = {
+  ...{ top: '', 'top-mid': '', 'top-left': '', 'top-right': '', left: '', right: '' },
+  ...{ bottom: '', 'bottom-mid': '', 'bottom-left': '', 'bottom-right': '' },
+  ...{ 'left-mid': '', mid: '─', 'mid-mid': '  ', 'right-mid': '', middle: '  ' },
+};

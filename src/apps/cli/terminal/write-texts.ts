@@ -1,0 +1,24 @@
+import { createWriteStream } from 'node:fs';
+import { pipeline } from 'node:stream/promises';
+import { createGzip } from 'node:zlib';
+import { writeWhole } from '../../../analysis/results/index.ts';
+import { inPieces, printAll } from './print.ts';
+
+/** The flag of all commands that print data or write it to a file. */
+export const OUTPUT_FLAG = ['--output <file>', 'write to this file instead of printing'] as const;
+
+/**
+ * Writes texts to a file, or prints them if no file is named. The file is complete or not written at all, and
+ * compressed if its name ends in .gz.
+ */
+export async function writeTexts(
+  output: string | undefined,
+  texts: AsyncIterable<string>,
+): Promise<void> {
+  if (output === undefined) return printAll(texts);
+  await writeWhole(output, async (temporary) => {
+    const file = createWriteStream(temporary);
+    const pieces = inPieces(texts);
+    await (output.endsWith('.gz') ? pipeline(pieces, createGzip(), file) : pipeline(pieces, file));
+  });
+}

@@ -1,0 +1,71 @@
+/** `gossip/graph/formats`, for programs that were written against earlier releases. */
+import { type Locate, type UnlistedGraph, unlistedGraph } from '../../graph/formats/index.ts';
+
+export {
+  /** @deprecated Internal to gossip; there is no replacement. */
+  fieldError,
+  /** @deprecated Use `gossip generate` to write graphs. */
+  type GraphResource,
+  /** @deprecated Use `gossip generate` to write graphs. */
+  generatedResourceOf,
+  /** @deprecated Use `readGraph` of `gossip`. */
+  graphFromObject,
+  /** @deprecated Use `readGraph` of `gossip`. */
+  graphResource,
+  /** @deprecated Use `gossip generate` to write graphs. */
+  graphResourceOf,
+  /** @deprecated Use `readGraph` of `gossip`. */
+  isGraphFile,
+  /** @deprecated Use `readGraph` of `gossip`. */
+  type Locate,
+  /** @deprecated Use `readGraph` of `gossip`. */
+  nameFromFile,
+  /** @deprecated Use `readGraph` of `gossip`. */
+  nameProblem,
+  /** @deprecated Internal to gossip; there is no replacement. */
+  originSpec,
+  /** @deprecated Use `readGraph` of `gossip`. */
+  parseGraphResource,
+  /** @deprecated Use `readGraph` of `gossip`. */
+  parseNodeLink,
+  /** @deprecated Internal to gossip; there is no replacement. */
+  placeOf,
+  /** @deprecated Use `readGraph` of `gossip`. */
+  type Room,
+  /** @deprecated Use `readGraph` of `gossip`. */
+  readText,
+  /** @deprecated Use `readGraph` of `gossip`. */
+  type UnlistedGraph,
+  /** @deprecated Use `readGraph` of `gossip`. */
+  unlistedGraph,
+} from '../../graph/formats/index.ts';
+export {
+  /** @deprecated Use `readGraph` of `gossip`. */
+  chunksOf,
+  /** @deprecated Use `readGraph` of `gossip`. */
+  readChunks,
+} from '../../graph/formats/read-chunks.ts';
+export { readGraphFile } from './read-graph-file.ts';
+
+/**
+ * A Graph resource whose graph is an object in a storage.
+ *
+ * @deprecated Use `readGraph` of `gossip` on the object's content.
+ */
+export interface GraphObject extends UnlistedGraph {
+  readonly object: string;
+}
+
+/**
+ * Returns what a Graph resource says about its object in a storage, or null if it has none.
+ *
+ * @deprecated Read `spec.source` of the resource.
+ */
+export function graphSourceObject(
+  value: unknown,
+  file: string,
+  locate: Locate,
+): GraphObject | null {
+  const unlisted = unlistedGraph(value, file, locate);
+  return unlisted?.object == null ? null : { ...unlisted, object: unlisted.object };
+}

@@ -1,0 +1,99 @@
+/** `gossip/graph`, for programs that were written against earlier releases. */
+
+export {
+  /** @deprecated Read `offsets` and `neighbors` of the graph. */
+  adjacencyLines,
+  /** @deprecated Read `offsets` and `neighbors` of the graph. */
+  adjacencyText,
+} from '../../graph/adjacency-text.ts';
+export {
+  /** @deprecated Use `readGraph` of `gossip`. */
+  type BuiltGraph,
+  /** @deprecated Use `readGraph` of `gossip`. */
+  createGraphBuilder,
+  /** @deprecated Use `readGraph` of `gossip`. */
+  type GraphBuilder,
+  /** @deprecated Use `readGraph` of `gossip`. */
+  graphFromEdges,
+  /** @deprecated Internal to gossip; there is no replacement. */
+  integerOf,
+  /** @deprecated Use `readGraph` of `gossip`. */
+  type Label,
+} from '../../graph/builder.ts';
+export {
+  /** @deprecated Use `gossip measure`. */
+  type Components,
+  /** @deprecated Use `gossip measure`. */
+  components,
+} from '../../graph/components.ts';
+export {
+  /** @deprecated Internal to gossip; there is no replacement. */
+  contentHash,
+  /** @deprecated Internal to gossip; there is no replacement. */
+  sourceHash,
+  /** @deprecated Internal to gossip; there is no replacement. */
+  wordsOfHash,
+} from '../../graph/content-hash.ts';
+export {
+  /** @deprecated Use `graph.offsets[node + 1] - graph.offsets[node]`. */
+  degreeOf,
+  /** @deprecated Use `Graph` of `gossip/measures`. */
+  type Graph,
+  /** @deprecated Read `graph.labels`. */
+  labelOf,
+  /** @deprecated Use `graph.numbers?.[node] ?? node`. */
+  numberOf,
+} from '../../graph/graph.ts';
+export {
+  /** @deprecated Use `gossip run --order-nodes`. */
+  NODE_ORDERS,
+  /** @deprecated Use `gossip run --order-nodes`. */
+  orderNodes,
+} from '../../graph/order-nodes.ts';
+export {
+  /** @deprecated Internal to gossip; there is no replacement. */
+  createPairList,
+  /** @deprecated Internal to gossip; there is no replacement. */
+  type PairList,
+} from '../../graph/pair-list.ts';
+export {
+  /** @deprecated Internal to gossip; there is no replacement. */
+  reverseEdges,
+} from '../../graph/reverse.ts';
+export {
+  /** @deprecated Internal to gossip; there is no replacement. */
+  firstAbove,
+} from '../../graph/search.ts';
+export {
+  /** @deprecated Internal to gossip; there is no replacement. */
+  shareGraph,
+} from '../../graph/share.ts';
+export type {
+  /** @deprecated Use `GraphSource` of `gossip`. */
+  GraphSource,
+  /** @deprecated Use `GraphSource` of `gossip`. */
+  Origin,
+} from '../../graph/source.ts';
+// These are marked as deprecated where they come from.
+export {
+  type GraphObject,
+  type GraphResource,
+  graphFromObject,
+  graphResourceOf,
+  graphSourceObject,
+  type Locate,
+  nameProblem,
+  originSpec,
+  parseGraphResource,
+  readGraphFile,
+} from './graph-formats.ts';
+
+/**
+ * Checks whether a file is an edge list, an adjacency list, GEXF or GraphML, by its extension. Later formats are left
+ * out: a program that filters a folder with this must not begin to read its package.json.
+ *
+ * @deprecated Use `readGraph` of `gossip`, which throws for an unknown format.
+ */
+export function isGraphFile(path: string): boolean {
+  return /\.(txt|edges|edgelist|el|csv|tsv|adj|adjlist|gexf|graphml)(\.gz)?$/i.test(path);
+}

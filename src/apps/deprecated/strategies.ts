@@ -1,0 +1,127 @@
+/** `gossip/strategies`: the types of custom strategies, and the names that earlier releases also had. */
+import { BUILTIN, type LoadedStrategy } from '../../model/strategies/algorithms.ts';
+import * as current from '../../model/strategies/index.ts';
+import type { StrategyFile } from '../../simulation/plugins/strategies/file.ts';
+import * as files from '../../simulation/plugins/strategies/index.ts';
+
+export {
+  /** @deprecated Use `gossip strategies check`. */
+  CHECK_LIMIT,
+} from '../../base/plugins/check-code.ts';
+export type {
+  /** @deprecated Pass the name to `simulate` of `gossip`. */
+  LoadedStrategy,
+} from '../../model/strategies/algorithms.ts';
+export {
+  /** @deprecated Use `gossip strategies check`. */
+  checkStrategy,
+  /** @deprecated Use `gossip strategies check`. */
+  type Finding,
+} from '../../model/strategies/conformance.ts';
+export type {
+  /** @deprecated Use `gossip strategies`. */
+  DescribedStrategy,
+  /** @deprecated Use `gossip strategies`. */
+  Knowledge,
+} from '../../model/strategies/index.ts';
+export {
+  /** @deprecated Pass the name to `simulate` of `gossip`. */
+  type AlgorithmName,
+  /** @deprecated Use `gossip strategies`. */
+  namesOf,
+  /** @deprecated Pass the name to `simulate` of `gossip`. */
+  parseAlgorithmName,
+} from '../../model/strategies/name.ts';
+export {
+  /** @deprecated Pass the parameters to `simulate` of `gossip`. */
+  checkParameters,
+  /** @deprecated Pass the parameters to `simulate` of `gossip`. */
+  executions,
+  /** @deprecated Pass the parameters to `simulate` of `gossip`. */
+  type Parameterized,
+  /** @deprecated Pass the parameters to `simulate` of `gossip`. */
+  typedParameters,
+  /** @deprecated Pass the parameters to `simulate` of `gossip`. */
+  unknownParameter,
+  /** @deprecated Pass the parameters to `simulate` of `gossip`. */
+  valueOfText,
+  /** @deprecated Pass the parameters to `simulate` of `gossip`. */
+  zodOfParameter,
+} from '../../model/strategies/parameters.ts';
+export * from '../../model/strategies/strategy.ts';
+export type {
+  /** @deprecated Import the file, and pass its strategy to `simulate` of `gossip`. */
+  StrategyFile,
+} from '../../simulation/plugins/strategies/file.ts';
+export {
+  /** @deprecated Use `gossip strategies check`. */
+  checkStrategyFile,
+  /** @deprecated Internal to gossip; there is no replacement. */
+  createKnowledge,
+} from '../../simulation/plugins/strategies/index.ts';
+
+/** Built-in strategies after the first ten. They may learn, so they fail on a view that an earlier program makes. */
+const LATER: readonly string[] = BUILTIN.slice(10);
+
+/** The SHA-256 that a file must have. A number is ignored: it is the index that `files.map(load)` passes. */
+type Wanted = string | number | null;
+
+/**
+ * The built-in strategies and those in the user's folders.
+ *
+ * @deprecated Pass a name or a strategy to `simulate` of `gossip`.
+ */
+export interface Strategies {
+  /** Returns the 28 algorithms of the published system, then the user's. */
+  names(): string[];
+  /** Loads an algorithm. */
+  load(name: string, sha256?: Wanted): Promise<LoadedStrategy>;
+}
+
+/**
+ * Finds the strategies. A file's code runs only when the strategy is loaded.
+ *
+ * @deprecated Pass a name or a strategy to `simulate` of `gossip`.
+ */
+export function openStrategies(
+  directories: readonly string[] = [],
+): Strategies & Pick<current.Strategies, 'fileOf'> {
+  const { names, fileOf, load } = files.openStrategies(directories);
+  return {
+    names: () => names().filter((name) => !LATER.includes(current.parseAlgorithmName(name).base)),
+    fileOf,
+    load: (name, sha256) => load(name, hashOf(sha256)),
+  };
+}
+
+/**
+ * Loads the strategy in a file (.ts, .js or .mjs) and runs its code.
+ *
+ * @deprecated Import the file, and pass its strategy to `simulate` of `gossip`.
+ */
+export function loadStrategyFile(file: string, sha256?: Wanted): Promise<StrategyFile> {
+  return files.loadStrategyFile(file, hashOf(sha256));
+}
+
+/**
+ * Describes an algorithm.
+ *
+ * @deprecated Use `gossip strategies`.
+ */
+export const describeStrategy: (
+  strategies: Strategies,
+  name: string,
+) => Promise<current.DescribedStrategy> = current.describeStrategy;
+
+/**
+ * Returns what each node must know for these measures.
+ *
+ * @deprecated Use `gossip strategies`.
+ */
+export function knowledge(measures: readonly current.Measure[]): current.Knowledge {
+  return current.knowledge({ measures });
+}
+
+function hashOf(wanted?: Wanted): string | null | undefined {
+  return typeof wanted === 'number' ? undefined : wanted;
+}

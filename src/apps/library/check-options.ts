@@ -1,0 +1,52 @@
+import { z } from 'zod';
+import { inputError, nearest } from '../../base/errors/index.ts';
+import { nameProblem } from '../../graph/formats/name.ts';
+
+/** Options that are fields of a Simulation's spec, whose schema checks them. Those in SWEPT are always lists there. */
+export const SWEPT = ['factor', 'priorPartnerFactor', 'weightingParamA'] as const;
+export const FIELDS = [
+  ...['repetitions', 'seed', 'favor', 'aggregate', 'tolerance', 'schedule', 'orderNodes', 'start'],
+  ...['protocol', 'fanOut', 'interest', 'sources', 'clock', 'faults', 'until'],
+  ...['source', 'redraw', 'communities', 'maxRounds', 'measureDecimals'],
+] as const;
+
+const isSignal = (value: unknown) => typeof Object(value).throwIfAborted === 'function';
+const isByName = (value: unknown) => value === Object(value) && !Array.isArray(value);
+const byName = z.custom(isByName, 'it must be an object').optional();
+const others = z.object(
+  {
+    algorithm: z
+      .union([z.string(), z.array(z.string())], 'it must be a name or a list of names')
+      .refine((names) => names.length > 0, 'it must name an algorithm')
+      .optional(),
+    strategies: byName,
+    protocols: byName,
+    parameters: byName,
+    sample: z.int('it must be an integer').min(1, 'it must be at least 1').optional(),
+    name: z.string('it must be a text').optional(),
+    rounds: z.boolean('it must be true or false').optional(),
+    signal: z.custom(isSignal, 'it must be an AbortSignal').optional(),
+  },
+  'the options must be an object',
+);
+
+/** Throws GossipError `input` if an option does not exist, or if one that is no field of a Simulation is invalid. */
+export function checkOptions(options: object): void {
+  const known: string[] = [...SWEPT, ...FIELDS, ...Object.keys(others.shape)];
+  const unknown = Object.keys(Object(options)).find((name) => !known.includes(name));
+  if (unknown !== undefined) {
+    const near = nearest(unknown, known);
+    const right = near === null ? `the options are ${known.join(', ')}` : `did you mean ${near}?`;
+    throw inputError(`${unknown}: there is no such option: ${right}`);
+  }
+  const { error } = others.safeParse(options);
+  if (error === undefined) return;
+  const { path, message } = error.issues[0];
+  throw inputError([...path.slice(0, 1), message].join(': '));
+}
+
+/** Throws GossipError `input` if a simulation or a graph cannot have this name. */
+export function refuseName(name: string): void {
+  const problem = nameProblem(name);
+  if (problem !== null) throw inputError(`name: ${JSON.stringify(name)} ${problem}`);
+}

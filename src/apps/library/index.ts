@@ -1,0 +1,10 @@
+/** The package `gossip` for other programs. It runs on Node, on Deno and in browsers, and imports no Node modules. */
+export { GossipError } from '../../base/errors/index.ts';
+export type { GraphSource } from '../../graph/index.ts';
+export type { Protocol } from '../../model/protocols/protocol.ts';
+export type { Strategy } from '../../model/strategies/strategy.ts';
+export type { GraphologyGraph } from './graphology.ts';
+export type { SimulateOptions, Sweep } from './options.ts';
+export { type GraphInput, readGraph } from './read-graph.ts';
+export { simulate } from './simulate.ts';
+export type { Row, Simulation, SimulationWithRounds } from './simulation.ts';

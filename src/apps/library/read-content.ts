@@ -1,0 +1,29 @@
+import { inputError } from '../../base/errors/index.ts';
+import type { GraphSource } from '../../graph/index.ts';
+import { type Found, readFound } from '../../simulation/plan/read-file.ts';
+
+/** Reads the one graph in a file's content. Throws GossipError `input` with the file and the line. */
+export async function readContent(
+  content: string | Uint8Array,
+  file: string,
+): Promise<GraphSource> {
+  const found: Found = { graphs: [], simulations: [], warnings: [] };
+  await readFound(file, chunksOf(file, content), found);
+  const [graph, ...others] = found.graphs;
+  if (graph === undefined || others.length > 0) {
+    throw inputError(`it has ${found.graphs.length} graphs: a text with one graph is needed`, {
+      place: file,
+    });
+  }
+  const unused = found.simulations.map(
+    ({ name }) => `${file}: the Simulation ${name} is not used: pass its fields as options`,
+  );
+  return { ...graph, warnings: [...found.warnings, ...unused, ...graph.warnings] };
+}
+
+async function* chunksOf(file: string, content: string | Uint8Array): AsyncGenerator<Uint8Array> {
+  if (/\.gz$/i.test(file)) {
+    throw inputError('it is packed: unpack it first, and leave out .gz', { place: file });
+  }
+  yield typeof content === 'string' ? new TextEncoder().encode(content) : content;
+}

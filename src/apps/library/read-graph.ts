@@ -1,0 +1,40 @@
+import { inputError } from '../../base/errors/index.ts';
+import type { GraphSource } from '../../graph/index.ts';
+import { refuseName } from './check-options.ts';
+import { type GraphologyGraph, readGraphology } from './graphology.ts';
+
+/** A graph in any form that `simulate` takes: from `readGraph`, from graphology, or the text of a file. */
+export type GraphInput = GraphSource | GraphologyGraph | string | Uint8Array;
+
+/**
+ * Reads a graph from graphology or from the content of a file.
+ *
+ * @param name for content, the name of its file. Its extension tells the format, as on the command line: `.txt`, `.csv`
+ * and `.tsv` are edge lists, and `.adjlist`, `.json`, `.gexf`, `.graphml`, `.gml`, `.net`, `.mtx` and `.yaml` are read as
+ * well. Default: `graph.txt`. Otherwise the name of the graph
+ * @throws GossipError that names the line if the graph cannot be read
+ */
+export async function readGraph(input: GraphInput, name?: string): Promise<GraphSource> {
+  if (name !== undefined && typeof name !== 'string') throw inputError('name: it must be a text');
+  if (typeof input === 'string' || input instanceof Uint8Array) {
+    // Callers that pass a graph do not need the readers of all formats.
+    const { readContent } = await import('./read-content.ts');
+    return readContent(input, name ?? 'graph.txt');
+  }
+  if (name !== undefined) refuseName(name);
+  const source = sourceOf(input, name);
+  return name === undefined ? source : { ...source, name };
+}
+
+function sourceOf(input: GraphSource | GraphologyGraph, name = 'graph'): GraphSource {
+  if (isObject(input) && 'forEachEdge' in input) return readGraphology(input, name);
+  // The node-link objects of networkx have a field `graph`, too.
+  if (isObject(input) && 'graph' in input && 'offsets' in Object(input.graph)) return input;
+  throw inputError(
+    'the graph must be a text, a Uint8Array, a graphology Graph, or the result of readGraph',
+  );
+}
+
+function isObject(input: unknown): input is object {
+  return typeof input === 'object' && input !== null;
+}

@@ -1,0 +1,217 @@
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { DirectedGraph, UndirectedGraph } from 'graphology';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { createMeasurer, playRows, runsCsvOf } from '../../simulation/index.ts';
+import { plainSimulation, planResources, readResources } from '../../simulation/plan/index.ts';
+import { loadProtocolFile } from '../../simulation/plugins/protocols/index.ts';
+import { openStrategies } from '../../simulation/plugins/strategies/index.ts';
+import { RUN_COLUMNS, runsCsv } from '../../simulation/storage/index.ts';
+import { GossipError, type Row, readGraph, type SimulateOptions, simulate } from './index.ts';
+
+const KARATE = fileURLToPath(new URL('../../../examples/karate.yaml', import.meta.url));
+const EXAMPLE = fileURLToPath(
+  new URL('../../../examples/protocols/hear-twice.ts', import.meta.url),
+);
+const { protocol: hearTwice } = await loadProtocolFile(EXAMPLE);
+const PATH = 'ann bob\nbob cid\ncid dan\n';
+const notice = () => {};
+
+/** The message of the GossipError that these options lead to. */
+async function refusal(options: object, graph: Parameters<typeof simulate>[0] = PATH) {
+  const error = await simulate(graph, options).catch((error) => error);
+  assert.instance(error, GossipError, String(error));
+  return error.message as string;
+}
+
+test('rows are those that gossip run writes, for every built-in algorithm', async () => {
+  const algorithm = openStrategies().names();
+  const fields = { seed: 7, repetitions: 2, factor: [1.5, 3], aggregate: 'mean' as const };
+  const { graphs } = await readResources([KARATE]);
+  const { planned } = await planResources({
+    resources: { graphs, simulations: [plainSimulation('karate', 'test')] },
+    strategies: openStrategies(),
+    overrides: { algorithms: algorithm, fields, parameters: {}, written: (field) => field },
+  });
+  const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice });
+  const plans = planned.map(({ plan }) => plan);
+  const expected = await playRows(plans, { first: 1, end: 3 }, { measurer, jobs: 1, notice });
+  const graph = await readGraph(readFileSync(KARATE), 'karate.yaml');
+  const { rows } = await simulate(graph, { ...fields, algorithm });
+  const csv = runsCsvOf(expected);
+  const columns = csv.split('\n', 1)[0].split(',');
+  assert.is(runsCsv(rows as Parameters<typeof runsCsv>[0], columns.slice(RUN_COLUMNS.length)), csv);
+});
+
+test('custom strategies are functions or objects, with memory and parameters', async () => {
+  const seen = new Set<unknown>();
+  const options: SimulateOptions = {
+    strategies: {
+      first: ({ degree }, _, weights) => void weights.fill(0, 0, degree).fill(1, 0, 1),
+      flat: {
+        summary: 'all alike',
+        parameters: { power: { type: 'number', description: 'any', default: 1 } },
+        measures: [],
+        weigh({ degree }, { power }, weights) {
+          seen.add(power);
+          weights.fill(1, 0, degree);
+        },
+      },
+    },
+    ...{ algorithm: ['default', 'flat', 'first_complex_memory'], parameters: { power: [2, 3] } },
+    ...{ seed: 1, repetitions: 2, maxRounds: 50 },
+  };
+  const { rows } = await simulate(PATH, options);
+  const roundsOf = (name: string) =>
+    rows.filter(({ algorithm }) => algorithm === name).map(({ num_rounds }) => num_rounds);
+  assert.equal(roundsOf('flat'), [...roundsOf('default'), ...roundsOf('default')]);
+  assert.equal([...seen], [2, 3]);
+  assert.equal(rows.map(({ id, power }) => [typeof id, power]).slice(0, 3), [
+    ['string', undefined],
+    ['string', undefined],
+    ['object', 2],
+  ]);
+  assert.is(roundsOf('first_complex_memory').length, 2);
+});
+
+test('plays custom protocols', async () => {
+  const fields = { start: 'source', seed: 1, repetitions: 20 } as const;
+  const { rows } = await simulate(PATH, fields);
+  const protocols = { 'hear-twice': hearTwice };
+  const slow = await simulate(PATH, { ...fields, protocols, protocol: 'hear-twice' });
+  const sumOf = (rows: readonly Row[]) => rows.reduce((sum, row) => sum + row.num_rounds, 0);
+  assert.ok(slow.rows.every(({ converged, id }) => converged && id === null));
+  assert.ok(sumOf(slow.rows) > sumOf(rows));
+});
+
+test('rounds lead from the start values to the end', async () => {
+  const options = { start: 'source', source: 'cid', seed: 1, rounds: true } as const;
+  const { rows, nodes, rounds } = await simulate(PATH, options);
+  assert.equal(nodes, ['ann', 'bob', 'cid', 'dan']);
+  assert.is(rounds.length, rows.length);
+  for (const [index, values] of rounds.entries()) {
+    assert.is(values.length, rows[index].num_rounds + 1);
+    assert.equal([...values[0]], [1, 1, 0, 1]);
+    assert.equal([...values.at(-1)!], [0, 0, 0, 0]);
+  }
+  assert.not('rounds' in (await simulate(PATH, { seed: 1 })));
+});
+
+test('a graphology Graph is the graph that its edge list is', async () => {
+  const graph = new UndirectedGraph();
+  for (const line of PATH.trim().split('\n')) {
+    const [a, b] = line.split(' ');
+    graph.mergeEdge(a, b);
+  }
+  const [rows, expected] = await Promise.all(
+    [graph, PATH].map(async (input) => (await simulate(input, { seed: 1 })).rows),
+  );
+  assert.equal(rows, expected);
+  graph.forEachNode((node) => graph.setNodeAttribute(node, 'community', node < 'c' ? 0 : 1));
+  const planted = { algorithm: 'weighted_factor', communities: 'planted', seed: 1 } as const;
+  assert.is((await simulate(graph, planted)).rows.length, 30);
+  const directed = new DirectedGraph();
+  directed.mergeEdge('ann', 'bob');
+  assert.match(await refusal({}, directed), /^graph: 1 edges are directed, .* UndirectedGraph/);
+});
+
+test('the attributes of a graphology Graph are read as in files', async () => {
+  // An interface has no index signature, so the types of readGraph must not ask for one.
+  interface Person {
+    community?: number | null;
+    x?: number;
+  }
+  const graph = new UndirectedGraph<Person>();
+  graph.mergeEdge('ann', 'bob', { weight: 3 });
+  graph.mergeNode('ann', { community: 1, x: 0.5 });
+  graph.mergeNode('bob', { community: null });
+  const { warnings } = await readGraph(graph);
+  assert.match(warnings[0], /ignored weights and attributes: node x \(1\), edge weight \(1\)\.$/);
+  const planted = { algorithm: 'weighted_factor', communities: 'planted' };
+  assert.match(await refusal(planted, graph), /node "bob" .* has no community/);
+});
+
+test('a name is kept as it is, also for a graph that has one', async () => {
+  const graph = new UndirectedGraph();
+  graph.mergeEdge('ann', 'bob');
+  assert.is((await readGraph(graph, 'ba.100')).name, 'ba.100');
+  assert.is((await readGraph(await readGraph(PATH), 'ba.200')).name, 'ba.200');
+  const error = await readGraph(graph, 'A b').catch((error) => error);
+  assert.match(error.message, /^name: "A b" is not a valid name/);
+});
+
+test('options of a wrong type are refused, also if nothing uses them', async () => {
+  for (const [options, message] of [
+    [null, /^the options must be an object/],
+    [{ algorithm: [] }, /^algorithm: it must name an algorithm/],
+    [{ algorithm: 5 }, /^algorithm: it must be a name/],
+    [{ sample: 0 }, /^sample: it must be at least 1/],
+    [{ signal: {} }, /^signal: it must be an AbortSignal/],
+    [{ rounds: 'yes' }, /^rounds: it must be true or false/],
+    [{ parameters: 5 }, /^parameters: it must be an object/],
+    [{ seed: 1n }, /^seed: "1": .* bigint/],
+    [{ maxRounds: Number.POSITIVE_INFINITY }, /^maxRounds: "Infinity": /],
+  ] as const) {
+    assert.match(await refusal(options as object), message);
+  }
+  // What networkx writes has a field `graph`.
+  const nodeLink = { graph: {}, nodes: [{ id: 1 }], links: [] };
+  assert.match(await refusal({}, nodeLink as never), /^the graph must be a text/);
+});
+
+test('errors name the option, or the line of the graph', async () => {
+  assert.match(await refusal({ repetition: 3 }), /^repetition: .* did you mean repetitions\?/);
+  assert.match(await refusal({ repetitions: 0 }), /^repetitions: 0: /);
+  assert.match(await refusal({ factor: 0 }), /^factor: \[0\]: /);
+  assert.match(await refusal({ algorithm: 'defualt' }), /did you mean default\?/);
+  assert.match(await refusal({ name: 'A b' }), /^name: "A b" is not a valid name/);
+  assert.match(
+    await refusal({ strategies: { default: notice } }),
+    /^strategies\.default: .*built-in/,
+  );
+  assert.match(await refusal({ strategies: { a_memory: notice } }), /^strategies\.a_memory: /);
+  assert.match(
+    await refusal({ strategies: { a: { summary: '' } } }),
+    /^strategies\.a\.summary: it /,
+  );
+  const strategies = { bad: (_: unknown, __: unknown, out: Float64Array) => void out.fill(-1) };
+  assert.match(await refusal({ strategies, algorithm: 'bad' }), /^strategies\.bad: .* weight -1/);
+  assert.match(
+    await refusal({ protocols: { push: hearTwice } }),
+    /^protocols\.push: push is a built-in protocol; give yours another name/,
+  );
+  assert.match(await refusal({ protocols: { 'a b': hearTwice } }), /^protocols\.a b: a protocol's/);
+  assert.match(
+    await refusal({ protocols: { a: { ...hearTwice, numbers: {} } } }),
+    /^protocols\.a\.numbers\.message: it must be an integer/,
+  );
+  assert.match(await refusal({ protocol: 'hear' }), /unknown protocol "hear"/);
+  assert.match(await refusal({}, 'ann bob\ncid\n'), /^graph\.txt, line 2: /);
+  assert.match(await refusal({}, 3 as never), /^the graph must be a text/);
+  const one = readFileSync(KARATE, 'utf8');
+  const error = await readGraph(`${one}\n---\n${one}`, 'two.yaml').catch((error) => error);
+  assert.match(error.message, /^two\.yaml: it has 2 graphs/);
+});
+
+test('a signal stops it, and warnings are those of the graph and the plan', async () => {
+  const reason = new Error('enough');
+  const options = { repetitions: 1_000_000, signal: AbortSignal.abort(reason) };
+  assert.is(await simulate(PATH, options).catch((error) => error), reason);
+  // A simulation that takes less time than runs may block the thread for.
+  const short = { repetitions: 1, signal: options.signal };
+  for (let i = 0; i < 3; i++) {
+    assert.is(await simulate(PATH, short).catch((error) => error), reason);
+  }
+  const { warnings } = await simulate(`${PATH}ann ann\n`, {
+    seed: 1,
+    redraw: 'run',
+    start: 'numbers',
+  });
+  assert.match(warnings.join('\n'), /graph\.txt: .*1 self-loop/);
+  assert.match(warnings.join('\n'), /redraw: run has no effect/);
+  const estimated = await simulate(PATH, { algorithm: 'betweenness_weighted', sample: 2 });
+  assert.match(estimated.warnings.join('\n'), /betweenness is estimated from 2 of 4 nodes/);
+});
+
+test.run();

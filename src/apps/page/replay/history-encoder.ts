@@ -1,0 +1,141 @@
+import { create } from '@bufbuild/protobuf';
+import {
+  type HistoryBeginning,
+  HistoryBeginningSchema,
+  type HistoryPart,
+  HistoryPartSchema,
+  type Round,
+  RoundSchema,
+  type RunPlace,
+} from '../../../base/gen/gossip/v1/simulation_pb.ts';
+import { AGGREGATE_CODES } from '../../../cluster/host/converters/index.ts';
+import {
+  type Aggregate as AggregateName,
+  createFaults,
+  type FaultsConfiguration,
+  finalValue,
+  progressOf,
+  spread,
+} from '../../../model/index.ts';
+import { countBytes, listAffected } from './affected.ts';
+import { distinctCodes, distinctNumbers } from './distinct.ts';
+import { type Codes, scaleOf } from './scale.ts';
+
+/** The run to encode. */
+export interface EncodedRun {
+  readonly place?: RunPlace;
+  readonly aggregate: AggregateName;
+  /** The tolerance for mean, as in HostConfiguration. */
+  readonly tolerance: number;
+  /** The start values of the run, even if its first rounds are not encoded. */
+  readonly start: Float64Array;
+  /** The last round; absent if the run is not over. */
+  readonly lastRound?: number;
+  /** For mean, encodes exact values instead of steps. Minimum and maximum are always exact. */
+  readonly exact?: boolean;
+  /** What decides the simulated faults of the run at `place`; absent: rounds do not list affected nodes. */
+  readonly simulation?: FaultsConfiguration;
+}
+
+/** Encodes the rounds of one run as HistoryPart messages. */
+export interface HistoryEncoder {
+  /**
+   * Adds the values of all nodes after a round. Rounds must ascend, and any of them may be left out. Returns a part
+   * once it is large enough, otherwise null. Throws GossipError `input` for minimum and maximum if a value is not one
+   * of the start values.
+   */
+  add(round: number, values: Float64Array): HistoryPart | null;
+  /** Returns a part with the remaining rounds; null if there are none. */
+  flush(): HistoryPart | null;
+}
+
+/**
+ * Approximate size of a part in bytes. A part has at least one round, whose changes take 2 bytes each (steps), 3 to 5
+ * (levels) or 9 (exact). The first part also has the levels, 8 bytes each.
+ */
+const PART_BYTES = 65_536;
+
+/** Creates the encoder of a run. */
+export function createHistoryEncoder(run: EncodedRun): HistoryEncoder {
+  const { aggregate, tolerance, start } = run;
+  const nodes = start.length;
+  let beginning: HistoryBeginning | null = beginningOf(run);
+  const scale = scaleOf(beginning);
+  const counted =
+    scale.kind === 'levels' ? distinctCodes(beginning.levels.length) : distinctNumbers(nodes);
+  const { final } = beginning;
+  const ends = { values: start, final, allowed: tolerance * spread(start) };
+  /** The codes that were written last. */
+  const codes: Codes = scale.codes(nodes);
+  const last = new Float64Array(nodes);
+  const faults = run.simulation && createFaults(run.simulation);
+  faults?.begin(run.place?.run ?? 1);
+  let isFirst = true;
+  let rounds: Round[] = [];
+  let bytes = 8 * beginning.levels.length;
+
+  function write(round: number, values: Float64Array): void {
+    const changed: number[] = [];
+    const written: number[] = [];
+    let before = 0;
+    for (let node = 0; node < nodes; node++) {
+      if (values[node] === last[node] && !isFirst) continue;
+      last[node] = values[node];
+      const code = scale.codeOf(values[node]);
+      if (code === codes[node] && !isFirst) continue;
+      codes[node] = code;
+      changed.push(node - before);
+      written.push(code);
+      before = node;
+    }
+    isFirst = false;
+    const message = create(RoundSchema, {
+      round,
+      changed,
+      holding: progressOf(aggregate, values, ends).holding,
+      distinct: counted(scale.kind === 'levels' ? codes : values),
+      spread: spread(values),
+      affected: faults && round > 0 ? listAffected(faults.ofRound(round), nodes) : undefined,
+    });
+    if (scale.kind === 'steps') message.steps = Uint8Array.from(written);
+    else message[scale.kind] = written;
+    rounds.push(message);
+    bytes += 32 + changed.length * BYTES[scale.kind] + countBytes(message.affected);
+  }
+
+  function flush(): HistoryPart | null {
+    if (rounds.length === 0) return null;
+    const part = create(HistoryPartSchema, { rounds, beginning: beginning ?? undefined });
+    beginning = null;
+    rounds = [];
+    bytes = 0;
+    return part;
+  }
+
+  return {
+    add(round, values) {
+      write(round, values);
+      return bytes >= PART_BYTES ? flush() : null;
+    },
+    flush,
+  };
+}
+
+/** Approximate size of a change with its node, in bytes. */
+const BYTES = { levels: 3, steps: 2, values: 9 };
+
+function beginningOf(run: EncodedRun): HistoryBeginning {
+  const { place, aggregate, start, lastRound, exact = false } = run;
+  const isMean = aggregate === 'mean';
+  return create(HistoryBeginningSchema, {
+    place,
+    nodes: start.length,
+    aggregate: AGGREGATE_CODES[aggregate],
+    levels: isMean ? [] : [...new Set(Float64Array.from(start).sort())],
+    least: finalValue('minimum', start),
+    greatest: finalValue('maximum', start),
+    final: finalValue(aggregate, start),
+    lastRound,
+    exact: isMean && exact,
+  });
+}

@@ -1,0 +1,62 @@
+import {
+  createNames,
+  type GateRules,
+  isLocal,
+  type NameSettings,
+  showsToken,
+} from '../../../cluster/http/index.ts';
+import { TOKEN_HEADER } from '../../../cluster/transport/token.ts';
+
+/** The addresses of a server, and the token that it requires. */
+export interface AccessSettings extends NameSettings {
+  readonly publicUrls: readonly URL[];
+  /** The token that callers need to start and cancel simulations, from any address; null: none. */
+  readonly token: string | null;
+}
+
+/** Decides which requests are accepted, and who may start simulations. */
+export interface Access extends GateRules {
+  readonly mayStart: boolean;
+  readonly needsToken: boolean;
+}
+
+const START = '/gossip.v1.SimulationService/StartSimulations';
+const PREVIEW = '/gossip.v1.SimulationService/PreviewGraph';
+/** The methods that change something, or read the files of a caller. */
+const STARTING = [START, PREVIEW, '/gossip.v1.SimulationService/CancelSimulation'];
+/** Maximum size of a request that starts simulations, in bytes. It contains the user's files. */
+export const LARGEST_START = 64 * 2 ** 20;
+
+/**
+ * Creates the access rules. On the loopback address, all callers may start simulations. On other addresses, the server
+ * is read-only unless it has a token.
+ */
+export function createAccess(settings: AccessSettings): Access {
+  const { token } = settings;
+  const local = isLocal(settings);
+  const misnamed = createNames(settings);
+  return {
+    mayStart: local || token !== null,
+    needsToken: token !== null,
+    judge(asked, path) {
+      const message = misnamed(asked, path);
+      if (message !== null) return { code: 'permission_denied', message };
+      if (token === null) {
+        if (local || !STARTING.includes(path)) return 'guest';
+        return {
+          code: 'permission_denied',
+          message:
+            'this server is read-only; gossip serve --allow-start lets callers with a token start simulations',
+        };
+      }
+      if (showsToken(asked, token)) return 'owner';
+      if (!STARTING.includes(path)) return 'guest';
+      return {
+        code: 'unauthenticated',
+        message: `starting and canceling need the token of this server: send it in the header ${TOKEN_HEADER}`,
+      };
+    },
+    methods: { [START]: 'large message', [PREVIEW]: 'large message' },
+    largest: LARGEST_START,
+  };
+}

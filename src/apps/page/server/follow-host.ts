@@ -1,0 +1,127 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
+import type {
+  Aggregate,
+  InspectedNode,
+  WatchResponse,
+} from '../../../base/gen/gossip/v1/host_pb.ts';
+import type { Identity } from '../../../cluster/host/client/index.ts';
+import { createInspector } from '../../../cluster/host/client/inspector.ts';
+
+/** The nodes of a host. */
+export interface Held {
+  /** 0: no runner has configured the host. */
+  readonly epoch: bigint;
+  /** The number of nodes in the whole graph. */
+  readonly nodeCount: number;
+  readonly aggregate: Aggregate;
+  /** Empty: no run has started. */
+  readonly nodes: readonly InspectedNode[];
+}
+
+/** Events of a host that is followed. */
+export interface HostEvents {
+  /** Called with the host's nodes, at first and after each change. */
+  onHeld(held: Held): void;
+  /** Called for each round. */
+  onRound(round: WatchResponse): void;
+  /** Called with the reason why the host cannot be followed, and with null when it can be followed again. */
+  onProblem(text: string | null): void;
+}
+
+/** The environment variable with the hosts' token. GOSSIP_TOKEN is the token for starting simulations. */
+const TOKEN_VARIABLE = 'GOSSIP_HOSTS_TOKEN';
+/** Maximum size of a graph that is drawn. */
+const MOST_NODES = 20_000;
+/** Interval at which the host is asked for its nodes, in milliseconds. It also detects lost hosts. */
+const LOOK = 2000;
+/** Pauses between attempts, in milliseconds. */
+const FIRST_PAUSE = 250;
+const LONGEST_PAUSE = 5000;
+
+/** Follows the host at "host:port" over one connection at a time, until the signal aborts. */
+export async function followHost(
+  address: string,
+  identity: Identity,
+  events: HostEvents,
+  signal: AbortSignal,
+): Promise<void> {
+  let pause = FIRST_PAUSE;
+  const answered = () => {
+    pause = FIRST_PAUSE;
+    events.onProblem(null);
+  };
+  while (!signal.aborted) {
+    try {
+      await connect(address, identity, { ...events, answered }, signal);
+    } catch (error) {
+      if (!signal.aborted) events.onProblem((error as Error).message);
+    }
+    await sleep(pause, undefined, { signal }).catch(() => {});
+    pause = Math.min(2 * pause, LONGEST_PAUSE);
+  }
+}
+
+/** Follows a host over one connection, until it fails. */
+async function connect(
+  address: string,
+  identity: Identity,
+  { onHeld, onRound, answered }: HostEvents & { answered: () => void },
+  signal: AbortSignal,
+): Promise<never> {
+  const inspector = createInspector(address, identity, TOKEN_VARIABLE);
+  const ending = new AbortController();
+  const ended = AbortSignal.any([signal, ending.signal]);
+  let held: Held | null = null;
+  let looking: Promise<void> | null = null;
+
+  async function look(): Promise<void> {
+    const { epoch, nodeCount, aggregate } = await inspector.describe();
+    if (nodeCount > MOST_NODES) {
+      throw inputError(
+        `the host at ${address} has a graph of ${nodeCount} nodes: at most ${MOST_NODES} can be drawn`,
+      );
+    }
+    answered();
+    if (held !== null && held.epoch === epoch && (epoch === 0n || held.nodes.length > 0)) return;
+    const inspected = await inspector.inspect();
+    // Otherwise the host was just configured again, and the next look returns the new nodes.
+    if (inspected.epoch !== epoch || ended.aborted) return;
+    held = { epoch, nodeCount, aggregate, nodes: inspected.nodes };
+    onHeld(held);
+  }
+
+  function lookOnce(): Promise<void> {
+    looking ??= look().finally(() => {
+      looking = null;
+    });
+    return looking;
+  }
+
+  async function keepLooking(): Promise<never> {
+    for (;;) {
+      await sleep(LOOK, undefined, { signal: ended });
+      await lookOnce();
+    }
+  }
+
+  async function watch(fail: (error: unknown) => void): Promise<never> {
+    for await (const round of inspector.watch(ended)) {
+      // Not awaited, since unread rounds would block the response.
+      if (round.epoch !== held?.epoch || held.nodes.length === 0) lookOnce().catch(fail);
+      onRound(round);
+    }
+    throw new GossipError('failed', `the host at ${address} has stopped`);
+  }
+
+  try {
+    await lookOnce();
+    return await new Promise<never>((_, reject) => {
+      watch(reject).catch(reject);
+      keepLooking().catch(reject);
+    });
+  } finally {
+    ending.abort();
+    inspector.close();
+  }
+}

@@ -1,0 +1,74 @@
+import { create } from '@bufbuild/protobuf';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
+import type { InspectedNode } from '../../../base/gen/gossip/v1/host_pb.ts';
+import {
+  type GraphPicture,
+  GraphPictureSchema,
+} from '../../../base/gen/gossip/v1/simulation_pb.ts';
+import { contentHash, wordsOfHash } from '../../../graph/content-hash.ts';
+import { type Graph, graphFromEdges } from '../../../graph/index.ts';
+import { edgesOf } from './stored/get-graph.ts';
+import type { WorkOnGraph } from './stored/graph-worker.ts';
+
+/** The graph whose nodes several hosts hold. */
+export interface HostsGraph {
+  readonly graph: Graph;
+  /** The names of the nodes. */
+  readonly names: readonly string[];
+}
+
+/**
+ * Builds the graph from the hosts' nodes and their neighbors.
+ *
+ * @throws GossipError `input` if no host has some of the nodes, `failed` if the hosts contradict each other
+ */
+export function graphOfHosts(
+  told: readonly { readonly nodes: readonly InspectedNode[] }[],
+  nodeCount: number,
+): HostsGraph {
+  const names = new Array<string | undefined>(nodeCount).fill(undefined);
+  const sources: number[] = [];
+  const targets: number[] = [];
+  for (const { node, name, neighbors } of told.flatMap(({ nodes }) => nodes)) {
+    if (node >= nodeCount) throw doNotFit();
+    names[node] = name;
+    for (const neighbor of neighbors) {
+      if (neighbor.node >= nodeCount) throw doNotFit();
+      // The neighbor lists this edge too.
+      if (neighbor.node <= node) continue;
+      sources.push(node);
+      targets.push(neighbor.node);
+    }
+  }
+  const missing = names.indexOf(undefined);
+  if (missing >= 0) {
+    throw inputError(
+      `none of these hosts has node ${missing} of ${nodeCount} (from 0): name all hosts of the simulation`,
+    );
+  }
+  const graph = graphFromEdges(nodeCount, Uint32Array.from(sources), Uint32Array.from(targets));
+  return { graph, names: names as string[] };
+}
+
+function doNotFit(): GossipError {
+  return new GossipError('failed', 'the hosts name nodes that their graph does not have');
+}
+
+/** Returns a function that draws the hosts' graph, with the communities of seed 0. */
+export function drawHosts(work: WorkOnGraph): (held: HostsGraph) => Promise<GraphPicture> {
+  return async ({ graph, names }) => {
+    const words = wordsOfHash(contentHash(graph));
+    const about = { graph, name: 'hosts', words, seed: 0, sample: null };
+    const [{ layout }, { communities }] = await Promise.all([
+      work({ ...about, wanted: 'layout' }),
+      work({ ...about, wanted: 'community' }),
+    ]);
+    return create(GraphPictureSchema, {
+      ...edgesOf(graph),
+      names: names.map((name) => name.toWellFormed()),
+      x: Array.from(layout!.x),
+      y: Array.from(layout!.y),
+      communities: Array.from(communities!),
+    });
+  };
+}

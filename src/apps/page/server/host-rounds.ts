@@ -1,0 +1,67 @@
+import type { WatchResponse } from '../../../base/gen/gossip/v1/host_pb.ts';
+
+/** A round that all hosts have completed. */
+export interface WholeRound {
+  readonly repetition: number;
+  readonly round: number;
+  /** By node. */
+  readonly values: Float64Array;
+}
+
+/** Combines the values of all hosts into complete rounds. */
+export interface RoundJoiner {
+  /** Adds a host's part of a round. Returns the round if it is complete and should be shown, else null. */
+  add(piece: Pick<WatchResponse, 'repetition' | 'round' | 'nodes'>): WholeRound | null;
+}
+
+/** Maximum number of values in incomplete rounds. */
+const MOST_WAITING = 1 << 20;
+/** A run without new rounds for this time counts as finished, in milliseconds. */
+const QUIET = 1000;
+
+/**
+ * Creates a joiner for a graph of `nodeCount` nodes. It returns rounds in order, and skips rounds that a host omitted.
+ * If several runs are in progress, it shows one until its values agree or it has no new rounds, and then another.
+ */
+export function createRoundJoiner(nodeCount: number, now = () => performance.now()): RoundJoiner {
+  const waiting = new Map<string, { values: Float64Array; missing: number }>();
+  const most = Math.max(16, Math.floor(MOST_WAITING / Math.max(1, nodeCount)));
+  let shown = { repetition: 0, round: 0, at: 0, agree: true };
+  /** The latest run that has started. */
+  let newest = 0;
+  /** Whether several runs are in progress at the same time. */
+  let sideBySide = false;
+
+  function isNext({ repetition, round }: WholeRound): boolean {
+    const begins = repetition > newest;
+    newest = Math.max(newest, repetition);
+    if (repetition === shown.repetition) return round > shown.round;
+    sideBySide ||= repetition < shown.repetition;
+    if (!sideBySide) return true;
+    return (begins && shown.agree) || now() - shown.at > QUIET;
+  }
+
+  return {
+    add({ repetition, round, nodes }) {
+      const key = `${repetition} ${round}`;
+      let whole = waiting.get(key);
+      if (whole === undefined) {
+        whole = { values: new Float64Array(nodeCount).fill(Number.NaN), missing: nodeCount };
+        waiting.set(key, whole);
+        if (waiting.size > most) waiting.delete(waiting.keys().next().value!);
+      }
+      const { values } = whole;
+      for (const { node, value } of nodes) {
+        if (node >= nodeCount || !Number.isFinite(value)) continue;
+        if (Number.isNaN(values[node])) whole.missing--;
+        values[node] = value;
+      }
+      if (whole.missing > 0) return null;
+      waiting.delete(key);
+      const joined = { repetition, round, values };
+      if (!isNext(joined)) return null;
+      shown = { repetition, round, at: now(), agree: values.every((value) => value === values[0]) };
+      return joined;
+    },
+  };
+}

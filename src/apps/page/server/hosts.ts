@@ -1,0 +1,100 @@
+import { create, type MessageInitShape } from '@bufbuild/protobuf';
+import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
+import { Aggregate } from '../../../base/gen/gossip/v1/host_pb.ts';
+import {
+  type HistoryPart,
+  RunPlaceSchema,
+  type SimulationService,
+  type WatchHostsResponseSchema,
+} from '../../../base/gen/gossip/v1/simulation_pb.ts';
+import type { Identity } from '../../../cluster/host/client/index.ts';
+import { AGGREGATE_CODES, wordOf } from '../../../cluster/host/converters/index.ts';
+import { slowReader } from '../../../cluster/http/connect/index.ts';
+import { createHistoryEncoder, type HistoryEncoder } from '../replay/index.ts';
+import { drawHosts } from './host-graph.ts';
+import type { WholeRound } from './host-rounds.ts';
+import { createGraphWorker } from './stored/graph-worker.ts';
+import { createWatchedHosts, type HostsNews } from './watched-hosts.ts';
+
+type Message = MessageInitShape<typeof WatchHostsResponseSchema>;
+
+/** Maximum number of rounds buffered for a slow watcher. Older ones are dropped. */
+const MOST_WAITING = 64;
+/** The default tolerance of simulations, since hosts do not know theirs. */
+const TOLERANCE = 0.001;
+
+/** The hosts to watch. */
+export interface HostsOptions {
+  /** Addresses as "host:port". */
+  readonly addresses: readonly string[];
+  /** Token and certificate for the connections to them. */
+  readonly identity: Identity;
+  /** Stops threads. */
+  readonly signal: AbortSignal;
+}
+
+/** Implements WatchHosts. All watchers share one connection to each host, which is open only while someone watches. */
+export function hosts({
+  addresses,
+  identity,
+  signal: ending,
+}: HostsOptions): Pick<ServiceImpl<typeof SimulationService>, 'watchHosts'> {
+  const draw = drawHosts(createGraphWorker(ending));
+  const watched = createWatchedHosts({ addresses, identity, draw });
+  return {
+    async *watchHosts(_, { signal }) {
+      if (addresses.length === 0) {
+        throw new ConnectError(
+          'no hosts are configured: name them with gossip serve --hosts',
+          Code.FailedPrecondition,
+        );
+      }
+      const write = createWriter();
+      for await (const news of slowReader(watched.watch, dropRound, signal)) yield write(news);
+    },
+  };
+}
+
+/** Drops the oldest round if too many wait. Graphs and problems are never dropped. */
+function dropRound(waiting: HostsNews[]): void {
+  if (waiting.length <= MOST_WAITING) return;
+  const oldest = waiting.findIndex((news) => 'round' in news);
+  if (oldest >= 0) waiting.splice(oldest, 1);
+}
+
+/** Converts news to messages for one watcher. Each message contains all current problems. */
+function createWriter(): (news: HostsNews) => Message {
+  let problems: string[] = [];
+  let aggregate: Aggregate = Aggregate.UNSPECIFIED;
+  let run: { encoder: HistoryEncoder; repetition: number } | null = null;
+
+  function begin({ repetition, values }: WholeRound): HistoryEncoder {
+    // The first round replaces the start values, since later rounds have no new values, except for mean.
+    const encoder = createHistoryEncoder({
+      aggregate: wordOf(AGGREGATE_CODES, aggregate) ?? 'mean',
+      tolerance: TOLERANCE,
+      start: values,
+      place: create(RunPlaceSchema, { run: repetition }),
+    });
+    run = { encoder, repetition };
+    return encoder;
+  }
+
+  function partOf(whole: WholeRound): HistoryPart | undefined {
+    const encoder = run?.repetition === whole.repetition ? run.encoder : begin(whole);
+    return encoder.add(whole.round, whole.values) ?? encoder.flush() ?? undefined;
+  }
+
+  return function write(news) {
+    if ('problems' in news) {
+      problems = [...news.problems];
+      return { problems };
+    }
+    if ('picture' in news) {
+      aggregate = news.aggregate;
+      run = null;
+      return { problems, graph: news.picture };
+    }
+    return { problems, part: partOf(news.round) };
+  };
+}

@@ -1,0 +1,97 @@
+import { readFile } from 'node:fs/promises';
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { stringify } from 'yaml';
+import type { ExampleSchema } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { ownFile } from '../../../../base/runtime/index.ts';
+import type { NamedBytes } from '../../../../simulation/plan/index.ts';
+
+interface Example {
+  readonly name: string;
+  readonly title: string;
+  readonly summary: string;
+  readonly nodes: number;
+  readonly edges: number;
+  readonly repetitions: number;
+  readonly source: number | 'max-degree';
+  readonly algorithms: readonly string[];
+}
+
+/** The examples. Each has a file in examples/. Its simulations have the same start, so that they can be compared. */
+const EXAMPLES: readonly Example[] = [
+  {
+    name: 'karate',
+    title: "Zachary's karate club",
+    summary:
+      'Members of a karate club who met outside the club, before it split in two (Zachary 1977). A value reaches everyone within a few rounds. Does memory of earlier partners make it faster?',
+    nodes: 34,
+    edges: 78,
+    repetitions: 100,
+    source: 16,
+    algorithms: ['default', 'default_complex_memory'],
+  },
+  {
+    name: 'gnutella',
+    title: 'Gnutella',
+    summary:
+      'A published sample of the Gnutella peer-to-peer network in August 2002: long chains of hosts with few neighbors. Memory saves a quarter of the rounds.',
+    nodes: 1000,
+    edges: 1170,
+    repetitions: 30,
+    source: 'max-degree',
+    algorithms: ['default', 'default_complex_memory', 'eigenvector_weighted'],
+  },
+  {
+    name: 'holme-kim',
+    title: 'Holme-Kim graph',
+    summary:
+      'A published graph with hubs and triangles. It takes a quarter of the rounds if nodes prefer neighbors on many shortest paths.',
+    nodes: 1000,
+    edges: 1145,
+    repetitions: 30,
+    source: 'max-degree',
+    algorithms: ['default', 'default_complex_memory', 'betweenness_weighted'],
+  },
+];
+
+/** Returns the examples for GetServer. */
+export function examples(): MessageInitShape<typeof ExampleSchema>[] {
+  return EXAMPLES.map(({ name, title, summary, nodes, edges, ...example }) => ({
+    name,
+    title,
+    summary,
+    nodes,
+    edges,
+    simulations: example.algorithms.map((algorithm) => ({
+      name: `${name}-${algorithm.replaceAll('_', '-')}.yaml`,
+      content: new TextEncoder().encode(simulation(name, algorithm, example)),
+    })),
+  }));
+}
+
+/** Reads the graph file of an example; null: unknown example. */
+export async function exampleFile(name: string): Promise<NamedBytes | null> {
+  if (!EXAMPLES.some((example) => example.name === name)) return null;
+  const file = `examples/${name}.yaml`;
+  return { name: file, content: await readFile(ownFile(file)) };
+}
+
+function simulation(
+  graph: string,
+  algorithm: string,
+  { repetitions, source }: Pick<Example, 'repetitions' | 'source'>,
+): string {
+  return stringify({
+    apiVersion: 'gossip.io/v1',
+    kind: 'Simulation',
+    metadata: { name: `${graph}-${algorithm.replaceAll('_', '-')}` },
+    spec: {
+      graphSelector: { matchLabels: { name: graph } },
+      algorithm,
+      ...(algorithm.includes('weighted') && { weightingParamA: [0] }),
+      repetitions,
+      start: 'source',
+      source,
+      seed: 1,
+    },
+  });
+}

@@ -1,0 +1,132 @@
+import { GossipError, inputError } from '../../../../base/errors/index.ts';
+import { type GraphSource, shareGraph } from '../../../../graph/index.ts';
+import { announceBetweenness, countRuns } from '../../../../simulation/index.ts';
+import {
+  type NamedBytes,
+  type PlannedSimulation,
+  parseResources,
+  planResources,
+  refuseDoubles,
+  type SimulationPlan,
+  type SimulationSource,
+} from '../../../../simulation/plan/index.ts';
+import { openProtocols } from '../../../../simulation/plugins/protocols/index.ts';
+import { openStrategies } from '../../../../simulation/plugins/strategies/index.ts';
+import { exampleFile } from './examples.ts';
+import { ofRequest, type Problem, problemsOf } from './problems.ts';
+
+/** The input for preparing simulations. */
+export interface PrepareRequest {
+  readonly files: readonly NamedBytes[];
+  /** Names of examples. */
+  readonly examples: readonly string[];
+  /** Graphs of stored simulations. */
+  readonly graphs: readonly GraphSource[];
+  /** Folders with custom strategies. */
+  readonly strategies: readonly string[];
+  /** Folders with custom protocols. */
+  readonly protocols: readonly string[];
+  /** Number of threads that compute betweenness. */
+  readonly jobs: number;
+}
+
+export interface PreparedGraph {
+  readonly source: GraphSource;
+  /** The hash in manifests. */
+  readonly sha256: string;
+}
+
+/** A valid Simulation with its plan. */
+export interface PreparedSimulation {
+  readonly simulation: SimulationSource;
+  readonly seed: number;
+  /** The selected graphs, in shared memory. */
+  readonly graphs: readonly PreparedGraph[];
+  readonly name: string;
+  readonly folder: string;
+  readonly algorithm: string;
+  readonly runs: number;
+  readonly maxRounds: number;
+}
+
+export type Preparation =
+  | {
+      readonly simulations: readonly PreparedSimulation[];
+      readonly warnings: readonly string[];
+    }
+  | { readonly problems: readonly Problem[] };
+
+/** Maximum size of all uncompressed files, in bytes. */
+const MOST_UNPACKED = 64 * 2 ** 20;
+
+/** Reads files and plans their Simulations, like `gossip run`. Returns all problems together. */
+export async function prepare(request: PrepareRequest): Promise<Preparation> {
+  const files = [...request.files];
+  for (const example of new Set(request.examples)) {
+    const file = await exampleFile(example);
+    if (file === null)
+      return { problems: [ofRequest(`unknown example ${JSON.stringify(example)}`)] };
+    files.push(file);
+  }
+  try {
+    const { graphs, simulations, warnings } = await parseResources(files, MOST_UNPACKED);
+    const resources = { graphs: [...graphs, ...request.graphs], simulations };
+    refuseDoubles(resources.graphs);
+    if (simulations.length === 0)
+      throw inputError('these files contain no Simulation, which defines what to run');
+    const strategies = openStrategies(request.strategies, openProtocols(request.protocols));
+    const planning = await planResources({ resources, strategies });
+    const problems = planning.problems.flatMap(({ error, simulation }) =>
+      problemsOf(error, simulation?.place),
+    );
+    const notices = new Set(planning.warnings);
+    for (const { simulation, plan } of planning.planned) {
+      const error = longMeasures(plan, request.jobs, (text) => notices.add(text));
+      if (error !== null) problems.push(...problemsOf(error, simulation.place));
+      for (const warning of plan.warnings) notices.add(warning);
+    }
+    if (problems.length > 0) return { problems };
+    return { simulations: planning.planned.map(preparedOf), warnings: [...warnings, ...notices] };
+  } catch (error) {
+    if (!(error instanceof GossipError)) throw error;
+    return { problems: problemsOf(error) };
+  }
+}
+
+/** Returns an error if the measures of a plan would take too long; else null. */
+function longMeasures(
+  { algorithm, graphs }: SimulationPlan,
+  jobs: number,
+  notice: (text: string) => void,
+): GossipError | null {
+  if (!algorithm.strategy.measures.includes('betweenness')) return null;
+  for (const { source } of graphs) {
+    try {
+      announceBetweenness(source, { jobs, exact: false, notice });
+    } catch (cause) {
+      return inputError(
+        `betweenness of the ${source.graph.nodeCount} nodes of ${source.name} would take over ten minutes: choose another algorithm, or use gossip run with --exact or --sample`,
+        { field: 'spec.algorithm', cause },
+      );
+    }
+  }
+  return null;
+}
+
+function preparedOf({ simulation, plan }: PlannedSimulation): PreparedSimulation {
+  const { name, folder, algorithm, maxRounds, seed } = plan;
+  return {
+    simulation,
+    seed,
+    graphs: plan.graphs.map(({ source, sha256 }) => ({ source: shared(source), sha256 })),
+    name,
+    folder,
+    algorithm: algorithm.name,
+    runs: countRuns([plan]),
+    maxRounds,
+  };
+}
+
+function shared(source: GraphSource): GraphSource {
+  return { ...source, graph: shareGraph(source.graph) };
+}

@@ -1,0 +1,72 @@
+import { beginningOf, type FaultsConfiguration } from '../../../../model/index.ts';
+import type { OnRound, RunSetup } from '../../../../simulation/index.ts';
+import type { RunPlace } from '../../../../simulation/storage/index.ts';
+
+/** Index of the number of followers, in the Int32Array that the playing thread and the server share. */
+export const FOLLOWERS = 0;
+/** Index of the number of rounds that the server has not received yet. */
+export const UNTAKEN = 1;
+
+/** The messages about the run that is shown live. */
+export type ShownNews =
+  | {
+      readonly kind: 'run';
+      readonly place: Pick<RunPlace, 'folder' | 'graph' | 'execution' | 'run'>;
+      readonly aggregate: 'minimum' | 'maximum' | 'mean';
+      readonly tolerance: number;
+      readonly start: Float64Array;
+      readonly simulation?: FaultsConfiguration;
+    }
+  | { readonly kind: 'round'; readonly round: number; readonly values: Float64Array };
+
+/** Maximum number of rounds sent per second. */
+const RATE = 15;
+/** No rounds are sent while this number is waiting, since the server is busy. */
+const MOST_UNTAKEN = 2;
+
+/**
+ * Sends the rounds of one run at a time while the simulation is followed. It skips rounds and whole runs that are
+ * faster than the rate, but always sends the last round of a run that was shown. The cost does not depend on the number
+ * of followers. Without followers, it is one read of a counter per round.
+ */
+export function createRoundsShown(
+  counters: Int32Array,
+  post: (news: ShownNews, transfer: ArrayBuffer[]) => void,
+  now = () => performance.now(),
+): (setup: RunSetup, place: RunPlace) => OnRound {
+  const pause = 1000 / RATE;
+  let next = 0;
+  /** The run that is shown until it ends. Other lanes play their runs at the same time. */
+  let shown: RunPlace | null = null;
+
+  function begin(setup: RunSetup, { folder, graph, execution, run }: RunPlace): void {
+    const { aggregate, tolerance, faults, seed, graphWords } = setup.host;
+    const start = beginningOf(setup.host, run).values;
+    const place = { folder, graph, execution, run };
+    const simulation = { faults, seed, graphWords, graph: { nodeCount: start.length } };
+    post({ kind: 'run', place, aggregate, tolerance, start, simulation }, [
+      start.buffer as ArrayBuffer,
+    ]);
+  }
+
+  return (setup, place) => {
+    return (round, values, over) => {
+      if (Atomics.load(counters, FOLLOWERS) === 0) {
+        shown = null;
+        return;
+      }
+      const isShown = shown === place;
+      if (!isShown && shown !== null) return;
+      const time = now();
+      const isLast = over && isShown;
+      if (!isLast && (time < next || Atomics.load(counters, UNTAKEN) >= MOST_UNTAKEN)) return;
+      if (!isShown) begin(setup, place);
+      shown = over ? null : place;
+      // The last round of a run can exceed the rate. The next pause compensates for it.
+      next = Math.max(time, next) + pause;
+      Atomics.add(counters, UNTAKEN, 1);
+      const copy = values.slice();
+      post({ kind: 'round', round, values: copy }, [copy.buffer as ArrayBuffer]);
+    };
+  };
+}

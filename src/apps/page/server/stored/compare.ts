@@ -1,0 +1,118 @@
+import { setImmediate } from 'node:timers/promises';
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import {
+  comparisonMessage,
+  describeSample,
+  roundsOf,
+  type Sample,
+  summarize,
+} from '../../../../analysis/compare/index.ts';
+import type { StoredSimulation } from '../../../../analysis/results/index.ts';
+import type {
+  CompareSimulationsRequest,
+  CompareSimulationsResponseSchema,
+  Contestant,
+} from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { quantile } from '../../../../base/statistics/index.ts';
+import type { Knowledge } from '../../../../model/strategies/index.ts';
+import type { PartialRunRow } from '../../../../simulation/storage/index.ts';
+import { type FindSimulation, refuseGraph } from './find.ts';
+import { fieldsMessage, summaryMessage, wellFormed } from './messages.ts';
+import { invalid, missing, tooLarge } from './refusals.ts';
+import type { RowsOf } from './rows.ts';
+
+const MOST_CONTESTANTS = 16;
+/** Maximum number of runs per contestant, since the page draws a dot for each. */
+const MOST_RUNS = 20_000;
+const QUARTILES = [0, 0.25, 0.5, 0.75, 1];
+
+/** A contestant of a comparison, with its runs. */
+export interface Entered {
+  readonly simulation: StoredSimulation;
+  readonly graph: string;
+  readonly sample: Sample;
+}
+
+/** Reads the contestants of a comparison. Throws ConnectError if one does not exist or there are too many. */
+export type EnterContestants = (
+  asked: Pick<CompareSimulationsRequest, 'contestants' | 'baseline'>,
+) => Promise<Entered[]>;
+
+/** @param knowledgeOf returns what nodes must know for an algorithm; null: not known */
+export function createEnterContestants(
+  find: FindSimulation,
+  rowsOf: RowsOf,
+  knowledgeOf: (algorithm: string) => Promise<Knowledge | null>,
+): EnterContestants {
+  async function enter(contestant: Contestant): Promise<Entered> {
+    const { folder, graph } = contestant;
+    const execution = contestant.execution || 1;
+    const simulation = await find(folder);
+    refuseGraph(simulation, graph);
+    const runs: PartialRunRow[] = [];
+    for await (const row of rowsOf(simulation, graph)) {
+      if (row.execution === execution) runs.push(row);
+      if (runs.length > MOST_RUNS) {
+        throw tooLarge(`${folder} has over ${MOST_RUNS} runs of one execution on ${graph}`);
+      }
+    }
+    if (runs.length === 0) {
+      throw missing(`${folder} has no finished run of execution ${execution} on ${graph}`);
+    }
+    const knows = await knowledgeOf(simulation.algorithm);
+    return { simulation, graph, sample: { ...describeSample(simulation, knows, runs[0]), runs } };
+  }
+
+  return async ({ contestants, baseline }) => {
+    if (contestants.length < 1 || contestants.length > MOST_CONTESTANTS) {
+      throw invalid(`contestants: ${contestants.length} are given. Use 1 to ${MOST_CONTESTANTS}`);
+    }
+    if (baseline > contestants.length) {
+      throw invalid(`baseline: ${baseline} is out of range. Use 0 to ${contestants.length}`);
+    }
+    const entered: Entered[] = [];
+    for (const contestant of contestants) entered.push(await enter(contestant));
+    return entered;
+  };
+}
+
+/** Implements SimulationService.compareSimulations. */
+export function compareSimulations(enter: EnterContestants) {
+  return async (
+    asked: CompareSimulationsRequest,
+  ): Promise<MessageInitShape<typeof CompareSimulationsResponseSchema>> => {
+    const entered = await enter(asked);
+    // Lets other tasks run before the comparison, which takes a while.
+    await setImmediate();
+    const samples = entered.map(({ sample }) => sample);
+    const { comparison: _, ...told } = comparisonMessage(samples, asked.baseline);
+    return {
+      ...told,
+      contestants: entered.map((one, index) => ({
+        ...aloneMessage(one),
+        ...told.contestants[index],
+      })),
+    };
+  };
+}
+
+/** Returns the fields that do not depend on the other contestants. */
+function aloneMessage({ simulation, graph, sample }: Entered) {
+  const { execution, runs, seed } = sample;
+  const rounds = runs.map(roundsOf);
+  return {
+    contestant: { folder: simulation.folder, graph, execution },
+    name: wellFormed(simulation.name),
+    algorithm: wellFormed(simulation.algorithm),
+    parameters: wellFormed(sample.parameters),
+    seed: seed === null ? undefined : BigInt(seed),
+    runs: runs.map(({ run }) => run),
+    rounds: runs.map((run) => run.num_rounds),
+    converged: runs.map((run) => run.converged),
+    summary: summaryMessage(graph, execution, summarize(runs)),
+    quartiles: rounds.every(Number.isFinite) ? QUARTILES.map((q) => quantile(rounds, q)) : [],
+    furtherRuns: sample.conditions.furtherRuns,
+    fields: fieldsMessage(simulation, { graph, execution }),
+    knows: sample.knows ?? '',
+  };
+}

@@ -1,0 +1,68 @@
+import { findSimulations, type StoredSimulation } from '../../../../analysis/results/index.ts';
+import { createCache } from '../../../../base/runtime/cache.ts';
+import { nameProblem } from '../../../../graph/formats/index.ts';
+import type { Storage } from '../../../../simulation/storage/index.ts';
+import { invalid, missing } from './refusals.ts';
+
+/** Finds a stored simulation by its folder. Throws ConnectError if it does not exist or the name is invalid. */
+export type FindSimulation = (folder: string) => Promise<StoredSimulation>;
+
+/** Time for which a simulation is cached, in milliseconds, so that a page's requests share one read of the storage. */
+const AGE = 2000;
+const MOST_REMEMBERED = 8;
+/** Maximum length of request fields in error messages. */
+const LONGEST_SHOWN = 80;
+
+/** @param ended the same as in ReadingOptions */
+export function createFindSimulation(storage: Storage, ended: () => number): FindSimulation {
+  const found = createCache<StoredSimulation>({ most: MOST_REMEMBERED, weigh: () => 1, age: AGE });
+  return async (folder) => {
+    refuseFolder(folder);
+    return found.get(`${ended()} ${folder}`, () => find(storage, folder));
+  };
+}
+
+async function find(storage: Storage, folder: string): Promise<StoredSimulation> {
+  // A storage can read folders that it does not list, such as targets of symbolic links.
+  if (await isListed(storage, folder)) {
+    const wanted = { folder, simulations: null, algorithms: null };
+    const fail = (problem: Error) => {
+      throw problem;
+    };
+    for await (const simulation of findSimulations(storage, wanted, fail)) return simulation;
+  }
+  throw missing(`the results contain no simulation ${shown(folder)}`);
+}
+
+async function isListed(storage: Storage, folder: string): Promise<boolean> {
+  for await (const found of storage.folders(folder)) if (found === folder) return true;
+  return false;
+}
+
+/** Throws ConnectError if a name is not a valid folder name. */
+function refuseFolder(folder: string): void {
+  const isName =
+    folder !== '' &&
+    folder !== '.' &&
+    folder !== '..' &&
+    !/[/\\\0]/.test(folder) &&
+    folder.isWellFormed();
+  if (isName && folder.length <= 255) return;
+  throw invalid(`folder: ${shown(folder)} is invalid. Use a folder that ListSimulations returns`);
+}
+
+/** Throws ConnectError if a simulation does not have this graph. */
+export function refuseGraph({ folder, graphs, manifest }: StoredSimulation, graph: string): void {
+  const isThere = graphs.includes(graph);
+  // Without a manifest, the names come from keys of the storage. A manifest can contain any name.
+  if (isThere && manifest === null) return;
+  const problem = nameProblem(graph);
+  if (problem !== null) throw invalid(`graph: ${shown(graph)} ${problem}`);
+  if (!isThere) throw missing(`there is no graph ${graph} in ${folder}`);
+}
+
+/** Formats a request field for error messages. */
+export function shown(text: string): string {
+  const short = text.length > LONGEST_SHOWN ? `${text.slice(0, LONGEST_SHOWN)}…` : text;
+  return JSON.stringify(short).replace(/[\p{Cc}\p{Cf}]/gu, '\ufffd');
+}

@@ -1,0 +1,108 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import type { StoredSimulation } from '../../../../analysis/results/index.ts';
+import type {
+  GetGraphRequest,
+  GetGraphResponseSchema,
+  GetMeasureRequest,
+  GetMeasureResponseSchema,
+  GraphPictureSchema,
+} from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { degreeOf, type Graph } from '../../../../graph/index.ts';
+import { sampleOf } from '../../../../simulation/plan/index.ts';
+import { type FindSimulation, shown } from './find.ts';
+import type { GraphAnalyzer } from './graph-analyzer.ts';
+import { wellFormed } from './messages.ts';
+import { invalid } from './refusals.ts';
+import { type GraphOf, namesOf, type StoredGraph } from './stored-graphs.ts';
+
+const SCORES = ['betweenness', 'eigenvector', 'hubScore'] as const;
+
+/** Implements SimulationService.getGraph. */
+export function getGraph(find: FindSimulation, graphOf: GraphOf, analyzer: GraphAnalyzer) {
+  return async (
+    request: GetGraphRequest,
+  ): Promise<MessageInitShape<typeof GetGraphResponseSchema>> => {
+    const simulation = await find(request.folder);
+    const stored = await graphOf(simulation, request.graph);
+    if (request.withoutLayout) {
+      const names = namesOf(stored);
+      return { graph: { name: request.graph, names, ...edgesOf(stored.source.graph) } };
+    }
+    const graph = measuredOf(stored);
+    return { graph: await pictureOf(stored, graph, seedOf(simulation), analyzer) };
+  };
+}
+
+/** Returns a graph with positions, and with the communities for a seed. */
+export async function pictureOf(
+  stored: Pick<StoredGraph, 'source'>,
+  graph: ReturnType<typeof measuredOf>,
+  seed: number,
+  analyzer: GraphAnalyzer,
+): Promise<MessageInitShape<typeof GraphPictureSchema>> {
+  const [communities, { x, y }] = await Promise.all([
+    analyzer.communities(graph, seed),
+    analyzer.layout(graph),
+  ]);
+  return {
+    name: wellFormed(stored.source.name),
+    names: namesOf(stored),
+    ...edgesOf(stored.source.graph),
+    x: Array.from(x),
+    y: Array.from(y),
+    communities: Array.from(communities),
+  };
+}
+
+/** Implements SimulationService.getMeasure. */
+export function getMeasure(find: FindSimulation, graphOf: GraphOf, analyzer: GraphAnalyzer) {
+  return async (
+    request: GetMeasureRequest,
+  ): Promise<MessageInitShape<typeof GetMeasureResponseSchema>> => {
+    const { measure } = request;
+    const score = SCORES.find((name) => name === measure);
+    if (score === undefined && measure !== 'degree' && measure !== 'community') {
+      throw invalid(
+        `measure: ${shown(measure)} is unknown. Use degree, community, ${SCORES.join(', ')}`,
+      );
+    }
+    const simulation = await find(request.folder);
+    const stored = await graphOf(simulation, request.graph);
+    if (measure === 'community') {
+      const communities = await analyzer.communities(measuredOf(stored), seedOf(simulation));
+      return { values: Array.from(communities) };
+    }
+    if (score === undefined) return { values: degreesOf(stored.source.graph) };
+    const sample = simulation.manifest && sampleOf(simulation.manifest);
+    const scores = await analyzer.scores(measuredOf(stored), score, seedOf(simulation), sample);
+    return { values: Array.from(scores) };
+  };
+}
+
+/** Returns the seed for communities: the simulation's, or 0 if it is not known. */
+export function seedOf({ seed }: StoredSimulation): number {
+  return seed ?? 0;
+}
+
+/** Returns the parts of a stored graph that measures need. */
+export function measuredOf({ source, words }: StoredGraph) {
+  return { graph: source.graph, name: source.name, words };
+}
+
+function degreesOf(graph: Graph): number[] {
+  return Array.from({ length: graph.nodeCount }, (_, node) => degreeOf(graph, node));
+}
+
+/** Returns the ends of each edge, for GraphPicture. */
+export function edgesOf({ nodeCount, offsets, neighbors }: Graph) {
+  const sources: number[] = [];
+  const targets: number[] = [];
+  for (let node = 0; node < nodeCount; node++) {
+    for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
+      if (neighbors[slot] < node) continue;
+      sources.push(node);
+      targets.push(neighbors[slot]);
+    }
+  }
+  return { sources, targets };
+}

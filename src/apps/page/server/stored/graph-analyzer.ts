@@ -1,0 +1,96 @@
+import { createCache } from '../../../../base/runtime/cache.ts';
+import type { GraphMeasures, MeasureName } from '../../../../graph/measures/index.ts';
+import type { Measurer } from '../../../../simulation/index.ts';
+import type { Layout } from '../../../../simulation/pictures/index.ts';
+import type { GraphWork, GraphWorkDone } from './graph-work.ts';
+import type { WorkOnGraph } from './graph-worker.ts';
+
+/** A graph to measure. */
+type Measured = Pick<GraphWork, 'graph' | 'name' | 'words'>;
+
+/** Measures and layouts of graphs, cached for all callers. */
+export interface GraphAnalyzer {
+  /** Returns the positions of nodes, which depend only on the graph. */
+  layout(graph: Measured): Promise<Layout>;
+  /** Returns the communities for a seed, by node. */
+  communities(graph: Measured, seed: number): Promise<Uint32Array>;
+  /** Returns a measure by node. Throws GossipError `input` if it is undefined for the graph or would take too long. */
+  scores(
+    graph: Measured,
+    measure: 'betweenness' | 'eigenvector' | 'hubScore',
+    seed: number,
+    sample: number | null,
+  ): Promise<Float64Array>;
+  /** Returns measures of the whole graph. Large graphs are estimated. The seed determines communities and samples. */
+  whole(graph: Measured, seed: number, only: readonly MeasureName[]): Promise<GraphMeasures>;
+  /** Returns a measurer for simulations; `sample` is the number of pivots for betweenness, null: exact. */
+  measurer(sample: number | null): Measurer;
+}
+
+/** Size of the cache, in bytes. */
+const MOST_REMEMBERED = 64 * 2 ** 20;
+/** Measures of whole graphs that need communities. */
+const OF_COMMUNITIES = /^modularity$|Communit(ies|ySize)$/;
+
+/** Creates the cache; `work` computes missing values. */
+export function createGraphAnalyzer(work: WorkOnGraph): GraphAnalyzer {
+  const known = createCache<GraphWorkDone>({ most: MOST_REMEMBERED, weigh: bytesOf });
+
+  function get(
+    { graph, name, words }: Measured,
+    wanted: GraphWork['wanted'],
+    seed: number,
+    sample: number | null,
+  ): Promise<GraphWorkDone> {
+    const key = JSON.stringify([words, wanted, seed, sample]);
+    return known.get(key, () => work({ graph, name, words, wanted, seed, sample }));
+  }
+
+  const analyzer: GraphAnalyzer = {
+    layout: async (graph) => (await get(graph, 'layout', 0, null)).layout!,
+    communities: async (graph, seed) => (await get(graph, 'community', seed, null)).communities!,
+    async scores(graph, measure, seed, sample) {
+      // Only estimates depend on the seed.
+      const isDrawn = measure === 'betweenness' && sample !== null;
+      const found = await get(graph, measure, isDrawn ? seed : 0, isDrawn ? sample : null);
+      return found[measure]!;
+    },
+    async whole({ graph, name, words }, seed, only) {
+      const key = JSON.stringify([words, 'measures', seed, only]);
+      const done = await known.get(key, async () => {
+        // Usually cached, since drawing the graph needs them too.
+        const communities = only.some((measure) => OF_COMMUNITIES.test(measure))
+          ? await analyzer.communities({ graph, name, words }, seed)
+          : undefined;
+        const wanted = 'measures';
+        return work({ graph, name, words, wanted, seed, sample: null, only, communities });
+      });
+      return done.measures!;
+    },
+    measurer: (sample) => ({
+      async measure({ source, words, decimals }, measures, seed) {
+        const graph = { graph: source.graph, name: source.name, words };
+        const found: Promise<object>[] = [];
+        if (measures.some((measure) => /^community|^sameCommunity/.test(measure))) {
+          found.push(analyzer.communities(graph, seed).then((communities) => ({ communities })));
+        }
+        for (const measure of ['betweenness', 'eigenvector', 'hubScore'] as const) {
+          if (!measures.includes(measure)) continue;
+          const scores = analyzer.scores(graph, measure, seed, sample);
+          found.push(scores.then((values) => ({ [measure]: values })));
+        }
+        return Object.assign({ decimals }, ...(await Promise.all(found)));
+      },
+    }),
+  };
+  return analyzer;
+}
+
+/** Estimated size of a measure of a whole graph, with its remarks. */
+const BYTES_A_FINDING = 200;
+
+function bytesOf({ layout, measures, ...ofNodes }: GraphWorkDone): number {
+  const arrays = [...Object.values(ofNodes), layout?.x, layout?.y];
+  const findings = BYTES_A_FINDING * (measures?.findings.size ?? 0);
+  return arrays.reduce((sum, array) => sum + (array?.byteLength ?? 0), findings);
+}

@@ -1,0 +1,83 @@
+import { inputError } from '../../../../base/errors/index.ts';
+import { keyOf, Purpose } from '../../../../base/random/index.ts';
+import type { Graph } from '../../../../graph/index.ts';
+import {
+  estimateBetweennessSeconds,
+  type GraphMeasures,
+  keepMeasures,
+  type MeasureName,
+  measureGraph,
+} from '../../../../graph/measures/index.ts';
+import type { NodeMeasures } from '../../../../model/strategies/index.ts';
+import type { Layout } from '../../../../simulation/pictures/index.ts';
+
+/** A slow computation on a graph. */
+export interface GraphWork {
+  /** The graph, without labels. */
+  readonly graph: Graph;
+  /** The name of the graph, for messages. */
+  readonly name: string;
+  /** The hash of the content as words, an input of all random draws. */
+  readonly words: readonly number[];
+  readonly wanted: 'layout' | 'measures' | 'community' | 'betweenness' | 'eigenvector' | 'hubScore';
+  /** The requested measures of the whole graph. */
+  readonly only?: readonly MeasureName[];
+  /** The communities for the seed, if measures of the whole graph need them. */
+  readonly communities?: Uint32Array;
+  /** The seed for communities and pivots. Layouts do not depend on it. */
+  readonly seed: number;
+  /** Number of pivots for estimating betweenness; null: exact. */
+  readonly sample: number | null;
+}
+
+/** The result: only the requested field is set. */
+export type GraphWorkDone = Omit<NodeMeasures, 'decimals'> & {
+  readonly layout?: Layout;
+  readonly measures?: GraphMeasures;
+};
+
+/** Maximum duration of a computation, since a caller waits for it. */
+const LONGEST_SECONDS = 120;
+/** Above this number of nodes and edge ends, distances are estimated from fewer pivots than in `gossip measure`. */
+const LARGE = 200_000;
+const FEW_PIVOTS = 100;
+
+/**
+ * Computes a layout or measures. Modules are imported when needed, since most work runs in a new thread: loading all of
+ * them would take longer than the work on most graphs.
+ *
+ * @param longest maximum duration of betweenness, in seconds
+ * @throws GossipError `input` if a measure is undefined for the graph or would take too long
+ */
+export async function doGraphWork(
+  work: GraphWork,
+  longest = LONGEST_SECONDS,
+): Promise<GraphWorkDone> {
+  const { graph, name, words, wanted, seed, sample } = work;
+  if (wanted === 'layout') {
+    const key = keyOf({ seed: 0, graphWords: words }, Purpose.community);
+    const { layOut } = await import('../../../../simulation/pictures/layout.ts');
+    return { layout: layOut(graph, keepMeasures(graph).communities(key), true) };
+  }
+  if (wanted === 'measures') {
+    const isLarge = graph.nodeCount + graph.neighbors.length > LARGE;
+    const options = { seed, words, communities: work.communities };
+    const estimated = isLarge ? { ...options, sample: FEW_PIVOTS } : options;
+    return { measures: await measureGraph(graph, estimated, work.only) };
+  }
+  if (wanted === 'betweenness' && sample === null) await refuseLong(work, longest);
+  const { createMeasurer } = await import('../../../../simulation/run/measures.ts');
+  const measurer = createMeasurer({ jobs: 1, exact: true, sample, notice: () => {} });
+  const planned = { source: { graph, name }, words, decimals: null, communities: null };
+  const { decimals: _, ...measures } = await measurer.measure(planned, [wanted], seed);
+  return measures;
+}
+
+async function refuseLong({ graph, name }: GraphWork, longest: number): Promise<void> {
+  const seconds = estimateBetweennessSeconds(graph, 1);
+  if (seconds <= longest) return;
+  const { secondsText } = await import('../../../../simulation/estimate/words.ts');
+  throw inputError(
+    `betweenness of ${name} would take about ${secondsText(seconds)}: the limit is ${secondsText(longest)}`,
+  );
+}

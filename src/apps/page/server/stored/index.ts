@@ -1,0 +1,99 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import type { ServiceImpl } from '@connectrpc/connect';
+import type {
+  PreviewGraphResponseSchema,
+  SimulationService,
+} from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import type { GraphSource } from '../../../../graph/index.ts';
+import type { Strategies } from '../../../../model/strategies/index.ts';
+import { createKnowledge } from '../../../../simulation/plugins/strategies/index.ts';
+import type { Storage } from '../../../../simulation/storage/index.ts';
+import type { OpenRun } from '../../replay/index.ts';
+import { compareSimulations, createEnterContestants } from './compare.ts';
+import { createFindSimulation } from './find.ts';
+import { getGraph, getMeasure } from './get-graph.ts';
+import { getSimulation } from './get-simulation.ts';
+import { measureGraph } from './graph/measure-graph.ts';
+import { createPreviewGraph } from './graph/preview-graph.ts';
+import { createGraphAnalyzer } from './graph-analyzer.ts';
+import { createGraphWorker } from './graph-worker.ts';
+import { listRuns } from './list-runs.ts';
+import { listSimulations } from './list-simulations.ts';
+import { listStrategies } from './list-strategies.ts';
+import { createOpenRun } from './open-run.ts';
+import { createPrepareRuns } from './prepared-runs.ts';
+import { readOnly } from './read-only.ts';
+import { getReport } from './report/get-report.ts';
+import { createMeasureCompared } from './report/measure-compared.ts';
+import { createRowsOf } from './rows.ts';
+import { createGraphOf } from './stored-graphs.ts';
+
+/** The options for reading stored simulations. */
+export interface ReadingOptions {
+  readonly storage: Storage;
+  readonly strategies: Strategies;
+  /**
+   * Graphs in memory, by sourceHash. They are preferred to graphs rebuilt from results, which can be incomplete.
+   * Entries can be added at any time.
+   */
+  readonly graphs: ReadonlyMap<string, GraphSource>;
+  /**
+   * Returns the number of simulations that this server has completed. A change invalidates cached data.
+   */
+  readonly ended: () => number;
+  /** Stops threads. */
+  readonly signal: AbortSignal;
+  /** Receives messages for the operator of the server. */
+  readonly notice: (text: string) => void;
+}
+
+/** Read access to stored simulations. */
+export interface Reading {
+  readonly handlers: Pick<
+    ServiceImpl<typeof SimulationService>,
+    | 'listSimulations'
+    | 'getSimulation'
+    | 'listRuns'
+    | 'compareSimulations'
+    | 'getReport'
+    | 'getGraph'
+    | 'getMeasure'
+    | 'measureGraph'
+    | 'listStrategies'
+  >;
+  readonly openRun: OpenRun;
+  /** Draws and measures a graph that is not stored, for PreviewGraph. */
+  preview(source: GraphSource): Promise<MessageInitShape<typeof PreviewGraphResponseSchema>>;
+  /** Returns the graph of a stored simulation, for new simulations. Throws the errors of getGraph. */
+  graphOf(folder: string, graph: string): Promise<GraphSource>;
+}
+
+/**
+ * Creates the handlers of SimulationService that read, and the function that opens runs for the handlers of src/apps/page/replay.
+ * They throw ConnectError, and GossipError `input` for invalid results. They read nothing outside of the storage.
+ */
+export function openReading(options: ReadingOptions): Reading {
+  const { strategies, graphs, ended, signal, notice } = options;
+  const storage = readOnly(options.storage);
+  const find = createFindSimulation(storage, ended);
+  const rowsOf = createRowsOf(storage);
+  const graphOf = createGraphOf(storage, graphs);
+  const enter = createEnterContestants(find, rowsOf, createKnowledge(strategies));
+  const analyzer = createGraphAnalyzer(createGraphWorker(signal));
+  return {
+    handlers: {
+      listSimulations: listSimulations(storage, ended),
+      getSimulation: getSimulation(storage, find, rowsOf, graphOf),
+      listRuns: listRuns(find, rowsOf),
+      compareSimulations: compareSimulations(enter),
+      getReport: getReport(storage, enter, createMeasureCompared(graphOf, analyzer), signal),
+      getGraph: getGraph(find, graphOf, analyzer),
+      getMeasure: getMeasure(find, graphOf, analyzer),
+      measureGraph: measureGraph(find, graphOf, analyzer),
+      listStrategies: listStrategies(strategies, notice),
+    },
+    openRun: createOpenRun(storage, find, graphOf, createPrepareRuns(strategies, analyzer)),
+    preview: createPreviewGraph(analyzer),
+    graphOf: async (folder, graph) => (await graphOf(await find(folder), graph)).source,
+  };
+}

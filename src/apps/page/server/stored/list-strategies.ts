@@ -1,0 +1,42 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { z } from 'zod';
+import { GossipError } from '../../../../base/errors/index.ts';
+import type {
+  ListStrategiesResponseSchema,
+  StrategyChoiceSchema,
+} from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { MEMORY_CODES } from '../../../../cluster/host/converters/index.ts';
+import { describeStrategy, type Strategies } from '../../../../model/strategies/index.ts';
+import { simulationSpec } from '../../../../simulation/plan/index.ts';
+
+type Choice = MessageInitShape<typeof StrategyChoiceSchema>;
+
+/**
+ * Implements SimulationService.listStrategies. Skips invalid custom strategies.
+ *
+ * @param notice receives the errors of skipped strategies
+ */
+export function listStrategies(strategies: Strategies, notice: (text: string) => void) {
+  let answer: Promise<MessageInitShape<typeof ListStrategiesResponseSchema>> | null = null;
+
+  async function choiceOf(name: string): Promise<Choice | null> {
+    try {
+      const { summary, knows, parameters, memory } = await describeStrategy(strategies, name);
+      const schema = { type: 'object', properties: parameters, additionalProperties: false };
+      const parametersSchema = JSON.stringify(schema);
+      return { name, summary, knows, parametersSchema, memory: MEMORY_CODES[memory] };
+    } catch (error) {
+      if (!(error instanceof GossipError)) throw error;
+      notice(error.message);
+      return null;
+    }
+  }
+
+  return () => {
+    answer ??= Promise.all(strategies.names().map(choiceOf)).then((choices) => ({
+      strategies: choices.filter((choice) => choice !== null),
+      specSchema: JSON.stringify(z.toJSONSchema(simulationSpec, { io: 'input' })),
+    }));
+    return answer;
+  };
+}

@@ -1,0 +1,125 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import type { RunsSummary } from '../../../../analysis/compare/index.ts';
+import { fieldsOf, type StoredSimulation, textOf } from '../../../../analysis/results/index.ts';
+import type {
+  RunSchema,
+  SimulationSchema,
+  SummarySchema,
+} from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { AGGREGATE_CODES, SCHEDULE_CODES } from '../../../../cluster/host/converters/index.ts';
+import type { PartialRunRow } from '../../../../simulation/storage/index.ts';
+
+/** The only values that the published system supports. */
+const PUBLISHED = { aggregate: 'minimum', schedule: 'ascending' };
+
+/** Converts a stored simulation to its message. */
+export function simulationMessage(
+  simulation: StoredSimulation,
+): MessageInitShape<typeof SimulationSchema> {
+  const { manifest, seed, runs } = simulation;
+  const { aggregate, schedule } = manifest?.spec ?? PUBLISHED;
+  return {
+    folder: simulation.folder,
+    name: wellFormed(simulation.name),
+    id: wellFormed(simulation.id),
+    algorithm: wellFormed(simulation.algorithm),
+    seed: seed === null ? undefined : BigInt(seed),
+    timestamp: wellFormed(simulation.timestamp),
+    graphs: simulation.graphs.map(wellFormed),
+    finished: uint32(simulation.finished),
+    runs: runs === null ? undefined : uint32(runs),
+    hasManifest: manifest !== null,
+    aggregate: AGGREGATE_CODES[aggregate as keyof typeof AGGREGATE_CODES],
+    schedule: SCHEDULE_CODES[schedule as keyof typeof SCHEDULE_CODES],
+    fields: fieldsMessage(simulation),
+  };
+}
+
+/** Returns the fields of a simulation, or of one of its executions on one graph, as texts. */
+export function fieldsMessage(
+  { manifest }: Pick<StoredSimulation, 'manifest'>,
+  only?: { readonly graph: string; readonly execution: number },
+): Record<string, string> {
+  // A manifest without graphs has no runs, so its fields are not needed.
+  if (manifest === null || manifest.graphs.length === 0) return {};
+  const part = only && {
+    graphs: manifest.graphs.filter(({ name }) => name === only.graph),
+    executions: manifest.executions.slice(only.execution - 1, only.execution),
+  };
+  const fields = [...fieldsOf({ manifest: { ...manifest, ...part } as typeof manifest })];
+  return Object.fromEntries(
+    fields.map(([name, values]) => [wellFormed(name), wellFormed(textOf(values))]),
+  );
+}
+
+/** Converts a row of runs.csv to its message. */
+export function runMessage(row: PartialRunRow): MessageInitShape<typeof RunSchema> {
+  return {
+    graph: wellFormed(row.graph),
+    execution: uint32(row.execution),
+    run: uint32(row.run),
+    rounds: uint32(row.num_rounds),
+    converged: row.converged,
+    value: row.value ?? undefined,
+    exchanges: row.exchanges === null ? undefined : BigInt(row.exchanges),
+    useful: row.useful === null ? undefined : BigInt(row.useful),
+    t50: count(row.t50),
+    t90: count(row.t90),
+    t99: count(row.t99),
+    maxLoad: row.max_load ?? undefined,
+    messages: row.messages === undefined ? undefined : BigInt(row.messages),
+    residue: row.residue,
+    traffic: row.traffic,
+    tLast: count(row.t_last ?? null),
+    time50: row.time50 ?? undefined,
+    time90: row.time90 ?? undefined,
+    time99: row.time99 ?? undefined,
+    time100: row.time100 ?? undefined,
+    lost: row.lost === undefined ? undefined : BigInt(row.lost),
+    reached: row.reached,
+    sumUp: row.sum_up,
+    sumDown: row.sum_down,
+    sumMissing: row.sum_missing,
+  };
+}
+
+/** Converts the summary of runs on a graph to its message. */
+export function summaryMessage(
+  graph: string,
+  execution: number,
+  summary: RunsSummary,
+): MessageInitShape<typeof SummarySchema> {
+  const { interval, rumor } = summary;
+  return {
+    graph: wellFormed(graph),
+    execution: uint32(execution),
+    runs: summary.runs,
+    converged: summary.converged,
+    mean: summary.meanRounds ?? undefined,
+    interval: intervalMessage(interval),
+    median: summary.medianRounds ?? undefined,
+    t99: summary.t99 ?? undefined,
+    maxLoad: summary.maxLoad ?? undefined,
+    messages: summary.messages ?? undefined,
+    rumor: rumor && { ...rumor, interval: intervalMessage(rumor.interval) },
+    time: summary.time ?? undefined,
+  };
+}
+
+function intervalMessage(interval: RunsSummary['interval']) {
+  return interval === null ? undefined : { low: interval.low, high: interval.high };
+}
+
+/** Replaces lone surrogates, which UTF-8 messages cannot contain. */
+export function wellFormed(text: string): string {
+  return text.toWellFormed();
+}
+
+/** Clamps a number to the range of uint32 fields. */
+export function uint32(value: number): number {
+  return Math.min(2 ** 32 - 1, Math.max(0, value));
+}
+
+function count(value: number | null): number | undefined {
+  return value === null ? undefined : uint32(value);
+}

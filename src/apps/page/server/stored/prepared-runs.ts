@@ -1,0 +1,86 @@
+import { basename } from 'node:path';
+import type { StoredSimulation } from '../../../../analysis/results/index.ts';
+import { GossipError } from '../../../../base/errors/index.ts';
+import { createCache } from '../../../../base/runtime/cache.ts';
+import type { Strategies } from '../../../../model/strategies/index.ts';
+import { type RunSetup, setupOf } from '../../../../simulation/index.ts';
+import {
+  customCodeOf,
+  missingCodeOf,
+  planOfManifest,
+  sampleOf,
+} from '../../../../simulation/plan/index.ts';
+import { manifestKey } from '../../../../simulation/storage/index.ts';
+import type { GraphAnalyzer } from './graph-analyzer.ts';
+import type { StoredGraph } from './stored-graphs.ts';
+
+/** The setup for playing runs again, or the reason why this is impossible. */
+export type Prepared = RunSetup | { readonly problem: string };
+
+/** Prepares the runs of an execution (from 1) on a graph. The simulation must have a manifest. */
+export type PrepareRuns = (
+  simulation: StoredSimulation,
+  graph: StoredGraph,
+  execution: number,
+) => Promise<Prepared>;
+
+/** Size of the cache in nodes and edge ends, of up to 8 bytes each. */
+const MOST_REMEMBERED = 4_000_000;
+
+/** Creates the function, which caches its results. */
+export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyzer): PrepareRuns {
+  const known = createCache<Prepared>({ most: MOST_REMEMBERED, weigh: sizeOf });
+
+  async function prepare(
+    { folder, manifest }: StoredSimulation,
+    { source }: StoredGraph,
+    execution: number,
+  ): Promise<RunSetup> {
+    const place = manifestKey(folder);
+    const plan = await planOfManifest(manifest!, place, [source], strategies);
+    const measurer = analyzer.measurer(sampleOf(manifest!));
+    const options = { measurer, notice: () => {} };
+    return setupOf(plan, manifest!, 0, execution - 1, options, false);
+  }
+
+  return (simulation, graph, execution) => {
+    const { folder, manifest } = simulation;
+    const key = JSON.stringify([folder, manifest!.id, graph.sha256, execution]);
+    return known.get(key, async () => {
+      const missing = codeProblem(simulation, strategies);
+      if (missing !== null) return { problem: missing };
+      try {
+        return await prepare(simulation, graph, execution);
+      } catch (error) {
+        if (!(error instanceof GossipError) || error.code !== 'input') throw error;
+        // Callers must not learn paths of this server.
+        const files = customCodeOf(manifest!).map(({ kind, name }) =>
+          (kind === 'strategy' ? strategies : strategies.protocols).fileOf(name),
+        );
+        const hide = (text: string, file: string) => text.replaceAll(file, basename(file));
+        return { problem: files.reduce(hide, error.message) };
+      }
+    });
+  };
+}
+
+/** Returns why the code of a simulation is not available; null if it is. Never searches for its files. */
+function codeProblem(
+  { manifest, algorithm }: StoredSimulation,
+  strategies: Strategies,
+): string | null {
+  const missing = missingCodeOf(manifest!, strategies);
+  if (missing !== null) {
+    const { kind, name, flag, sha256 } = missing;
+    return `${name} is a custom ${kind} that this server does not have (load it with ${flag}; SHA-256 ${sha256})`;
+  }
+  return strategies.names().includes(algorithm)
+    ? null
+    : `this version of gossip has no algorithm ${algorithm}`;
+}
+
+function sizeOf(prepared: Prepared): number {
+  if ('problem' in prepared) return 1;
+  const { nodeCount, neighbors } = prepared.host.graph;
+  return nodeCount + neighbors.length;
+}

@@ -1,0 +1,123 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import {
+  type Client,
+  Code,
+  ConnectError,
+  createClient,
+  createRouterTransport,
+} from '@connectrpc/connect';
+import * as assert from 'uvu/assert';
+import { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import type { GraphSource } from '../../../../graph/index.ts';
+import type { Strategies } from '../../../../model/strategies/index.ts';
+import { createMeasurer, type FinishedSimulation } from '../../../../simulation/index.ts';
+import type { HistoryKind } from '../../../../simulation/plan/history.ts';
+import {
+  planSimulation,
+  readResources,
+  simulationSpec,
+} from '../../../../simulation/plan/index.ts';
+import { openStrategies } from '../../../../simulation/plugins/strategies/index.ts';
+import { runSimulations } from '../../../../simulation/run/run.ts';
+import { createDirectoryStorage, type Storage } from '../../../../simulation/storage/index.ts';
+import { runHandlers } from '../../replay/index.ts';
+import { createCalls } from '../calls.ts';
+import { openReading, type ReadingOptions } from './index.ts';
+
+const KARATE = fileURLToPath(new URL('../../../../../examples/karate.yaml', import.meta.url));
+
+/** For tests: reads the karate club. */
+export async function karate(): Promise<GraphSource> {
+  return (await readResources([KARATE])).graphs[0];
+}
+
+/** For tests: calls `use` with an empty folder, and deletes it afterwards. */
+export async function inResults<T>(
+  use: (storage: Storage, path: string) => Promise<T>,
+): Promise<T> {
+  const path = mkdtempSync(join(tmpdir(), 'gossip-'));
+  try {
+    return await use(createDirectoryStorage(join(path, 'results')), path);
+  } finally {
+    rmSync(path, { recursive: true });
+  }
+}
+
+/** The options of a test simulation. */
+export interface Asked {
+  readonly spec?: object;
+  readonly graphs?: readonly GraphSource[];
+  readonly history?: HistoryKind;
+  readonly strategies?: Strategies;
+  readonly seed?: number;
+}
+
+/** For tests: plays a simulation like `gossip run`: 6 runs per execution on the karate club, with seed 7. */
+export async function playInto(
+  storage: Storage,
+  algorithm: string,
+  { spec, graphs, history, strategies = openStrategies(), seed = 7 }: Asked = {},
+): Promise<FinishedSimulation> {
+  const simulation = {
+    name: `club-${algorithm.replaceAll('_', '-')}`,
+    place: 'the test',
+    spec: simulationSpec.parse({
+      graphSelector: { matchLabels: {} },
+      algorithm,
+      repetitions: 6,
+      randomInitialization: true,
+      ...spec,
+    }),
+  };
+  const plan = await planSimulation(simulation, graphs ?? [await karate()], strategies, seed);
+  const notice = () => {};
+  const [finished] = await runSimulations([plan], {
+    storage,
+    measurer: createMeasurer({ jobs: 1, exact: true, sample: null, notice }),
+    jobs: 1,
+    processes: null,
+    history: history ?? null,
+    sample: null,
+    timestamp: '2026-11-23-01-02-03',
+    signal: new AbortController().signal,
+    notice,
+    onRun: () => {},
+  });
+  return finished;
+}
+
+/** For tests: returns a client of the handlers for a storage. */
+export function reader(
+  storage: Storage,
+  options: Partial<ReadingOptions> = {},
+): Client<typeof SimulationService> {
+  const { handlers, openRun } = openReading({
+    storage,
+    strategies: openStrategies(),
+    graphs: new Map(),
+    ended: () => 0,
+    signal: new AbortController().signal,
+    notice: () => {},
+    ...options,
+  });
+  const { interceptor } = createCalls(() => {});
+  const transport = createRouterTransport(
+    (router) =>
+      router.service(SimulationService, { ...handlers, ...runHandlers({ open: openRun }) }),
+    { router: { interceptors: [interceptor] } },
+  );
+  return createClient(SimulationService, transport);
+}
+
+/** For tests: checks the code of a failed call, and returns its message. */
+export async function refused(call: Promise<unknown>, code: Code): Promise<string> {
+  const error = await call.then(
+    () => assert.unreachable(`${Code[code]} was expected`),
+    (error) => ConnectError.from(error),
+  );
+  assert.is(Code[(error as ConnectError).code], Code[code], String(error));
+  return (error as ConnectError).rawMessage;
+}

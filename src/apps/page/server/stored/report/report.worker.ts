@@ -1,0 +1,22 @@
+import { workerData } from 'node:worker_threads';
+import {
+  createSpreadCollector,
+  pageFigures,
+  reportText,
+} from '../../../../../analysis/report/index.ts';
+import { answerWork } from '../../../../../base/runtime/thread-work.ts';
+import type { ReportWork, ReportWorkDone } from './get-report.ts';
+
+await answerWork(async (): Promise<ReportWorkDone> => {
+  const { comparison, curves, measures, command } = workerData as ReportWork;
+  const spreads = curves.flatMap(({ runs, ...whose }) => {
+    const collector = createSpreadCollector();
+    for (const run of runs) collector.add(run);
+    const spread = collector.spread();
+    return spread === null ? [] : [{ ...whose, ...spread }];
+  });
+  return {
+    html: await reportText(comparison, { spreads, measures, command }),
+    figures: pageFigures(comparison, { spreads, measures }),
+  };
+});

@@ -1,0 +1,80 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { memoryStorage, publishedObjects } from '../../../../analysis/results/storage.fixture.ts';
+import { csvRecords, runsCsvKey, type Storage } from '../../../../simulation/storage/index.ts';
+import { runsCsv } from '../../web/views/simulations/runs-csv.ts';
+import { inResults, playInto, reader } from './reading.fixture.ts';
+
+const SWEEP = { factor: [1.5, 3], favor: 'inside' };
+
+const all = (folder: string) => ({ folder, graph: '', execution: 0 });
+
+/** Parses a CSV text into records by column name. */
+function recordsOf(text: string): Record<string, string>[] {
+  const [header, ...records] = [...csvRecords(text)] as string[][];
+  return records.map((record) =>
+    Object.fromEntries(header.map((column, index) => [column, record[index]])),
+  );
+}
+
+async function stored(storage: Storage, folder: string): Promise<string> {
+  return new TextDecoder().decode((await storage.get(runsCsvKey(folder)))!);
+}
+
+for (const history of ['rounds', 'none'] as const) {
+  test(`the downloaded CSV equals runs.csv, with --history ${history}`, () =>
+    inResults(async (storage) => {
+      // Some runs do not converge, which tests that unknown cells stay empty.
+      const spec = { ...SWEEP, maxRounds: 5 };
+      const { plan } = await playInto(storage, 'weighted_factor', { spec, history });
+      const client = reader(storage);
+      const expected = await stored(storage, plan.folder);
+      assert.match(expected, ',true,');
+      assert.match(expected, ',false,');
+      assert.is(await runsCsv(client, [all(plan.folder)]), expected);
+
+      const second = { folder: plan.folder, graph: 'karate', execution: 2 };
+      const lines = expected.split('\n');
+      assert.is(
+        await runsCsv(client, [second]),
+        [lines[0], ...lines.slice(7)].join('\n'),
+        'one execution',
+      );
+    }));
+}
+
+test('the CSV of several simulations has the columns of all', () =>
+  inResults(async (storage) => {
+    const folders: string[] = [];
+    for (const spec of [SWEEP, { ...SWEEP, schedule: 'synchronous' }]) {
+      folders.push((await playInto(storage, 'weighted_factor', { spec })).plan.folder);
+    }
+    const property = { simulationProperties: { note: 'first, "one"' } };
+    folders.push((await playInto(storage, 'default', { spec: property })).plan.folder);
+    const records = recordsOf(await runsCsv(reader(storage), folders.map(all)));
+    const groups = Map.groupBy(records, ({ algorithm, schedule, factor, property_note }) =>
+      [algorithm, schedule, factor, property_note].join(' '),
+    );
+    assert.equal(
+      [...groups].map(([group, { length }]) => [group, length]),
+      [
+        ['weighted_factor ascending 1.5 ', 6],
+        ['weighted_factor ascending 3.0 ', 6],
+        ['weighted_factor synchronous 1.5 ', 6],
+        ['weighted_factor synchronous 3.0 ', 6],
+        ['default ascending  first, "one"', 6],
+      ],
+    );
+  }));
+
+test('runs of the published system have the known columns', async () => {
+  const folder = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';
+  const client = reader(memoryStorage(publishedObjects(folder)).storage);
+  const records = recordsOf(await runsCsv(client, [all(folder)]));
+  assert.is(records.length, 11);
+  const { simulation, graph, run, exchanges, factor } = records[10];
+  assert.equal([simulation, graph, run, exchanges], ['sim-wf', 'holme-n10', '11', '']);
+  assert.match(factor, /^\d/);
+});
+
+test.run();

@@ -1,0 +1,92 @@
+import {
+  rebuiltGraph,
+  type StoredSimulation,
+  summarizedGraph,
+} from '../../../../analysis/results/index.ts';
+import { createCache } from '../../../../base/runtime/cache.ts';
+import { contentHash, sourceHash, wordsOfHash } from '../../../../graph/content-hash.ts';
+import type { GraphSource } from '../../../../graph/index.ts';
+import type { Storage } from '../../../../simulation/storage/index.ts';
+import { refuseGraph } from './find.ts';
+import { impossible, tooLarge } from './refusals.ts';
+
+/** A graph of a stored simulation. */
+export interface StoredGraph {
+  readonly source: GraphSource;
+  /** The hash in manifests. */
+  readonly sha256: string;
+  /** The hash of the content as words, an input of all random draws. */
+  readonly words: readonly number[];
+}
+
+/**
+ * Returns a graph of a simulation. Throws ConnectError if the graph does not exist, is too large to show, or cannot be
+ * rebuilt from the results.
+ */
+export type GraphOf = (simulation: StoredSimulation, graph: string) => Promise<StoredGraph>;
+
+/** Maximum size of a graph in the page. Nodes of larger graphs would overlap, and drawing them would be slow. */
+const MOST_NODES = 50_000;
+const MOST_EDGES = 500_000;
+/** Size of the cache in nodes and edges, of about 30 bytes each. */
+const MOST_REMEMBERED = 3_000_000;
+
+/** @param known graphs in memory, by the SHA-256 in manifests; others are rebuilt from results */
+export function createGraphOf(storage: Storage, known: ReadonlyMap<string, GraphSource>): GraphOf {
+  const graphs = createCache<StoredGraph>({
+    most: MOST_REMEMBERED,
+    weigh: ({ source: { graph } }) => graph.nodeCount + graph.edgeCount,
+  });
+
+  async function published({ folder }: StoredSimulation, name: string): Promise<StoredGraph> {
+    const source = await summarizedGraph(storage, folder, name);
+    if (source !== null) return storedGraph(source, sourceHash(source));
+    throw impossible(`the results in ${folder} do not contain the graph ${name}`);
+  }
+
+  async function ours(simulation: StoredSimulation, index: number): Promise<StoredGraph> {
+    const { folder, manifest } = simulation;
+    const { name, sha256 } = manifest!.graphs[index];
+    const source = known.get(sha256) ?? (await rebuiltGraph(storage, manifest!, folder, index));
+    if (source !== null) return storedGraph(source, sha256);
+    throw impossible(
+      simulation.finished === 0
+        ? `no run of ${folder} is finished yet: the graph ${name} is rebuilt from the results of a finished run`
+        : `the graph ${name} cannot be rebuilt from the results in ${folder}: results omit graph files over 1 MiB, and store the values of such files only in histories`,
+    );
+  }
+
+  return async (simulation, name) => {
+    refuseGraph(simulation, name);
+    const { folder, manifest } = simulation;
+    if (manifest === null) {
+      return graphs.get(JSON.stringify([folder, name]), () => published(simulation, name));
+    }
+    const index = manifest.graphs.findIndex((graph) => graph.name === name);
+    const { nodes, edges, sha256 } = manifest.graphs[index];
+    refuseSize(name, nodes, edges);
+    return graphs.get(sha256, () => ours(simulation, index));
+  };
+}
+
+/** Returns a graph with its hashes. Throws ConnectError if it is too large for the page. */
+export function storedGraph(source: GraphSource, sha256: string): StoredGraph {
+  const { nodeCount, edgeCount } = source.graph;
+  refuseSize(source.name, nodeCount, edgeCount);
+  return { source, sha256, words: wordsOfHash(contentHash(source.graph)) };
+}
+
+function refuseSize(name: string, nodes: number, edges: number): void {
+  if (nodes <= MOST_NODES && edges <= MOST_EDGES) return;
+  throw tooLarge(
+    `the graph ${name} has ${nodes} nodes and ${edges} edges: graphs are shown up to ${MOST_NODES} nodes and ${MOST_EDGES} edges`,
+  );
+}
+
+/** Returns the names of a graph's nodes, in order. */
+export function namesOf({ source: { graph } }: Pick<StoredGraph, 'source'>): string[] {
+  const { labels, numbers, nodeCount } = graph;
+  return Array.from({ length: nodeCount }, (_, node) =>
+    labels === null ? `${numbers?.[node] ?? node}` : labels[node].toWellFormed(),
+  );
+}

@@ -1,0 +1,113 @@
+import type { Compared } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { decimal } from '../format.ts';
+import { Name } from '../name.tsx';
+import { type Shown, shownOf } from '../views/compare/contestant.ts';
+import './answer.css';
+import { spanOf } from './span.ts';
+
+/**
+ * Ranks strategies from the fastest: a dot for the mean number of rounds, and a bar for its 95 % confidence interval.
+ * Names link to the first run.
+ */
+export function Ranking({
+  contestants,
+  hasColors = false,
+  label,
+}: {
+  contestants: readonly Compared[];
+  /** Whether dots have the colors of the charts around. Otherwise only the fastest strategies have a color. */
+  hasColors?: boolean;
+  label: string;
+}) {
+  const all = shownOf(contestants, contestants[0]?.runs[0] ?? 1).toSorted(
+    (a, b) => a.compared.place - b.compared.place,
+  );
+  const span = spanOf(contestants.flatMap(({ summary }) => summary ?? []));
+  const hasSpeedUps = contestants.some(({ speedUp }) => speedUp !== undefined);
+  return (
+    <table class="ranking">
+      <caption class="unseen">{label}</caption>
+      <thead>
+        <tr>
+          <th scope="col">Strategy</th>
+          <th scope="col" class="track">
+            Rounds, with 95 % interval
+          </th>
+          <th scope="col" class="number">
+            Mean
+          </th>
+          {hasSpeedUps && (
+            <th scope="col" class="number">
+              Speed-up
+            </th>
+          )}
+        </tr>
+      </thead>
+      <tbody>
+        {all.map((shown) => (
+          <Row key={shown.key} shown={shown} span={span} {...{ hasColors, hasSpeedUps }} />
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function Row({
+  shown,
+  span: [low, high],
+  hasColors,
+  hasSpeedUps,
+}: {
+  shown: Shown;
+  span: readonly [number, number];
+  hasColors: boolean;
+  hasSpeedUps: boolean;
+}) {
+  const { summary, speedUp, ranks, unpaired } = shown.compared;
+  const { mean, interval } = summary ?? {};
+  const at = (rounds: number) => `${(100 * (rounds - low)) / (high - low)}%`;
+  const color = hasColors ? shown.color : ranks?.first === 1 ? 'var(--accent)' : 'var(--text)';
+  return (
+    <tr>
+      <th scope="row">
+        <a href={shown.runLink(0)}>
+          <Name text={shown.label} />
+        </a>
+      </th>
+      <td class="track">
+        <span class="line">
+          {interval !== undefined && (
+            <span
+              class="interval"
+              style={{
+                left: at(interval.low),
+                right: `calc(100% - ${at(interval.high)})`,
+                background: color,
+              }}
+            />
+          )}
+          {mean !== undefined && (
+            <span class="mean" style={{ left: at(mean), background: color }} />
+          )}
+        </span>
+        {interval !== undefined && (
+          <span class="unseen">
+            {decimal(interval.low)} to {decimal(interval.high)}
+          </span>
+        )}
+      </td>
+      <td class="number">
+        <b>{decimal(mean)}</b>
+      </td>
+      {hasSpeedUps && (
+        <td class="number quiet">
+          {speedUp !== undefined
+            ? `${decimal(speedUp.ratio)}×`
+            : unpaired === ''
+              ? 'baseline'
+              : '–'}
+        </td>
+      )}
+    </tr>
+  );
+}

@@ -1,0 +1,24 @@
+import { type Client, createClient, type Transport } from '@connectrpc/connect';
+import { createContext } from 'preact';
+import { useContext } from 'preact/hooks';
+import { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+
+/** The client of the page. It calls a server over gRPC-web or, in an exported page, handlers in the browser. */
+export type SimulationClient = Client<typeof SimulationService>;
+
+/** Creates the client of the page. */
+export function createSimulationClient(transport: Transport): SimulationClient {
+  return createClient(SimulationService, transport);
+}
+
+const Asked = createContext<SimulationClient | null>(null);
+
+/** Provides the client to all components below it. */
+export const ClientProvider = Asked.Provider;
+
+/** Returns the client of the page. */
+export function useClient(): SimulationClient {
+  const client = useContext(Asked);
+  if (client === null) throw new Error('useClient needs a ClientProvider above the component');
+  return client;
+}

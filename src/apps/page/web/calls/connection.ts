@@ -1,0 +1,102 @@
+import { Code, ConnectError } from '@connectrpc/connect';
+import { createContext } from 'preact';
+import { useContext, useEffect, useState } from 'preact/hooks';
+import type { Job } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import type { SimulationClient } from './client.ts';
+import { retrying, StreamEnded, wake } from './retrying.ts';
+import { whileShown } from './shown.ts';
+
+/** The state of the connection to the server. */
+export interface Connection {
+  /**
+   * - `connecting`: the server has not responded yet;
+   * - `connected`;
+   * - `away`: the server is unreachable, and the page retries;
+   * - `none`: there is no server, as in an exported page.
+   */
+  readonly state: 'connecting' | 'connected' | 'away' | 'none';
+  /** The time of the next attempt, in milliseconds like Date.now; null if none is scheduled. */
+  readonly nextAttempt: number | null;
+  /**
+   * The number of outages so far. Data may have changed meanwhile, so requests must depend on this number. useAnswer
+   * does by itself.
+   */
+  readonly version: number;
+  /** The queued, running and recently finished simulations, in the order of WatchServer. */
+  readonly jobs: readonly Job[];
+}
+
+const BEGINNING: Connection = { state: 'connecting', nextAttempt: null, version: 0, jobs: [] };
+
+/** The WatchServer stream, which all views share. */
+export interface ConnectionSource {
+  now(): Connection;
+  /** Calls `changed` at each change. Returns a function that unsubscribes. */
+  subscribe(changed: () => void): () => void;
+  /** Watches the server while the page is visible. Returns a function that stops it. */
+  start(): () => void;
+}
+
+/** Creates the connection of a page. It does nothing until it is started. */
+export function createConnection(client: SimulationClient): ConnectionSource {
+  let connection = BEGINNING;
+  const listeners = new Set<() => void>();
+  const change = (changes: Partial<Connection>) => {
+    connection = { ...connection, ...changes };
+    for (const changed of listeners) changed();
+  };
+
+  async function watch(signal: AbortSignal, answered: () => void): Promise<never> {
+    try {
+      for await (const { jobs } of client.watchServer({}, { signal })) {
+        answered();
+        const back = connection.state === 'away';
+        const version = connection.version + (back ? 1 : 0);
+        change({ state: 'connected', nextAttempt: null, version, jobs });
+        if (back) wake();
+      }
+    } catch (error) {
+      if (error instanceof ConnectError && error.code === Code.Unimplemented) throw error;
+      throw new StreamEnded('the connection was lost', { cause: error });
+    }
+    throw new StreamEnded('the server closed the stream');
+  }
+
+  const onAway = (_: unknown, nextAttempt: number) => change({ state: 'away', nextAttempt });
+  const watchOn = (signal: AbortSignal) =>
+    retrying(watch, { signal, onAway }).catch(() => {
+      if (!signal.aborted) change({ state: 'none', nextAttempt: null, jobs: [] });
+    });
+
+  return {
+    now: () => connection,
+    subscribe: (changed) => {
+      listeners.add(changed);
+      return () => listeners.delete(changed);
+    },
+    start: () => whileShown(watchOn),
+  };
+}
+
+const Connected = createContext<ConnectionSource | null>(null);
+
+/** Provides the connection to all components below it. */
+export const ConnectionProvider = Connected.Provider;
+
+/** Returns the state of the connection, and renders the component again when it changes. */
+export function useConnection(): Connection {
+  const source = useContext(Connected);
+  const [connection, setConnection] = useState(source?.now() ?? BEGINNING);
+  useEffect(() => {
+    if (source === null) return;
+    const changed = () => setConnection(source.now());
+    changed();
+    return source.subscribe(changed);
+  }, [source]);
+  return connection;
+}
+
+/** Returns the queued, running and recently finished simulations. */
+export function useJobs(): readonly Job[] {
+  return useConnection().jobs;
+}

@@ -1,0 +1,54 @@
+import { useEffect, useState } from 'preact/hooks';
+import { JobState, type Simulation } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { useClient } from './client.ts';
+import { useConnection } from './connection.ts';
+import { retrying } from './retrying.ts';
+import { errorText } from './use-request.ts';
+
+/** The stored simulations that are loaded so far. */
+export interface Stored {
+  readonly simulations: readonly Simulation[];
+  /** Messages about folders that could not be read. */
+  readonly problems: readonly string[];
+  /** Whether all simulations are loaded. */
+  readonly isComplete: boolean;
+  readonly error: string | undefined;
+}
+
+const NOTHING: Stored = { simulations: [], problems: [], isComplete: false, error: undefined };
+
+/** Loads all stored simulations, page by page. Reloads them when a simulation ends and after an outage. */
+export function useSimulations(): Stored {
+  const client = useClient();
+  const { version, jobs } = useConnection();
+  const [stored, setStored] = useState(NOTHING);
+  const ended = jobs.filter(({ state }) => state >= JobState.FINISHED).map(({ id }) => id);
+  useEffect(() => {
+    const ending = new AbortController();
+    const { signal } = ending;
+    list().catch((error) => {
+      if (!signal.aborted) setStored((before) => ({ ...before, error: errorText(error) }));
+    });
+    return () => ending.abort();
+
+    async function list() {
+      let read = NOTHING;
+      let pageToken = '';
+      do {
+        const asked = { pageToken };
+        const page = await retrying(() => client.listSimulations(asked, { signal }), { signal });
+        pageToken = page.nextPageToken;
+        read = {
+          ...read,
+          simulations: [...read.simulations, ...page.simulations],
+          problems: [...read.problems, ...page.problems],
+          isComplete: pageToken === '',
+        };
+        const now = read;
+        // Keeps the complete list while it is reloaded.
+        setStored((before) => (before.isComplete && !now.isComplete ? before : now));
+      } while (pageToken !== '');
+    }
+  }, [client, version, ended.join(' ')]);
+  return stored;
+}

@@ -1,0 +1,228 @@
+import { withInterval } from '../../../../analysis/compare/texts/numbers.ts';
+import { formatNumber, ticks } from './axis.ts';
+import { csv } from './csv.ts';
+import { type Dot, type Dots, heapDots, type Rounds } from './dots.ts';
+import { shorten } from './lines.ts';
+import { label, line, type Palette, type Picture, round, type Shape } from './svg.ts';
+
+/** The runs of one row, with their statistics. */
+export interface DistributionRow extends Rounds {
+  readonly label: string;
+  /** A CSS color. */
+  readonly color: string;
+  /** The runs' numbers, parallel to `rounds`. */
+  readonly runs: readonly number[];
+  /** Minimum, quartiles and maximum: five numbers; empty if they are not known. */
+  readonly quartiles: readonly number[];
+  /** The mean number of rounds; null if a run did not converge. */
+  readonly mean: number | null;
+  /** The 95 % confidence interval of the mean, or null. */
+  readonly interval: { readonly low: number; readonly high: number } | null;
+}
+
+export interface DistributionPicture {
+  readonly title: string;
+  readonly rows: readonly DistributionRow[];
+  readonly palette: Palette;
+  readonly width?: number;
+  /** The number of the run to highlight in all rows. */
+  readonly marked?: number | null;
+}
+
+const TOP = 12;
+const SIDE = 14;
+const LABEL = 18;
+const STACK = 56;
+const BOX = 10;
+const MEAN = 12;
+const ROW = LABEL + STACK + BOX + MEAN + 18;
+const RADIUS = 4;
+/** Minimum vertical distance of overlapping dots, in pixels. */
+const CLOSEST = 2;
+const MOST_DOTS = 500;
+const LETTER = 7;
+
+/** Draws a dot plot: the number of rounds of each run, one row per algorithm. */
+export function distributionPicture(settings: DistributionPicture): Picture {
+  const { title, rows, palette, width = 800, marked = null } = settings;
+  const all = rows.flatMap(({ rounds }) => rounds);
+  const low = all.reduce((least, at) => Math.min(least, at), all[0] ?? 0) - 0.5;
+  const high = all.reduce((most, at) => Math.max(most, at), all[0] ?? 0) + 0.5;
+  const perRound = (width - 2 * SIDE) / (high - low);
+  const step = Math.max(1, Math.ceil((2 * RADIUS) / perRound));
+  const x = (at: number) => SIDE + (at - low) * perRound;
+  const heaps = heapDots(rows, {
+    step,
+    widest: Math.floor((0.8 * step * perRound) / (2 * RADIUS)),
+    comfortable: Math.floor(STACK / (2 * RADIUS)),
+    highest: Math.floor((STACK - 2 * RADIUS) / CLOSEST),
+    dots: MOST_DOTS,
+  });
+  const highest = Math.max(1, ...heaps.flatMap(({ dots }) => dots.map(({ level }) => level)));
+  const apart = Math.min(2 * RADIUS, (STACK - 2 * RADIUS) / highest);
+  const bottom = TOP + rows.length * ROW;
+  const keys = wrapped(KEYS, width - 2 * SIDE);
+  const shapes: Shape[] = [
+    ...ticks(low, high, width / 80, 1).flatMap((mark) => [
+      line([x(mark), TOP], [x(mark), bottom], palette.line),
+      label(`${mark}`, [x(mark), bottom + 16], palette.quiet, { anchor: 'middle' }),
+    ]),
+    line([SIDE, bottom], [width - SIDE, bottom], palette.quiet),
+    label('rounds', [width / 2, bottom + 34], palette.text, { anchor: 'middle' }),
+    ...rows.flatMap((row, index) => rowOf(row, heaps[index], index)),
+    ...keys.map((key, index) => label(key, [SIDE, bottom + 56 + 16 * index], palette.quiet)),
+  ];
+  return { width, height: bottom + 52 + 16 * keys.length, title, shapes };
+
+  function rowOf(row: DistributionRow, { dots, each }: Dots, index: number): Shape[] {
+    const top = TOP + index * ROW;
+    const ground = top + LABEL + STACK;
+    const share = each === 1 ? '' : ` (one dot: up to ${each} runs)`;
+    const letters = Math.floor((width - 2 * SIDE) / LETTER) - share.length;
+    const name = `${shorten(row.label, letters)}${share}`;
+    return [
+      label(name, [SIDE, top + 13], palette.text, { size: 13 }),
+      ...dots.map((dot) => dotOf(row, index, dot, ground - RADIUS - dot.level * apart)),
+      ...boxOf(row, ground + BOX / 2 + 3),
+      ...meanOf(row, ground + BOX + MEAN),
+    ];
+  }
+
+  function dotOf(
+    row: DistributionRow,
+    index: number,
+    { at, across, converged, runs }: Dot,
+    y: number,
+  ): Shape {
+    const isMarked = runs.some((index) => row.runs[index] === marked);
+    const stroke = isMarked ? palette.text : row.color;
+    return {
+      tag: 'circle',
+      attributes: {
+        cx: round(x(at) + across * 2 * RADIUS),
+        cy: round(y),
+        r: isMarked ? RADIUS : RADIUS - 0.75,
+        fill: converged ? row.color : palette.ground,
+        stroke,
+        'stroke-width': isMarked ? 2 : 1.5,
+        ...(runs.length === 1 ? { 'data-run': row.runs[runs[0]], 'data-row': index } : {}),
+      },
+      text: dotText(row, runs),
+    };
+  }
+
+  function boxOf({ quartiles, color }: DistributionRow, y: number): Shape[] {
+    if (quartiles.length !== 5) return [];
+    const [least, first, median, third, most] = quartiles.map(x);
+    return [
+      line([least, y], [most, y], color, 1.5),
+      {
+        tag: 'rect',
+        attributes: {
+          x: round(first),
+          y: y - BOX / 2,
+          width: round(Math.max(1, third - first)),
+          height: BOX,
+          fill: palette.ground,
+          stroke: color,
+          'stroke-width': 1.5,
+        },
+      },
+      line([median, y - BOX / 2], [median, y + BOX / 2], color, 3),
+    ];
+  }
+
+  function meanOf({ mean, interval }: DistributionRow, y: number): Shape[] {
+    if (mean === null) return [];
+    const diamond = `M${round(x(mean))} ${y - 4}l4 4l-4 4l-4-4z`;
+    return [
+      ...(interval === null
+        ? []
+        : [line([x(interval.low), y], [x(interval.high), y], palette.text, 2)]),
+      { tag: 'path', attributes: { d: diamond, fill: palette.text } },
+    ];
+  }
+}
+
+const KEYS = [
+  'Dot: one run; hollow if it did not converge.',
+  'Box: quartiles and median; line: minimum to maximum.',
+  'Diamond: mean with its 95 % confidence interval.',
+];
+
+/** Wraps sentences to a width in pixels. */
+function wrapped(sentences: readonly string[], width: number): string[] {
+  const lines: string[] = [];
+  for (const word of sentences.flatMap((sentence) => sentence.split(' '))) {
+    const longer = `${lines.at(-1) ?? ''} ${word}`.trimStart();
+    if (lines.length > 0 && longer.length * (LETTER - 1) <= width) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines;
+}
+
+function dotText({ runs, rounds, converged }: DistributionRow, indexes: readonly number[]): string {
+  if (indexes.length > 1) return `${indexes.length} runs`;
+  const [index] = indexes;
+  const rest = converged[index] ? '' : ', not converged';
+  return `run ${runs[index]}: ${rounds[index]} rounds${rest}`;
+}
+
+/** Returns the records of a distribution's table; the first contains the column names. */
+export function distributionTable(rows: readonly DistributionRow[]): string[][] {
+  return [
+    [
+      'row',
+      'runs',
+      'not converged',
+      'minimum',
+      '25 %',
+      'median',
+      '75 %',
+      'maximum',
+      'mean (95 % CI)',
+    ],
+    ...rows.map((row) => [
+      row.label,
+      `${row.rounds.length}`,
+      `${row.converged.filter((converged) => !converged).length}`,
+      ...Array.from({ length: 5 }, (_, index) =>
+        row.quartiles.length === 5 ? formatNumber(row.quartiles[index]) : '',
+      ),
+      meanText(row),
+    ]),
+  ];
+}
+
+/** Formats a mean with its interval like the command line. */
+function meanText({ mean, interval }: DistributionRow): string {
+  return mean === null ? '' : withInterval(mean, interval);
+}
+
+/** Returns the runs as CSV, one record per run. */
+export function distributionCsv(rows: readonly DistributionRow[]): string {
+  return csv([
+    ['row', 'run', 'rounds', 'converged'],
+    ...rows.flatMap((row) =>
+      row.rounds.map((rounds, index) => [row.label, row.runs[index], rounds, row.converged[index]]),
+    ),
+  ]);
+}
+
+/** Describes a distribution, for screen readers. */
+export function distributionText(rows: readonly DistributionRow[]): string {
+  return rows.map(rowText).join('; ');
+}
+
+function rowText(row: DistributionRow): string {
+  const endless = row.converged.filter((converged) => !converged).length;
+  const [, first, median, third] = row.quartiles.map(formatNumber);
+  const mean = meanText(row);
+  const parts = [
+    `${shorten(row.label)}: ${row.rounds.length} runs`,
+    endless > 0 ? `${endless} not converged` : '',
+    median === undefined ? '' : `median ${median}, quartiles ${first} and ${third}`,
+    mean === '' ? '' : `mean ${mean}`,
+  ];
+  return parts.filter(Boolean).join(', ');
+}

@@ -1,0 +1,45 @@
+import type { Coordinates } from 'sigma/types';
+import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { hasNode } from '../../replay/index.ts';
+import { rgb, type Theme } from './theme.ts';
+
+/** More cut edges than this would cover the graph. The shapes of the nodes still show the partition. */
+const MOST = 600;
+
+/** Lists the two nodes of each edge that a partition cuts; none if they are too many to draw. */
+export function listCuts(
+  { sources, targets }: Pick<GraphPicture, 'sources' | 'targets'>,
+  cutOff: Uint8Array | undefined,
+): (readonly [number, number])[] {
+  const cuts: [number, number][] = [];
+  if (!cutOff?.length) return cuts;
+  for (let edge = 0; edge < sources.length; edge++) {
+    if (hasNode(cutOff, sources[edge]) === hasNode(cutOff, targets[edge])) continue;
+    if (cuts.push([sources[edge], targets[edge]]) > MOST) return [];
+  }
+  return cuts;
+}
+
+/** Draws cut edges as dashed lines that cover the usual ones. `placeOf` returns the position of a node in pixels. */
+export function drawCuts(
+  context: CanvasRenderingContext2D,
+  cuts: ReturnType<typeof listCuts>,
+  { ground, wrong }: Theme,
+  placeOf: (node: number) => Coordinates,
+): void {
+  context.beginPath();
+  for (const ends of cuts) {
+    const [from, to] = ends.map(placeOf);
+    context.moveTo(from.x, from.y);
+    context.lineTo(to.x, to.y);
+  }
+  for (const [color, width, dashes] of [
+    [ground, 2.5, []],
+    [wrong, 1, [3, 5]],
+  ] as const) {
+    context.strokeStyle = rgb(color);
+    context.lineWidth = width;
+    context.setLineDash([...dashes]);
+    context.stroke();
+  }
+}

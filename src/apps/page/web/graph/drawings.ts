@@ -1,0 +1,147 @@
+import type Sigma from 'sigma';
+import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { hasNode } from '../../replay/index.ts';
+import { drawCuts, listCuts } from './cuts.ts';
+import type { DiscLook } from './disc-program.ts';
+import { drawHulls, type Hulls } from './hulls.ts';
+import { createLayer } from './layers.ts';
+import { drawNames, type NamedDisc } from './names.ts';
+import { colorOf } from './node-colors.ts';
+import { drawMarks, type Marks, placeOf } from './overlay.ts';
+import { degreesOf } from './radii.ts';
+import { shortName } from './short-name.ts';
+import type { Theme } from './theme.ts';
+
+/** The positions of nodes: x to the right, y down, in any unit. */
+export interface Places {
+  readonly x: ArrayLike<number>;
+  readonly y: ArrayLike<number>;
+}
+
+/** What is drawn around the nodes: communities and cut edges below them, and names, messages and highlights above them. */
+export interface Drawings {
+  /** Draws everything, after the camera has moved. */
+  draw(): void;
+  /** Draws what depends on the colors of nodes. */
+  repaint(): void;
+  drawMarks(): void;
+  /** Shows the areas of communities, given by node; null: none. */
+  showCommunities(communities: ArrayLike<number> | null): void;
+  /** Sets new positions, which the next drawing uses. */
+  place(places: Places): void;
+}
+
+/** The state that drawings read whenever they draw. */
+export interface Drawn {
+  readonly look: DiscLook;
+  readonly marks: Marks;
+  readonly theme: () => Theme;
+  readonly textOf: (node: number) => string;
+}
+
+/** Names are shown if at most this number of nodes is in sight. */
+const MOST_NAMED = 400;
+
+/** Creates the drawings of a graph. */
+export function createDrawings(
+  renderer: Sigma,
+  picture: GraphPicture,
+  { look, marks, theme, textOf }: Drawn,
+): Drawings {
+  const areas = createLayer(renderer, 'areas', { beforeLayer: 'edges' });
+  const partition = createLayer(renderer, 'partition', { afterLayer: 'edges' });
+  const names = createLayer(renderer, 'names', { afterLayer: 'hoverNodes' });
+  const above = createLayer(renderer, 'marks', { afterLayer: 'names' });
+  // The most important nodes are named first.
+  const degrees = degreesOf(picture.x.length, picture);
+  const order = Array.from(degrees.keys()).sort((a, b) => degrees[b] - degrees[a]);
+  let places: Places = picture;
+  let hulls: Hulls | null = null;
+  let communities: ArrayLike<number> | null = null;
+  let areNamesShown = false;
+  let cutOff: Uint8Array | undefined;
+  let cuts = listCuts(picture, cutOff);
+
+  /** Returns the nodes in sight, or none if they are too many for names. */
+  function namedDiscs(): NamedDisc[] {
+    const { width, height } = renderer.getDimensions();
+    const inSight: NamedDisc[] = [];
+    for (const node of order) {
+      const data = renderer.getNodeDisplayData(String(node))!;
+      const { x, y } = renderer.framedGraphToViewport(data);
+      if (x < 0 || y < 0 || x > width || y > height) continue;
+      if (inSight.length === MOST_NAMED) return [];
+      const name = shortName(picture.names[node] ?? `${node}`);
+      const isDown = hasNode(look.paint.affected?.down, node);
+      const color = isDown ? null : colorOf(look.colors, look.paint, node);
+      inSight.push({ x, y, radius: renderer.scaleSize(data.size), name, color });
+    }
+    return inSight;
+  }
+
+  function writeNames(): void {
+    const discs = namedDiscs();
+    const size = renderer.getDimensions();
+    areNamesShown = discs.length > 0;
+    names.draw(areNamesShown ? (context) => drawNames(context, discs, size, theme()) : null);
+  }
+
+  function drawAreas(): void {
+    if (communities === null) {
+      areas.draw(null);
+      return;
+    }
+    hulls ??= drawHulls(places, communities);
+    const { image, left, top, width, height } = hulls;
+    // Sigma's y axis points up.
+    const from = renderer.graphToViewport({ x: left, y: -top });
+    const to = renderer.graphToViewport({ x: left + width, y: -top - height });
+    areas.draw((context) => {
+      context.imageSmoothingQuality = 'high';
+      context.drawImage(image, from.x, from.y, to.x - from.x, to.y - from.y);
+    });
+  }
+
+  function drawPartition(): void {
+    if (cutOff !== look.paint.affected?.cutOff) {
+      cutOff = look.paint.affected?.cutOff;
+      cuts = listCuts(picture, cutOff);
+    }
+    const place = (node: number) => placeOf(renderer, node);
+    partition.draw(cuts.length === 0 ? null : (context) => drawCuts(context, cuts, theme(), place));
+  }
+
+  function drawAbove(): void {
+    const isEmpty = Object.values(marks).every((mark) => mark === null);
+    above.draw(
+      isEmpty
+        ? null
+        : (context) => drawMarks(context, renderer, marks, theme(), look.colors, textOf),
+    );
+  }
+
+  return {
+    draw() {
+      drawAreas();
+      drawPartition();
+      writeNames();
+      drawAbove();
+    },
+    repaint() {
+      drawPartition();
+      // Names on nodes contrast with their colors.
+      if (areNamesShown) writeNames();
+    },
+    drawMarks: drawAbove,
+    showCommunities(next) {
+      if (next === communities) return;
+      communities = next;
+      hulls = null;
+      drawAreas();
+    },
+    place(next) {
+      places = next;
+      hulls = null;
+    },
+  };
+}

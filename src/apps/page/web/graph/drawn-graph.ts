@@ -1,0 +1,211 @@
+import Sigma from 'sigma';
+import type { Coordinates } from 'sigma/types';
+import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { boundsOf } from './bounds.ts';
+import { createDiscProgram, type DiscLook, NoDiscs } from './disc-program.ts';
+import { createDrawings, type Places } from './drawings.ts';
+import type { Marks } from './overlay.ts';
+import type { Paint } from './paint.ts';
+import { nodeAt } from './pointing.ts';
+import { radiiOf } from './radii.ts';
+import { sigmaGraph } from './sigma-graph.ts';
+import { sigmaSettings, themeSettings } from './sigma-settings.ts';
+import { themeNow } from './theme.ts';
+
+/** A graph drawn with WebGL. */
+export interface DrawnGraph {
+  /** Changes the colors at the next frame, without redrawing edges and labels. */
+  paint(paint: Paint): void;
+  /** Highlights nodes and an exchange at the next frame. */
+  mark(marks: Partial<Marks>): void;
+  /** Sets the measure that determines the areas of nodes; null: all have the same size. */
+  size(measure: ArrayLike<number> | null): void;
+  /** Shows the areas of communities, given by node; null: none. */
+  showCommunities(communities: ArrayLike<number> | null): void;
+  /** Moves all nodes, while a layout settles. */
+  place(places: Places): void;
+  /** Applies the current theme of the page. */
+  retheme(): void;
+  /** Adapts to a new size of the element. */
+  resize(): void;
+  readonly camera: ReturnType<Sigma['getCamera']>;
+  /** Moves the camera to a node. */
+  lookAt(node: number): void;
+  /** Releases all resources. */
+  end(): void;
+}
+
+/** Callbacks and space of a drawn graph. */
+export interface DrawnGraphOptions {
+  /** Height of the space for texts above the graph, in pixels. */
+  readonly headroom: number;
+  /** Called when a node is clicked, or with null for the background. */
+  readonly picked: (node: number | null) => void;
+  /** Returns the label of a hovered or highlighted node. */
+  readonly textOf: (node: number) => string;
+}
+
+/** Up to this number of nodes, the whole graph can be read. */
+const FEW_NODES = 400;
+
+/**
+ * Draws a graph into an element that has a size.
+ *
+ * @throws Error if WebGL is missing
+ */
+export function drawGraph(
+  element: HTMLElement,
+  picture: GraphPicture,
+  paint: Paint,
+  { picked, textOf, headroom }: DrawnGraphOptions,
+): DrawnGraph {
+  let theme = themeNow();
+  const look: DiscLook = { paint, colors: theme.nodes, ground: theme.ground };
+  const discs = createDiscProgram(look);
+  const marks: Marks = { selected: null, exchange: null, hovered: null, flight: null };
+  let places: Places = { x: picture.x, y: picture.y };
+  let radii = radiiOf(picture.x.length, null, areaOf(element));
+  const graph = sigmaGraph(picture, radii);
+  const renderer = new Sigma(graph, element, {
+    ...sigmaSettings(picture.sources.length),
+    ...themeSettings(picture.sources.length, theme),
+    nodeProgramClasses: { disc: discs.programClass },
+    nodeHoverProgramClasses: { disc: NoDiscs },
+  });
+  const fit = () => renderer.setCustomBBox(boxBelow(places, element, headroom));
+  if (headroom > 0) {
+    fit();
+    renderer.refresh();
+  }
+  const drawings = createDrawings(renderer, picture, { look, marks, theme: () => theme, textOf });
+  // Sigma has already rendered once.
+  drawings.draw();
+  renderer.on('afterRender', drawings.draw);
+
+  let waiting = 0;
+  let repaint = false;
+  let remark = false;
+  // Redraws only layers that changed, since each is slow without a GPU.
+  const drawSoon = (what: 'nodes' | 'marks') => {
+    if (what === 'nodes') repaint = true;
+    else remark = true;
+    waiting ||= requestAnimationFrame(() => {
+      waiting = 0;
+      if (repaint) discs.repaint();
+      if (repaint) drawings.repaint();
+      if (remark) drawings.drawMarks();
+      repaint = remark = false;
+    });
+  };
+
+  const nodeUnder = (point: Coordinates) => {
+    const perPixel = 1 / renderer.getGraphToViewportRatio();
+    const reaches = radii.map((radius) => Math.max(7, 1.35 * renderer.scaleSize(radius)));
+    // Sigma's y axis points up.
+    const { x, y } = renderer.viewportToGraph(point);
+    return nodeAt({ x, y: -y }, places, reaches, perPixel);
+  };
+  const hover = (hovered: number | null) => {
+    if (hovered === marks.hovered) return;
+    marks.hovered = hovered;
+    element.style.cursor = hovered === null ? '' : 'pointer';
+    drawSoon('marks');
+  };
+  const [mouse, touch] = [renderer.getMouseCaptor(), renderer.getTouchCaptor()];
+  // Sigma's own handlers would read pixels at every move of the pointer.
+  mouse.removeAllListeners();
+  touch.removeAllListeners();
+  mouse.on('mousemove', (point) => hover(nodeUnder(point)));
+  mouse.on('mouseleave', () => hover(null));
+  mouse.on('click', (point) => picked(nodeUnder(point)));
+  touch.on('tap', ({ touches, previousTouches }) => {
+    const point = touches[0] ?? previousTouches[0];
+    if (point !== undefined) picked(nodeUnder(point));
+  });
+
+  // Sigma's own dimensions do not show whether nodes fit, since it also resizes itself with the window.
+  let fitted = renderer.getDimensions();
+  let measure: ArrayLike<number> | null = null;
+  const resizeNodes = () => {
+    radii = radiiOf(picture.x.length, measure, areaOf(element));
+    graph.updateEachNodeAttributes((_, data) => ({ ...data, size: radii[data.node] }), {
+      attributes: ['size'],
+    });
+  };
+
+  return {
+    paint(next) {
+      look.paint = next;
+      drawSoon('nodes');
+    },
+    mark(changes) {
+      Object.assign(marks, changes);
+      drawSoon('marks');
+    },
+    size(next) {
+      if (next === measure) return;
+      measure = next;
+      resizeNodes();
+    },
+    showCommunities: drawings.showCommunities,
+    place(next) {
+      places = next;
+      drawings.place(next);
+      if (headroom > 0) fit();
+      graph.updateEachNodeAttributes(
+        (_, data) => ({ ...data, x: next.x[data.node], y: -next.y[data.node] }),
+        { attributes: ['x', 'y'] },
+      );
+    },
+    retheme() {
+      const now = themeNow();
+      if (JSON.stringify(now) === JSON.stringify(theme)) return;
+      theme = now;
+      look.ground = theme.ground;
+      look.colors = theme.nodes;
+      renderer.setSettings(themeSettings(picture.sources.length, theme));
+    },
+    resize() {
+      if (element.offsetWidth === fitted.width && element.offsetHeight === fitted.height) return;
+      fitted = renderer.resize().getDimensions();
+      if (headroom > 0) fit();
+      resizeNodes();
+    },
+    camera: renderer.getCamera(),
+    lookAt(node) {
+      const { x, y } = renderer.getNodeDisplayData(String(node))!;
+      const camera = renderer.getCamera();
+      const most = picture.x.length <= FEW_NODES ? 1 : 0.4;
+      // A small graph that is completely visible does not move.
+      if (camera.ratio < 1 || most < 1) {
+        camera.setState({ x, y, ratio: Math.min(camera.ratio, most) });
+      }
+    },
+    end() {
+      cancelAnimationFrame(waiting);
+      renderer.kill();
+    },
+  };
+}
+
+function areaOf(element: HTMLElement): number {
+  return Math.max(1, element.clientWidth * element.clientHeight);
+}
+
+/** Height of the legend below a graph with texts above it, in pixels. */
+const FOOTROOM = 30;
+
+/** Returns the section of the graph that is fitted into the element: all nodes, and space above them. */
+function boxBelow({ x, y }: Places, { clientHeight }: HTMLElement, headroom: number) {
+  const [left, right] = boundsOf(x);
+  const [top, bottom] = boundsOf(y);
+  const above = Math.min(0.3, headroom / Math.max(1, clientHeight));
+  const below = FOOTROOM / Math.max(1, clientHeight);
+  const perShare = (bottom - top) / Math.max(0.2, 1 - above - below);
+  const box: { x: [number, number]; y: [number, number] } = {
+    x: [left, right],
+    // Sigma's y axis points up.
+    y: [-bottom - below * perShare, -top + above * perShare],
+  };
+  return box;
+}

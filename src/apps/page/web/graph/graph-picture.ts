@@ -1,0 +1,175 @@
+import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { communityColors, hex } from '../../../../simulation/pictures/colors.ts';
+import { shortNumber } from '../../../../simulation/pictures/film.ts';
+import { hasNode } from '../../replay/index.ts';
+import { label, line, type Palette, type Picture, round, type Shape } from '../charts/svg.ts';
+import { boundsOf } from './bounds.ts';
+import { listCuts } from './cuts.ts';
+import { holdsText } from './holds-text.ts';
+import { colorOf, type NodeColors } from './node-colors.ts';
+import type { Paint, Scale } from './paint.ts';
+import { radiiOf } from './radii.ts';
+import { shortName } from './short-name.ts';
+
+/** The contents of a picture file: a graph at a moment. */
+export interface GraphMoment {
+  readonly graph: Omit<GraphPicture, '$typeName' | 'communities'>;
+  readonly paint: Paint;
+  readonly scale: Scale;
+  /** The final value. Marked nodes hold it or, for mean, are within the tolerance of it. */
+  readonly final: number;
+  readonly isMean: boolean;
+  /** By node: the measure that determines the node's area, or null. */
+  readonly sizes: ArrayLike<number> | null;
+  /** By node: the community, which has a colored outline; null: none is shown. */
+  readonly communities: ArrayLike<number> | null;
+  readonly exchange: { readonly initiator: number; readonly partner: number } | null;
+  /** The title, and below it the caption that describes the moment. */
+  readonly title: string;
+  readonly caption: string;
+  readonly palette: Palette;
+  readonly colors: NodeColors;
+}
+
+const WIDTH = 1000;
+const HEIGHT = 800;
+const BOX = { left: 30, top: 90, width: 920, height: 640 };
+/** Up to this number of nodes, all names are shown. */
+const FEW_NODES = 80;
+
+/** Draws a whole graph at a moment, for a file. */
+export function graphPicture(moment: GraphMoment): Picture {
+  const { graph, paint, sizes, palette, colors, title, caption, exchange } = moment;
+  const nodes = graph.x.length;
+  const radii = radiiOf(nodes, sizes, BOX.width * BOX.height);
+  const { x, y } = placesOf(graph);
+  const shapes: Shape[] = [
+    label(title, [BOX.left, 34], palette.text, { size: 20 }),
+    label(caption, [BOX.left, 60], palette.quiet, { size: 15 }),
+    edgesOf(graph, x, y, palette),
+  ];
+  for (const [from, to] of listCuts(graph, paint.affected?.cutOff)) {
+    const gaps = line([x[from], y[from]], [x[to], y[to]], palette.ground, 2);
+    shapes.push({ ...gaps, attributes: { ...gaps.attributes, 'stroke-dasharray': '5 3' } });
+  }
+  if (exchange !== null) {
+    const [from, to] = [exchange.initiator, exchange.partner];
+    shapes.push(line([x[from], y[from]], [x[to], y[to]], hex(colors.news), 5));
+  }
+  for (let node = 0; node < nodes; node++) {
+    if (moment.communities !== null) {
+      const rim = hex(communityColors(moment.communities[node]).outline);
+      shapes.push(disc(x[node], y[node], 1.5 * radii[node], rim));
+    }
+    shapes.push(disc(x[node], y[node], 1.14 * radii[node], palette.ground));
+    shapes.push(
+      shapeOf(paint, node)(x[node], y[node], radii[node], hex(colorOf(colors, paint, node))),
+    );
+  }
+  if (nodes <= FEW_NODES) {
+    for (let node = 0; node < nodes; node++) {
+      const name = label(shortName(graph.names[node]), [x[node], y[node] + 4], palette.text, {
+        anchor: 'middle',
+      });
+      shapes.push(onGround(name, palette));
+    }
+  }
+  shapes.push(...legendOf(moment));
+  return { width: WIDTH, height: HEIGHT, title: `${title}, ${caption}`, shapes };
+}
+
+/** Scales the places of nodes to fill the box. */
+function placesOf({ x, y }: GraphMoment['graph']): { x: number[]; y: number[] } {
+  const [left, right] = boundsOf(x);
+  const [top, bottom] = boundsOf(y);
+  const scale = Math.min(BOX.width / (right - left || 1), BOX.height / (bottom - top || 1));
+  const [middle, center] = [BOX.left + BOX.width / 2, BOX.top + BOX.height / 2];
+  return {
+    x: x.map((at) => round(middle + (at - (left + right) / 2) * scale)),
+    y: y.map((at) => round(center + (at - (top + bottom) / 2) * scale)),
+  };
+}
+
+/** Draws all edges as one path. The more edges, the paler they are. */
+function edgesOf(
+  { sources, targets }: GraphMoment['graph'],
+  x: readonly number[],
+  y: readonly number[],
+  { quiet }: Palette,
+): Shape {
+  let d = '';
+  for (let edge = 0; edge < sources.length; edge++) {
+    const [from, to] = [sources[edge], targets[edge]];
+    d += `M${x[from]} ${y[from]}L${x[to]} ${y[to]}`;
+  }
+  const opacity = round(Math.min(0.7, 20 / Math.sqrt(Math.max(1, sources.length))));
+  return {
+    tag: 'path',
+    attributes: { d, fill: 'none', stroke: quiet, 'stroke-opacity': opacity, 'stroke-width': 1 },
+  };
+}
+
+function legendOf({ paint, scale, final, isMean, palette, colors, communities }: GraphMoment) {
+  const y = HEIGHT - 24;
+  const text = (content: string, x: number) => label(content, [x, y], palette.quiet, { size: 15 });
+  const dot = (x: number, fill: string) => disc(x, y - 5, 7, fill);
+  const shapes: Shape[] = [
+    dot(420, hex(colors.heard)),
+    text(paint.isRumor ? 'heard it' : holdsText(final, isMean), 434),
+  ];
+  if (!isMean) shapes.push(dot(660, hex(colors.news)), text('just now', 674));
+  if (paint.isRumor) {
+    shapes.push(dot(BOX.left + 7, hex(colors.unheard)), text('not yet', BOX.left + 21));
+  } else {
+    const { shades } = colors;
+    const bar = Array.from({ length: 32 }, (_, step): Shape => {
+      const at = 3 * Math.round((step / 31) * 255);
+      const fill = hex([shades[at], shades[at + 1], shades[at + 2]]);
+      const attributes = { x: 150 + 5 * step, y: y - 12, width: 5.5, height: 13, fill };
+      return { tag: 'rect', attributes };
+    });
+    shapes.push(text(`value ${shortNumber(scale.low)}`, BOX.left), ...bar);
+    shapes.push(text(shortNumber(scale.high), 320));
+  }
+  for (const [set, name, shape, x] of [
+    [paint.affected?.down, 'down', cross, 767],
+    [paint.affected?.cutOff, 'cut off', square, 857],
+  ] as const) {
+    if (!set?.length) continue;
+    shapes.push(
+      shape(x, y - 27, 7, palette.quiet),
+      label(name, [x + 14, y - 22], palette.quiet, { size: 15 }),
+    );
+  }
+  if (communities !== null) {
+    shapes.push(text(`outlines: ${new Set(Array.from(communities)).size} communities`, 760));
+  }
+  return shapes;
+}
+
+/** Adds a halo to a text, so that it is readable on edges and nodes. */
+function onGround(text: Shape, { ground }: Palette): Shape {
+  const halo = { stroke: ground, 'stroke-width': 3, 'paint-order': 'stroke' };
+  return { ...text, attributes: { ...text.attributes, ...halo } };
+}
+
+function disc(cx: number, cy: number, radius: number, fill: string): Shape {
+  return { tag: 'circle', attributes: { cx, cy, r: round(radius), fill } };
+}
+
+function square(x: number, y: number, radius: number, fill: string): Shape {
+  const side = round(2 * radius);
+  const corner = { x: round(x - radius), y: round(y - radius) };
+  return { tag: 'rect', attributes: { ...corner, width: side, height: side, fill } };
+}
+
+function cross(x: number, y: number, radius: number, stroke: string): Shape {
+  const side = round(1.4 * radius);
+  const d = `M${round(x - side / 2)} ${round(y - side / 2)}l${side} ${side}m0 ${-side}l${-side} ${side}`;
+  return { tag: 'path', attributes: { d, stroke, 'stroke-width': round(0.4 * radius) } };
+}
+
+function shapeOf({ affected }: Paint, node: number): typeof disc {
+  if (hasNode(affected?.down, node)) return cross;
+  return hasNode(affected?.cutOff, node) ? square : disc;
+}

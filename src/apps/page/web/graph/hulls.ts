@@ -1,0 +1,100 @@
+import { communityColors } from '../../../../simulation/pictures/colors.ts';
+import { boundsOf } from './bounds.ts';
+
+/** The areas of communities as an image, and the section of the graph that it covers, in the units of positions. */
+export interface Hulls {
+  readonly image: HTMLCanvasElement;
+  readonly left: number;
+  readonly top: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Width of the image in pixels. It is enlarged smoothly, so the areas have soft borders. */
+const PIXELS = 320;
+/** Radius of the area of one node, in pixels of the image. */
+const REACH = { least: 7, most: 44 };
+/** Opacity of the areas and of their borders. */
+const AREA = 0.13;
+const BORDER = 0.3;
+
+/**
+ * Draws the areas in which communities are dense. Each node spreads over its surroundings, and a pixel belongs to the
+ * community with the greatest density. Unlike convex hulls, areas do not overlap.
+ */
+export function drawHulls(
+  { x, y }: { readonly x: ArrayLike<number>; readonly y: ArrayLike<number> },
+  communities: ArrayLike<number>,
+): Hulls {
+  const nodes = x.length;
+  const [left, right] = boundsOf(x);
+  const [top, bottom] = boundsOf(y);
+  const extent = Math.max(right - left, bottom - top) || 1;
+  const reach = Math.round(
+    Math.min(REACH.most, Math.max(REACH.least, (0.9 * PIXELS) / Math.sqrt(Math.max(1, nodes)))),
+  );
+  const scale = (PIXELS - 2 * reach - 2) / extent;
+  const width = Math.ceil((right - left) * scale) + 2 * reach + 2;
+  const height = Math.ceil((bottom - top) * scale) + 2 * reach + 2;
+  const greatest = new Float32Array(width * height);
+  const owner = new Uint32Array(width * height);
+  const kernel = kernelOf(reach);
+  for (const [community, members] of membersOf(communities).entries()) {
+    const density = new Float32Array(width * height);
+    for (const node of members ?? []) {
+      const column = Math.round((x[node] - left) * scale) + 1;
+      const row = Math.round((y[node] - top) * scale) + 1;
+      for (let at = 0; at < kernel.length; at++) {
+        const down = Math.floor(at / (2 * reach + 1));
+        density[(row + down) * width + column + (at % (2 * reach + 1))] += kernel[at];
+      }
+    }
+    for (let pixel = 0; pixel < density.length; pixel++) {
+      if (density[pixel] <= greatest[pixel]) continue;
+      greatest[pixel] = density[pixel];
+      owner[pixel] = community;
+    }
+  }
+  const image = document.createElement('canvas');
+  Object.assign(image, { width, height });
+  const context = image.getContext('2d')!;
+  const pixels = context.createImageData(width, height);
+  for (let pixel = 0; pixel < greatest.length; pixel++) {
+    const inside = smooth((greatest[pixel] - 0.3) / 0.2);
+    const border = inside * (1 - smooth((greatest[pixel] - 0.5) / 0.25));
+    pixels.data.set(communityColors(owner[pixel]).outline, 4 * pixel);
+    pixels.data[4 * pixel + 3] = 255 * (inside * AREA + border * (BORDER - AREA));
+  }
+  context.putImageData(pixels, 0, 0);
+  const margin = (reach + 1) / scale;
+  return {
+    image,
+    left: left - margin,
+    top: top - margin,
+    width: width / scale,
+    height: height / scale,
+  };
+}
+
+/** Returns how much a node counts around it: 1 at its position, and 0 from `reach` on. */
+function kernelOf(reach: number): Float32Array {
+  const size = 2 * reach + 1;
+  return Float32Array.from({ length: size * size }, (_, at) => {
+    const away = Math.hypot((at % size) - reach, Math.floor(at / size) - reach) / reach;
+    return Math.max(0, 1 - away * away) ** 2;
+  });
+}
+
+function membersOf(communities: ArrayLike<number>): number[][] {
+  const members: number[][] = [];
+  for (let node = 0; node < communities.length; node++) {
+    members[communities[node]] ??= [];
+    members[communities[node]].push(node);
+  }
+  return members;
+}
+
+function smooth(share: number): number {
+  const part = Math.min(1, Math.max(0, share));
+  return part * part * (3 - 2 * part);
+}

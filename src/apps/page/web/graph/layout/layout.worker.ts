@@ -1,0 +1,54 @@
+import { keyOf, Purpose, sequence } from '../../../../../base/random/index.ts';
+import { graphFromEdges } from '../../../../../graph/index.ts';
+import { communities } from '../../../../../graph/measures/louvain.ts';
+import { isHigh, settle } from '../../../../../simulation/pictures/layout.ts';
+import type { LayoutRequest, LayoutStep } from './messages.ts';
+
+/** Time between two steps that are shown, in milliseconds. */
+const PAUSE = 120;
+/** Larger graphs are drawn less often, since that takes longer, and at once, without looking for communities. */
+const MANY_NODES = 20_000;
+
+const scope = globalThis as unknown as {
+  onmessage: (event: MessageEvent<LayoutRequest | 'shown'>) => void;
+  postMessage: (step: LayoutStep) => void;
+};
+
+/** Whether the previous step has been drawn. Otherwise the next one is left out. */
+let isShown = true;
+
+scope.onmessage = ({ data }) => {
+  if (data === 'shown') isShown = true;
+  else void layOut(data);
+};
+
+/** Computes a layout, and sends the positions while it settles. */
+async function layOut({ nodes, sources, targets }: LayoutRequest): Promise<void> {
+  const graph = graphFromEdges(nodes, sources, targets);
+  // They only separate the parts of the picture. The communities of a simulation depend on its seed.
+  const key = keyOf({ seed: 0, graphWords: [nodes, sources.length] }, Purpose.community);
+  const found = nodes > MANY_NODES ? null : communities(graph, sequence(key));
+  const settling = settle(graph, found, true);
+  let isTurned: boolean | null = null;
+  const send = (isOver: boolean) => {
+    const layout = settling.layout();
+    // Decided once, so that the picture does not turn while it settles.
+    if (isTurned === null && (isOver || steps > 5)) isTurned = isHigh(layout);
+    const { x, y } = layout;
+    scope.postMessage({ ...(isTurned ? { x: y, y: x } : { x, y }), isOver });
+    isShown = false;
+  };
+  let steps = 0;
+  send(false);
+  let last = performance.now();
+  const pause = nodes > MANY_NODES ? 20 * PAUSE : PAUSE;
+  while (settling.step()) {
+    steps++;
+    if (performance.now() - last < pause) continue;
+    // Receives the message that the previous step has been drawn.
+    await new Promise((resolve) => setTimeout(resolve, 0));
+    if (isShown) send(false);
+    last = performance.now();
+  }
+  send(true);
+}

@@ -1,0 +1,65 @@
+import { create } from '@bufbuild/protobuf';
+import { useEffect, useState } from 'preact/hooks';
+import {
+  type GraphPicture,
+  GraphPictureSchema,
+} from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { useClient } from '../../calls/client.ts';
+import { useAnswer } from '../../calls/use-request.ts';
+import type { LayoutRequest, LayoutStep } from './messages.ts';
+import { createLayoutWorker } from './start-worker.ts';
+
+/** A graph that can be drawn while its layout settles. */
+export interface SettlingPicture {
+  /** The graph with its first positions; undefined until they are known. */
+  readonly picture: GraphPicture | undefined;
+  /** The latest positions; null: those of the picture are final. */
+  readonly places: LayoutStep | null;
+  readonly error: string | undefined;
+}
+
+/** Requests a graph, and lays it out in a worker if the answer has no positions. Empty names request nothing. */
+export function usePicture(folder: string, graph: string): SettlingPicture {
+  const client = useClient();
+  const { value, error } = useAnswer(
+    (signal) => {
+      if (folder === '' || graph === '') return Promise.resolve(undefined);
+      const withoutLayout = createLayoutWorker !== null;
+      return client
+        .getGraph({ folder, graph, withoutLayout }, { signal })
+        .then((answer) => answer.graph);
+    },
+    [client, folder, graph],
+  );
+  const [settled, setSettled] = useState<Omit<SettlingPicture, 'error'> & { of: unknown }>();
+  useEffect(() => {
+    if (value === undefined || value.x.length === value.names.length) return;
+    const worker = createLayoutWorker!();
+    const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
+    let picture: GraphPicture | undefined;
+    worker.onmessage = ({ data }: MessageEvent<LayoutStep>) => {
+      if (data.isOver) worker.terminate();
+      else if (isStill) return;
+      picture ??= create(GraphPictureSchema, {
+        ...value,
+        x: Array.from(data.x),
+        y: Array.from(data.y),
+      });
+      setSettled({ of: value, picture, places: data });
+      // After the next frame, so that steps do not pile up.
+      requestAnimationFrame(() => setTimeout(() => worker.postMessage('shown'), 0));
+    };
+    const request: LayoutRequest = {
+      nodes: value.names.length,
+      sources: Uint32Array.from(value.sources),
+      targets: Uint32Array.from(value.targets),
+    };
+    worker.postMessage(request);
+    return () => worker.terminate();
+  }, [value]);
+  const isPlaced = value !== undefined && value.x.length === value.names.length;
+  if (isPlaced) return { picture: value, places: null, error };
+  return settled?.of === value && settled !== undefined
+    ? { picture: settled.picture, places: settled.places, error }
+    : { picture: undefined, places: null, error };
+}

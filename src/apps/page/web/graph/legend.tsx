@@ -1,0 +1,71 @@
+import { hex } from '../../../../simulation/pictures/colors.ts';
+import { shortNumber } from '../../../../simulation/pictures/film.ts';
+import type { Affected } from '../../replay/index.ts';
+import { holdsText } from './holds-text.ts';
+import { valueShades } from './node-colors.ts';
+import type { Scale } from './paint.ts';
+
+export interface ValueLegendProps {
+  readonly scale: Scale;
+  /** The final value; null: nodes with it have no color of their own. */
+  readonly final: number | null;
+  /** Whether marked nodes are only within the tolerance of the final value. */
+  readonly isMean?: boolean;
+  /** Whether the values are a rumor, which nodes know or not. */
+  readonly isRumor?: boolean;
+  /** The number of communities with an area; null: they are hidden. */
+  readonly communities?: number | null;
+  readonly affected?: Affected;
+}
+
+/** The legend of a drawn graph: the colors of nodes and areas. */
+export function ValueLegend(props: ValueLegendProps) {
+  const { scale, final, isMean = false, isRumor = false, communities = null } = props;
+  return (
+    <p class="value-legend">
+      {isRumor ? (
+        <span>
+          <span class="dot unheard" /> not yet
+        </span>
+      ) : (
+        <span>
+          {shortNumber(scale.low)} <span class="bar" style={{ background: gradient() }} />{' '}
+          {shortNumber(scale.high)}
+        </span>
+      )}
+      {final !== null && (
+        <span>
+          <span class="dot heard" /> {isRumor ? 'heard it' : holdsText(final, isMean)}
+        </span>
+      )}
+      {final !== null && !isMean && (
+        <span>
+          <span class="dot news" /> just now
+        </span>
+      )}
+      {Boolean(props.affected?.down.length) && (
+        <span>
+          <span class="dot down" /> down
+        </span>
+      )}
+      {Boolean(props.affected?.cutOff.length) && (
+        <span>
+          <span class="dot cut-off" /> cut off
+        </span>
+      )}
+      {communities !== null && <span>areas: {communities} communities</span>}
+    </p>
+  );
+}
+
+function gradient(): string {
+  const stops = Array.from({ length: 9 }, (_, stop) => {
+    const [light, dark] = [false, true].map((isDark) => {
+      const at = 3 * Math.round((stop / 8) * 255);
+      const shades = valueShades(isDark);
+      return hex([shades[at], shades[at + 1], shades[at + 2]]);
+    });
+    return `light-dark(${light}, ${dark})`;
+  });
+  return `linear-gradient(to right, ${stops.join(', ')})`;
+}

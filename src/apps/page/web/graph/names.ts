@@ -1,0 +1,78 @@
+import type { Coordinates } from 'sigma/types';
+import type { Color } from '../../../../simulation/pictures/colors.ts';
+import { rgb, type Theme } from './theme.ts';
+
+/** A node in sight. */
+export interface NamedDisc extends Coordinates {
+  readonly name: string;
+  /** In pixels. */
+  readonly radius: number;
+  /** The color below a name on the node; null: the name must stand beside it. */
+  readonly color: Color | null;
+}
+
+/** Size of the cells that are free or taken, in pixels. */
+const CELL = 6;
+const FONT = 12;
+
+/**
+ * Draws the names of nodes where there is room: on the node if the name fits, otherwise beside it if nothing else is
+ * there.
+ *
+ * @param discs the nodes in sight, the most important ones first
+ */
+export function drawNames(
+  context: CanvasRenderingContext2D,
+  discs: readonly NamedDisc[],
+  { width, height }: { readonly width: number; readonly height: number },
+  { text, ground }: Theme,
+): void {
+  const columns = Math.ceil(width / CELL) + 1;
+  const taken = new Uint8Array(columns * (Math.ceil(height / CELL) + 1));
+  /** Calls `visit` with the cells of a rectangle until it returns false. */
+  const cells = (left: number, top: number, right: number, bottom: number, isTaking: boolean) => {
+    for (let row = Math.max(0, Math.floor(top / CELL)); row <= bottom / CELL; row++) {
+      for (let column = Math.max(0, Math.floor(left / CELL)); column <= right / CELL; column++) {
+        if (column >= columns) break;
+        const cell = row * columns + column;
+        if (isTaking) taken[cell] = 1;
+        else if (taken[cell] === 1) return false;
+      }
+    }
+    return true;
+  };
+  for (const { x, y, radius } of discs) {
+    cells(x - 0.8 * radius, y - 0.8 * radius, x + 0.8 * radius, y + 0.8 * radius, true);
+  }
+  const family = fontOf(context);
+  context.textAlign = 'center';
+  context.textBaseline = 'middle';
+  context.lineJoin = 'round';
+  for (const { x, y, radius, name, color } of discs) {
+    context.font = `600 ${Math.min(FONT + 1, Math.max(10, radius))}px ${family}`;
+    const wide = context.measureText(name).width;
+    if (color !== null && wide <= 1.6 * radius && radius >= 8) {
+      // The luminance decides between dark and light text.
+      const isLight = 0.3 * color[0] + 0.59 * color[1] + 0.11 * color[2] > 135;
+      context.fillStyle = isLight ? 'rgb(16, 20, 28)' : 'rgb(255, 255, 255)';
+      context.fillText(name, x, y + 0.5);
+      continue;
+    }
+    context.font = `${FONT}px ${family}`;
+    const middle = y + radius + FONT / 2 + 3;
+    const half = context.measureText(name).width / 2;
+    const box = [x - half, middle - FONT / 2, x + half, middle + FONT / 2] as const;
+    if (box[0] < 0 || box[2] > width || box[3] > height || !cells(...box, false)) continue;
+    cells(...box, true);
+    context.lineWidth = 3;
+    context.strokeStyle = rgb(ground, 0.85);
+    context.strokeText(name, x, middle);
+    context.fillStyle = rgb(text);
+    context.fillText(name, x, middle);
+  }
+}
+
+/** Returns the typeface of the page. */
+export function fontOf({ canvas }: CanvasRenderingContext2D): string {
+  return getComputedStyle(canvas).fontFamily || 'sans-serif';
+}

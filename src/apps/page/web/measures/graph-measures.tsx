@@ -1,0 +1,97 @@
+import './measures.css';
+import { useState } from 'preact/hooks';
+import type { GraphMeasure } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { useClient } from '../calls/client.ts';
+import { useAnswer } from '../calls/use-request.ts';
+import { Scroll } from '../scroll.tsx';
+import { measureText, TELLING } from './words.ts';
+
+const NAMES = Object.keys(TELLING);
+
+export interface GraphMeasuresProps {
+  readonly folder: string;
+  readonly graph: string;
+  /** Whether to request measures now. A run requests its graph first. */
+  readonly isTime?: boolean;
+}
+
+/** The most important measures of a graph, and on request all measures with explanations. */
+export default function GraphMeasures({ folder, graph, isTime = true }: GraphMeasuresProps) {
+  const [isOpen, setOpen] = useState(false);
+  const some = useMeasures(folder, graph, isTime ? NAMES : null);
+  const found = new Map(some.value?.measures.map((measure) => [measure.name, measure]));
+  return (
+    <section class="graph-measures" aria-label={`Measures of ${graph}`} aria-busy={some.asking}>
+      {some.error === undefined ? (
+        <dl class="telling">
+          {NAMES.map((name) => (
+            <Measure key={name} term={TELLING[name]} measure={found.get(name)} />
+          ))}
+        </dl>
+      ) : (
+        <p class="quiet">Measures are not available: {some.error}</p>
+      )}
+      {some.value?.remarks.map((remark) => (
+        <p key={remark} class="quiet remark">
+          {remark}
+        </p>
+      ))}
+      {some.value && (
+        <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+          <summary>All measures</summary>
+          {isOpen && <AllMeasures folder={folder} graph={graph} />}
+        </details>
+      )}
+    </section>
+  );
+}
+
+/** Requests measures of a graph. An empty list requests all, and null none. */
+export function useMeasures(folder: string, graph: string, measures: readonly string[] | null) {
+  const client = useClient();
+  return useAnswer(
+    (signal) =>
+      measures === null
+        ? Promise.resolve(null)
+        : client.measureGraph({ folder, graph, measures: [...measures] }, { signal }),
+    [client, folder, graph, measures?.join(' ')],
+  );
+}
+
+function Measure({ term, measure }: { term: string; measure: GraphMeasure | undefined }) {
+  return (
+    <div title={measure?.meaning}>
+      <dt>
+        {term}
+        {measure && <span class="unseen"> ({measure.meaning})</span>}
+      </dt>
+      <dd>{measure === undefined ? '…' : measureText(measure)}</dd>
+    </div>
+  );
+}
+
+function AllMeasures({ folder, graph }: { folder: string; graph: string }) {
+  const { value, error } = useMeasures(folder, graph, []);
+  if (error !== undefined) return <p class="wrong">{error}</p>;
+  if (!value) return <p class="quiet">Measuring…</p>;
+  return (
+    <>
+      <Scroll label="All measures" isTall>
+        <dl class="all">
+          {value.measures.map((measure) => (
+            <div key={measure.name}>
+              <dt>{measure.name}</dt>
+              <dd>{measureText(measure, 5)}</dd>
+              <dd class="meaning">{measure.meaning}</dd>
+            </div>
+          ))}
+        </dl>
+      </Scroll>
+      {value.remarks.map((remark) => (
+        <p key={remark} class="quiet remark">
+          {remark}
+        </p>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,180 @@
+import { fromJson } from '@bufbuild/protobuf';
+import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
+import { comparisonMessage, type Sample } from '../../../../analysis/compare/message.ts';
+import {
+  ComparedSchema,
+  type Contestant,
+  GetServerResponseSchema,
+  GetSimulationResponseSchema,
+  type GraphMeasure,
+  type GraphPicture,
+  GraphPictureSchema,
+  MeasureGraphResponseSchema,
+  type Run,
+  type RunPlace,
+  RunSchema,
+  type SimulationService,
+} from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { createReplay, type OpenedRun, openReplay, runHandlers } from '../../replay/index.ts';
+import type { Exported } from './exported.ts';
+import { hostOf } from './play.ts';
+
+const SIMULATIONS = 200;
+const RUNS = 1000;
+
+const missing = (text: string) => new ConnectError(text, Code.NotFound);
+
+/**
+ * Implements SimulationService in the browser for exported simulations. It plays stored runs and further ones from
+ * their seed. Methods that need a server are missing.
+ */
+export function exportedHandlers(
+  exported: Exported,
+): Partial<ServiceImpl<typeof SimulationService>> {
+  const simulations = exported.simulations.map(({ folder, told, runs, plays }) => ({
+    folder,
+    plays,
+    told: fromJson(GetSimulationResponseSchema, told),
+    runs: runs.map((run) => fromJson(RunSchema, run)),
+  }));
+  const pictures = exported.graphs.map(({ picture }) => fromJson(GraphPictureSchema, picture));
+  const contestants = exported.contestants.map(({ alone }) => fromJson(ComparedSchema, alone));
+
+  function simulationIn(folder: string) {
+    const found = simulations.find((simulation) => simulation.folder === folder);
+    if (found !== undefined) return found;
+    throw missing(`this file has no simulation ${folder}`);
+  }
+
+  /** Returns the input of an execution on a graph; the first execution by default. */
+  function playOn({
+    folder,
+    graph,
+    execution,
+  }: Pick<RunPlace, 'folder' | 'graph'> & Partial<RunPlace>) {
+    const found = simulationIn(folder).plays.find(
+      (play) => play.graph === graph && (execution ?? play.execution) === play.execution,
+    );
+    if (found !== undefined) return found;
+    throw missing(
+      `${folder} has no finished run on ${graph}${execution === undefined ? '' : ` of execution ${execution}`}`,
+    );
+  }
+
+  async function open(place: RunPlace): Promise<OpenedRun> {
+    const play = playOn(place);
+    const { words } = exported.graphs[play.on];
+    const { names, sources, targets }: GraphPicture = pictures[play.on];
+    const host = hostOf(play, { nodes: names.length, sources, targets }, words);
+    const replay = createReplay({ host, maxRounds: play.maxRounds }, place.run);
+    const row = simulationIn(place.folder).runs.find(
+      ({ graph, execution, run }) =>
+        graph === place.graph && execution === place.execution && run === place.run,
+    );
+    return openReplay(replay, names, row?.rounds ?? null);
+  }
+
+  function indexOf({ folder, graph, execution }: Contestant): number {
+    const index = contestants.findIndex(
+      ({ contestant }) =>
+        contestant?.folder === folder &&
+        contestant.graph === graph &&
+        contestant.execution === (execution || 1),
+    );
+    if (index >= 0) return index;
+    throw missing(`${folder} has no finished run of execution ${execution || 1} on ${graph}`);
+  }
+
+  function sampleAt(index: number): Sample {
+    const { folder, execution } = exported.contestants[index].sample;
+    const { graph } = contestants[index].contestant!;
+    const runs = simulationIn(folder).runs.filter(
+      (run) => run.graph === graph && run.execution === execution,
+    );
+    return { ...exported.contestants[index].sample, runs: runs.map(comparedRun) };
+  }
+
+  return {
+    ...runHandlers({ open }),
+    getServer: () => fromJson(GetServerResponseSchema, exported.server),
+    listSimulations({ pageSize, pageToken }) {
+      const page = pageOf(simulations, pageSize || SIMULATIONS, pageToken);
+      return {
+        simulations: page.items.flatMap(({ told }) => told.simulation ?? []),
+        nextPageToken: page.nextPageToken,
+      };
+    },
+    getSimulation: ({ folder }) => simulationIn(folder).told,
+    listRuns({ folder, graph, execution, pageSize, pageToken }) {
+      const runs = simulationIn(folder).runs.filter(
+        (run) =>
+          (graph === '' || run.graph === graph) && (execution === 0 || run.execution === execution),
+      );
+      const { items, nextPageToken } = pageOf(runs, pageSize || RUNS, pageToken);
+      return { runs: items, nextPageToken };
+    },
+    compareSimulations({ contestants: asked, baseline }) {
+      if (asked.length === 0) {
+        throw new ConnectError('contestants: name at least one', Code.InvalidArgument);
+      }
+      if (baseline > asked.length) {
+        throw new ConnectError(
+          `baseline: ${baseline} is out of range. Use 0 to ${asked.length}`,
+          Code.InvalidArgument,
+        );
+      }
+      const indices = asked.map(indexOf);
+      const { comparison: _, ...told } = comparisonMessage(indices.map(sampleAt), baseline);
+      return {
+        ...told,
+        contestants: indices.map((index, place) => {
+          const { $typeName: _, ...alone } = contestants[index];
+          return { ...alone, ...told.contestants[place] };
+        }),
+      };
+    },
+    getGraph: ({ folder, graph }) => ({ graph: pictures[playOn({ folder, graph }).on] }),
+    getMeasure({ folder, graph, measure }) {
+      const { on } = playOn({ folder, graph });
+      if (measure === 'community') return { values: pictures[on].communities };
+      const { measures } = exported.graphs[on];
+      const values = Object.hasOwn(measures, measure)
+        ? measures[measure]
+        : `measure: unknown measure ${measure}`;
+      if (typeof values === 'string') throw new ConnectError(values, Code.InvalidArgument);
+      return { values: [...values] };
+    },
+    measureGraph({ folder, graph, measures }) {
+      const { whole } = exported.graphs[playOn({ folder, graph }).on];
+      const all = fromJson(MeasureGraphResponseSchema, whole);
+      const isAsked = ({ name }: GraphMeasure) => measures.length === 0 || measures.includes(name);
+      return { measures: all.measures.filter(isAsked), remarks: all.remarks };
+    },
+    listStrategies: () => ({}),
+    startSimulations() {
+      throw new ConnectError('an exported page cannot start simulations', Code.PermissionDenied);
+    },
+  };
+}
+
+/** Converts a run for comparisons. */
+function comparedRun(told: Run): Sample['runs'][number] {
+  const { run, rounds, converged, value, exchanges, useful, t50, t90, t99, maxLoad } = told;
+  const numberOf = (count: bigint | undefined) => (count === undefined ? null : Number(count));
+  return {
+    ...{ run, num_rounds: rounds, converged, value: value ?? null },
+    ...{ exchanges: numberOf(exchanges), useful: numberOf(useful) },
+    ...{ t50: t50 ?? null, t90: t90 ?? null, t99: t99 ?? null, max_load: maxLoad ?? null },
+    ...(told.messages !== undefined && { messages: Number(told.messages) }),
+    ...{ residue: told.residue, traffic: told.traffic, t_last: told.tLast },
+    time100: told.time100,
+    reached: told.reached,
+  };
+}
+
+/** Returns a page of items. Its token is the index of the first item. */
+function pageOf<T>(items: readonly T[], size: number, token: string) {
+  const from = Number(token) || 0;
+  const end = from + size;
+  return { items: items.slice(from, end), nextPageToken: end < items.length ? `${end}` : '' };
+}

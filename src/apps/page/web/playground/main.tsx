@@ -1,0 +1,86 @@
+import '../style.css';
+import '../shell/shell.css';
+import '../views/run/run.css';
+import './playground.css';
+import { createRouterTransport } from '@connectrpc/connect';
+import { render } from 'preact';
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { ClientProvider, createSimulationClient } from '../calls/client.ts';
+import { ConnectionProvider, createConnection } from '../calls/connection.ts';
+import LayoutWorker from '../graph/layout/layout.worker.ts?worker&inline';
+import { setLayoutWorker } from '../graph/layout/start-worker.ts';
+import { Mark } from '../shell/mark.tsx';
+import { ThemeSwitch } from '../shell/theme-switch.tsx';
+import { showStoredTheme } from '../theme.ts';
+import { gameHandlers } from './handlers.ts';
+import { LessonView } from './lesson-view.tsx';
+import { LESSONS } from './lessons.tsx';
+import { Sandbox } from './sandbox.tsx';
+import { games } from './use-game.ts';
+
+/** The lessons, and a place to play. The URL's fragment selects one. */
+function Playground() {
+  const [place, setPlace] = useState(location.hash);
+  useEffect(() => {
+    const changed = () => setPlace(location.hash);
+    addEventListener('hashchange', changed);
+    return () => removeEventListener('hashchange', changed);
+  }, []);
+  const isSandbox = place === '#/play';
+  const lesson = LESSONS.find(({ name }) => place === `#/${name}`) ?? LESSONS[0];
+  const title = isSandbox ? 'Play' : lesson.title;
+  useEffect(() => {
+    document.title = `${title} · gossip`;
+  }, [title]);
+  const current = (is: boolean) => (is ? 'page' : undefined);
+  return (
+    <>
+      <header>
+        <a class="brand" href="#/">
+          <Mark />
+          gossip
+        </a>
+        <nav aria-label="Lessons">
+          {LESSONS.map((one) => (
+            <a
+              key={one.name}
+              href={`#/${one.name}`}
+              aria-current={current(!isSandbox && one === lesson)}
+            >
+              {one.title}
+            </a>
+          ))}
+          <a href="#/play" aria-current={current(isSandbox)}>
+            Play
+          </a>
+        </nav>
+        <div class="aside">
+          <ThemeSwitch />
+        </div>
+      </header>
+      <main>{isSandbox ? <Sandbox /> : <LessonView key={lesson.name} lesson={lesson} />}</main>
+    </>
+  );
+}
+
+function App() {
+  const client = useMemo(() => {
+    const handlers = gameHandlers(games);
+    return createSimulationClient(
+      createRouterTransport(({ service }) => service(SimulationService, handlers)),
+    );
+  }, []);
+  const connection = useMemo(() => createConnection(client), [client]);
+  return (
+    <ClientProvider value={client}>
+      <ConnectionProvider value={connection}>
+        <Playground />
+      </ConnectionProvider>
+    </ClientProvider>
+  );
+}
+
+showStoredTheme();
+setLayoutWorker(() => new LayoutWorker());
+render(<App />, document.getElementById('app')!);

@@ -1,0 +1,59 @@
+import { inputError } from '../../../../base/errors/index.ts';
+import { keyOf, Purpose, sequence } from '../../../../base/random/index.ts';
+import { describe, generate } from '../../../../graph/generators/index.ts';
+import { type Graph, labelOf } from '../../../../graph/index.ts';
+import { communities } from '../../../../graph/measures/louvain.ts';
+import type { HostConfiguration } from '../../../../model/index.ts';
+import { simulateWith } from '../../../library/simulate-with.ts';
+import { type Game, MOST_NODES, type PlayedSide, type Wish } from './game.ts';
+
+/**
+ * Plays a wish with the engine of the package. The rows are those that `gossip run` writes for the graph that `gossip
+ * generate` makes.
+ *
+ * @throws GossipError if the graph or an option is invalid
+ */
+export async function playWish({ graph: wished, sides }: Wish): Promise<Game> {
+  const request = { ...wished, connect: 'edges' } as const;
+  const made = generate(request);
+  const { graph } = made;
+  if (graph.nodeCount > MOST_NODES) {
+    throw inputError(`the playground has graphs with up to ${MOST_NODES} nodes`);
+  }
+  const source = describe(request, made, {
+    ...{ name: 'playground', labels: {}, valueList: null, file: 'playground' },
+  });
+  const played: PlayedSide[] = [];
+  let seed = 0;
+  for (const { label, options } of sides) {
+    let setup: { host: HostConfiguration; maxRounds: number } | null = null;
+    const { rows } = await simulateWith(source, options, (host, maxRounds) => {
+      setup ??= { host, maxRounds };
+    });
+    seed = rows[0].seed;
+    played.push({ label, rows, ...setup! });
+  }
+  const { graphWords } = played[0].host;
+  const found = communities(graph, sequence(keyOf({ seed, graphWords }, Purpose.community)));
+  return {
+    key: JSON.stringify({ wished, sides }),
+    graphKey: JSON.stringify(wished),
+    graph: { ...edgesOf(graph), communities: Array.from(found) },
+    sides: played,
+  };
+}
+
+function edgesOf(graph: Graph) {
+  const { nodeCount, offsets, neighbors } = graph;
+  const names = Array.from({ length: nodeCount }, (_, node) => labelOf(graph, node));
+  const sources: number[] = [];
+  const targets: number[] = [];
+  for (let node = 0; node < nodeCount; node++) {
+    for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
+      if (neighbors[slot] < node) continue;
+      sources.push(node);
+      targets.push(neighbors[slot]);
+    }
+  }
+  return { names, sources, targets };
+}

@@ -1,0 +1,69 @@
+import { protocolsWith } from '../../../library/protocols.ts';
+import { strategiesWith } from '../../../library/strategies.ts';
+import type { GraphWish, Wish } from './game.ts';
+
+interface GraphChoice {
+  readonly title: string;
+  readonly wish: (nodes: number) => Omit<GraphWish, 'seed'>;
+}
+
+/** The networks of the playground. */
+export const GRAPHS = {
+  communities: {
+    title: 'communities',
+    wish: (nodes) => ({
+      family: 'simple-popularity',
+      parameters: {
+        nodeCount: nodes,
+        communityCount: Math.min(8, Math.max(2, Math.round(nodes / 30))),
+        // About 6 neighbors in the community, and few outside.
+        probabilityIntraCommunityEdge: Math.min(1, 6 / Math.max(10, nodes / 8)),
+        probabilityInterCommunityEdge: Math.min(0.02, 0.4 / nodes),
+      },
+    }),
+  },
+  hubs: {
+    title: 'hubs',
+    wish: (nodes) => ({
+      family: 'barabasi-albert',
+      parameters: { nodeCount: nodes, newEdges: 2 },
+    }),
+  },
+  random: {
+    title: 'random, 4 links each',
+    wish: (nodes) => ({
+      family: 'random-regular',
+      parameters: { nodeCount: nodes, degree: 4 },
+    }),
+  },
+  smallWorld: {
+    title: 'small world',
+    wish: (nodes) => ({
+      family: 'watts-strogatz',
+      parameters: { nodeCount: nodes, neighbors: 4, probability: 0.05 },
+    }),
+  },
+  grid: {
+    title: 'grid',
+    wish: (nodes) => {
+      const rows = Math.max(1, Math.round(Math.sqrt(nodes / 1.6)));
+      return { family: 'grid', parameters: { rows, columns: Math.floor(nodes / rows) } };
+    },
+  },
+} satisfies Record<string, GraphChoice>;
+
+/** What nodes do with their values. */
+export const PROBLEMS = {
+  rumor: { title: 'spread a rumor', options: { start: 'source' } },
+  minimum: { title: 'find the minimum', options: { aggregate: 'minimum' } },
+  mean: { title: 'find the average', options: { aggregate: 'mean' } },
+} satisfies Record<string, { title: string; options: Wish['sides'][number]['options'] }>;
+
+/** The strategies by name. */
+export const STRATEGIES: Readonly<Record<string, { readonly title: string }>> = Object.fromEntries(
+  strategiesWith({}, protocolsWith({}))
+    .names()
+    // It learns by functions, which the worker cannot send to the page.
+    .filter((name) => !name.startsWith('community_label_propagation'))
+    .map((name) => [name, { title: name.replaceAll('_', ' ') }]),
+);

@@ -1,0 +1,98 @@
+import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+
+/** What a node knows of a rumor, as an index of SketchColors.states. */
+export const UNHEARD = 0;
+export const HEARD = 1;
+/** It heard the rumor since the picture before. */
+export const NEWS = 2;
+
+/** CSS colors of a sketch. */
+export interface SketchColors {
+  readonly line: string;
+  /** Edges between nodes that heard the rumor. */
+  readonly told: string;
+  readonly ground: string;
+  readonly states: readonly [unheard: string, heard: string, news: string];
+}
+
+/** The part of a GraphPicture that is drawn. */
+export type Sketched = Pick<GraphPicture, 'sources' | 'targets' | 'x' | 'y'>;
+
+/** Draws a small picture of a graph without labels. Nodes are larger the more neighbors they have. */
+export function drawSketch(
+  context: CanvasRenderingContext2D,
+  { sources, targets, x, y }: Sketched,
+  states: Uint8Array,
+  colors: SketchColors,
+  [width, height]: readonly [number, number],
+): void {
+  const nodes = x.length;
+  const size = Math.min(6, Math.max(1.1, 0.14 * Math.sqrt((width * height) / Math.max(1, nodes))));
+  const place = fitted(x, y, width, height, 2 * size + 1);
+  const degrees = new Uint32Array(nodes);
+  for (const node of sources) degrees[node]++;
+  for (const node of targets) degrees[node]++;
+  const mean = Math.max(1, (2 * sources.length) / Math.max(1, nodes));
+
+  context.clearRect(0, 0, width, height);
+  const isTold = (edge: number) =>
+    states[sources[edge]] !== UNHEARD && states[targets[edge]] !== UNHEARD;
+  for (const told of [false, true]) {
+    context.beginPath();
+    for (let edge = 0; edge < sources.length; edge++) {
+      if (isTold(edge) !== told) continue;
+      context.moveTo(...place(sources[edge]));
+      context.lineTo(...place(targets[edge]));
+    }
+    context.strokeStyle = told ? colors.told : colors.line;
+    // Many edges would otherwise hide the nodes.
+    context.globalAlpha = sources.length < 500 ? 0.5 : 0.25;
+    context.lineWidth = Math.min(1, Math.max(0.35, size / 4));
+    context.stroke();
+  }
+  context.globalAlpha = 1;
+  context.strokeStyle = colors.ground;
+  for (const state of [UNHEARD, HEARD, NEWS]) {
+    context.fillStyle = colors.states[state];
+    for (let node = 0; node < nodes; node++) {
+      if (states[node] !== state) continue;
+      const [left, top] = place(node);
+      const hub = Math.min(2, 0.75 + 0.25 * Math.sqrt(degrees[node] / mean));
+      const radius = size * hub * (state === NEWS ? 1.15 : 1);
+      context.beginPath();
+      context.arc(left, top, radius, 0, 2 * Math.PI);
+      context.fill();
+      // Keeps large nodes apart where they overlap.
+      if (size > 2.5) context.stroke();
+    }
+  }
+}
+
+/** Returns a function that scales positions to fill the picture, without distortion. */
+function fitted(
+  x: readonly number[],
+  y: readonly number[],
+  width: number,
+  height: number,
+  margin: number,
+): (node: number) => [number, number] {
+  const [left, right] = range(x);
+  const [top, bottom] = range(y);
+  const scale = Math.min(
+    (width - 2 * margin) / Math.max(1e-9, right - left),
+    (height - 2 * margin) / Math.max(1e-9, bottom - top),
+  );
+  return (node) => [
+    width / 2 + (x[node] - (left + right) / 2) * scale,
+    height / 2 + (y[node] - (top + bottom) / 2) * scale,
+  ];
+}
+
+function range(values: readonly number[]): [number, number] {
+  let [least, most] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  for (const value of values) {
+    least = Math.min(least, value);
+    most = Math.max(most, value);
+  }
+  return values.length === 0 ? [0, 1] : [least, most];
+}

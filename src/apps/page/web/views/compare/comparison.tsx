@@ -1,0 +1,109 @@
+import type { ComponentChildren } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
+import type { Compared } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { Ranking } from '../../answer/ranking.tsx';
+import { useHistories } from '../../calls/history.ts';
+import { LineChart } from '../../charts/line-chart.tsx';
+import { linkWith } from '../../link-with.ts';
+import { goTo } from '../../place.ts';
+import { AllRuns } from './all-runs.tsx';
+import { shownOf, standingsText } from './contestant.ts';
+import { Controls } from './controls.tsx';
+import { CURVES, type CurveName, curveName, curveOf } from './curves.ts';
+import { longest, numberIn } from './in-step.ts';
+import { Pictures } from './pictures.tsx';
+import { usePlayback } from './playback.ts';
+import { RunChoice } from './run-choice.tsx';
+import { RunsChart } from './runs-chart.tsx';
+import { graphsOf, pairingText } from './words.ts';
+
+const MOST_RUNS = 1e9;
+
+/** Compares executions side by side: one run of each, round by round, and statistics of all runs. */
+export function Comparison({
+  contestants,
+  baseline,
+  caption,
+  params,
+  children,
+}: {
+  contestants: readonly Compared[];
+  /** The index in `contestants` that the others are compared with. */
+  baseline: number;
+  /** Sentences that explain the numbers of all runs. */
+  caption: readonly string[];
+  params: URLSearchParams;
+  /** Further charts of all runs. */
+  children?: ComponentChildren;
+}) {
+  const run = numberIn(params.get('run'), 1, MOST_RUNS, contestants[0].runs[0] ?? 1);
+  const all = useMemo(() => shownOf(contestants, run), [contestants, run]);
+  const histories = useHistories(all.map(({ place }) => place));
+  const ends = histories.map(({ decoder }) => decoder.rounds.at(-1)?.round ?? null);
+  const last = longest(all.map((shown, index) => shown.last ?? ends[index]));
+  const playback = usePlayback(params, last);
+  const isMean = histories.every(({ decoder }) => decoder.beginning?.aggregate === Aggregate.MEAN);
+  const curve = curveName(params.get('curve'), isMean);
+  const lines = useMemo(
+    () =>
+      all.map(({ label, color, dashed }, index) => {
+        const { decoder } = histories[index];
+        const values = curveOf(curve, decoder.rounds, decoder.beginning?.nodes ?? 1);
+        return { label, color, dashed, values };
+      }),
+    [all, curve, ...histories],
+  );
+  const pairing = pairingText(contestants);
+  const title = `compare-${graphsOf(contestants).join('-')}`;
+  const choose = (name: 'run' | 'curve') => (value: string | number) =>
+    goTo(linkWith('compare', params, { [name]: `${value}` }), { replace: name === 'curve' });
+  return (
+    <>
+      {pairing !== null && <p class="notice">{pairing}</p>}
+      <div class="evidence">
+        <Ranking contestants={contestants} hasColors label="Ranking" />
+        <RunsChart {...{ all, run, title }} />
+      </div>
+      <section aria-labelledby="run-by-run">
+        <h2 id="run-by-run">One run of each, side by side</h2>
+        <div class="row clock">
+          <Controls playback={playback} />
+          <RunChoice run={run} runs={contestants[0].runs} onChoose={choose('run')} />
+        </div>
+        <p class="unseen" role="status">
+          {playback.isPlaying ? '' : standingsText(all, playback.round)}
+        </p>
+        <Pictures all={all} histories={histories} round={playback.round} />
+      </section>
+      <section class="curves" aria-label="Progress by round">
+        <CurveChoice curve={curve} onChoose={choose('curve')} />
+        <LineChart
+          title={CURVES[curve].title}
+          lines={lines}
+          marker={playback.round}
+          logarithmic={curve === 'spread' && isMean}
+          onPick={playback.show}
+          fileName={`${title}-run-${run}-${curve}`}
+        />
+      </section>
+      {children}
+      <AllRuns {...{ all, baseline, caption, isMean, params, title }} />
+    </>
+  );
+}
+
+function CurveChoice({ curve, onChoose }: { curve: CurveName; onChoose: (name: string) => void }) {
+  return (
+    <label class="row">
+      Curve
+      <select value={curve} onChange={({ currentTarget }) => onChoose(currentTarget.value)}>
+        {Object.entries(CURVES).map(([name, { title }]) => (
+          <option key={name} value={name}>
+            {title}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}

@@ -1,0 +1,155 @@
+import {
+  probabilityText,
+  rankText,
+  withInterval,
+} from '../../../../../analysis/compare/texts/numbers.ts';
+import { decimal } from '../../format.ts';
+import { Heads } from '../../heads.tsx';
+import { linkWith } from '../../link-with.ts';
+import { TELLING } from '../../measures/words.ts';
+import { Name } from '../../name.tsx';
+import { goTo, placeLink } from '../../place.ts';
+import { Scroll } from '../../scroll.tsx';
+import type { Shown } from './contestant.ts';
+import { graphMeasureOf, MeasureCell, MeasureChoice } from './graph-measure.tsx';
+import { listOf, withFirst, without } from './list.ts';
+import { captionOf, differencesOf, graphsOf, runsText, speedUpText } from './words.ts';
+
+const NUMBERS = ['Runs', 'Rounds (95 % CI)', 'Median'];
+
+/** Statistics of each contestant's runs, and its speed-up over the baseline. */
+export function ContestantsTable({
+  all,
+  baseline,
+  caption,
+  isMean,
+  params,
+}: {
+  all: readonly Shown[];
+  /** The index in `all` that the others are compared with. */
+  baseline: number;
+  /** The explanations that `gossip compare` prints below its table. */
+  caption: readonly string[];
+  /** Whether the aggregate is `mean`: nodes then approach the final value instead of reaching it. */
+  isMean: boolean;
+  params: URLSearchParams;
+}) {
+  const list = listOf(params);
+  const remove = (key: string) => goTo(linkWith('compare', params, { with: without(list, key) }));
+  const makeBaseline = (key: string) =>
+    goTo(linkWith('compare', params, { with: withFirst(list, key), baseline: key }));
+  // A single row has nothing to be compared with.
+  const isCompared = all.some(({ compared }) => compared.speedUp || compared.unpaired);
+  const speedUp = [`Speed-up over ${all[baseline].compared.algorithm} (95 % CI)`, 'p'];
+  const ordered = all.toSorted((a, b) => a.compared.place - b.compared.place);
+  const hasGraphs = graphsOf(all.map(({ compared }) => compared)).length > 1;
+  const measure = hasGraphs ? graphMeasureOf(params) : null;
+  const apart = differencesOf(all.map(({ compared }) => compared));
+  return (
+    <>
+      {hasGraphs && <MeasureChoice params={params} />}
+      <Scroll label="Comparison table">
+        <table class="contestants">
+          <thead>
+            <tr>
+              {isCompared && <Heads names={['Rank']} isNumber />}
+              <Heads names={['Algorithm', ...(hasGraphs ? ['Graph'] : [])]} />
+              {measure !== null && <Heads names={[capitalized(TELLING[measure])]} isNumber />}
+              <Heads names={[...NUMBERS, ...(isCompared ? speedUp : [])]} isNumber />
+              <Heads names={['Must know']} />
+              <Heads names={['t99', 'Busiest node']} isNumber />
+              <td />
+            </tr>
+          </thead>
+          <tbody>
+            {ordered.map((shown) => {
+              const { compared, key, label, color, dashed, place } = shown;
+              const { summary, speedUp } = compared;
+              const isBaseline = shown === all[baseline];
+              return (
+                <tr key={key}>
+                  {isCompared && <td class="number">{rankText(compared.ranks ?? null)}</td>}
+                  <th scope="row">
+                    <span
+                      class={dashed ? 'swatch dashed' : 'swatch'}
+                      style={{ borderColor: color }}
+                    />
+                    {compared.algorithm}
+                    <span class="parameters quiet">{compared.parameters}</span>
+                    <span class="parameters">
+                      <a href={placeLink('simulations', { simulation: place.folder })}>
+                        <Name text={compared.name} />
+                      </a>
+                      <span class="parameters quiet">{apart.get(compared)}</span>
+                    </span>
+                  </th>
+                  {hasGraphs && (
+                    <td>
+                      <Name text={place.graph} />
+                    </td>
+                  )}
+                  {measure !== null && (
+                    <MeasureCell folder={place.folder} graph={place.graph} measure={measure} />
+                  )}
+                  <td class="number">{runsText(summary?.runs ?? 0, summary?.converged ?? 0)}</td>
+                  <td class="number">
+                    {summary?.mean === undefined
+                      ? '–'
+                      : withInterval(summary.mean, summary.interval ?? null)}
+                  </td>
+                  <td class="number">{summary?.median ?? '–'}</td>
+                  {isCompared && (
+                    <>
+                      <td class={compared.unpaired === '' ? 'number' : 'why'}>
+                        {speedUpText(compared)}
+                      </td>
+                      <td class="number">{probabilityText(speedUp?.probability ?? null)}</td>
+                    </>
+                  )}
+                  <td class="knows">{compared.knows || 'unknown'}</td>
+                  <td class="number">{decimal(summary?.t99, 1)}</td>
+                  <td class="number">{decimal(summary?.maxLoad, 1)}</td>
+                  <td>
+                    <span class="row tight">
+                      {isBaseline ? (
+                        <span class="quiet">baseline</span>
+                      ) : (
+                        <button
+                          type="button"
+                          aria-label={`Make baseline: ${label}`}
+                          onClick={() => makeBaseline(key)}
+                        >
+                          Make baseline
+                        </button>
+                      )}
+                      <button
+                        type="button"
+                        aria-label={`Remove ${label}`}
+                        onClick={() => remove(key)}
+                      >
+                        Remove
+                      </button>
+                    </span>
+                  </td>
+                </tr>
+              );
+            })}
+          </tbody>
+        </table>
+      </Scroll>
+      <p class="quiet small">
+        {[
+          ...caption,
+          ...captionOf(
+            all.map(({ compared }) => compared),
+            isMean,
+          ),
+        ].join(' ')}
+      </p>
+    </>
+  );
+}
+
+function capitalized(text: string): string {
+  return `${text[0].toUpperCase()}${text.slice(1)}`;
+}

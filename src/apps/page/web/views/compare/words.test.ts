@@ -1,0 +1,143 @@
+import { create, type MessageInitShape } from '@bufbuild/protobuf';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
+import { SpeedUpSchema, SummarySchema } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import {
+  captionOf,
+  holdingText,
+  labelsOf,
+  pairingText,
+  runOf,
+  runsText,
+  speedUpText,
+} from './words.ts';
+
+interface Given {
+  algorithm?: string;
+  parameters?: string;
+  name?: string;
+  seed?: bigint;
+  folder?: string;
+  graph?: string;
+  execution?: number;
+  unpaired?: string;
+  fields?: Record<string, string>;
+}
+
+function contestant({ folder = 'a-1', graph = 'karate', execution = 1, ...given }: Given) {
+  return {
+    algorithm: 'default',
+    parameters: '',
+    name: 'a',
+    unpaired: '',
+    fields: {},
+    ...given,
+    contestant: { $typeName: 'gossip.v1.Contestant' as const, folder, graph, execution },
+  };
+}
+
+test('labels include the fields in which simulations of the same name differ', () => {
+  const [ascending, synchronous] = ['ascending', 'synchronous'].map((schedule) => ({
+    folder: schedule,
+    fields: { schedule, start: 'random' },
+  }));
+  assert.equal(labelsOf([contestant(ascending), contestant(synchronous)]), [
+    'default schedule=ascending',
+    'default schedule=synchronous',
+  ]);
+});
+
+test('labels are as short as uniqueness allows', () => {
+  const sweep = { algorithm: 'weighted_factor' };
+  const all = [
+    contestant({ seed: 1n }),
+    contestant({ ...sweep, parameters: 'factor=1', seed: 1n }),
+    contestant({ ...sweep, parameters: 'factor=2', execution: 2, seed: 1n }),
+    contestant({ algorithm: 'default_memory', parameters: 'priorPartnerFactor=0.5', seed: 1n }),
+    contestant({ seed: 2n, folder: 'b-1' }),
+  ];
+  assert.equal(labelsOf(all), [
+    'default seed 1',
+    'weighted_factor factor=1',
+    'weighted_factor factor=2',
+    'default_memory',
+    'default seed 2',
+  ]);
+  assert.equal(labelsOf([contestant({}), contestant({ graph: 'ring' })]), [
+    'default on karate',
+    'default on ring',
+  ]);
+  assert.equal(labelsOf([contestant({}), contestant({ name: 'b', folder: 'b-1' })]), [
+    'default (a)',
+    'default (b)',
+  ]);
+  assert.equal(labelsOf([contestant({}), contestant({ folder: 'a-2' })]), [
+    'default a-1',
+    'default a-2',
+  ]);
+  assert.equal(labelsOf([contestant({}), contestant({ execution: 2 })]), [
+    'default execution 1',
+    'default execution 2',
+  ]);
+});
+
+test('returns a speed-up with its interval, or the reason why it is missing', () => {
+  assert.is(speedUpText({ unpaired: '' }), '1');
+  const speedUp = (given: MessageInitShape<typeof SpeedUpSchema>) =>
+    speedUpText({ unpaired: '', speedUp: create(SpeedUpSchema, given) });
+  assert.is(speedUp({ ratio: 1.369, interval: { low: 1.3, high: 1.43 } }), '1.37 (1.30 to 1.43)');
+  assert.is(speedUp({ ratio: 0.5 }), '0.50');
+  assert.is(speedUp({ ratio: 1, sameRuns: true }), 'identical runs');
+  assert.is(speedUpText({ unpaired: 'its start is source' }), 'not compared: its start is source');
+});
+
+test('the caption explains only columns that have values', () => {
+  const told = (figures: MessageInitShape<typeof SummarySchema>) => [
+    { summary: create(SummarySchema, { runs: 30, converged: 30, ...figures }) },
+  ];
+  assert.equal(captionOf(told({}), false), []);
+  assert.equal(captionOf(told({ t99: 3, maxLoad: 2 }), false), [
+    't99: first round in which 99 % of the nodes hold the final value.',
+    'Busiest node: its exchanges per round.',
+  ]);
+  assert.match(captionOf(told({ t99: 3 }), true)[0], 'final value, within the tolerance.');
+});
+
+test('warns about several graphs and about executions that cannot be compared', () => {
+  assert.is(pairingText([contestant({}), contestant({ folder: 'b-1' })]), null);
+  assert.match(
+    pairingText([contestant({}), contestant({ graph: 'ring' })])!,
+    /2 graphs.* on the same graph/,
+  );
+  assert.match(
+    pairingText([contestant({}), contestant({ unpaired: 'seed' })])!,
+    /^1 of 2 executions/,
+  );
+});
+
+test('finds a run by its number even if other runs are missing', () => {
+  const compared = { runs: [1, 4, 7], rounds: [5, 6, 9], converged: [true, true, false] };
+  assert.equal(runOf(compared, 4), { last: 6, converged: true });
+  assert.equal(runOf(compared, 7), { last: 9, converged: false });
+  assert.is(runOf(compared, 2), null);
+});
+
+test('describes the values of nodes for minimum and for mean', () => {
+  const figures = { holding: 12, distinct: 3, spread: 1.5 };
+  assert.is(
+    holdingText(figures, { nodes: 34, final: 2, aggregate: Aggregate.MINIMUM }),
+    '12 of 34 nodes with the final value 2, 3 distinct values',
+  );
+  assert.is(
+    holdingText(figures, { nodes: 1000, final: 50.25, aggregate: Aggregate.MEAN }),
+    '12 of 1,000 nodes within the tolerance of 50.25, spread 1.5',
+  );
+});
+
+test('counts runs that did not converge', () => {
+  assert.is(runsText(2000, 2000), '2,000');
+  assert.is(runsText(30, 21), '30, 9 not converged');
+});
+
+test.run();

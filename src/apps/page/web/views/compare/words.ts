@@ -1,0 +1,120 @@
+import { SAME_RUNS, withInterval } from '../../../../../analysis/compare/texts/numbers.ts';
+import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
+import type {
+  Compared,
+  HistoryBeginning,
+} from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import type { RoundFigures } from '../../../replay/index.ts';
+import { formatNumber } from '../../charts/axis.ts';
+import type { DistributionRow } from '../../charts/distribution.ts';
+import { count, counted } from '../../format.ts';
+import { differences } from '../simulations/differences.ts';
+
+type Named = Pick<Compared, 'name' | 'algorithm' | 'parameters' | 'seed' | 'contestant' | 'fields'>;
+
+/** Returns how each differs from others with the same algorithm and parameters: "schedule=synchronous". */
+export function differencesOf<T extends Named>(all: readonly T[]): ReadonlyMap<T, string> {
+  return differences(all, (one) => JSON.stringify([one.algorithm, one.parameters]));
+}
+
+/** Returns unique labels: the algorithm, and as many more properties as needed to tell contestants apart. */
+export function labelsOf(all: readonly Named[]): string[] {
+  const apart = differencesOf(all);
+  const parts = [
+    ({ algorithm }: Named) => algorithm,
+    ({ parameters }: Named) => parameters,
+    ({ contestant }: Named) => `on ${contestant?.graph}`,
+    (one: Named) => apart.get(one) ?? '',
+    ({ seed }: Named) => (seed === undefined ? 'unknown seed' : `seed ${seed}`),
+    ({ name }: Named) => `(${name})`,
+    ({ contestant }: Named) => `${contestant?.folder}`,
+    ({ contestant }: Named) => `execution ${contestant?.execution}`,
+  ].filter((part, index) => index < 2 || new Set(all.map(part)).size > 1);
+  const label = (one: Named, count: number) =>
+    parts
+      .slice(0, count)
+      .map((part) => part(one))
+      .filter(Boolean)
+      .join(' ');
+  return all.map((one) => {
+    const counts = parts.map((_, index) => index + 1);
+    const isEnough = (count: number) =>
+      all.every((other) => other === one || label(other, count) !== label(one, count));
+    return label(one, counts.find(isEnough) ?? parts.length);
+  });
+}
+
+/** Returns the speed-up over the baseline, or the reason why it cannot be computed. */
+export function speedUpText({ speedUp, unpaired }: Pick<Compared, 'speedUp' | 'unpaired'>): string {
+  if (unpaired !== '') return `not compared: ${unpaired}`;
+  if (speedUp === undefined) return '1';
+  return speedUp.sameRuns ? SAME_RUNS : withInterval(speedUp.ratio, speedUp.interval ?? null);
+}
+
+/** Explains the columns that `gossip compare` does not explain, one sentence per column that has values. */
+export function captionOf(all: readonly Pick<Compared, 'summary'>[], isMean: boolean): string[] {
+  const texts: string[] = [];
+  if (all.some(({ summary }) => summary?.t99 !== undefined)) {
+    const near = isMean ? ', within the tolerance' : '';
+    texts.push(`t99: first round in which 99 % of the nodes hold the final value${near}.`);
+  }
+  if (all.some(({ summary }) => summary?.maxLoad !== undefined)) {
+    texts.push('Busiest node: its exchanges per round.');
+  }
+  return texts;
+}
+
+/** Returns the number of runs, and how many of them did not converge. */
+export function runsText(runs: number, converged: number): string {
+  return converged === runs
+    ? count(runs)
+    : `${count(runs)}, ${count(runs - converged)} not converged`;
+}
+
+/** Returns the distinct graphs of the contestants. */
+export function graphsOf(all: readonly Pick<Compared, 'contestant'>[]): string[] {
+  return [...new Set(all.map(({ contestant }) => contestant?.graph ?? ''))];
+}
+
+/** Returns the notice for comparisons in which some contestants cannot be compared with the baseline; else null. */
+export function pairingText(
+  all: readonly Pick<Compared, 'contestant' | 'unpaired'>[],
+): string | null {
+  const graphs = graphsOf(all);
+  if (graphs.length > 1) {
+    return `These executions use ${graphs.length} graphs. Ranks and speed-ups compare only executions on the same graph.`;
+  }
+  const unpaired = all.filter((one) => one.unpaired !== '').length;
+  if (unpaired === 0) return null;
+  return `${unpaired} of ${all.length} executions cannot be compared with the baseline. The table gives the reasons.`;
+}
+
+/** Returns the run of this number; null if it is not finished. */
+export function runOf(
+  { runs, rounds, converged }: Pick<Compared, 'runs' | 'rounds' | 'converged'>,
+  run: number,
+): { last: number; converged: boolean } | null {
+  const index = runs.indexOf(run);
+  return index < 0 ? null : { last: rounds[index], converged: converged[index] };
+}
+
+/** Describes the values of the nodes after a round. */
+export function holdingText(
+  { holding, distinct, spread }: Omit<RoundFigures, 'round'>,
+  { nodes, final, aggregate }: Pick<HistoryBeginning, 'nodes' | 'final' | 'aggregate'>,
+): string {
+  const some = `${count(holding)} of ${counted(nodes, 'node')}`;
+  return aggregate === Aggregate.MEAN
+    ? `${some} within the tolerance of ${formatNumber(final)}, spread ${formatNumber(spread)}`
+    : `${some} with the final value ${formatNumber(final)}, ${counted(distinct, 'distinct value')}`;
+}
+
+/** Returns a contestant's row of the distribution chart. */
+export function distributionRow(
+  { rounds, converged, runs, quartiles, summary }: Compared,
+  label: string,
+  color: string,
+): DistributionRow {
+  const { mean = null, interval = null } = summary ?? {};
+  return { label, color, rounds, converged, runs, quartiles, mean, interval };
+}

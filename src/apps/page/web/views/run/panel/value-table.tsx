@@ -1,0 +1,92 @@
+import { useState } from 'preact/hooks';
+import type { Affected } from '../../../../replay/index.ts';
+import { useClient } from '../../../calls/client.ts';
+import type { HistoryPlace } from '../../../calls/history.ts';
+import { useAnswer } from '../../../calls/use-request.ts';
+import { formatNumber } from '../../../charts/axis.ts';
+import { Chunks } from '../../../chunks.tsx';
+import { Heads } from '../../../heads.tsx';
+import { Name } from '../../../name.tsx';
+import { Scroll } from '../../../scroll.tsx';
+import type { Position } from '../run-params.ts';
+import { useSettled } from '../use-settled.ts';
+import { describeFaults } from '../words.ts';
+
+export interface ValueTableProps {
+  readonly names: readonly string[];
+  readonly values: Float64Array;
+  /** By node: 1 if it holds the final value. */
+  readonly held: Uint8Array;
+  readonly affected?: Affected;
+  /** The run, if its values are only known in 256 steps and exact ones must be requested; null: they are exact. */
+  readonly steps: HistoryPlace | null;
+  readonly position: Position;
+  readonly onSelect?: (node: number) => void;
+}
+
+/** The values of all nodes as a table. */
+export function ValueTable(props: ValueTableProps) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details class="values" onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>Node values</summary>
+      {isOpen &&
+        (props.steps === null ? <Rows {...props} /> : <ExactRows {...props} place={props.steps} />)}
+    </details>
+  );
+}
+
+/** Requests the exact values of a round after it has been selected for a moment. */
+function ExactRows(props: ValueTableProps & { place: HistoryPlace }) {
+  const client = useClient();
+  const { folder, graph, execution, run } = props.place;
+  const round = useSettled(props.position.round, 200);
+  const { value } = useAnswer(
+    (signal) => client.getValues({ place: { folder, graph, execution, run }, round }, { signal }),
+    [client, folder, graph, execution, run, round],
+  );
+  const isExact =
+    value !== undefined && round === props.position.round && props.position.exchange === null;
+  return (
+    <>
+      {!isExact && <p class="quiet">Values are rounded to 256 steps.</p>}
+      <Rows {...props} values={isExact ? Float64Array.from(value.values) : props.values} />
+    </>
+  );
+}
+
+function Rows({ names, values, held, affected, onSelect }: ValueTableProps) {
+  return (
+    <Scroll label="Node values" isTall>
+      <table>
+        <thead>
+          <tr>
+            <Heads names={['Node']} />
+            <Heads names={['Value']} isNumber />
+            <Heads names={['Final']} />
+          </tr>
+        </thead>
+        <Chunks
+          rows={names}
+          columns={3}
+          row={(name, node) => (
+            <tr key={node}>
+              <th scope="row">
+                {onSelect === undefined ? (
+                  <Name text={name} />
+                ) : (
+                  <button type="button" class="link" onClick={() => onSelect(node)}>
+                    <Name text={name} />
+                  </button>
+                )}
+                {affected && <span class="quiet"> {describeFaults(affected, node)}</span>}
+              </th>
+              <td class="number">{formatNumber(values[node])}</td>
+              <td>{held[node] === 1 ? 'yes' : ''}</td>
+            </tr>
+          )}
+        />
+      </table>
+    </Scroll>
+  );
+}

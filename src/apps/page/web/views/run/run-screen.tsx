@@ -1,0 +1,167 @@
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type {
+  GetSimulationResponse,
+  GraphPicture,
+} from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import type { HistoryPlace, KnownHistory } from '../../calls/history.ts';
+import { createCameraLink } from '../../graph/camera/camera-link.ts';
+import type { Places } from '../../graph/drawings.ts';
+import { linkWith } from '../../link-with.ts';
+import { Name } from '../../name.tsx';
+import { goTo, parsePlace } from '../../place.ts';
+import { useInUrl } from '../../use-in-url.ts';
+import { NodePanel } from './node/node-panel.tsx';
+import { BesideChoice } from './panel/beside-choice.tsx';
+import { Panel } from './panel/panel.tsx';
+import { RunDetails } from './panel/run-details.tsx';
+import { useRunKeys } from './playback/use-run-keys.ts';
+import { positionChanges, type RunParams } from './run-params.ts';
+import { measureOf } from './stage/measures.ts';
+import { Stage } from './stage/stage.tsx';
+import { isAtOnce, useBeside } from './stage/use-beside.ts';
+import { useCommunities } from './stage/use-communities.ts';
+import { usePair } from './stage/use-pair.ts';
+import { useSizes } from './stage/use-sizes.ts';
+import { Timeline } from './timeline/timeline.tsx';
+import { useSettled } from './use-settled.ts';
+import { describeFaults } from './words.ts';
+
+export interface RunScreenProps {
+  readonly about: GetSimulationResponse;
+  readonly picture: GraphPicture;
+  /** The positions of nodes while the layout settles; null: those of the picture. */
+  readonly places: Places | null;
+  readonly known: KnownHistory;
+  readonly place: HistoryPlace;
+  readonly run: RunParams;
+  readonly params: URLSearchParams;
+}
+
+/** Shows a run moment by moment: the graph, a panel with details, and the timeline. */
+export function RunScreen({ about, picture, places, known, place, run, params }: RunScreenProps) {
+  const { names } = picture;
+  const { simulation } = about;
+  const beside = useBeside(params.get('beside') ?? '', place);
+  const [named, move] = useInUrl('run', run.position, positionChanges);
+  const { moments, track, ...pair } = usePair(
+    names,
+    [
+      {
+        ...{ place, known, label: simulation?.algorithm ?? '' },
+        isAtOnce: isAtOnce(simulation?.schedule),
+      },
+      {
+        ...{ place: beside.place, known: beside.known },
+        label: beside.simulation?.algorithm ?? '',
+        isAtOnce: isAtOnce(beside.simulation?.schedule),
+      },
+    ],
+    named,
+    move,
+  );
+
+  const measure = measureOf(params.get('size'));
+  const sized = useSizes(place.folder, picture, measure);
+  const areCommunitiesShown = params.get('rims') === '1';
+  const communities = useCommunities(place.folder, picture, areCommunitiesShown);
+  const change = (changes: Record<string, string | null>) => {
+    goTo(linkWith('run', parsePlace(location.hash).params, changes), { replace: true });
+  };
+  const [isOpen, setOpen] = useState(
+    () => run.node !== null || matchMedia('(min-width: 64rem)').matches,
+  );
+  const selected = run.node !== null && run.node < names.length ? run.node : null;
+  const select = (node: number | null) => {
+    change({ node: node === null ? null : `${node}` });
+    if (node !== null) setOpen(true);
+  };
+  const [found, setFound] = useState<{ node: number } | null>(null);
+  const field = useRef<HTMLInputElement>(null);
+  const [searches, setSearches] = useState(0);
+  // Before the next key, which may arrive before the next frame.
+  useLayoutEffect(() => {
+    if (searches > 0) field.current?.focus();
+  }, [searches]);
+  const search = () => {
+    setOpen(true);
+    setSearches(searches + 1);
+  };
+  useRunKeys(moments, { search, leave: () => select(null) });
+  const [link] = useState(createCameraLink);
+  const said = useSettled([track?.text, track?.exchangeText].filter(Boolean).join('; '), 600);
+
+  if (track === null) return <NothingShown known={known} nodes={names.length} />;
+  const view = { picture, places, communities, selected, link, sizes: sized.sizes };
+  return (
+    <div class={isOpen ? 'run-screen with-panel' : 'run-screen'}>
+      <p class="unseen" role="status">
+        {said}
+      </p>
+      <div class={pair.beside === null ? 'stages' : 'stages two'}>
+        <Stage {...view} track={track} onSelect={select} lookAt={found}>
+          <h1>
+            <Name text={simulation?.name || run.folder} /> on <Name text={run.graph} />
+          </h1>
+        </Stage>
+        {pair.beside !== null && (
+          <Stage {...view} track={pair.beside} onSelect={select}>
+            <h2>
+              <Name text={beside.simulation?.name ?? ''} />
+            </h2>
+          </Stage>
+        )}
+        {beside.error !== undefined && <p class="wrong">{beside.error}</p>}
+      </div>
+      <Panel isOpen={isOpen} onOpen={setOpen}>
+        <RunDetails
+          {...{ about, run, params, picture, known, place, moments, track, measure, communities }}
+          places={places ?? picture}
+          areCommunitiesShown={areCommunitiesShown}
+          {...{ sized, change, select, field }}
+          onFind={(node) => {
+            select(node);
+            setFound({ node });
+          }}
+          beside={
+            <BesideChoice
+              simulation={simulation}
+              graph={run.graph}
+              chosen={beside.place.folder}
+              onChoose={(folder) => change({ beside: folder })}
+            />
+          }
+        >
+          {selected !== null && (
+            <NodePanel
+              place={place}
+              node={selected}
+              name={names[selected]}
+              value={track.shown.values[selected]}
+              faults={describeFaults(track.shown.paint.affected, selected)}
+              round={track.position.round - (track.position.exchange === null ? 0 : 1)}
+              known={known}
+              onRound={(round) => moments.go({ round, exchange: null })}
+              onSelect={select}
+              found={found}
+            />
+          )}
+        </RunDetails>
+      </Panel>
+      <Timeline moments={moments} text={track.text} runs={pair.runs} />
+    </div>
+  );
+}
+
+/** Explains why a run is not shown: it is loading, or cannot be loaded. */
+function NothingShown({ known, nodes }: { known: KnownHistory; nodes: number }) {
+  const { beginning } = known.decoder;
+  if (known.error !== undefined) return <p class="notice wrong">{known.error}</p>;
+  if (beginning !== null && beginning.nodes !== nodes) {
+    return (
+      <p class="notice wrong">
+        The run has {beginning.nodes} nodes, but its graph has {nodes}.
+      </p>
+    );
+  }
+  return <p class="quiet waiting">Loading the run…</p>;
+}

@@ -1,0 +1,76 @@
+import type { ComponentChildren } from 'preact';
+import type { GraphPicture } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { shortNumber } from '../../../../../../simulation/pictures/film.ts';
+import { formatNumber } from '../../../charts/axis.ts';
+import type { CameraLink } from '../../../graph/camera/camera-link.ts';
+import { GraphView, type GraphViewProps } from '../../../graph/graph-view.tsx';
+import { ValueLegend } from '../../../graph/legend.tsx';
+import { shortName } from '../../../graph/short-name.ts';
+import type { Track } from './use-track.ts';
+
+export interface StageProps
+  extends Pick<GraphViewProps, 'sizes' | 'onSelect' | 'lookAt' | 'places'> {
+  readonly picture: GraphPicture;
+  readonly track: Track;
+  /** The heading and what belongs to it. */
+  readonly children: ComponentChildren;
+  readonly communities: ArrayLike<number> | null;
+  readonly selected: number | null;
+  /** Synchronizes the section with that of another stage. */
+  readonly link?: CameraLink;
+}
+
+/** Height of the texts above the graph, in pixels. */
+const HEADROOM = 110;
+
+/** A run at a moment: its graph, and above it how far the value has spread. */
+export function Stage(props: StageProps) {
+  const { picture, track, children, communities, ...view } = props;
+  const { shown, exchange, flight, text } = track;
+  const { values, paint, scale, final, isMean, holding, spread } = shown;
+  return (
+    <section class="stage" aria-label={picture.name}>
+      <GraphView
+        {...view}
+        picture={picture}
+        headroom={HEADROOM}
+        paint={paint}
+        label={`The graph ${picture.name}: ${text}`}
+        communities={communities}
+        exchange={exchange}
+        flight={flight}
+        textOf={(node) => `${shortName(picture.names[node])}: ${formatNumber(values[node])}`}
+      />
+      <div class="stage-head">
+        {children}
+        <p class="share" aria-hidden="true">
+          {isMean ? (
+            <>
+              {shortNumber(spread)} <small>spread</small>
+            </>
+          ) : (
+            shareText(holding, values.length)
+          )}
+        </p>
+        <p class="moment" aria-hidden="true">
+          <b>{text}</b>{' '}
+          {track.exchangeText !== '' && <span class="exchange">{track.exchangeText}</span>}
+        </p>
+      </div>
+      <ValueLegend
+        scale={scale}
+        final={final}
+        isMean={isMean}
+        isRumor={paint.isRumor}
+        affected={paint.affected}
+        communities={communities && new Set(Array.from(communities)).size}
+      />
+    </section>
+  );
+}
+
+/** Returns a share in percent that is 100 % only if all nodes hold the value. */
+function shareText(holding: number, nodes: number): string {
+  const share = Math.round((100 * holding) / nodes);
+  return `${holding < nodes ? Math.min(99, share) : share} %`;
+}

@@ -1,0 +1,83 @@
+import { Fate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
+import { type Affected, countNodes, hasNode } from '../../../replay/index.ts';
+import { formatNumber } from '../../charts/axis.ts';
+import { count } from '../../format.ts';
+import type { Position } from './run-params.ts';
+
+/** The figures that describe a moment of a run. */
+export interface Moment {
+  readonly position: Position;
+  /** The last known round. */
+  readonly last: number;
+  /** Whether `last` is the end of the run. */
+  readonly isWhole: boolean;
+  /** The number of exchanges of a round in progress. */
+  readonly exchanges: number | null;
+  readonly nodes: number;
+  readonly holding: number;
+  readonly final: number;
+  readonly isMean: boolean;
+  /** Whether the value is a rumor, which nodes hear. */
+  readonly isRumor?: boolean;
+  /** For mean: max - min of the values. */
+  readonly spread: number;
+  readonly affected?: Affected;
+}
+
+const FAULTS = [
+  ['down', 'down'],
+  ['cutOff', 'cut off'],
+] as const;
+
+/** Describes a moment: "round 3 of 4: 30 of 34 nodes hold 2". */
+export function momentText(moment: Moment): string {
+  const faults = FAULTS.flatMap(([set, word]) => {
+    const nodes = countNodes(moment.affected?.[set]);
+    return nodes === 0 ? [] : [`, ${count(nodes)} ${word}`];
+  });
+  return `${whenText(moment)}: ${holdingText(moment)}${faults.join('')}`;
+}
+
+/** Describes the faults of a node: "down"; empty if it has none. */
+export function describeFaults(affected: Affected | undefined, node: number): string {
+  return FAULTS.flatMap(([set, word]) => (hasNode(affected?.[set], node) ? [word] : [])).join(
+    ' and ',
+  );
+}
+
+/** Describes what an exchange has lost, as the end of a sentence: ", request lost"; empty if nothing. */
+export function describeLoss(fate: Fate | undefined): string {
+  if (fate === Fate.REQUEST_LOST) return ', request lost';
+  return fate === Fate.REPLY_LOST ? ', reply lost' : '';
+}
+
+/** Describes the position of a moment: "round 3 of 4, exchange 5 of 34". */
+function whenText({ position, last, isWhole, exchanges }: Moment): string {
+  const of = isWhole ? ` of ${count(last)}` : '';
+  if (position.exchange === null) return `round ${count(position.round)}${of}`;
+  const all = exchanges === null ? '' : ` of ${count(exchanges)}`;
+  return `round ${count(position.round)}${of}, exchange ${count(position.exchange)}${all}`;
+}
+
+function holdingText(moment: Moment): string {
+  const { nodes, holding, final, isMean, isRumor, spread, position } = moment;
+  if (isRumor) return `${count(holding)} of ${count(nodes)} nodes heard it`;
+  if (!isMean) return `${count(holding)} of ${count(nodes)} nodes hold ${formatNumber(final)}`;
+  // Nodes within the tolerance are counted only after rounds.
+  if (position.exchange !== null) return `the mean is ${formatNumber(final)}`;
+  const near = `${count(holding)} of ${count(nodes)} nodes are within the tolerance of`;
+  return `${near} ${formatNumber(final)}, spread ${formatNumber(spread)}`;
+}
+
+/** Returns the shell command that runs a simulation again. For a bucket, the command verifies it. */
+export function commandOf(storage: string, folder: string): string {
+  const place = `${storage.replace(/\/$/, '')}/${folder}`;
+  return place.includes('://')
+    ? `gossip verify ${quoted(place)}`
+    : `gossip run --from ${quoted(`${place}/manifest.json`)}`;
+}
+
+/** Quotes a word of a shell command if necessary. */
+function quoted(text: string): string {
+  return /^[\w./:@%+,=-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+}

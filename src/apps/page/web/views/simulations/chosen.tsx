@@ -1,0 +1,72 @@
+import {
+  type Job,
+  JobState,
+  type Simulation,
+} from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { linkWith } from '../../link-with.ts';
+import { Name } from '../../name.tsx';
+import { goTo, placeLink } from '../../place.ts';
+import { contestants, parseChoice } from './contestants.ts';
+import { isOver } from './job-text.ts';
+
+/** The server's limit for one comparison. */
+const MOST = 16;
+
+/** The simulations selected for comparison, with a link that compares them. */
+export function Chosen({
+  chosen,
+  simulations,
+  jobs,
+  params,
+}: {
+  chosen: readonly string[];
+  simulations: readonly Simulation[];
+  jobs: readonly Job[];
+  params: URLSearchParams;
+}) {
+  if (chosen.length === 0) return null;
+  const choices = chosen.map(parseChoice);
+  const result = contestants(choices, simulations);
+  // The list is loaded again after a job has finished.
+  const isComing = ({ state, folder }: Job) =>
+    state === JobState.FINISHED && !simulations.some((one) => one.folder === folder);
+  const isPlaying = jobs.some(
+    (job) => (!isOver(job) || isComing(job)) && choices.some(({ folder }) => folder === job.folder),
+  );
+  const why = isPlaying
+    ? 'You can compare these when all of them are finished.'
+    : chosen.length < 2
+      ? 'Select another simulation to compare.'
+      : chosen.length > MOST
+        ? `You can compare up to ${MOST}.`
+        : 'problem' in result
+          ? result.problem
+          : null;
+  return (
+    <section class="chosen" aria-label="Selected for comparison">
+      <ol>
+        {chosen.map((choice, index) => (
+          <li key={choice}>
+            <Name text={choice} />
+            {index === 0 && <span class="quiet"> baseline</span>}
+          </li>
+        ))}
+      </ol>
+      <p class="row">
+        {why === null && 'with' in result ? (
+          <a class="button main" href={placeLink('compare', { with: result.with })}>
+            Compare these {chosen.length}
+          </a>
+        ) : (
+          <span role="status">{why}</span>
+        )}
+        <button
+          type="button"
+          onClick={() => goTo(linkWith('simulations', params, { with: null }), { replace: true })}
+        >
+          Clear selection
+        </button>
+      </p>
+    </section>
+  );
+}

@@ -1,0 +1,116 @@
+import { useMemo } from 'preact/hooks';
+import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { useJobs } from '../../calls/connection.ts';
+import { useSimulations } from '../../calls/simulations.ts';
+import { count, counted } from '../../format.ts';
+import { linkWith } from '../../link-with.ts';
+import type { View } from '../../place.ts';
+import { goTo } from '../../place.ts';
+import { Answers } from './answers/answers.tsx';
+import { type Group, groupsOf } from './answers/groups.ts';
+import { Chosen } from './chosen.tsx';
+import { differences } from './differences.ts';
+import { facetsOf } from './facets.ts';
+import { Filter } from './filter.tsx';
+import { FirstMinute } from './first-minute.tsx';
+import { isOver } from './job-text.ts';
+import { Jobs } from './jobs.tsx';
+import { filtered } from './rows.ts';
+import { SimulationTable } from './table.tsx';
+import './simulations.css';
+
+/** The overview: running simulations, the latest answers, and all stored simulations. */
+const Simulations: View = ({ params }) => {
+  const jobs = useJobs();
+  const { simulations, problems, isComplete, error } = useSimulations();
+  const filter = params.get('filter') ?? '';
+  const chosen = params.getAll('with');
+  // Running simulations are listed as jobs.
+  const playing = jobs.filter((job) => !isOver(job)).map(({ folder }) => folder);
+  const stored = useMemo(
+    () => simulations.filter(({ folder }) => !playing.includes(folder)),
+    [simulations, playing.join(' ')],
+  );
+  const found = useMemo(() => filtered(stored, filter), [stored, filter]);
+  const apart = useMemo(() => differences(simulations), [simulations]);
+  const groups = useMemo(() => groupsOf(stored), [stored]);
+  const baselines = useMemo(() => baselinesOf(groups), [groups]);
+
+  function choose(choice: string, isChosen: boolean) {
+    const others = chosen.filter((other) => other !== choice);
+    goTo(linkWith('simulations', params, { with: isChosen ? [...others, choice] : others }), {
+      replace: true,
+    });
+  }
+
+  const said =
+    filter === ''
+      ? counted(stored.length, 'simulation')
+      : `${count(found.length)} of ${counted(stored.length, 'simulation')}`;
+  const isEmpty = isComplete && simulations.length === 0 && jobs.length === 0;
+  return (
+    <div class="overview">
+      <h1 class="unseen">Overview</h1>
+      <Jobs />
+      {error !== undefined && (
+        <p role="alert" class="notice wrong">
+          Cannot list the stored simulations: {error}
+        </p>
+      )}
+      <Problems problems={problems} />
+      {isEmpty && <FirstMinute />}
+      {isComplete && <Answers groups={groups} />}
+      {simulations.length > 0 && (
+        <section class="stored" aria-labelledby="stored">
+          <h2 id="stored">Simulations</h2>
+          <Filter
+            params={params}
+            facets={facetsOf(simulations)}
+            found={isComplete ? said : `${said}, loading more…`}
+          />
+          <SimulationTable
+            simulations={found}
+            differences={apart}
+            baselines={baselines}
+            params={params}
+            chosen={chosen}
+            onChoose={choose}
+          />
+          {found.length === 0 && <p class="quiet">No simulations match this filter.</p>}
+        </section>
+      )}
+      <Chosen chosen={chosen} simulations={simulations} jobs={jobs} params={params} />
+      {!isComplete && simulations.length === 0 && error === undefined && (
+        <p class="quiet">Loading simulations…</p>
+      )}
+    </div>
+  );
+};
+
+/** Returns the baseline of each simulation in a group, by folder. */
+function baselinesOf(groups: readonly Group[]): ReadonlyMap<string, Simulation> {
+  return new Map(
+    groups
+      .filter(({ differ }) => differ === 'strategies')
+      .flatMap(({ members: [baseline, ...others] }) =>
+        [baseline, ...others].map(({ folder }) => [folder, baseline] as const),
+      ),
+  );
+}
+
+function Problems({ problems }: { problems: readonly string[] }) {
+  if (problems.length === 0) return null;
+  return (
+    <details class="notice">
+      <summary>{counted(problems.length, 'folder')} could not be read</summary>
+      <ul>
+        {problems.slice(0, 100).map((problem) => (
+          <li key={problem}>{problem}</li>
+        ))}
+        {problems.length > 100 && <li>and {count(problems.length - 100)} more</li>}
+      </ul>
+    </details>
+  );
+}
+
+export default Simulations;

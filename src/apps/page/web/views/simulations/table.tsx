@@ -1,0 +1,145 @@
+import { Fragment } from 'preact';
+import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { Chunks } from '../../chunks.tsx';
+import { linkWith } from '../../link-with.ts';
+import { goTo } from '../../place.ts';
+import { Scroll } from '../../scroll.tsx';
+import { Detail } from './detail.tsx';
+import { Row } from './row.tsx';
+import { type Column, parseSort, type Sort, sortBy, sorted, sortParam } from './rows.ts';
+
+type Title = readonly [column: Column, title: string];
+
+/** The columns before and after those with results. */
+const BEFORE: readonly Title[] = [
+  ['name', 'Name'],
+  ['algorithm', 'Strategy'],
+  ['graphs', 'Graph'],
+];
+const AFTER: readonly Title[] = [
+  ['runs', 'Runs'],
+  ['seed', 'Seed'],
+  ['began', 'Started (UTC)'],
+];
+const NUMBERS: readonly Column[] = ['seed', 'runs'];
+/** Columns with results, which are loaded row by row and cannot be sorted by. */
+const RESULTS = ['Spread', 'Rounds', 'Speed-up'];
+const COLUMNS = BEFORE.length + AFTER.length + RESULTS.length + 1;
+
+/** The table of simulations, sorted as the URL specifies. Shows the details of the simulation that the URL names. */
+export function SimulationTable({
+  simulations,
+  differences,
+  baselines,
+  params,
+  chosen,
+  onChoose,
+}: {
+  simulations: readonly Simulation[];
+  /** How each simulation differs from others with the same name. */
+  differences: ReadonlyMap<Simulation, string>;
+  /** The simulation that each is compared with, by folder. */
+  baselines: ReadonlyMap<string, Simulation>;
+  params: URLSearchParams;
+  chosen: readonly string[];
+  onChoose: (choice: string, isChosen: boolean) => void;
+}) {
+  const sort = parseSort(params.get('sort'));
+  const open = params.get('simulation');
+  const rows = sorted(simulations, sort);
+  const head = ([column, title]: Title) => (
+    <Head key={column} column={column} title={title} sort={sort} params={params} />
+  );
+  return (
+    <Scroll label="Table of simulations">
+      <table class="simulations" aria-rowcount={rows.length + 1}>
+        <thead>
+          <tr>
+            <th scope="col" class="narrow">
+              <span class="unseen">Compare</span>
+            </th>
+            {BEFORE.map(head)}
+            {RESULTS.map((title) => (
+              <th
+                key={title}
+                scope="col"
+                class={`of-${title.toLowerCase()} ${title === 'Spread' ? '' : 'number'}`}
+              >
+                {title}
+              </th>
+            ))}
+            {AFTER.map(head)}
+          </tr>
+        </thead>
+        <Chunks
+          rows={rows}
+          columns={COLUMNS}
+          kept={rows.findIndex(({ folder }) => folder === open)}
+          row={(row, index) => (
+            <Fragment key={row.folder}>
+              <Row
+                row={row}
+                difference={differences.get(row) ?? ''}
+                baseline={baselines.get(row.folder)}
+                index={index}
+                isOpen={row.folder === open}
+                isChosen={chosen.includes(row.folder)}
+                params={params}
+                onChoose={onChoose}
+              />
+              {row.folder === open && (
+                <tr class="opened">
+                  <td colSpan={COLUMNS}>
+                    <Detail
+                      folder={row.folder}
+                      params={params}
+                      chosen={chosen}
+                      onChoose={onChoose}
+                    />
+                  </td>
+                </tr>
+              )}
+            </Fragment>
+          )}
+        />
+      </table>
+    </Scroll>
+  );
+}
+
+/** The head of a column that sorts the table. */
+function Head({
+  column,
+  title,
+  sort,
+  params,
+}: {
+  column: Column;
+  title: string;
+  sort: Sort;
+  params: URLSearchParams;
+}) {
+  const isSorted = sort.column === column;
+  return (
+    <th
+      scope="col"
+      class={NUMBERS.includes(column) ? `number of-${column}` : `of-${column}`}
+      aria-sort={!isSorted ? 'none' : sort.isDescending ? 'descending' : 'ascending'}
+    >
+      <button
+        type="button"
+        class="sort"
+        onClick={() =>
+          goTo(linkWith('simulations', params, { sort: sortParam(sortBy(column, sort)) }), {
+            replace: true,
+          })
+        }
+      >
+        {title}
+        <span aria-hidden="true" class="arrow">
+          {isSorted ? (sort.isDescending ? '▼' : '▲') : ''}
+        </span>
+      </button>
+    </th>
+  );
+}

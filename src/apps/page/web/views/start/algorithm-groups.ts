@@ -1,0 +1,34 @@
+import type { StrategyChoice } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+
+type Choice = Pick<StrategyChoice, 'name' | 'summary' | 'knows'>;
+
+/** An algorithm and its variants with memory. */
+export interface AlgorithmGroup {
+  readonly name: string;
+  readonly summary: string;
+  readonly knows: string;
+  /** The names of the variants; null: the variant does not exist. */
+  readonly plain: string | null;
+  readonly memory: string | null;
+  readonly complexMemory: string | null;
+}
+
+/** Groups algorithms that differ only in memory. Keeps their order. */
+export function algorithmGroups(strategies: readonly Choice[]): AlgorithmGroup[] {
+  const names = new Set(strategies.map(({ name }) => name));
+  const there = (name: string) => (names.has(name) ? name : null);
+  return strategies
+    .filter(({ name }) => !names.has(name.replace(/(_complex)?_memory$/, '')) || isPlain(name))
+    .map(({ name, summary, knows }) => ({
+      name,
+      summary,
+      knows,
+      plain: name,
+      memory: there(`${name}_memory`),
+      complexMemory: there(`${name}_complex_memory`),
+    }));
+}
+
+function isPlain(name: string): boolean {
+  return !name.endsWith('_memory');
+}

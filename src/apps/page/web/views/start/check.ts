@@ -1,0 +1,73 @@
+import { Code, ConnectError } from '@connectrpc/connect';
+import { useEffect, useState } from 'preact/hooks';
+import type { StartSimulationsResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { useClient } from '../../calls/client.ts';
+import { useConnection } from '../../calls/connection.ts';
+import { retrying } from '../../calls/retrying.ts';
+import { tokenHeaders } from '../../calls/token.ts';
+import { type Found, problemsOf } from './problems.ts';
+
+/** A request to start simulations. */
+export interface Asked {
+  readonly files: readonly { readonly name: string; readonly content: Uint8Array<ArrayBuffer> }[];
+  readonly examples: readonly string[];
+  readonly graphs: readonly { readonly folder: string; readonly graph: string }[];
+}
+
+/** The server's answer to a request that is only checked. */
+export interface Checked {
+  readonly isChecking: boolean;
+  /** The simulations that would start; absent if the request has problems. */
+  readonly answer?: StartSimulationsResponse;
+  readonly problems: readonly Found[];
+  /** Whether the request lacks a valid token. */
+  readonly needsToken: boolean;
+}
+
+/** Delay after the last change, in milliseconds, so that the server is not asked at each key press. */
+const PAUSE = 400;
+const NOT_CHECKED: Checked = { isChecking: false, problems: [], needsToken: false };
+
+/** Lets the server check a request whenever `asked` becomes another object; null: nothing to check yet. */
+export function useCheck(asked: Asked | null, token: string): Checked {
+  const client = useClient();
+  const { version } = useConnection();
+  const [checked, setChecked] = useState(NOT_CHECKED);
+  useEffect(() => {
+    if (asked === null) {
+      setChecked(NOT_CHECKED);
+      return;
+    }
+    setChecked((before) => ({ ...before, isChecking: true }));
+    const ending = new AbortController();
+    const { signal } = ending;
+    const check = () => {
+      const request = { ...requestOf(asked), onlyCheck: true };
+      retrying(() => client.startSimulations(request, { signal, headers: tokenHeaders() }), {
+        signal,
+      }).then(
+        (answer) => setChecked({ ...NOT_CHECKED, answer }),
+        (error) => {
+          if (!signal.aborted) setChecked(refused(error));
+        },
+      );
+    };
+    const timer = setTimeout(check, PAUSE);
+    return () => {
+      clearTimeout(timer);
+      ending.abort();
+    };
+  }, [client, asked, version, token]);
+  return checked;
+}
+
+/** Converts an error of StartSimulations. */
+export function refused(error: unknown): Checked {
+  const needsToken = error instanceof ConnectError && error.code === Code.Unauthenticated;
+  return { ...NOT_CHECKED, problems: needsToken ? [] : problemsOf(error), needsToken };
+}
+
+/** Returns the message for StartSimulations. */
+export function requestOf({ files, examples, graphs }: Asked) {
+  return { files: [...files], examples: [...examples], graphs: [...graphs] };
+}

@@ -1,0 +1,71 @@
+import { shellWord } from '../../../../../base/errors/index.ts';
+import type { GraphChoice } from './form.ts';
+import { FORM_FILE, type Resource } from './resources.ts';
+
+/** Fields of the spec that have no flag of the same name. */
+const NO_FLAGS = ['graphSelector', 'algorithm', 'parameters'];
+
+/**
+ * Returns the command lines that run the simulations of a form. One command runs all algorithms with the same custom
+ * parameters.
+ *
+ * @param name the name of the simulations, without the algorithm
+ * @param file the file of the graph
+ */
+export function commandsOf(
+  resources: readonly Resource[],
+  graph: GraphChoice,
+  name: string,
+  file: string,
+): string[] {
+  // No flag stands for an object, and only the file contains a generated graph.
+  const hasObjects = resources.some(({ spec }) =>
+    Object.entries(spec).some(([field, value]) => !NO_FLAGS.includes(field) && isObject(value)),
+  );
+  if (graph.kind === 'generated') return [fileCommand([FORM_FILE], [])];
+  if (hasObjects) return [fileCommand([file, FORM_FILE], [])];
+  const groups = new Map<string, Resource[]>();
+  for (const resource of resources) {
+    const own = JSON.stringify(resource.spec.parameters ?? null);
+    groups.set(own, [...(groups.get(own) ?? []), resource]);
+  }
+  return [...groups.values()].map((group) => commandOf(group, graph, name, file));
+}
+
+/** Returns the file name of a graph for a command line. Examples are in the folder examples/. */
+export function graphFile(graph: GraphChoice): string {
+  return graph.kind === 'example' ? `examples/${graph.name}.yaml` : `${graph.name}.yaml`;
+}
+
+function commandOf(
+  resources: readonly Resource[],
+  graph: GraphChoice,
+  name: string,
+  file: string,
+): string {
+  // Simulations of one command share their fields. Algorithms ignore parameters that they do not have.
+  const spec: Record<string, unknown> = Object.assign({}, ...resources.map(({ spec }) => spec));
+  const algorithms = resources.map((resource) => resource.spec.algorithm).join(',');
+  const flags = ['--algorithm', algorithms];
+  if (name !== graph.name) flags.push('--name', name);
+  for (const [field, value] of Object.entries(spec)) {
+    if (!NO_FLAGS.includes(field)) flags.push(flagOf(field), [value].flat().join(','));
+  }
+  for (const [parameter, values] of Object.entries(spec.parameters ?? {})) {
+    flags.push('--parameter', `${parameter}=${[values].flat().join(',')}`);
+  }
+  return ['gossip', 'run', file, ...flags].map(shellWord).join(' ');
+}
+
+function isObject(value: unknown): boolean {
+  return typeof value === 'object' && !Array.isArray(value);
+}
+
+function flagOf(field: string): string {
+  return `--${field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+}
+
+/** Returns the command line that runs the Simulations of files, with additional graphs. */
+export function fileCommand(files: readonly string[], graphs: readonly GraphChoice[]): string {
+  return ['gossip', 'run', ...files, ...graphs.map(graphFile)].map(shellWord).join(' ');
+}

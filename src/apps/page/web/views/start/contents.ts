@@ -1,0 +1,92 @@
+import { isMap, LineCounter, parseAllDocuments } from 'yaml';
+import { nameFromFile } from '../../../../../graph/formats/name.ts';
+
+/** The contents of a file, for a preview. The server checks whether they are valid. */
+export interface Contents {
+  /** Names of its graphs. */
+  readonly graphs: readonly string[];
+  readonly simulations: readonly FoundSimulation[];
+  /** The reason why the file could not be read. */
+  readonly problem?: string;
+}
+
+/** A Simulation in a file. */
+export interface FoundSimulation {
+  readonly name: string;
+  /** The name of the graph that it selects; empty: it selects graphs by other labels. */
+  readonly graph: string;
+}
+
+const GRAPH_FILE =
+  /\.(txt|edges|edgelist|el|csv|tsv|adj|adjlist|gexf|graphml|gml|net|mtx)(\.gz)?$/i;
+const YAML_FILE = /\.(yaml|yml|json)$/i;
+/** Parsing a larger file would block the page; in bytes. */
+const LARGEST_YAML = 4 * 2 ** 20;
+
+/** The part of a File that the preview uses. */
+type Described = Pick<File, 'name' | 'size' | 'text'>;
+
+/** Reads the contents of a file, which may be invalid or hostile. */
+export async function contentsOf(file: Described): Promise<Contents> {
+  const nothing = { graphs: [], simulations: [] };
+  if (GRAPH_FILE.test(file.name)) return namedAfter(file.name);
+  if (!YAML_FILE.test(file.name)) {
+    return {
+      ...nothing,
+      problem: `${shown(file.name)}: unsupported file type. Use .yaml, .json, .txt, .csv, .tsv, .adjlist, .gexf, .graphml, .gml, .net or .mtx. Graph files can be compressed (.gz).`,
+    };
+  }
+  if (file.size > LARGEST_YAML) {
+    return {
+      ...nothing,
+      problem: `${shown(file.name)} is too large for a preview. The server checks it.`,
+    };
+  }
+  return contentsOfYaml(file.name, await file.text());
+}
+
+/** Returns a graph named after its file. */
+function namedAfter(file: string): Contents {
+  try {
+    return { graphs: [nameFromFile(file)], simulations: [] };
+  } catch (error) {
+    return { graphs: [], simulations: [], problem: (error as Error).message };
+  }
+}
+
+function contentsOfYaml(file: string, text: string): Contents {
+  const graphs: string[] = [];
+  const simulations: FoundSimulation[] = [];
+  const lineCounter = new LineCounter();
+  const documents = parseAllDocuments(text, {
+    lineCounter,
+    prettyErrors: false,
+    uniqueKeys: false,
+  });
+  for (const document of Array.isArray(documents) ? documents : []) {
+    const [wrong] = document.errors;
+    if (wrong !== undefined) {
+      const { line } = lineCounter.linePos(wrong.pos[0]);
+      return { graphs, simulations, problem: `line ${line}: invalid YAML: ${wrong.message}` };
+    }
+    if (!isMap(document.contents)) continue;
+    // Node-link JSON, as written by networkx and d3.
+    if (!document.has('apiVersion') && document.has('nodes')) return namedAfter(file);
+    if (document.get('apiVersion') !== 'gossip.io/v1') continue;
+    const name = textOf(document.getIn(['metadata', 'name']));
+    if (document.get('kind') === 'Graph') graphs.push(name);
+    if (document.get('kind') === 'Simulation') {
+      const graph = textOf(document.getIn(['spec', 'graphSelector', 'matchLabels', 'name']));
+      simulations.push({ name, graph });
+    }
+  }
+  return { graphs, simulations };
+}
+
+function textOf(value: unknown): string {
+  return typeof value === 'string' ? value : '';
+}
+
+function shown(name: string): string {
+  return name.length > 80 ? `${name.slice(0, 80)}…` : name;
+}

@@ -1,0 +1,83 @@
+import type { StartSimulationsResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { storedToken } from '../../calls/token.ts';
+import { counted } from '../../format.ts';
+import { Name } from '../../name.tsx';
+import type { Checked } from './check.ts';
+import type { Found } from './problems.ts';
+
+/** The simulations that would start, or the problems that prevent it. */
+export function Outcome({
+  checked,
+  problems,
+  unfinished,
+}: {
+  checked: Checked;
+  /** Problems that belong to no field of the form. */
+  problems: readonly Found[];
+  /** Whether fields have problems. The server is then not asked. */
+  unfinished: boolean;
+}) {
+  const { answer, isChecking, needsToken } = checked;
+  return (
+    <div aria-live="polite" aria-busy={isChecking} class="outcome">
+      {unfinished && <p class="wrong">Correct the marked fields to continue.</p>}
+      {needsToken && !isChecking && (
+        <p class="wrong">
+          {storedToken() === '' ? 'Enter the token of this server.' : 'The token is invalid.'}
+        </p>
+      )}
+      {problems.length > 0 && <ProblemList problems={problems} />}
+      {!unfinished && answer !== undefined && <WouldBe answer={answer} />}
+      {isChecking && answer === undefined && problems.length === 0 && !unfinished && (
+        <p class="quiet">Checking…</p>
+      )}
+    </div>
+  );
+}
+
+function WouldBe({ answer }: { answer: StartSimulationsResponse }) {
+  const { jobs, warnings } = answer;
+  return (
+    <>
+      <ul class="jobs-to-be">
+        {jobs.map(({ name, algorithm, graphs, runs }) => (
+          <li key={name}>
+            <Name text={name} />{' '}
+            <span class="quiet">
+              <Name text={algorithm} /> on <Name text={graphs.join(', ')} />, {counted(runs, 'run')}
+            </span>
+          </li>
+        ))}
+      </ul>
+      {jobs.length === 0 && <p>No simulations to run.</p>}
+      {warnings.length > 0 && (
+        <ul class="warnings" aria-label="Warnings">
+          {warnings.map((warning) => (
+            <li key={warning}>{warning}</li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}
+
+/** A list of problems, each with its file, line and field. */
+function ProblemList({ problems }: { problems: readonly Found[] }) {
+  return (
+    <ul class="problems">
+      {problems.map(({ file, line, field, text }) => {
+        const place = [file, line === 0 ? '' : `line ${line}`, field].filter(Boolean).join(', ');
+        return (
+          <li key={`${place}: ${text}`}>
+            {place !== '' && (
+              <b>
+                <bdi>{place}</bdi>:{' '}
+              </b>
+            )}
+            <span class="wrong">{text}</span>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

@@ -1,0 +1,44 @@
+import { ConnectError } from '@connectrpc/connect';
+import { type Problem, ProblemSchema } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { errorText } from '../../calls/use-request.ts';
+import { type FieldProblem, FORM_FILE } from './resources.ts';
+
+/** A problem that the server found. */
+export type Found = Omit<Problem, '$typeName' | '$unknown'>;
+
+/** Returns the problems in an error's details, or the error's message if it has no details. */
+export function problemsOf(error: unknown): Found[] {
+  const details = error instanceof ConnectError ? error.findDetails(ProblemSchema) : [];
+  return details.length > 0 ? details : [{ file: '', line: 0, field: '', text: errorText(error) }];
+}
+
+/** Returns the form field that a problem belongs to; null: none. */
+export function fieldOf({ file, field }: Pick<Found, 'file' | 'field'>): string | null {
+  if (file !== FORM_FILE) return null;
+  // "spec.factor[0]" belongs to spec.factor.
+  const [path] = field.split('[');
+  if (path.startsWith('spec.graphSelector')) return 'graph';
+  if (path === 'metadata.name') return 'name';
+  const [, below, parameter] = /^spec\.(\w+)(?:\.(.+))?$/s.exec(path) ?? [];
+  if (below === undefined) return null;
+  if (below === 'parameters') return parameter === undefined ? null : `parameter.${parameter}`;
+  const isParameter = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor'].includes(below);
+  if (isParameter) return `parameter.${below}`;
+  return parameter === undefined ? below : `${below}.${parameter}`;
+}
+
+/** Separates problems of fields (only the first of each field) from other problems. */
+export function placed(
+  problems: readonly Found[],
+  fields: readonly string[],
+): { readonly beside: FieldProblem[]; readonly others: Found[] } {
+  const beside: FieldProblem[] = [];
+  const others: Found[] = [];
+  for (const problem of problems) {
+    const field = fieldOf(problem);
+    if (field === null || !fields.includes(field)) others.push(problem);
+    else if (!beside.some((other) => other.field === field))
+      beside.push({ field, text: problem.text });
+  }
+  return { beside, others };
+}

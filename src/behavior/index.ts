@@ -1,1 +1,0 @@
-export { createCodeOfPlan, loadBehavior, type NodeCode } from './load.ts';

@@ -1,0 +1,160 @@
+import type { DescMessage, DescMethod, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
+import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
+import {
+  type ChannelCredentials,
+  Client,
+  credentials,
+  Metadata,
+  type ServiceError,
+  status,
+} from '@grpc/grpc-js';
+import { GossipError } from '../../../base/errors/index.ts';
+import { type Credentials, ROLE_NAMES } from '../../tls/index.ts';
+
+/** Error fields for a stream that the server closed without an error. */
+const ENDED = { code: status.UNAVAILABLE, details: '', metadata: new Metadata() };
+/** Maximum message size in bytes: large enough for a graph with a million edges. */
+const LARGEST_MESSAGE = 256 * 2 ** 20;
+
+/**
+ * Calls a method of a service. The request is a message or its encoded bytes, and the deadline is in milliseconds.
+ *
+ * @throws GossipError `failed`, which names the called host
+ */
+export type Unary<M extends DescMethod> = (
+  request: MessageInitShape<M['input']> | Uint8Array,
+  deadline?: number,
+) => Promise<MessageShape<M['output']>>;
+
+/** A bidirectional stream of a service. */
+export interface Stream<M extends DescMethod> {
+  write(request: MessageInitShape<M['input']>): void;
+  /** Closes the stream immediately, without a call to `onEnd`. */
+  cancel(): void;
+}
+
+/** Listeners for a stream. */
+export interface StreamEvents<M extends DescMethod> {
+  onAnswer(answer: MessageShape<M['output']>): void;
+  /** The stream was closed for this reason. */
+  onEnd(error: GossipError): void;
+}
+
+/** A gRPC client for the services at one address. */
+export interface Caller {
+  unary<M extends DescMethod>(method: M): Unary<M>;
+  stream<M extends DescMethod>(method: M, events: StreamEvents<M>): Stream<M>;
+  /** Cancels pending calls and closes the connection. */
+  close(): void;
+}
+
+/** Settings of a caller. */
+export interface CallerSettings {
+  /** The name of the called host for messages: "the host at 10.0.0.7:50051". */
+  readonly whom: string;
+  readonly metadata?: Readonly<Record<string, string>>;
+  /** The default deadline of a call, in milliseconds. */
+  readonly deadline: number;
+  /** If present, calls use TLS, and the server must show the certificate of a host. */
+  readonly credentials?: Required<Credentials>;
+}
+
+/** Creates a caller for the services at "host:port". */
+export function createCaller(address: string, settings: CallerSettings): Caller {
+  const client = new Client(address, channelOf(settings.credentials), {
+    'grpc.max_receive_message_length': LARGEST_MESSAGE,
+    'grpc.max_send_message_length': LARGEST_MESSAGE,
+    // Proxies from the environment are for remote servers, not for hosts.
+    'grpc.enable_http_proxy': 0,
+    // With a shared pool, a new caller would inherit the backoff of an earlier one that was refused.
+    'grpc.use_local_subchannel_pool': 1,
+    ...(settings.credentials && { 'grpc.ssl_target_name_override': ROLE_NAMES.host }),
+  });
+  const metadata = new Metadata();
+  for (const [key, value] of Object.entries(settings.metadata ?? {})) metadata.set(key, value);
+  const calls = new Set<{ cancel(): void }>();
+
+  function wayTo<M extends DescMethod>(method: M) {
+    const input: DescMessage = method.input;
+    return {
+      path: `/${method.parent.typeName}/${method.name}`,
+      input,
+      serialize: (message: MessageShape<DescMessage> | Uint8Array) => {
+        const bytes = message instanceof Uint8Array ? message : toBinary(input, message);
+        return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+      },
+      deserialize: (bytes: Buffer) => fromBinary(method.output, bytes) as MessageShape<M['output']>,
+    };
+  }
+
+  return {
+    unary<M extends DescMethod>(method: M): Unary<M> {
+      const { path, input, serialize, deserialize } = wayTo(method);
+      return (request, deadline = settings.deadline) =>
+        new Promise((resolve, reject) => {
+          const call = client.makeUnaryRequest(
+            path,
+            serialize,
+            deserialize,
+            request instanceof Uint8Array
+              ? request
+              : create(input, request as MessageInitShape<DescMessage>),
+            metadata,
+            { deadline: Date.now() + deadline },
+            (error: ServiceError | null, response) => {
+              calls.delete(call);
+              if (error === null) resolve(response!);
+              else reject(failure(settings.whom, method.name, error));
+            },
+          );
+          calls.add(call);
+        });
+    },
+    stream(method, { onAnswer, onEnd }) {
+      const { path, input, serialize, deserialize } = wayTo(method);
+      const call = client.makeBidiStreamRequest(path, serialize, deserialize, metadata);
+      calls.add(call);
+      let canceled = false;
+      const end = (error: ServiceError) => {
+        if (!calls.delete(call) || canceled) return;
+        onEnd(failure(settings.whom, method.name, error));
+      };
+      call.on('data', onAnswer);
+      call.on('error', end);
+      call.on('end', () => end(Object.assign(new Error('the stream was closed'), ENDED)));
+      return {
+        write(request) {
+          call.write(create(input, request as MessageInitShape<DescMessage>));
+        },
+        cancel() {
+          canceled = true;
+          call.cancel();
+        },
+      };
+    },
+    close() {
+      for (const call of calls) call.cancel();
+      client.close();
+    },
+  };
+}
+
+function channelOf(shown?: Required<Credentials>): ChannelCredentials {
+  if (shown === undefined) return credentials.createInsecure();
+  const { ca, key, cert } = shown;
+  return credentials.createSsl(Buffer.from(ca), Buffer.from(key), Buffer.from(cert));
+}
+
+function failure(whom: string, call: string, error: ServiceError): GossipError {
+  const said = decoded(error.details || error.message);
+  return new GossipError('failed', `${whom} did not answer ${call}: ${said}`, { cause: error });
+}
+
+/** Some servers escape more characters of a message than the client decodes. */
+function decoded(message: string): string {
+  try {
+    return decodeURIComponent(message);
+  } catch {
+    return message;
+  }
+}

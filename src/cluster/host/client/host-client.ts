@@ -1,0 +1,101 @@
+import type { MessageInitShape, MessageShape } from '@bufbuild/protobuf';
+import { GossipError } from '../../../base/errors/index.ts';
+import { HostService, type PlayRequest } from '../../../base/gen/gossip/v1/host_pb.ts';
+import { Health } from '../../../base/gen/grpc/health/v1/health_pb.ts';
+import type { Credentials } from '../../tls/index.ts';
+import { TOKEN_HEADER } from '../../transport/token.ts';
+import { createCaller, type Stream, type Unary } from './caller.ts';
+
+type Methods = typeof HostService.method;
+type Played = MessageShape<Methods['play']['output']>;
+
+/** The identity that callers show to hosts. */
+export interface Identity {
+  /** The token of the hosts; empty: none. */
+  readonly token: string;
+  /** If present, calls use TLS. */
+  readonly credentials?: Required<Credentials>;
+}
+
+/** A gRPC client for a host. Calls throw GossipError `failed` with the address and the message of the host. */
+export interface HostClient {
+  readonly address: string;
+  /** Checks whether a host is serving. This is the cheapest call, since the host loads nothing for it. */
+  readonly check: Unary<typeof Health.method.check>;
+  readonly describe: Unary<Methods['describe']>;
+  readonly configure: Unary<Methods['configure']>;
+  /** Plays rounds, with one request per lane at a time. The deadline is in milliseconds. */
+  play(request: MessageInitShape<Methods['play']['input']>, deadline?: number): Promise<Played>;
+  readonly stop: Unary<Methods['stop']>;
+  /** Cancels pending calls and closes the connection. */
+  close(): void;
+}
+
+interface Waiting {
+  readonly resolve: (played: Played) => void;
+  readonly reject: (error: Error) => void;
+  readonly timer: ReturnType<typeof setTimeout>;
+}
+
+/** Creates a client for the host at "host:port". Deadlines are in milliseconds. */
+export function createHostClient(
+  address: string,
+  { token, credentials }: Identity,
+  deadline: number,
+): HostClient {
+  const whom = `the host at ${address}`;
+  const { unary, stream, close } = createCaller(address, {
+    whom,
+    metadata: token === '' ? {} : { [TOKEN_HEADER]: token },
+    deadline,
+    credentials,
+  });
+  const { describe, configure, playEach, stop } = HostService.method;
+  /** The pending request of each lane. */
+  const waiting = new Map<number, Waiting>();
+  let plays: Stream<Methods['playEach']> | null = null;
+
+  function fail(error: Error): void {
+    plays = null;
+    for (const { reject, timer } of waiting.values()) {
+      clearTimeout(timer);
+      reject(error);
+    }
+    waiting.clear();
+  }
+
+  function open(): Stream<Methods['playEach']> {
+    return stream(playEach, {
+      onAnswer({ lane, played }) {
+        const { resolve, timer } = waiting.get(lane) ?? {};
+        waiting.delete(lane);
+        clearTimeout(timer);
+        if (played !== undefined) resolve?.(played);
+      },
+      onEnd: fail,
+    });
+  }
+
+  return {
+    address,
+    check: unary(Health.method.check),
+    describe: unary(describe),
+    configure: unary(configure),
+    play: (play, patience = deadline) =>
+      new Promise((resolve, reject) => {
+        plays ??= open();
+        const timer = setTimeout(() => {
+          plays?.cancel();
+          fail(new GossipError('failed', `${whom} did not answer Play within ${patience} ms`));
+        }, patience);
+        waiting.set((play as PlayRequest).lane ?? 0, { resolve, reject, timer });
+        plays.write({ play });
+      }),
+    stop: unary(stop),
+    close() {
+      plays?.cancel();
+      fail(new GossipError('failed', `the connection to ${whom} is closed`));
+      close();
+    },
+  };
+}

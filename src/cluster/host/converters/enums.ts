@@ -1,0 +1,60 @@
+import {
+  Aggregate,
+  DurationKind,
+  Fate,
+  Memory,
+  Schedule,
+} from '../../../base/gen/gossip/v1/host_pb.ts';
+import type {
+  Aggregate as AggregateName,
+  Duration,
+  Fate as FateName,
+  MemoryKind,
+  Schedule as ScheduleName,
+} from '../../../model/index.ts';
+
+/** The codes in messages for the aggregates. Specs and hosts use words instead. */
+export const AGGREGATE_CODES = {
+  minimum: Aggregate.MINIMUM,
+  maximum: Aggregate.MAXIMUM,
+  mean: Aggregate.MEAN,
+} as const satisfies Record<AggregateName, Aggregate>;
+
+/** The codes in messages for the schedules. */
+export const SCHEDULE_CODES = {
+  ascending: Schedule.ASCENDING,
+  shuffled: Schedule.SHUFFLED,
+  random: Schedule.RANDOM,
+  synchronous: Schedule.SYNCHRONOUS,
+  asynchronous: Schedule.ASYNCHRONOUS,
+} as const satisfies Record<ScheduleName, Schedule>;
+
+/** The codes in messages for the kinds of memory. */
+export const MEMORY_CODES = {
+  none: Memory.NONE,
+  plain: Memory.PLAIN,
+  complex: Memory.COMPLEX,
+} as const satisfies Record<MemoryKind, Memory>;
+
+/** The codes in messages for the fates of an exchange. */
+export const FATE_CODES = {
+  delivered: Fate.UNSPECIFIED,
+  'request lost': Fate.REQUEST_LOST,
+  'reply lost': Fate.REPLY_LOST,
+} as const satisfies Record<FateName, Fate>;
+
+/** The codes in messages for the kinds of durations. */
+export const DURATION_CODES = {
+  fixed: DurationKind.FIXED,
+  exponential: DurationKind.EXPONENTIAL,
+  weibull: DurationKind.WEIBULL,
+  pareto: DurationKind.PARETO,
+} as const satisfies Record<Duration['kind'], DurationKind>;
+
+/** Returns the word for a code, or undefined if there is none, as for the unspecified code. */
+export function wordOf<Word extends string>(
+  codes: Readonly<Record<Word, number>>,
+  code: number,
+): Word | undefined {
+  return (Object.keys(codes) as Word[]).find((word) => codes[word] === code);
+}

@@ -1,0 +1,73 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import type {
+  ExplainResponseSchema,
+  LastExchangeSchema,
+  NeighborSchema,
+} from '../../../base/gen/gossip/v1/host_pb.ts';
+import type { ExplainedPick, LastExchange } from '../../../engine/index.ts';
+import type { Graph } from '../../../graph/index.ts';
+
+import { FATE_CODES } from './enums.ts';
+
+/** A graph with the names of its nodes. Null means that their indexes are the names. */
+export interface NamedGraph {
+  readonly graph: Graph;
+  readonly names: readonly string[] | null;
+}
+
+/** Returns the name of a node. */
+export function nameOf({ names }: NamedGraph, node: number): string {
+  return names?.[node] ?? String(node);
+}
+
+/** Returns the neighbors of a node with their weights. */
+export function neighborsOf(
+  named: NamedGraph,
+  node: number,
+  weights: Float64Array,
+): MessageInitShape<typeof NeighborSchema>[] {
+  const { offsets, neighbors } = named.graph;
+  return Array.from(weights, (weight, index) => {
+    const neighbor = neighbors[offsets[node] + index];
+    return { node: neighbor, name: nameOf(named, neighbor), weight };
+  });
+}
+
+/**
+ * Returns the message for an exchange of a node.
+ *
+ * @param initiated the last exchange that the node initiated
+ */
+export function exchangeOf(
+  named: NamedGraph,
+  { round, turn, other, before, after, fate }: LastExchange,
+  initiated: LastExchange | null,
+): MessageInitShape<typeof LastExchangeSchema> {
+  return {
+    round,
+    turn,
+    // Each turn has a single initiator, so round and turn identify the exchange.
+    initiated: initiated?.round === round && initiated.turn === turn,
+    other,
+    otherName: nameOf(named, other),
+    valueBefore: before,
+    valueAfter: after,
+    fate: FATE_CODES[fate],
+  };
+}
+
+/** Returns the message that explains how a node picked its partner. */
+export function explanationOf(
+  named: NamedGraph,
+  node: number,
+  pick: ExplainedPick,
+): MessageInitShape<typeof ExplainResponseSchema> {
+  return {
+    node,
+    name: nameOf(named, node),
+    exchange: exchangeOf(named, pick.exchange, pick.exchange),
+    neighbors: neighborsOf(named, node, pick.weights),
+    draws: [...pick.draws],
+    derivation: pick.derivation,
+  };
+}

@@ -1,0 +1,229 @@
+import { GossipError, inputError } from '../../../base/errors/index.ts';
+import type { PlayRequest, ResetRequest } from '../../../base/gen/gossip/v1/host_pb.ts';
+import { createShards, type ShardRound, type Shards } from '../../../engine/index.ts';
+import type { Message } from '../../../model/index.ts';
+import {
+  createLedger,
+  type ExchangeReply,
+  type ExchangeRequest,
+  type Outcome,
+  type RefusalReason,
+  refused,
+  type Transport,
+  TransportError,
+} from '../../transport/index.ts';
+import type { Configured } from './configuration.ts';
+import { exchangedOf, readInto } from './exchanged.ts';
+import { type HostRound, joinRound } from './host-round.ts';
+import { linkToPeers } from './peers.ts';
+import { createPlayedRounds } from './played-rounds.ts';
+
+/** A lane of a process. It plays one run at a time, in parallel with the other lanes. */
+export interface Lane {
+  /** The repetition of the current run; 0 before the first. */
+  readonly repetition: number;
+  /** The last round played; null before the first of a run. */
+  readonly last: HostRound | null;
+  /** The nodes of this process in the current run. */
+  readonly shards: Shards;
+  /** Begins a run. Throws GossipError `input` if the request is invalid. */
+  begin(request: Pick<ResetRequest, 'repetition' | 'start'>): void;
+  /** Plays rounds. If the request has start values, it begins the run first. Rejects if an exchange fails. */
+  play(request: PlayRequest): Promise<HostRound[]>;
+  /** Like SimulationHost.history, for a node of this process. */
+  history(node: number): Float64Array;
+  /** Answers an exchange of a peer. */
+  answer(request: ExchangeRequest): Outcome | Promise<Outcome>;
+  /** Fails the rounds in progress and refuses exchanges of peers that wait for their turn. */
+  abandon(reason: RefusalReason, message: string): void;
+}
+
+/** Settings and listeners that all lanes share. */
+export interface LaneSettings {
+  readonly configured: Configured;
+  readonly transport: Transport;
+  /** Called when a run begins. */
+  readonly onBegin: () => void;
+  /** Called when an exchange is answered, with the time at which it was sent (performance.now()). */
+  readonly onReply: (sentAt: number) => void;
+}
+
+const MOST_ROUNDS = 1024;
+/** Maximum number of exchanges that wait for a run to begin. */
+const MOST_EARLY = 100_000;
+
+/**
+ * Creates a lane without a run.
+ *
+ * @param index the index of the lane, from 0
+ */
+export function createLane(index: number, settings: LaneSettings): Lane {
+  const { configured, transport, onBegin, onReply } = settings;
+  const { graph } = configured;
+  const played = createPlayedRounds(configured);
+  const ledger = createLedger();
+  ledger.begin(Number(configured.epoch), graph.nodeCount);
+  let repetition = 0;
+  /** Number of runs so far, so that late replies of an earlier run are ignored. */
+  let run = 0;
+  /** The first round that is in progress or has failed; 0: none. */
+  let unfinished = 0;
+  let fail: (error: unknown) => void = () => {};
+  /** Exchanges of a run that has begun on other hosts but not here. */
+  let early: ((refusal?: TransportError) => void)[] = [];
+  /** Exchanges that are waiting for their turn. */
+  const waiting = new Set<(outcome: Outcome) => void>();
+  const link = linkToPeers(transport, configured, {
+    lane: index,
+    run: () => run,
+    repetition: () => repetition,
+    createMessage: () => shards.createMessage(),
+    onReply,
+    fail: (error) => fail(error),
+  });
+  const shards: Shards = createShards(configured, link);
+
+  /** Ends the current run: its rounds fail, and waiting exchanges of peers are refused. */
+  function end(reason: RefusalReason, message: string): void {
+    run++;
+    fail(new GossipError('failed', message));
+    for (const answer of waiting) answer(refused(reason, message));
+    waiting.clear();
+    unfinished = 0;
+  }
+
+  function begin(request: Pick<ResetRequest, 'repetition' | 'start'>): void {
+    if (request.start.length !== graph.nodeCount || !request.start.every(Number.isFinite)) {
+      throw inputError(`start must have ${graph.nodeCount} finite values, one per node`);
+    }
+    if (request.repetition <= repetition) {
+      throw inputError(
+        `repetition ${request.repetition} must be greater than the last one, ${repetition}; to start over, configure a later epoch`,
+      );
+    }
+    end('stale', 'a new run has begun');
+    repetition = request.repetition;
+    const start = Float64Array.from(request.start);
+    played.begin(start);
+    shards.reset(repetition, start);
+    onBegin();
+    const begun = early;
+    early = [];
+    for (const answer of begun) answer();
+  }
+
+  function apply(first: ExchangeRequest): Outcome | Promise<Outcome> {
+    if (first.lane !== index) {
+      return refused('unknown-node', `lane ${first.lane} does not exist on this host`);
+    }
+    if (first.repetition > repetition) {
+      if (early.length >= MOST_EARLY)
+        return refused('overloaded', 'too many exchanges are waiting for a run to begin');
+      return new Promise((resolve) => early.push((refusal) => resolve(refusal ?? apply(first))));
+    }
+    if (first.repetition < repetition) {
+      return refused('stale', `repetition ${first.repetition} is over`);
+    }
+    const shard = shards.shardOf(first.partner);
+    if (shard === undefined && !first.pickOnly) {
+      return refused('unknown-node', `node ${first.partner} is not on this host`);
+    }
+    const problem = problemOf(first, shards, played.last?.round ?? 0);
+    if (problem !== null) return refused('unknown-node', problem);
+    if (shard === undefined || first.pickOnly) {
+      shards.hear(first);
+      return { value: 0 };
+    }
+    const request = readInto(shards.createMessage(), first);
+    if (request instanceof TransportError) return request;
+    shards.hear(first);
+    return answerInTime(waiting, (reply) => shard.receive(first, request, reply));
+  }
+
+  return {
+    shards,
+    get repetition() {
+      return repetition;
+    },
+    get last() {
+      return played.last;
+    },
+    begin,
+    async play(request) {
+      const { firstRound, rounds } = request;
+      if (rounds < 1 || rounds > MOST_ROUNDS) throw inputError(`rounds must be 1..${MOST_ROUNDS}`);
+      if (firstRound === 1 && request.start.length > 0) begin(request);
+      const next = (played.last?.round ?? 0) + 1;
+      if (repetition === 0 || request.repetition !== repetition) {
+        throw inputError(`repetition ${request.repetition} has not begun: call Reset first`);
+      }
+      if (unfinished > 0) {
+        throw inputError(
+          `rounds from ${unfinished} on are in progress or have failed: begin a new run`,
+        );
+      }
+      if (firstRound !== next) throw inputError(`the next round is ${next}, not ${firstRound}`);
+      unfinished = firstRound;
+      const parts = await new Promise<ShardRound[][]>((resolve, reject) => {
+        fail = reject;
+        shards.play(firstRound, firstRound + rounds - 1).then(resolve, reject);
+      });
+      fail = () => {};
+      unfinished = 0;
+      const joined = Array.from({ length: rounds }, (_, round) =>
+        joinRound(
+          configured,
+          repetition,
+          firstRound + round,
+          parts.map((rounds) => rounds[round]),
+        ),
+      );
+      played.add(joined);
+      return joined;
+    },
+    history: played.valuesOf,
+    answer: (request) => ledger.answer(request, apply),
+    abandon(reason, message) {
+      end(reason, message);
+      for (const answer of early) answer(refused(reason, message));
+      early = [];
+    },
+  };
+}
+
+/**
+ * Returns the reply to a request, at once or when it is the exchange's turn. Until then it is in `waiting`, through which
+ * it can be refused.
+ */
+function answerInTime(
+  waiting: Set<(outcome: Outcome) => void>,
+  receive: (reply: (reply: Message) => void) => void,
+): Outcome | Promise<Outcome> {
+  // Most exchanges are answered immediately, and a promise for each would cost more than the exchange.
+  let answered: ExchangeReply | null = null;
+  let resolve: ((outcome: Outcome) => void) | null = null;
+  receive((reply) => {
+    answered = exchangedOf(reply);
+    resolve?.(answered);
+  });
+  if (answered !== null) return answered;
+  return new Promise((settle) => {
+    waiting.add(settle);
+    resolve = (outcome) => {
+      waiting.delete(settle);
+      settle(outcome);
+    };
+  });
+}
+
+/** Returns why an exchange does not belong to this run, or null if it does. `last` is the last round played. */
+function problemOf(
+  { round, turn, initiator, partner }: ExchangeRequest,
+  shards: Shards,
+  last: number,
+): string | null {
+  if (round < 1 || round > last + MOST_ROUNDS)
+    return `round ${round} is out of range: the last round played is ${last}`;
+  if (shards.isPlanned(round, turn, initiator, partner)) return null;
+  return `node ${initiator} does not pick ${partner} in turn ${turn} of round ${round}`;
+}

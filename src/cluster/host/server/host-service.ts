@@ -1,0 +1,167 @@
+import { create, type MessageInitShape } from '@bufbuild/protobuf';
+import { Code, ConnectError, type ConnectRouter, type ServiceImpl } from '@connectrpc/connect';
+import { GossipError } from '../../../base/errors/index.ts';
+import {
+  Aggregate,
+  HostService,
+  type PlayEachRequest,
+  PlayRequestSchema,
+  type PlayResponseSchema,
+} from '../../../base/gen/gossip/v1/host_pb.ts';
+import { slowReader } from '../../http/connect/index.ts';
+import { AGGREGATE_CODES } from '../converters/index.ts';
+import { LARGEST_CONFIGURE } from './access.ts';
+import { answerEach } from './answer-each.ts';
+import type { HostRound } from './host-round.ts';
+import type { Played, SimulationHost } from './simulation-host.ts';
+
+/** Properties of the process that the service needs in addition to the nodes. */
+export interface HostProcess {
+  readonly version: string;
+  readonly peerPort: number;
+  /** Called with the token that peers must show from now on; empty: none. */
+  readonly useToken: (token: string) => void;
+  /** Aborts when the process starts to stop. */
+  readonly stopping: AbortSignal;
+  /** Called by Stop, with the deadline in milliseconds. */
+  readonly stop: (deadline: number) => void;
+}
+
+const STOP_DEADLINE = 5000;
+/** Maximum number of rounds that wait for a slow watcher. Older rounds are dropped. */
+const MOST_WAITING = 16;
+
+/** Adds gossip.v1.HostService for the nodes of this process. The gate in front of it checks access. */
+export function hostService(
+  router: ConnectRouter,
+  host: SimulationHost,
+  process: HostProcess,
+): void {
+  const inWords =
+    <Request, Response>(answer: (request: Request) => Response | Promise<Response>) =>
+    async (request: Request): Promise<Response> => {
+      try {
+        return await answer(request);
+      } catch (error) {
+        throw asConnectError(error);
+      }
+    };
+
+  const handlers: ServiceImpl<typeof HostService> = {
+    describe: inWords(() => ({
+      version: process.version,
+      peerPort: process.peerPort,
+      epoch: host.configured?.epoch ?? 0n,
+      nodes: [...(host.configured?.ranges ?? [])],
+      nodeCount: host.configured?.graph.nodeCount ?? 0,
+      repetition: host.last?.repetition ?? 0,
+      round: host.last?.round ?? 0,
+      aggregate:
+        host.configured === null
+          ? Aggregate.UNSPECIFIED
+          : AGGREGATE_CODES[host.configured.aggregate],
+    })),
+    configure: inWords(async (request) => {
+      await host.configure(request);
+      process.useToken(request.token);
+      return {};
+    }),
+    reset: inWords((request) => {
+      host.reset(request);
+      return {};
+    }),
+    play: inWords(async (request) => playedOf(await host.play(request))),
+    async *playEach(requests) {
+      const answer = async ({ play = create(PlayRequestSchema) }: PlayEachRequest) => ({
+        lane: play.lane,
+        played: playedOf(await host.play(play)),
+      });
+      try {
+        yield* answerEach(requests, answer);
+      } catch (error) {
+        throw asConnectError(error);
+      }
+    },
+    values: inWords(() => ({ nodes: host.last === null ? [] : nodesOf(host.last) })),
+    history: inWords(({ node }) => {
+      const values = host.history(node);
+      return {
+        values: Array.from(values),
+        firstRound: (host.last?.round ?? 0) - values.length + 1,
+      };
+    }),
+    inspect: inWords(() => host.inspect()),
+    explain: inWords(({ node }) => host.explain(node)),
+    async *watch(_, context) {
+      const ended = AbortSignal.any([context.signal, process.stopping]);
+      for await (const played of roundsOf(host, ended)) {
+        const { epoch, repetition, round } = played;
+        yield { epoch, repetition, round, nodes: nodesOf(played) };
+      }
+    },
+    stop: inWords(({ deadlineMilliseconds }) => {
+      process.stop(deadlineMilliseconds || STOP_DEADLINE);
+      return {};
+    }),
+  };
+  router.service(HostService, handlers);
+  // The last registration of a method replaces earlier ones. These requests contain one or more numbers per node.
+  const large = { readMaxBytes: LARGEST_CONFIGURE };
+  const { configure, reset, playEach } = HostService.method;
+  router.rpc(configure, handlers.configure, large);
+  router.rpc(reset, handlers.reset, large);
+  router.rpc(playEach, handlers.playEach, large);
+}
+
+function playedOf({ rounds, traffic }: Played): MessageInitShape<typeof PlayResponseSchema> {
+  const { sentBytes, retries, latencies } = traffic;
+  return {
+    traffic: {
+      sentBytes: BigInt(sentBytes),
+      retries: BigInt(retries),
+      latencies: Array.from(latencies),
+    },
+    rounds: rounds.map(({ epoch: _, ranges: __, repetition: ___, ...round }) => ({
+      ...round,
+      arrivals: [...round.arrivals],
+      values: Array.from(round.values),
+      participations: Array.from(round.participations),
+      held: Array.from(round.held),
+      missing: Array.from(round.missing),
+    })),
+  };
+}
+
+function nodesOf({ ranges, values, participations }: HostRound) {
+  const numbers = ranges.flatMap(({ first, end }) =>
+    Array.from({ length: end - first }, (_, index) => first + index),
+  );
+  return numbers.map((node, index) => ({
+    node,
+    value: values[index],
+    participations: participations[index],
+  }));
+}
+
+/** Yields the last round and then each new round until the signal aborts. A slow reader misses older rounds. */
+function roundsOf(host: SimulationHost, signal: AbortSignal): AsyncGenerator<HostRound> {
+  return slowReader<HostRound>(
+    (tell) => {
+      if (host.last !== null) tell(host.last);
+      return host.watch(tell);
+    },
+    (waiting) => {
+      if (waiting.length > MOST_WAITING) waiting.shift();
+    },
+    signal,
+  );
+}
+
+function asConnectError(error: unknown): ConnectError {
+  if (error instanceof ConnectError) return error;
+  if (!(error instanceof GossipError)) return ConnectError.from(error);
+  return new ConnectError(
+    error.message,
+    error.code === 'input' ? Code.InvalidArgument : Code.Aborted,
+  );
+}

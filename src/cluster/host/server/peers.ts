@@ -1,0 +1,118 @@
+import { GossipError } from '../../../base/errors/index.ts';
+import type { Link, Meeting } from '../../../engine/index.ts';
+import type { Message } from '../../../model/index.ts';
+import {
+  type ExchangeReply,
+  type ExchangeRequest,
+  type Outcome,
+  type Transport,
+  TransportError,
+} from '../../transport/index.ts';
+import type { Configured } from './configuration.ts';
+import { exchangedOf, readInto } from './exchanged.ts';
+
+/** The current run, and listeners for its exchanges. */
+export interface RunInHand {
+  /** The lane of the run. */
+  readonly lane: number;
+  /** Returns the number of runs so far. Replies to an earlier run are ignored. */
+  run(): number;
+  repetition(): number;
+  /** Creates an empty message of the length that these nodes exchange. */
+  createMessage(): Message;
+  /** Called when an exchange is answered, with the time at which it was sent (performance.now()). */
+  onReply(sentAt: number): void;
+  /** Called when an exchange fails for good. */
+  fail(error: GossipError): void;
+}
+
+/** Deadline of an attempt, in milliseconds. It is long, since an exchange may wait for the partner's turn. */
+const EXCHANGE_DEADLINE = 20_000;
+
+/** Creates a link to the hosts of all nodes by their addresses. */
+export function linkToPeers(transport: Transport, to: Configured, inHand: RunInHand): Link {
+  const peerOf = addresses(to);
+
+  function send(
+    peer: string,
+    request: ExchangeRequest,
+    done: (reply: ExchangeReply) => void,
+  ): void {
+    const sentIn = inHand.run();
+    const onOutcome = (outcome: Outcome) => {
+      if (inHand.run() !== sentIn) return;
+      if (outcome instanceof TransportError) inHand.fail(unsettled(request, outcome));
+      else done(outcome);
+    };
+    transport.send(peer, request, onOutcome, EXCHANGE_DEADLINE);
+  }
+
+  const nameOf = (meeting: Meeting) => ({
+    ...meeting,
+    epoch: Number(to.epoch),
+    lane: inHand.lane,
+    repetition: inHand.repetition(),
+  });
+
+  return {
+    exchange(meeting, message, onReply) {
+      const sentAt = performance.now();
+      const request = { ...nameOf(meeting), ...exchangedOf(message), pickOnly: false };
+      send(peerOf(meeting.partner), request, (answer) => {
+        inHand.onReply(sentAt);
+        const reply = readInto(inHand.createMessage(), answer);
+        if (reply instanceof TransportError) inHand.fail(unsettled(request, reply));
+        else onReply(reply);
+      });
+    },
+    announce(meeting, isAsked, onTold) {
+      const told = peersToTell(to, meeting, isAsked);
+      let left = told.length;
+      if (left === 0) queueMicrotask(onTold);
+      for (const peer of told) {
+        send(peer, { ...nameOf(meeting), value: 0, pickOnly: true }, () => {
+          if (--left === 0) onTold();
+        });
+      }
+    },
+  };
+}
+
+/** Returns the error of a run whose exchange failed after all retries. */
+function unsettled(
+  { initiator, partner, round }: ExchangeRequest,
+  error: TransportError,
+): GossipError {
+  return new GossipError(
+    'failed',
+    `round ${round}: the exchange of node ${initiator} with node ${partner} failed: ${error.message}`,
+    { cause: error },
+  );
+}
+
+/** Returns a function that looks up the address of the host of a node. */
+function addresses({ peers, graph }: Configured): (node: number) => string {
+  const holder = new Uint32Array(graph.nodeCount);
+  for (const [index, { first, end }] of peers.entries()) holder.fill(index, first, end);
+  return (node) => peers[holder[node]].address;
+}
+
+/**
+ * Returns the peers to which a pick must be announced: all hosts of the initiator's neighbors. The partner's host is
+ * left out if the exchange itself informs it. This is not the case within one host, or if the request is lost.
+ */
+function peersToTell(
+  { peers, graph }: Configured,
+  { initiator, partner }: Meeting,
+  isAsked: boolean,
+): string[] {
+  const holderOf = (node: number) => peers.find(({ first, end }) => node >= first && node < end)!;
+  const { offsets, neighbors } = graph;
+  const told = new Set<string>();
+  for (const neighbor of neighbors.subarray(offsets[initiator], offsets[initiator + 1])) {
+    told.add(holderOf(neighbor).address);
+  }
+  const isInformed = isAsked && holderOf(partner) !== holderOf(initiator);
+  if (isInformed) told.delete(holderOf(partner).address);
+  return [...told];
+}

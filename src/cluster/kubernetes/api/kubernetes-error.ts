@@ -1,0 +1,147 @@
+import { type ErrorCode, GossipError } from '../../../base/errors/index.ts';
+
+/** HTTP statuses of temporary problems. */
+const PASSING = [408, 429, 500, 502, 503, 504];
+/** The server's message for an invalid manifest, which it sends with status 500. */
+const WRONG_MANIFEST = /failed to create typed patch object/;
+const LONGEST_MESSAGE = 2000;
+
+/** The subject of a request, for messages. */
+export interface Attempted {
+  /** The verb in RBAC. */
+  readonly verb: string;
+  /** The resource in RBAC, such as `jobs.batch` or `simulations.gossip.io/status`. */
+  readonly resource: string;
+  readonly name?: string;
+  readonly namespace?: string;
+  /** The address of the API server. */
+  readonly server: string;
+}
+
+/** The error of a request that the API server refused, or that failed. */
+export class KubernetesError extends GossipError {
+  /** The status of the HTTP response, or of an event in a watch; 0 if there was no response. */
+  readonly status: number;
+  /** The reason of the API, such as `Forbidden` or `Conflict`, or of the system, such as `ECONNREFUSED`. */
+  override readonly reason: string;
+  /** Milliseconds to wait before a retry; 0 if the server did not say. Null if a retry cannot succeed. */
+  readonly retryAfter: number | null;
+
+  constructor(
+    code: ErrorCode,
+    message: string,
+    answer: Pick<KubernetesError, 'status' | 'reason' | 'retryAfter'>,
+  ) {
+    super(code, message);
+    this.name = 'KubernetesError';
+    this.status = answer.status;
+    this.reason = answer.reason;
+    this.retryAfter = answer.retryAfter;
+  }
+}
+
+/** The response of the API server to a failed request (its kind `Status`). All fields are optional. */
+export interface ApiStatus {
+  readonly code?: number;
+  readonly reason?: string;
+  readonly message?: string;
+  readonly details?: { readonly retryAfterSeconds?: number };
+}
+
+/**
+ * Converts an unsuccessful response to an error.
+ *
+ * @param asked the Retry-After header, in seconds
+ */
+export function refusal(
+  attempted: Attempted,
+  status: number,
+  { reason = '', message = '', details }: ApiStatus,
+  asked?: string,
+): KubernetesError {
+  const { verb, resource, server } = attempted;
+  const seconds = /^\d{1,6}$/.test(asked ?? '') ? Number(asked) : (details?.retryAfterSeconds ?? 0);
+  const said = printable(message) || `status ${status}`;
+  const wrong = [400, 422].includes(status) || WRONG_MANIFEST.test(said);
+  const passing = PASSING.includes(status) && !wrong;
+  const because = (code: ErrorCode, why: string) =>
+    new KubernetesError(code, `${cannot(attempted)}: ${why}`, {
+      status,
+      reason,
+      retryAfter: passing ? seconds * 1000 : null,
+    });
+  if (wrong) return because('input', said);
+  if (passing)
+    return because('failed', `${server} is temporarily unavailable (status ${status}): ${said}`);
+  switch (status) {
+    case 401:
+      return because(
+        'input',
+        `${server} does not accept the credentials (401 Unauthorized); they may have expired, or be of another cluster`,
+      );
+    case 403: {
+      // Quotas, Pod Security and other admission checks also use this status, with an explanation.
+      const who = /User "([^"]*)" cannot /.exec(said)?.[1];
+      if (who === undefined) return because('input', `${server} forbids it: ${said}`);
+      return because(
+        'input',
+        `${who} is not allowed to (403 Forbidden); a Role must allow the verb ${verb} on ${resource}`,
+      );
+    }
+    case 404:
+      return because(
+        'input',
+        /^namespaces .*not found/.test(said)
+          ? 'there is no such namespace; create it first'
+          : `${server} does not have it (404 Not Found): ${said}; if the kind is not installed, install it`,
+      );
+  }
+  return because('failed', `${server} says: ${said} (status ${status})`);
+}
+
+/** Returns the error of a request without a response, or with one that is not from the API. */
+export function failure(attempted: Attempted, error: unknown): KubernetesError {
+  if (error instanceof KubernetesError) return error;
+  const { server } = attempted;
+  const { name, code, message } = error as NodeJS.ErrnoException;
+  const reason = name === 'TimeoutError' ? 'ETIMEDOUT' : String(code ?? '');
+  const said = printable(String(message).split('\n', 1)[0]);
+  const because = (code: ErrorCode, why: string, retryAfter: number | null) =>
+    new KubernetesError(code, `${cannot(attempted)}: ${why}`, { status: 0, reason, retryAfter });
+  // Some codes of certificate errors do not contain the word, such as UNABLE_TO_VERIFY_LEAF_SIGNATURE.
+  if (/certificate|CERT_|_CERT|ERR_TLS/i.test(`${reason} ${said}`))
+    return because(
+      'input',
+      `the certificate of ${server} is not trusted (${reason || said}); certificate-authority of its entry in KUBECONFIG must be the cluster's`,
+      null,
+    );
+  if (/SSL|EPROTO/.test(reason))
+    return because('input', `${server} does not speak TLS (${reason}); is it http://?`, null);
+  return because(
+    'failed',
+    `${server} does not answer (${reason || said}); KUBECONFIG must name a cluster that runs and can be reached from here`,
+    0,
+  );
+}
+
+/** Returns the error for a response that is not from an API server. */
+export function notKubernetes(attempted: Attempted): KubernetesError {
+  return new KubernetesError(
+    'input',
+    `${cannot(attempted)}: ${attempted.server} is not an API server of Kubernetes; KUBECONFIG must name one`,
+    { status: 200, reason: '', retryAfter: null },
+  );
+}
+
+function cannot({ verb, resource, name, namespace }: Attempted): string {
+  const what = name === undefined ? resource : `${resource} "${name}"`;
+  return `cannot ${verb} ${what}${namespace === undefined ? '' : ` in the namespace "${namespace}"`}`;
+}
+
+/** Removes control characters, which could manipulate a terminal, and limits the length. */
+function printable(text: string): string {
+  return text
+    .replace(/\p{Cc}+/gu, ' ')
+    .trim()
+    .slice(0, LONGEST_MESSAGE);
+}

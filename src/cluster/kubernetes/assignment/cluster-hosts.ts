@@ -1,0 +1,207 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import pMap from 'p-map';
+import { GossipError } from '../../../base/errors/index.ts';
+import { HealthCheckResponse_ServingStatus as Status } from '../../../base/gen/grpc/health/v1/health_pb.ts';
+import { createHostClient, type HostClient, type Identity } from '../../host/client/index.ts';
+import { refuseOtherVersion } from '../../processes/addresses.ts';
+import type { Processes } from '../../processes/processes.ts';
+import type { RemoteProcess } from '../../processes/remote-process.ts';
+import { formatAddress } from '../../transport/address.ts';
+
+/** The hosts of a cluster to wait for. */
+export interface ClusterHosts extends Identity {
+  /** Absolute DNS names, by index. */
+  readonly names: readonly string[];
+  /** The port on which all of them listen for their runner. */
+  readonly port: number;
+  /** How long it may take until all hosts are ready, in milliseconds. */
+  readonly deadline: number;
+  /** Returns the IPv4 or IPv6 address of a name; rejects if there is none (yet). */
+  readonly lookup: (name: string) => Promise<string>;
+  /**
+   * How long to keep the address of a host that does not answer before its name is looked up again, in milliseconds; by
+   * default 5000.
+   */
+  readonly believed?: number;
+  /** Called with the number of hosts that are ready, from 0. */
+  readonly onReady: (ready: number) => void;
+}
+
+/** Number of hosts to wait for at a time: they start in order. */
+const AT_ONCE = 16;
+const FIRST_PAUSE = 100;
+/** Maximum pause between two attempts to reach a host, in milliseconds. */
+const LONGEST_PAUSE = 1000;
+const BELIEVED = 5000;
+/** An idle host must answer within this time, in milliseconds. */
+const SHORT_DEADLINE = 10_000;
+/** Long enough for a batch of rounds of many runs on a busy machine, in milliseconds. */
+const CALL_DEADLINE = 600_000;
+/** Maximum number of hosts that a message names. */
+const MOST_NAMED = 5;
+
+/**
+ * Waits until all hosts answer. A name is looked up until it resolves, and again only if its address does not answer.
+ * Hosts get each other's addresses, so they look up no names.
+ *
+ * @throws GossipError `failed`, naming the hosts that did not answer within the deadline, or one that runs another
+ * version; the signal's reason if it aborts
+ */
+export async function openClusterHosts(
+  hosts: ClusterHosts,
+  signal: AbortSignal,
+): Promise<Processes> {
+  const { names, deadline, onReady } = hosts;
+  const end = performance.now() + deadline;
+  const found: (Found | undefined)[] = new Array(names.length);
+  const ended = new AbortController();
+  const either = AbortSignal.any([signal, ended.signal]);
+  const close = () => found.forEach((host) => void host?.client.close());
+  const ready = () => onReady(found.filter((host) => host !== undefined).length);
+  ready();
+  try {
+    for (let wanted = [...names.keys()]; wanted.length > 0; ) {
+      const late: (Late | undefined)[] = [];
+      const reach = async (index: number) => {
+        const before = found[index];
+        found[index] = undefined;
+        if (before !== undefined) {
+          before.client.close();
+          await pauseFor(LONGEST_PAUSE, either);
+        }
+        const host = await find(names[index], hosts, end, either);
+        if ('reason' in host) late[index] = { name: shortName(names[index]), ...host };
+        else found[index] = host;
+        ready();
+      };
+      await pMap(wanted, reach, { concurrency: AT_ONCE });
+      refuseLate(late, names.length);
+      const strangers = new Set<number>();
+      // Describe is called only when all hosts are running: a host takes longer to load the code for it than to start.
+      const ask = async (index: number) => {
+        const reason = await describe(found[index]!);
+        if (reason === null) return;
+        strangers.add(index);
+        late[index] = { name: shortName(names[index]), reason };
+      };
+      await pMap(wanted, ask, { concurrency: AT_ONCE });
+      if (performance.now() + LONGEST_PAUSE > end) refuseLate(late, names.length);
+      wanted = [...strangers.union(new Set(twice(found)))];
+    }
+    return {
+      remotes: found.map((host) => ({ client: host!.client, ...host!.described! })),
+      pids: [],
+      kill: async () => close(),
+    };
+  } catch (error) {
+    ended.abort(error);
+    close();
+    signal.throwIfAborted();
+    throw error;
+  }
+}
+
+interface Late {
+  readonly name: string;
+  readonly reason: string;
+}
+
+interface Found {
+  /** Its IP address. */
+  readonly address: string;
+  readonly client: HostClient;
+  /** The answer to Describe; absent before. */
+  described?: Pick<RemoteProcess, 'peerAddress' | 'epoch'>;
+}
+
+/** Waits for the host of a name. Returns the reason if it does not answer before `end` (a time of `performance`). */
+async function find(
+  name: string,
+  hosts: ClusterHosts,
+  end: number,
+  signal: AbortSignal,
+): Promise<Found | Pick<Late, 'reason'>> {
+  const { port, lookup, believed = BELIEVED } = hosts;
+  let address: string | null = null;
+  let doubted = 0;
+  for (let pause = FIRST_PAUSE; ; pause = Math.min(2 * pause, LONGEST_PAUSE)) {
+    signal.throwIfAborted();
+    let reason: string;
+    try {
+      if (address === null || performance.now() > doubted) {
+        address = await lookup(name);
+        doubted = performance.now() + believed;
+      }
+      return { address, client: await meet(formatAddress({ host: address, port }), hosts, signal) };
+    } catch (error) {
+      signal.throwIfAborted();
+      reason = (error as Error).message;
+    }
+    if (performance.now() + pause > end) return { reason };
+    await pauseFor(pause, signal);
+  }
+}
+
+async function pauseFor(milliseconds: number, signal: AbortSignal): Promise<void> {
+  await sleep(milliseconds, undefined, { signal }).catch(() => {});
+  signal.throwIfAborted();
+}
+
+/** Connects to the host at "host:port". Throws if it does not serve. */
+async function meet(address: string, identity: Identity, signal: AbortSignal): Promise<HostClient> {
+  const client = createHostClient(address, identity, CALL_DEADLINE);
+  const close = () => client.close();
+  signal.addEventListener('abort', close);
+  try {
+    const { status } = await client.check({}, SHORT_DEADLINE);
+    if (status !== Status.SERVING) throw new Error(`the host at ${client.address} is stopping`);
+    return client;
+  } catch (error) {
+    close();
+    throw error;
+  } finally {
+    signal.removeEventListener('abort', close);
+  }
+}
+
+/**
+ * Calls Describe. Returns the reason if the host did not answer, or null.
+ *
+ * @throws GossipError `failed` if it runs another version
+ */
+async function describe(host: Found): Promise<string | null> {
+  const { address, client } = host;
+  const described = await client.describe({}, SHORT_DEADLINE).catch((error: Error) => error);
+  if (described instanceof Error) return described.message;
+  const { version, peerPort, epoch } = described;
+  refuseOtherVersion(client.address, version);
+  const peerAddress = formatAddress({ host: address, port: peerPort });
+  host.described = { peerAddress, epoch: Number(epoch) };
+  return null;
+}
+
+/**
+ * Returns the hosts that share an address with another one. A name can resolve to the address of a deleted pod for a
+ * while, and another pod may have that address now.
+ */
+function twice(found: readonly (Found | undefined)[]): number[] {
+  const byAddress = Map.groupBy(found.keys(), (index) => found[index]?.address);
+  return [...byAddress.values()].filter(({ length }) => length > 1).flat();
+}
+
+/** Returns the pod's name from a host's DNS name. */
+function shortName(name: string): string {
+  return name.split('.', 1)[0];
+}
+
+function refuseLate(all: readonly (Late | undefined)[], count: number): void {
+  const late = all.filter((host) => host !== undefined);
+  if (late.length === 0) return;
+  const names = late.slice(0, MOST_NAMED).map(({ name }) => name);
+  const more = late.length > MOST_NAMED ? ` and ${late.length - MOST_NAMED} more` : '';
+  const [{ name, reason }] = late;
+  throw new GossipError(
+    'failed',
+    `${late.length} of ${count} hosts did not answer: ${names.join(', ')}${more} (${name}: ${reason})`,
+  );
+}

@@ -1,0 +1,67 @@
+import pMap from 'p-map';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { sourceHash } from '../../../graph/content-hash.ts';
+import {
+  graphFromObject,
+  parseGraphResource,
+  readGraphChunks,
+  unlistedGraph,
+} from '../../../graph/formats/index.ts';
+import { chunksOf } from '../../../graph/formats/read-chunks.ts';
+import { type GraphSource, orderNodes } from '../../../graph/index.ts';
+import type { Assignment } from '../../../simulation/plan/index.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
+
+/** Reads a Graph resource from the API server. */
+export type ReadGraph = (namespace: string, name: string) => Promise<unknown>;
+
+/** Number of graphs that are read at a time. */
+const AT_ONCE = 8;
+
+/**
+ * Reads the graphs of an assignment, in its order. Graphs with `spec.source.object` are read from the storage of the
+ * results.
+ *
+ * @throws GossipError `input` if a graph has changed since the operator accepted the Simulation
+ */
+export async function readAssignedGraphs(
+  { simulation: { namespace }, spec, graphs }: Assignment,
+  readGraph: ReadGraph,
+  storage: Storage,
+): Promise<GraphSource[]> {
+  const read = async ({ name, sha256 }: Assignment['graphs'][number]): Promise<GraphSource> => {
+    const place = `Graph ${namespace}/${name}`;
+    const resource = await readGraph(namespace, name);
+    const nowhere = () => undefined;
+    const unlisted = unlistedGraph(resource, place, nowhere);
+    const source =
+      unlisted?.object == null
+        ? parseGraphResource(resource, place, nowhere)
+        : graphFromObject(unlisted, await readObject(unlisted.object, unlisted.file, storage));
+    // sha256 is null for graphs that the operator has not read.
+    if (sha256 !== null && sourceHash(orderNodes(source, spec.orderNodes)) !== sha256) {
+      throw inputError(
+        `${place} was edited after the Simulation was accepted: its SHA-256 differs. Undo the edit or create a new Simulation, so that runs on two graphs are not mixed`,
+      );
+    }
+    return source;
+  };
+  return pMap(graphs, read, { concurrency: AT_ONCE });
+}
+
+/** Reads a graph's object like a file with the same extension. */
+async function readObject(object: string, file: string, storage: Storage): Promise<GraphSource> {
+  const place = `${storage.describe()}/${object}`;
+  const bytes = await storage.get(object);
+  if (bytes === null) throw inputError(`${file}: spec.source.object: ${place} does not exist`);
+  // Only the extension matters: the resource names the graph.
+  const name = `${place}/graph${/\.[^./]+(\.gz)?$/i.exec(object)?.[0] ?? ''}`;
+  const named = (text: string) => text.replaceAll(name, place);
+  try {
+    const source = await readGraphChunks(name, chunksOf(name, bytes));
+    return { ...source, warnings: source.warnings.map(named) };
+  } catch (error) {
+    if (!(error instanceof GossipError)) throw error;
+    throw new GossipError(error.code, `${file}: ${named(error.message)}`, { cause: error });
+  }
+}

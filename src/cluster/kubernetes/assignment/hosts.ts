@@ -1,0 +1,73 @@
+import {
+  type Assignment,
+  processesFor,
+  type SimulationPlan,
+} from '../../../simulation/plan/index.ts';
+import type { ProcessSettings } from '../../processes/process-settings.ts';
+import type { Processes } from '../../processes/processes.ts';
+import { hostNames } from './cluster-names.ts';
+import type { Surroundings } from './dependencies.ts';
+
+/** Pods are often replaced, and each lost pod fails all runs in progress. */
+const RETRIES = 10;
+/**
+ * How long a host may be silent, in milliseconds: many hosts may share a busy machine. A dead host is noticed
+ * immediately by its closed connections.
+ */
+const SIGN_OF_LIFE = 120_000;
+
+/**
+ * Starts to wait for the hosts of an assignment; returns null if it has none. If a host is lost, it waits for all hosts
+ * again.
+ *
+ * @param fail called if the hosts are not ready in time
+ */
+export function waitForHosts(
+  { play, simulation: { namespace } }: Assignment,
+  plan: SimulationPlan,
+  { identity, domain, hostPort: port, lookup, progress, signal, notice }: Surroundings,
+  fail: (error: unknown) => void,
+): { readonly settings: ProcessSettings; end(): Promise<void> } | null {
+  if (play.on === 'memory') return null;
+  const { nodesPerHost, startDeadlineSeconds, hosts: processes } = play;
+  const sharing = { nodesPerHost, processes, runsAtOnce: null };
+  const count = processesFor(plan.graphs[play.graph].source.graph.nodeCount, sharing);
+  const names = hostNames({ ...play, namespace }, count, domain);
+  const deadline = startDeadlineSeconds * 1000;
+  const onReady = (hostsReady: number) => progress.update({ hostsReady, hosts: count });
+  const ended = new AbortController();
+  const either = AbortSignal.any([signal, ended.signal]);
+  const open = () => {
+    const begin = performance.now();
+    // Loaded on demand: runs in memory do not need the host client.
+    const opened = import('./cluster-hosts.ts').then(({ openClusterHosts }) =>
+      openClusterHosts({ ...identity, names, port, deadline, lookup, onReady }, either),
+    );
+    // The player may not have awaited them yet.
+    opened.then(
+      () => {
+        const seconds = (performance.now() - begin) / 1000;
+        notice(`all ${count} hosts are ready after ${seconds.toFixed(1)} s`);
+      },
+      (error) => either.aborted || fail(error),
+    );
+    return opened;
+  };
+  let first: Promise<Processes> | null = open();
+  const start = (_: number, closed: AbortSignal) => {
+    closed.addEventListener('abort', () => ended.abort(closed.reason));
+    const opened = first ?? open();
+    first = null;
+    return opened;
+  };
+  return {
+    settings: { ...sharing, retries: RETRIES, notice, start, signOfLife: SIGN_OF_LIFE },
+    async end() {
+      ended.abort(new Error('the player is closed'));
+      await first?.then(
+        (hosts) => hosts.kill(),
+        () => {},
+      );
+    },
+  };
+}

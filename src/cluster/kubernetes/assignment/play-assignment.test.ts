@@ -1,0 +1,144 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { parse } from 'yaml';
+import { inFolder } from '../../../apps/cli/command.fixture.ts';
+import { GossipError } from '../../../base/errors/errors.ts';
+import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
+import {
+  accepted,
+  assertSame,
+  comparable,
+  GRAPHS,
+  playedAtOnce,
+  surroundings,
+  work,
+} from './assignment.fixture.ts';
+import type { Surroundings } from './dependencies.ts';
+import { playAssignment } from './play-assignment.ts';
+import { createProgressKeeper } from './progress.ts';
+
+const EXPECTED = await playedAtOnce();
+const RUNS = 20;
+
+test('the expected files contain all objects of a simulation', () => {
+  const paths = Object.keys(EXPECTED).join('\n');
+  assert.is(paths.match(/_run\.json$/gm)?.length, RUNS);
+  assert.is(paths.match(/_averaged_result\.json$/gm)?.length, 4);
+  for (const one of [/^sim-[0-9a-f]{8}\/manifest\.json$/m, /^sim-[0-9a-f]{8}\/runs\.csv$/m]) {
+    assert.match(paths, one);
+  }
+});
+
+for (const workers of [1, 3, 30]) {
+  test(`${workers} workers, one after the other, write the files of gossip run`, () =>
+    inFolder({}, async (folder) => {
+      const played = [];
+      for (let worker = 0; worker < workers; worker++) {
+        played.push(await work(folder, workers, worker));
+      }
+      assertSame(comparable(folder), EXPECTED);
+      assert.is(
+        played.reduce((sum, { runs }) => sum + runs, 0),
+        RUNS,
+      );
+      assert.equal(
+        [...new Set(played.map((one) => one.folder))],
+        [Object.keys(EXPECTED)[0].split('/')[0]],
+      );
+    }));
+
+  test(`${workers} parallel workers write the files of gossip run`, () =>
+    inFolder({}, async (folder) => {
+      await Promise.all(
+        Array.from({ length: workers }, (_, worker) => work(folder, workers, worker)),
+      );
+      assertSame(comparable(folder), EXPECTED);
+    }));
+}
+
+test('finished runs stay when a worker is stopped', () =>
+  inFolder({}, async (folder) => {
+    const leaving = new AbortController();
+    const progress = createProgressKeeper();
+    const update = (changes: Parameters<typeof progress.update>[0]) => {
+      progress.update(changes);
+      if (changes.runsDone === 2) leaving.abort('SIGTERM');
+    };
+    const left = { signal: leaving.signal, progress: { ...progress, update } };
+    const reason = await work(folder, 1, 0, left).catch((error) => error);
+    assert.is(reason, 'SIGTERM');
+    const finished = Object.keys(comparable(folder)).filter((path) => path.endsWith('_run.json'));
+    assert.ok(finished.length >= 2 && finished.length < RUNS, String(finished.length));
+    await work(folder, 1, 0);
+    assertSame(comparable(folder), EXPECTED);
+  }));
+
+const refused = async (folder: string, more: Partial<Surroundings>, graph?: object) => {
+  const assignment = { ...(await accepted()), play: { on: 'memory', workers: 2 } as const };
+  const graphs = assignment.graphs.map((one) => ({ ...one, ...graph }));
+  const error = await playAssignment({ ...assignment, graphs }, surroundings(folder, more)).catch(
+    (error) => error,
+  );
+  assert.instance(error, GossipError);
+  assert.is(error.code, 'input');
+  assert.equal(comparable(folder), {});
+  return error.message;
+};
+
+test('refuses an edited graph and an unknown worker before anything is written', () =>
+  inFolder({}, async (folder) => {
+    const edited = async (_: string, name: string) => {
+      const graph = parse(GRAPHS[name]);
+      if (name === 'ring') graph.spec.graphType = 'circle';
+      return graph;
+    };
+    assert.match(
+      await refused(folder, { readGraph: edited }),
+      /^Graph lab\/ring was edited after the Simulation was accepted/,
+    );
+    const broken = async () => ({ ...parse(GRAPHS.ring), spec: {} });
+    assert.match(await refused(folder, { readGraph: broken }), /^Graph lab\/ring: spec/);
+    assert.match(await refused(folder, { worker: 2 }), /no worker 2: it has 2/);
+  }));
+
+test('reads a graph with spec.source.object from the storage of the results', () =>
+  inFolder({}, async (folder) => {
+    const edges = 'graphs/the-ring.txt';
+    const storage = createDirectoryStorage(folder);
+    await storage.put(edges, '0 1\n1 2\n2 3\n3 0\n');
+    const objectOf =
+      (nodes: number, object = edges) =>
+      async (_: string, name: string) => ({
+        ...parse(GRAPHS[name]),
+        spec: { source: { object, nodes }, graphType: 'cycle' },
+      });
+    const assignment = {
+      ...(await accepted()),
+      graphs: [{ name: 'ring', sha256: null }],
+      play: { on: 'memory', workers: 1 } as const,
+    };
+    const play = (readGraph: Surroundings['readGraph']) =>
+      playAssignment(assignment, surroundings(folder, { readGraph }));
+    const said = async (readGraph: Surroundings['readGraph']) =>
+      (await play(readGraph).catch((error) => error)).message;
+    assert.match(
+      await said(objectOf(5)),
+      /^Graph lab\/ring: spec\.source\.nodes is 5, .* 4 nodes$/,
+    );
+    assert.match(
+      await said(objectOf(4, 'graphs/none.txt')),
+      /^Graph lab\/ring: spec\.source\.object: .*\/graphs\/none\.txt does not exist$/,
+    );
+    await storage.put('graphs/bad.txt', '0 1\n1\n');
+    assert.match(
+      await said(objectOf(4, 'graphs/bad.txt')),
+      new RegExp(`^Graph lab/ring: ${folder}/graphs/bad.txt, line 2`),
+    );
+    const { folder: results, runs } = await play(objectOf(4));
+    assert.is(runs, 10);
+    const { [`${results}/manifest.json`]: manifest } = comparable(folder);
+    const [graph] = JSON.parse(manifest).graphs;
+    assert.equal([graph.name, graph.nodes, graph.edges], ['ring', 4, 4]);
+  }));
+
+test.run();

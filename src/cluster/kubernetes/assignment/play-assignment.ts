@@ -1,0 +1,132 @@
+import { inputError } from '../../../base/errors/index.ts';
+import {
+  type Assignment,
+  alignPart,
+  blockSizeOf,
+  historyOf,
+  type Part,
+  partOfGraph,
+  placeOfRun,
+  planOn,
+  type SimulationPlan,
+  shareOf,
+  sizeOfPart,
+  wholeOf,
+} from '../../../simulation/plan/index.ts';
+import { createMeasurer } from '../../../simulation/run/measures.ts';
+import { runSimulations } from '../../../simulation/run/run.ts';
+import type { Surroundings } from './dependencies.ts';
+import { readAssignedGraphs } from './graphs.ts';
+import { waitForHosts } from './hosts.ts';
+import { createLeases, type Leases } from './leases.ts';
+import { createTally } from './tally.ts';
+
+/** The result of an assignment. */
+export interface PlayedAssignment {
+  /** The simulation's folder in the results. */
+  readonly folder: string;
+  /** Number of finished runs of this runner's share, whichever worker played them. */
+  readonly runs: number;
+}
+
+const PATIENCE = 5000;
+
+/**
+ * Plays an assignment: either the runs on one graph, on hosts that start while the graphs are measured; or all runs in
+ * memory, together with other workers. A worker returns when all runs are finished, whichever worker played them. Runs
+ * that are already finished are not played again, and finished runs stay in the storage if it throws.
+ *
+ * @throws GossipError, and the signal's reason if it aborts
+ */
+export async function playAssignment(
+  assignment: Assignment,
+  surroundings: Surroundings,
+): Promise<PlayedAssignment> {
+  const { storage, progress, notice, jobs } = surroundings;
+  const plan = await planOf(assignment, surroundings);
+  const part = partOf(assignment, plan, surroundings.worker);
+  progress.update({ runs: sizeOfPart(part), folder: plan.folder });
+  const failed = new AbortController();
+  const signal = AbortSignal.any([surroundings.signal, failed.signal]);
+  const fail = (error: unknown) => failed.abort(error);
+  const hosts = waitForHosts(assignment, plan, { ...surroundings, signal }, fail);
+  const tally = createTally(wholeOf(plan).end, part);
+  const onFound = (found: Part) => {
+    tally.add(found);
+    const { all: runsKnown, ofShare: runsDone } = tally.now();
+    progress.update({ runsKnown, runsDone });
+  };
+  const leases = leasesOf(assignment, plan, { ...surroundings, signal }, onFound);
+  let isComplete = false;
+  try {
+    await runSimulations([plan], {
+      storage,
+      // `exact` is set because the Simulation asked for this algorithm, and no user can confirm a long computation
+      // here.
+      measurer: createMeasurer({ jobs, exact: true, sample: null, signal, notice }),
+      jobs,
+      processes: hosts?.settings ?? null,
+      history: null,
+      sample: null,
+      timestamp: assignment.timestamp,
+      signal,
+      notice,
+      partOf: () => part,
+      partsOf: leases && ((_, size) => leases.parts(size)),
+      onMeasured: () => progress.update({ measured: true }),
+      onRun(row) {
+        const first = placeOfRun(plan, row);
+        onFound({ first, end: first + 1 });
+      },
+    });
+    isComplete = true;
+    return { folder: plan.folder, runs: tally.now().ofShare };
+  } finally {
+    failed.abort(new Error('the player is closed'));
+    await hosts?.end();
+    await leases
+      ?.end(isComplete)
+      .catch((error) => notice(`cannot delete leases: ${error.message}`));
+  }
+}
+
+/** Creates the leases by which workers share the runs; undefined if there are no other workers. */
+function leasesOf(
+  { play }: Assignment,
+  plan: SimulationPlan,
+  { storage, worker, patience = PATIENCE, signal }: Surroundings,
+  onFound: (part: Part) => void,
+): Leases | undefined {
+  if (play.on === 'hosts' || play.workers === 1) return undefined;
+  const { workers } = play;
+  return createLeases({ plan, storage, worker, workers, patience, signal, onFound });
+}
+
+async function planOf(
+  assignment: Assignment,
+  { readGraph, storage, strategies, notice }: Surroundings,
+): Promise<SimulationPlan> {
+  const { simulation, spec } = assignment;
+  const graphs = await readAssignedGraphs(assignment, readGraph, storage);
+  const place = `Simulation ${simulation.namespace}/${simulation.name}`;
+  const source = { name: simulation.name, spec, place };
+  const plan = await planOn(source, graphs, strategies, spec.seed);
+  for (const { warnings } of [...graphs, plan]) warnings.forEach(notice);
+  return plan;
+}
+
+function partOf({ play }: Assignment, plan: SimulationPlan, worker: number): Part {
+  const [what, index, count] =
+    play.on === 'hosts'
+      ? ['graph', play.graph, plan.graphs.length]
+      : ['worker', worker, play.workers];
+  if (index >= count) {
+    throw inputError(`the assignment has no ${what} ${index}: it has ${count}, numbered from 0`);
+  }
+  if (play.on === 'hosts') return partOfGraph(plan, index);
+  return alignPart(
+    plan,
+    shareOf(plan, index, play.workers),
+    blockSizeOf(plan, historyOf(plan, null)),
+  );
+}

@@ -1,0 +1,191 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { parseGraphResource, unlistedGraph } from '../../../../graph/formats/index.ts';
+import {
+  type DeploymentSpec,
+  planSimulation,
+  simulationSpec,
+} from '../../../../simulation/plan/index.ts';
+import { openStrategies } from '../../../../simulation/plugins/strategies/index.ts';
+import { accept } from './accept.ts';
+
+const resource = (name: string, spec: object) => ({
+  apiVersion: 'gossip.io/v1',
+  kind: 'Graph',
+  metadata: { name, labels: { series: 's' } },
+  spec,
+});
+const nowhere = () => undefined;
+const graph = (name: string, adjacencyList = ['0 1', '1 2', '2']) =>
+  parseGraphResource(resource(name, { adjacencyList }), `Graph ${name}`, nowhere);
+const unlisted = (name: string, nodes: number) =>
+  unlistedGraph(resource(name, { source: { object: 'x/big.txt', nodes } }), name, nowhere)!;
+
+const specOf = (fields: object = {}) =>
+  simulationSpec.parse({
+    graphSelector: { matchLabels: { series: 's' } },
+    randomInitialization: true,
+    ...fields,
+  });
+
+function judge(
+  fields: object,
+  graphs = [graph('a')],
+  objects: ReturnType<typeof unlisted>[] = [],
+  deployment: DeploymentSpec = {},
+) {
+  return accept({
+    name: 'sim',
+    namespace: 'n',
+    spec: specOf(fields),
+    deployment,
+    selected: { graphs, unlisted: objects },
+    limits: { hosts: 100 },
+  });
+}
+
+async function accepted(...asked: Parameters<typeof judge>) {
+  const acceptance = await judge(...asked);
+  if (!acceptance.accepted) throw new Error(acceptance.message);
+  return acceptance;
+}
+
+async function refused(...asked: Parameters<typeof judge>) {
+  const acceptance = await judge(...asked);
+  if (acceptance.accepted) throw new Error('it was accepted');
+  return acceptance;
+}
+
+test('accepts the same plan as gossip run, with the same hashes and folder', async () => {
+  const graphs = [graph('a'), graph('b', ['0 1', '1'])];
+  const spec = { repetitions: 3, algorithm: 'weighted_factor', factor: [1.5, 2] };
+  const acceptance = await accepted(spec, graphs);
+  const simulation = { name: 'sim', spec: specOf(spec), place: 'x' };
+  const plan = await planSimulation(simulation, graphs, openStrategies(), 42);
+  assert.is(acceptance.folder?.(42), plan.folder);
+  assert.equal(
+    acceptance.graphs,
+    plan.graphs.map(
+      ({
+        source: {
+          name,
+          graph: { nodeCount, edgeCount },
+        },
+        sha256,
+      }) => ({
+        name,
+        sha256,
+        nodes: nodeCount,
+        edges: edgeCount,
+      }),
+    ),
+  );
+  assert.is(acceptance.runs, 12);
+  assert.match(acceptance.message, /^2 graphs of 2 to 3 nodes, 3 hosts, 12 runs; .*favor/);
+});
+
+for (const [what, fields, graphs, reason, words] of [
+  [
+    'an unknown algorithm',
+    { algorithm: 'defualt' },
+    [graph('a')],
+    'UnknownAlgorithm',
+    /^spec\.algorithm: .*did you mean default\?/,
+  ],
+  [
+    'no graph',
+    {},
+    [],
+    'NoGraph',
+    /^spec\.graphSelector series: s matches no Graph in the namespace n/,
+  ],
+  [
+    'a graph in parts',
+    {},
+    [graph('a', ['0 1', '1', '2 3', '3'])],
+    'InvalidGraph',
+    /^Graph a: .*2 parts/,
+  ],
+  [
+    'a parameter out of bounds',
+    { algorithm: 'default', parameters: { x: 1 } },
+    [graph('a')],
+    'InvalidSpec',
+    /^spec: .*"x"/,
+  ],
+  [
+    'a source that is not a node',
+    { start: 'source', source: 9 },
+    [graph('a')],
+    'InvalidGraph',
+    /9/,
+  ],
+] as const) {
+  test(`refuses ${what}`, async () => {
+    const { reason: said, message } = await refused(fields, [...graphs]);
+    assert.is(said, reason, message);
+    assert.match(message, words);
+  });
+}
+
+test('leaves a custom algorithm to the runner', async () => {
+  const { runs, folder, graphs } = await accepted(
+    { algorithm: 'my_own', parameters: { x: [1, 2] } },
+    [graph('a')],
+    [],
+    { strategies: 'mine' },
+  );
+  assert.equal([runs, folder, graphs.length], [null, null, 1]);
+  const known = await accepted({}, [graph('a')], [], { strategies: 'mine' });
+  assert.is(known.runs, 1);
+});
+
+test('accepts graphs that only the runner reads, in the order of names', async () => {
+  const { graphs, folder, runs } = await accepted(
+    {},
+    [graph('a'), graph('c')],
+    [unlisted('b', 90)],
+  );
+  assert.equal(
+    graphs.map(({ name, nodes, sha256 }) => [name, nodes, sha256 !== undefined]),
+    [
+      ['a', 3, true],
+      ['b', 90, false],
+      ['c', 3, true],
+    ],
+  );
+  assert.equal([folder, runs], [null, 3]);
+  const alone = await accepted({ start: 'source', source: 77 }, [], [unlisted('b', 90)]);
+  assert.equal(alone.graphs, [{ name: 'b', nodes: 90 }]);
+  assert.is(
+    (await refused({ algorithm: 'x' }, [], [unlisted('b', 90)])).reason,
+    'UnknownAlgorithm',
+  );
+});
+
+test("estimates a generated graph's size from its parameters", async () => {
+  const generate = { family: 'complete', nodeCount: 80 };
+  const made = unlistedGraph(resource('b', { generate }), 'b', nowhere)!;
+  const { graphs } = await accepted({}, [], [made]);
+  assert.equal(graphs, [{ name: 'b', nodes: 80, edges: 3160 }]);
+});
+
+test('refuses a Simulation that needs more hosts than allowed', async () => {
+  const { reason, message } = await refused({}, [], [unlisted('b', 101)]);
+  assert.is(reason, 'DoesNotFit');
+  assert.match(message, /101.*100/);
+  await accepted({}, [], [unlisted('b', 101)], { nodesPerHost: 2 });
+});
+
+test('refuses a Simulation that exceeds a ResourceQuota, and suggests nodesPerHost', async () => {
+  const quotas = [{ name: 'small', hard: { pods: '3' } }];
+  const request = { name: 'sim', namespace: 'n', spec: specOf(), limits: { quotas } };
+  const selected = { graphs: [graph('a')], unlisted: [] };
+  const { accepted: fits, message } = await accept({ ...request, deployment: {}, selected });
+  assert.is(fits, false);
+  assert.match(message, /4 pods.*ResourceQuota small.*3 pods.*nodesPerHost: 2/);
+  const fewer = await accept({ ...request, deployment: { nodesPerHost: 2 }, selected });
+  assert.is(fewer.accepted, true);
+});
+
+test.run();

@@ -1,0 +1,177 @@
+import { GossipError, inputError } from '../../../../base/errors/index.ts';
+import type { Strategies } from '../../../../model/strategies/index.ts';
+import { type Limits, needsOf, sizesOf } from '../../../../simulation/estimate/index.ts';
+import {
+  type DeploymentSpec,
+  planResources,
+  type SimulationPlan,
+  type SimulationSpec,
+  withSeed,
+} from '../../../../simulation/plan/index.ts';
+import { openStrategies } from '../../../../simulation/plugins/strategies/index.ts';
+import { type AcceptedGraph, edgesOf, onHosts, podsOf } from '../objects/index.ts';
+import type { Acceptance } from './acceptance.ts';
+import type { SelectedGraphs } from './read-graphs.ts';
+
+/** A Simulation to check, with its graphs and the limits of the cluster. */
+export interface Request {
+  readonly name: string;
+  readonly namespace: string;
+  readonly spec: SimulationSpec;
+  readonly deployment: DeploymentSpec;
+  readonly selected: SelectedGraphs;
+  readonly limits: Limits;
+}
+
+/**
+ * Checks whether a Simulation can be played. Messages are the same as those of the runner. Never loads custom code: if
+ * the Simulation has some, the runner checks the algorithm and the protocol that are unknown here. Never throws a GossipError.
+ */
+export async function accept(request: Request): Promise<Acceptance> {
+  try {
+    return await judge(request);
+  } catch (error) {
+    if (!(error instanceof GossipError)) throw error;
+    return refusal(error);
+  }
+}
+
+/** Converts an error to a refusal. `reason` is used if the error has none. */
+export function refusal(error: GossipError, reason = 'InvalidSpec'): Acceptance {
+  return { accepted: false, reason: error.reason ?? reason, message: error.message };
+}
+
+async function judge(request: Request): Promise<Acceptance> {
+  const { name, namespace, spec, deployment, selected } = request;
+  const { graphs, unlisted } = selected;
+  const strategies = openStrategies();
+  const known = await isKnown(spec, deployment, strategies);
+  const isProtocolKnown = isKnownProtocol(spec, deployment, strategies);
+  const playable = isProtocolKnown ? spec : { ...spec, protocol: undefined };
+  if (graphs.length + unlisted.length === 0) throw noGraph(spec, namespace);
+  const { planned, warnings, problems } = await planResources({
+    resources: {
+      graphs,
+      unread: unlisted,
+      simulations: [{ name, spec: known ? playable : withoutAlgorithm(playable), place: 'spec' }],
+    },
+    strategies,
+  });
+  if (problems.length > 0) return refusal(problems[0].error);
+  const [{ plan }] = planned;
+  const accepted = acceptedGraphs(plan, selected);
+  const tooMuch = misfits(plan, accepted, request);
+  if (tooMuch.length > 0)
+    return { accepted: false, reason: 'DoesNotFit', message: tooMuch.join('; ') };
+  const runs = known ? accepted.length * plan.executions.length * spec.repetitions : null;
+  const isWhole = known && isProtocolKnown && unlisted.length === 0;
+  return {
+    accepted: true,
+    graphs: accepted,
+    runs,
+    folder: isWhole ? (seed) => withSeed(plan, seed).folder : null,
+    message: [summaryOf(accepted, deployment, runs), ...warnings, ...plan.warnings].join('; '),
+  };
+}
+
+/** Returns the limits that the Simulation exceeds, each as a sentence without its full stop. */
+function misfits(
+  plan: SimulationPlan,
+  accepted: readonly AcceptedGraph[],
+  { deployment, limits }: Request,
+): readonly string[] {
+  const sizes = sizesOf(plan);
+  const graphs = accepted.map((graph) => {
+    const { name, nodes } = graph;
+    const known = sizes.graphs.find((one) => one.name === name);
+    return known ?? { ...UNLISTED, name, nodes, edges: edgesOf(graph), informed: 1 / nodes };
+  });
+  return needsOf({ ...sizes, graphs }, { on: 'kubernetes', deployment }, limits).problems;
+}
+
+/** Assumptions about a graph that only the runner reads. */
+const UNLISTED = { resourceBytes: 400, picturedRounds: 0, isDrawn: false };
+
+/** Whether the algorithm is built in. Throws GossipError `input` if the runner would not know it either. */
+async function isKnown(
+  { algorithm }: SimulationSpec,
+  { strategies: ownStrategies }: DeploymentSpec,
+  strategies: Strategies,
+): Promise<boolean> {
+  if (strategies.names().includes(algorithm)) return true;
+  if (ownStrategies !== undefined) return false;
+  try {
+    await strategies.load(algorithm);
+  } catch (error) {
+    throw inputError(`spec.algorithm: ${(error as Error).message}`, {
+      reason: 'UnknownAlgorithm',
+      cause: error,
+    });
+  }
+  return true;
+}
+
+/** Whether the protocol is built in, or unknown to the runner too, so that planning refuses it. */
+function isKnownProtocol(
+  { protocol }: SimulationSpec,
+  { protocols: ownProtocols }: DeploymentSpec,
+  { protocols }: Strategies,
+): boolean {
+  const isBuiltIn = protocol === undefined || protocols.names().includes(protocol);
+  return isBuiltIn || ownProtocols === undefined;
+}
+
+/** Returns the spec without a custom algorithm and its parameters. */
+function withoutAlgorithm(spec: SimulationSpec): SimulationSpec {
+  return {
+    ...spec,
+    algorithm: 'default',
+    factor: undefined,
+    favor: undefined,
+    priorPartnerFactor: undefined,
+    weightingParamA: undefined,
+    parameters: {},
+  };
+}
+
+function acceptedGraphs(plan: SimulationPlan, { unlisted }: SelectedGraphs): AcceptedGraph[] {
+  return [
+    ...plan.graphs.map(({ source: { name, graph }, sha256 }) => ({
+      name,
+      sha256,
+      nodes: graph.nodeCount,
+      edges: graph.edgeCount,
+    })),
+    ...unlisted.map(({ name, nodes, edges }) => ({
+      name,
+      nodes,
+      ...(edges !== undefined && { edges }),
+    })),
+  ].sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+function noGraph({ graphSelector }: SimulationSpec, namespace: string): GossipError {
+  const labels = Object.entries(graphSelector.matchLabels).map(
+    ([key, value]) => `${key}: ${value}`,
+  );
+  return inputError(
+    `spec.graphSelector ${labels.join(', ')} matches no Graph in the namespace ${namespace}; checking again until one exists`,
+    { reason: 'NoGraph' },
+  );
+}
+
+function summaryOf(
+  graphs: readonly AcceptedGraph[],
+  deployment: DeploymentSpec,
+  runs: number | null,
+): string {
+  const most = Math.max(...graphs.map(({ nodes }) => nodes));
+  const least = Math.min(...graphs.map(({ nodes }) => nodes));
+  const size = most === least ? `${most} nodes` : `${least} to ${most} nodes`;
+  const pods = podsOf(deployment, most);
+  return [
+    graphs.length === 1 ? `a graph of ${size}` : `${graphs.length} graphs of ${size}`,
+    onHosts(deployment) ? `${pods} hosts` : `${pods} workers`,
+    ...(runs === null ? [] : [`${runs} runs`]),
+  ].join(', ');
+}

@@ -1,0 +1,94 @@
+import { inputError } from '../../../../base/errors/index.ts';
+import {
+  parseGraphResource,
+  type UnlistedGraph,
+  unlistedGraph,
+} from '../../../../graph/formats/index.ts';
+import type { GraphSource } from '../../../../graph/index.ts';
+import type { Cluster } from '../../api/index.ts';
+import { GRAPH, type GraphObject } from '../kinds.ts';
+
+/** Limits for the Graphs of a Simulation: the operator has little memory, and all names are stored in one Secret. */
+const MOST_GRAPHS = 1000;
+const MOST_BYTES = 64 * 2 ** 20;
+
+/** The syntax of labels in Kubernetes. Other labels match nothing. */
+const LABEL_KEY = /^([a-z0-9.-]{1,253}\/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$/;
+const LABEL_VALUE = /^([A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?)?$/;
+const OBJECT_NAME = /^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/;
+
+/** The selected Graphs, in the order of their names. */
+export interface SelectedGraphs {
+  /** Graphs whose edges are in the resource. */
+  readonly graphs: readonly GraphSource[];
+  /** Graphs that the runner reads from the storage, or generates. */
+  readonly unlisted: readonly UnlistedGraph[];
+}
+
+/**
+ * Reads the Graphs of a namespace that match the labels. The key `name` matches a Graph's name or its label.
+ *
+ * @throws GossipError `input` if there are too many Graphs, or one is invalid
+ */
+export async function readGraphs(
+  cluster: Cluster,
+  namespace: string,
+  matchLabels: Readonly<Record<string, string>>,
+  signal?: AbortSignal,
+): Promise<SelectedGraphs> {
+  const names = await selectedNames(cluster, namespace, matchLabels, signal);
+  if (names.length > MOST_GRAPHS) {
+    throw inputError(
+      `spec.graphSelector matches ${names.length} Graphs, and one Simulation can have at most ${MOST_GRAPHS}: use several Simulations`,
+      { reason: 'NoGraph' },
+    );
+  }
+  const graphs: GraphSource[] = [];
+  const unlisted: UnlistedGraph[] = [];
+  let bytes = 0;
+  for (const name of names) {
+    const resource = await cluster.get(GRAPH, { namespace, name }, { signal });
+    if (resource === null) continue;
+    bytes += JSON.stringify(resource.spec ?? null).length;
+    if (bytes > MOST_BYTES) {
+      throw inputError(
+        `the Graphs that spec.graphSelector matches are larger than ${MOST_BYTES / 2 ** 20} MiB together: use several Simulations, or put the graphs into the storage (spec.source)`,
+        { reason: 'InvalidSpec' },
+      );
+    }
+    const place = `Graph ${name}`;
+    const value = asInFile(resource);
+    const described = unlistedGraph(value, place, () => undefined);
+    if (described === null) graphs.push(parseGraphResource(value, place, () => undefined));
+    else unlisted.push(described);
+  }
+  return { graphs, unlisted };
+}
+
+async function selectedNames(
+  cluster: Cluster,
+  namespace: string,
+  matchLabels: Readonly<Record<string, string>>,
+  signal?: AbortSignal,
+): Promise<string[]> {
+  const found = new Set<string>();
+  const { name, ...others } = matchLabels;
+  const areLabels = (labels: object) =>
+    Object.entries(labels).every(([key, value]) => LABEL_KEY.test(key) && LABEL_VALUE.test(value));
+  if (areLabels(matchLabels)) {
+    const { items } = await cluster.listMetadata(GRAPH, namespace, { labels: matchLabels, signal });
+    for (const { metadata } of items) found.add(metadata.name ?? '');
+  }
+  if (name !== undefined && OBJECT_NAME.test(name) && !found.has(name)) {
+    const graph = await cluster.get(GRAPH, { namespace, name }, { signal });
+    const { labels = {} } = graph?.metadata ?? {};
+    const isMeant = Object.entries(others).every(([key, value]) => labels[key] === value);
+    if (graph !== null && isMeant) found.add(name);
+  }
+  return [...found].sort();
+}
+
+/** Returns a Graph in the form that it has in a file. */
+function asInFile({ metadata, spec }: GraphObject): unknown {
+  return { apiVersion: 'gossip.io/v1', kind: 'Graph', metadata, spec };
+}

@@ -1,0 +1,217 @@
+import { type DeploymentSpec, simulationSpec } from '../../../../simulation/plan/index.ts';
+import type { Job } from '../../api/index.ts';
+import type { Acceptance } from '../accept/acceptance.ts';
+import { queueOf } from '../kueue.ts';
+import { LABELS, namesOf } from '../names.ts';
+import { SEED_ANNOTATION, START_ANNOTATION } from '../objects/index.ts';
+import type { Decision, Observation, SeenSimulation } from '../observation.ts';
+import { decide } from './index.ts';
+
+/** The start time of all worlds. */
+export const BEGIN = Date.parse('2026-11-23T06:00:00.000Z');
+
+/** Returns a Simulation that no operator has seen yet. */
+export function simulation(
+  name: string,
+  deployment: DeploymentSpec = {},
+  more: Partial<SeenSimulation> = {},
+): SeenSimulation {
+  const spec = simulationSpec.parse({ graphSelector: { matchLabels: { series: 's' } } });
+  return {
+    name,
+    namespace: 'n',
+    uid: `uid-${name}`,
+    generation: 1,
+    created: new Date(BEGIN).toISOString(),
+    going: false,
+    mayPlay: false,
+    kueue: {},
+    asked: { spec, deployment },
+    status: {},
+    ...more,
+  };
+}
+
+/** Returns the acceptance of a Simulation with one run on each of several graphs, given by their numbers of nodes. */
+export function acceptance(...nodes: number[]): Acceptance {
+  return {
+    accepted: true,
+    graphs: nodes.map((count, index) => ({
+      name: `g${index}`,
+      sha256: 'a'.repeat(64),
+      nodes: count,
+      edges: count,
+    })),
+    runs: nodes.length,
+    folder: (seed) => `folder-${seed}`,
+    message: 'fine',
+  };
+}
+
+const ALL_SCHEDULED = { since: null, machinesComing: false };
+
+export const over = (type: 'Complete' | 'Failed'): Job['status'] => ({
+  conditions: [{ type, status: 'True' }],
+});
+
+/**
+ * Creates a cluster that has only Simulations and Jobs, and carries out decisions. `calls` records which objects were
+ * removed and created, in order.
+ */
+export function world(first: SeenSimulation, settings: Partial<Observation> = {}) {
+  const simulations = new Map([[first.name, first]]);
+  let jobs: { owner: string; job: Job }[] = [];
+  const calls: string[] = [];
+  let now = BEGIN;
+
+  function job(owner: SeenSimulation, graph: number, name: string): Job {
+    const kueue = name === namesOf(owner, graph).hosts ? owner.kueue : {};
+    return {
+      ...(queueOf(kueue) !== null && { spec: { suspend: true } as Job['spec'] }),
+      metadata: {
+        name,
+        labels: { ...kueue, [LABELS.graph]: String(graph) },
+        annotations: {
+          [SEED_ANNOTATION]: String(owner.status.seed),
+          [START_ANNOTATION]: owner.status.startTime ?? '',
+        },
+        creationTimestamp: new Date(now).toISOString(),
+      },
+    };
+  }
+
+  function make(owner: SeenSimulation, graph: number): void {
+    const { hosts, runner } = namesOf(owner, graph);
+    const isHosted =
+      typeof owner.asked === 'string' || owner.asked.deployment.deployment !== 'memory';
+    for (const name of isHosted ? [hosts, runner] : [hosts]) {
+      const there = jobs.find((one) => one.job.metadata?.name === name);
+      const one = there ?? { owner: owner.name, job: job(owner, graph, name) };
+      if (there === undefined) jobs.push(one);
+      if (one.job.spec?.suspend) return;
+    }
+  }
+
+  function remove(names: readonly string[]): void {
+    jobs = jobs.filter(({ job: { metadata } }) => !names.includes(metadata?.name ?? ''));
+  }
+
+  const self = {
+    calls,
+    /** Advances the clock by some seconds. A negative number sets it back. */
+    wait(seconds: number): void {
+      now += seconds * 1000;
+    },
+    add(one: SeenSimulation): void {
+      simulations.set(one.name, one);
+    },
+    get(name = first.name): SeenSimulation {
+      return simulations.get(name)!;
+    },
+    edit(change: Partial<SeenSimulation>, name = first.name): void {
+      simulations.set(name, { ...self.get(name), ...change });
+    },
+    jobs: () => jobs.map(({ job: { metadata } }) => metadata?.name ?? ''),
+    /** Sets the status of the Job of a graph's hosts or runner. */
+    setJob(
+      kind: 'hosts' | 'runner',
+      status: Job['status'],
+      { graph = 0, name = first.name, going = false } = {},
+    ): void {
+      const wanted = namesOf(self.get(name), graph)[kind];
+      jobs = jobs.map((one) => {
+        if (one.job.metadata?.name !== wanted) return one;
+        const metadata = {
+          ...one.job.metadata,
+          ...(going && { deletionTimestamp: new Date(now).toISOString() }),
+        };
+        return { ...one, job: { ...one.job, metadata, status } };
+      });
+    },
+    /** Marks all three hosts and the runner as ready. */
+    setReady(which: { graph?: number; name?: string } = {}): void {
+      self.setJob('hosts', { ready: 3 }, which);
+      self.setJob('runner', { ready: 1 }, which);
+    },
+    /** Lets Kueue admit or preempt the hosts of the first graph. */
+    admit(isAdmitted = true): void {
+      const { hosts } = namesOf(first, 0);
+      const conditions = [{ type: 'Suspended', status: isAdmitted ? 'False' : 'True' }];
+      const pods = { startTime: new Date(now).toISOString(), active: 3 };
+      const status = { conditions, ...(isAdmitted && pods) };
+      jobs = jobs.map((one) => {
+        if (one.job.metadata?.name !== hosts) return one;
+        const spec = { ...one.job.spec, suspend: !isAdmitted } as Job['spec'];
+        return { ...one, job: { ...one.job, spec, status } };
+      });
+    },
+    removeJob(kind: 'hosts' | 'runner', graph = 0): void {
+      remove([namesOf(first, graph)[kind]]);
+    },
+    /** Returns the decision for a Simulation without carrying it out. */
+    decide(more: Partial<Observation> = {}, name = first.name): Decision {
+      return decide({
+        simulation: self.get(name),
+        jobs: jobs.filter(({ owner }) => owner === name).map(({ job: one }) => one),
+        others: [...simulations.values()].filter((one) => one.name !== name),
+        progress: null,
+        now: new Date(now),
+        drawnSeed: 7,
+        simulationsAtOnce: 2,
+        results: 's3://simulations',
+        storageSecret: 'gossip-storage',
+        installedAt: null,
+        answers: {},
+        ...settings,
+        ...more,
+      });
+    },
+    /** Decides with the given answers, and carries out the decision. */
+    look(answers: Observation['answers'] = {}, more: Partial<Observation> = {}, name = first.name) {
+      // Every starting Simulation asks for obstacles.
+      const given: Record<string, unknown> = { obstacle: answers.obstacle ?? null };
+      let decision = self.decide({ ...more, answers: given }, name);
+      while (decision.question !== undefined) {
+        const { question } = decision;
+        const known: Observation['answers'] = { unscheduled: ALL_SCHEDULED, ...answers };
+        if (!Object.hasOwn(known, question)) throw new Error(`nobody answers ${question}`);
+        given[question] = known[question];
+        decision = self.decide({ ...more, answers: given }, name);
+      }
+      const owner = self.get(name);
+      for (const { graph, hosts, runner, policy } of decision.removals) {
+        const names = namesOf(owner, graph);
+        const removed = [hosts && 'hosts', runner && 'runner', policy && 'policy'];
+        calls.push(`remove ${graph}: ${removed.filter(Boolean).join(' ')}`);
+        remove([...(hosts ? [names.hosts] : []), ...(runner ? [names.runner] : [])]);
+      }
+      if (decision.status !== null) self.edit({ status: decision.status }, name);
+      if (decision.make !== undefined) {
+        calls.push(`make ${decision.make}`);
+        make(self.get(name), decision.make);
+      }
+      return decision;
+    },
+    /** Looks until nothing changes any more, like an operator after a restart. */
+    settle(answers: Observation['answers'] = {}, name = first.name): void {
+      for (let looks = 0; looks < 10; looks++) {
+        const { status, removals, make: made } = self.look(answers, {}, name);
+        if (status === null && removals.length === 0 && made === undefined) return;
+      }
+      throw new Error('it never settles');
+    },
+  };
+  return self;
+}
+
+/** Creates a world with an accepted Simulation that has started, on graphs with these numbers of nodes. */
+export function started(
+  nodes: readonly number[],
+  deployment: DeploymentSpec = {},
+  settings: Partial<Observation> = {},
+) {
+  const all = world(simulation('a', deployment), settings);
+  all.look({ acceptance: acceptance(...nodes) });
+  all.look();
+  return all;
+}

@@ -1,0 +1,96 @@
+import type { Job, KubernetesObject } from '../api/index.ts';
+import { queueOf } from './kueue.ts';
+import { LABELS } from './names.ts';
+import { SEED_ANNOTATION, START_ANNOTATION } from './objects/index.ts';
+
+/** Whether a Job is being deleted. It exists until its pods are gone. */
+export function isGoing({ metadata }: Job): boolean {
+  return metadata?.deletionTimestamp !== undefined;
+}
+
+/** Whether a Job's work is done. Pods that are no longer needed may still exist. */
+export function isComplete(job: Job): boolean {
+  return holds(job, 'Complete') || holds(job, 'SuccessCriteriaMet');
+}
+
+/** Whether a Job has failed and its pods are gone. */
+export function isFailed(job: Job): boolean {
+  return holds(job, 'Failed');
+}
+
+/** Whether a Job is complete or has failed. */
+export function hasEnded(job: Job): boolean {
+  return isComplete(job) || isFailed(job);
+}
+
+/** Whether a Job's pods are no longer needed: it is complete, suspended or being deleted. */
+export function isReleased(job: Job): boolean {
+  return isComplete(job) || isGoing(job) || job.spec?.suspend === true;
+}
+
+/** Whether a Job has failed. Its pods may still exist. */
+export function isFailing(job: Job): boolean {
+  return isFailed(job) || holds(job, 'FailureTarget');
+}
+
+/** Whether a Job was ever suspended: it is in a queue of Kueue, or has the condition. */
+export function wasSuspended({ metadata, status }: Job): boolean {
+  const isTold = status?.conditions?.some(({ type }) => type === 'Suspended') === true;
+  return isTold || queueOf(metadata?.labels) !== null;
+}
+
+/**
+ * Returns when a Job could first have pods, in ISO 8601: when it was created or last resumed. Undefined if it is suspended,
+ * or was resumed just now.
+ */
+export function startOf(job: Job | undefined): string | undefined {
+  if (job === undefined || holds(job, 'Suspended')) return undefined;
+  return wasSuspended(job) ? job.status?.startTime : job.metadata?.creationTimestamp;
+}
+
+/** Returns the number of a Job's ready pods. */
+export function readyOf(job: Job | undefined): number {
+  return job?.status?.ready ?? 0;
+}
+
+/** Whether a Job has started but has no pods: they were deleted and are not replaced yet. */
+export function hasLostAll(job: Job): boolean {
+  return job.spec?.suspend !== true && hasFewerThan(job, 1);
+}
+
+/** Whether a Job has started but has fewer pods than it should, for example because of a quota. */
+export function lacksPods(job: Job): boolean {
+  return hasFewerThan(job, job.spec?.parallelism ?? 1);
+}
+
+function hasFewerThan({ status }: Job, pods: number): boolean {
+  const { startTime, active = 0, terminating = 0 } = status ?? {};
+  return startTime !== undefined && active + terminating < pods;
+}
+
+/** Returns the indexes of the graphs whose Jobs exist and are not being deleted. */
+export function graphsOf(jobs: readonly Job[]): number[] {
+  const graphs = new Set(jobs.filter((job) => !isGoing(job)).map(graphOf));
+  return [...graphs].sort((a, b) => a - b);
+}
+
+/** Returns the index of the graph that a Job or pod belongs to. */
+export function graphOf({ metadata }: KubernetesObject): number {
+  const text = metadata?.labels?.[LABELS.graph] ?? '';
+  return /^\d{1,5}$/.test(text) ? Number(text) : 0;
+}
+
+/** Reads seed and start time of a Simulation from the annotations of its Jobs. They restore a lost status. */
+export function beginningOf(jobs: readonly Job[]): { seed?: number; startTime?: string } {
+  for (const { metadata } of jobs) {
+    const { [SEED_ANNOTATION]: seed = '', [START_ANNOTATION]: startTime = '' } =
+      metadata?.annotations ?? {};
+    if (/^\d{1,16}$/.test(seed) && Number.isSafeInteger(Number(seed)) && Date.parse(startTime) >= 0)
+      return { seed: Number(seed), startTime };
+  }
+  return {};
+}
+
+function holds({ status }: Job, type: string): boolean {
+  return status?.conditions?.some((one) => one.type === type && one.status === 'True') === true;
+}

@@ -1,0 +1,114 @@
+import { Histogram } from 'prom-client';
+import type { Metric } from '../../../telemetry/metrics/index.ts';
+import { createRegistry } from '../../../telemetry/metrics/registry.ts';
+import type { RequestCount } from '../../api/index.ts';
+
+/** Figures that only the leader knows. */
+export interface LeaderFigures {
+  /** Number of Simulations that wait to be reconciled. */
+  readonly queueDepth: number;
+  /** Number of Simulations in each state. Empty states may be missing. */
+  readonly simulations: Readonly<Record<string, number>>;
+  /** Number of namespaces whose Simulations are played, and of those without the operator's Roles. */
+  readonly namespaces: Readonly<Record<string, number>>;
+  /** The longest time that a Simulation has been queued, in seconds. */
+  readonly longestQueued: number;
+  /** Number of pods that failed since the operator became the leader, by component. */
+  readonly podFailures: Readonly<Record<string, number>>;
+}
+
+/** The sources of an operator's figures. They are read for each scrape. */
+export interface OperatorFigures {
+  readonly requests: readonly RequestCount[];
+  /** Returns null if another operator is the leader. */
+  leader(): LeaderFigures | null;
+}
+
+export interface OperatorMetrics {
+  /** Returns the metrics in the text format of Prometheus. */
+  text(): Promise<string>;
+  /** Counts a reconciliation and its duration. */
+  reconciled(result: 'done' | 'failed', seconds: number): void;
+}
+
+/** Creates the metrics of an operator, including those of its process. */
+export function createMetrics(figures: OperatorFigures): OperatorMetrics {
+  const passes = { done: 0, failed: 0 };
+  const registry = createRegistry(metricsOf(figures, passes));
+  const durations = new Histogram({
+    name: 'gossip_operator_reconciliation_seconds',
+    help: 'Duration of a reconciliation of a Simulation.',
+    buckets: [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30],
+    registers: [registry],
+  });
+  return {
+    text: () => registry.metrics(),
+    reconciled(result, seconds) {
+      passes[result]++;
+      durations.observe(seconds);
+    },
+  };
+}
+
+function metricsOf(
+  { requests, leader }: OperatorFigures,
+  passes: Readonly<Record<string, number>>,
+): Metric[] {
+  const counted = (label: string, counts: Readonly<Record<string, number>> = {}) =>
+    Object.entries(counts).map(([name, count]) => [{ [label]: name }, count] as const);
+  return [
+    {
+      name: 'gossip_operator_queue_depth',
+      type: 'gauge',
+      help: 'Number of Simulations that wait to be reconciled.',
+      read: () => leader()?.queueDepth ?? 0,
+    },
+    {
+      name: 'gossip_operator_leader',
+      type: 'gauge',
+      help: '1 if this operator is the leader, 0 if it is on standby.',
+      read: () => Number(leader() !== null),
+    },
+    {
+      name: 'gossip_simulations',
+      type: 'gauge',
+      help: 'Number of Simulations by state.',
+      labels: ['state'],
+      read: () => counted('state', leader()?.simulations),
+    },
+    {
+      name: 'gossip_operator_namespaces',
+      type: 'gauge',
+      help: 'Number of namespaces by state: played, or refused if the Roles of the operator are missing.',
+      labels: ['state'],
+      read: () => counted('state', leader()?.namespaces),
+    },
+    {
+      name: 'gossip_queued_seconds',
+      type: 'gauge',
+      help: 'Longest time that a Simulation has been queued; 0 if none is queued.',
+      read: () => leader()?.longestQueued ?? 0,
+    },
+    {
+      name: 'gossip_pod_failures_total',
+      type: 'counter',
+      help: 'Number of failed pods by component: host, runner or worker. Disruptions such as a drained machine do not count.',
+      labels: ['component'],
+      read: () => counted('component', leader()?.podFailures),
+    },
+    {
+      name: 'gossip_operator_api_requests_total',
+      type: 'counter',
+      help: 'Number of requests to the API server by verb, kind and status (0: no response).',
+      labels: ['verb', 'kind', 'status'],
+      read: () => requests.map(({ count, ...labels }) => [labels, count]),
+    },
+    {
+      name: 'gossip_operator_reconciliations_total',
+      type: 'counter',
+      help: 'Number of reconciliations by result.',
+      labels: ['result'],
+      read: () => counted('result', passes),
+    },
+  ];
+}

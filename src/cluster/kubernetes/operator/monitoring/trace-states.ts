@@ -1,0 +1,62 @@
+import type { Tracing } from '../../../telemetry/tracing/index.ts';
+import type { SeenSimulation } from '../observation.ts';
+
+/** Records the states of Simulations as spans of a trace. */
+export interface StateTrace {
+  /** Records the state that a Simulation has left and, when it has ended, the whole Simulation. */
+  changed(before: SeenSimulation, after: SeenSimulation): void;
+  /** Forgets the deleted Simulation with the key `namespace/name`. */
+  forget(key: string): void;
+}
+
+/** The span names by state. New is a Simulation without a state. */
+const SPANS = {
+  New: 'accepting',
+  Queued: 'queued',
+  Starting: 'starting pods',
+  Running: 'running',
+  Suspended: 'suspended',
+} as const;
+
+/** Creates a StateTrace that records one span for each state of a Simulation. */
+export function traceStates(tracing: Tracing, now = Date.now): StateTrace {
+  const since = new Map<string, number>();
+  return {
+    changed(before, after) {
+      const { uid, name, namespace, created } = after;
+      const key = `${namespace}/${name}`;
+      const end = now();
+      const about = {
+        uid,
+        end,
+        attributes: { 'gossip.simulation': name, 'k8s.namespace.name': namespace },
+      };
+      const { state = 'New' } = before.status;
+      if (state in SPANS) {
+        const begin = since.get(key) ?? beginOf(before);
+        tracing.record({ ...about, name: SPANS[state as keyof typeof SPANS], begin });
+      }
+      since.set(key, end);
+      const isFailed = after.status.state === 'Failed';
+      if (!isFailed && after.status.state !== 'Complete') return;
+      since.delete(key);
+      const error = isFailed ? (after.status.progress ?? 'Failed') : undefined;
+      tracing.record({
+        ...about,
+        name: 'Simulation',
+        begin: Date.parse(created),
+        isWhole: true,
+        error,
+      });
+    },
+    forget: (key) => void since.delete(key),
+  };
+}
+
+/** Returns when a Simulation entered its state, according to its status. A new leader needs this. */
+function beginOf({ created, status }: SeenSimulation): number {
+  const running = status.conditions?.find(({ type }) => type === 'Running');
+  if (status.state === 'Running' && running !== undefined)
+    return Date.parse(running.lastTransitionTime);
+  return Date.parse(status.startTime ?? created);
+}

@@ -1,0 +1,83 @@
+import { openTracing } from '../../telemetry/tracing/index.ts';
+import type { Cluster } from '../api/index.ts';
+import { createRecorder } from './events.ts';
+import { type Led, lead } from './lead/lead.ts';
+import { campaign } from './lead/leader.ts';
+import { createMetrics, serveMetrics, traceStates } from './monitoring/index.ts';
+import { MANAGER } from './names.ts';
+import {
+  type Installation,
+  type InstalledSetting,
+  type OperatorSettings,
+  readInstallation,
+} from './settings.ts';
+
+export interface OperatorOptions {
+  readonly cluster: Cluster;
+  /** The operator's own namespace and Deployment. */
+  readonly installation: Installation;
+  /** The namespaces whose Simulations it plays. */
+  readonly namespaces: readonly string[];
+  /** A label selector. Simulations of matching namespaces are played too. */
+  readonly namespaceSelector?: string;
+  readonly settings: Omit<OperatorSettings, InstalledSetting>;
+  /** Port of /metrics, /healthz and /readyz. */
+  readonly port: number;
+  /** A unique name of this process, which the Lease shows. */
+  readonly identity: string;
+  readonly notice: (text: string, fields?: Readonly<Record<string, unknown>>) => void;
+  /** Stops the operator after its current work. Playing Simulations continue without it. */
+  readonly signal: AbortSignal;
+}
+
+/**
+ * Runs the operator until the signal aborts. While it is the leader, it plays the Simulations of its namespaces.
+ *
+ * @throws GossipError `input` if its Deployment is missing, a permission is missing, or it cannot listen on the port
+ */
+export async function runOperator(options: OperatorOptions): Promise<void> {
+  const { cluster, installation, namespaces, namespaceSelector, port, identity, notice, signal } =
+    options;
+  const installed = await readInstallation(cluster, installation);
+  const settings = { ...options.settings, ...installed };
+  const labeled = namespaceSelector === undefined ? '' : ` and those with ${namespaceSelector}`;
+  notice(
+    `plays Simulations in ${namespaces.join(', ')}${labeled}, with the image ${settings.image}`,
+  );
+  let led: Led | null = null;
+  const metrics = createMetrics({
+    leader: () => led?.figures() ?? null,
+    requests: cluster.requests,
+  });
+  const recorder = createRecorder({ cluster, component: MANAGER, instance: identity, notice });
+  const ready = () =>
+    led === null || led.synced ? null : 'Simulations and Jobs have not been listed yet';
+  const tracing = await openTracing('gossip-operator', notice);
+  const trace = tracing && traceStates(tracing);
+  const server = await serveMetrics({ port, metrics, ready });
+  try {
+    const { reconciled } = metrics;
+    const leading = {
+      cluster,
+      namespaces,
+      namespaceSelector,
+      settings,
+      recorder,
+      reconciled,
+      notice,
+      trace,
+    };
+    await campaign(
+      { cluster, namespace: installation.namespace, name: MANAGER, identity, notice, signal },
+      async (leads) => {
+        led = lead(leading, leads);
+        await led.ended;
+        led = null;
+      },
+    );
+    await recorder.flush();
+  } finally {
+    await server.close();
+    await tracing?.close();
+  }
+}

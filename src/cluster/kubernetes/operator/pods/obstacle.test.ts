@@ -1,0 +1,103 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import type { Event, Pod } from '../../api/index.ts';
+import { isForRoom, obstacleIn, obstacleOf } from './obstacle.ts';
+
+const BEGIN = '2026-11-23T06:00:00Z';
+
+function pod(state: object): Pod {
+  const container = { name: 'runner', image: '', imageID: '', ready: false, restartCount: 0 };
+  const containerStatuses = [{ ...container, state }];
+  return { metadata: {}, status: { phase: 'Pending', startTime: BEGIN, containerStatuses } } as Pod;
+}
+
+function event(reason: string, message: string, seconds = 0): Event {
+  const firstTimestamp = new Date(Date.parse(BEGIN) + seconds * 1000).toISOString();
+  return { metadata: {}, involvedObject: {}, reason, message, firstTimestamp };
+}
+
+const refused = (why: string) =>
+  event('FailedCreate', `Error creating: pods "a-x" is forbidden: ${why}`);
+
+for (const [what, found, said] of [
+  [
+    'a missing Secret',
+    obstacleOf(
+      pod({ waiting: { reason: 'CreateContainerConfigError', message: 'secret "s" not found' } }),
+    ),
+    'secret "s" not found: create it in this namespace',
+  ],
+  [
+    'a missing key',
+    obstacleOf(
+      pod({
+        waiting: {
+          reason: 'CreateContainerConfigError',
+          message: "couldn't find key token in Secret n/s",
+        },
+      }),
+    ),
+    "couldn't find key token in Secret n/s: add the key",
+  ],
+  [
+    'an image that cannot be pulled',
+    obstacleOf(
+      pod({ waiting: { reason: 'ImagePullBackOff', message: 'Back-off pulling image "x"' } }),
+    ),
+    'Back-off pulling image "x": set an image that the machines can pull, in images: of the installed overlay',
+  ],
+  [
+    'a missing program',
+    obstacleOf(pod({ terminated: { reason: 'StartError', message: 'no such file' } })),
+    'no such file',
+  ],
+  [
+    'a missing ConfigMap',
+    obstacleIn([
+      event('FailedMount', 'failed to sync configmap cache: timed out waiting for the condition'),
+      event('FailedMount', 'MountVolume.SetUp failed for volume "v" : configmap "c" not found'),
+    ]),
+    'configmap "c" not found: create it in this namespace',
+  ],
+  [
+    'a missing ServiceAccount',
+    obstacleIn([refused('error looking up service account n/a: serviceaccount "a" not found')]),
+    'error looking up service account n/a: serviceaccount "a" not found: install deploy/namespace in this namespace',
+  ],
+  [
+    'an admission that forbids pods',
+    obstacleIn([refused('violates PodSecurity "restricted:latest"')]),
+    'violates PodSecurity "restricted:latest"',
+  ],
+] as const) {
+  test(`reports ${what}`, () => {
+    assert.equal(found, { message: said, since: Date.parse(BEGIN) });
+  });
+}
+
+test('a lack of room and a normal start are no obstacles', () => {
+  for (const state of [
+    { waiting: { reason: 'ContainerCreating' } },
+    { running: {} },
+    { terminated: { reason: 'OOMKilled', message: '' } },
+    {},
+  ])
+    assert.is(obstacleOf(pod(state)), null, JSON.stringify(state));
+  const quota = 'exceeded quota: small, requested: pods=1, used: pods=1, limited: pods=1';
+  assert.is(obstacleIn([refused(quota)]), null);
+  assert.ok(isForRoom(quota));
+  const late = event('FailedMount', 'failed to sync secret cache: timed out');
+  assert.is(obstacleIn([late]), null);
+  const own = event(
+    'FailedMount',
+    'MountVolume.SetUp failed: configmap "kube-root-ca.crt" not found',
+  );
+  assert.is(obstacleIn([own]), null);
+});
+
+test('reports the first of several causes', () => {
+  const first = { ...refused('the first'), firstTimestamp: '2026-11-23T05:00:00Z' };
+  assert.is(obstacleIn([refused('the second'), first])?.message, 'the first');
+});
+
+test.run();

@@ -1,0 +1,70 @@
+import { inputError } from '../../../base/errors/index.ts';
+import { type Cluster, DEPLOYMENT } from '../api/index.ts';
+import type { Making } from './objects/index.ts';
+
+/** The settings of an operator. */
+export interface OperatorSettings {
+  /** The image of all pods. */
+  readonly image: string;
+  readonly pullPolicy: string | undefined;
+  /** Secrets to pull the image with, if a Simulation names none. */
+  readonly pullSecrets?: Making['pullSecrets'];
+  /** Simulations that are older than this are not played. Null: all are played. */
+  readonly installedAt: string | null;
+  /** Maximum number of Simulations that play at once. */
+  readonly simulationsAtOnce: number;
+  /** Maximum number of hosts (or workers) of a Simulation. */
+  readonly mostHosts: number;
+  /** Whether an autoscaler adds machines. The current room is no limit then. */
+  readonly autoscaled?: boolean;
+  /** Where results go, such as s3://simulations. */
+  readonly results: string;
+  /** The name of the Secret with the settings of that storage, in each namespace. */
+  readonly storageSecret: string;
+  /** Environment variables that runners and workers get from the operator, such as the address for traces. */
+  readonly environment?: Readonly<Record<string, string>>;
+}
+
+/** The cluster and the settings that an operator works with. */
+export interface Hands {
+  readonly cluster: Cluster;
+  readonly settings: OperatorSettings;
+  /** Aborts open requests. */
+  readonly signal: AbortSignal;
+}
+
+/** The settings that are read from the operator's Deployment. */
+export type InstalledSetting = 'image' | 'pullPolicy' | 'pullSecrets' | 'installedAt';
+
+/** The namespace and name of the operator's own Deployment, and an image to use instead of the Deployment's. */
+export interface Installation {
+  readonly namespace: string;
+  readonly deployment: string;
+  readonly image?: string;
+}
+
+/**
+ * Reads the operator's own Deployment: the image for all pods, how to pull it, and when the operator was installed.
+ *
+ * @throws GossipError `input` if there is no Deployment and no image is given
+ */
+export async function readInstallation(
+  cluster: Cluster,
+  { namespace, deployment: name, image }: Installation,
+): Promise<Pick<OperatorSettings, InstalledSetting>> {
+  const deployment = await cluster.get(DEPLOYMENT, { namespace, name });
+  const containers = deployment?.spec?.template.spec?.containers ?? [];
+  const own = containers.find((container) => container.name === 'operator') ?? containers[0];
+  const found = image ?? own?.image;
+  if (found === undefined) {
+    throw inputError(
+      `there is no Deployment ${name} in the namespace ${namespace}, from which hosts get their image; set --deployment or --image`,
+    );
+  }
+  return {
+    image: found,
+    pullPolicy: own?.imagePullPolicy,
+    pullSecrets: deployment?.spec?.template.spec?.imagePullSecrets,
+    installedAt: deployment?.metadata?.creationTimestamp ?? null,
+  };
+}

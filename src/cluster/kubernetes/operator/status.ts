@@ -1,0 +1,115 @@
+import { z } from 'zod';
+import { MAXIMUM_SEED } from '../../../simulation/plan/index.ts';
+
+const longestName = 253;
+const longestMessage = 32_768;
+const mostGraphs = 10_000;
+const count = z.int().min(0);
+const time = z.iso.datetime({ offset: true });
+const name = z.string().max(longestName);
+const line = z.string().max(2000);
+const part = {
+  done: count.describe('number finished'),
+  total: count.describe('total number'),
+};
+
+/**
+ * The observedGeneration of a Simulation that no operator has seen. The API server sets it by default, because kstatus
+ * considers a resource without a status to be ready.
+ */
+export const UNSEEN = -1;
+
+/** The states of a Simulation. */
+const STATES = [
+  'Refused',
+  'Queued',
+  'Starting',
+  'Running',
+  'Suspended',
+  'Complete',
+  'Failed',
+] as const;
+
+/** A condition, with the fields of metav1.Condition. */
+const condition = z.strictObject({
+  type: z
+    .enum(['Accepted', 'Running', 'Complete', 'Failed', 'Ready', 'Reconciling', 'Stalled'])
+    .describe('type of the condition'),
+  status: z.enum(['True', 'False', 'Unknown']).describe('whether the condition holds'),
+  observedGeneration: count
+    .optional()
+    .describe('generation of the spec that the condition was set for'),
+  lastTransitionTime: time.describe('when the status of the condition last changed'),
+  reason: z
+    .string()
+    .min(1)
+    .max(1024)
+    .regex(/^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$/)
+    .describe('reason for the status, as one word'),
+  message: z.string().max(longestMessage).describe('explanation for people'),
+});
+
+/** The status of a Simulation, as the operator writes it. */
+export const simulationStatus = z.strictObject({
+  state: z.enum(STATES).optional().describe('current state of the Simulation'),
+  progress: line.optional().describe('the progress in one line, or what the Simulation waits for'),
+  conditions: z
+    .array(condition)
+    .max(10)
+    .optional()
+    .describe('conditions of the Simulation, with reasons')
+    .meta({ 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['type'] }),
+  observedGeneration: z
+    .int()
+    .min(UNSEEN)
+    .optional()
+    .describe('generation of the spec that this status describes; -1 if no operator has seen it'),
+  seed: z
+    .int()
+    .min(0)
+    .max(MAXIMUM_SEED)
+    .optional()
+    .describe('seed of the runs: from the spec, or a random one if the spec has none'),
+  startTime: time.optional().describe('when the Simulation was accepted'),
+  completionTime: time.optional().describe('when the Simulation completed or failed'),
+  graphs: z.strictObject(part).optional().describe('number of finished graphs'),
+  runs: z.strictObject(part).optional().describe('number of finished runs, on all graphs'),
+  hosts: z
+    .strictObject({ ready: count.describe('number ready'), total: part.total })
+    .optional()
+    .describe('number of ready hosts (or workers) of the current graph'),
+  results: line
+    .optional()
+    .describe('location of the results, such as s3://simulations/name-0123abcd'),
+  accepted: z
+    .array(
+      z.strictObject({
+        name: name.describe('name of the Graph'),
+        sha256: z
+          .string()
+          .length(64)
+          .optional()
+          .describe(
+            'SHA-256 of the graph when the Simulation was accepted; absent if only the runner reads the graph',
+          ),
+        nodes: count.describe('number of nodes'),
+        edges: count
+          .optional()
+          .describe(
+            'number of edges; an estimate for generated graphs, absent for graphs in the storage',
+          ),
+      }),
+    )
+    .max(mostGraphs)
+    .optional()
+    .describe('the graphs in the order in which they are played')
+    .meta({ 'x-kubernetes-list-type': 'atomic' }),
+});
+
+/** The type of `simulationStatus`. */
+export type SimulationStatus = z.infer<typeof simulationStatus>;
+
+/** Whether a Simulation has pods, or waits for them to start. */
+export function holdsPods({ state }: { readonly state?: string }): boolean {
+  return state === 'Starting' || state === 'Running';
+}

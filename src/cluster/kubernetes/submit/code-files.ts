@@ -1,0 +1,74 @@
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { extname, join } from 'node:path';
+import { inputError } from '../../../base/errors/index.ts';
+import type { ConfigMap } from '../api/index.ts';
+
+/** The kinds of custom code, as the fields of Simulations that name their ConfigMaps. */
+export type CodeField = 'strategies' | 'protocols';
+
+/** Extensions of files with custom code and of the modules that they import. */
+const ENDINGS = ['.ts', '.js', '.mjs', '.json'];
+/** Valid keys of a ConfigMap. */
+const KEY = /^[-._a-zA-Z0-9]{1,253}$/;
+/** Maximum size of a ConfigMap, in bytes. */
+const MOST_BYTES = 2 ** 20;
+
+/** The files of custom code and its imports, by name. */
+export interface CodeFiles {
+  readonly field: CodeField;
+  readonly data: Readonly<Record<string, string>>;
+  readonly hash: string;
+}
+
+/** Reads the files in these folders, without subfolders. Throws GossipError `input` if a ConfigMap cannot hold them. */
+export function readCodeFiles(field: CodeField, directories: readonly string[]): CodeFiles {
+  const data: Record<string, string> = {};
+  let bytes = 0;
+  for (const directory of directories) {
+    for (const name of readdirSync(directory).sort()) {
+      const file = join(directory, name);
+      if (!ENDINGS.includes(extname(name)) || !statSync(file).isFile()) continue;
+      if (!KEY.test(name)) {
+        throw inputError(
+          `${file}: rename the file; on Kubernetes, names of files with code can have only letters, digits, "-", "_" and "."`,
+        );
+      }
+      if (Object.hasOwn(data, name)) {
+        throw inputError(
+          `${file}: rename the file; on Kubernetes, all ${field} are in one folder, and another file has the name ${name}`,
+        );
+      }
+      data[name] = readFileSync(file, 'utf8');
+      bytes += name.length + Buffer.byteLength(data[name]);
+    }
+  }
+  if (bytes > MOST_BYTES) {
+    throw inputError(
+      `the ${field} in ${directories.join(' and ')} have ${bytes} bytes, but Kubernetes allows at most ${MOST_BYTES}: use a folder with only the required files`,
+    );
+  }
+  const hash = createHash('sha256').update(JSON.stringify(Object.entries(data).sort()));
+  return { field, data, hash: hash.digest('hex').slice(0, 8) };
+}
+
+/** Returns the name of the ConfigMap with custom code of a Simulation. */
+export function configMapName(simulation: string, { field, hash }: CodeFiles): string {
+  return `${simulation}-${field}-${hash}`;
+}
+
+/** Returns the ConfigMap with custom code of a Simulation, which is deleted together with it. */
+export function configMapOf(
+  simulation: { readonly name: string; readonly namespace: string; readonly uid: string },
+  files: CodeFiles,
+): ConfigMap {
+  const { name, namespace, uid } = simulation;
+  return {
+    metadata: {
+      name: configMapName(name, files),
+      namespace,
+      ownerReferences: [{ apiVersion: 'gossip.io/v1', kind: 'Simulation', name, uid }],
+    },
+    data: { ...files.data },
+  };
+}

@@ -1,0 +1,145 @@
+import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { sourceHash } from '../../../graph/content-hash.ts';
+import { parseGraphResource } from '../../../graph/formats/index.ts';
+import { type GraphSource, useAttributes } from '../../../graph/index.ts';
+import type { Cluster } from '../api/index.ts';
+import { GRAPH, type GraphObject, readGraphs } from '../operator/index.ts';
+import { clusterGraphOf } from './resources.ts';
+
+/** Where to create graphs. */
+interface Room {
+  readonly cluster: Cluster;
+  readonly namespace: string;
+  readonly signal: AbortSignal;
+}
+
+/** Number of attempts to update an object that others change at the same time. */
+const ATTEMPTS = 5;
+/** Maximum size of an existing Graph that is generated to compare it, in bytes. */
+const LARGEST = 2 ** 30;
+
+/** A graph for the cluster. */
+export interface LabeledGraph {
+  readonly source: GraphSource;
+  /** The labels by which Simulations select it. */
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+/**
+ * Returns each graph once, with the labels of all Simulations that select it.
+ *
+ * @throws GossipError `input` if two Simulations need different communities of the same graph
+ */
+export function labeledGraphs(
+  wanted: readonly {
+    readonly graphs: readonly GraphSource[];
+    readonly matchLabels: Readonly<Record<string, string>>;
+  }[],
+): LabeledGraph[] {
+  const labeled = new Map<string, LabeledGraph>();
+  for (const { graphs, matchLabels } of wanted) {
+    const { name: _, ...labels } = matchLabels;
+    for (const source of graphs) {
+      const before = labeled.get(source.name);
+      if (before !== undefined && before.source.communities !== source.communities) {
+        throw inputError(
+          `the Simulations use the graph ${source.name} with different communities, but its name must be unique in a namespace: use the same communities, or run the Simulations in separate namespaces (--namespace)`,
+          { place: source.file },
+        );
+      }
+      const attributes = [before?.source, source].flatMap((one) => one?.usedAttributes ?? []);
+      const used = useAttributes(source, attributes);
+      labeled.set(source.name, { source: used, labels: { ...before?.labels, ...labels } });
+    }
+  }
+  return [...labeled.values()];
+}
+
+/**
+ * Finds the Graph with this name in the cluster. Returns null if there is none and it can be created.
+ *
+ * @throws GossipError `input` if an existing Graph differs, or if the graph is too large for a cluster
+ */
+export async function lookFor(
+  { source, labels }: LabeledGraph,
+  { cluster, namespace, signal }: Room,
+): Promise<GraphObject | null> {
+  const { name, file } = source;
+  const found = await cluster.get(GRAPH, { namespace, name }, { signal });
+  if (found === null) {
+    clusterGraphOf(source);
+    return null;
+  }
+  const place = `the namespace ${namespace} already has a Graph ${name}`;
+  const hint = `rename the file or the graph, use another --namespace, or delete the existing one (kubectl delete graph ${name} -n ${namespace})`;
+  if (hashOf(found) !== sourceHash(source))
+    throw inputError(`${place}, which differs from that of ${file}: ${hint}`);
+  const own = found.metadata?.labels ?? {};
+  for (const [label, value] of Object.entries(labels)) {
+    if (own[label] === undefined || own[label] === value) continue;
+    throw inputError(`${place}, whose label ${label} is ${own[label]}, not ${value}: ${hint}`);
+  }
+  return found;
+}
+
+/** Returns the hash of an existing Graph, or null if it is invalid or too large to generate on this machine. */
+function hashOf({ metadata, spec }: GraphObject): string | null {
+  try {
+    const value = { apiVersion: 'gossip.io/v1', kind: 'Graph', metadata, spec };
+    return sourceHash(parseGraphResource(value, 'Graph', () => undefined, { bytes: LARGEST }));
+  } catch (error) {
+    if (error instanceof GossipError) return null;
+    throw error;
+  }
+}
+
+/**
+ * Rejects a Simulation whose labels select further Graphs of the namespace.
+ *
+ * @throws GossipError `input` that names them
+ */
+export async function refuseFurther(
+  simulation: string,
+  matchLabels: Readonly<Record<string, string>>,
+  graphs: readonly GraphSource[],
+  { cluster, namespace }: Room,
+): Promise<void> {
+  const selected = await readGraphs(cluster, namespace, matchLabels);
+  const names = new Set(graphs.map(({ name }) => name));
+  const others = [...selected.graphs, ...selected.unlisted].filter(({ name }) => !names.has(name));
+  if (others.length === 0) return;
+  const labels = Object.entries(matchLabels).map((entry) => entry.join('='));
+  const shown = others.slice(0, 10).map(({ name }) => name);
+  throw inputError(
+    `${simulation} selects Graphs with ${labels.join(',')}, but the namespace ${namespace} has others with these labels: ${shown.join(', ')}${others.length > 10 ? ' …' : ''}; use another --namespace, or delete them first`,
+  );
+}
+
+/** Creates a Graph, or adds missing labels to an existing one. */
+export async function makeGraph(
+  { source, labels }: LabeledGraph,
+  object: GraphObject | null,
+  room: Room,
+): Promise<void> {
+  const { cluster, namespace, signal } = room;
+  let found = object;
+  for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+    if (found === null) {
+      const resource = clusterGraphOf(source);
+      const all = { ...resource.metadata.labels, ...labels };
+      const metadata = { ...resource.metadata, labels: all, namespace };
+      if ((await cluster.create(GRAPH, { ...resource, metadata }, { signal })) !== null) return;
+    } else {
+      const own = found.metadata?.labels ?? {};
+      const missing = Object.keys(labels).filter((label) => own[label] === undefined);
+      if (missing.length === 0) return;
+      const metadata = { ...found.metadata, labels: { ...own, ...labels } };
+      if ((await cluster.update(GRAPH, { ...found, metadata }, { signal })) !== null) return;
+    }
+    found = await lookFor({ source, labels }, room);
+  }
+  throw new GossipError(
+    'failed',
+    `others keep changing the Graph ${source.name} in the namespace ${namespace}: try again`,
+  );
+}

@@ -1,0 +1,83 @@
+import { GossipError } from '../../base/errors/index.ts';
+import { VERSION } from '../../base/runtime/index.ts';
+import type { HostClient, Identity } from '../host/client/index.ts';
+import { formatAddress, parseAddress } from '../transport/address.ts';
+import type { Processes } from './processes.ts';
+import type { RemoteProcess } from './remote-process.ts';
+
+/** Long enough for a batch of rounds of a slow simulation, in milliseconds. */
+const CALL_DEADLINE = 120_000;
+/** An idle host must answer within this time, in milliseconds. */
+const SHORT_DEADLINE = 10_000;
+
+/**
+ * Connects to running hosts at addresses "host:port", at which their peers reach them too. `kill` only ends the calls
+ * to them: the hosts keep running.
+ *
+ * @throws GossipError `input` if an address is invalid or does not resolve; `failed`, naming the host, if one does not
+ * answer, requires another token or runs another version
+ */
+export async function openHosts(
+  addresses: readonly string[],
+  identity: Identity,
+  signal?: AbortSignal,
+): Promise<Processes> {
+  const { createHostClient, resolveAll } = await loadClient();
+  await resolveAll(addresses);
+  signal?.throwIfAborted();
+  const clients = addresses.map((address) => createHostClient(address, identity, CALL_DEADLINE));
+  const close = () => clients.forEach((client) => void client.close());
+  signal?.addEventListener('abort', close);
+  try {
+    const remotes = await Promise.all(clients.map(describe));
+    return { remotes, pids: [], kill: async () => close() };
+  } catch (error) {
+    close();
+    signal?.throwIfAborted();
+    throw error;
+  } finally {
+    signal?.removeEventListener('abort', close);
+  }
+}
+
+/** Tells hosts to stop. Returns an error message for each that did not answer. */
+export async function stopHosts(
+  addresses: readonly string[],
+  identity: Identity,
+): Promise<string[]> {
+  const { createHostClient } = await loadClient();
+  const answers = await Promise.allSettled(
+    addresses.map(async (address) => {
+      const client = createHostClient(address, identity, SHORT_DEADLINE);
+      await client.stop({}).finally(() => client.close());
+    }),
+  );
+  return answers.flatMap((answer) =>
+    answer.status === 'rejected' ? [(answer.reason as Error).message] : [],
+  );
+}
+
+/** Loads the host client on demand. */
+function loadClient() {
+  return import('../host/client/index.ts');
+}
+
+async function describe(client: HostClient): Promise<RemoteProcess> {
+  const { version, peerPort, epoch } = await client.describe({}, SHORT_DEADLINE);
+  refuseOtherVersion(client.address, version);
+  const { host } = parseAddress(client.address);
+  return { client, peerAddress: formatAddress({ host, port: peerPort }), epoch: Number(epoch) };
+}
+
+/**
+ * Checks the version of a host.
+ *
+ * @throws GossipError `failed` if it differs from the version of this runner
+ */
+export function refuseOtherVersion(address: string, version: string): void {
+  if (version === VERSION.gossip) return;
+  throw new GossipError(
+    'failed',
+    `the host at ${address} runs gossip ${version || 'before 0.1.0'}, but this runner is ${VERSION.gossip}: use the same version for both`,
+  );
+}

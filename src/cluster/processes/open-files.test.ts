@@ -1,0 +1,19 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { GossipError } from '../../base/errors/errors.ts';
+import { refuseWithoutFiles } from './open-files.ts';
+
+test('refuses more processes than the limit of open files allows, and names the fix', () => {
+  refuseWithoutFiles(1);
+  try {
+    refuseWithoutFiles(1e9);
+    assert.unreachable();
+  } catch (error) {
+    assert.instance(error, GossipError);
+    assert.is((error as GossipError).code, 'input');
+    assert.match((error as Error).message, /^1000000000 processes need about 4\d{9} open files/);
+    assert.match((error as Error).message, /\(ulimit -n 4\d{9}\), or .* --processes P$/);
+  }
+});
+
+test.run();

@@ -1,0 +1,170 @@
+import { GossipError } from '../../base/errors/index.ts';
+import { quantileOf } from '../../base/statistics/index.ts';
+import { processesFor, RUNS_AT_ONCE, runsFor } from '../../simulation/plan/index.ts';
+import { type OnRound, playRun } from '../../simulation/run/players/play-run.ts';
+import type { Player, RunSetup } from '../../simulation/run/players/player.ts';
+import type { RunTiming } from '../../simulation/run/players/run-timing.ts';
+import type { RunOutcome } from '../../simulation/run/players/tally.ts';
+import type { ProcessSettings } from './process-settings.ts';
+import { type Processes, startProcesses } from './processes.ts';
+import { createRemoteHosts, type RemoteHosts } from './remote-host.ts';
+import type { RemoteRun } from './remote-run.ts';
+
+/** Processes with hosts. They are replaced together if one of them fails. */
+interface Deployment {
+  readonly processes: Processes;
+  readonly hosts: RemoteHosts;
+  /** The setup for which the hosts are configured. */
+  setup: RunSetup | null;
+  /** Lanes that are free to play a run. */
+  free: RemoteRun[];
+  /** Number of runs in progress. */
+  inHand: number;
+  /** The first failure of a run. It ends the other runs too. */
+  failure: unknown;
+}
+
+/**
+ * Creates a player whose nodes are on hosts in local processes, which exchange over TCP. It can play several runs at a
+ * time. If a host dies or does not answer, the runs in progress are played again from their seeds on new processes. If
+ * the retries are used up, the last error is thrown.
+ */
+export function createProcessPlayer(settings: ProcessSettings): Player {
+  const { hostArguments } = settings;
+  const { start = (count, signal) => startProcesses(count, { signal, hostArguments }) } = settings;
+  const abort = new AbortController();
+  let deployment: Deployment | null = null;
+  let leases: Promise<unknown> = Promise.resolve();
+  let wake = () => {};
+
+  async function release(): Promise<void> {
+    const old = deployment;
+    deployment = null;
+    await old?.processes.kill();
+  }
+
+  async function deploy(count: number): Promise<Deployment> {
+    const processes = await start(count, abort.signal);
+    if (abort.signal.aborted) await processes.kill();
+    abort.signal.throwIfAborted();
+    const { nodesPerHost, signOfLife } = settings;
+    const hosts = createRemoteHosts(processes.remotes, nodesPerHost, signOfLife);
+    return { processes, hosts, setup: null, free: [], inHand: 0, failure: null };
+  }
+
+  /** Waits for a free lane for a run of this setup. Runs of another setup must finish first. */
+  async function place(setup: RunSetup, repetition: number): Promise<[Deployment, RemoteRun]> {
+    const { nodeCount } = setup.host.graph;
+    const count = processesFor(nodeCount, settings);
+    for (;;) {
+      abort.signal.throwIfAborted();
+      deployment ??= await deploy(count);
+      const { failure, processes, inHand, free } = deployment;
+      const isReady = deployment.setup === setup && failure === null;
+      const run = isReady ? free.find((run) => run.repetition < repetition) : undefined;
+      if (run !== undefined) {
+        free.splice(free.indexOf(run), 1);
+        deployment.inHand++;
+        return [deployment, run];
+      }
+      if (inHand > 0) {
+        await new Promise<void>((resolve) => {
+          wake = resolve;
+        });
+      } else if (failure !== null || processes.remotes.length !== count) await release();
+      else {
+        deployment.setup = setup;
+        const runs = deployment.hosts.configure(setup.host, runsFor(nodeCount, settings));
+        deployment.free = await runs.then(
+          (runs) => [...runs],
+          async (error) => {
+            await release();
+            throw error;
+          },
+        );
+      }
+    }
+  }
+
+  /** Lanes are given out one after the other, so that each request finds what the one before has prepared. */
+  function lease(setup: RunSetup, repetition: number): Promise<[Deployment, RemoteRun]> {
+    const leased = leases.then(() => place(setup, repetition));
+    leases = leased.catch(() => {});
+    return leased;
+  }
+
+  async function playOnce(
+    setup: RunSetup,
+    repetition: number,
+    replays: number,
+    onRound?: OnRound,
+  ): Promise<RunOutcome | null> {
+    const [on, run] = await lease(setup, repetition);
+    try {
+      const begin = performance.now();
+      const outcome = await playRun(run, setup.run, repetition, abort.signal, onRound);
+      const wallSeconds = (performance.now() - begin) / 1000;
+      return { ...outcome, timing: timingOf(setup, outcome, run, wallSeconds, replays) };
+    } catch (error) {
+      if (on.failure !== null && !abort.signal.aborted) return null;
+      on.failure = error;
+      // Ends the other runs too, so that they do not wait for missing hosts.
+      void on.processes.kill();
+      throw error;
+    } finally {
+      on.inHand--;
+      on.free.push(run);
+      wake();
+    }
+  }
+
+  function timingOf(
+    setup: RunSetup,
+    { exchanges }: RunOutcome,
+    run: RemoteRun,
+    wallSeconds: number,
+    replays: number,
+  ): RunTiming {
+    const { nodeCount } = setup.host.graph;
+    const { bytes, retries, latencies } = run.traffic();
+    const milliseconds = (share: number) => {
+      const microseconds = quantileOf(latencies, share);
+      return microseconds === null ? null : microseconds / 1000;
+    };
+    return {
+      processes: processesFor(nodeCount, settings),
+      nodesPerHost: settings.nodesPerHost,
+      runsAtOnce: runsFor(nodeCount, settings),
+      wallSeconds,
+      exchangesPerSecond: exchanges / wallSeconds,
+      latencyP50: milliseconds(0.5),
+      latencyP99: milliseconds(0.99),
+      bytes,
+      retries,
+      replays,
+    };
+  }
+
+  return {
+    atOnce: settings.runsAtOnce ?? RUNS_AT_ONCE,
+    async play(setup, repetition, onRound) {
+      let failures = 0;
+      for (let replays = 0; ; replays++) {
+        try {
+          const outcome = await playOnce(setup, repetition, replays, onRound);
+          if (outcome !== null) return outcome;
+        } catch (error) {
+          const mayPass = error instanceof GossipError && error.code === 'failed';
+          if (!mayPass || failures++ >= settings.retries || abort.signal.aborted) throw error;
+          settings.notice(`run ${repetition}: ${error.message}; it is played again`);
+        }
+      }
+    },
+    async close() {
+      abort.abort(new Error('the player is closed'));
+      wake();
+      await release();
+      await leases;
+    },
+  };
+}

@@ -1,0 +1,110 @@
+import { randomBytes } from 'node:crypto';
+import { create, type MessageInitShape, toBinary } from '@bufbuild/protobuf';
+import { ConfigureRequestSchema } from '../../base/gen/gossip/v1/host_pb.ts';
+import type { NodeRange } from '../../engine/index.ts';
+import type { HostConfiguration } from '../../model/index.ts';
+import { createBackground } from '../../simulation/run/players/background.ts';
+import { configureRequest } from './configure-request.ts';
+import type { RemoteProcess } from './remote-process.ts';
+import { createRemoteRun, nameRounds, type RemoteRun, type RunsSettings } from './remote-run.ts';
+import { share } from './shares.ts';
+import { type SignsOfLife, watchProcesses } from './signs-of-life.ts';
+
+/** All nodes of a graph, on hosts in other processes. */
+export interface RemoteHosts {
+  /**
+   * Assigns nodes to the processes and replaces earlier ones.
+   *
+   * @param runsAtOnce how many runs can be played at a time
+   * @returns the lanes that play the runs, one run at a time each
+   */
+  configure(wanted: HostConfiguration, runsAtOnce?: number): Promise<readonly RemoteRun[]>;
+}
+
+/**
+ * How long a host may take to answer a check that it is alive, in milliseconds. This finds a hanging host within 10
+ * seconds.
+ */
+const SIGN_OF_LIFE = 7000;
+/**
+ * Additional time for each neighbor of each node if it is unknown whether the process is computing, in milliseconds.
+ */
+const SIGN_OF_LIFE_A_NEIGHBOR = 0.01;
+/** Limits for hosts that are configured at a time: their number, and the total size of their requests in bytes. */
+const CALLS_AT_ONCE = 32;
+const BYTES_AT_ONCE = 2 ** 26;
+
+/**
+ * Creates hosts in these processes. If one fails or hangs, calls throw a GossipError `failed` that names it and the
+ * rounds in progress.
+ *
+ * @param nodesPerHost number of nodes of each host; the hosts are distributed evenly over the processes
+ */
+export function createRemoteHosts(
+  processes: readonly RemoteProcess[],
+  nodesPerHost: number,
+  signOfLife = SIGN_OF_LIFE,
+): RemoteHosts {
+  let shares: readonly (readonly NodeRange[])[] = [];
+  // Later than every epoch so far, even if the clock of an earlier runner was ahead of ours.
+  let epoch = processes.reduce((latest, { epoch = 0 }) => Math.max(latest, epoch), Date.now());
+
+  /** Configures all hosts. The common part is encoded once: concatenated messages decode as one. */
+  async function configureAll(request: MessageInitShape<typeof ConfigureRequestSchema>) {
+    const encoded = (part: MessageInitShape<typeof ConfigureRequestSchema>) =>
+      toBinary(ConfigureRequestSchema, create(ConfigureRequestSchema, part));
+    const common = encoded(request);
+    const calls = createBackground(CALLS_AT_ONCE, BYTES_AT_ONCE);
+    for (const [index, { client }] of processes.entries()) {
+      await calls.start(common.length, async () => {
+        const own = encoded({ nodes: [...shares[index]] });
+        await client.configure(Buffer.concat([common, own]));
+      });
+    }
+    await calls.end();
+  }
+
+  function play(of: bigint, { watch }: SignsOfLife): RunsSettings['play'] {
+    return (request, start) => {
+      const calls = processes.map(({ client }) =>
+        client.play({ ...request, epoch: of, start: start as number[] }),
+      );
+      return watch(nameRounds(request.firstRound, request.rounds), Promise.all(calls));
+    };
+  }
+
+  return {
+    async configure(configuration, runsAtOnce = 1) {
+      epoch++;
+      const { graph } = configuration;
+      shares = share(graph.nodeCount, nodesPerHost, processes.length);
+      const peers = shares.flatMap((ranges, index) =>
+        ranges.map((nodes) => ({ nodes, address: processes[index].peerAddress })),
+      );
+      const secret = randomBytes(24).toString('base64url');
+      const request = { ...configureRequest(configuration, epoch, secret), peers, runsAtOnce };
+      const named = processes.map((process, index) => ({
+        ...process,
+        name: nameOf(shares[index], process.client.address),
+      }));
+      const unknown = processes.some(({ isComputing }) => isComputing === undefined);
+      const computes = unknown ? graph.neighbors.length * SIGN_OF_LIFE_A_NEIGHBOR : 0;
+      const signs = watchProcesses(named, signOfLife + computes);
+      await signs.watch('before the first round', configureAll(request));
+      const settings: RunsSettings = {
+        configuration,
+        shares,
+        rounds: { runs: 0, rounds: 0 },
+        play: play(BigInt(epoch), signs),
+        nameOf: (index) => `the host at ${processes[index].client.address}`,
+      };
+      return Array.from({ length: runsAtOnce }, (_, lane) => createRemoteRun(lane, settings));
+    },
+  };
+}
+
+function nameOf(ranges: readonly NodeRange[], address: string): string {
+  const first = ranges[0].first;
+  const last = ranges[ranges.length - 1].end - 1;
+  return `the host of ${first === last ? `node ${first}` : `nodes ${first} to ${last}`} at ${address}`;
+}

@@ -1,0 +1,189 @@
+import { GossipError } from '../../base/errors/index.ts';
+import type * as proto from '../../base/gen/gossip/v1/host_pb.ts';
+import { addTo, createHistogram, type Histogram } from '../../base/statistics/index.ts';
+import type { Host, NodeRange } from '../../engine/index.ts';
+import {
+  type Beginning,
+  beginningOf,
+  createEnding,
+  createFaults,
+  createOrder,
+  type Damage,
+  type HostConfiguration,
+  hasLedger,
+  progressOf,
+} from '../../model/index.ts';
+import { isComplete, join, type Round, sizeOf } from './shares.ts';
+
+/** The cost of the exchanges between hosts in a run, including rounds that were played beyond its end. */
+export interface HostTraffic {
+  /** Bytes that hosts sent each other, without TCP's overhead. With several runs at a time only their sum is exact. */
+  readonly bytes: number;
+  /** Exchanges that were retried. With several runs at a time only their sum is exact. */
+  readonly retries: number;
+  /** Histogram of how long exchanges took, in microseconds. */
+  readonly latencies: Histogram;
+}
+
+/**
+ * A lane of hosts in other processes that plays one run at a time. Each run must have a later repetition, since that
+ * identifies its exchanges. Other lanes play other runs on the same hosts.
+ */
+export interface RemoteRun
+  extends Pick<Host, 'reset' | 'play' | 'values' | 'participations' | 'timeOf' | 'damage'> {
+  /** The repetition of the last run; 0 before the first. */
+  readonly repetition: number;
+  /** Returns the traffic of the current run up to the last call to `play`. */
+  traffic(): HostTraffic;
+}
+
+/** Settings that all lanes of some hosts share. */
+export interface RunsSettings {
+  readonly configuration: HostConfiguration;
+  /** The nodes of each process. */
+  readonly shares: readonly (readonly NodeRange[])[];
+  readonly rounds: RoundsPlayed;
+  /** Makes all processes play rounds and returns the response of each. Throws GossipError `failed` if one fails. */
+  play(
+    request: { lane: number; repetition: number; firstRound: number; rounds: number },
+    start: readonly number[],
+  ): Promise<proto.PlayResponse[]>;
+  /** Returns the name of a process for messages. */
+  nameOf(process: number): string;
+}
+
+/** Number of finished runs and the sum of their rounds. */
+export interface RoundsPlayed {
+  runs: number;
+  rounds: number;
+}
+
+/** Number of rounds in the first request while no run has finished. Each further request doubles it. */
+const FIRST_ROUNDS = 4;
+const MOST_ROUNDS = 64;
+/** Once runs have finished, a run that takes longer than their mean requests this share of the mean at a time. */
+const MORE_ROUNDS = 1 / 8;
+
+/**
+ * Creates a lane that plays runs. Hosts play several rounds per call, even a few beyond the end of a run: a call costs
+ * more than a round of few nodes, and rounds after convergence change no result.
+ */
+export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun {
+  const { configuration, shares, rounds: past } = settings;
+  const { aggregate, graph, behavior, until } = configuration;
+  const hasInterest = (behavior?.interest ?? null) !== null;
+  const order = createOrder(configuration);
+  const faults = createFaults(configuration);
+  const keepsLedger = hasLedger(configuration);
+  const ending = until === undefined ? null : createEnding(until, aggregate);
+  let repetition = 0;
+  let beginning: Beginning = { values: new Float64Array(0), final: 0, allowed: 0 };
+  let values = beginning.values;
+  let start: number[] = [];
+  let participations: Uint32Array = new Uint32Array(0);
+  let damage: Damage = { isDown: () => false, sums: null };
+  let rounds = new Map<number, Round>();
+  let next = FIRST_ROUNDS;
+  let played = 0;
+  let traffic: HostTraffic = { bytes: 0, retries: 0, latencies: createHistogram() };
+
+  async function fetch(firstRound: number): Promise<void> {
+    const responses = await settings.play(
+      { lane, repetition, firstRound, rounds: next },
+      // The start values are sent with the first rounds, which saves a call to Reset.
+      firstRound === 1 ? start : [],
+    );
+    for (const [index, response] of responses.entries()) {
+      if (isComplete(response, firstRound, next, sizeOf(shares[index]), keepsLedger)) {
+        continue;
+      }
+      throw new GossipError(
+        'failed',
+        `${nameRounds(firstRound, next)}: ${settings.nameOf(index)} did not return all rounds and nodes`,
+      );
+    }
+    rounds = new Map();
+    traffic = sum(traffic, responses);
+    for (let index = 0; index < next; index++) {
+      const parts = responses.map((response) => response.rounds[index]);
+      rounds.set(firstRound + index, join(parts, shares, graph.nodeCount));
+    }
+    const more = past.runs === 0 ? 2 * next : Math.ceil((past.rounds / past.runs) * MORE_ROUNDS);
+    next = Math.min(MOST_ROUNDS, more);
+  }
+
+  return {
+    get repetition() {
+      return repetition;
+    },
+    async reset(of) {
+      if (played > 0) {
+        past.runs++;
+        past.rounds += played;
+      }
+      repetition = of;
+      faults?.begin(repetition);
+      ending?.begin();
+      played = 0;
+      rounds = new Map();
+      traffic = { bytes: 0, retries: 0, latencies: createHistogram() };
+      const expected = past.runs === 0 ? FIRST_ROUNDS : Math.floor(past.rounds / past.runs);
+      next = Math.min(MOST_ROUNDS, expected);
+      beginning = beginningOf(configuration, repetition);
+      values = beginning.values;
+      participations = new Uint32Array(values.length);
+      start = Array.from(values);
+      return progressOf(aggregate, values, beginning);
+    },
+    async play(round) {
+      if (!rounds.has(round)) await fetch(round);
+      const { spreading, ...left } = rounds.get(round)!;
+      values = left.values;
+      participations = left.participations;
+      played = round;
+      const { exchanges, useful, messages, rumors, lost, arrivals } = left;
+      const ofRound = faults?.ofRound(round) ?? null;
+      const byDefault = progressOf(
+        ...([aggregate, values, beginning, hasInterest ? spreading : null] as const),
+        ofRound,
+      );
+      const progress = ending?.judge(byDefault, values, beginning) ?? byDefault;
+      damage = {
+        isDown: (node) => ofRound?.isDown(node) ?? false,
+        sums: keepsLedger ? { held: left.held, missing: left.missing } : null,
+      };
+      return { exchanges, useful, messages, rumors, lost, arrivals, ...progress };
+    },
+    async timeOf(round, place) {
+      order.reset(repetition);
+      return order.timeOf(round, place);
+    },
+    async values() {
+      return values;
+    },
+    async participations() {
+      return participations;
+    },
+    async damage() {
+      return damage;
+    },
+    traffic: () => traffic,
+  };
+}
+
+/** Returns the name of a range of rounds for messages. */
+export function nameRounds(first: number, count: number): string {
+  return count === 1 ? `round ${first}` : `rounds ${first} to ${first + count - 1}`;
+}
+
+function sum(before: HostTraffic, responses: readonly proto.PlayResponse[]): HostTraffic {
+  const latencies = createHistogram();
+  addTo(latencies, before.latencies);
+  let { bytes, retries } = before;
+  for (const { traffic } of responses) {
+    bytes += Number(traffic?.sentBytes ?? 0);
+    retries += Number(traffic?.retries ?? 0);
+    addTo(latencies, traffic?.latencies ?? []);
+  }
+  return { bytes, retries, latencies };
+}

@@ -1,0 +1,152 @@
+import { deriveKey, integer, keyOf, Purpose } from '../../../base/random/index.ts';
+import { withDefaultSignals } from '../../../base/runtime/index.ts';
+import {
+  createChoice,
+  createTurns,
+  exchange,
+  learn,
+  pickAll,
+  RANDOM_START_MAXIMUM,
+  resetChoice,
+} from '../../../model/index.ts';
+import type { NodeEnvironment } from './environment.ts';
+import { loadWeights } from './weights.ts';
+
+/** A node of the published system. It picks partners, and takes the smaller of two values. Does no I/O. */
+export interface PublishedNode {
+  readonly name: string;
+  /** The seed of its random numbers: SEED, or a random seed. */
+  readonly seed: number;
+  /** Returns the current value, an int32. */
+  value(): number;
+  /** Returns the start value, and the value after each exchange since the last reset. */
+  history(): readonly number[];
+  /** Whether NEIGHBORS contains this name. */
+  isNeighbor(name: string): boolean;
+  /** Takes the next turn of the run, and returns the name of the picked neighbor. */
+  pick(): string;
+  /**
+   * Takes part in an exchange with a partner that has the given value, and returns the new value. A partner that is not a
+   * neighbor changes the value too, but has no weight for memory to lower.
+   */
+  meet(partner: string, value: number): number;
+  /**
+   * Starts the next run, with the start value and the original weights. After REPETITIONS runs, it uses the next combination
+   * of parameters, and stays with the last one.
+   */
+  reset(): void;
+}
+
+/**
+ * Creates the node that environment variables describe.
+ *
+ * It uses the code of src/engine for picks and memory, on a graph that consists only of the node's own neighbors. They have
+ * the indexes 0..degree-1, in the order of NEIGHBORS. As in memory, a random draw depends on (seed, graph, repetition,
+ * round, node), and each call of `pick` is a round. So picks and start value are the same as for a host in memory, if
+ *
+ * - SEED and GRAPH_HASH are set, and NODE_INDEX, or the number in HOSTNAME if the graph's numbers are 0, 1, 2 …,
+ * - NEIGHBORS are in ascending order, and
+ * - each node has one turn per round.
+ *
+ * There is one exception. If all nodes of a graph have uniform weights, a host in memory draws with fewer bits. A single
+ * node does not know this. A strategy with measures but without memory may then pick another partner, with a probability of
+ * degree / 2^32 per draw.
+ *
+ * @param warn logs warnings about the settings
+ * @throws GossipError with the invalid variable, if the algorithm does not match the neighbors and parameters
+ */
+export async function createPublishedNode(
+  environment: NodeEnvironment,
+  warn: (text: string) => void = () => {},
+): Promise<PublishedNode> {
+  const { name, neighbors, repetitions, index } = environment;
+  const { memory, executions, weigh } = await withDefaultSignals(() =>
+    loadWeights(environment, warn),
+  );
+  const degree = neighbors.length;
+  const row = {
+    nodeCount: 1,
+    edgeCount: degree,
+    offsets: Uint32Array.of(0, degree),
+    neighbors: Uint32Array.from(neighbors.keys()),
+    numbers: null,
+    labels: null,
+  };
+  const slots = new Map(neighbors.map((neighbor, slot) => [neighbor, slot]));
+  const seed = environment.seed ?? drawSeed();
+  const simulation = { seed, graphWords: environment.graphWords };
+  const first = environment.start === 'random' ? drawFirst() : environment.start;
+  const turns = createTurns(1);
+  turns.counters[0] = index;
+  turns.count = 1;
+
+  let execution = 0;
+  let repetition = 1;
+  let round = 0;
+  let choice = choiceOf(execution);
+  let runKey = keyOf(simulation, Purpose.choice, repetition);
+  let history = [first];
+
+  function drawFirst(): number {
+    const { k0, k1 } = keyOf(simulation, Purpose.start);
+    return integer(k0, k1, index, RANDOM_START_MAXIMUM + 1);
+  }
+
+  function choiceOf(execution: number) {
+    const weights = weigh(execution);
+    const factor = executions[execution].priorPartnerFactor;
+    const priorPartnerFactor = typeof factor === 'number' ? factor : 1;
+    // Only other nodes would need the reverse edges.
+    return createChoice(
+      row,
+      { weights, memory, priorPartnerFactor },
+      () => new Uint32Array(degree),
+    );
+  }
+
+  return {
+    name,
+    seed,
+    value: () => history[history.length - 1],
+    history: () => history,
+    isNeighbor: (name) => slots.has(name),
+
+    pick() {
+      const { k0, k1 } = deriveKey([++round], runKey);
+      pickAll(choice, turns, k0, k1);
+      return neighbors[turns.partners[0]];
+    },
+
+    meet(partner, value) {
+      const own = history[history.length - 1];
+      const [result] = exchange('minimum', own, value);
+      history.push(result);
+      if (choice.memory !== null) {
+        const slot = slots.get(partner);
+        const met = slot === undefined ? [] : [slot];
+        learn(choice.memory, 0, degree, result !== own, met);
+      }
+      return result;
+    },
+
+    reset() {
+      repetition++;
+      if (repetition > repetitions && execution + 1 < executions.length) {
+        execution++;
+        repetition = 1;
+        choice = choiceOf(execution);
+      } else {
+        if (repetition === repetitions + 1) warn('reset after the last run: playing it again');
+        resetChoice(choice);
+      }
+      round = 0;
+      runKey = keyOf(simulation, Purpose.choice, repetition);
+      history = [first];
+    },
+  };
+}
+
+function drawSeed(): number {
+  const [high, low] = crypto.getRandomValues(new Uint32Array(2));
+  return (high % 2 ** 21) * 2 ** 32 + low;
+}

@@ -1,0 +1,118 @@
+import { connect, createServer, type Socket } from 'node:net';
+import {
+  atMostOneASecond,
+  type Listening,
+  type Log,
+  listenOn,
+  silentConnections,
+} from '../../http/index.ts';
+import type { Address } from '../../transport/address.ts';
+import type { Counters } from './counters.ts';
+import { encodePublishedMessage, type PublishedMessage, parsePublishedMessage } from './message.ts';
+import type { PublishedNode } from './node.ts';
+
+/*
+ * The published protocol between nodes uses one TCP connection per exchange. The initiator sends `name:value`. The partner takes
+ * the smaller value, and replies with `name:value`. The initiator takes this value. Each side writes once, reads once, and closes
+ * the connection. Exchanges have no id in this protocol, so they cannot be retried safely.
+ */
+
+/** The outcome of an exchange for its initiator. */
+export type PublishedReply =
+  | { readonly kind: 'reply'; readonly message: PublishedMessage }
+  /** The partner did not read the message, so nothing changed. */
+  | { readonly kind: 'unreachable'; readonly reason: string }
+  /** It is unknown whether the partner took part. */
+  | { readonly kind: 'lost'; readonly reason: string };
+
+/** A server for exchanges that other nodes initiate. */
+export interface PublishedPeer {
+  readonly port: number;
+  /** Closes the server at once. Replies that were already given are still sent. */
+  close(): Promise<void>;
+}
+
+/**
+ * Answers exchanges as the partner. An exchange is a single synchronous step from the message to the reply, so exchanges
+ * cannot overlap. Connections that are silent or send an invalid message are closed without a reply, and change nothing.
+ *
+ * @param deadline how long a connection may be silent, in milliseconds
+ * @throws GossipError `input` if it cannot listen on the address
+ */
+export async function listenToPeers(
+  { node, counters }: { readonly node: PublishedNode; readonly counters: Counters },
+  address: Listening,
+  deadline: number,
+  log: Log,
+): Promise<PublishedPeer> {
+  const complain = atMostOneASecond(log);
+
+  function answer(socket: Socket, bytes: Buffer): void {
+    const message = parsePublishedMessage(bytes);
+    if (message === null) {
+      counters.refused++;
+      complain('a message that is not name:value was refused', { from: socket.remoteAddress });
+      socket.destroy();
+      return;
+    }
+    if (!node.isNeighbor(message.name)) {
+      complain('an exchange with a node that is not in NEIGHBORS', { partner: message.name });
+    }
+    const value = node.meet(message.name, message.value);
+    counters.answered++;
+    const reply = encodePublishedMessage({ name: node.name, value });
+    socket.end(reply, () => socket.destroy());
+  }
+
+  const silent = silentConnections(deadline, answer);
+  const server = createServer((socket) => silent.add(socket));
+  const port = await listenOn(server, address, 'PEER_PORT or --peer-port');
+  return {
+    port,
+    async close() {
+      silent.close();
+      await new Promise((resolve) => server.close(resolve));
+    },
+  };
+}
+
+/**
+ * Initiates an exchange with the partner at an address, and returns the outcome. Never throws.
+ *
+ * @param message called when the connection is open, so that it contains the current value
+ * @param deadline the deadline of the whole exchange, in milliseconds
+ */
+export function exchangeWith(
+  address: Address,
+  message: () => PublishedMessage,
+  deadline: number,
+): Promise<PublishedReply> {
+  return new Promise((resolve) => {
+    const socket = connect({ ...address, family: 4, noDelay: true });
+    let sent = false;
+    const end = (reply: PublishedReply) => {
+      clearTimeout(timer);
+      resolve(reply);
+      socket.destroy();
+    };
+    const fail = (reason: string) => end({ kind: sent ? 'lost' : 'unreachable', reason });
+    const timer = setTimeout(() => fail(`no answer in ${deadline} ms`), deadline);
+    socket.on('connect', () => {
+      sent = true;
+      socket.write(encodePublishedMessage(message()));
+    });
+    socket.once('data', (bytes: Buffer) => {
+      const reply = parsePublishedMessage(bytes);
+      if (reply !== null) end({ kind: 'reply', message: reply });
+      else fail('its answer was not name:value');
+    });
+    socket.on('end', () => fail('it closed without an answer'));
+    // A partner that closes without reading the message resets the connection.
+    socket.on('error', (error: NodeJS.ErrnoException) => {
+      const reset = error.code === 'ECONNRESET' || error.code === 'EPIPE';
+      if (reset) end({ kind: 'unreachable', reason: error.message });
+      else fail(error.message);
+    });
+    socket.on('close', () => fail('the connection was closed'));
+  });
+}

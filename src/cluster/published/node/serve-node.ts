@@ -1,0 +1,118 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type Log, type OnePort, resolveHost, serveOnePort } from '../../http/index.ts';
+import type { Address } from '../../transport/address.ts';
+import type { NodeEnvironment } from './environment.ts';
+import { createPublishedHost, type PublishedHost } from './host.ts';
+import { createPublishedNode } from './node.ts';
+import { listenToPeers } from './peer.ts';
+
+/** The ports of the published system. */
+const PUBLISHED_PORT = 50051;
+const PUBLISHED_PEER_PORT = 90;
+
+/** How long an exchange may take, and how long a connected peer may be silent, in milliseconds. */
+const EXCHANGE_DEADLINE = 5000;
+/** How long a stop may take, in milliseconds. This is longer than an exchange. */
+const STOP_DEADLINE = 8000;
+/** Minimum time for sending the last responses, in milliseconds, even if the deadline has passed. */
+const FAREWELL = 200;
+
+/** Options of the command line. They override the environment variables. */
+export interface ServeOptions {
+  /** The port for runners. */
+  readonly port?: number;
+  /** The port for peers, which all nodes share. */
+  readonly peerPort?: number;
+  /** The address for both ports. By default, HOSTNAME for peers, and all addresses for runners. */
+  readonly host?: string;
+  /** Origins whose pages may call the services from a browser. */
+  readonly allowOrigins?: readonly string[];
+  /** Returns the address of a node. By default, its name and the same peer port. */
+  readonly addressOf?: (name: string) => Address;
+  readonly log: Log;
+}
+
+/** A running node. */
+export interface ServedNode {
+  readonly host: PublishedHost;
+  readonly port: number;
+  readonly peerPort: number;
+  /**
+   * Finishes the current exchange, refuses new ones, and closes all sockets. The deadline is in milliseconds (default: 8 s).
+   * Further calls wait for the first one.
+   */
+  stop(deadline?: number): Promise<void>;
+  /** Resolves when the node has stopped after a call of StopApplication. */
+  readonly stopped: Promise<void>;
+}
+
+/**
+ * Serves the node that environment variables describe: gossip.Gossip for its runner, and published exchanges for its peers.
+ *
+ * @throws GossipError if the algorithm does not match the variables, or if it cannot listen on a port or address
+ */
+export async function serveNode(
+  environment: NodeEnvironment,
+  options: ServeOptions,
+): Promise<ServedNode> {
+  const { log } = options;
+  const { host, peers } = await hostWithPeers(environment, options);
+  let stopping: Promise<void> | null = null;
+  let web: OnePort;
+  const stopped = Promise.withResolvers<void>();
+
+  function stop(deadline = STOP_DEADLINE): Promise<void> {
+    stopping ??= shutDown(performance.now() + deadline);
+    return stopping;
+  }
+
+  async function shutDown(end: number): Promise<void> {
+    await Promise.race([host.stop(), sleep(end - performance.now(), undefined, { ref: false })]);
+    await peers.close();
+    await web.close(Math.max(end - performance.now(), FAREWELL));
+    log('stopped', { node: environment.name });
+  }
+
+  const load = async () => {
+    const { publishedHandler } = await import('./handler.ts');
+    const leave = () => stop().then(stopped.resolve, stopped.reject);
+    return publishedHandler(host, leave, options.allowOrigins);
+  };
+  try {
+    const address = {
+      host: options.host,
+      port: options.port ?? environment.port ?? PUBLISHED_PORT,
+    };
+    web = await serveOnePort(load, address, 'GRPC_PORT or --port');
+  } catch (error) {
+    await peers.close();
+    throw error;
+  }
+  log('listening', {
+    node: environment.name,
+    port: web.port,
+    peerPort: peers.port,
+    algorithm: environment.algorithm,
+    neighbors: environment.neighbors.length,
+    seed: host.node.seed,
+  });
+  return { host, port: web.port, peerPort: peers.port, stop, stopped: stopped.promise };
+}
+
+/** Creates the node and opens its port for peers, but not the port for its runner. */
+export async function hostWithPeers(environment: NodeEnvironment, options: ServeOptions) {
+  const { log } = options;
+  const node = await createPublishedNode(environment, (text) =>
+    log(text, { node: environment.name }),
+  );
+  const address = {
+    host: options.host ?? (await resolveHost(environment.name, 'HOSTNAME')),
+    port: options.peerPort ?? environment.peerPort ?? PUBLISHED_PEER_PORT,
+  };
+  let peerPort = address.port;
+  const addressOf = options.addressOf ?? ((name) => ({ host: name, port: peerPort }));
+  const host = createPublishedHost(node, addressOf, EXCHANGE_DEADLINE, log);
+  const peers = await listenToPeers(host, address, EXCHANGE_DEADLINE, log);
+  peerPort = peers.port;
+  return { host, peers };
+}

@@ -1,0 +1,124 @@
+import { spawn } from 'node:child_process';
+import { connect, createServer } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { createClient } from '@connectrpc/connect';
+import { createGrpcTransport } from '@connectrpc/connect-node';
+import { test } from 'uvu';
+import { Gossip } from '../../../base/gen/gossip/gossip_pb.ts';
+import { within } from '../../transport/within.fixture.ts';
+import { readNodeEnvironment } from './environment.ts';
+import { type ServedNode, type ServeOptions, serveNode } from './serve-node.ts';
+
+export { freePort } from '../../transport/free-port.fixture.ts';
+
+/** For tests: environment variables like those of the published operator. */
+export const NODE: Readonly<Record<string, string>> = {
+  HOSTNAME: 'sim-g0-n5',
+  NEIGHBORS: 'sim-g0-n2,sim-g0-n7',
+  ALGORITHM: 'default',
+  REPETITIONS: '3',
+  RANDOM_INITIALIZATION: 'False',
+  NODE_VALUE: '50',
+};
+
+/** For tests: registers a test with a time limit, so that a test that hangs is reported by name. */
+export function testInTime(what: string, body: () => Promise<void>): void {
+  test(what, () => within(what, body()));
+}
+
+/** For tests: the log of a node. */
+export type Lines = { message: string; fields: Readonly<Record<string, unknown>> }[];
+
+/** For tests: serves a node in this process, on free ports of 127.0.0.1, and stops it afterwards. */
+export async function withNode(
+  variables: Readonly<Record<string, string>>,
+  options: Partial<ServeOptions>,
+  use: (node: ServedNode, url: string, lines: Lines) => Promise<void>,
+): Promise<void> {
+  const lines: Lines = [];
+  const node = await serveNode(readNodeEnvironment({ ...NODE, ...variables }), {
+    port: 0,
+    peerPort: 0,
+    host: '127.0.0.1',
+    log: (message, fields = {}) => lines.push({ message, fields }),
+    ...options,
+  });
+  try {
+    await use(node, `http://127.0.0.1:${node.port}`, lines);
+  } finally {
+    await node.stop();
+  }
+}
+
+/** For tests: creates a client like that of the published runner. */
+export function runnerOf(url: string) {
+  return createClient(Gossip, createGrpcTransport({ baseUrl: url }));
+}
+
+/** For tests: sends bytes like a peer, in one write each, and returns the whole reply. */
+export function sendRaw(port: number, ...writes: readonly string[]): Promise<string> {
+  return new Promise((resolve, reject) => {
+    let answer = '';
+    const socket = connect({ port, host: '127.0.0.1', noDelay: true }, async () => {
+      for (const text of writes) {
+        socket.write(text);
+        // A node in this process needs turns of the event loop to accept and to read, however long each takes.
+        for (let turn = 0; writes.length > 1 && turn < 6; turn++) await sleep(5);
+      }
+    });
+    socket.on('data', (bytes) => (answer += bytes.toString('latin1')));
+    socket.on('error', (error: NodeJS.ErrnoException) =>
+      error.code === 'ECONNRESET' || error.code === 'EPIPE' ? resolve(answer) : reject(error),
+    );
+    socket.on('close', () => resolve(answer));
+  });
+}
+
+/** For tests: starts a neighbor that answers the first bytes of each connection with `answer`, and closes it. */
+export async function withPeer(
+  answer: (bytes: Buffer) => Promise<string | null> | string | null,
+  use: (address: { host: string; port: number }, received: Buffer[]) => Promise<void>,
+): Promise<void> {
+  const received: Buffer[] = [];
+  const server = createServer((socket) => {
+    socket.on('error', () => {});
+    socket.once('data', async (bytes) => {
+      received.push(bytes);
+      const text = await answer(bytes);
+      if (text === null) socket.destroy();
+      else socket.end(text);
+    });
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const address = server.address();
+  const port = typeof address === 'object' && address !== null ? address.port : 0;
+  try {
+    await use({ host: '127.0.0.1', port }, received);
+  } finally {
+    server.close();
+  }
+}
+
+/** For tests: starts `gossip node` in a separate process, on the same runtime as the tests. */
+export function startNode(variables: Readonly<Record<string, string>>, ...flags: string[]) {
+  const program = fileURLToPath(new URL('../../../../bin/gossip.js', import.meta.url));
+  const runtime = 'Deno' in globalThis ? ['run', '-A'] : [];
+  const { ALGORITHM, NEIGHBORS, HOSTNAME, ...others } = process.env;
+  const child = spawn(process.execPath, [...runtime, program, 'node', ...flags], {
+    env: { ...others, ...variables },
+  });
+  let said = '';
+  child.stdout.on('data', (chunk) => (said += chunk));
+  const listening = new Promise<{ port: number; peerPort: number }>((resolve) => {
+    child.stderr.on('data', (chunk) => {
+      said += chunk;
+      const line = said.split('\n').find((line) => line.includes('"message":"listening"'));
+      if (line !== undefined) resolve(JSON.parse(line));
+    });
+  });
+  const ended = new Promise<{ code: number | null; said: string }>((resolve) =>
+    child.on('close', (code) => resolve({ code, said })),
+  );
+  return { child, listening, ended };
+}

@@ -1,0 +1,112 @@
+import { GossipError } from '../../../base/errors/index.ts';
+import type { Host } from '../../../engine/index.ts';
+import { type Beginning, countHolding, progressOf } from '../../../model/index.ts';
+import type { PublishedClient } from './client.ts';
+
+/** All published nodes of a graph. Each is a host, and together they are played like one. */
+export interface PublishedHosts extends Host {
+  /** Number of exchanges in the run that changed a value. It is known after a call of `participations`. */
+  readonly useful: number;
+  /** Stops all nodes. Returns a message for each node that did not answer. */
+  stopAll(): Promise<string[]>;
+}
+
+/**
+ * Combines the nodes of a graph, in the order in which they play. Published nodes take the smaller of two values. They know
+ * their neighbors, weights and parameters from their own environment, and each reset starts their next run. So `configure`
+ * does nothing, and the first `reset` only reads the values.
+ *
+ * `participations` throws if the nodes took part in more or less than two exchanges per turn. Then an exchange was lost, or
+ * another runner uses the same nodes.
+ */
+export function createPublishedHosts(nodes: readonly PublishedClient[]): PublishedHosts {
+  let begun = false;
+  let round = 0;
+  let values = new Float64Array(nodes.length);
+  let beginning: Beginning = { values, final: 0, allowed: 0 };
+  let useful = 0;
+
+  /** Calls all nodes at once. Errors name the round. */
+  const all = <T>(call: (node: PublishedClient) => Promise<T>) =>
+    inRound(() => Promise.all(nodes.map(call)));
+
+  async function inRound<T>(call: () => Promise<T>): Promise<T> {
+    try {
+      return await call();
+    } catch (error) {
+      if (!(error instanceof GossipError)) throw error;
+      throw new GossipError('failed', `round ${round}: ${error.message}`, { cause: error });
+    }
+  }
+
+  async function look(): Promise<void> {
+    values = Float64Array.from(await all((node) => node.currentValue({})), ({ value }) => value);
+  }
+
+  const hosts: PublishedHosts = {
+    get useful() {
+      return useful;
+    },
+    async configure() {},
+    async reset() {
+      if (begun) await all((node) => node.reset({}));
+      begun = true;
+      round = 0;
+      await look();
+      beginning = {
+        values,
+        final: values.reduce((least, value) => Math.min(least, value)),
+        allowed: 0,
+      };
+      return progressOf('minimum', values, beginning);
+    },
+    async play(of) {
+      round = of;
+      for (const node of nodes) await inRound(() => node.gossip({}));
+      await look();
+      return {
+        exchanges: nodes.length,
+        useful: 0,
+        messages: 2 * nodes.length,
+        rumors: 0,
+        lost: 0,
+        arrivals: [],
+        converged: values.every((value) => value === values[0]),
+        holding: countHolding(values, beginning.final),
+      };
+    },
+    async values() {
+      return values;
+    },
+    async participations() {
+      const histories = await all((node) => node.history({}));
+      useful = 0;
+      let sum = 0;
+      for (const { valueEntries } of histories) {
+        sum += valueEntries.length - 1;
+        for (let i = 1; i < valueEntries.length; i++) {
+          // If two values differ, the exchange changes exactly one of them.
+          if (valueEntries[i].value !== valueEntries[i - 1].value) useful++;
+        }
+      }
+      const expected = 2 * round * nodes.length;
+      if (sum !== expected) {
+        throw new GossipError(
+          'failed',
+          `in ${round} rounds the nodes took part ${sum} times in an exchange, not ${expected} times: ${sum < expected ? 'a neighbor was unreachable (see the logs of the nodes)' : 'they had already played, or another runner uses them; restart the nodes'}`,
+        );
+      }
+      return Uint32Array.from(histories, ({ valueEntries }) => valueEntries.length - 1);
+    },
+    async stop() {
+      await hosts.stopAll();
+    },
+    async stopAll() {
+      const answers = await Promise.allSettled(nodes.map((node) => node.stopApplication({})));
+      return answers.flatMap((answer) =>
+        answer.status === 'rejected' ? [(answer.reason as Error).message] : [],
+      );
+    },
+  };
+  return hosts;
+}

@@ -1,0 +1,195 @@
+import { inputError } from '../../../base/errors/index.ts';
+import { components, numberOf } from '../../../graph/index.ts';
+import type { Parameters } from '../../../model/strategies/index.ts';
+import {
+  createDrawer,
+  createRecorder,
+  createRoundsKeeper,
+  type Drawer,
+  playedAlgorithm,
+  playRun,
+  type RecordedExecution,
+} from '../../../simulation/index.ts';
+import { leftOut, mostRounds } from '../../../simulation/pictures/limits.ts';
+import {
+  parseRunObject,
+  type RunRow,
+  runsCsv,
+  runsCsvKey,
+  type Storage,
+} from '../../../simulation/storage/index.ts';
+import { resolveAll } from '../../host/client/index.ts';
+import { createPublishedClient } from './client.ts';
+import type { PublishedEnvironment } from './environment.ts';
+import { createPublishedHosts } from './hosts.ts';
+
+/** Options for playing published nodes. */
+export interface PublishedRunOptions {
+  readonly storage: Storage;
+  /** The port of nodes without a port in NODES. */
+  readonly port: number;
+  /** The round after which a run stops without convergence. Null means 10,000, and refuses graphs in several parts. */
+  readonly maxRounds: number | null;
+  /** The timestamp for summaries: YYYY-MM-DD-HH-MM-SS. */
+  readonly timestamp: string;
+  readonly signal: AbortSignal;
+  readonly notice: (text: string) => void;
+  readonly onRun: (row: RunRow) => void;
+  /** The deadline of one call, in milliseconds. The default, 30 s, is longer than a node waits for its neighbor. */
+  readonly callDeadline?: number;
+}
+
+const DEFAULT_MAX_ROUNDS = 10_000;
+const CALL_DEADLINE = 30_000;
+
+/**
+ * Plays all executions and repetitions of a published environment on its nodes, and writes the published objects. It calls
+ * Reset between two runs, and StopApplication at the end. Returns the rows of runs.csv.
+ *
+ * Runs are not repeated and calls are not retried, because only the nodes know which run they are in.
+ *
+ * @throws GossipError `input` if a name does not resolve, or `failed` with node and round if a call fails; or the signal's
+ *   reason. The nodes then keep running.
+ */
+export async function playPublishedNodes(
+  environment: PublishedEnvironment,
+  options: PublishedRunOptions,
+): Promise<RunRow[]> {
+  const { nodes, graph, executions, variables } = environment;
+  const { storage, signal, maxRounds, callDeadline = CALL_DEADLINE } = options;
+  const { count } = components(graph);
+  if (count > 1 && maxRounds === null) {
+    throw inputError(
+      `ADJ_LIST is a graph in ${count} parts, so one value can never reach all; connect them, or give --max-rounds to play it anyway`,
+    );
+  }
+  const addresses = nodes.map(({ name, address }) => address ?? `${name}:${options.port}`);
+  await resolveAll(addresses);
+  signal.throwIfAborted();
+  const clients = nodes.map((node, index) =>
+    createPublishedClient(node, addresses[index], callDeadline),
+  );
+  const close = () => clients.forEach((client) => void client.close());
+  signal.addEventListener('abort', close);
+  try {
+    const hosts = createPublishedHosts(clients);
+    const settings = {
+      maxRounds: maxRounds ?? DEFAULT_MAX_ROUNDS,
+      history: 'rounds',
+      aggregate: 'minimum',
+      keptRounds: variables.VISUALIZE ? mostRounds(graph) : 0,
+      numbers: Float64Array.from(nodes, ({ number }) => number),
+    } as const;
+    const drawer = variables.VISUALIZE ? await drawerOf(environment, options) : null;
+    const rows: RunRow[] = [];
+    for (const [index, parameters] of executions.entries()) {
+      const recorded = recordedPublishedExecution(
+        environment,
+        index + 1,
+        parameters,
+        options.timestamp,
+      );
+      const recorder = createRecorder(storage, recorded, drawer);
+      for (let repetition = 1; repetition <= variables.REPETITIONS; repetition++) {
+        const keeper = createRoundsKeeper(settings);
+        const outcome = await playRun(hosts, settings, repetition, signal, keeper.onRound);
+        signal.throwIfAborted();
+        const { history, valuesByRound } = keeper.kept();
+        const [row] = await recorder.record(repetition, {
+          ...outcome,
+          useful: hosts.useful,
+          history,
+          valuesByRound: valuesByRound?.map((values) => byNode(environment, values)) ?? null,
+        });
+        rows.push(row);
+        options.onRun(row);
+      }
+      await recorder.average(rows.slice(-variables.REPETITIONS));
+    }
+    const others = variables.SERIES_SIMULATION ? await rowsOfOthers(environment, storage) : [];
+    await storage.put(runsCsvKey(environment.folder), runsCsv([...others, ...rows]), {
+      contentType: 'text/csv',
+    });
+    for (const problem of await hosts.stopAll()) options.notice(problem);
+    return rows;
+  } finally {
+    signal.removeEventListener('abort', close);
+    close();
+  }
+}
+
+async function drawerOf(
+  environment: PublishedEnvironment,
+  { storage, timestamp, signal, notice }: PublishedRunOptions,
+): Promise<Drawer | null> {
+  const { graph, adjacencyText, variables } = environment;
+  const { GRAPH_NAME: name, NODE_COMMUNITIES: communities } = variables;
+  const left = leftOut(name, graph);
+  if (left !== null) notice(left);
+  const known = communities === null ? null : new Map(communities);
+  return createDrawer({
+    storage,
+    source: { name, graph, adjacencyText },
+    communities:
+      known && Array.from({ length: graph.nodeCount }, (_, i) => known.get(numberOf(graph, i))!),
+    timestamp,
+    signal,
+    notice,
+  });
+}
+
+/** Sorts values by the order of the graph's nodes, which can differ from the order in which they play. */
+function byNode({ graph, nodes }: PublishedEnvironment, values: Float64Array): Float64Array {
+  const known = new Map(nodes.map(({ number }, index) => [number, values[index]]));
+  return Float64Array.from({ length: graph.nodeCount }, (_, i) => known.get(numberOf(graph, i))!);
+}
+
+function recordedPublishedExecution(
+  { variables, folder, executions, adjacencyText }: PublishedEnvironment,
+  execution: number,
+  parameters: Parameters,
+  timestamp: string,
+): RecordedExecution {
+  const played = playedAlgorithm(variables.ALGORITHM, parameters);
+  return {
+    place: {
+      simulation: variables.SIMULATION,
+      folder,
+      graph: variables.GRAPH_NAME,
+      execution,
+      executions: executions.length,
+      repetitions: variables.REPETITIONS,
+    },
+    history: 'rounds',
+    hasCurves: true,
+    aggregate: 'minimum',
+    seed: variables.SEED ?? null,
+    played,
+    summarize: () => ({
+      timestamp,
+      ...played,
+      adjacencyText,
+      graphMetadata: {
+        properties: variables.GRAPH_PROPERTIES,
+        graphType: null, // part of the properties
+        nodeCommunities: variables.NODE_COMMUNITIES,
+      },
+      algorithmMetadata: variables.SIMULATION_PROPERTIES,
+    }),
+  };
+}
+
+/** Reads the runs on other graphs of the series, which other runners have stored in the same folder. */
+async function rowsOfOthers(
+  { folder, variables }: PublishedEnvironment,
+  storage: Storage,
+): Promise<RunRow[]> {
+  const rows: RunRow[] = [];
+  for await (const key of storage.list(`${folder}/_gossip/`)) {
+    if (!key.endsWith('_run.json')) continue;
+    const row = parseRunObject((await storage.get(key)) ?? new Uint8Array(), key);
+    if (row.graph !== variables.GRAPH_NAME) rows.push(row);
+  }
+  const byGraph = (a: RunRow, b: RunRow) => (a.graph < b.graph ? -1 : a.graph > b.graph ? 1 : 0);
+  return rows.sort((a, b) => byGraph(a, b) || a.execution - b.execution || a.run - b.run);
+}

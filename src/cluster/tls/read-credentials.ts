@@ -1,0 +1,81 @@
+import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { type GossipError, inputError } from '../../base/errors/index.ts';
+import type { Credentials } from './credentials.ts';
+
+/** The paths of the credential files. The keys are the names of their flags. */
+export interface CredentialFiles {
+  readonly tlsCert: string;
+  readonly tlsKey: string;
+  readonly tlsCa?: string;
+}
+
+export function readCredentials(files: Required<CredentialFiles>): Promise<Required<Credentials>>;
+export function readCredentials(files: CredentialFiles): Promise<Credentials>;
+/**
+ * Reads credentials from PEM files.
+ *
+ * @throws GossipError `input` with the flag of a file that cannot be read or is invalid, if the key does not match the
+ *   certificate, or if the certificate is not valid now
+ */
+export async function readCredentials(files: CredentialFiles): Promise<Credentials> {
+  const [cert, key, ca] = await Promise.all([
+    textOf('--tls-cert', files.tlsCert),
+    textOf('--tls-key', files.tlsKey),
+    files.tlsCa === undefined ? undefined : textOf('--tls-ca', files.tlsCa),
+  ]);
+  const certificate = certificateOf('--tls-cert', files.tlsCert, cert);
+  if (!certificate.checkPrivateKey(keyOf(files.tlsKey, key))) {
+    throw inputError(
+      `--tls-key ${files.tlsKey} is not the key of ${files.tlsCert}: give a certificate and its own key`,
+    );
+  }
+  if (ca === undefined) return { cert, key };
+  certificateOf('--tls-ca', files.tlsCa!, ca);
+  return { cert, key, ca };
+}
+
+async function textOf(flag: string, file: string): Promise<string> {
+  try {
+    return await readFile(file, 'utf8');
+  } catch (cause) {
+    throw inputError(`${flag}: ${(cause as Error).message}`, { cause });
+  }
+}
+
+/** Parses the first certificate of a file. */
+function certificateOf(flag: string, file: string, text: string): X509Certificate {
+  let certificate: X509Certificate;
+  try {
+    certificate = new X509Certificate(text);
+  } catch (cause) {
+    throw notPem(flag, file, 'certificate', cause);
+  }
+  const { validFrom, validTo } = certificate;
+  const now = Date.now();
+  if (now > Date.parse(validTo)) {
+    throw inputError(`${flag} ${file} expired at ${validTo}: create a new one, and restart`);
+  }
+  if (now < Date.parse(validFrom)) {
+    throw inputError(
+      `${flag} ${file} is not valid before ${validFrom}: check the clock of this machine`,
+    );
+  }
+  return certificate;
+}
+
+function keyOf(file: string, text: string): KeyObject {
+  try {
+    return createPrivateKey(text);
+  } catch (cause) {
+    throw notPem('--tls-key', file, 'private key', cause);
+  }
+}
+
+function notPem(flag: string, file: string, what: string, cause: unknown): GossipError {
+  const begin = `-----BEGIN ${what.toUpperCase()}-----`;
+  return inputError(
+    `${flag} ${file} has no ${what}: it must be a PEM file without a password, with a line ${begin}`,
+    { cause },
+  );
+}

@@ -1,0 +1,37 @@
+import { isIP } from 'node:net';
+import { inputError } from '../../base/errors/index.ts';
+
+/** The address of a host. */
+export interface Address {
+  /** A name, an IPv4 address, or an IPv6 address without brackets. */
+  readonly host: string;
+  /** 0..65535; 0 for any free port. */
+  readonly port: number;
+}
+
+const PATTERN = /^(?:\[(?<v6>[^\]]{1,64})\]|(?<host>[^[\]:\s/]{1,255})):(?<port>\d{1,5})$/;
+
+/**
+ * Parses `host:port`, `1.2.3.4:port` or `[::1]:port`.
+ *
+ * @throws GossipError `input`
+ */
+export function parseAddress(text: string): Address {
+  const { v6, host = v6, port } = PATTERN.exec(text)?.groups ?? {};
+  if (host === undefined || (v6 !== undefined && isIP(v6) !== 6) || Number(port) > 65535) {
+    throw inputError(
+      `${JSON.stringify(text.slice(0, 300))} is not an address: use host:port, such as gossip-3:50052, 10.0.0.7:50052 or [::1]:50052`,
+    );
+  }
+  return { host, port: Number(port) };
+}
+
+/** Checks whether an address or a name is reachable only from this machine. */
+export function isLoopback(host: string): boolean {
+  return /^(localhost|127(\.\d{1,3}){3}|::1|\[::1\])$/.test(host);
+}
+
+/** Formats an address for `parseAddress`. */
+export function formatAddress({ host, port }: Address): string {
+  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
+}

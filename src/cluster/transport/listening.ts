@@ -1,0 +1,49 @@
+import { createServer, type Server } from 'node:net';
+import { type GossipError, inputError } from '../../base/errors/index.ts';
+import { type Address, formatAddress } from './address.ts';
+
+/**
+ * Starts to listen for peers. The handler is added later (`createTcp`), so that a host can report its port before it
+ * has loaded that code.
+ *
+ * @throws GossipError `input` if it cannot listen on the address
+ */
+export function listenForPeers({ host, port }: Address): Promise<Server> {
+  return new Promise((resolve, reject) => {
+    const server = createServer();
+    server.once('error', (error: NodeJS.ErrnoException) =>
+      reject(bindError(formatAddress({ host, port }), error)),
+    );
+    server.listen({ host, port, backlog: 1024 }, () => {
+      server.removeAllListeners('error').on('error', () => {}); // errors of single connections: their peers retry
+      resolve(server);
+    });
+  });
+}
+
+/** Returns the address at which peers on this machine can reach a listening server. */
+export function addressOf(server: Server): string {
+  const { address, port } = server.address() as { address: string; port: number };
+  return formatAddress({ host: reachable(address), port });
+}
+
+const NOT_HERE =
+  'this machine does not have this address: use 0.0.0.0 or :: to listen on all that it has';
+
+const HINTS: Record<string, string> = {
+  EADDRINUSE: 'the port is in use: stop the program that uses it, or choose another port',
+  EACCES: 'ports below 1024 require root or CAP_NET_BIND_SERVICE: choose a higher port',
+  EADDRNOTAVAIL: NOT_HERE,
+  EINVAL: NOT_HERE, // Deno's code for EADDRNOTAVAIL
+  ENOTFOUND: 'the name does not resolve: use an address of this machine',
+};
+
+function bindError(address: string, error: NodeJS.ErrnoException): GossipError {
+  const hint = HINTS[error.code ?? ''] ?? error.message;
+  return inputError(`cannot listen on ${address}: ${hint}`, { cause: error });
+}
+
+/** Replaces the addresses 0.0.0.0 and ::, to which clients cannot connect, by loopback. */
+function reachable(host: string): string {
+  return host === '0.0.0.0' ? '127.0.0.1' : host === '::' ? '::1' : host;
+}

@@ -1,0 +1,150 @@
+import { type Key, unit, word } from '../../base/random/index.ts';
+import type { Choice } from '../../model/partners/choice.ts';
+import type { Partners } from '../../model/partners/partners.ts';
+import {
+  LARGE_DEGREE,
+  pickByAlias,
+  pickByScan,
+  REJECTIONS,
+} from '../../model/partners/sampling.ts';
+import type { LastExchange } from './shards/last-exchanges.ts';
+
+/** The explanation of a pick. */
+export interface Explanation {
+  /** The random numbers of the pick, in order, each in [0, 1). */
+  readonly draws: readonly number[];
+  readonly partner: number;
+  /** A text that shows how the draws lead to the partner. */
+  readonly derivation: string;
+}
+
+/** The last pick of a node with its explanation, its exchange, and the weights that it used, one per neighbor. */
+export interface ExplainedPick extends Explanation {
+  readonly exchange: LastExchange;
+  readonly weights: Float64Array;
+}
+
+/** A pick to explain. */
+export interface ExplainedChoice {
+  readonly initiator: number;
+  /** The weights that it used, one per neighbor. */
+  readonly weights: Float64Array;
+  /** The counter that identifies the turn's draws, and the round's key. */
+  readonly counter: number;
+  readonly key: Key;
+  /** Its place among the partners of the turn, from 0. */
+  readonly ordinal: number;
+}
+
+/**
+ * Repeats a pick like choice.ts, or like partners.ts if a node chooses several partners or learns, and explains each
+ * step.
+ *
+ * @param nameOf returns the label of a node
+ */
+export function explainPick(
+  choice: Choice,
+  { isPlain, fanOut }: Pick<Partners, 'isPlain' | 'fanOut'>,
+  pick: ExplainedChoice,
+  nameOf: (node: number) => string,
+): Explanation {
+  const { offsets, neighbors, tables, memory } = choice;
+  const { initiator, weights, counter, key, ordinal } = pick;
+  const { k0, k1 } = key;
+  const begin = offsets[initiator];
+  const degree = offsets[initiator + 1] - begin;
+  const draws: number[] = [];
+  const steps: string[] = [];
+  const name = (slot: number) => nameOf(neighbors[slot]);
+  const chosen = new Set<number>();
+  const nameSlot = (slot: number) => `place ${slot - begin} (${name(slot)})`;
+
+  function draw(attempt: number): number {
+    const drawn = unit(k0, k1, counter, attempt);
+    draws.push(drawn);
+    return drawn;
+  }
+
+  function uniform(): number {
+    const drawn = word(k0, k1, counter, 0) * 2 ** -32;
+    draws.push(drawn);
+    const slot = begin + Math.floor(drawn * degree);
+    steps.push(`${drawn} x ${degree} neighbors = ${drawn * degree}: ${nameSlot(slot)}`);
+    return slot;
+  }
+
+  function alias(attempt: number): number {
+    const drawn = draw(attempt);
+    const scaled = drawn * degree;
+    const column = begin + Math.floor(scaled);
+    const rest = scaled - Math.floor(scaled);
+    const keep = tables!.keep[column];
+    const slot = pickByAlias(tables!, begin, degree, drawn);
+    const share = `${drawn} x ${degree} neighbors = ${scaled}: ${nameSlot(column)} of the alias table, with remainder ${rest}`;
+    steps.push(
+      rest < keep
+        ? `${share} below ${keep}: this place is kept`
+        : `${share} not below ${keep}: its alias is ${nameSlot(slot)}`,
+    );
+    return slot;
+  }
+
+  function scan(attempt: number): number {
+    const drawn = draw(attempt);
+    const slot = begin + pickByScan(weights, 0, degree, drawn);
+    let sum = 0;
+    for (const weight of weights) sum += weight;
+    steps.push(
+      sum > 0
+        ? `${drawn} x ${sum}, the sum of the weights, = ${drawn * sum}: the running sum of the weights exceeds it at ${nameSlot(slot)}`
+        : `all weights are 0, so the pick is uniform: ${drawn} x ${degree} = ${drawn * degree}: ${nameSlot(slot)}`,
+    );
+    return slot;
+  }
+
+  function reject(): number {
+    for (let attempt = 0; attempt < REJECTIONS; attempt++) {
+      const slot = alias(2 * attempt);
+      const drawn = draw(2 * attempt + 1);
+      const start = memory!.start[slot];
+      const weight = weights[slot - begin];
+      const taken = drawn * start < weight;
+      steps.push(
+        `${drawn} x its start weight ${start} is ${taken ? '' : 'not '}below its weight ${weight}: ${taken ? 'accepted' : 'rejected, drawn again'}`,
+      );
+      if (taken) return slot;
+    }
+    return scan(2 * REJECTIONS);
+  }
+
+  /** Explains one of several partners, by the draws of all before it. */
+  function several(): number {
+    if (degree <= fanOut) {
+      steps.push(`all ${degree} neighbors are partners, since a turn has up to ${fanOut}`);
+      return begin + ordinal;
+    }
+    const left = weights.slice();
+    let slot = begin;
+    for (let count = 0; count <= ordinal; count++) {
+      if (!left.some((weight) => weight > 0)) {
+        for (let place = 0; place < degree; place++) left[place] = chosen.has(place) ? 0 : 1;
+      }
+      const drawn = draw(count);
+      const place = pickByScan(left, 0, degree, drawn);
+      const sum = left.reduce((all, weight) => all + weight, 0);
+      slot = begin + place;
+      steps.push(
+        `${drawn} x ${sum}, the sum of the weights that are left, = ${drawn * sum}: the running sum exceeds it at ${nameSlot(slot)}`,
+      );
+      chosen.add(place);
+      left[place] = 0;
+    }
+    return slot;
+  }
+
+  let slot: number;
+  if (!isPlain) slot = several();
+  else if (memory === null) slot = tables === null ? uniform() : alias(0);
+  else slot = tables !== null && degree >= LARGE_DEGREE ? reject() : scan(0);
+  return { draws, partner: neighbors[slot], derivation: steps.join('; ') };
+}

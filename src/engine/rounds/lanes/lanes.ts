@@ -1,0 +1,179 @@
+import { deriveKey, type Key, keyOf, Purpose } from '../../../base/random/index.ts';
+import { reverseEdges } from '../../../graph/index.ts';
+import type { HostConfiguration } from '../../../model/configuration.ts';
+import { createChoice } from '../../../model/partners/choice.ts';
+import { largestDegree } from '../../../model/partners/sampling.ts';
+import { type CodedStart, createCodes } from './codes.ts';
+import type { RoundsKernel } from './kernel.ts';
+import { BLOCK, layOut, MOST_LANES, measureRecord } from './layout.ts';
+
+/** The numbers of lanes that the kernel has loops for. */
+export type LaneCount = 1 | 16 | 32;
+
+/** The state of the lanes after a round, by lane. That of a lane without a run means nothing. */
+export interface LaneRounds {
+  /** Exchanges of the round that changed a value. */
+  readonly useful: ArrayLike<number>;
+  /** Number of nodes that hold the final value. */
+  readonly holding: ArrayLike<number>;
+}
+
+/** Plays several repetitions of a simulation at once, each in its own lane. Their runs are the same as those of a Host. */
+export interface Lanes {
+  /** The number of lanes. */
+  readonly count: number;
+  readonly nodeCount: number;
+  /** Exchanges per round, in every lane. */
+  readonly exchanges: number;
+  /**
+   * Changes to a configuration that has other weights, and is otherwise the same. No run may be in progress. Returns false
+   * and changes nothing if it differs in more.
+   */
+  reweigh(configuration: HostConfiguration): boolean;
+  /** Begins a repetition (from 1) in a lane. Returns the number of nodes that hold the final value. */
+  begin(lane: number, repetition: number): number;
+  /** Plays the next round of all runs. The result is valid until the next call. */
+  play(): LaneRounds;
+  /** Returns the value that all nodes of a lane hold in the end. */
+  finalOf(lane: number): number;
+  /** Returns the current values of a lane by node, valid until the next call. */
+  valuesOf(lane: number): Float64Array;
+  /** Returns for each of these lanes the largest number of exchanges in which a node took part. */
+  busiest(lanes: readonly number[]): number[];
+  /** Ends the run of a lane, so that later rounds skip its draws. */
+  end(lane: number): void;
+}
+
+/**
+ * Whether lanes can play a simulation. They only make plain exchanges in a fixed order until all nodes agree, and compute
+ * no means.
+ */
+export function isForLanes(
+  settings: Pick<HostConfiguration, 'aggregate' | 'schedule' | 'memory'> &
+    Partial<Record<'behavior' | 'faults' | 'until', object | null>>,
+): boolean {
+  const { aggregate, schedule, memory, behavior, faults, until } = settings;
+  const isPlain = !behavior && !faults && !until;
+  const hasLanes = schedule === 'ascending' || (schedule === 'synchronous' && memory === 'none');
+  return isPlain && hasLanes && aggregate !== 'mean';
+}
+
+/** Above this degree, the loops in JavaScript round a product that is exact in the kernel. */
+const MOST_DEGREE = 2 ** 21;
+
+/**
+ * Creates the lanes of a simulation for which isForLanes holds, in the kernel's memory: earlier lanes of the same kernel
+ * become invalid. Returns null if the kernel cannot hold the graph or its start values.
+ *
+ * @param wanted number of lanes. There are at most 16 with more than 256 start values, and one with more than 65,536 or if
+ * nodes have memory.
+ */
+export function createLanes(
+  kernel: RoundsKernel,
+  configuration: HostConfiguration,
+  wanted: LaneCount,
+): Lanes | null {
+  const codes = createCodes(configuration);
+  if (codes === null || largestDegree(configuration.graph.offsets) > MOST_DEGREE) return null;
+  const { graph, schedule } = configuration;
+  const hasMemory = configuration.memory !== 'none';
+  const { nodeCount, offsets } = graph;
+  const codeBytes = ([1, 2] as const).find((bytes) => codes.values.length <= 256 ** bytes) ?? 4;
+  const count = hasMemory || codeBytes === 4 ? 1 : Math.min(wanted, MOST_LANES / codeBytes);
+  const isSynchronous = schedule === 'synchronous';
+  const choice = createChoice(graph, configuration, () => reverseEdges(graph));
+  const reverse = choice.memory?.reverse;
+  const shape = { lanes: count, codeBytes, isSynchronous } as const;
+  const areas = layOut(kernel, choice, shape);
+  if (areas === null) return null;
+  const { records, keys } = areas;
+  const { begin, draw, pick, exchange, remember, countHolding, findBusiest } = kernel.functions;
+  const runs = Array.from({ length: count }, () => ({ key: { k0: 0, k1: 0 } as Key, round: 0 }));
+  const choices = keyOf(configuration, Purpose.choice);
+  const values = new Float64Array(nodeCount);
+  let start: CodedStart | null = null;
+  // Bits by lane. Runs with the same start begin together, in one pass over the records.
+  let playing = 0;
+  let beginning = 0;
+  let exchanges = 0;
+  for (let node = 0; node < nodeCount; node++) if (offsets[node + 1] > offsets[node]) exchanges++;
+
+  function writeStart(): void {
+    if (beginning !== 0) begin(beginning);
+    beginning = 0;
+  }
+
+  return {
+    count,
+    nodeCount,
+    exchanges,
+    reweigh(other) {
+      if (!isSameButWeights(configuration, other)) return false;
+      areas.writeWeights(createChoice(graph, other, () => reverse!));
+      return true;
+    },
+    begin(lane, repetition) {
+      const next = codes.begin(repetition);
+      if (next !== start) {
+        writeStart();
+        areas.codes.set(next.codes);
+      }
+      start = next;
+      beginning |= 1 << lane;
+      playing |= 1 << lane;
+      if (hasMemory) areas.weights.set(areas.startWeights);
+      areas.finals[lane] = start.final;
+      runs[lane] = { key: deriveKey([repetition], choices), round: 0 };
+      return start.holding;
+    },
+    play() {
+      writeStart();
+      for (let lane = 0; lane < count; lane++) {
+        if (((playing >> lane) & 1) === 0) continue;
+        const { k0, k1 } = deriveKey([++runs[lane].round], runs[lane].key);
+        keys[lane] = k0;
+        keys[MOST_LANES + lane] = k1;
+      }
+      areas.useful.fill(0);
+      areas.holding.fill(0);
+      if (isSynchronous) areas.before.set(records);
+      for (let from = 0; from < nodeCount; from += BLOCK / count) {
+        const to = Math.min(nodeCount, from + BLOCK / count);
+        draw(from, to, playing);
+        if (hasMemory) {
+          remember(from, to);
+        } else {
+          pick(from, to, playing);
+          exchange(from, to, playing);
+        }
+      }
+      countHolding();
+      return areas;
+    },
+    finalOf: (lane) => codes.values[areas.finals[lane]],
+    valuesOf(lane) {
+      writeStart();
+      const stride = measureRecord(shape) / codeBytes;
+      for (let node = 0; node < nodeCount; node++) {
+        values[node] = codes.values[records[stride * node + lane]];
+      }
+      return values;
+    },
+    busiest(lanes) {
+      findBusiest(lanes.reduce((bits, lane) => bits | (1 << lane), 0));
+      // Every node with a neighbor initiates an exchange in each round.
+      return lanes.map((lane) => (exchanges === 0 ? 0 : areas.busiest[lane] + runs[lane].round));
+    },
+    end(lane) {
+      playing &= ~(1 << lane);
+    },
+  };
+}
+
+/** Whether two configurations share all their other fields, and both have weights or both have none. */
+function isSameButWeights(first: HostConfiguration, second: HostConfiguration): boolean {
+  const [a, b] = [first, second].map(({ graph, weights, ...rest }): Record<string, unknown> => {
+    return { ...graph, ...rest, hasWeights: weights !== null };
+  });
+  return Object.keys({ ...a, ...b }).every((field) => a[field] === b[field]);
+}

@@ -1,0 +1,153 @@
+import type { Fate } from '../../../model/faults/faults.ts';
+import { createAwake } from './awake.ts';
+import { createPicks } from './picks.ts';
+import { createRecords } from './records.ts';
+import { createRounds, type Rounds } from './rounds.ts';
+import type { Meeting, Shard } from './shard.ts';
+import type { Arrival, Moves, ShardNodes, ShardSettings } from './shard-nodes.ts';
+
+/** Creates a shard. */
+export function createShard(
+  settings: ShardSettings,
+  createMoves: (nodes: ShardNodes) => Moves,
+): Shard {
+  const { choice, behavior, first, last, link, plan } = settings;
+  const { offsets, neighbors } = choice;
+  const { values, ledger } = behavior;
+  const own = last - first;
+  const roundOf = new Uint32Array(own);
+  /** By node, the last round that it has begun. */
+  const begun = new Uint32Array(own);
+  const telling = new Uint8Array(own);
+  const picks = createPicks(settings);
+  const records = createRecords(settings, picks, roundOf);
+  const arrivals = new Map<string, Arrival>();
+  const { add: wake, run, begin } = createAwake(advance);
+  let rounds: Rounds | null = null;
+  let lastRound = -1;
+
+  const holds = (node: number) => node >= first && node < last;
+  const nameOf = (round: number, turn: number) => `${round} ${turn}`;
+
+  /** Informs all local nodes that may be waiting for a pick. */
+  function spread({ round, turn, initiator }: Meeting): void {
+    for (let slot = offsets[initiator]; slot < offsets[initiator + 1]; slot++) {
+      if (holds(neighbors[slot])) moves.hear(neighbors[slot], round, turn);
+    }
+  }
+
+  function learnPick(meeting: Meeting): void {
+    plan(meeting.round).partners[meeting.turn] = meeting.partner;
+    spread(meeting);
+  }
+
+  function fateOf(round: number, turn: number): Fate {
+    const { faults, initiators, partners } = plan(round);
+    return faults?.fateOf(turn, initiators[turn], partners[turn]) ?? 'delivered';
+  }
+
+  const moves = createMoves({
+    ...settings,
+    roundOf,
+    telling,
+    holds,
+    wake,
+    enter,
+    slotOf: picks.slotOf,
+    partnerOf: picks.partnerOf,
+    fateOf,
+    announce(initiator, round, turn) {
+      const meeting = { round, turn, initiator, partner: picks.partnerOf(initiator, round, turn) };
+      plan(round).partners[turn] = meeting.partner;
+      telling[initiator - first] = 1;
+      const isAsked = fateOf(round, turn) !== 'request lost';
+      link.announce(meeting, isAsked, () =>
+        run(() => {
+          telling[initiator - first] = 0;
+          wake(initiator);
+        }),
+      );
+      spread(meeting);
+    },
+    send(meeting, request, onReply) {
+      link.exchange(meeting, request, (reply) =>
+        run(() => {
+          onReply(reply);
+          wake(meeting.initiator);
+        }),
+      );
+    },
+    takeArrival(round, turn) {
+      const name = nameOf(round, turn);
+      const arrival = arrivals.get(name);
+      if (arrival !== undefined) arrivals.delete(name);
+      return arrival;
+    },
+    record: (node, before, sides, useful) => records.add(rounds!, node, before, sides, useful),
+  });
+
+  function enter(node: number): void {
+    const index = node - first;
+    const round = roundOf[index];
+    if (begun[index] === round) return;
+    begun[index] = round;
+    if (plan(round).faults?.isRestarted(node)) behavior.restart(node);
+  }
+
+  /** Ends the current round of a node. */
+  function leave(node: number): void {
+    const index = node - first;
+    const round = roundOf[index]++;
+    behavior.endRound(node, node + 1, round);
+    rounds!.leave(index, round, {
+      value: values[node],
+      participations: records.participations[index],
+      isSpreading: behavior.isSpreading(node) && !plan(round).faults?.isDown(node),
+      held: ledger?.heldBy(node) ?? 0,
+      missing: ledger?.missingAt(node) ?? 0,
+    });
+  }
+
+  function advance(node: number): void {
+    while (roundOf[node - first] <= lastRound) {
+      enter(node);
+      if (!moves.play(node, roundOf[node - first])) return;
+      leave(node);
+    }
+  }
+
+  return {
+    play(from, to) {
+      return new Promise((resolve, reject) => {
+        begin(reject);
+        rounds = createRounds(own, from, to, ledger !== null, resolve);
+        lastRound = to;
+        roundOf.fill(from);
+        run(() => {
+          for (let node = last - 1; node >= first; node--) wake(node);
+        });
+      });
+    },
+    receive(meeting, request, reply) {
+      const { round, turn, partner } = meeting;
+      run(() => {
+        arrivals.set(nameOf(round, turn), { request, reply });
+        if (picks.areFixed) moves.hear(partner, round, turn);
+        else learnPick(meeting);
+      });
+    },
+    hear(meeting) {
+      run(() => learnPick(meeting));
+    },
+    look(node) {
+      const index = node - first;
+      return {
+        value: values[node],
+        participations: records.participations[index],
+        last: records.last.of(index),
+        initiated: records.initiated.of(index),
+        pickedBy: picks.pickedBy(node),
+      };
+    },
+  };
+}

@@ -1,0 +1,47 @@
+import { firstAbove } from '../../../graph/index.ts';
+import { UNDECIDED } from './round-plan.ts';
+import type { ShardNodes, ShardSettings } from './shard-nodes.ts';
+
+/** The partners that the nodes of a shard pick. */
+export interface Picks extends Pick<ShardNodes, 'slotOf' | 'partnerOf'> {
+  /** Whether the plan of a round already has all partners. */
+  readonly areFixed: boolean;
+  /** Must be called when a node has made an exchange with a partner that it picked. */
+  confirm(node: number): void;
+  /** Returns the weights by which a node picked its last partner; null if they are always the same. */
+  pickedBy(node: number): Float64Array | null;
+}
+
+/** Creates the picks of a shard. */
+export function createPicks({
+  choice: { offsets, neighbors },
+  behavior: { partners, values, picksAreFixed },
+  first,
+  last,
+  plan,
+}: ShardSettings): Picks {
+  /** By node of the shard: the partners of its current turn, and the weights by which it picked them. */
+  const picked: number[][] = new Array(last - first);
+  const weights: Float64Array[] = new Array(last - first);
+  const confirmed: Float64Array[] = new Array(last - first);
+  return {
+    areFixed: picksAreFixed,
+    slotOf: (node, neighbor) =>
+      firstAbove(neighbors, neighbor, offsets[node] + 1, offsets[node + 1]) - 1,
+    partnerOf(node, round, turn) {
+      const { key, counters, ordinals, partners: known } = plan(round);
+      if (known[turn] !== UNDECIDED) return known[turn];
+      // All partners of a turn are picked before its first exchange.
+      if (ordinals[turn] === 0) {
+        weights[node - first] = partners.weightsOf(node, values[node], round);
+        const count = partners.choose(node, values[node], round, counters[turn], key);
+        picked[node - first] = Array.from(partners.slots.subarray(0, count));
+      }
+      return neighbors[picked[node - first][ordinals[turn]]];
+    },
+    confirm(node) {
+      confirmed[node - first] = weights[node - first];
+    },
+    pickedBy: (node) => (picksAreFixed ? null : confirmed[node - first]),
+  };
+}

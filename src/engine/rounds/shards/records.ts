@@ -1,0 +1,56 @@
+import { learn } from '../../../model/node/exchange.ts';
+import { createLastExchanges, type LastExchanges } from './last-exchanges.ts';
+import type { Picks } from './picks.ts';
+import type { Rounds } from './rounds.ts';
+import type { ShardSettings, Side } from './shard-nodes.ts';
+
+/** The exchanges of a shard's nodes in the current run. */
+export interface Records {
+  /** By node of the shard, the number of exchanges in which it took part. */
+  readonly participations: Uint32Array;
+  /** The last exchange of each node, and the last one that it initiated. */
+  readonly last: LastExchanges;
+  readonly initiated: LastExchanges;
+  /** See ShardNodes.record. */
+  add(rounds: Rounds, node: number, before: number, sides: readonly Side[], useful: number): void;
+}
+
+/** Creates the records. `roundOf` is the current round of each node of the shard. */
+export function createRecords(
+  { choice, behavior, first, last, plan, awaited }: ShardSettings,
+  picks: Picks,
+  roundOf: Uint32Array,
+): Records {
+  const { offsets, memory } = choice;
+  const { values, hasReplies } = behavior;
+  const participations = new Uint32Array(last - first);
+  const lastExchanges = createLastExchanges(last - first);
+  const initiated = createLastExchanges(last - first);
+  return {
+    participations,
+    last: lastExchanges,
+    initiated,
+    add(rounds, node, before, sides, useful) {
+      const index = node - first;
+      const round = roundOf[index];
+      const after = values[node];
+      participations[index] += sides.length;
+      for (const { turn, isInitiator, other, said, heard, fate } of sides) {
+        lastExchanges.note(index, round, turn, other, before, after, fate);
+        if (!isInitiator) continue;
+        initiated.note(index, round, turn, other, before, after, fate);
+        picks.confirm(node);
+        const hasReply = hasReplies && fate !== 'request lost';
+        const rumors = behavior.countRumors(said, heard);
+        rounds.count(round, hasReply ? 2 : 1, rumors, fate === 'delivered' ? 0 : 1);
+      }
+      rounds.countUseful(round, useful);
+      if (after === awaited && before !== awaited) {
+        rounds.arrive(round, plan(round).counters[sides[0].turn]);
+      }
+      if (memory === null) return;
+      const met = sides.map(({ other }) => picks.slotOf(node, other));
+      learn(memory, offsets[node], offsets[node + 1], after !== before, met);
+    },
+  };
+}

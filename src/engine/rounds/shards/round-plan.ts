@@ -1,0 +1,107 @@
+import type { Key } from '../../../base/random/index.ts';
+import type { RoundFaults } from '../../../model/faults/faults.ts';
+import type { Choice } from '../../../model/partners/choice.ts';
+import type { Partners } from '../../../model/partners/partners.ts';
+import { createTurns, type Order } from '../../../model/schedule/turns.ts';
+
+/** Stands for a partner that is not picked yet. */
+export const UNDECIDED = 0xffffffff;
+
+/**
+ * The exchanges of one round. A turn has one exchange per partner. If no weight depends on exchanges, the plan depends
+ * only on seed and round. Every host can then compute it, and hosts need no coordinator to play their exchanges in
+ * order. Otherwise, all partners are undecided at first, and the plan contains all exchanges in which a node may have to
+ * take part.
+ */
+export interface RoundPlan {
+  /** The key for the picks of the round. */
+  readonly key: Key;
+  /** The initiators and the picked partners, by exchange. */
+  readonly initiators: Uint32Array;
+  /** The counters that identify the draws of each exchange's turn. */
+  readonly counters: Uint32Array;
+  /** The place of each exchange among those of its turn, from 0. */
+  readonly ordinals: Uint32Array;
+  readonly partners: Uint32Array;
+  /** The exchanges that concern node i are exchanges[begin[i]..begin[i + 1]), ascending. */
+  readonly begin: Uint32Array;
+  readonly exchanges: Uint32Array;
+  /** The faults of the round; null: none. Nodes that are down have no turns. */
+  readonly faults: RoundFaults | null;
+}
+
+/** Creates the plan of a round with this number of partners per turn. `isFixed` tells whether picks are known ahead. */
+export function planRound(
+  choice: Choice,
+  order: Order,
+  partners: Partners,
+  fanOut: number,
+  isFixed: boolean,
+  faults: RoundFaults | null,
+  round: number,
+): RoundPlan {
+  const { offsets, neighbors } = choice;
+  const nodeCount = offsets.length - 1;
+  const key = order.begin(round);
+  const turns = createTurns(order.places);
+  order.take(turns, 0);
+  const sizeOf = (turn: number) => {
+    const node = turns.initiators[turn];
+    if (faults?.isDown(node)) return 0;
+    return Math.min(fanOut, offsets[node + 1] - offsets[node]);
+  };
+  let count = 0;
+  for (let turn = 0; turn < turns.count; turn++) count += sizeOf(turn);
+  const plan = {
+    key,
+    initiators: new Uint32Array(count),
+    counters: new Uint32Array(count),
+    ordinals: new Uint32Array(count),
+    partners: new Uint32Array(count).fill(UNDECIDED),
+  };
+  let exchange = 0;
+  for (let turn = 0; turn < turns.count; turn++) {
+    const node = turns.initiators[turn];
+    const counter = turns.counters[turn];
+    // Fixed weights depend neither on the value nor on the round.
+    if (isFixed) partners.choose(node, 0, round, counter, key);
+    for (let ordinal = 0; ordinal < sizeOf(turn); ordinal++, exchange++) {
+      plan.initiators[exchange] = node;
+      plan.counters[exchange] = counter;
+      plan.ordinals[exchange] = ordinal;
+      if (isFixed) plan.partners[exchange] = neighbors[partners.slots[ordinal]];
+    }
+  }
+  const isRequestLost = (exchange: number) =>
+    faults?.fateOf(exchange, plan.initiators[exchange], plan.partners[exchange]) === 'request lost';
+  const sorted = sortByNode(nodeCount, count, (exchange, add) => {
+    const node = plan.initiators[exchange];
+    add(node);
+    // A partner whose request is lost knows nothing of it.
+    if (isFixed) {
+      if (!isRequestLost(exchange)) add(plan.partners[exchange]);
+    } else for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) add(neighbors[slot]);
+  });
+  return { ...plan, ...sorted, faults };
+}
+
+/** Groups exchanges by the nodes that they concern and keeps their order. */
+function sortByNode(
+  nodeCount: number,
+  count: number,
+  concerns: (exchange: number, add: (node: number) => void) => void,
+): Pick<RoundPlan, 'begin' | 'exchanges'> {
+  const begin = new Uint32Array(nodeCount + 1);
+  for (let exchange = 0; exchange < count; exchange++) {
+    concerns(exchange, (node) => void begin[node + 1]++);
+  }
+  for (let node = 0; node < nodeCount; node++) begin[node + 1] += begin[node];
+  const next = begin.slice(0, nodeCount);
+  const exchanges = new Uint32Array(begin[nodeCount]);
+  for (let exchange = 0; exchange < count; exchange++) {
+    concerns(exchange, (node) => {
+      exchanges[next[node]++] = exchange;
+    });
+  }
+  return { begin, exchanges };
+}

@@ -1,0 +1,134 @@
+import { type Graph, reverseEdges } from '../../../graph/index.ts';
+import type { HostConfiguration } from '../../../model/configuration.ts';
+import { createFaults } from '../../../model/faults/faults.ts';
+import { finalValue } from '../../../model/node/aggregate.ts';
+import { createBehavior } from '../../../model/node/behavior.ts';
+import type { Message } from '../../../model/node/message.ts';
+import { PLAIN } from '../../../model/node/settings.ts';
+import { createChoice, resetChoice } from '../../../model/partners/choice.ts';
+import { createOrder } from '../../../model/schedule/turns.ts';
+import { type ExplainedPick, explainPick } from '../explain.ts';
+import { createMovesAtOnce } from './at-once.ts';
+import { createShard } from './create-shard.ts';
+import { createMovesInTurn } from './in-turn.ts';
+import { planRound, type RoundPlan } from './round-plan.ts';
+import type { Link, Meeting, Shard, ShardRound } from './shard.ts';
+
+/** The nodes first..end - 1. */
+export interface NodeRange {
+  readonly first: number;
+  readonly end: number;
+}
+
+/** The configuration of shards. Start values are given with each run. */
+export type ShardsConfiguration = Omit<HostConfiguration, 'start' | 'redraw' | 'tolerance'> & {
+  readonly ranges: readonly NodeRange[];
+};
+
+/** The shards of one process. Each range of nodes is a separate host, and all of them share the plans of rounds. */
+export interface Shards {
+  /** Begins a run with these start values of all nodes. */
+  reset(repetition: number, start: Float64Array): void;
+  /** Plays rounds and returns the results by range, then by round. */
+  play(from: number, to: number): Promise<ShardRound[][]>;
+  /** Returns the shard that holds a node; undefined if it is in another process, or before the first reset. */
+  shardOf(node: number): Shard | undefined;
+  /** Informs all shards of a pick by a node of another host. */
+  hear(meeting: Meeting): void;
+  /** Checks whether a turn belongs to this initiator and, if the plan determines it, to this partner. */
+  isPlanned(round: number, turn: number, initiator: number, partner: number): boolean;
+  /** Creates an empty message of the length that these nodes exchange. */
+  createMessage(): Message;
+  /** Returns the weights for the next pick of a node, one per neighbor. */
+  weightsOf(node: number): Float64Array;
+  /** Explains the last pick of a node; null before its first. */
+  explain(node: number, nameOf: (node: number) => string): ExplainedPick | null;
+}
+
+/** Number of earlier rounds whose plans are kept, for late messages. */
+const KEPT = 2;
+
+/** Creates the shards for these ranges. `link` reaches all nodes, including those of the same process. */
+export function createShards(configuration: ShardsConfiguration, link: Link): Shards {
+  const { graph, aggregate, schedule, ranges } = configuration;
+  const { fanOut } = configuration.behavior ?? PLAIN;
+  const choice = createChoice(graph, configuration, () => reverseEdges(graph));
+  const behavior = createBehavior(configuration, choice);
+  const { partners, values, picksAreFixed } = behavior;
+  const order = createOrder(configuration);
+  const createMoves = schedule === 'synchronous' ? createMovesAtOnce : createMovesInTurn;
+  const faults = createFaults(configuration);
+  const plans = new Map<number, RoundPlan>();
+  let shards: Shard[] = [];
+  let nextRound = 1;
+
+  function plan(round: number): RoundPlan {
+    let found = plans.get(round);
+    if (found === undefined) {
+      found = planRound(
+        choice,
+        order,
+        partners,
+        fanOut,
+        picksAreFixed,
+        faults?.ofRound(round) ?? null,
+        round,
+      );
+      plans.set(round, found);
+    }
+    return found;
+  }
+
+  const weightsNow = (node: number) => partners.weightsOf(node, values[node], nextRound);
+
+  function shardOf(node: number): Shard | undefined {
+    return shards[ranges.findIndex(({ first, end }) => node >= first && node < end)];
+  }
+
+  return {
+    reset(repetition, start) {
+      order.reset(repetition);
+      nextRound = 1;
+      plans.clear();
+      resetChoice(choice);
+      faults?.begin(repetition);
+      const final = finalValue(aggregate, start);
+      behavior.begin(repetition, start, final);
+      const awaited = order.hasClocks && aggregate !== 'mean' ? final : null;
+      shards = ranges.map(({ first, end: last }) =>
+        createShard({ choice, behavior, first, last, link, plan, awaited }, createMoves),
+      );
+    },
+    play(from, to) {
+      for (const round of plans.keys()) if (round < from - KEPT) plans.delete(round);
+      nextRound = to + 1;
+      return Promise.all(shards.map((shard) => shard.play(from, to)));
+    },
+    shardOf,
+    createMessage: behavior.createMessage,
+    weightsOf: weightsNow,
+    explain(initiator, nameOf) {
+      const { initiated: exchange = null, pickedBy = null } =
+        shardOf(initiator)?.look(initiator) ?? {};
+      if (exchange === null) return null;
+      const weights = pickedBy ?? weightsNow(initiator);
+      const { round, turn } = exchange;
+      const { key, counters, ordinals } = plan(round);
+      const drawn = { counter: counters[turn], key, ordinal: ordinals[turn] };
+      const pick = { initiator, weights, ...drawn };
+      return { exchange, weights, ...explainPick(choice, partners, pick, nameOf) };
+    },
+    hear(meeting) {
+      if (!picksAreFixed) for (const shard of shards) shard.hear(meeting);
+    },
+    isPlanned(round, turn, initiator, partner) {
+      const { initiators, partners } = plan(round);
+      if (initiators[turn] !== initiator) return false;
+      return picksAreFixed ? partners[turn] === partner : areNeighbors(graph, initiator, partner);
+    },
+  };
+}
+
+function areNeighbors({ offsets, neighbors }: Graph, node: number, other: number): boolean {
+  return neighbors.subarray(offsets[node], offsets[node + 1]).includes(other);
+}

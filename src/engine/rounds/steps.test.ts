@@ -1,0 +1,139 @@
+import fc from 'fast-check';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { complete, star } from '../../graph/generators/index.ts';
+import {
+  BASE,
+  configurations,
+  isForShards,
+  MEMORIES,
+  randomWeights,
+} from '../../model/configuration.fixture.ts';
+import type { HostConfiguration } from '../../model/configuration.ts';
+import { createFaults } from '../../model/faults/faults.ts';
+import { beginningOf } from '../../model/node/progress.ts';
+import { SCHEDULES } from '../../model/schedule/schedule.ts';
+import { createShards } from './shards/shards.ts';
+import { createSteps, type RoundExchanges } from './steps.ts';
+
+const nameOf = (node: number) => `node ${node}`;
+
+/** Repeats the recorded exchanges one after the other and compares the values before and after each. */
+function followExchanges(seen: RoundExchanges, values: number[], after: Float64Array): void {
+  seen.initiators.forEach((initiator, turn) => {
+    const partner = seen.partners[turn];
+    assert.is(seen.initiatorsBefore[turn], values[initiator]);
+    assert.is(seen.partnersBefore[turn], values[partner]);
+    const fate = seen.fates[turn] ?? 'delivered';
+    if (fate !== 'delivered') assert.is(seen.initiatorsAfter[turn], values[initiator]);
+    if (fate === 'request lost') assert.is(seen.partnersAfter[turn], values[partner]);
+    values[initiator] = seen.initiatorsAfter[turn];
+    values[partner] = seen.partnersAfter[turn];
+  });
+  assert.equal(values, [...after]);
+}
+
+/** Compares the recorded exchanges with the values of the nodes. */
+function compareExchanges(configuration: HostConfiguration, rounds: number): void {
+  const steps = createSteps(configuration);
+  steps.reset(1, 0);
+  assert.is(steps.exchanges().initiators.length, 0);
+  const start = [...steps.values];
+  const faults = createFaults(configuration);
+  faults?.begin(1);
+  for (let round = 1; round <= rounds; round++) {
+    const now = faults?.ofRound(round);
+    const before = start.map((value, node) =>
+      now?.isRestarted(node) ? value : steps.values[node],
+    );
+    const { exchanges } = steps.play(round);
+    const seen = steps.exchanges();
+    assert.is(seen.initiators.length, exchanges);
+    assert.is(seen.fates.length, configuration.faults === undefined ? 0 : exchanges);
+    if (configuration.schedule !== 'synchronous') {
+      followExchanges(seen, before, steps.values);
+      continue;
+    }
+    seen.initiators.forEach((initiator, turn) => {
+      const partner = seen.partners[turn];
+      assert.is(seen.initiatorsBefore[turn], before[initiator]);
+      assert.is(seen.partnersBefore[turn], before[partner]);
+      assert.is(seen.initiatorsAfter[turn], steps.values[initiator]);
+      assert.is(seen.partnersAfter[turn], steps.values[partner]);
+    });
+  }
+}
+
+/** Compares the weights and the last pick of every node with those of hosts. */
+async function compareExplanations(configuration: HostConfiguration, rounds: number) {
+  const { graph } = configuration;
+  const ranges = [{ first: 0, end: graph.nodeCount }];
+  const link = {
+    exchange: () => assert.unreachable('all nodes are in one place'),
+    announce: (_: unknown, __: unknown, onTold: () => void) => queueMicrotask(onTold),
+  };
+  const shards = createShards({ ...configuration, ranges }, link);
+  shards.reset(1, beginningOf(configuration, 1).values);
+  const steps = Array.from({ length: graph.nodeCount }, (_, node) => {
+    const own = createSteps(configuration);
+    own.reset(1, node);
+    return own;
+  });
+  for (let round = 0; round <= rounds; round++) {
+    if (round > 0) await shards.play(round, round);
+    for (const [node, own] of steps.entries()) {
+      if (round > 0) own.play(round);
+      assert.equal(own.weightsOf(node), shards.weightsOf(node), `weights of node ${node}`);
+      const expected = round === 0 ? null : shards.explain(node, nameOf);
+      assert.equal(own.explain(nameOf), expected, `node ${node} in round ${round}`);
+    }
+  }
+}
+
+test('records each exchange for every configuration', () => {
+  fc.assert(
+    fc.property(configurations, (configuration) => compareExchanges(configuration, 6)),
+    { seed: 1, numRuns: 500 },
+  );
+});
+
+test('explains a pick like hosts do for every configuration', async () => {
+  await fc.assert(
+    fc.asyncProperty(configurations.filter(isForShards), (configuration) =>
+      compareExplanations(configuration, 4),
+    ),
+    { seed: 2, numRuns: 300 },
+  );
+});
+
+for (const [name, graph] of [
+  ['a star', star(80)],
+  ['a complete graph', complete(70)],
+] as const) {
+  test(`records and explains the same on ${name}, with large degrees`, async () => {
+    for (const schedule of SCHEDULES) {
+      for (const memory of MEMORIES) {
+        for (const weights of [null, randomWeights(graph, 1)]) {
+          const configuration = { ...BASE, graph, schedule, memory, weights };
+          compareExchanges({ ...configuration, aggregate: 'mean' }, 3);
+          await compareExplanations(configuration, 2);
+        }
+      }
+    }
+  });
+}
+
+test('explains no pick if none was recorded', () => {
+  const steps = createSteps(BASE);
+  steps.reset(1, null);
+  steps.play(1);
+  assert.is(steps.explain(nameOf), null);
+  steps.reset(1, 1);
+  assert.is(steps.explain(nameOf), null);
+  steps.play(1);
+  assert.is(steps.explain(nameOf)?.exchange.round, 1);
+  steps.reset(1, 1);
+  assert.is(steps.explain(nameOf), null);
+});
+
+test.run();

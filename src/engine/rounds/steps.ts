@@ -1,0 +1,144 @@
+import type { Key } from '../../base/random/index.ts';
+import type { HostConfiguration } from '../../model/configuration.ts';
+import type { Fate } from '../../model/faults/faults.ts';
+import type { Played, Progress } from '../../model/node/progress.ts';
+import { createEngine } from './engine.ts';
+import { type ExplainedPick, explainPick } from './explain.ts';
+import { createEach } from './general/create-each.ts';
+import type { Watcher } from './general/watcher.ts';
+import type { LastExchange } from './shards/last-exchanges.ts';
+
+/**
+ * The exchanges of a round by turn, as parallel arrays. In a synchronous round, the values before are those at the
+ * start of the round, and the values after are those at its end.
+ */
+export interface RoundExchanges {
+  readonly initiators: readonly number[];
+  readonly partners: readonly number[];
+  readonly initiatorsBefore: readonly number[];
+  readonly partnersBefore: readonly number[];
+  readonly initiatorsAfter: readonly number[];
+  readonly partnersAfter: readonly number[];
+  /** What happened to the messages of each exchange; empty if no faults are simulated. */
+  readonly fates: readonly Fate[];
+}
+
+/** A host that plays turn by turn and records every exchange. Its runs are the same as those of createHost. */
+export interface Steps {
+  /**
+   * The current values by node, and the number of exchanges of this run in which each node took part; valid until the
+   * next call.
+   */
+  readonly values: Float64Array;
+  readonly participations: Uint32Array;
+  /** Begins a run (repetition counts from 1) and records the picks of one node; null: of none. */
+  reset(repetition: number, noted: number | null): Progress;
+  /** Plays one round (counted from 1). */
+  play(round: number): Played & Progress;
+  /** Returns the exchanges of the last round, valid until the next one is played. */
+  exchanges(): RoundExchanges;
+  /** Returns the weights for the next pick of a node, one per neighbor. */
+  weightsOf(node: number): Float64Array;
+  /**
+   * Explains the last pick of the recorded node; null before its first pick.
+   *
+   * @param nameOf returns the label of a node
+   */
+  explain(nameOf: (node: number) => string): ExplainedPick | null;
+}
+
+/** A recorded pick. */
+interface NotedPick {
+  readonly exchange: LastExchange;
+  readonly weights: Float64Array;
+  readonly counter: number;
+  readonly key: Key;
+  readonly ordinal: number;
+}
+
+/** Creates a host that plays turn by turn. */
+export function createSteps(configuration: HostConfiguration): Steps {
+  const engine = createEngine(configuration, true);
+  const { nodes, order } = engine;
+  const { choice, values } = nodes;
+  const behavior = engine.behavior!;
+  const { partners } = behavior;
+  const playEach = createEach(engine, behavior, configuration.schedule);
+  let exchanges = createList();
+  let key: Key = { k0: 0, k1: 0 };
+  let noted: number | null = null;
+  /** The last choice of the noted node; its exchange is null until it is over. */
+  let choosing: Omit<NotedPick, 'exchange'> | null = null;
+  let notedPick: NotedPick | null = null;
+  let current = 0;
+  let firstPlace = 0;
+
+  const watcher: Watcher = {
+    onTurn(node, round, counter, place) {
+      if (node !== noted) return;
+      firstPlace = place;
+      const weights = partners.weightsOf(node, values[node], round);
+      choosing = { weights, counter, key, ordinal: 0 };
+    },
+    onExchange(turn, initiator, partner, initiatorBefore, partnerBefore, fate) {
+      const after = values[initiator];
+      if (initiator === noted && choosing !== null) {
+        const exchange = {
+          round: current,
+          turn,
+          other: partner,
+          before: initiatorBefore,
+          after,
+          fate,
+        };
+        notedPick = { ...choosing, exchange, ordinal: turn - firstPlace };
+      }
+      exchanges.initiators.push(initiator);
+      exchanges.partners.push(partner);
+      exchanges.initiatorsBefore.push(initiatorBefore);
+      exchanges.partnersBefore.push(partnerBefore);
+      exchanges.initiatorsAfter.push(after);
+      exchanges.partnersAfter.push(values[partner]);
+      if (configuration.faults !== undefined) exchanges.fates.push(fate);
+    },
+  };
+
+  return {
+    values,
+    participations: nodes.participations,
+    weightsOf: (node) => partners.weightsOf(node, values[node], current + 1),
+    reset(repetition, node) {
+      noted = node;
+      notedPick = null;
+      exchanges = createList();
+      current = 0;
+      return engine.reset(repetition);
+    },
+    play(round) {
+      key = order.begin(round);
+      current = round;
+      exchanges = createList();
+      const played = playEach(key, round, watcher);
+      return { ...played, ...engine.progress() };
+    },
+    exchanges: () => exchanges,
+    explain(nameOf) {
+      if (noted === null || notedPick === null) return null;
+      const { exchange, weights, ...drawn } = notedPick;
+      const pick = { initiator: noted, weights, ...drawn };
+      return { exchange, weights, ...explainPick(choice, partners, pick, nameOf) };
+    },
+  };
+}
+
+function createList() {
+  return {
+    initiators: [] as number[],
+    partners: [] as number[],
+    initiatorsBefore: [] as number[],
+    partnersBefore: [] as number[],
+    initiatorsAfter: [] as number[],
+    partnersAfter: [] as number[],
+    fates: [] as Fate[],
+  } satisfies RoundExchanges;
+}

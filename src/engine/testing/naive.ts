@@ -1,0 +1,222 @@
+import { deriveKey, integer, type Key, Purpose, seedWords, unit } from '../../base/random/index.ts';
+import { degreeOf } from '../../graph/index.ts';
+import type { HostConfiguration } from '../../model/configuration.ts';
+import { createFaults, type RoundFaults } from '../../model/faults/faults.ts';
+import { finalValue } from '../../model/node/aggregate.ts';
+import type { Played, Progress } from '../../model/node/progress.ts';
+import { startValues } from '../../model/node/start.ts';
+import { aliasTables, LARGE_DEGREE, pickByAlias } from '../../model/partners/sampling.ts';
+import { drawTurns } from '../../model/schedule/schedule.ts';
+import { createTicks } from '../../model/schedule/ticks.ts';
+import {
+  createExchanges,
+  type NaiveExchange,
+  type NaiveNode,
+  type Side,
+} from './naive-exchange.ts';
+
+/** A turn: its node, and the counter that identifies its draws. */
+interface Turn {
+  readonly node: number;
+  readonly counter: number;
+}
+
+/** Implements the rules of a host again in the simplest way. Tests compare hosts with it. */
+export function createNaive(configuration: HostConfiguration) {
+  const { graph, weights, memory, aggregate, schedule, behavior } = configuration;
+  const { seed, graphWords, tolerance, rates = null } = configuration;
+  const { fanOut = 1, interest = null, createLearner = null } = behavior ?? {};
+  const mean = aggregate === 'mean';
+  const nodes: NaiveNode[] = [];
+  /** The initiator and the partner of each exchange of the last round. */
+  const picks: [initiator: number, partner: number][] = [];
+  const learner = createLearner?.(graph) ?? null;
+  const faults = createFaults(configuration);
+  let ofRound: RoundFaults | null = null;
+  let starts: readonly number[] = [];
+  let repetition = 0;
+  let final = 0;
+  let range = 0;
+
+  const key = (purpose: number, ...words: number[]) =>
+    deriveKey([purpose, ...seedWords(seed), ...graphWords, ...words]);
+
+  function reset(next: number): Progress {
+    repetition = next;
+    const purpose = configuration.start.kind === 'source' ? Purpose.source : Purpose.start;
+    const startKey = configuration.redraw === 'run' ? key(purpose, repetition) : key(purpose);
+    const values = startValues(graph, configuration.start, aggregate, startKey);
+    final = finalValue(aggregate, values);
+    range = Math.max(...values) - Math.min(...values);
+    starts = [...values];
+    faults?.begin(repetition);
+    ofRound = null;
+    nodes.length = 0;
+    for (let i = 0; i < graph.nodeCount; i++) {
+      const value = values[i];
+      const node: NaiveNode = {
+        ...{ index: i, value, participations: 0, sides: [], sum: value, weight: 1 },
+        ...{ hasLost: false, count: 0, answers: [] },
+      };
+      for (let slot = graph.offsets[i]; slot < graph.offsets[i + 1]; slot++) {
+        const start = weights === null ? 1 : weights[slot];
+        const neighbor = graph.neighbors[slot];
+        node.sides.push({
+          ...{ owner: node, slot, neighbor, start, weight: start, met: false, flow: 0 },
+        });
+      }
+      nodes.push(node);
+    }
+    learner?.begin(values);
+    played = 0;
+    agreed = 0;
+    return progress();
+  }
+
+  /** Number of rounds, and of the last ones in a row after which nodes agreed. */
+  let played = 0;
+  let agreed = 0;
+
+  function progressAfterRound(): Progress {
+    const { converged, holding } = progress();
+    const { until } = configuration;
+    played++;
+    if (until === undefined) return { converged, holding };
+    if (until.kind === 'rounds') return { converged: played >= until.rounds, holding };
+    if (until.kind === 'coverage') {
+      return { converged: holding / nodes.length >= until.share, holding };
+    }
+    const values = nodes.map(({ value }) => value);
+    const isTogether = Math.max(...values) - Math.min(...values) <= (mean ? tolerance * range : 0);
+    agreed = (until.among === 'up' ? converged : isTogether) ? agreed + 1 : 0;
+    return { converged: agreed >= until.rounds, holding };
+  }
+
+  function progress(): Progress {
+    const values = nodes.map((node) => node.value);
+    const holds = (value: number) =>
+      mean ? Math.abs(value - final) <= tolerance * range : value === final;
+    const holding = values.filter(holds).length;
+    const up = nodes.filter(({ index }) => !ofRound?.isDown(index));
+    if (interest !== null) {
+      return { converged: up.every((node) => node.value !== final || node.hasLost), holding };
+    }
+    const distance =
+      Math.max(...up.map(({ value }) => value)) - Math.min(...up.map(({ value }) => value));
+    const converged = up.length > 0 && distance <= (mean ? tolerance * range : 0);
+    return { converged, holding };
+  }
+
+  function pickOne({ sides }: NaiveNode, { k0, k1 }: Key, counter: number): Side {
+    const starts = Float64Array.from(sides, (side) => side.start);
+    const byStart = (u: number) =>
+      sides[pickByAlias(aliasTables(Uint32Array.of(0, sides.length), starts), 0, sides.length, u)];
+    const draw = (attempt: number) => unit(k0, k1, counter, attempt);
+    if (memory === 'none') {
+      return weights === null ? sides[integer(k0, k1, counter, sides.length)] : byStart(draw(0));
+    }
+    let attempt = 0;
+    if (sides.length >= LARGE_DEGREE) {
+      for (; attempt < 8; attempt += 2) {
+        const side = byStart(draw(attempt));
+        if (draw(attempt + 1) * side.start < side.weight) return side;
+      }
+    }
+    return scan(sides, (side) => side.weight, draw(attempt));
+  }
+
+  /** Picks by weight; uniformly if all weights are 0. */
+  function scan(sides: readonly Side[], weightOf: (side: Side) => number, draw: number): Side {
+    let sum = 0;
+    for (const side of sides) sum += weightOf(side);
+    if (sum === 0) return sides[Math.floor(draw * sides.length)];
+    let reached = 0;
+    for (const side of sides) {
+      reached += weightOf(side);
+      if (draw * sum < reached) return side;
+    }
+    return sides.findLast((side) => weightOf(side) > 0)!;
+  }
+
+  function pick(node: NaiveNode, k: Key, counter: number, round: number): Side[] {
+    if (fanOut === 1 && learner === null) return [pickOne(node, k, counter)];
+    const learned = new Float64Array(node.sides.length).fill(1);
+    learner?.weigh(node.index, node.value, round, learned);
+    const left = [...node.sides];
+    const chosen: Side[] = [];
+    while (left.length > 0 && chosen.length < fanOut && node.sides.length > fanOut) {
+      const weightOf = (side: Side) => side.weight * learned[node.sides.indexOf(side)];
+      const side = scan(left, weightOf, unit(k.k0, k.k1, counter, chosen.length));
+      chosen.push(...left.splice(left.indexOf(side), 1));
+    }
+    return node.sides.length > fanOut ? chosen : node.sides;
+  }
+
+  function turnsOf(round: number): Turn[] {
+    if (schedule === 'asynchronous') {
+      const ticks = createTicks(configuration, graph.nodeCount, rates);
+      ticks.begin(repetition);
+      return Array.from(ticks.draw(round), (node, counter) => ({ node, counter }));
+    }
+    const order = Uint32Array.from(nodes, (_, node) => node);
+    if (schedule === 'shuffled' || schedule === 'random') {
+      const orderKey = key(Purpose.order, repetition);
+      drawTurns(schedule, orderKey, key(Purpose.initiator, repetition), round, order);
+    }
+    const byPlace = schedule === 'random';
+    return Array.from(order, (node, place) => ({ node, counter: byPlace ? place : node }));
+  }
+
+  function restart(node: NaiveNode): void {
+    const value = starts[node.index];
+    Object.assign(node, { value, sum: value, weight: 1, hasLost: false, count: 0 });
+    for (const side of node.sides) side.flow = 0;
+  }
+
+  function play(round: number): Played & Progress {
+    const choiceKey = deriveKey([round], key(Purpose.choice, repetition));
+    const interestKey = deriveKey([round], key(Purpose.interest, repetition));
+    ofRound = faults?.ofRound(round) ?? null;
+    for (const node of nodes) if (ofRound?.isRestarted(node.index)) restart(node);
+    const { exchangeInTurn, exchangeAtOnce, endRound } = createExchanges(
+      ...([configuration, nodes, learner, final, round, interestKey, ofRound] as const),
+    );
+    const turns = turnsOf(round).filter(
+      ({ node }) => degreeOf(graph, node) > 0 && !ofRound?.isDown(node),
+    );
+    const exchanges: NaiveExchange[] = [];
+    const arrivals: number[] = [];
+    const choose = ({ node, counter }: Turn) => pick(nodes[node], choiceKey, counter, round);
+    let place = 0;
+    if (schedule === 'synchronous') {
+      const chosen = turns.flatMap(choose).map((side) => ({ side, place: place++ }));
+      exchanges.push(...exchangeAtOnce(chosen));
+    } else {
+      for (const turn of turns) {
+        for (const side of choose(turn)) {
+          const before = nodes.filter(({ value }) => value === final).length;
+          const exchange = exchangeInTurn(side, place++);
+          if (exchange !== null) exchanges.push(exchange);
+          const hasArrived = nodes.filter(({ value }) => value === final).length > before;
+          if (hasArrived && schedule === 'asynchronous' && !mean) arrivals.push(turn.counter);
+        }
+      }
+    }
+    endRound();
+    picks.length = 0;
+    for (const { side } of exchanges) picks.push([side.owner.index, side.neighbor]);
+    const count = (of: (exchange: NaiveExchange) => number) =>
+      exchanges.reduce((sum, exchange) => sum + of(exchange), 0);
+    return {
+      exchanges: exchanges.length,
+      useful: count(({ isUseful }) => +isUseful),
+      messages: count(({ messages }) => messages),
+      rumors: count(({ rumors }) => rumors),
+      lost: count(({ fate }) => +(fate !== 'delivered')),
+      arrivals,
+      ...progressAfterRound(),
+    };
+  }
+
+  return { nodes, picks, reset, play };
+}

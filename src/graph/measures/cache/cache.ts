@@ -1,0 +1,115 @@
+import { type Key, sequence } from '../../../base/random/index.ts';
+import { createDiskCache } from '../../../base/runtime/index.ts';
+import { contentHash } from '../../content-hash.ts';
+import type { Graph } from '../../graph.ts';
+import { type Betweenness, betweenness } from '../betweenness/betweenness.ts';
+import type { SumOptions } from '../betweenness/betweenness-sum.ts';
+import { sumInThreads } from '../betweenness/betweenness-threads.ts';
+import { type Distances, distancesFrom } from '../distances/distances.ts';
+import { eigenvector } from '../eigenvector.ts';
+import { communities } from '../louvain.ts';
+import { allNodes, drawPivots } from '../pivots.ts';
+import type { Scores } from '../scores.ts';
+import { ALGORITHMS } from './algorithms.ts';
+
+/** The sample of nodes for an estimate: their number, and the key that draws them. */
+export interface Sample {
+  readonly count: number;
+  readonly key: Key;
+}
+
+/** Options of the cache. */
+export interface KeepOptions {
+  /** Ignore the cache: compute everything, and store nothing. */
+  readonly anew?: boolean;
+  /**
+   * Graphs with up to this number of nodes and edge ends are not cached, because computing takes no longer than reading
+   * a file.
+   */
+  readonly small?: number;
+  /** Minimum duration of a computation whose result is stored, in milliseconds. */
+  readonly notable?: number;
+}
+
+const MOST_BYTES = 2 ** 28;
+
+/**
+ * Provides the node measures that may take long. Results that took long are stored in the folder GOSSIP_CACHE, and
+ * later processes read them from there. If the variable is missing or empty, nothing is stored.
+ */
+export function keepMeasures(
+  graph: Graph,
+  { anew = false, small = 10_000, notable = 100 }: KeepOptions = {},
+) {
+  const { nodeCount, neighbors } = graph;
+  const folder = process.env.GOSSIP_CACHE;
+  const cache =
+    folder && !anew && nodeCount + neighbors.length > small
+      ? createDiskCache(folder, MOST_BYTES)
+      : null;
+  let edges: string | undefined;
+
+  /** Looks up a result by its name. `keep` stores a new result if the time since the look-up is long enough. */
+  function look<T>(name: string): { known: T | undefined; keep: (computed: T) => T } {
+    if (cache === null) return { known: undefined, keep: (computed) => computed };
+    // Results are stored by node index, so labels do not matter.
+    edges ??= Buffer.from(contentHash({ ...graph, numbers: null, labels: null })).toString('hex');
+    // Arrays are stored in this machine's byte order, and machines with other processors may share the folder.
+    const key = `${ALGORITHMS} ${process.arch} ${edges} ${name}`;
+    const known = cache.read(key) as T | undefined;
+    const begin = performance.now();
+    return {
+      known,
+      keep(computed) {
+        if (performance.now() - begin >= notable) cache.write(key, computed);
+        return computed;
+      },
+    };
+  }
+
+  /** Returns undefined if the sample contains all nodes. */
+  const partOf = (sample?: Sample) =>
+    sample !== undefined && sample.count < nodeCount ? sample : undefined;
+  const nameOf = (part?: Sample) =>
+    part === undefined ? 'exact' : `from ${part.count} ${textOf(part.key)}`;
+
+  return {
+    /** Checks whether exact betweenness is in the cache. */
+    knowsBetweenness: () => look('betweenness exact').known !== undefined,
+
+    /** Computes betweenness, exactly unless a sample is given. */
+    async betweenness({ sample, ...options }: SumOptions & { sample?: Sample }) {
+      const part = partOf(sample);
+      const { known, keep } = look<Betweenness>(`betweenness ${nameOf(part)}`);
+      const pivots = part && { count: part.count, draw: sequence(part.key) };
+      return known ?? keep(await betweenness(graph, { ...options, sample: pivots }, sumInThreads));
+    },
+
+    /** Computes distances from all nodes or from a sample. */
+    distances(sample: Sample): Distances {
+      const part = partOf(sample);
+      const { known, keep } = look<Distances>(`distances ${nameOf(part)}`);
+      if (known !== undefined) return known;
+      const sources =
+        part === undefined
+          ? allNodes(nodeCount)
+          : drawPivots(nodeCount, part.count, sequence(part.key));
+      return keep(distancesFrom(graph, sources));
+    },
+
+    /** Finds communities with the random numbers of this key. */
+    communities(key: Key): Uint32Array {
+      const { known, keep } = look<Uint32Array>(`communities ${textOf(key)}`);
+      return known ?? keep(communities(graph, sequence(key)));
+    },
+
+    eigenvector(): Scores {
+      const { known, keep } = look<Scores>('eigenvector');
+      return known ?? keep(eigenvector(graph));
+    },
+  };
+}
+
+function textOf({ k0, k1 }: Key): string {
+  return `${k0} ${k1}`;
+}

@@ -1,0 +1,209 @@
+import fc from 'fast-check';
+import { deriveKey, sequence } from '../base/random/index.ts';
+import { complete } from '../graph/generators/index.ts';
+import { type Graph, graphFromEdges } from '../graph/index.ts';
+import type { HostConfiguration } from './configuration.ts';
+import type { Duration, FaultSettings, Selection } from './faults/settings.ts';
+import { AGGREGATES } from './node/aggregate.ts';
+import type { BehaviorSettings } from './node/settings.ts';
+import type { Until } from './node/until.ts';
+import type { Learner } from './partners/learner.ts';
+import type { MemoryKind } from './partners/memory.ts';
+import { BUILTIN_PROTOCOLS, type Protocol } from './protocols/index.ts';
+import { SCHEDULES } from './schedule/schedule.ts';
+
+/** For tests: all kinds of memory. */
+export const MEMORIES: readonly MemoryKind[] = ['none', 'plain', 'complex'];
+
+/** For tests: a configuration on a triangle, to be changed by each test. */
+export const BASE: HostConfiguration = {
+  graph: complete(3),
+  graphWords: [11, 22],
+  seed: 42,
+  aggregate: 'minimum',
+  schedule: 'ascending',
+  start: { kind: 'random' },
+  redraw: 'graph',
+  tolerance: 0.01,
+  weights: null,
+  memory: 'none',
+  priorPartnerFactor: 0.5,
+};
+
+/** For tests: returns random weights. Almost a third of them are 0, and so are all weights of some nodes. */
+export function randomWeights(graph: Graph, seed: number): Float64Array {
+  const random = sequence(deriveKey([seed]));
+  const weights = Float64Array.from(graph.neighbors, () => (random() < 0.3 ? 0 : random()));
+  for (let node = 0; node < graph.nodeCount; node++) {
+    if (random() < 0.1) weights.fill(0, graph.offsets[node], graph.offsets[node + 1]);
+  }
+  return weights;
+}
+
+/** For tests: a strategy that prefers neighbors that told it small numbers, and tells how many it has heard. */
+function createTestLearner({ offsets, neighbors }: Graph): Learner {
+  const told = new Float64Array(neighbors.length);
+  const heard = new Uint32Array(offsets.length - 1);
+  return {
+    tells: 2,
+    begin(values) {
+      heard.fill(0);
+      for (let slot = 0; slot < told.length; slot++) told[slot] = values[neighbors[slot]] % 3;
+    },
+    weigh(node, value, round, out) {
+      for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
+        out[slot - offsets[node]] = (1 + ((value + round) % 2)) / (1 + told[slot]) - 0.25;
+        if (out[slot - offsets[node]] < 0) out[slot - offsets[node]] = 0;
+      }
+    },
+    tell(node, value, _round, numbers) {
+      numbers[0] = heard[node];
+      numbers[1] = value % 2;
+    },
+    hear(node, slot, _value, _round, numbers) {
+      heard[node]++;
+      told[slot] = (told[slot] + numbers[0] + numbers[1]) % 5;
+    },
+  };
+}
+
+const names = Object.keys(BUILTIN_PROTOCOLS) as (keyof typeof BUILTIN_PROTOCOLS)[];
+
+/** What nodes do, and the aggregates, schedules and starts that go with it. */
+const behaviors = fc
+  .record({
+    name: fc.constantFrom(...names),
+    fanOut: fc.constantFrom(1, 1, 2, 3),
+    interest: fc.option(
+      fc.record({
+        after: fc.constantFrom('feedback' as const, 'blind' as const),
+        by: fc.constantFrom('counter' as const, 'coin' as const),
+        k: fc.integer({ min: 1, max: 3 }),
+      }),
+    ),
+    learns: fc.boolean(),
+  })
+  .map(({ name, fanOut, interest, learns }) => {
+    const protocol: Protocol = BUILTIN_PROTOCOLS[name];
+    const settings = {
+      fanOut: protocol.supports.fanOut ? fanOut : 1,
+      interest: protocol.supports.interest ? interest : null,
+    };
+    const origin = { protocol: { name, file: null, sha256: null }, ...settings };
+    return { origin, protocol, ...settings, learns };
+  });
+
+const durations: fc.Arbitrary<Duration> = fc.oneof(
+  fc.record({ kind: fc.constant('fixed' as const), rounds: fc.constantFrom(0, 1, 2, Infinity) }),
+  fc.record({ kind: fc.constant('exponential' as const), mean: fc.constantFrom(0.5, 3) }),
+  fc.constant({ kind: 'weibull', shape: 0.7, scale: 2 } as const),
+  fc.constant({ kind: 'pareto', shape: 1.5, minimum: 1 } as const),
+);
+const positive = durations.filter((duration) => duration.kind !== 'fixed' || duration.rounds > 0);
+const selections: fc.Arbitrary<Selection> = fc.oneof(
+  fc.record({ kind: fc.constant('random' as const), count: fc.integer({ min: 0, max: 6 }) }),
+  fc.constant({ kind: 'nodes', nodes: [0] } as const),
+);
+const untils: fc.Arbitrary<Until> = fc.oneof(
+  fc.record({
+    kind: fc.constant('agreement' as const),
+    among: fc.constantFrom('up' as const, 'all' as const),
+    rounds: fc.constantFrom(1, 2),
+  }),
+  fc.record({ kind: fc.constant('coverage' as const), share: fc.constantFrom(0.5, 1) }),
+  fc.constant({ kind: 'rounds', rounds: 3 } as const),
+);
+/** For tests: all kinds of faults. Some configurations have nothing but lost messages. */
+export const faults: fc.Arbitrary<FaultSettings> = fc.record({
+  loss: fc.constantFrom(0, 0.1, 0.5),
+  outages: fc.array(
+    fc.record({
+      nodes: selections,
+      first: durations,
+      down: positive,
+      up: positive,
+      forgets: fc.boolean(),
+    }),
+    { maxLength: 2 },
+  ),
+  partitions: fc.array(
+    fc.record({
+      nodes: selections,
+      from: fc.integer({ min: 1, max: 3 }),
+      until: fc.integer({ min: 2, max: 5 }),
+      isOneWay: fc.boolean(),
+    }),
+    { maxLength: 1 },
+  ),
+});
+
+const graphs = fc
+  .tuple(
+    fc.integer({ min: 1, max: 14 }),
+    fc.array(fc.tuple(fc.nat(13), fc.nat(13)), { maxLength: 40 }),
+  )
+  .map(([nodeCount, pairs]) => {
+    const edges = pairs.filter(([a, b]) => a < nodeCount && b < nodeCount);
+    const ends = (end: 0 | 1) => Uint32Array.from(edges, (edge) => edge[end]);
+    return graphFromEdges(nodeCount, ends(0), ends(1));
+  });
+
+/** For tests: all kinds of configurations on small graphs. Some of their nodes have no neighbors. */
+export const configurations: fc.Arbitrary<HostConfiguration> = fc
+  .record({
+    graph: graphs,
+    graphWords: fc.array(fc.nat(), { maxLength: 4 }),
+    seed: fc.maxSafeNat(),
+    aggregate: fc.constantFrom(...AGGREGATES),
+    schedule: fc.constantFrom(...SCHEDULES),
+    start: fc.constantFrom<HostConfiguration['start']>(
+      { kind: 'random' },
+      { kind: 'numbers' },
+      { kind: 'source', source: 'random' },
+      { kind: 'source', source: 'max-degree' },
+    ),
+    redraw: fc.constantFrom('graph' as const, 'run' as const),
+    tolerance: fc.constantFrom(0.3, 0.01),
+    memory: fc.constantFrom(...MEMORIES),
+    priorPartnerFactor: fc.constantFrom(0, 0.1, 0.5, 1),
+    weighted: fc.boolean(),
+    rated: fc.boolean(),
+    behavior: fc.option(behaviors, { freq: 3 }),
+    faults: fc.option(faults, { freq: 2 }),
+    until: fc.option(untils, { freq: 2 }),
+  })
+  .map(({ weighted, rated, behavior, faults, until, ...rest }) => {
+    const { graph, seed } = rest;
+    const plain = {
+      ...rest,
+      ...(faults !== null && { faults }),
+      ...(until !== null && { until }),
+      weights: weighted ? randomWeights(graph, seed) : null,
+      ...(rated && { rates: Float64Array.from({ length: graph.nodeCount }, (_, i) => i % 3) }),
+    };
+    return behavior === null ? plain : fitting(plain, behavior);
+  });
+
+/** Changes a configuration so that its nodes can behave like this. */
+function fitting(
+  configuration: HostConfiguration,
+  { learns, ...behavior }: Omit<BehaviorSettings, 'createLearner'> & { readonly learns: boolean },
+): HostConfiguration {
+  const { protocol, interest } = behavior;
+  const { aggregate, schedule, start } = configuration;
+  const aggregates = protocol.aggregates.filter((one) => interest === null || one !== 'mean');
+  return {
+    ...configuration,
+    aggregate: aggregates.includes(aggregate) ? aggregate : aggregates[0],
+    schedule: protocol.supports.synchronous || schedule !== 'synchronous' ? schedule : 'random',
+    start: interest === null ? start : { kind: 'source', source: 'random' },
+    // What a strategy learns replaces fixed weights.
+    weights: learns ? null : configuration.weights,
+    behavior: { ...behavior, createLearner: learns ? createTestLearner : null },
+  };
+}
+
+/** For tests: shards cannot play a synchronous mean if picks depend on exchanges. */
+export const isForShards = ({ aggregate, schedule, memory, behavior }: HostConfiguration) =>
+  !(aggregate === 'mean' && schedule === 'synchronous') ||
+  (memory === 'none' && (behavior?.createLearner ?? null) === null);

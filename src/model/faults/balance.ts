@@ -1,0 +1,63 @@
+import type { HostConfiguration } from '../configuration.ts';
+import type { Participants } from '../node/participants.ts';
+import { PLAIN } from '../node/settings.ts';
+import type { Protocol } from '../protocols/index.ts';
+
+/**
+ * What became of the sum of all start values, if the protocol keeps it. After each round, the sum of `heldBy` and
+ * `missingAt` over all nodes is the sum at the start, up to rounding. Each number is computed at one node from what
+ * that node knows, so it does not depend on where nodes are.
+ */
+export interface Ledger {
+  /** Begins a run. */
+  begin(): void;
+  /** Returns what a node holds of the sum. */
+  heldBy(node: number): number;
+  /** Returns by how much faults have lowered the sum at a node; negative if they have raised it. */
+  missingAt(node: number): number;
+  /** Notes that the request of a node was lost. */
+  loseRequest(node: number, request: Float64Array): void;
+  /**
+   * Notes that a node has heard a request.
+   *
+   * @param before what it held before
+   * @param reply null if the reply is lost
+   */
+  answer(node: number, before: number, request: Float64Array, reply: Float64Array | null): void;
+  /** Notes that a node that held `before` has forgotten its state. */
+  forget(node: number, before: number): void;
+}
+
+/** Checks whether a simulation has a ledger: it has faults, and its nodes keep the sum of the values. */
+export function hasLedger({
+  faults,
+  aggregate,
+  behavior = PLAIN,
+}: Pick<HostConfiguration, 'faults' | 'aggregate' | 'behavior'>): boolean {
+  return faults !== undefined && aggregate === 'mean' && behavior.protocol.sum !== undefined;
+}
+
+/** Creates the ledger of a protocol that keeps the sum. */
+export function createLedger(
+  { load }: Pick<Participants, 'load'>,
+  { held, sent, repaired }: NonNullable<Protocol['sum']>,
+  offsets: Uint32Array,
+): Ledger {
+  const missing = new Float64Array(offsets.length - 1);
+  const heldBy = (node: number) => held(load(node, offsets[node]));
+  return {
+    heldBy,
+    begin: () => void missing.fill(0),
+    missingAt: (node) => missing[node],
+    loseRequest(node, request) {
+      missing[node] += sent?.(request) ?? 0;
+    },
+    answer(node, before, request, reply) {
+      if (reply === null) missing[node] += before - heldBy(node);
+      else missing[node] -= repaired?.(request, reply) ?? 0;
+    },
+    forget(node, before) {
+      missing[node] += before - heldBy(node);
+    },
+  };
+}

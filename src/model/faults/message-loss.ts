@@ -1,0 +1,42 @@
+import { deriveKey, type Key, keyOf, Purpose } from '../../base/random/index.ts';
+import type { HostConfiguration } from '../configuration.ts';
+
+/** The draws for lost messages of a run. */
+export interface Losses {
+  /** A message is lost if its 32-bit draw is below this. */
+  readonly limit: number;
+  /** Begins a run (repetition counts from 1). */
+  begin(repetition: number): void;
+  /**
+   * Returns the key for the draws of a round. The counter of a draw is the place of the exchange in the round; attempt 0
+   * is for the request, and 1 for the reply.
+   */
+  keyOf(round: number): Key;
+}
+
+/** Creates the draws for messages that are lost with this probability. */
+export function createLosses(
+  loss: number,
+  simulation: { readonly seed: number; readonly graphWords: readonly number[] },
+): Losses {
+  let key: Key = { k0: 0, k1: 0 };
+  return {
+    limit: loss * 2 ** 32,
+    begin(repetition) {
+      key = keyOf(simulation, Purpose.loss, repetition);
+    },
+    keyOf: (round) => deriveKey([round], key),
+  };
+}
+
+/**
+ * Returns the draws of lost messages if they are the only thing that distinguishes a simulation from plain exchanges of a
+ * minimum or maximum, one after the other. Then there is a fast loop. Otherwise returns null.
+ */
+export function lossesAlone(configuration: HostConfiguration): Losses | null {
+  const { faults, behavior, aggregate, memory, schedule } = configuration;
+  if (faults === undefined || behavior !== undefined) return null;
+  if (aggregate === 'mean' || memory !== 'none' || schedule === 'synchronous') return null;
+  if (faults.outages.length + faults.partitions.length > 0) return null;
+  return createLosses(faults.loss, configuration);
+}

@@ -1,0 +1,39 @@
+export type { HostConfiguration } from './configuration.ts';
+export { hasLedger } from './faults/balance.ts';
+export type { Damage } from './faults/damage.ts';
+export {
+  createFaults,
+  type Fate,
+  type FaultsConfiguration,
+  type RoundFaults,
+} from './faults/faults.ts';
+export type { Duration, FaultSettings, Outage, Partition, Selection } from './faults/settings.ts';
+export { AGGREGATES, type Aggregate, finalValue, spread } from './node/aggregate.ts';
+export { createEnding } from './node/ending.ts';
+export { exchange, learn } from './node/exchange.ts';
+export type { Interest } from './node/interest.ts';
+export type { Message } from './node/message.ts';
+export {
+  addParts,
+  type Beginning,
+  beginningOf,
+  countHolding,
+  type Played,
+  type PlayedPart,
+  type Progress,
+  progressOf,
+} from './node/progress.ts';
+export {
+  type BehaviorOrigin,
+  type BehaviorSettings,
+  type LearningOrigin,
+  MOST_PARTNERS,
+} from './node/settings.ts';
+export { RANDOM_START_MAXIMUM, type Start } from './node/start.ts';
+export type { Until } from './node/until.ts';
+export { createChoice, pickAll, resetChoice } from './partners/choice.ts';
+export type { Learner } from './partners/learner.ts';
+export type { MemoryKind } from './partners/memory.ts';
+export { SCHEDULES, type Schedule } from './schedule/schedule.ts';
+export { mostTicks } from './schedule/ticks.ts';
+export { createOrder, createTurns } from './schedule/turns.ts';

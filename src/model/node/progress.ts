@@ -1,0 +1,111 @@
+import { keyOf, Purpose } from '../../base/random/index.ts';
+import type { HostConfiguration } from '../configuration.ts';
+import type { RoundFaults } from '../faults/faults.ts';
+import { type Aggregate, finalValue, spread } from './aggregate.ts';
+import { startValues } from './start.ts';
+
+/** The exchanges of one round. */
+export interface Played {
+  readonly exchanges: number;
+  /** Exchanges that changed a value. */
+  readonly useful: number;
+  /** Requests and replies. */
+  readonly messages: number;
+  /** Messages that contain a rumor in which nodes can lose interest. */
+  readonly rumors: number;
+  /** Messages that were lost by simulated faults. */
+  readonly lost: number;
+  /**
+   * With the schedule asynchronous: for each node that came to hold the final value, the place of its exchange in the
+   * order of the round, ascending. Empty with other schedules, and for a mean.
+   */
+  readonly arrivals: readonly number[];
+}
+
+/** A part of the exchanges of a round: those that some of the nodes initiated. */
+export interface PlayedPart extends Played {
+  /** Number of these nodes that spread a rumor after the round; 0 if nodes cannot lose interest. */
+  readonly spreading: number;
+}
+
+/** Adds up the parts of a round. */
+export function addParts(parts: readonly PlayedPart[]): PlayedPart {
+  const sum = (count: Exclude<keyof PlayedPart, 'arrivals'>) =>
+    parts.reduce((all, part) => all + part[count], 0);
+  return {
+    exchanges: sum('exchanges'),
+    useful: sum('useful'),
+    messages: sum('messages'),
+    rumors: sum('rumors'),
+    lost: sum('lost'),
+    spreading: sum('spreading'),
+    arrivals: parts.flatMap(({ arrivals }) => arrivals).sort((a, b) => a - b),
+  };
+}
+
+/** The progress of a run. */
+export interface Progress {
+  /** Whether the run is over: all nodes agree, or, if they can lose interest, none spreads the rumor any more. */
+  readonly converged: boolean;
+  /** Number of nodes that hold the final value; for mean, of nodes within the tolerance. */
+  readonly holding: number;
+}
+
+/** The start of a run and the values at which it ends. */
+export interface Beginning {
+  /** The start values by node. */
+  readonly values: Float64Array;
+  /** The value that all nodes hold in the end. */
+  readonly final: number;
+  /** For mean: the maximum of max - min at the end. */
+  readonly allowed: number;
+}
+
+/** Returns the beginning of a repetition (from 1). It does not depend on where the nodes are. */
+export function beginningOf(configuration: HostConfiguration, repetition: number): Beginning {
+  const { graph, start, aggregate, redraw, tolerance } = configuration;
+  const purpose = start.kind === 'source' ? Purpose.source : Purpose.start;
+  const draw = redraw === 'run' ? [repetition] : [];
+  const key = keyOf(configuration, purpose, ...draw);
+  const values = startValues(graph, start, aggregate, key);
+  return { values, final: finalValue(aggregate, values), allowed: tolerance * spread(values) };
+}
+
+/** Upper bound for the rounding error of a mean, relative to the size of the values. */
+const ROUNDING = 1e-9;
+
+/**
+ * Returns the progress of a run whose nodes hold these values.
+ *
+ * @param spreading number of nodes that spread the rumor; null if they cannot lose interest
+ * @param faults the faults of the last round; null: none. Nodes that are down need not agree.
+ */
+export function progressOf(
+  aggregate: Aggregate,
+  values: Float64Array,
+  { final, allowed, values: start }: Beginning,
+  spreading: number | null = null,
+  faults: Pick<RoundFaults, 'isDown'> | null = null,
+): Progress {
+  const up = faults === null ? values : values.filter((_, node) => !faults.isDown(node));
+  if (aggregate === 'mean') {
+    const holding = values.filter((value) => Math.abs(value - final) <= allowed).length;
+    const converged = up.length > 0 && spread(up) <= allowed;
+    if (!converged || faults !== null) return { converged, holding };
+    // If the protocol keeps the mean, it is between the values, but `final` may have been rounded to a number outside.
+    const most = allowed + ROUNDING * (Math.abs(final) + spread(start));
+    const isMean = values.every((value) => Math.abs(value - final) <= most);
+    return { converged, holding: isMean ? values.length : holding };
+  }
+  const holding = countHolding(values, final);
+  if (spreading !== null) return { converged: spreading === 0, holding };
+  if (faults === null) return { converged: holding === values.length, holding };
+  return { converged: up.length > 0 && spread(up) === 0, holding };
+}
+
+/** Counts the nodes that hold exactly the final value. */
+export function countHolding(values: Float64Array, final: number): number {
+  let holding = 0;
+  for (const value of values) if (value === final) holding++;
+  return holding;
+}

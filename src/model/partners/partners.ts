@@ -1,0 +1,124 @@
+import { type Key, unit } from '../../base/random/index.ts';
+import { createTurns } from '../schedule/turns.ts';
+import { type Choice, pickAll } from './choice.ts';
+import type { Learner } from './learner.ts';
+import { largestDegree, pickByScan } from './sampling.ts';
+
+/** Chooses the partners of turns. */
+export interface Partners {
+  readonly fanOut: number;
+  /** Whether partners are chosen by the draws of a single one, as in the plain exchange. */
+  readonly isPlain: boolean;
+  /** The slots (positions in the graph's `neighbors`) of the last chosen partners, in the order of their exchanges. */
+  readonly slots: Uint32Array;
+  /**
+   * Chooses the partners of a node that holds `value`, by weight and without replacement. The turn's draws are those of
+   * `counter` with the round's key. Returns the number of partners: all neighbors if there are not more.
+   */
+  choose(node: number, value: number, round: number, counter: number, key: Key): number;
+  /** Returns the weights for the next choice of a node, one per neighbor. */
+  weightsOf(node: number, value: number, round: number): Float64Array;
+}
+
+/** Creates the choice of `fanOut` partners per turn. `fixed` are the weights of all nodes without memory or learner. */
+export function createPartners(
+  choice: Choice,
+  fixed: Float64Array | null,
+  fanOut: number,
+  learner: Learner | null,
+): Partners {
+  const { offsets, memory } = choice;
+  const slots = new Uint32Array(fanOut);
+  const one = createTurns(1);
+  one.count = 1;
+  /** The places of the chosen neighbors among the node's, ascending. */
+  const taken = new Uint32Array(fanOut);
+
+  const isPlain = fanOut === 1 && learner === null;
+  /** The weights of the current choice, one per neighbor of the node. */
+  const current = new Float64Array(isPlain ? 0 : largestDegree(offsets));
+
+  /** Writes the weights for the next choice of a node to weights[0..degree). */
+  function weigh(node: number, value: number, round: number, weights: Float64Array): void {
+    const begin = offsets[node];
+    const degree = offsets[node + 1] - begin;
+    const known = memory?.weights ?? fixed;
+    if (learner === null) {
+      if (known === null) weights.fill(1, 0, degree);
+      else for (let place = 0; place < degree; place++) weights[place] = known[begin + place];
+      return;
+    }
+    learner.weigh(node, value, round, weights);
+    if (known === null) return;
+    // What is known are the factors of previous contacts.
+    for (let place = 0; place < degree; place++) weights[place] *= known[begin + place];
+  }
+
+  /** Chooses by equal weights. The cost does not depend on the degree. */
+  function chooseUniformly(begin: number, degree: number, counter: number, { k0, k1 }: Key): void {
+    for (let count = 0; count < fanOut; count++) {
+      // The place among the neighbors that are left, counted past the taken ones.
+      let place = Math.floor(unit(k0, k1, counter, count) * (degree - count));
+      let before = 0;
+      while (before < count && taken[before] <= place) {
+        place++;
+        before++;
+      }
+      taken.copyWithin(before + 1, before, count);
+      taken[before] = place;
+      slots[count] = begin + place;
+    }
+  }
+
+  /** Chooses by the `current` weights, and changes them. */
+  function chooseByWeight(begin: number, degree: number, counter: number, { k0, k1 }: Key): void {
+    for (let count = 0; count < fanOut; count++) {
+      const place = pickByScan(current, 0, degree, unit(k0, k1, counter, count));
+      slots[count] = begin + place;
+      if (count === fanOut - 1) return;
+      current[place] = 0;
+      // Neighbors with weight 0 are chosen, uniformly, only when no others are left.
+      if (hasWeight(current, degree)) continue;
+      current.fill(1, 0, degree);
+      for (let chosen = 0; chosen <= count; chosen++) current[slots[chosen] - begin] = 0;
+    }
+  }
+
+  return {
+    fanOut,
+    isPlain,
+    slots,
+    weightsOf(node, value, round) {
+      const weights = new Float64Array(offsets[node + 1] - offsets[node]);
+      weigh(node, value, round, weights);
+      return weights;
+    },
+    choose(node, value, round, counter, key) {
+      if (isPlain) {
+        one.initiators[0] = node;
+        one.counters[0] = counter;
+        pickAll(choice, one, key.k0, key.k1);
+        slots[0] = one.slots[0];
+        return 1;
+      }
+      const begin = offsets[node];
+      const degree = offsets[node + 1] - begin;
+      if (degree <= fanOut) {
+        for (let place = 0; place < degree; place++) slots[place] = begin + place;
+        return degree;
+      }
+      if (learner === null && memory === null && fixed === null) {
+        chooseUniformly(begin, degree, counter, key);
+      } else {
+        weigh(node, value, round, current);
+        chooseByWeight(begin, degree, counter, key);
+      }
+      return fanOut;
+    },
+  };
+}
+
+function hasWeight(weights: Float64Array, count: number): boolean {
+  for (let place = 0; place < count; place++) if (weights[place] > 0) return true;
+  return false;
+}

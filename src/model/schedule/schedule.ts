@@ -1,0 +1,44 @@
+import { deriveKey, integer, type Key } from '../../base/random/index.ts';
+
+/**
+ * The order of initiators in a round: `ascending` takes all nodes in order, `shuffled` all nodes in a new random order
+ * each round, `random` draws as many initiators as there are nodes, with replacement, and `synchronous` takes all nodes
+ * at once, on the values at the start of the round. With `asynchronous`, each node has its own Poisson clock (ticks.ts).
+ */
+export type Schedule = 'ascending' | 'shuffled' | 'random' | 'synchronous' | 'asynchronous';
+
+/** All schedules, the default first. */
+export const SCHEDULES: readonly Schedule[] = [
+  'ascending',
+  'shuffled',
+  'random',
+  'synchronous',
+  'asynchronous',
+];
+
+/**
+ * Writes the initiators of one round into `turns`, in order. The result depends only on the keys and the round. Only
+ * shuffled and random schedules need it.
+ */
+export function drawTurns(
+  schedule: 'shuffled' | 'random',
+  orderKey: Key,
+  initiatorKey: Key,
+  round: number,
+  turns: Uint32Array,
+): void {
+  const count = turns.length;
+  if (schedule === 'random') {
+    const { k0, k1 } = deriveKey([round], initiatorKey);
+    for (let turn = 0; turn < count; turn++) turns[turn] = integer(k0, k1, turn, count);
+    return;
+  }
+  const { k0, k1 } = deriveKey([round], orderKey);
+  for (let node = 0; node < count; node++) turns[node] = node;
+  for (let last = count - 1; last > 0; last--) {
+    const other = integer(k0, k1, last, last + 1);
+    const held = turns[last];
+    turns[last] = turns[other];
+    turns[other] = held;
+  }
+}

@@ -1,0 +1,8 @@
+export type { LoadedStrategy, Strategies } from './algorithms.ts';
+export { type DescribedStrategy, describeStrategy } from './described.ts';
+export { type Knowledge, knowledge } from './knowledge.ts';
+export { namesOf, parseAlgorithmName } from './name.ts';
+export { executions, zodOfParameter } from './parameters.ts';
+export type { Measure, ParameterSchema, Parameters, Strategy, View } from './strategy.ts';
+export type { NodeMeasures } from './view.ts';
+export { weigh } from './weights.ts';

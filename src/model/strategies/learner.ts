@@ -1,0 +1,106 @@
+import { inputError } from '../../base/errors/index.ts';
+import type { HostConfiguration, Learner, LearningOrigin } from '../index.ts';
+import type { Learning, Strategy, View } from './strategy.ts';
+
+type Graph = HostConfiguration['graph'];
+
+/** The views of nodes, whose fields are for the strategy to read and for the learner to change. */
+type OwnView = Omit<View, 'node'> & {
+  readonly node: { -readonly [Field in keyof View['node']]: View['node'][Field] };
+};
+
+/**
+ * Returns a function that creates the state of a strategy that learns, for all nodes of a graph. Each node has its own
+ * view, which is created when it is first needed, so exchanges allocate nothing.
+ *
+ * @throws GossipError `input` if the strategy does not learn; later also if it gives a neighbor a negative or infinite
+ * weight
+ */
+export function createLearnerOf(
+  strategy: Strategy,
+  origin: Omit<LearningOrigin, 'strategy'>,
+): (graph: Graph) => Learner {
+  const { learning } = strategy;
+  if (learning === undefined) throw inputError('the strategy does not learn from exchanges');
+  return (graph) => createLearner(strategy, learning, origin, graph);
+}
+
+function createLearner(
+  strategy: Strategy,
+  { numbers, begin, tell, hear }: Learning,
+  { parameters, measures, attributes, numbers: ids }: Omit<LearningOrigin, 'strategy'>,
+  { nodeCount, offsets, neighbors }: Graph,
+): Learner {
+  const numberOf = (node: number) => (ids === null ? node : ids[node]);
+  const neighborNumbers = Float64Array.from(neighbors, numberOf);
+  const lastMet = new Float64Array(neighbors.length);
+  const kept = new Float64Array(nodeCount * numbers.node);
+  const keptForNeighbors = new Float64Array(neighbors.length * numbers.neighbor);
+  const views: OwnView[] = new Array(nodeCount);
+
+  function createView(node: number): OwnView {
+    const first = offsets[node];
+    const end = offsets[node + 1];
+    const ofNeighbors = (arrays: LearningOrigin['measures']) =>
+      Object.fromEntries(
+        Object.entries(arrays).map(([name, values]) => [name, values.subarray(first, end)]),
+      );
+    return {
+      degree: end - first,
+      measures: ofNeighbors(measures) as View['measures'],
+      attributes: ofNeighbors(attributes),
+      node: {
+        number: numberOf(node),
+        neighbors: neighborNumbers.subarray(first, end),
+        value: 0,
+        round: 0,
+        lastMet: lastMet.subarray(first, end),
+        kept: kept.subarray(node * numbers.node, (node + 1) * numbers.node),
+        keptForNeighbors: keptForNeighbors.subarray(
+          first * numbers.neighbor,
+          end * numbers.neighbor,
+        ),
+      },
+    };
+  }
+
+  /** Returns the view of a node that holds this value in this round. */
+  function look(node: number, value: number, round: number): OwnView {
+    views[node] ??= createView(node);
+    const view = views[node];
+    view.node.value = value;
+    view.node.round = round;
+    return view;
+  }
+
+  return {
+    tells: numbers.told,
+    begin(values) {
+      lastMet.fill(0);
+      kept.fill(0);
+      keptForNeighbors.fill(0);
+      if (begin === undefined) return;
+      for (let node = 0; node < nodeCount; node++) begin(look(node, values[node], 0), parameters);
+    },
+    weigh(node, value, round, out) {
+      const view = look(node, value, round);
+      strategy.weigh(view, parameters, out);
+      for (let k = 0; k < view.degree; k++) {
+        if (out[k] >= 0 && out[k] < Number.POSITIVE_INFINITY) continue;
+        throw inputError(
+          `the strategy gives neighbor ${view.node.neighbors[k]} of node ${view.node.number} the weight ${out[k]} in round ${round}: weights must be finite and not negative (gossip strategies check runs more tests)`,
+        );
+      }
+    },
+    tell(node, value, round, told) {
+      if (tell === undefined) return;
+      // The array still has what another node told.
+      for (let i = 0; i < numbers.told; i++) told[i] = 0;
+      tell(look(node, value, round), parameters, told);
+    },
+    hear(node, slot, value, round, told) {
+      hear?.(look(node, value, round), parameters, slot - offsets[node], told);
+      lastMet[slot] = round;
+    },
+  };
+}

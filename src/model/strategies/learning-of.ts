@@ -1,0 +1,42 @@
+import type { Graph } from '../../graph/index.ts';
+import type { LearningOrigin } from '../index.ts';
+import type { LoadedStrategy, Parameters } from './index.ts';
+import { createView, type NodeData } from './view.ts';
+
+/**
+ * Returns everything that a strategy needs to learn from exchanges; null if it does not learn. Its arrays are in shared
+ * memory if it is available.
+ */
+export function learningOf(
+  graph: Graph,
+  { base: name, strategy, file, sha256 }: LoadedStrategy,
+  parameters: Parameters,
+  data: NodeData,
+): LearningOrigin | null {
+  if (strategy.learning === undefined) return null;
+  const { nodeCount, offsets, neighbors } = graph;
+  const { view, look } = createView(graph, strategy, data);
+  const { SharedArrayBuffer: Memory = ArrayBuffer } = globalThis;
+  const createSlots = (arrays: Readonly<Record<string, Float64Array>>) =>
+    Object.keys(arrays).map((name) => {
+      const size = neighbors.length * Float64Array.BYTES_PER_ELEMENT;
+      return { name, shown: arrays[name], slots: new Float64Array(new Memory(size)) };
+    });
+  const measures = createSlots(view.measures);
+  const attributes = createSlots(view.attributes);
+  for (let node = 0; node < nodeCount; node++) {
+    look(node);
+    for (const { shown, slots } of [...measures, ...attributes]) {
+      slots.set(shown.subarray(0, view.degree), offsets[node]);
+    }
+  }
+  const byName = (all: typeof measures) =>
+    Object.fromEntries(all.map(({ name, slots }) => [name, slots]));
+  return {
+    strategy: { name, file: sha256 === null ? null : file, sha256 },
+    parameters,
+    measures: byName(measures),
+    attributes: byName(attributes),
+    numbers: graph.numbers,
+  };
+}

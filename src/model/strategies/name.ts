@@ -1,0 +1,47 @@
+import { inputError } from '../../base/errors/index.ts';
+import type { MemoryKind } from '../index.ts';
+
+/** The parts of an algorithm's name: the name of its file, and how contact changes its weights. */
+export interface AlgorithmName {
+  readonly base: string;
+  readonly memory: MemoryKind;
+}
+
+const SUFFIXES: readonly (readonly [suffix: string, memory: MemoryKind])[] = [
+  ['_complex_memory', 'complex'],
+  ['_memory', 'plain'],
+];
+
+/**
+ * Splits a name such as `weighted_factor_complex_memory` into its parts. Does not check that the algorithm exists.
+ *
+ * @throws GossipError if the name is invalid
+ */
+export function parseAlgorithmName(name: string): AlgorithmName {
+  const [suffix, memory] = SUFFIXES.find(([ending]) => name.endsWith(ending)) ?? ['', 'none'];
+  const base = name.slice(0, name.length - suffix.length);
+  if (!isBaseName(base)) {
+    throw inputError(
+      `${quoted(name)} is not a valid algorithm name. Use up to 63 lower case letters, digits and _, beginning with a letter. It may end in _memory or _complex_memory (once), but not in _complex`,
+    );
+  }
+  return { base, memory };
+}
+
+/** Returns the names of a base with each memory; the one without memory is first. */
+export function namesOf(base: string, withMemory = true): string[] {
+  return withMemory ? [base, `${base}_memory`, `${base}_complex_memory`] : [base];
+}
+
+/**
+ * Checks whether a strategy's file may have this name (without its extension). `_complex` at the end is reserved: with
+ * `_memory` after it, the name would mean the complex memory of another strategy.
+ */
+export function isBaseName(base: string): boolean {
+  return /^[a-z][a-z0-9_]{0,62}$/.test(base) && !/(_memory|_complex)$/.test(base);
+}
+
+/** Quotes and shortens an untrusted name for a message. */
+export function quoted(name: string): string {
+  return JSON.stringify(name.length > 80 ? `${name.slice(0, 80)}…` : name);
+}

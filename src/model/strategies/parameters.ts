@@ -1,0 +1,160 @@
+import { z } from 'zod';
+import { inputError, nearest } from '../../base/errors/index.ts';
+import { quoted } from './name.ts';
+import type { ParameterSchema, Parameters } from './strategy.ts';
+
+/** Parameters that are swept for every algorithm that has them, in this order. The last one varies fastest. */
+const SWEPT = ['factor', 'priorPartnerFactor', 'weightingParamA'];
+
+/** Fields of every Simulation. They may be given to any algorithm, even if it does not use them. */
+const KNOWN = [...SWEPT, 'favor'];
+
+/** Maximum number of executions, so that a mistake in the lists does not exhaust the memory. */
+const MOST_EXECUTIONS = 100_000;
+
+/** Anything with parameters, such as a LoadedStrategy. */
+export interface Parameterized {
+  readonly name: string;
+  readonly parameters: Readonly<Record<string, ParameterSchema>>;
+}
+
+/** Creates a zod schema for the values of a parameter. Its messages begin with "it must". */
+export function zodOfParameter(schema: ParameterSchema): z.ZodType<number | string> {
+  if (schema.type === 'string') {
+    return z.enum(schema.enum, `it must be ${schema.enum.join(' or ')}`);
+  }
+  const { minimum, maximum, exclusiveMinimum } = schema;
+  let number = z.number('it must be a finite number');
+  if (minimum !== undefined) number = number.gte(minimum, `it must be at least ${minimum}`);
+  if (maximum !== undefined) number = number.lte(maximum, `it must be at most ${maximum}`);
+  if (exclusiveMinimum !== undefined) {
+    number = number.gt(exclusiveMinimum, `it must be greater than ${exclusiveMinimum}`);
+  }
+  return number;
+}
+
+/**
+ * Parses the text of a parameter. Returns a number only if the text is its canonical form; otherwise returns the text
+ * unchanged, because the parameter may turn out to be a word.
+ */
+export function valueOfText(text: string): number | string {
+  const value = Number(text);
+  return Number.isFinite(value) && String(value) === text ? value : text;
+}
+
+/** Values of parameters, each a single value or a list. */
+type Given = Record<string, number | string | (number | string)[]>;
+
+/**
+ * Converts values to the types of the algorithm's parameters: 1 may become a word, and "1e3" a number. Values that fit
+ * neither are returned unchanged.
+ */
+export function typedParameters({ parameters }: Parameterized, given: Readonly<Given>): Given {
+  const typed = (name: string) => (value: number | string) => {
+    if (!Object.hasOwn(parameters, name)) return value;
+    if (parameters[name].type === 'string') return String(value);
+    const number = Number(value);
+    return String(value).trim() !== '' && Number.isFinite(number) ? number : value;
+  };
+  return Object.fromEntries(
+    Object.entries(given).map(([name, value]) => [
+      name,
+      Array.isArray(value) ? value.map(typed(name)) : typed(name)(value),
+    ]),
+  );
+}
+
+/**
+ * Returns one value for each of a strategy's parameters: the given value if it is within bounds, otherwise the default.
+ *
+ * @param strategyName the name to use in messages
+ * @throws GossipError if a value is out of bounds, or a name is neither a parameter of the strategy nor a field of
+ * Simulations
+ */
+export function checkParameters(
+  strategyName: string,
+  parameters: Readonly<Record<string, ParameterSchema>>,
+  given: Readonly<Record<string, unknown>>,
+): Parameters {
+  const lists = Object.entries(given).map(([name, value]) => [
+    name,
+    value === undefined ? [] : [value],
+  ]);
+  return executions({ name: strategyName, parameters }, Object.fromEntries(lists))[0];
+}
+
+/**
+ * Returns the executions for lists of values: their cartesian product over the parameters that the algorithm uses. The
+ * order is factor, priorPartnerFactor, weightingParamA, then the strategy's own parameters; the last one varies
+ * fastest. An empty or missing list means the default.
+ *
+ * @throws GossipError as checkParameters does, for two values of `favor`, and for more than 100,000 executions
+ */
+export function executions(
+  algorithm: Parameterized,
+  lists: Readonly<Record<string, readonly unknown[]>>,
+): Parameters[] {
+  refuseUnknown(algorithm, Object.keys(lists));
+  const own = Object.keys(algorithm.parameters).filter((name) => !SWEPT.includes(name));
+  const names = [...SWEPT.filter((name) => Object.hasOwn(algorithm.parameters, name)), ...own];
+  let product: Record<string, number | string>[] = [{}];
+  for (const name of names) {
+    const list = Object.hasOwn(lists, name) ? lists[name] : [];
+    const values = valuesOf(algorithm, name, list);
+    if (product.length * values.length > MOST_EXECUTIONS) {
+      throw inputError(
+        `the parameters of ${algorithm.name} result in more than ${MOST_EXECUTIONS} executions; use shorter lists`,
+        { field: name },
+      );
+    }
+    product = product.flatMap((some) => values.map((value) => ({ ...some, [name]: value })));
+  }
+  return product;
+}
+
+function valuesOf(
+  { name: algorithm, parameters }: Parameterized,
+  name: string,
+  list: readonly unknown[],
+): (number | string)[] {
+  if (list.length === 0) return [parameters[name].default];
+  if (name === 'favor' && list.length > 1) {
+    throw inputError(
+      `favor has ${list.length} values in ${algorithm}: it must have a single value`,
+      {
+        field: name,
+      },
+    );
+  }
+  const schema = zodOfParameter(parameters[name]);
+  return list.map((value) => {
+    const result = schema.safeParse(value);
+    if (result.success) return result.data;
+    throw inputError(
+      `${name} is ${shown(value)} in ${algorithm}: ${result.error.issues[0].message}`,
+      { field: name },
+    );
+  });
+}
+
+function refuseUnknown(algorithm: Parameterized, given: string[]): void {
+  const own = Object.keys(algorithm.parameters);
+  const wrong = given.find((name) => !own.includes(name) && !KNOWN.includes(name));
+  if (wrong !== undefined) throw inputError(unknownParameter(wrong, algorithm), { field: wrong });
+}
+
+/** Returns the message for an unknown parameter. It lists the parameters that the algorithm has. */
+export function unknownParameter(wrong: string, { name, parameters }: Parameterized): string {
+  const known = Object.keys(parameters);
+  const near = nearest(wrong, known);
+  const meant = near === null ? '.' : `; did you mean ${near}?`;
+  const all =
+    known.length === 0 ? ': the algorithm has none' : `${meant} Available: ${known.join(', ')}`;
+  return `${name} has no parameter ${quoted(wrong)}${all}`;
+}
+
+function shown(value: unknown): string {
+  if (typeof value === 'string') return quoted(value);
+  if (Array.isArray(value)) return 'a list';
+  return typeof value === 'object' && value !== null ? 'an object' : String(value);
+}

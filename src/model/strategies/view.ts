@@ -1,0 +1,121 @@
+import { GossipError } from '../../base/errors/index.ts';
+import type { Graph } from '../../graph/index.ts';
+import { communityProbabilities } from '../../graph/measures/community-probability.ts';
+import { roundTo } from '../../graph/measures/round.ts';
+import type { Measure, Strategy, View } from './index.ts';
+
+/** The computed measures of a graph, as arrays by node. Only those that a strategy needs are present. */
+export interface NodeMeasures {
+  readonly communities?: Uint32Array;
+  readonly betweenness?: Float64Array;
+  readonly eigenvector?: Float64Array;
+  readonly hubScore?: Float64Array;
+  /**
+   * Number of decimals to which betweenness, eigenvector, hubScore and communityProbability are rounded; null: not
+   * rounded.
+   */
+  readonly decimals: number | null;
+}
+
+/** Everything that strategies read of a graph. */
+export interface NodeData extends NodeMeasures {
+  /** Numeric node attributes of the graph's file, by name, as arrays by node. */
+  readonly attributes?: Readonly<Record<string, Float64Array>>;
+}
+
+/** A view of one node at a time. `look` moves it to another node and reuses the same arrays. */
+export interface MovingView {
+  readonly view: View;
+  look(node: number): void;
+}
+
+/** Writes one measure of a node's neighbors to out[0..degree). */
+type Fill = (node: number, out: Float64Array) => void;
+
+/**
+ * Creates a view that shows these measures and attributes of the neighbors of one node. Its memory is proportional to the largest
+ * degree, not to the number of edges. Only communityProbability keeps a number for each end of an edge.
+ *
+ * @throws GossipError `failed` if `data` lacks a measure
+ */
+export function createView(
+  graph: Graph,
+  { measures, attributes = [] }: Pick<Strategy, 'measures' | 'attributes'>,
+  data: NodeData,
+): MovingView {
+  const { nodeCount, offsets } = graph;
+  let maximumDegree = 0;
+  for (let node = 0; node < nodeCount; node++) {
+    maximumDegree = Math.max(maximumDegree, offsets[node + 1] - offsets[node]);
+  }
+  const fills = [
+    ...measures.map((measure) => fillOf[measure](graph, data)),
+    ...attributes.map((name) => ofNeighbors(graph, data.attributes![name])),
+  ];
+  const outs = fills.map(() => new Float64Array(maximumDegree));
+  const view = {
+    degree: 0,
+    measures: Object.fromEntries(measures.map((measure, i) => [measure, outs[i]])) as Record<
+      Measure,
+      Float64Array
+    >,
+    attributes: Object.fromEntries(attributes.map((name, i) => [name, outs[measures.length + i]])),
+  } as MovingView['view'] & { degree: number };
+  return {
+    view,
+    look(node) {
+      view.degree = offsets[node + 1] - offsets[node];
+      for (let i = 0; i < fills.length; i++) fills[i](node, outs[i]);
+    },
+  };
+}
+
+const fillOf: Readonly<Record<Measure, (graph: Graph, data: NodeMeasures) => Fill>> = {
+  degree: ({ offsets, neighbors }) => {
+    return (node, out) => {
+      for (let i = offsets[node], to = 0; i < offsets[node + 1]; i++, to++) {
+        out[to] = offsets[neighbors[i] + 1] - offsets[neighbors[i]];
+      }
+    };
+  },
+  community: (graph, data) => ofNeighbors(graph, required(data, 'communities')),
+  sameCommunity: ({ offsets, neighbors }, data) => {
+    const communities = required(data, 'communities');
+    return (node, out) => {
+      for (let i = offsets[node], to = 0; i < offsets[node + 1]; i++, to++) {
+        out[to] = communities[neighbors[i]] === communities[node] ? 1 : 0;
+      }
+    };
+  },
+  communityProbability: (graph, data) => {
+    const { offsets } = graph;
+    const shares = communityProbabilities(graph, required(data, 'communities'), data.decimals);
+    return (node, out) => {
+      for (let i = offsets[node], to = 0; i < offsets[node + 1]; i++, to++) out[to] = shares[i];
+    };
+  },
+  betweenness: (graph, data) => ofNeighbors(graph, rounded(data, 'betweenness')),
+  eigenvector: (graph, data) => ofNeighbors(graph, rounded(data, 'eigenvector')),
+  hubScore: (graph, data) => ofNeighbors(graph, rounded(data, 'hubScore')),
+};
+
+function ofNeighbors({ offsets, neighbors }: Graph, values: Float64Array | Uint32Array): Fill {
+  return (node, out) => {
+    for (let i = offsets[node], to = 0; i < offsets[node + 1]; i++, to++) {
+      out[to] = values[neighbors[i]];
+    }
+  };
+}
+
+function rounded(data: NodeMeasures, name: 'betweenness' | 'eigenvector' | 'hubScore') {
+  const values = required(data, name);
+  return data.decimals === null ? values : values.map((value) => roundTo(value, data.decimals));
+}
+
+function required<Name extends keyof NodeMeasures>(data: NodeMeasures, name: Name) {
+  const values = data[name];
+  if (values === undefined) {
+    throw new GossipError('failed', `a strategy needs ${name}, which was not computed`);
+  }
+  return values;
+}

@@ -1,5 +1,0 @@
-import { workerData } from 'node:worker_threads';
-import { answerWork } from '../../program/thread-work.ts';
-import { doGraphWork, type GraphWork } from './graph-work.ts';
-
-await answerWork(() => doGraphWork(workerData as GraphWork));

@@ -1,0 +1,141 @@
+import { quantityOf } from '../../base/schema/index.ts';
+import type { ClusterNeeds } from './cluster.ts';
+import type { Machine } from './machines.ts';
+import { bytesText, coresText, manyText } from './words.ts';
+
+/** The available capacity. A missing field means no limit. */
+export interface Limits {
+  /** Maximum number of concurrent hosts or workers of a simulation. */
+  readonly hosts?: number;
+  /** Maximum number of pods, including the runner. */
+  readonly pods?: number;
+  /** Number of machines, which affects only the estimated time. Default: one per 110 pods. */
+  readonly machines?: number;
+  /** Available cores. */
+  readonly cpu?: number;
+  /** Available memory, in bytes. */
+  readonly memory?: number;
+  /** All machines of the cluster, if they are known. */
+  readonly cluster?: readonly Machine[];
+  /** The ResourceQuotas of the namespace. Those with scopes are ignored, since they may not apply to our pods. */
+  readonly quotas?: readonly Quota[];
+}
+
+/** A ResourceQuota. */
+export interface Quota {
+  readonly name: string;
+  /** spec.hard */
+  readonly hard: Readonly<Record<string, string>>;
+  /** Whether it has scopes or a scopeSelector. */
+  readonly scoped?: boolean;
+}
+
+/** Maximum size of the data of a Secret, in bytes. */
+const LARGEST_SECRET = 2 ** 20;
+/** Maximum number of pods of an indexed Job. */
+const MOST_PODS_OF_A_JOB = 100_000;
+
+/** Returns the needs that exceed the limits of a cluster, as sentences without a period. */
+export function misfits(cluster: ClusterNeeds, limits: Limits): string[] {
+  const { hosts, pods, cpu, memory, quotas = [] } = limits;
+  const bounds: Bound[] = [
+    { resource: 'holders', most: hosts, says: 'at most', allowed: 'are allowed' },
+    { resource: 'holders', most: MOST_PODS_OF_A_JOB, says: 'a Job of Kubernetes has at most' },
+    { resource: 'secret', most: LARGEST_SECRET, says: 'a Secret holds' },
+    { resource: 'pods', most: pods, says: 'the limit is' },
+    { resource: 'requests.cpu', most: cpu, says: 'the limit is' },
+    { resource: 'requests.memory', most: memory, says: 'the limit is' },
+  ];
+  for (const { name, hard, scoped = false } of quotas) {
+    if (scoped) continue;
+    for (const [resource, text] of Object.entries(hard)) {
+      const most = quantityOf(text) ?? undefined;
+      const allowed = resource === 'pods' ? '' : `(${resource})`;
+      bounds.push({ resource, most, says: `the ResourceQuota ${name} allows`, allowed });
+    }
+  }
+  return bounds.flatMap((bound) => problemOf(cluster, bound));
+}
+
+/** The limit of a resource, and the words for it in a message. */
+interface Bound {
+  readonly resource: string;
+  readonly most: number | undefined;
+  readonly says: string;
+  readonly allowed?: string;
+}
+
+/** The need of a resource, and the words for it in a message. */
+interface Need {
+  readonly amount: number;
+  readonly text: (amount: number) => string;
+  readonly verb: string;
+  /** Suggests a change that needs no more than this amount. */
+  readonly instead?: (most: number) => string;
+}
+
+function problemOf(cluster: ClusterNeeds, { resource, most, says, allowed = '' }: Bound): string[] {
+  const need = needOf(cluster, resource);
+  if (need === null || most === undefined || need.amount <= most) return [];
+  const { amount, text, verb, instead } = need;
+  const better = instead === undefined ? '' : `: ${instead(most)}`;
+  return [`it ${verb} ${text(amount)}, but ${`${says} ${text(most)} ${allowed}`.trim()}${better}`];
+}
+
+/**
+ * Returns the need of a resource, which has a name of ResourceQuotas or one of ours. Returns null for other resources.
+ */
+function needOf(cluster: ClusterNeeds, resource: string): Need | null {
+  const { holders, runner, nodes, pods, requests, limits, objects, secretBytes } = cluster;
+  const others = runner === null ? 0 : 1;
+  const fewer = (most: number) => {
+    if (most - others < 1) return 'it cannot run there';
+    if (runner === null) return `give parallelism: ${most} or less`;
+    return `give nodesPerHost: ${Math.ceil(nodes / (most - others))} or more`;
+  };
+  const counted = (amount: number, one: string, instead?: Need['instead']): Need => ({
+    ...{ amount, verb: 'needs', instead },
+    text: (count) => manyText(count, one),
+  });
+  const asked = (amount: number | null, text: Need['text'], verb: string): Need | null =>
+    amount === null ? null : { amount, text, verb };
+  switch (resource) {
+    case 'holders':
+      return counted(holders.count, runner === null ? 'worker' : 'host', (most) =>
+        fewer(most + others),
+      );
+    case 'pods':
+      return counted(pods, 'pod', fewer);
+    case 'count/pods':
+      return counted(objects.Pod, 'pod', fewer);
+    case 'secret':
+      return {
+        ...{ amount: secretBytes, text: bytesText, verb: 'lists its graphs in a Secret of' },
+        instead: () => 'split it into several Simulations',
+      };
+    case 'cpu':
+    case 'requests.cpu':
+      return asked(requests.cpu, coresText, 'requests');
+    case 'limits.cpu':
+      return asked(limits.cpu, coresText, 'may use');
+    case 'memory':
+    case 'requests.memory':
+      return asked(requests.memory, memoryText, 'requests');
+    case 'limits.memory':
+      return asked(limits.memory, memoryText, 'may use');
+    case 'services':
+    case 'count/services':
+      return counted(objects.Service, 'Service');
+    case 'secrets':
+    case 'count/secrets':
+      return counted(objects.Secret, 'Secret');
+    case 'count/jobs.batch':
+      return counted(objects.Job, 'Job');
+    default:
+      return null;
+  }
+}
+
+function memoryText(bytes: number): string {
+  return `${bytesText(bytes)} of memory`;
+}

@@ -1,0 +1,104 @@
+import { quantityOf } from '../../base/schema/index.ts';
+import { runsFor } from '../plan/index.ts';
+import { HOST, RUNNER, WORKER } from './costs.ts';
+
+/** The `resources` of a container ("10m", "64Mi"). */
+export interface PodResources {
+  readonly requests: { readonly cpu: string; readonly memory: string };
+  readonly limits: { readonly memory: string };
+}
+
+/** The largest graph of a pod. The estimates are for algorithms with weights, measures and memory. */
+export interface PodGraph {
+  readonly nodes: number;
+  readonly edges: number;
+}
+
+const MEBIBYTE = 2 ** 20;
+/** Memory requests are rounded up to a multiple of this, in MiB, so that pods of similar graphs are equal. */
+const STEP = 16;
+/** The ratio of a pod's memory limit to its request. A pod above its limit is killed and loses its current runs. */
+const MOST = 2;
+const LEAST_LIMIT = 128;
+
+/** Requests in thousandths of a core: per host, which mostly waits for others, and per further node of a host. */
+const HOST_CPU = 5;
+const NODE_CPU = 1;
+const MOST_HOST_CPU = 250;
+const RUNNER_CPU = 100;
+const WORKER_CPU = 500;
+
+/** Returns the resources of a host pod, which holds the whole graph and plays `nodesPerHost` of its nodes. */
+export function hostResources(graph: PodGraph, nodesPerHost = 1): PodResources {
+  const own = Math.min(nodesPerHost, graph.nodes);
+  const cpu = Math.min(MOST_HOST_CPU, HOST_CPU + (own - 1) * NODE_CPU);
+  return resourcesOf(cpu, hostBytes(graph, own));
+}
+
+/** Returns the resources of a runner pod for this number of hosts. */
+export function runnerResources(graph: PodGraph, hosts: number): PodResources {
+  return resourcesOf(RUNNER_CPU, runnerBytes(graph, hosts));
+}
+
+/** Returns the resources of a worker pod (deployment: memory). */
+export function workerResources(graph: PodGraph): PodResources {
+  return resourcesOf(WORKER_CPU, memoryBytes(graph, 1));
+}
+
+/**
+ * Returns NODE_OPTIONS for a pod with this memory limit. By default, the heap of V8 is limited to half of it, which is
+ * too small for the communities of a large graph.
+ */
+export function nodeOptions(memoryLimit: string): string {
+  const mebibytes = (quantityOf(memoryLimit) ?? 0) / MEBIBYTE;
+  return `--max-old-space-size=${Math.floor(mebibytes * 0.75)}`;
+}
+
+/** Returns the memory of a process with one host, in bytes. */
+export function hostBytes(graph: PodGraph, nodesPerHost: number): number {
+  const { nodes } = graph;
+  const hosts = Math.ceil(nodes / nodesPerHost);
+  const runs = runsFor(nodes, { nodesPerHost, processes: hosts, runsAtOnce: null });
+  return (
+    HOST.process +
+    slotsOf(graph) * (HOST.slot + HOST.weight) +
+    hosts * HOST.address +
+    nodes * runs * HOST.planned +
+    Math.min(nodesPerHost * runs, HOST.mostPlayed) * HOST.played
+  );
+}
+
+/** Returns the memory of a runner for this number of hosts, in bytes. */
+export function runnerBytes(graph: PodGraph, hosts: number): number {
+  const nodesPerHost = Math.ceil(graph.nodes / hosts);
+  const runs = runsFor(graph.nodes, { nodesPerHost, processes: hosts, runsAtOnce: null });
+  return (
+    RUNNER.process +
+    slotsOf(graph) * (RUNNER.slot + RUNNER.community) +
+    hosts * RUNNER.host +
+    graph.nodes * runs * RUNNER.planned
+  );
+}
+
+/** Returns the memory of a process that plays in memory with this number of threads, in bytes. */
+export function memoryBytes(graph: PodGraph, threads: number): number {
+  return (
+    WORKER.process +
+    (threads - 1) * (WORKER.thread + slotsOf(graph) * WORKER.threadSlot) +
+    slotsOf(graph) * (WORKER.slot + WORKER.community) +
+    Math.min(WORKER.histories, graph.nodes * WORKER.history)
+  );
+}
+
+function slotsOf({ nodes, edges }: PodGraph): number {
+  return nodes + 2 * edges;
+}
+
+function resourcesOf(cpu: number, bytes: number): PodResources {
+  const request = Math.ceil(bytes / MEBIBYTE / STEP) * STEP;
+  const limit = Math.max(LEAST_LIMIT, MOST * request);
+  return {
+    requests: { cpu: `${cpu}m`, memory: `${request}Mi` },
+    limits: { memory: `${limit}Mi` },
+  };
+}

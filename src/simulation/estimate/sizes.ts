@@ -1,0 +1,114 @@
+import { mean } from '../../base/statistics/index.ts';
+import { isForLanes } from '../../engine/index.ts';
+import { type Graph, numberOf } from '../../graph/index.ts';
+import type { Measure } from '../../model/strategies/index.ts';
+import { isDrawn, mostRounds } from '../pictures/limits.ts';
+import { blockSizeOf, type HistoryKind, historyOf, type SimulationPlan } from '../plan/index.ts';
+
+/** The properties of a simulation that determine its needs. */
+export interface SimulationSizes {
+  readonly name: string;
+  /** Number of parameter combinations. */
+  readonly executions: number;
+  readonly repetitions: number;
+  readonly memory: 'none' | 'plain' | 'complex';
+  /** Measures that its strategy needs; empty for uniform picks. */
+  readonly measures: readonly Measure[];
+  readonly aggregate: 'minimum' | 'maximum' | 'mean';
+  /** What nodes do beyond the plain exchange; absent: nothing. */
+  readonly behavior?: BehaviorSizes;
+  readonly history: HistoryKind;
+  /** Number of runs per stored object, or null if each run has its own objects. */
+  readonly runsPerBlock: number | null;
+  /** The graphs in the order in which they are played. */
+  readonly graphs: readonly GraphSizes[];
+}
+
+/** The properties of a behavior that determine the needs of a simulation. */
+export interface BehaviorSizes {
+  /** Number of exchanges per turn. */
+  readonly fanOut: number;
+  /** Whether only one of two nodes tells the other its value, which takes about twice as many rounds. */
+  readonly isOneSided: boolean;
+}
+
+/** The protocols in which only one node tells its value. */
+const ONE_SIDED = ['push', 'pull', 'push-sum'];
+
+/** The properties of a graph that determine the needs of a simulation. */
+export interface GraphSizes {
+  readonly name: string;
+  readonly nodes: number;
+  readonly edges: number;
+  /** The share of nodes that start with the value that spreads. */
+  readonly informed: number;
+  /** Mean number of turns per node and round; by default 1. */
+  readonly turns?: number;
+  /** Whether the kernel in WebAssembly can play its runs in memory; by default not. */
+  readonly isForLanes?: boolean;
+  /** Size of its Graph resource as JSON, in bytes. */
+  readonly resourceBytes: number;
+  /** Maximum rounds of a run with pictures; 0 if none are wanted or the graph is too large. */
+  readonly picturedRounds: number;
+  /** Whether the pictures include GIF and PNG, in addition to GEXF. */
+  readonly isDrawn: boolean;
+}
+
+/** Number of possible random start values (0 to 100). */
+const RANDOM_VALUES = 101;
+/** Size of a Graph resource without its adjacency list, in bytes. */
+const METADATA = 400;
+
+/** Returns the properties of a plan that determine its needs. */
+export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null): SimulationSizes {
+  const { algorithm, executions, spec, aggregate, graphs } = plan;
+  return {
+    name: plan.name,
+    executions: executions.length,
+    repetitions: spec.repetitions,
+    memory: algorithm.memory,
+    measures: algorithm.strategy.measures,
+    aggregate,
+    history: historyOf(plan, history),
+    runsPerBlock: blockSizeOf(plan, historyOf(plan, history)),
+    ...(plan.behavior !== null && {
+      behavior: {
+        fanOut: plan.behavior.fanOut,
+        isOneSided: ONE_SIDED.includes(plan.behavior.protocol.name),
+      },
+    }),
+    graphs: graphs.map(({ source: { name, graph, valueList }, start, rates, faults }) => ({
+      name,
+      nodes: graph.nodeCount,
+      edges: graph.edgeCount,
+      informed:
+        start.kind === 'random'
+          ? 1 / RANDOM_VALUES
+          : ((start.kind === 'source' && start.count) || 1) / graph.nodeCount,
+      ...(rates !== null && { turns: mean(rates) }),
+      isForLanes: isForLanes({ ...plan, memory: algorithm.memory, faults }),
+      resourceBytes: METADATA + (valueList?.length ?? 0) + linesBytes(graph),
+      picturedRounds: spec.visualize ? mostRounds(graph) : 0,
+      isDrawn: isDrawn(graph),
+    })),
+  };
+}
+
+/** Returns the size of a graph's adjacency list and labels as JSON, in bytes. */
+function linesBytes(graph: Graph): number {
+  const { nodeCount, offsets, neighbors, labels } = graph;
+  const digits = Uint8Array.from(
+    { length: nodeCount },
+    (_, node) => String(numberOf(graph, node)).length,
+  );
+  // Each line has two quotes and a comma, and each neighbor has a space before it.
+  let bytes = 0;
+  for (let node = 0; node < nodeCount; node++) {
+    bytes += digits[node] + 3;
+    for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
+      if (neighbors[slot] > node) bytes += digits[neighbors[slot]] + 1;
+    }
+  }
+  for (const label of labels ?? []) bytes += Buffer.byteLength(label) + 3;
+  return bytes;
+}

@@ -1,0 +1,162 @@
+/// <reference path="./forceatlas2.d.ts" />
+import iterate from 'graphology-layout-forceatlas2/iterate.js';
+import type { Graph } from '../../graph/index.ts';
+
+/** Coordinates of the nodes in arbitrary units; x grows to the right, y downwards. */
+export interface Layout {
+  readonly x: Float64Array;
+  readonly y: Float64Array;
+}
+
+/** With more nodes than this, the forces of distant nodes are approximated. */
+const FEW_NODES = 1000;
+/** Up to this number of nodes, a layout has many iterations, and nodes are large enough to cover each other. */
+const LARGE_NODES = 300;
+/** Number of last iterations in which the nodes of an airy layout keep their distance. */
+const SPACING = 100;
+/** Angle between consecutive nodes of a spiral that fills a disk evenly. */
+const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
+
+/**
+ * Computes a layout with ForceAtlas2 (M. Jacomy et al.: ForceAtlas2, a continuous graph layout algorithm for handy
+ * network visualization, PLoS ONE 9(6), 2014). It is a pure function of the graph and the communities. Nodes start in a
+ * spiral, or in one spiral per community. Edges within a community attract more, which separates the communities.
+ *
+ * @param isAiry whether communities and nodes get more space, for pictures that are large enough to name nodes
+ */
+export function layOut(
+  graph: Graph,
+  communities: ArrayLike<number> | null,
+  isAiry = false,
+): Layout {
+  const settling = settle(graph, communities, isAiry);
+  while (settling.step());
+  const { x, y } = settling.layout();
+  // Pictures are wider than high.
+  return isHigh({ x, y }) ? { x: y, y: x } : { x, y };
+}
+
+/** A layout in progress. */
+export interface Settling {
+  /** Computes one iteration. Returns false after the last one. */
+  step(): boolean;
+  /** Returns the current positions. */
+  layout(): Layout;
+}
+
+/** Numbers per node and per edge in the arrays of `iterate`. */
+const [PER_NODE, PER_EDGE] = [10, 3];
+
+/** Begins the layout that layOut computes. */
+export function settle(
+  graph: Graph,
+  communities: ArrayLike<number> | null,
+  isAiry = false,
+): Settling {
+  const { nodeCount, edgeCount, offsets, neighbors } = graph;
+  const of = (node: number) => communities?.[node] ?? 0;
+  const start = startOf(nodeCount, of);
+  // Larger graphs have more edges between communities.
+  const usual = Math.min(20, Math.max(3, Math.sqrt(nodeCount) / 1.6));
+  const pull = communities === null ? 1 : isAiry ? 1.5 : usual;
+  // By node: x, y, two forces, their previous values, mass, convergence, size, whether it is fixed.
+  const nodes = new Float32Array(PER_NODE * nodeCount);
+  for (let node = 0; node < nodeCount; node++) {
+    nodes.set([start.x[node], start.y[node], 0, 0, 0, 0, 1, 1, 1, 0], PER_NODE * node);
+  }
+  // By edge: the places of its ends in `nodes`, and its weight.
+  const edges = new Float32Array(PER_EDGE * edgeCount);
+  let at = 0;
+  for (let node = 0; node < nodeCount; node++) {
+    for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
+      const other = neighbors[slot];
+      if (other <= node) continue;
+      const weight = of(node) === of(other) ? pull : 1;
+      nodes[PER_NODE * node + 6] += weight;
+      nodes[PER_NODE * other + 6] += weight;
+      edges.set([PER_NODE * node, PER_NODE * other, weight], at);
+      at += PER_EDGE;
+    }
+  }
+  const settings = {
+    linLogMode: false,
+    outboundAttractionDistribution: isAiry,
+    adjustSizes: false,
+    edgeWeightInfluence: 1,
+    scalingRatio: 10,
+    strongGravityMode: isAiry,
+    gravity: isAiry ? 0.05 : 1,
+    slowDown: 1 + Math.log(nodeCount),
+    barnesHutOptimize: nodeCount > (isAiry ? FEW_NODES / 2 : FEW_NODES),
+    barnesHutTheta: 1,
+  };
+  let left = iterationsOf(nodeCount);
+  const layout = () => ({
+    x: Float64Array.from({ length: nodeCount }, (_, node) => nodes[PER_NODE * node]),
+    y: Float64Array.from({ length: nodeCount }, (_, node) => nodes[PER_NODE * node + 1]),
+  });
+  return {
+    step() {
+      if (isAiry && nodeCount <= LARGE_NODES && left === SPACING) {
+        const radius = radiusIn(layout());
+        for (let node = 0; node < nodeCount; node++) nodes[PER_NODE * node + 8] = radius;
+        settings.adjustSizes = true;
+      }
+      iterate(settings, nodes, edges);
+      left--;
+      return left > 0;
+    },
+    layout,
+  };
+}
+
+/** Returns the radius with which all nodes together cover about a sixth of a layout. */
+function radiusIn({ x, y }: Layout): number {
+  return 0.23 * Math.sqrt((extent(x) * extent(y)) / x.length);
+}
+
+/** Returns the number of iterations. It is lower for large graphs, so that 10,000 nodes take a few seconds. */
+function iterationsOf(nodeCount: number): number {
+  if (nodeCount <= LARGE_NODES) return 300;
+  return Math.round(Math.min(100, Math.max(20, 500_000 / nodeCount)));
+}
+
+/** Returns whether a layout is higher than wide. */
+export function isHigh({ x, y }: Layout): boolean {
+  return extent(y) > extent(x);
+}
+
+/** Returns the minimum and the maximum of the coordinates. */
+export function bounds(coordinates: Float64Array): [least: number, greatest: number] {
+  return [Math.min(...coordinates), Math.max(...coordinates)];
+}
+
+function extent(coordinates: Float64Array): number {
+  const [least, greatest] = bounds(coordinates);
+  return greatest - least;
+}
+
+/** Places each community in a spiral. The centers are on a circle, with space in proportion to the number of nodes. */
+function startOf(nodeCount: number, communityOf: (node: number) => number): Layout {
+  const members: number[][] = [];
+  for (let node = 0; node < nodeCount; node++) {
+    const community = communityOf(node);
+    members[community] ??= [];
+    members[community].push(node);
+  }
+  const groups = members.filter((group) => group !== undefined);
+  const radius = groups.length === 1 ? 0 : 8 * Math.sqrt(nodeCount);
+  const x = new Float64Array(nodeCount);
+  const y = new Float64Array(nodeCount);
+  let before = 0;
+  for (const group of groups.sort((a, b) => b.length - a.length)) {
+    const around = ((before + group.length / 2) / nodeCount) * 2 * Math.PI;
+    before += group.length;
+    for (const [index, node] of group.entries()) {
+      const distance = 5 * Math.sqrt(index + 0.5);
+      x[node] = radius * Math.cos(around) + distance * Math.cos(index * GOLDEN_ANGLE);
+      y[node] = radius * Math.sin(around) + distance * Math.sin(index * GOLDEN_ANGLE);
+    }
+  }
+  return { x, y };
+}

@@ -1,0 +1,43 @@
+import type { Graph } from '../../graph/index.ts';
+
+/** Maximum number of nodes and edges in all GEXF files of a run, about 150 MB. */
+const MOST_ELEMENTS = 2_000_000;
+/** Maximum number of rounds of a run with pictures. */
+const MOST_ROUNDS = 1000;
+/** Maximum size of a graph in GIF and PNG pictures. In larger graphs, nodes overlap and drawing takes long. */
+const MOST_NODES = 2000;
+const MOST_EDGES = 20_000;
+
+/** Returns the maximum number of rounds of a run with GEXF files and pictures; 0: the graph is too large. */
+export function mostRounds({ nodeCount, edgeCount }: Graph): number {
+  return Math.max(
+    0,
+    Math.min(MOST_ROUNDS, Math.floor(MOST_ELEMENTS / (nodeCount + edgeCount)) - 1),
+  );
+}
+
+/** Checks whether a graph is small enough for GIF and PNG pictures. */
+export function isDrawn({ nodeCount, edgeCount }: Graph): boolean {
+  return nodeCount <= MOST_NODES && edgeCount <= MOST_EDGES;
+}
+
+/** Returns the approximate size of one GEXF file of a graph, in bytes; 0 if none is written. */
+export function gexfBytes(graph: Graph): number {
+  return mostRounds(graph) === 0 ? 0 : 170 * graph.nodeCount + 50 * graph.edgeCount;
+}
+
+/** Returns a notice on the pictures that are missing for runs on a graph, or null. */
+export function leftOut(name: string, graph: Graph): string | null {
+  const size = `the graph ${name} has ${graph.nodeCount} nodes and ${graph.edgeCount} edges`;
+  const rounds = mostRounds(graph);
+  if (rounds === 0) {
+    return `visualize has no effect: ${size}, but the GEXF files of a run can have at most ${MOST_ELEMENTS} over all rounds`;
+  }
+  if (isDrawn(graph)) return null;
+  return `${size}, so its rounds are written as GEXF only: GIF and PNG support up to ${MOST_NODES} nodes and ${MOST_EDGES} edges`;
+}
+
+/** Returns a notice for runs on a graph that took too many rounds. */
+export function tooManyRounds(name: string, graph: Graph): string {
+  return `runs on ${name} that took more than ${mostRounds(graph)} rounds have no GEXF and no pictures`;
+}

@@ -1,0 +1,65 @@
+import { readFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import { initWasm, Resvg } from '@resvg/resvg-wasm';
+import { ownFile } from '../../base/runtime/index.ts';
+
+/** Renders SVG. */
+export interface Renderer {
+  /** Returns red, green, blue and opacity of each pixel, row by row. Colors are premultiplied by the opacity. */
+  pixels(svg: string): Uint8Array;
+  /** Returns a PNG file, `zoom` times as large as the SVG. */
+  png(svg: string, zoom: number): Uint8Array;
+}
+
+/** The font of all texts. It is included, so that pictures do not depend on the machine. */
+export const FONT = 'Inter';
+
+let opened: Promise<Renderer> | null = null;
+
+/** Returns the renderer, which is loaded once. */
+export function openRenderer(): Promise<Renderer> {
+  opened ??= open();
+  return opened;
+}
+
+/** Draws a partially transparent picture over an opaque one. All are arrays of Renderer.pixels. */
+export function laidOver(ground: Uint8Array, picture: Uint8Array): Uint8Array {
+  const result = ground.slice();
+  for (let i = 0; i < ground.length; i += 4) {
+    // Most pixels are transparent.
+    if (picture[i + 3] === 0) continue;
+    const clear = 255 - picture[i + 3];
+    for (let part = i; part < i + 3; part++) {
+      result[part] = picture[part] + Math.round((ground[part] * clear) / 255);
+    }
+    result[i + 3] = 255;
+  }
+  return result;
+}
+
+async function open(): Promise<Renderer> {
+  const { resolve } = createRequire(import.meta.url);
+  const [program, font] = await Promise.all([
+    readFile(resolve('@resvg/resvg-wasm/index_bg.wasm')),
+    readFile(ownFile('src/simulation/pictures/font/inter-latin-400.woff2')),
+  ]);
+  await initWasm(program);
+  // WebAssembly memory is not garbage-collected, so it is freed explicitly.
+  function rendered<T>(svg: string, zoom: number, take: (image: Image) => T): T {
+    const resvg = new Resvg(svg, {
+      font: { fontBuffers: [font], defaultFontFamily: FONT },
+      fitTo: { mode: 'zoom', value: zoom },
+    });
+    const image = resvg.render();
+    const result = take(image);
+    image.free();
+    resvg.free();
+    return result;
+  }
+  return {
+    pixels: (svg) => rendered(svg, 1, (image) => image.pixels),
+    png: (svg, zoom) => rendered(svg, zoom, (image) => image.asPng()),
+  };
+}
+
+type Image = ReturnType<InstanceType<typeof Resvg>['render']>;

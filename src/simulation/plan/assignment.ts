@@ -1,0 +1,62 @@
+import { z } from 'zod';
+import { inputError } from '../../base/errors/index.ts';
+import { simulationSpec } from './simulation.ts';
+
+const name = z.string().min(1).max(253);
+
+const assignment = z.strictObject({
+  simulation: z.strictObject({ name, namespace: name, uid: z.string().max(64) }),
+  /** The spec, which includes the seed. */
+  spec: simulationSpec.required({ seed: true }),
+  /** The timestamp for the manifest: YYYY-MM-DD-HH-MM-SS. */
+  timestamp: z.string().max(32),
+  /**
+   * All graphs of the simulation in the order in which they are played, with their hashes at the time of acceptance. The
+   * hash is null if the operator has not read the graph.
+   */
+  graphs: z.array(z.strictObject({ name, sha256: z.string().length(64).nullable() })).max(10_000),
+  /** Where to store results, such as s3://simulations. */
+  results: z.string().max(1000),
+  play: z.discriminatedUnion('on', [
+    z.strictObject({
+      on: z.literal('hosts'),
+      /** Index of the graph to play, from 0. */
+      graph: z.int().min(0),
+      /** Number of hosts. Host k is the pod <job>-<k> of the service. */
+      hosts: z.int().min(1),
+      nodesPerHost: z.int().min(1),
+      job: name,
+      service: name,
+      /** How long the hosts may take to start, in seconds. */
+      startDeadlineSeconds: z.int().min(1),
+    }),
+    /** Workers share the runs of all graphs. JOB_COMPLETION_INDEX is the index of this worker. */
+    z.strictObject({ on: z.literal('memory'), workers: z.int().min(1) }),
+  ]),
+  /** Whether custom strategies are mounted. */
+  strategies: z.boolean(),
+});
+
+/** The instructions of an operator for a runner: what to play, and where. */
+export type Assignment = Readonly<z.infer<typeof assignment>>;
+
+/**
+ * Parses an assignment.
+ *
+ * @param place the name of the assignment in messages
+ * @throws GossipError `input` with the invalid field
+ */
+export function parseAssignment(text: string, place: string): Assignment {
+  let json: unknown;
+  try {
+    json = JSON.parse(text);
+  } catch (error) {
+    throw inputError(`${place} is not an assignment: ${(error as Error).message}`, {
+      cause: error,
+    });
+  }
+  const result = assignment.safeParse(json);
+  if (result.success) return result.data;
+  const { path, message } = result.error.issues[0];
+  throw inputError(`${place} is not an assignment: ${path.join('.')}: ${message}`);
+}

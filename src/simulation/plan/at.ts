@@ -1,0 +1,21 @@
+import { GossipError, type Place } from '../../base/errors/index.ts';
+
+/**
+ * Calls `make`, and adds the place to its GossipErrors.
+ *
+ * @param fieldIn maps the field in the error of `make` to its path in the resource; null means no field
+ */
+export async function at<T>(
+  place: Place | string,
+  make: () => T | Promise<T>,
+  fieldIn = (field: string | null) => field,
+): Promise<T> {
+  try {
+    return await make();
+  } catch (error) {
+    if (!(error instanceof GossipError)) throw error;
+    const field = fieldIn(error.field) ?? undefined;
+    const reason = error.reason ?? undefined;
+    throw new GossipError(error.code, error.message, { place, reason, field, cause: error });
+  }
+}

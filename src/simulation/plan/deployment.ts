@@ -1,0 +1,192 @@
+import { z } from 'zod';
+import { mapOf, type Rule, withRules } from '../../base/schema/index.ts';
+
+const longestName = 253;
+/** A prefix, a slash and a name. */
+const longestKey = 317;
+const longestLabel = 63;
+const longestText = 1000;
+const mostEntries = 100;
+const mostResources = 20;
+const name = z.string().min(1).max(longestName);
+const text = z.string().max(longestText);
+
+const label = z
+  .string()
+  .max(longestLabel)
+  .regex(/^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$/, {
+    error: 'a label must consist of letters and digits, with "-", "_" and "." between them',
+  });
+const error = 'a quantity must be a whole number, or text such as "500m" or "64Mi"';
+const quantity = z
+  .union(
+    [
+      z.int().min(0, error),
+      z
+        .string()
+        .max(longestLabel)
+        .regex(/^([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][-+]?[0-9]+)?$/, error),
+    ],
+    error,
+  )
+  .transform(String);
+const quantities = mapOf(longestKey, quantity, mostResources);
+
+/** Labels by which the operator and the Job controller find their pods. */
+const ownKeys = [
+  'app.kubernetes.io/name',
+  'app.kubernetes.io/managed-by',
+  'app.kubernetes.io/component',
+  'controller-uid',
+  'job-name',
+];
+/** Prefixes that users cannot set. The last one would turn off a container's AppArmor profile. */
+const ownPrefixes = [
+  'gossip.io/',
+  'batch.kubernetes.io/',
+  'container.apparmor.security.beta.kubernetes.io/',
+];
+const isOwn = (key: string) =>
+  ownKeys.includes(key) || ownPrefixes.some((prefix) => key.startsWith(prefix));
+const ownCel = [
+  `key in ${JSON.stringify(ownKeys)}`,
+  ...ownPrefixes.map((prefix) => `key.startsWith(${JSON.stringify(prefix)})`),
+].join(' || ');
+
+const notOwn: Rule<Record<string, string>> = {
+  message: `these keys are reserved for the operator and cannot be set: ${ownKeys.join(', ')}, and keys that begin with ${ownPrefixes.join(', ')}`,
+  holds: (map) => !Object.keys(map).some(isOwn),
+  cel: `!self.exists(key, ${ownCel})`,
+};
+
+/** Settings of the pods. None of them weakens a pod's security context. */
+const pod = z.strictObject({
+  labels: withRules(mapOf(longestKey, label, mostEntries), [notOwn])
+    .optional()
+    .describe('labels to add to the pods'),
+  annotations: withRules(mapOf(longestKey, text, mostEntries), [notOwn])
+    .optional()
+    .describe('annotations to add to the pods'),
+  nodeSelector: mapOf(longestKey, label, mostEntries)
+    .optional()
+    .describe('labels that a machine must have to run the pods'),
+  tolerations: z
+    .array(
+      z.strictObject({
+        key: z.string().max(longestKey).optional().describe("the taint's key (default: any key)"),
+        operator: z
+          .enum(['Exists', 'Equal'])
+          .optional()
+          .describe('Equal compares the values, Exists accepts any value (default: Equal)'),
+        value: label.optional().describe("the taint's value"),
+        effect: z
+          .enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute'])
+          .optional()
+          .describe("the taint's effect (default: any effect)"),
+        tolerationSeconds: z
+          .int()
+          .min(0)
+          .optional()
+          .describe(
+            'with NoExecute, how long pods stay after the taint is added (default: forever)',
+          ),
+      }),
+    )
+    .max(mostEntries)
+    .optional()
+    .describe('taints that the pods tolerate'),
+  priorityClassName: name.optional().describe('PriorityClass of the pods'),
+  imagePullSecrets: z
+    .array(z.strictObject({ name: name.describe('name of the Secret') }))
+    .max(mostEntries)
+    .optional()
+    .describe('Secrets with the credentials of the image registry'),
+  resources: z
+    .strictObject({
+      requests: quantities
+        .optional()
+        .describe('resources that a machine reserves for the container, such as cpu: 500m'),
+      limits: quantities.optional().describe('most resources that the container may use'),
+    })
+    .optional()
+    .describe('resources of each host, or of each worker with deployment: memory'),
+});
+
+/** The fields of a Simulation's spec that only matter on a cluster. Results do not depend on them. */
+export const deploymentSpec = z.strictObject({
+  deployment: z
+    .enum(['hosts', 'memory'])
+    .optional()
+    .describe(
+      'hosts: nodes live in pods that exchange over the network; memory: each worker plays whole runs in memory (default: hosts)',
+    ),
+  nodesPerHost: z
+    .int()
+    .min(1)
+    .max(10_000_000)
+    .optional()
+    .describe('with deployment: hosts, number of nodes per pod (default: 1)'),
+  parallelism: z
+    .int()
+    .min(1)
+    .max(1000)
+    .optional()
+    .describe('with deployment: memory, number of workers that share the runs (default: 1)'),
+  // YAML 1.1 readers such as kubectl parse `off` as false; ours parses it as text.
+  tls: z
+    .preprocess((value) => (value === 'off' ? false : value === 'on' ? true : value), z.boolean())
+    .optional()
+    .describe('with deployment: hosts, encrypt all traffic between the pods (default: true)'),
+  suspend: z
+    .boolean()
+    .optional()
+    .describe('true removes the pods and keeps finished runs; false resumes (default: false)'),
+  startDeadlineSeconds: z
+    .int()
+    .min(1)
+    .max(86_400)
+    .optional()
+    .describe(
+      'how many seconds the pods may take to start before they are all removed (default: 600, or 120 if no machine has room)',
+    ),
+  ttlSecondsAfterFinished: z
+    .int()
+    .min(0)
+    .max(31_536_000)
+    .optional()
+    .describe(
+      "delete the Simulation's Jobs and their logs this many seconds after its end (default: never)",
+    ),
+  strategies: name
+    .optional()
+    .describe('name of a ConfigMap with custom strategies, one file per strategy'),
+  protocols: name
+    .optional()
+    .describe('name of a ConfigMap with custom protocols, one file per protocol'),
+  pod: pod.optional().describe('further settings of the pods'),
+});
+
+/** The settings by which a cluster plays a Simulation. */
+export type DeploymentSpec = z.infer<typeof deploymentSpec>;
+
+/** Rules for fields that apply to only one kind of deployment. */
+export const deploymentRules: readonly Rule<DeploymentSpec>[] = [
+  {
+    field: 'nodesPerHost',
+    message: 'it is valid only with deployment: hosts',
+    holds: ({ nodesPerHost, deployment }) => nodesPerHost === undefined || deployment !== 'memory',
+    cel: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment == 'hosts'",
+  },
+  {
+    field: 'tls',
+    message: 'it is valid only with deployment: hosts',
+    holds: ({ tls, deployment }) => tls === undefined || deployment !== 'memory',
+    cel: "!has(self.tls) || !has(self.deployment) || self.deployment == 'hosts'",
+  },
+  {
+    field: 'parallelism',
+    message: 'it is valid only with deployment: memory; with hosts, set nodesPerHost',
+    holds: ({ parallelism, deployment }) => parallelism === undefined || deployment === 'memory',
+    cel: "!has(self.parallelism) || (has(self.deployment) && self.deployment == 'memory')",
+  },
+];

@@ -1,0 +1,15 @@
+import { type GossipError, inputError } from '../../../base/errors/index.ts';
+
+/**
+ * Returns the error for a graph that cannot be played.
+ *
+ * @param file the file of the graph
+ * @param options.field the field of the Simulation that does not match the graph, if there is one
+ */
+export function graphError(
+  file: string,
+  words: string,
+  options: { readonly field?: string; readonly cause?: unknown } = {},
+): GossipError {
+  return inputError(words, { place: file, reason: 'InvalidGraph', ...options });
+}

@@ -1,0 +1,52 @@
+import {
+  type WithCommunities,
+  withAttributes,
+} from '../../../graph/communities/from-attributes.ts';
+import type { GraphSource } from '../../../graph/index.ts';
+import type { SimulationSpec } from '../simulation.ts';
+import { graphError } from './graph-error.ts';
+import { nodeTexts } from './node-texts.ts';
+import { oncePerSource } from './per-source.ts';
+
+const readPlanted = oncePerSource(
+  (source): WithCommunities => withAttributes(source) ?? { source, notices: [] },
+);
+
+/**
+ * Adds communities from the attributes of the nodes, if a Simulation uses planted communities and the graph has no others.
+ * Throws GossipError `input` if the attributes are ambiguous.
+ */
+export function withPlanted(source: GraphSource, spec: SimulationSpec): WithCommunities {
+  const isRead = spec.communities === 'planted' && source.communities === undefined;
+  return isRead ? readPlanted(source) : { source, notices: [] };
+}
+
+/**
+ * Returns the graph's own communities, by node, if a Simulation uses them. Null means that Louvain finds them.
+ *
+ * @throws GossipError `input` if the graph has no communities, or not one per node
+ */
+export function plantedOf(
+  { name, file, graph, communities }: GraphSource,
+  spec: SimulationSpec,
+): Uint32Array | null {
+  if (spec.communities !== 'planted') return null;
+  const refuse = (problem: string, field?: string) =>
+    graphError(file, `communities is planted, but the graph ${name} ${problem}`, { field });
+  if (communities === undefined) {
+    throw refuse(
+      'has none: give a file with communities (--communities FILE), or write the graph as YAML, GEXF, GraphML, GML or node-link JSON; edge lists, adjacency lists, Pajek and MatrixMarket cannot contain communities',
+      'spec.communities',
+    );
+  }
+  const texts = nodeTexts(communities);
+  if (texts.length !== graph.nodeCount)
+    throw refuse(`has ${texts.length} of them for ${graph.nodeCount} nodes: give one per node`);
+  // Arrays that count nodes by community have an entry for each number up to the largest.
+  const wrong = texts.find((text) => !/^\d{1,7}$/.test(text));
+  if (wrong !== undefined)
+    throw refuse(
+      `has "${wrong.slice(0, 40)}" among them: each must be an integer from 0 to 9999999`,
+    );
+  return Uint32Array.from(texts, Number);
+}

@@ -1,0 +1,105 @@
+import { inputError } from '../../../base/errors/index.ts';
+import { type GraphSource, labelOf } from '../../../graph/index.ts';
+import type { Start } from '../../../model/index.ts';
+import type { SimulationSpec } from '../simulation.ts';
+import { graphError } from './graph-error.ts';
+import { nodeTexts } from './node-texts.ts';
+import { oncePerSource } from './per-source.ts';
+
+/** Maximum absolute value of a start value. The sum over all nodes must be finite. */
+const GREATEST_VALUE = 1e300;
+
+const valuesOf = oncePerSource((source) => parseValues(source, source.valueList!));
+
+/**
+ * Returns the start values of a graph's nodes. `start` takes precedence over valueList and randomInitialization, the fields
+ * of the published system. Adds a warning for each field that is not used. Throws GossipError `input` if spec and graph do
+ * not match.
+ */
+export function startOf(source: GraphSource, spec: SimulationSpec, warnings: string[]): Start {
+  const { graph, valueList, file, name } = source;
+  const random = spec.randomInitialization ?? valueList === null;
+  const kind = spec.start ?? (random ? 'random' : valueList === null ? 'numbers' : 'values');
+  if (spec.source !== undefined && kind !== 'source') {
+    throw inputError(
+      `source ${spec.source} is given, but start is ${kind}: add start: source (--start source)`,
+      { field: 'spec.source' },
+    );
+  }
+  // An explicit `start` replaces the valueList on purpose, so it gets no warning.
+  if (valueList !== null && kind !== 'values' && spec.start === undefined) {
+    warnings.push(
+      `${name}: its valueList is not used, since start is ${kind} (randomInitialization: true)`,
+    );
+  }
+  if (kind === 'values') {
+    if (valueList === null)
+      throw graphError(file, `start is values, but the graph ${name} has no valueList`, {
+        field: 'spec.start',
+      });
+    return { kind, values: valuesOf(source) };
+  }
+  if (kind !== 'source') return { kind };
+  const { sources = 1 } = spec;
+  if (sources > graph.nodeCount) {
+    throw graphError(
+      file,
+      `sources is ${sources}, but the graph ${name} has ${graph.nodeCount} nodes`,
+      {
+        field: 'spec.sources',
+      },
+    );
+  }
+  if (sources > 1 && spec.source !== undefined && spec.source !== 'random') {
+    throw inputError(
+      `source ${spec.source} is one node, but sources is ${sources}: remove one of them`,
+      {
+        field: 'spec.sources',
+      },
+    );
+  }
+  if (sources > 1) return { kind, source: 'random', count: sources };
+  const given = String(spec.source ?? 'random');
+  if (given === 'random' || given === 'max-degree') {
+    if (spec.source !== undefined && graph.labels?.includes(given)) {
+      warnings.push(
+        `${name}: source ${given} is a keyword, and does not select the node of this name`,
+      );
+    }
+    return { kind, source: given };
+  }
+  for (let node = 0; node < graph.nodeCount; node++) {
+    if (labelOf(graph, node) === given) return { kind, source: { node } };
+  }
+  throw graphError(
+    file,
+    `source ${given} is not a node of the graph ${name}: give a node's id, random or max-degree`,
+    { field: 'spec.source' },
+  );
+}
+
+function parseValues({ graph, file, name }: GraphSource, valueList: string): Float64Array {
+  const texts = nodeTexts(valueList);
+  if (texts.length !== graph.nodeCount) {
+    throw graphError(
+      file,
+      `spec.valueList of the graph ${name} has ${texts.length} values, but there are ${graph.nodeCount} nodes: give one per node`,
+    );
+  }
+  return Float64Array.from(texts, (text, index) => {
+    const value = Number(text);
+    if (text === '' || !Number.isFinite(value)) {
+      throw graphError(
+        file,
+        `spec.valueList of the graph ${name}: value ${index + 1}, "${text.slice(0, 40)}", is not a number`,
+      );
+    }
+    if (Math.abs(value) > GREATEST_VALUE) {
+      throw graphError(
+        file,
+        `spec.valueList of the graph ${name}: value ${index + 1}, ${text.slice(0, 40)}, is too large: at most ${GREATEST_VALUE}`,
+      );
+    }
+    return value;
+  });
+}

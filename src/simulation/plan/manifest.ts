@@ -1,0 +1,173 @@
+import { z } from 'zod';
+import { inputError } from '../../base/errors/index.ts';
+import { listOf } from '../../base/schema/index.ts';
+import { originSpec } from '../../graph/formats/index.ts';
+import { namesOf } from '../../model/strategies/index.ts';
+import { simulationSpec } from './simulation.ts';
+
+/** Maximum size of a manifest, in bytes. The communities of ten million nodes fit. */
+export const LARGEST_MANIFEST = 64 * 2 ** 20;
+/** Maximum number of values in a manifest, and in its spec. Checking many more would take minutes and gigabytes. */
+const MOST_VALUES = 2_000_000;
+const MOST_IN_SPEC = 200_000;
+
+/** A name that is also used for folders and files. */
+const name = z.string().regex(/^[a-z0-9][a-z0-9.-]{0,252}$/, 'it must be a name');
+const sha256 = z.string().regex(/^[0-9a-f]{64}$/, 'it must be a SHA-256 in hex');
+
+/** The first fields of all formats. */
+const identity = {
+  /** Versions of the program that wrote the manifest. */
+  versions: z.strictObject({ gossip: z.string(), louvain: z.string() }),
+  simulation: name,
+  id: z.string().regex(/^[0-9a-f]{8}$/, 'it must be 8 hex digits'),
+  /** When the simulation first started, in local time, as in all its objects: YYYY-MM-DD-HH-MM-SS. */
+  timestamp: z.string().regex(/^\d{4}(-\d\d){5}$/, 'it must be YYYY-MM-DD-HH-MM-SS'),
+  seed: z.int().min(0),
+  schedule: z.string(),
+};
+
+const played = {
+  spec: simulationSpec,
+  executions: listOf(z.record(z.string(), z.union([z.number(), z.string()]))),
+  /** The file of a custom strategy; null for a built-in one. */
+  strategy: z.strictObject({ file: z.string(), sha256 }).nullable(),
+  /** The file of a custom protocol; absent for a built-in one. */
+  protocol: z.strictObject({ file: z.string(), sha256 }).optional(),
+};
+
+/** The fields that identify a graph. */
+const graph = {
+  name,
+  file: z.string(),
+  sha256: z.string(),
+  nodes: z.int(),
+  edges: z.int(),
+};
+
+const measured = {
+  /** Decimals that measures are rounded to; null: full precision. */
+  measureDecimals: z.int().nullable(),
+  /** Each node's community, in the order of the nodes, separated by blanks; null if none are used or planted. */
+  communities: z.string().nullable(),
+  /** Number of pivots for the estimate of betweenness; null if it is exact or not used. */
+  betweennessSample: z.int().nullable(),
+};
+
+/** The first format. Each run has its own objects and no curve. */
+const format1 = z.strictObject({
+  format: z.literal(1),
+  ...identity,
+  history: z.enum(['rounds', 'changes', 'none']),
+  ...played,
+  graphs: listOf(z.strictObject({ ...graph, ...measured })),
+});
+
+const format2 = z
+  .strictObject({
+    format: z.literal(2),
+    /** The version of the rules for its runs (RULES). */
+    rules: z.int().min(1),
+    ...identity,
+    history: z.enum(['rounds', 'changes', 'summaries', 'none']),
+    /** Number of runs on a graph per object; null if each run has its own objects, as in the published system. */
+    runsPerBlock: z.int().min(1).nullable(),
+    ...played,
+    // The order of the fields matters, because a repetition writes the parsed manifest again.
+    graphs: listOf(
+      z.strictObject({
+        ...graph,
+        /** The family and parameters that the graph was generated from, if known. Only the hash identifies the graph. */
+        origin: originSpec.optional(),
+        /** The numeric node attributes that its runs use; absent: none. */
+        attributes: listOf(z.string()).optional(),
+        ...measured,
+        /** The kind of start values. */
+        start: z.enum(['values', 'numbers', 'random', 'source']),
+      }),
+    ),
+  })
+  .refine(({ history, runsPerBlock }) => history === 'none' || runsPerBlock === null, {
+    path: ['runsPerBlock'],
+    error: 'it must be null if there are histories',
+  });
+
+const manifest = z
+  .discriminatedUnion('format', [format1, format2])
+  .refine(({ strategy, spec }) => strategy === null || isFileOf(strategy.file, spec.algorithm), {
+    path: ['strategy', 'file'],
+    error: 'it must be named after the algorithm',
+  })
+  .refine(
+    ({ protocol, spec }) => protocol === undefined || nameOf(protocol.file) === spec.protocol,
+    {
+      path: ['protocol', 'file'],
+      error: 'it must be named after the protocol',
+    },
+  );
+
+/** The description of a simulation. All of its objects are a pure function of the manifest. */
+export type Manifest = Readonly<z.infer<typeof manifest>>;
+
+/** Returns a manifest as text. */
+export function manifestText(manifest: Manifest): string {
+  return JSON.stringify(manifest, null, 2);
+}
+
+/**
+ * Parses a manifest.
+ *
+ * @param place the name of the manifest in messages
+ * @throws GossipError `input` with the invalid field
+ */
+export function parseManifest(bytes: Uint8Array, place: string): Manifest {
+  const refuse = (why: string, cause?: unknown) =>
+    inputError(`${place} is not a manifest: ${why}`, { cause });
+  const tooMuch = 'it has more values than any simulation';
+  if (bytes.length > LARGEST_MANIFEST || hasMore(bytes, MOST_VALUES)) throw refuse(tooMuch);
+  let json: { readonly spec?: unknown } | null;
+  let spec: string;
+  try {
+    json = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes));
+    spec = JSON.stringify(json?.spec ?? null);
+  } catch (error) {
+    throw refuse((error as Error).message, error);
+  }
+  if (hasMore(Buffer.from(spec), MOST_IN_SPEC)) throw refuse(tooMuch);
+  const result = manifest.safeParse(json);
+  if (result.success) return result.data;
+  const { path, message } = result.error.issues[0];
+  throw inputError(`${place} is not a manifest of this version: ${path.join('.')}: ${message}`);
+}
+
+/** Whether a JSON text has more than `most` values. Each value except the first follows one of three characters: , [ { */
+function hasMore(json: Uint8Array, most: number): boolean {
+  let left = most;
+  for (const sign of [0x2c, 0x5b, 0x7b]) {
+    for (let at = json.indexOf(sign); at >= 0; at = json.indexOf(sign, at + 1)) {
+      if (--left < 0) return true;
+    }
+  }
+  return false;
+}
+
+/** Whether a path, of any operating system, is the file of an algorithm's strategy. */
+function isFileOf(file: string, algorithm: string): boolean {
+  const name = nameOf(file);
+  return name !== null && namesOf(name).includes(algorithm);
+}
+
+/** Returns the name of a file with custom code, without folders and extension; null if it is invalid. */
+function nameOf(file: string): string | null {
+  return /(?:^|[/\\])([a-z][a-z0-9_-]*)\.(?:ts|js|mjs)$/.exec(file)?.[1] ?? null;
+}
+
+/** Returns the version of the rules for a manifest's runs. */
+export function rulesOf(manifest: Manifest): number {
+  return manifest.format === 1 ? 1 : manifest.rules;
+}
+
+/** Returns the number of runs on a graph per object; null if each run has its own objects. */
+export function runsPerBlockOf(manifest: Manifest): number | null {
+  return manifest.format === 1 ? null : manifest.runsPerBlock;
+}

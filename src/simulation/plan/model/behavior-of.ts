@@ -1,0 +1,82 @@
+import { inputError } from '../../../base/errors/index.ts';
+import type { BehaviorOrigin } from '../../../model/index.ts';
+import type { LoadedProtocol } from '../../../model/protocols/index.ts';
+import type { SimulationSpec } from '../simulation.ts';
+
+/**
+ * Returns what nodes do beyond the plain exchange; null: nothing. What a strategy needs to learn depends on the graph and
+ * the execution, and is added later.
+ *
+ * @param learns whether the strategy learns from exchanges
+ * @throws GossipError `input` if the fields of the spec cannot be combined
+ */
+export function behaviorOf(
+  spec: SimulationSpec,
+  { name, protocol, file, sha256 }: LoadedProtocol,
+  learns: boolean,
+): BehaviorOrigin | null {
+  const { aggregate, schedule, fanOut = 1, interest = null, start, clock, sources } = spec;
+  const { aggregates, supports } = protocol;
+  const refuse = (field: string, problem: string, fix: string) => {
+    throw inputError(`${problem}: ${fix}`, { field: `spec.${field}` });
+  };
+  if (!aggregates.some((one) => one === aggregate)) {
+    const possible = aggregates.join(' or ');
+    refuse(
+      'aggregate',
+      `protocol ${name} cannot compute the ${aggregate}`,
+      `set aggregate: ${possible} (--aggregate ${aggregates[0]})`,
+    );
+  }
+  if (schedule === 'synchronous' && !supports.synchronous) {
+    refuse(
+      'schedule',
+      `protocol ${name} does not work with schedule synchronous`,
+      'choose another schedule',
+    );
+  }
+  if (fanOut > 1 && !supports.fanOut) {
+    refuse('fanOut', `protocol ${name} has one partner per turn`, 'remove fanOut');
+  }
+  if (clock !== undefined && schedule !== 'asynchronous') {
+    refuse(
+      'clock',
+      'only the schedule asynchronous has clocks',
+      'add schedule: asynchronous (--schedule asynchronous)',
+    );
+  }
+  if (sources !== undefined && start !== 'source') {
+    refuse(
+      'sources',
+      'sources is the number of informed nodes',
+      'add start: source (--start source)',
+    );
+  }
+  if (interest !== null) {
+    if (!supports.interest) {
+      refuse(
+        'interest',
+        `nodes cannot lose interest with protocol ${name}`,
+        'use push-pull, push or pull',
+      );
+    }
+    if (start !== 'source') {
+      refuse(
+        'interest',
+        'nodes can only lose interest in a rumor',
+        'add start: source (--start source)',
+      );
+    }
+    if (aggregate === 'mean') {
+      refuse(
+        'interest',
+        'a mean is not a rumor, and nodes cannot lose interest in it',
+        'set aggregate: minimum',
+      );
+    }
+  }
+  const isPlain = name === 'push-pull' && fanOut === 1 && interest === null && !learns;
+  return isPlain
+    ? null
+    : { protocol: { name, file: sha256 === null ? null : file, sha256 }, fanOut, interest };
+}

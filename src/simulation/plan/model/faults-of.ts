@@ -1,0 +1,175 @@
+import { gamma, log } from '../../../base/random/index.ts';
+import type { GraphSource } from '../../../graph/index.ts';
+import type {
+  Duration,
+  FaultSettings,
+  Outage,
+  Partition,
+  Selection,
+} from '../../../model/index.ts';
+import type { FaultSpec, LengthsSpec } from './fault-spec.ts';
+import { refusal, selectionOf } from './selection-of.ts';
+
+const FOREVER: Duration = { kind: 'fixed', rounds: Infinity };
+const SMALLEST_PARETO = 1.1;
+
+/**
+ * Returns the faults of the simulations on a graph; null: none.
+ *
+ * @param communities the graph's own community for each node; null if it is not used
+ * @throws GossipError `input` if the fields cannot be combined, or do not fit the graph
+ */
+export function faultsOf(
+  source: GraphSource,
+  spec: FaultSpec | undefined,
+  communities: Uint32Array | null,
+): FaultSettings | null {
+  if (isWithoutEffect(spec)) return null;
+  const { loss = 0, churn, partition } = spec!;
+  return {
+    loss,
+    outages: [
+      ...crashOf(source, spec!),
+      ...(churn === undefined
+        ? []
+        : [
+            {
+              nodes: selectionOf(source, churn, 'faults.churn', true),
+              first: durationOf(churn.session, 'faults.churn.session'),
+              down: durationOf(churn.pause, 'faults.churn.pause'),
+              up: durationOf(churn.session, 'faults.churn.session'),
+              forgets: churn.amnesia,
+            },
+          ]),
+      ...pauseOf(source, spec!),
+    ],
+    partitions: partition === undefined ? [] : [partitionOf(source, partition, communities)],
+  };
+}
+
+/** Checks whether a spec describes no fault at all. */
+export function isWithoutEffect(spec: FaultSpec | undefined): boolean {
+  return Object.entries(spec ?? {}).every(([, fault]) => fault === undefined || fault === 0);
+}
+
+function crashOf(source: GraphSource, { crash }: FaultSpec): Outage[] {
+  if (crash === undefined) return [];
+  const field = 'faults.crash';
+  const { at, rate, recover, amnesia } = crash;
+  if (at === undefined && rate === undefined) {
+    throw refusal(field, 'it is unknown when nodes crash: add at or rate');
+  }
+  if (at !== undefined && rate !== undefined) {
+    throw refusal(`${field}.rate`, 'at and rate are both given: remove one');
+  }
+  if (amnesia && recover === undefined) {
+    throw refusal(`${field}.amnesia`, 'it is for nodes that come back: add recover');
+  }
+  const nodes = selectionOf(source, crash, field, rate !== undefined);
+  if (at !== undefined && recover === undefined && sizeOf(nodes) >= source.graph.nodeCount) {
+    throw refusal(
+      field,
+      'all nodes would be down for good: choose fewer, or add recover (the mean time until a node is up again)',
+    );
+  }
+  // With this mean, a node that is up crashes before the next round with the probability `rate`.
+  const random: Duration = { kind: 'exponential', mean: -1 / log(1 - (rate ?? 0.5)) };
+  return [
+    {
+      nodes,
+      first: at === undefined ? random : { kind: 'fixed', rounds: at - 1 },
+      down: recover === undefined ? FOREVER : { kind: 'exponential', mean: recover },
+      up: at === undefined ? random : FOREVER,
+      forgets: amnesia,
+    },
+  ];
+}
+
+function pauseOf(source: GraphSource, { pause }: FaultSpec): Outage[] {
+  if (pause === undefined) return [];
+  const { from, until } = pause;
+  refuseBackwards(pause, 'faults.pause');
+  return [
+    {
+      nodes: selectionOf(source, pause, 'faults.pause', false),
+      first: { kind: 'fixed', rounds: from - 1 },
+      down: { kind: 'fixed', rounds: until - from },
+      up: FOREVER,
+      forgets: false,
+    },
+  ];
+}
+
+function partitionOf(
+  source: GraphSource,
+  partition: NonNullable<FaultSpec['partition']>,
+  communities: Uint32Array | null,
+): Partition {
+  const field = 'faults.partition';
+  const { community, from, until, oneWay: isOneWay } = partition;
+  refuseBackwards(partition, field);
+  const nodes =
+    community === undefined
+      ? selectionOf(source, partition, field, false)
+      : membersOf(source, partition, communities);
+  if (sizeOf(nodes) >= source.graph.nodeCount) {
+    throw refusal(field, 'all nodes are on one side, so no link would fail: choose fewer');
+  }
+  return { nodes, from, until, isOneWay };
+}
+
+function membersOf(
+  { name }: GraphSource,
+  { community, share, count, nodes }: NonNullable<FaultSpec['partition']>,
+  communities: Uint32Array | null,
+): Selection {
+  const field = 'faults.partition.community';
+  if ((share ?? count ?? nodes) !== undefined) {
+    throw refusal(field, 'community already chooses the nodes: remove share, count and nodes');
+  }
+  if (communities === null) {
+    throw refusal(
+      field,
+      "a partition by community uses the graph's own communities: add communities: planted (--communities planted)",
+    );
+  }
+  const members = Array.from(communities.keys()).filter(
+    (node) => String(communities[node]) === community,
+  );
+  if (members.length > 0) return { kind: 'nodes', nodes: members };
+  const known = [...new Set(communities)].sort((a, b) => a - b).slice(0, 10);
+  throw refusal(
+    field,
+    `the graph ${name} has no community ${community}: it has ${known.join(', ')}`,
+  );
+}
+
+function refuseBackwards(times: { readonly from: number; readonly until: number }, field: string) {
+  if (times.until > times.from) return;
+  throw refusal(`${field}.until`, `${times.until} must be after from, ${times.from}`);
+}
+
+function durationOf({ mean, distribution, shape }: LengthsSpec, field: string): Duration {
+  if (distribution === 'exponential') {
+    if (shape === undefined) return { kind: 'exponential', mean };
+    throw refusal(
+      `${field}.shape`,
+      'an exponential distribution has no shape: remove it, or add distribution',
+    );
+  }
+  if (shape === undefined) throw refusal(field, `${distribution} requires shape`);
+  if (distribution === 'weibull') {
+    return { kind: 'weibull', shape, scale: mean / gamma(1 + 1 / shape) };
+  }
+  if (shape >= SMALLEST_PARETO)
+    return { kind: 'pareto', shape, minimum: (mean * (shape - 1)) / shape };
+  throw refusal(
+    `${field}.shape`,
+    `${shape} must be at least ${SMALLEST_PARETO}, since a Pareto distribution has no mean up to 1`,
+  );
+}
+
+/** Returns the number of different nodes. */
+function sizeOf(selection: Selection): number {
+  return selection.kind === 'random' ? selection.count : new Set(selection.nodes).size;
+}

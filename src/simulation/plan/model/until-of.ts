@@ -1,0 +1,47 @@
+import type { Until } from '../../../model/index.ts';
+import type { SimulationSpec } from '../simulation.ts';
+import { refusal } from './selection-of.ts';
+
+/**
+ * Returns when runs end; null: when all nodes that are up agree.
+ *
+ * @throws GossipError `input` if the fields cannot be combined
+ */
+export function untilOf({
+  until = {},
+  interest,
+  maxRounds = 10_000,
+}: Pick<SimulationSpec, 'until' | 'interest' | 'maxRounds'>): Until | null {
+  const { among = 'up', rounds = 1, coverage, fixed } = until;
+  const given = Object.entries(until).filter(([, value]) => value !== undefined);
+  const refuse = (problem: string, field: string) => {
+    throw refusal(`until${field}`, problem);
+  };
+  if (given.length > 0 && interest !== undefined) {
+    refuse('with interest, a run ends when no node spreads the rumor: remove until', '');
+  }
+  if ((coverage ?? fixed) !== undefined && given.length > 1) {
+    const names = given.map(([name]) => name).join(' and ');
+    refuse(`${names} are given, but coverage and fixed are rules of their own: keep one`, '');
+  }
+  if (fixed !== undefined && fixed > maxRounds) {
+    refuse(`maxRounds stops runs after ${maxRounds} rounds, before ${fixed}: raise it`, '.fixed');
+  }
+  if (coverage !== undefined) return { kind: 'coverage', share: coverage };
+  if (fixed !== undefined) return { kind: 'rounds', rounds: fixed };
+  return among === 'up' && rounds === 1 ? null : { kind: 'agreement', among, rounds };
+}
+
+/** Returns a sentence part that says when runs end, such as "until all nodes agree". */
+export function describeEnd({
+  until = {},
+  interest,
+  faults,
+}: Pick<SimulationSpec, 'until' | 'interest' | 'faults'>): string {
+  const { among = 'up', rounds = 1, coverage, fixed } = until;
+  if (interest !== undefined) return 'until no node spreads the rumor';
+  if (coverage !== undefined) return `until ${100 * coverage} % of the nodes hold the final value`;
+  if (fixed !== undefined) return `until the fixed end after round ${fixed}`;
+  const who = among === 'up' && faults !== undefined ? 'all nodes that are up' : 'all nodes';
+  return `until ${who} agree${rounds === 1 ? '' : ` for ${rounds} rounds in a row`}`;
+}

@@ -1,0 +1,86 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { openStrategies } from '../plugins/strategies/index.ts';
+import { planSimulation } from './plan.ts';
+import { parseResources } from './resources.ts';
+import { simulationSpec } from './simulation.ts';
+
+const strategies = openStrategies();
+
+async function warningsOf(spec: object, edges = '0 1\n1 2\n'): Promise<readonly string[]> {
+  const files = [{ name: 'g.txt', content: new TextEncoder().encode(edges) }];
+  const { graphs } = await parseResources(files, 1e6);
+  const full = simulationSpec.parse({ graphSelector: { matchLabels: {} }, ...spec });
+  const simulation = { name: 's', spec: full, place: 'here' };
+  return (await planSimulation(simulation, graphs, strategies, 1)).warnings;
+}
+
+const TWICE = 'are duplicates, and give the same runs again';
+const weighted = { algorithm: 'betweenness_weighted_memory', favor: 'inside' };
+
+const CASES: [spec: object, ...warnings: string[]][] = [
+  [{}],
+  [{ aggregate: 'mean', tolerance: 0.1 }],
+  [{ tolerance: 0.1 }, 's: tolerance has no effect, since aggregate is minimum, not mean'],
+  [
+    { until: { among: 'all' }, faults: { crash: { count: 1, at: 2 } } },
+    's: until waits for all nodes, but crashed nodes never come back, so runs may only end after maxRounds: remove until (--until), or add recover to the crash',
+  ],
+  [{ until: { among: 'all' }, faults: { crash: { count: 1, at: 2, recover: 3 } } }],
+  [{ redraw: 'run' }],
+  [{ redraw: 'run', start: 'source' }],
+  ...[{ start: 'numbers' }, { start: 'source', source: '1' }].map((start): [object, string] => [
+    { redraw: 'run', ...start },
+    's: redraw: run has no effect, since nothing is drawn for the start',
+  ]),
+  [{ ...weighted, factor: [1, 2], weightingParamA: [0.5, 1] }],
+  [{ ...weighted, factor: [2], weightingParamA: [0, 1], priorPartnerFactor: [0, 1] }],
+  [
+    { ...weighted, factor: [1, 2, 4], weightingParamA: [0, 1], priorPartnerFactor: [0, 1] },
+    's: factor has no effect if weightingParamA is 0: the values 1, 2, 4 then give the same runs',
+  ],
+  [{ ...weighted, factor: [3, 2, 3] }, `s: 1 of 3 combinations of parameters ${TWICE}`],
+  [
+    { algorithm: 'default_memory', priorPartnerFactor: [1, 1] },
+    `s: 1 of 2 combinations of parameters ${TWICE}`,
+  ],
+];
+
+test('names exactly the fields that have no effect', async () => {
+  for (const [spec, ...expected] of CASES) assert.equal(await warningsOf(spec), expected);
+});
+
+test('warns if the source is a keyword and also the name of a node', async () => {
+  const spec = { start: 'source', source: 'random', orderNodes: 'name' };
+  assert.equal(await warningsOf(spec, 'a random\n'), [
+    'g: source random is a keyword, and does not select the node of this name',
+  ]);
+  assert.equal(await warningsOf({ ...spec, source: 'a' }, 'a random\n'), []);
+});
+
+test('explains the order of nodes once for all graphs', async () => {
+  const texts = ['a b', 'b c', '0 1', 'c d', 'd e', 'e f'];
+  const files = texts.map((edge, i) => ({ name: `g${i}.txt`, content: Buffer.from(edge) }));
+  const { graphs } = await parseResources(files, 1e6);
+  const spec = simulationSpec.parse({ graphSelector: { matchLabels: {} } });
+  const { warnings } = await planSimulation(
+    { name: 's', spec, place: 'here' },
+    ...([graphs, strategies, 1] as const),
+  );
+  assert.is(warnings.length, 1);
+  assert.match(warnings[0], /^g0, g1, g3 and 2 more graphs: nodes play in the order in which/);
+});
+
+test('values that are reported as equivalent give the same weights', async () => {
+  const { strategy } = await strategies.load('betweenness_weighted');
+  const measures = { sameCommunity: [1, 0, 1], betweenness: [0.3, 0.5, 0.1] };
+  const view = { degree: 3, measures } as never;
+  const [one, other] = [1, 7].map((factor) => {
+    const out = new Float64Array(3);
+    strategy.weigh(view, { factor, favor: 'inside', weightingParamA: 0 }, out);
+    return out;
+  });
+  assert.equal(one, other);
+});
+
+test.run();

@@ -1,0 +1,89 @@
+import type { GraphSource } from '../../graph/index.ts';
+import type { Start } from '../../model/index.ts';
+import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
+import { type SimulationSpec, simulationSpec } from './simulation.ts';
+
+/** The parts of a plan that its notices depend on. */
+interface Planned {
+  readonly name: string;
+  readonly spec: SimulationSpec;
+  readonly algorithm: LoadedStrategy;
+  readonly executions: readonly Parameters[];
+  readonly graphs: readonly { readonly source: GraphSource; readonly start: Start }[];
+}
+
+/** Maximum number of graphs named in a notice. */
+const MOST_NAMED = 3;
+
+/** Returns notices about a plan, one sentence each: what determines the order of nodes, and which fields have no effect. */
+export function noticesOf(plan: Planned): string[] {
+  const ofSpec = [...uselessFields(plan), ...repeatedExecutions(plan)];
+  return [...orderNotices(plan), ...ofSpec.map((text) => `${plan.name}: ${text}`)];
+}
+
+function orderNotices({ graphs, spec: { orderNodes, schedule } }: Planned): string[] {
+  const named = graphs.filter(({ source }) => source.graph.labels !== null);
+  const numbered = graphs.filter(({ source }) => source.graph.labels === null);
+  const notices: string[] = [];
+  if (named.length > 0 && schedule === 'ascending' && orderNodes !== 'name') {
+    notices.push(
+      `${namesOf(named)}: nodes play in the order in which the file names them, so the order of its lines affects the rounds; to sort nodes by name instead, set orderNodes: name (--order-nodes name)`,
+    );
+  }
+  if (numbered.length > 0 && orderNodes !== undefined) {
+    notices.push(
+      `${namesOf(numbered)}: orderNodes has no effect: the labels are integers, which play in ascending order`,
+    );
+  }
+  return notices;
+}
+
+function namesOf(graphs: Planned['graphs']): string {
+  const names = graphs.slice(0, MOST_NAMED).map(({ source }) => source.name);
+  const more = graphs.length - names.length;
+  return more === 0 ? names.join(', ') : `${names.join(', ')} and ${more} more graphs`;
+}
+
+/** Returns a notice for each field that has no effect, or an unwanted one, in combination with the others. */
+function uselessFields({ spec, graphs }: Planned): string[] {
+  const { aggregate, tolerance, redraw, faults, until } = spec;
+  const isDrawn = graphs.some(
+    ({ start }) =>
+      start.kind === 'random' || (start.kind === 'source' && start.source === 'random'),
+  );
+  const notices: string[] = [];
+  if (aggregate !== 'mean' && tolerance !== simulationSpec.shape.tolerance.parse(undefined)) {
+    notices.push(`tolerance has no effect, since aggregate is ${aggregate}, not mean`);
+  }
+  if (redraw === 'run' && !isDrawn && graphs.length > 0) {
+    notices.push('redraw: run has no effect, since nothing is drawn for the start');
+  }
+  const { crash } = faults ?? {};
+  if (until?.among === 'all' && crash !== undefined && crash.recover === undefined) {
+    notices.push(
+      'until waits for all nodes, but crashed nodes never come back, so runs may only end after maxRounds: remove until (--until), or add recover to the crash',
+    );
+  }
+  return notices;
+}
+
+/** Returns notices about values of a sweep that always give the same runs. */
+function repeatedExecutions({ algorithm, executions }: Planned): string[] {
+  const notices: string[] = [];
+  const distinct = new Set(executions.map((execution) => JSON.stringify(execution))).size;
+  if (distinct < executions.length) {
+    notices.push(
+      `${executions.length - distinct} of ${executions.length} combinations of parameters are duplicates, and give the same runs again`,
+    );
+  }
+  // The meaning of parameters is known only for built-in strategies.
+  if (algorithm.sha256 !== null) return notices;
+  const isAlone = ({ weightingParamA }: Parameters) => weightingParamA === 0;
+  const factors = new Set(executions.filter(isAlone).map(({ factor }) => factor));
+  if (factors.size > 1) {
+    notices.push(
+      `factor has no effect if weightingParamA is 0: the values ${[...factors].join(', ')} then give the same runs`,
+    );
+  }
+  return notices;
+}

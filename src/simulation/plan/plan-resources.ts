@@ -1,0 +1,117 @@
+import { GossipError, inputError } from '../../base/errors/index.ts';
+import type { GraphSource } from '../../graph/index.ts';
+import type { Strategies } from '../../model/strategies/index.ts';
+import { at } from './at.ts';
+import { drawSeed } from './draw-seed.ts';
+import { type LabeledGraph, selectGraphs } from './graphs/select-graphs.ts';
+import { NO_OVERRIDES, type Overrides, withOverrides } from './overrides.ts';
+import { planOn, type SimulationPlan } from './plan.ts';
+import type { SimulationSource } from './simulation.ts';
+import {
+  type Chosen,
+  refuseTwiceGiven,
+  refuseUnused,
+  unusedFields,
+  withUsedParameters,
+} from './used-parameters.ts';
+
+/** The resources to plan, and the strategies for them. */
+export interface PlanRequest {
+  readonly resources: {
+    readonly graphs: readonly GraphSource[];
+    readonly simulations: readonly SimulationSource[];
+    /** Graphs that exist but cannot be read here. Plans contain only the others. */
+    readonly unread?: readonly LabeledGraph[];
+  };
+  readonly strategies: Strategies;
+  readonly overrides?: Overrides;
+  /**
+   * Adds separately given data, such as communities, to a selected graph. Throws GossipError `input` if it does not match.
+   */
+  readonly complete?: (graph: GraphSource) => GraphSource;
+}
+
+/** A planned Simulation, which can be played. */
+export interface PlannedSimulation {
+  /** The Simulation with its overrides. */
+  readonly simulation: SimulationSource;
+  readonly plan: SimulationPlan;
+  /** Whether the seed was drawn, because none was given. */
+  readonly drawn: boolean;
+}
+
+/** A problem because of which a Simulation cannot be played. */
+export interface PlanProblem {
+  readonly error: GossipError;
+  /** The affected Simulation; null if the problem affects all. */
+  readonly simulation: SimulationSource | null;
+}
+
+/** The result of planning resources. */
+export interface Planning {
+  readonly planned: readonly PlannedSimulation[];
+  /** Warnings in addition to those of each plan. */
+  readonly warnings: readonly string[];
+  /** All problems. The first one is the most useful if only one can be shown. */
+  readonly problems: readonly PlanProblem[];
+}
+
+/**
+ * Plans Simulations on the graphs that they select, in the same way for the command line, the page and a cluster. Graphs are
+ * sorted by name, because their order affects the id of a simulation. Simulations without a seed share a drawn one.
+ */
+export async function planResources(request: PlanRequest): Promise<Planning> {
+  const { resources, strategies, overrides = NO_OVERRIDES, complete = (graph) => graph } = request;
+  const problems: PlanProblem[] = [];
+
+  /** Returns the result of `make`. If it throws a GossipError, records the problem and returns undefined. */
+  async function attempt<T>(simulation: SimulationSource | null, make: () => T | Promise<T>) {
+    try {
+      return await make();
+    } catch (error) {
+      if (!(error instanceof GossipError)) throw error;
+      problems.push({ error, simulation });
+      return undefined;
+    }
+  }
+
+  const all: Chosen[] = [];
+  const asked = await attempt(null, () =>
+    resources.simulations.flatMap((simulation) => withOverrides(simulation, overrides)),
+  );
+  for (const simulation of asked ?? []) {
+    const chosen = await attempt(simulation, () => choose(simulation, strategies));
+    if (chosen !== undefined) all.push(chosen);
+  }
+  if (problems.length === 0) await attempt(null, () => refuseUnused(overrides, all));
+  const warnings = problems.length === 0 ? unusedFields(all, overrides) : [];
+
+  const graphs = resources.graphs.toSorted(({ name: a }, { name: b }) => (a < b ? -1 : 1));
+  const drawnSeed = drawSeed();
+  const planned = new Map<string, PlannedSimulation>();
+  for (const chosen of all) {
+    const simulation = withUsedParameters(chosen, overrides);
+    const { seed = drawnSeed } = simulation.spec;
+    await attempt(simulation, async () => {
+      const selected = selectGraphs(simulation, graphs, resources.unread).map(complete);
+      const plan = await planOn(simulation, selected, strategies, seed);
+      if (planned.has(plan.folder)) throw twice(plan);
+      planned.set(plan.folder, { simulation, plan, drawn: simulation.spec.seed === undefined });
+    });
+  }
+  return { planned: [...planned.values()], warnings, problems };
+}
+
+async function choose(simulation: SimulationSource, strategies: Strategies): Promise<Chosen> {
+  const { place, spec } = simulation;
+  const field = () => 'spec.algorithm';
+  const algorithm = await at(place, () => strategies.load(spec.algorithm), field);
+  refuseTwiceGiven(simulation);
+  return { simulation, algorithm };
+}
+
+function twice({ name }: SimulationPlan): GossipError {
+  return inputError(`${name} is given twice: name each algorithm and Simulation once`, {
+    field: 'metadata.name',
+  });
+}

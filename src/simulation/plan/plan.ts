@@ -1,0 +1,279 @@
+import { inputError, type Place } from '../../base/errors/index.ts';
+import { byName } from '../../base/schema/index.ts';
+import { contentHash, sourceHash, wordsOfHash } from '../../graph/content-hash.ts';
+import { components, type GraphSource, orderNodes, useAttributes } from '../../graph/index.ts';
+import type {
+  Aggregate,
+  BehaviorOrigin,
+  FaultSettings,
+  Schedule,
+  Start,
+  Until,
+} from '../../model/index.ts';
+import type { LoadedProtocol } from '../../model/protocols/index.ts';
+import type { LoadedStrategy, Parameters, Strategies } from '../../model/strategies/index.ts';
+import { executions, typedParameters } from '../../model/strategies/parameters.ts';
+import { leftOut } from '../pictures/limits.ts';
+import { executionFolder, simulationFolder } from '../storage/layout.ts';
+import { at } from './at.ts';
+import { graphError } from './graphs/graph-error.ts';
+import { attributesOf, namedAttributes } from './graphs/node-attributes.ts';
+import { oncePerSource } from './graphs/per-source.ts';
+import { plantedOf, withPlanted } from './graphs/planted.ts';
+import { selectGraphs } from './graphs/select-graphs.ts';
+import { startOf } from './graphs/start.ts';
+import { behaviorOf } from './model/behavior-of.ts';
+import { faultsOf, isWithoutEffect } from './model/faults-of.ts';
+import { ratesOf } from './model/rates.ts';
+import { untilOf } from './model/until-of.ts';
+import { noticesOf } from './notices.ts';
+import { type SimulationSource, type SimulationSpec, simulationSpec } from './simulation.ts';
+import { simulationId } from './simulation-id.ts';
+
+/** A simulation that is ready to play: one algorithm on one or more graphs, with all defaults resolved. */
+export interface SimulationPlan {
+  readonly name: string;
+  /** A hash of spec, graphs and seed, 8 hex digits. The same simulation has the same id everywhere. */
+  readonly id: string;
+  readonly folder: string;
+  readonly spec: SimulationSpec;
+  readonly seed: number;
+  readonly aggregate: Aggregate;
+  readonly schedule: Schedule;
+  readonly maxRounds: number;
+  readonly algorithm: LoadedStrategy;
+  /** What nodes tell each other. */
+  readonly protocol: LoadedProtocol;
+  /** What nodes do beyond the plain exchange; null: nothing. */
+  readonly behavior: BehaviorOrigin | null;
+  /** When runs end; null: when all nodes that are up agree. */
+  readonly until: Until | null;
+  readonly executions: readonly Parameters[];
+  readonly graphs: readonly PlannedGraph[];
+  readonly warnings: readonly string[];
+}
+
+/** A graph of a simulation, with the start values of its nodes. */
+export interface PlannedGraph {
+  /** The graph with its nodes in the order in which they play. */
+  readonly source: GraphSource;
+  /** The graph as it was read, with the requested communities. */
+  readonly given: GraphSource;
+  /** SHA-256 of everything in the graph that results depend on. */
+  readonly sha256: string;
+  /** The hash of edges and labels as integers, which are an input of every random draw. */
+  readonly words: readonly number[];
+  readonly start: Start;
+  /** With schedule: asynchronous, the mean number of turns per round of each node; null: all 1. */
+  readonly rates: Float64Array | null;
+  /** The numeric node attributes that the simulation uses, by name, as arrays by node. */
+  readonly attributes: Readonly<Record<string, Float64Array>>;
+  /** Simulated faults; null: none. */
+  readonly faults: FaultSettings | null;
+  /** Decimals that measures are rounded to; null: full precision. */
+  readonly decimals: number | null;
+  /** The graph's own community for each node; null if Louvain finds them. */
+  readonly communities: Uint32Array | null;
+}
+
+const DEFAULT_PROTOCOL = 'push-pull';
+const DEFAULT_MAX_ROUNDS = 10_000;
+/** Maximum number of nodes for which measures are rounded by default, as in the published runs. */
+const LARGEST_ROUNDED = 1000;
+const PUBLISHED_DECIMALS = 4;
+/** Maximum length of a simulation's name. File systems allow 255 bytes per name, and suffixes take up to 24. */
+const LONGEST_NAME = 230;
+/** Maximum length of a graph's name with `visualize`, whose files have suffixes such as -round-1000.gexf. */
+const LONGEST_PICTURED = 239;
+
+/** Simulations get the same graph, by which its measures are cached. */
+const orderByName = oncePerSource((source) => orderNodes(source, 'name'));
+const hashesOf = oncePerSource((source) => ({
+  words: wordsOfHash(contentHash(source.graph)),
+  sha256: sourceHash(source),
+}));
+
+/** Plans a Simulation on the graphs that it selects. Throws GossipError `input` if it cannot be played. */
+export async function planSimulation(
+  simulation: SimulationSource,
+  graphs: readonly GraphSource[],
+  strategies: Strategies,
+  seed: number,
+): Promise<SimulationPlan> {
+  return planOn(simulation, selectGraphs(simulation, graphs), strategies, seed);
+}
+
+/** Plans a Simulation on already selected graphs, in their order. Throws GossipError `input` if it cannot be played. */
+export async function planOn(
+  simulation: SimulationSource,
+  graphs: readonly GraphSource[],
+  strategies: Strategies,
+  seed: number,
+): Promise<SimulationPlan> {
+  const { place } = simulation;
+  refuseLongName(simulation.name, place);
+  const warnings: string[] = [];
+  const algorithm = await at(
+    place,
+    () => strategies.load(simulation.spec.algorithm),
+    () => 'spec.algorithm',
+  );
+  const protocol = await at(
+    place,
+    () => strategies.protocols.load(simulation.spec.protocol ?? DEFAULT_PROTOCOL),
+    () => 'spec.protocol',
+  );
+  const learns = algorithm.strategy.learning !== undefined;
+  const behavior = await at(place, () => behaviorOf(simulation.spec, protocol, learns));
+  const until = await at(place, () => untilOf(simulation.spec));
+  const spec = {
+    ...simulation.spec,
+    parameters: typedParameters(algorithm, simulation.spec.parameters),
+  };
+  const combinations = await at(place, () => executions(algorithm, listsOf(spec)), parameterField);
+  const named = namedAttributes(spec, algorithm.strategy);
+  const prepared = graphs.map((read) => {
+    const { source: given, notices } = withPlanted(read, spec);
+    warnings.push(...notices);
+    const source = useAttributes(
+      spec.orderNodes === 'name' ? orderByName(given) : given,
+      named.map(({ name }) => name),
+    );
+    refuseName(source);
+    refuseParts(source, spec.maxRounds !== undefined);
+    const start = startOf(source, spec, warnings);
+    const { nodeCount } = source.graph;
+    const decimals =
+      spec.measureDecimals ?? (nodeCount <= LARGEST_ROUNDED ? PUBLISHED_DECIMALS : null);
+    const communities = plantedOf(source, spec);
+    const attributes = attributesOf(source, named);
+    const rates = ratesOf(source, spec, attributes);
+    const { words, sha256 } = hashesOf(source);
+    return { source, given, sha256, words, start, rates, attributes, decimals, communities };
+  });
+  const planned: PlannedGraph[] = [];
+  for (const graph of prepared) {
+    const { source, communities } = graph;
+    const faults = await at(place, () => faultsOf(source, spec.faults, communities));
+    planned.push({ ...graph, faults });
+  }
+  const { name } = simulation;
+  warnings.push(...noticesOf({ name, spec, algorithm, executions: combinations, graphs: planned }));
+  const sided = combinations.some(
+    ({ factor, weightingParamA }) => factor !== 1 && weightingParamA !== 0,
+  );
+  if (algorithm.parameters.favor !== undefined && spec.favor === undefined && sided) {
+    warnings.push(
+      `${simulation.name}: favor is not given, so factor favors partners inside the community; the published runs favored those outside (favor: outside)`,
+    );
+  }
+  if (spec.visualize) warnings.push(...planned.flatMap(({ source }) => unpictured(source)));
+  // Parsing again puts the fields into the order of the schema, which the manifest keeps.
+  const full = simulationSpec.parse({
+    ...spec,
+    graphSelector: { matchLabels: byName(spec.graphSelector.matchLabels) },
+    parameters: byName(spec.parameters),
+    simulationProperties: byName(spec.simulationProperties),
+    // The id of a node can be written as a number or as text.
+    source: spec.source === undefined ? undefined : String(spec.source),
+    // Earlier manifests have no field for the default, and ids must stay the same.
+    communities: spec.communities === 'louvain' ? undefined : spec.communities,
+    protocol: spec.protocol === DEFAULT_PROTOCOL ? undefined : spec.protocol,
+    fanOut: spec.fanOut === 1 ? undefined : spec.fanOut,
+    sources: spec.sources === 1 ? undefined : spec.sources,
+    clock: spec.clock?.rate === 1 ? undefined : spec.clock,
+    faults: isWithoutEffect(spec.faults) ? undefined : spec.faults,
+    until: until === null ? undefined : spec.until,
+    seed,
+    maxRounds: spec.maxRounds ?? DEFAULT_MAX_ROUNDS,
+  });
+  const id = simulationId(full, combinations, { algorithm, protocol }, planned);
+  return {
+    name: simulation.name,
+    id,
+    folder: simulationFolder(simulation.name, id),
+    spec: full,
+    seed,
+    aggregate: spec.aggregate as Aggregate,
+    schedule: spec.schedule as Schedule,
+    maxRounds: full.maxRounds ?? DEFAULT_MAX_ROUNDS,
+    algorithm,
+    protocol,
+    behavior,
+    until,
+    executions: combinations,
+    graphs: planned,
+    warnings,
+  };
+}
+
+/** Returns the same simulation with another seed. */
+export function withSeed(plan: SimulationPlan, seed: number): SimulationPlan {
+  return { ...withFields(plan, { seed }), seed };
+}
+
+/** Returns the same simulation with another number of repetitions. Repetitions that both have are the same runs. */
+export function withRepetitions(plan: SimulationPlan, repetitions: number): SimulationPlan {
+  return withFields(plan, { repetitions });
+}
+
+function withFields(plan: SimulationPlan, fields: Partial<SimulationSpec>): SimulationPlan {
+  const spec = { ...plan.spec, ...fields };
+  const id = simulationId(spec, plan.executions, plan, plan.graphs);
+  return { ...plan, spec, id, folder: simulationFolder(plan.name, id) };
+}
+
+/** Returns the path of a parameter in a spec. */
+function parameterField(name: string | null): string | null {
+  if (name === null) return null;
+  return Object.hasOwn(simulationSpec.shape, name) ? `spec.${name}` : `spec.parameters.${name}`;
+}
+
+/** Returns the lists of values whose combinations are the executions. */
+function listsOf(spec: SimulationSpec): Record<string, readonly unknown[]> {
+  const lists: Record<string, readonly unknown[]> = {};
+  for (const name of ['factor', 'priorPartnerFactor', 'weightingParamA'] as const) {
+    if (spec[name] !== undefined) lists[name] = spec[name];
+  }
+  if (spec.favor !== undefined) lists.favor = [spec.favor];
+  for (const [name, value] of Object.entries(spec.parameters)) lists[name] = [value].flat();
+  return lists;
+}
+
+function refuseLongName(name: string, place: Place | string): void {
+  if (name.length <= LONGEST_NAME) return;
+  throw inputError(
+    `the simulation's name, including the algorithm, has ${name.length} characters, but its files allow at most ${LONGEST_NAME}: choose a shorter one (--name)`,
+    { place, field: 'metadata.name' },
+  );
+}
+
+function refuseName({ name, file }: GraphSource): void {
+  try {
+    executionFolder({ folder: '', graph: name, execution: 1, executions: 1 });
+  } catch (error) {
+    throw graphError(file, (error as Error).message, { cause: error });
+  }
+}
+
+function unpictured({ name, graph, file }: GraphSource): string[] {
+  if (name.length > LONGEST_PICTURED) {
+    throw graphError(
+      file,
+      `the name of the graph has ${name.length} characters, but the files of visualize allow at most ${LONGEST_PICTURED}`,
+      { field: 'spec.visualize' },
+    );
+  }
+  const left = leftOut(name, graph);
+  return left === null ? [] : [left];
+}
+
+function refuseParts(source: GraphSource, explicitMaxRounds: boolean): void {
+  const { count, sizes } = components(source.graph);
+  if (count === 1 || explicitMaxRounds) return;
+  throw graphError(
+    source.file,
+    `the graph ${source.name} is in ${count} parts (the largest has ${sizes[0]} of ${source.graph.nodeCount} nodes), so one value can never reach all; connect them, or give --max-rounds (maxRounds) to play it anyway`,
+    { field: 'spec.maxRounds' },
+  );
+}

@@ -1,0 +1,111 @@
+import { inputError, placeText } from '../../base/errors/index.ts';
+import {
+  fieldError,
+  type Locate,
+  nameProblem,
+  parseGraphResource,
+  parseNodeLink,
+  placeOf,
+  type Room,
+  readGraphChunks,
+  readText,
+} from '../../graph/formats/index.ts';
+import type { GraphSource } from '../../graph/index.ts';
+import { partsOf, type SimulationSource, simulationResource } from './simulation.ts';
+
+/** The content of files. */
+export interface Found {
+  readonly graphs: GraphSource[];
+  readonly simulations: SimulationSource[];
+  readonly warnings: string[];
+}
+
+const API_VERSION = 'gossip.io/v1';
+const LARGEST_JSON = 256 * 2 ** 20;
+
+/** Whether a file can contain resources, by its name. JSON is valid YAML, and can also be a graph. */
+export function isYaml(file: string): boolean {
+  return /\.(yaml|yml|json)(\.gz)?$/i.test(file);
+}
+
+/**
+ * Reads a file of any format, and adds its graphs and resources to `found`.
+ *
+ * @param chunks the uncompressed bytes of the file
+ * @throws GossipError `input` with file, line and field
+ */
+export async function readFound(
+  file: string,
+  chunks: AsyncGenerator<Uint8Array>,
+  found: Found,
+  room?: Room,
+): Promise<void> {
+  const { graphs, simulations, warnings } = found;
+  if (!isYaml(file)) {
+    graphs.push(await readGraphChunks(file, chunks));
+    return;
+  }
+  let documents: AsyncIterable<Uint8Array> = chunks;
+  if (isJson(file)) {
+    const text = await readText(file, chunks, LARGEST_JSON);
+    const graph = parseNodeLink(file, text);
+    if (graph !== null) {
+      graphs.push(graph);
+      return;
+    }
+    documents = bytesOf(text);
+  }
+  // Loaded lazily, because threads that only play need no YAML parser.
+  const { readYaml } = await import('./yaml/yaml.ts');
+  for (const { value, locate, warnings: odd } of await readYaml(file, documents)) {
+    warnings.push(...odd);
+    const kind = kindOf(value, file, locate);
+    if (kind === 'Graph') graphs.push(parseGraphResource(value, file, locate, room));
+    else if (kind === 'Simulation') simulations.push(parseSimulation(value, file, locate));
+    else
+      warnings.push(
+        `${placeText(placeOf(file, [], locate))}: skipped, because its apiVersion is not ${API_VERSION}`,
+      );
+  }
+}
+
+async function* bytesOf(text: string): AsyncGenerator<Uint8Array> {
+  yield new TextEncoder().encode(text);
+}
+
+function isJson(file: string): boolean {
+  return /\.json(\.gz)?$/i.test(file);
+}
+
+function kindOf(value: unknown, file: string, locate: Locate): 'Graph' | 'Simulation' | null {
+  if (typeof value !== 'object' || Array.isArray(value)) {
+    throw inputError('a resource must be a map with apiVersion, kind, metadata and spec', {
+      place: placeOf(file, [], locate),
+    });
+  }
+  const { apiVersion, kind } = value as Record<string, unknown>;
+  if (apiVersion === undefined) {
+    const advice =
+      'graphs' in value! ? 'gossip study plays studies' : `write apiVersion: ${API_VERSION}`;
+    throw inputError(`apiVersion is missing: ${advice}`, { place: placeOf(file, [], locate) });
+  }
+  if (apiVersion !== API_VERSION) return null;
+  if (kind === 'Graph' || kind === 'Simulation') return kind;
+  const place = placeOf(file, ['kind'], locate);
+  throw inputError('it must be Graph or Simulation', { place });
+}
+
+function parseSimulation(value: unknown, file: string, locate: Locate): SimulationSource {
+  const parsed = simulationResource.safeParse(value);
+  if (!parsed.success) throw fieldError(simulationResource, parsed.error, value, file, locate);
+  const { name, labels } = parsed.data.metadata;
+  const problem = nameProblem(name);
+  const place = placeOf(file, ['metadata', 'name'], locate);
+  if (problem !== null) throw inputError(`${JSON.stringify(name)} ${problem}`, { place });
+  return {
+    name,
+    ...partsOf(parsed.data.spec),
+    ...(labels !== undefined && { labels }),
+    place: { ...placeOf(file, ['spec'], locate), field: undefined },
+  };
+}

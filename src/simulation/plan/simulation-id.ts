@@ -1,0 +1,48 @@
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { createSha256 } from '../../base/runtime/sha256.ts';
+import { byName } from '../../base/schema/index.ts';
+import type { LoadedProtocol } from '../../model/protocols/index.ts';
+import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
+import type { SimulationSpec } from './simulation.ts';
+
+/** The code that a simulation runs. */
+interface Code {
+  readonly algorithm: LoadedStrategy;
+  readonly protocol: LoadedProtocol;
+}
+
+/** Returns a hash of everything that a simulation's results depend on, 8 hex digits. */
+export function simulationId(
+  spec: SimulationSpec,
+  combinations: readonly Parameters[],
+  { algorithm, protocol }: Code,
+  graphs: readonly { readonly sha256: string }[],
+): string {
+  const content = {
+    ...decisive(spec),
+    executions: combinations,
+    strategy: algorithm.sha256,
+    // Simulations with a built-in protocol keep the ids of versions that had no custom ones.
+    ...(protocol.sha256 !== null && { protocolSha256: protocol.sha256 }),
+    graphs: graphs.map(({ sha256 }) => sha256),
+  };
+  const hash = createSha256();
+  hash.update(JSON.stringify(byName(content)));
+  return bytesToHex(hash.digest()).slice(0, 8);
+}
+
+/** Fields that are redundant, because the graphs and executions contain them. */
+const SAID = [
+  'graphSelector',
+  'orderNodes',
+  'factor',
+  'priorPartnerFactor',
+  'weightingParamA',
+  'favor',
+  'parameters',
+];
+
+/** Returns the fields of a spec that results depend on, except those that the graphs and executions contain. */
+export function decisive(spec: SimulationSpec): Partial<SimulationSpec> {
+  return Object.fromEntries(Object.entries(spec).filter(([field]) => !SAID.includes(field)));
+}

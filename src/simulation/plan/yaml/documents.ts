@@ -1,0 +1,85 @@
+import { Composer, type Document, Lexer, type LineCounter, Parser, Schema } from 'yaml';
+import { type GossipError, inputError } from '../../../base/errors/index.ts';
+
+/** Maximum depth of nesting. Resources have a few levels, those of other programs some tens. */
+const MOST_LEVELS = 100;
+/** Memory per token of a text while its document is parsed, in bytes. */
+const BYTES_A_TOKEN = 250;
+
+/** The only supported directive. Others change the meaning of words. */
+const KNOWN_DIRECTIVE = /^%YAML\s+1\.2\s*$/;
+
+/** YAML 1.2 without types such as !!omap, for which the library compares all keys with each other. */
+const SCHEMA = new Schema({ schema: 'core', resolveKnownTags: false });
+
+/**
+ * Parses a YAML text, and yields each document as soon as it is complete. The work is linear in the size of the text. It
+ * stops if a document is nested too deeply, needs too much memory, or is invalid.
+ *
+ * @throws GossipError `input` with the line and the column of the first problem
+ */
+export function* parseDocuments(
+  file: string,
+  text: string,
+  lines: LineCounter,
+): Generator<Document> {
+  const memory = heapLimit();
+  const parser = new Parser(lines.addNewLine);
+  const composer = new Composer({ schema: SCHEMA, stringKeys: true, uniqueKeys: false });
+
+  const placeOf = (offset: number) => {
+    const { line, col } = lines.linePos(offset);
+    return { file, line, column: col };
+  };
+  let refusal: GossipError | null = null;
+  const refuse = (offset: number, reason: string) => {
+    // The library catches errors that are thrown while it parses a scalar, and reports them again.
+    refusal ??= inputError(`this is not YAML: ${reason.slice(0, 200)}`, { place: placeOf(offset) });
+    throw refusal;
+  };
+  // By default, the library collects all errors. A file can have millions of them, and each takes time.
+  Object.assign(composer, {
+    onError(source: Source, _code: string, message: string, isWarning = false) {
+      if (!isWarning) refuse(offsetOf(source), message);
+    },
+  });
+
+  lines.addNewLine(0);
+  let left = memory / BYTES_A_TOKEN;
+  for (const word of new Lexer().lex(text)) {
+    if (left-- < 0) {
+      throw inputError(
+        `reading the file needs more than the available ${Math.floor(memory / 2 ** 20)} MiB of memory; write a graph of this size as an edge list`,
+        { place: placeOf(parser.offset) },
+      );
+    }
+    for (const token of parser.next(word)) {
+      if (token.type === 'error') refuse(token.offset, token.message);
+      if (token.type === 'directive' && !KNOWN_DIRECTIVE.test(token.source)) {
+        throw inputError(
+          `only YAML 1.2 without other directives is supported: remove the line ${token.source.slice(0, 60)}`,
+          { place: placeOf(token.offset) },
+        );
+      }
+      yield* composer.next(token);
+    }
+    if (parser.stack.length > MOST_LEVELS) {
+      throw inputError('this is nested too deeply', { place: placeOf(parser.offset) });
+    }
+  }
+  yield* composer.compose(parser.end());
+}
+
+/** Returns the memory limit of JavaScript objects, in bytes. Browsers do not tell theirs, which is mostly higher. */
+function heapLimit(): number {
+  const v8 = globalThis.process?.getBuiltinModule?.('node:v8');
+  return v8?.getHeapStatistics().heap_size_limit ?? 2 ** 31;
+}
+
+/** The position of an error, in the forms that the library reports. */
+type Source = number | readonly number[] | { readonly offset: number };
+
+function offsetOf(source: Source): number {
+  if (typeof source === 'number') return source;
+  return 'offset' in source ? source.offset : source[0];
+}

@@ -1,0 +1,115 @@
+import {
+  type Alias,
+  type Document,
+  isAlias,
+  isCollection,
+  isMap,
+  isPair,
+  isScalar,
+  type LineCounter,
+  type Node,
+  type Pair,
+  type Scalar,
+} from 'yaml';
+import { inputError, placeText } from '../../../base/errors/index.ts';
+
+/** Maximum number of values that all aliases of a document can expand to. */
+const MOST_ALIASED = 10_000;
+/** Maximum number of duplicate keys that are reported individually. */
+const MOST_TOLD = 10;
+
+/**
+ * Checks the nodes of a YAML document in one pass, in linear time, and replaces aliases with copies of their values. Returns
+ * a warning for each duplicate key whose values are the same.
+ *
+ * @throws GossipError `input` if a duplicate key has different values, or if aliases are undefined or expand to too much
+ */
+export function checkNodes(document: Document, file: string, lines: LineCounter): string[] {
+  /** The anchors (&name) with the number of nodes in them; undefined while an anchor is being read. */
+  const anchors = new Map<string, { readonly node: Node; readonly size: number } | undefined>();
+  const repeated: string[] = [];
+  let nodes = 0;
+  let aliased = 0;
+
+  const lineOf = (node: unknown) => lines.linePos((node as Node).range?.[0] ?? 0).line;
+
+  function checked(node: unknown): unknown {
+    if (isAlias(node)) return original(node);
+    const before = nodes++;
+    const anchor = (node as Scalar | null)?.anchor;
+    if (anchor) anchors.set(anchor, undefined);
+    if (isMap(node)) checkMap(node.items);
+    else if (isCollection(node)) node.items = node.items.map(checked);
+    if (anchor) anchors.set(anchor, { node: node as Node, size: nodes - before });
+    return node;
+  }
+
+  function original(alias: Alias): Node {
+    const place = { file, line: lineOf(alias) };
+    const anchor = anchors.get(alias.source);
+    if (anchor === undefined) {
+      throw inputError(
+        `*${alias.source} refers to &${alias.source}, which is not defined above it: define it, or quote "*${alias.source}" if it is text`,
+        { place },
+      );
+    }
+    nodes += anchor.size;
+    aliased += anchor.size;
+    if (aliased > MOST_ALIASED) {
+      throw inputError(
+        `aliases (*name) expand to more than ${MOST_ALIASED} values: write the values out`,
+        { place },
+      );
+    }
+    const copy = anchor.node.clone() as Node;
+    copy.range = alias.range;
+    return copy;
+  }
+
+  function checkMap(pairs: readonly Pair[]): void {
+    const known = new Map<string, Pair>();
+    for (const pair of pairs) {
+      pair.key = checked(pair.key);
+      pair.value = checked(pair.value);
+      const key = String(pair.key);
+      const first = known.get(key);
+      if (first === undefined) {
+        known.set(key, pair);
+        continue;
+      }
+      const place = { file, line: lineOf(pair.key) };
+      const shown = key.slice(0, 100);
+      const line = lineOf(first.key);
+      if (!isSame(first.value, pair.value)) {
+        throw inputError(
+          `${shown} is already on line ${line}, with another value: remove one of them`,
+          { place },
+        );
+      }
+      repeated.push(
+        `${placeText(place)}: ${shown} is already on line ${line}, with the same value`,
+      );
+    }
+  }
+
+  checked(document.contents);
+  const more = repeated.length - MOST_TOLD;
+  return more > 0
+    ? [...repeated.slice(0, MOST_TOLD), `${file}: ${more} more keys are duplicates`]
+    : repeated;
+}
+
+/** Whether two nodes have the same value. Numbers must also be written the same, because 007 may be a name. */
+function isSame(a: unknown, b: unknown): boolean {
+  if (isScalar(a) && isScalar(b)) {
+    return a.value === b.value && (typeof a.value === 'string' || a.source === b.source);
+  }
+  if (isPair(a) && isPair(b)) return isSame(a.key, b.key) && isSame(a.value, b.value);
+  return (
+    isCollection(a) &&
+    isCollection(b) &&
+    isMap(a) === isMap(b) &&
+    a.items.length === b.items.length &&
+    a.items.every((item, i) => isSame(item, b.items[i]))
+  );
+}

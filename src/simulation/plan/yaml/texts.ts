@@ -1,0 +1,55 @@
+import { type Document, isCollection, isPair, isScalar, type Scalar } from 'yaml';
+import { valueOfText } from '../../../model/strategies/parameters.ts';
+
+/** Fields of Graphs and Simulations that are texts. */
+const TEXTS = [
+  ['metadata', 'name'],
+  ['spec', 'algorithm'],
+  ['spec', 'graphType'],
+  ['spec', 'valueList'],
+  ['spec', 'communities'],
+  // In a Graph, this field is a map and does not change.
+  ['spec', 'source'],
+];
+
+/** Fields that are lists or maps of texts. */
+const COLLECTIONS = [
+  ['metadata', 'labels'],
+  ['spec', 'adjacencyList'],
+  ['spec', 'graphSelector', 'matchLabels'],
+  ['spec', 'nodeAttributes'],
+  ['spec', 'nodeLabels'],
+  ['spec', 'simulationProperties'],
+];
+
+/**
+ * Restores the text fields of a resource as they are written. YAML would convert `007` to 7 and `1e3` to 1000. So names of
+ * graphs, labels and nodes need no quotes. A parameter in an unusual number format also stays a text, because only its
+ * strategy knows the type.
+ */
+export function keepTexts(document: Document): void {
+  for (const path of TEXTS) {
+    const node = document.getIn(path, true);
+    if (isScalar(node)) keep(node);
+  }
+  for (const path of COLLECTIONS) eachScalar(document.getIn(path, true), keep);
+  eachScalar(document.getIn(['spec', 'parameters'], true), (node) => {
+    keep(node);
+    if (node.type === 'PLAIN') node.value = valueOfText(String(node.value));
+  });
+}
+
+function keep(node: Scalar): void {
+  // An empty field has no source text.
+  if (node.source) node.value = node.source;
+}
+
+/** Calls `action` for each scalar of a list or map, including nested ones. */
+function eachScalar(node: unknown, action: (node: Scalar) => void): void {
+  if (!isCollection(node)) return;
+  for (const item of node.items) {
+    const value = isPair(item) ? item.value : item;
+    if (isScalar(value)) action(value);
+    else eachScalar(value, action);
+  }
+}

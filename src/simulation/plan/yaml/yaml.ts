@@ -1,0 +1,50 @@
+import { type Document, isNode, LineCounter } from 'yaml';
+import { inputError } from '../../../base/errors/index.ts';
+import { type Locate, readText } from '../../../graph/formats/index.ts';
+import { parseDocuments } from './documents.ts';
+import { checkNodes } from './nodes.ts';
+import { keepTexts } from './texts.ts';
+
+/** Maximum size of a file, in bytes. */
+const LARGEST = 2 ** 28;
+
+/** A non-empty document of a YAML file. */
+export interface YamlDocument {
+  readonly value: unknown;
+  /** Returns the line of a field. */
+  readonly locate: Locate;
+  /** Warnings, one sentence each. */
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Reads the documents of a YAML file. Throws GossipError `input` with the file and the line, also if there is no document.
+ */
+export async function readYaml(
+  file: string,
+  chunks: AsyncIterable<Uint8Array>,
+): Promise<YamlDocument[]> {
+  const text = await readText(file, chunks, LARGEST);
+  const lines = new LineCounter();
+  const documents: YamlDocument[] = [];
+  for (const document of parseDocuments(file, text, lines)) {
+    const warnings = checkNodes(document, file, lines);
+    keepTexts(document);
+    const value = document.toJS();
+    if (value === null) continue;
+    documents.push({ value, locate: (path) => lineOf(document, path, lines), warnings });
+  }
+  if (documents.length > 0) return documents;
+  throw inputError('the file is empty: it has no Graph and no Simulation', {
+    place: file,
+  });
+}
+
+function lineOf(
+  document: Document,
+  path: (string | number)[],
+  lines: LineCounter,
+): number | undefined {
+  const node = path.length === 0 ? document.contents : document.getIn(path, true);
+  return isNode(node) && node.range ? lines.linePos(node.range[0]).line : undefined;
+}

@@ -1,0 +1,190 @@
+import type { Manifest } from '../plan/index.ts';
+import { countedNumbers } from '../plan/model/counted.ts';
+import { describeFields } from '../plan/model/describe-fields.ts';
+import { type Cell, FURTHER_COLUMNS, RUN_COLUMNS } from '../storage/runs-csv.ts';
+
+/** A column of a table of runs. */
+export interface Column {
+  readonly name: string;
+  readonly type: 'text' | 'integer' | 'number';
+}
+
+/** Cells by the names of their columns. */
+export type Cells = Readonly<Record<string, Cell>>;
+
+/** The columns that describe the runs of a simulation, in addition to those of their rows. */
+export interface RunsDescription {
+  readonly columns: readonly Column[];
+  /** Returns the cells for the runs on a graph (by name) of an execution (from 1). */
+  cellsOf(graph: string, execution: number): Cells;
+}
+
+/**
+ * The columns that every simulation has: first those that follow from others, then those in which experiments differ.
+ * The latter come last, so that readers find them when several tables are merged.
+ */
+const FIXED = {
+  id: 'text',
+  version: 'text',
+  nodes: 'integer',
+  edges: 'integer',
+  graph_hash: 'text',
+  favor: 'text',
+  schedule: 'text',
+  aggregate: 'text',
+  start: 'text',
+  source: 'text',
+  redraw: 'text',
+  tolerance: 'number',
+  max_rounds: 'integer',
+  measure_decimals: 'integer',
+  betweenness_sample: 'integer',
+} as const satisfies Readonly<Record<string, Column['type']>>;
+
+/** Number of digits of a graph's hash in a table: enough to tell graphs apart. */
+const SHORT_HASH = 12;
+/** Parameters that have columns in every table. The columns are numeric, except for `favor`. */
+const BUILT_IN = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor'];
+
+/**
+ * Describes runs by every field in which their simulation may differ from another one in the same folder. Custom
+ * parameters of a strategy and simulationProperties (`property_…`) come last.
+ */
+export function describeRuns(manifest: Manifest): RunsDescription {
+  const { executions, spec } = manifest;
+  const own = Object.entries(executions[0] ?? {})
+    .filter(([name, value]) => !BUILT_IN.includes(name) || isWord(name, value))
+    .map(([name]) => name);
+  const counted = furtherColumnsOf(manifest);
+  const settings = settingsOf(spec);
+  const taken: readonly string[] = [
+    ...[...RUN_COLUMNS, ...Object.keys(FIXED)],
+    ...[...counted.map(({ name }) => name), ...Object.keys(settings)],
+  ];
+  const columnOf = (parameter: string) =>
+    taken.includes(parameter) ? `parameter_${parameter}` : parameter;
+  const isNumber = (parameter: string) =>
+    executions.every((parameters) => typeof parameters[parameter] === 'number');
+  const properties = Object.fromEntries(
+    Object.entries(spec.simulationProperties).map(([name, value]) => [`property_${name}`, value]),
+  );
+  const known = new Map<string, Cells>();
+
+  return {
+    columns: [
+      ...counted,
+      ...Object.entries(FIXED).map(([name, type]) => ({ name, type })),
+      ...Object.entries(settings).map(
+        ([name, value]): Column => ({
+          name,
+          type: typeof value === 'number' ? 'integer' : 'text',
+        }),
+      ),
+      ...own.map(
+        (name): Column => ({
+          name: columnOf(name),
+          type: isNumber(name) ? 'number' : 'text',
+        }),
+      ),
+      ...Object.keys(properties).map((name): Column => ({ name, type: 'text' })),
+    ],
+    cellsOf(graph, execution) {
+      const key = `${execution} ${graph}`;
+      const before = known.get(key);
+      if (before !== undefined) return before;
+      const parameters = executions[execution - 1] ?? {};
+      const cells = {
+        ...fixedCells(manifest, graph, parameters.favor ?? null),
+        ...settings,
+        ...Object.fromEntries(own.map((name) => [columnOf(name), parameters[name] ?? null])),
+        ...properties,
+      };
+      known.set(key, cells);
+      return cells;
+    },
+  };
+}
+
+/** Returns the columns of a run that only some simulations have, in the order of FURTHER_COLUMNS. */
+function furtherColumnsOf({ spec }: Manifest): Column[] {
+  const has = countedNumbers(spec);
+  const isCounted = (name: string) => {
+    if (name === 'messages') return has.messages;
+    if (name === 'lost') return has.faults;
+    if (name === 'reached') return has.reached;
+    if (name.startsWith('sum_')) return has.sums;
+    return name.startsWith('time') ? has.times : has.rumor;
+  };
+  return FURTHER_COLUMNS.filter(isCounted).map((name) => ({
+    name,
+    type: ['messages', 't_last', 'lost'].includes(name) ? 'integer' : 'number',
+  }));
+}
+
+/** Returns the cells for settings that only some simulations have. */
+function settingsOf(spec: Manifest['spec']): Cells {
+  const { protocol, fanOut, interest, sources, clock, faults, until } = spec;
+  return {
+    ...(protocol !== undefined && { protocol }),
+    ...(fanOut !== undefined && { fan_out: fanOut }),
+    ...(interest !== undefined && {
+      interest: `${interest.after} ${interest.by} ${interest.k}`,
+    }),
+    ...(sources !== undefined && { sources }),
+    ...(clock !== undefined && { clock_rate: String(clock.rate) }),
+    ...(faults !== undefined && { faults: describeFields(faults) }),
+    ...(until !== undefined && { until: describeFields(until) }),
+  };
+}
+
+/** Checks whether a custom strategy has a text value for a parameter whose column is numeric. */
+function isWord(parameter: string, value: Cell): boolean {
+  return parameter !== 'favor' && typeof value === 'string';
+}
+
+/** Merges the columns of several tables by name. A column becomes text if the tables disagree about its type. */
+export function mergeColumns(tables: readonly (readonly Column[])[]): Column[] {
+  const merged = new Map<string, Column>();
+  for (const column of tables.flat()) {
+    const { type } = merged.get(column.name) ?? column;
+    merged.set(column.name, type === column.type ? column : { ...column, type: 'text' });
+  }
+  return [...merged.values()];
+}
+
+function fixedCells(
+  manifest: Manifest,
+  name: string,
+  favor: Cell,
+): Record<keyof typeof FIXED, Cell> {
+  const { id, spec, versions, graphs } = manifest;
+  const graph = graphs.find((one) => one.name === name);
+  const start = startOf(manifest, name);
+  return {
+    id,
+    version: versions.gossip,
+    nodes: graph?.nodes ?? null,
+    edges: graph?.edges ?? null,
+    graph_hash: graph?.sha256.slice(0, SHORT_HASH) ?? null,
+    favor,
+    schedule: spec.schedule,
+    aggregate: spec.aggregate,
+    start,
+    source: start === 'source' ? String(spec.source ?? 'random') : null,
+    redraw: spec.redraw,
+    tolerance: spec.tolerance,
+    max_rounds: spec.maxRounds ?? null,
+    measure_decimals: graph?.measureDecimals ?? null,
+    betweenness_sample: graph?.betweennessSample ?? null,
+  };
+}
+
+/**
+ * Returns the kind of start values on a graph; null: unknown. Manifests of format 1 contain it only if the spec does.
+ */
+function startOf(manifest: Manifest, graph: string): string | null {
+  if (manifest.format === 1) {
+    return manifest.spec.start ?? (manifest.spec.randomInitialization === true ? 'random' : null);
+  }
+  return manifest.graphs.find(({ name }) => name === graph)?.start ?? null;
+}

@@ -1,0 +1,80 @@
+import { VERSION } from '../../base/runtime/index.ts';
+import { adjacencyText, type GraphSource } from '../../graph/index.ts';
+import type { Pictures } from '../pictures/index.ts';
+import { mostRounds, tooManyRounds } from '../pictures/limits.ts';
+import type { Storage } from '../storage/index.ts';
+import type { KeptRounds } from './history.ts';
+import type { RecordedExecution } from './recorded.ts';
+
+/** Draws runs on one graph and stores the pictures. */
+export interface Drawer {
+  draw(recorded: RecordedExecution, run: number, kept: KeptRounds): Promise<void>;
+}
+
+/** Settings of a drawer. */
+export interface DrawerSettings {
+  readonly storage: Storage;
+  readonly source: Pick<GraphSource, 'name' | 'graph' | 'adjacencyText'>;
+  /** The community of each node; null if the algorithm uses none. */
+  readonly communities: ArrayLike<number> | null;
+  /** The simulation's timestamp, YYYY-MM-DD-HH-MM-SS. */
+  readonly timestamp: string;
+  readonly signal: AbortSignal;
+  readonly notice: (text: string) => void;
+}
+
+/**
+ * Creates a drawer for the runs on a graph, or returns null if the graph is too large. The plan has already warned
+ * about that.
+ */
+export async function createDrawer(settings: DrawerSettings): Promise<Drawer | null> {
+  const { storage, source, communities, timestamp, signal, notice } = settings;
+  const { name, graph } = source;
+  if (mostRounds(graph) === 0) return null;
+  // Loaded on demand, since simulations without pictures do not need it.
+  const { createPictures } = await import('../pictures/index.ts');
+  const pictures: Pictures = createPictures({
+    graph,
+    adjacencyText: source.adjacencyText ?? adjacencyText(graph),
+    communities,
+    date: timestamp.slice(0, 'YYYY-MM-DD'.length),
+    creator: `gossip ${VERSION.gossip}`,
+  });
+
+  async function drawOne(
+    recorded: RecordedExecution,
+    run: number,
+    { valuesByRound: values }: KeptRounds,
+  ): Promise<void> {
+    if (values === null) return notice(tooManyRounds(name, graph));
+    const pictured = {
+      place: { ...recorded.place, run },
+      caption: captionOf(recorded, run),
+      values,
+    };
+    for await (const { key, content, contentType } of pictures.of(pictured, signal)) {
+      await storage.put(key, content, { contentType });
+    }
+  }
+
+  // Runs are drawn one after the other: drawing uses a single thread, and unfinished pictures take memory.
+  let before: Promise<unknown> = Promise.resolve();
+  return {
+    draw(...run) {
+      const drawn = before.then(() => drawOne(...run));
+      before = drawn.catch(() => {});
+      return drawn;
+    },
+  };
+}
+
+/** Returns a caption such as "karate · weighted_factor · factor 1.5 · run 3". */
+function captionOf({ place, played }: RecordedExecution, run: number): string {
+  const parts = [place.graph, played.algorithm];
+  const { factor, priorPartnerFactor, weightingParamA } = played;
+  for (const [name, value] of Object.entries({ factor, priorPartnerFactor, weightingParamA })) {
+    if (value != null) parts.push(`${name} ${value}`);
+  }
+  if (place.repetitions > 1) parts.push(`run ${run}`);
+  return parts.join(' · ');
+}

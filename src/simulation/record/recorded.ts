@@ -1,0 +1,108 @@
+import { adjacencyText, type GraphSource, numberOf } from '../../graph/index.ts';
+import {
+  executionAt,
+  type HistoryKind,
+  type Manifest,
+  type SimulationPlan,
+} from '../plan/index.ts';
+import type { RunPlace, Summary } from '../storage/index.ts';
+import { playedAlgorithm, type RowsOrigin } from './record-of.ts';
+
+/** The properties of a simulation, a graph and an execution that the objects of runs contain. */
+export interface RecordedExecution extends RowsOrigin {
+  readonly place: Omit<RunPlace, 'run'>;
+  readonly history: HistoryKind;
+  /** Whether the curves of runs are kept with their rows. */
+  readonly hasCurves: boolean;
+  /** Returns what the summaries of runs contain. It takes a pass over the graph, which runs in blocks do not need. */
+  summarize(): Omit<Summary, 'rounds'>;
+}
+
+/** Longer adjacency texts are left out of the summaries of runs, in characters. */
+const LONGEST_ADJACENCY = 2 ** 20;
+/** Communities of graphs with more nodes are left out of the summaries. */
+const MOST_COMMUNITIES = 10_000;
+
+/** Returns the recorded properties of an execution (from 1) on a graph (by its index in the plan). */
+export function recordedExecution(
+  plan: SimulationPlan,
+  manifest: Manifest,
+  graphIndex: number,
+  execution: number,
+): RecordedExecution {
+  const played = playedAlgorithm(plan.algorithm.name, plan.executions[execution - 1]);
+  return {
+    place: placeOfExecution(plan, graphIndex, execution),
+    history: manifest.history,
+    hasCurves: manifest.format > 1,
+    aggregate: plan.aggregate,
+    seed: plan.seed,
+    played,
+    summarize: () => summaryOf(plan, manifest, graphIndex, played),
+  };
+}
+
+/** Returns the place of an execution (from 1) on a graph (by its index in the plan). */
+function placeOfExecution(
+  plan: SimulationPlan,
+  graphIndex: number,
+  execution: number,
+): Omit<RunPlace, 'run'> {
+  return {
+    simulation: plan.name,
+    folder: plan.folder,
+    graph: plan.graphs[graphIndex].source.name,
+    execution,
+    executions: plan.executions.length,
+    repetitions: plan.spec.repetitions,
+  };
+}
+
+/** Returns the place in the storage of a run, given its position among all runs (from 0). */
+export function runPlaceAt(plan: SimulationPlan, place: number): RunPlace {
+  const { graph, number } = executionAt(plan, place);
+  return { ...placeOfExecution(plan, graph, number), run: (place % plan.spec.repetitions) + 1 };
+}
+
+function summaryOf(
+  plan: SimulationPlan,
+  manifest: Manifest,
+  graphIndex: number,
+  played: RowsOrigin['played'],
+): Omit<Summary, 'rounds'> {
+  const { source } = plan.graphs[graphIndex];
+  const adjacency =
+    source.graph.edgeCount > LONGEST_ADJACENCY
+      ? ''
+      : (source.adjacencyText ?? adjacencyText(source.graph));
+  return {
+    timestamp: manifest.timestamp,
+    ...played,
+    adjacencyText: adjacency === '' || adjacency.length > LONGEST_ADJACENCY ? null : adjacency,
+    graphMetadata: {
+      properties: source.properties,
+      graphType: source.graphType,
+      nodeCommunities: communitiesOf(source, adjacency, manifest.graphs[graphIndex].communities),
+    },
+    algorithmMetadata: plan.spec.simulationProperties,
+  };
+}
+
+/**
+ * Returns [number, community] pairs in the order in which the adjacency list first names the nodes, like the published
+ * system.
+ */
+function communitiesOf(
+  source: GraphSource,
+  adjacency: string,
+  communities: string | null,
+): [number, number][] | null {
+  const { graph } = source;
+  if (communities === null || graph.nodeCount > MOST_COMMUNITIES) return null;
+  const byNumber = new Map(
+    communities.split(' ').map((community, node) => [numberOf(graph, node), Number(community)]),
+  );
+  const named = new Set([...adjacency.matchAll(/\d+/g)].map(([text]) => Number(text)));
+  const order = named.size === byNumber.size ? named : byNumber.keys();
+  return Array.from(order, (number) => [number, byNumber.get(number)!]);
+}

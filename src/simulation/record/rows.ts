@@ -1,0 +1,133 @@
+import pMap from 'p-map';
+import {
+  executionAt,
+  type Manifest,
+  overlapOf,
+  type Part,
+  placeOfRun,
+  runsPerBlockOf,
+  type SimulationPlan,
+  sizeOfPart,
+  wholeOf,
+} from '../plan/index.ts';
+import { type RunRow, runsCsv, runsCsvKey, type Storage } from '../storage/index.ts';
+import { type Cells, describeRuns, mergeColumns, type RunsDescription } from './describe-runs.ts';
+import { createRecorder } from './record.ts';
+import { recordedExecution, runPlaceAt } from './recorded.ts';
+import { readKept } from './stored-runs.ts';
+
+/** Number of rows that are looked up at a time. */
+const LOOKUPS = 16;
+
+/**
+ * Writes the objects that need the rows of other workers too, after all runs of a part: the averages of executions that
+ * the part shares with others, and runs.csv. If rows are still missing, the worker that finishes last writes the
+ * object. Two workers that finish at the same time write the same bytes.
+ *
+ * @param rows by place; rows of other workers are added when they are found
+ */
+export async function complete(
+  plan: SimulationPlan,
+  manifest: Manifest,
+  part: Part,
+  rows: RunRow[],
+  storage: Storage,
+): Promise<void> {
+  const { repetitions } = plan.spec;
+  const size = runsPerBlockOf(manifest);
+  const executions = new Set(
+    [part.first, part.end - 1].map((run) => Math.floor(run / repetitions)),
+  );
+  for (const execution of executions) {
+    const runs = { first: execution * repetitions, end: (execution + 1) * repetitions };
+    if (sizeOfPart(overlapOf(runs, part)) === repetitions) continue;
+    if (!(await findRows(plan, runs, rows, storage, size))) continue;
+    await writeAverage(plan, manifest, execution, rows, storage);
+  }
+  if (!(await findRows(plan, wholeOf(plan), rows, storage, size))) return;
+  await storage.put(runsCsvKey(plan.folder), tableOf(manifest, rows), { contentType: 'text/csv' });
+}
+
+/** Returns the text of a simulation's runs.csv. Format 1 has no columns that describe the simulation. */
+function tableOf(manifest: Manifest, rows: readonly RunRow[]): string {
+  return manifest.format === 1 ? runsCsv(rows) : runsCsvOf([{ manifest, rows }]);
+}
+
+/**
+ * Returns the rows of several simulations as one runs.csv.
+ *
+ * @param ofGraphs columns to append, with a function that returns the cells of a graph (by name)
+ */
+export function runsCsvOf(
+  simulations: readonly { readonly manifest: Manifest; readonly rows: readonly RunRow[] }[],
+  ofGraphs?: { readonly columns: readonly string[]; cellsOn(graph: string): Cells },
+): string {
+  const descriptions = simulations.map(({ manifest }) => describeRuns(manifest));
+  const columns = mergeColumns(descriptions.map((description) => description.columns));
+  let cellsOf: RunsDescription['cellsOf'] = () => ({});
+  function* all(): Generator<RunRow> {
+    for (const [index, { rows }] of simulations.entries()) {
+      cellsOf = descriptions[index].cellsOf;
+      yield* rows;
+    }
+  }
+  const names = [...columns.map(({ name }) => name), ...(ofGraphs?.columns ?? [])];
+  return runsCsv(all(), names, ({ graph, execution }) => {
+    const cells = cellsOf(graph, execution);
+    return ofGraphs === undefined ? cells : { ...cells, ...ofGraphs.cellsOn(graph) };
+  });
+}
+
+/**
+ * Writes the average over the runs of an execution, counted from 0 over all graphs. Does nothing if runs are stored in
+ * blocks.
+ */
+export async function writeAverage(
+  plan: SimulationPlan,
+  manifest: Manifest,
+  execution: number,
+  rows: readonly RunRow[],
+  storage: Storage,
+): Promise<void> {
+  if (runsPerBlockOf(manifest) !== null) return;
+  const { repetitions } = plan.spec;
+  const { graph, number } = executionAt(plan, execution * repetitions);
+  const recorder = createRecorder(storage, recordedExecution(plan, manifest, graph, number));
+  await recorder.average(rows.slice(execution * repetitions, (execution + 1) * repetitions));
+}
+
+/** Checks whether all rows of these runs exist. Adds the rows that it reads to `rows`. */
+async function findRows(
+  plan: SimulationPlan,
+  runs: Part,
+  rows: RunRow[],
+  storage: Storage,
+  size: number | null,
+): Promise<boolean> {
+  let all = true;
+  function* missing() {
+    for (const run of spread(runs)) {
+      if (!all) return;
+      if (rows[run] === undefined) yield run;
+    }
+  }
+  async function find(run: number) {
+    const found = await readKept(storage, runPlaceAt(plan, run), size);
+    if (found.length === 0) all = false;
+    for (const row of found) rows[placeOfRun(plan, row)] = row;
+  }
+  await pMap(missing(), find, { concurrency: LOOKUPS });
+  return all;
+}
+
+/**
+ * Yields all places of a part, first those that are far apart and then those in between. Other workers play in order,
+ * so missing rows are found early.
+ */
+export function* spread(part: Part): Generator<number> {
+  const size = sizeOfPart(part);
+  // Every number is an odd multiple of exactly one power of two.
+  for (let step = 2 ** Math.floor(Math.log2(size || 1)); step >= 1; step /= 2) {
+    for (let number = step; number <= size; number += 2 * step) yield part.first + number - 1;
+  }
+}

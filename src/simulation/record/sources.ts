@@ -1,0 +1,80 @@
+import { createHash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { graphResourceOf } from '../../graph/formats/index.ts';
+import { type GraphSource, numberOf } from '../../graph/index.ts';
+import {
+  type CustomCode,
+  customCodeOf,
+  type Manifest,
+  type SimulationPlan,
+} from '../plan/index.ts';
+import { codeKey, csvField, graphKey, nodesKey, type Storage } from '../storage/index.ts';
+
+/** Larger graphs, in bytes of text, are not stored with their simulations. */
+const LARGEST_GRAPH = 2 ** 20;
+/** Each edge takes at least a blank and a digit. */
+const SMALLEST_EDGE = 2;
+
+/**
+ * Writes the node names of a graph (by its index in the plan) and, unless it is large, the graph. Format 1 has only the
+ * names.
+ */
+export async function recordGraph(
+  storage: Storage,
+  plan: SimulationPlan,
+  manifest: Manifest,
+  graphIndex: number,
+): Promise<void> {
+  const { folder } = plan;
+  const { source } = plan.graphs[graphIndex];
+  await recordNodes(storage, folder, source);
+  if (manifest.format === 1 || source.graph.edgeCount * SMALLEST_EDGE > LARGEST_GRAPH) return;
+  const text = graphText(source);
+  if (text.length > LARGEST_GRAPH) return;
+  const key = graphKey({ folder, graph: source.name });
+  await storage.put(key, text, { contentType: 'application/json' });
+}
+
+/** Writes the simulation's custom code. Format 1 does not contain it. */
+export async function recordCode(
+  storage: Storage,
+  { folder, algorithm, protocol }: SimulationPlan,
+  manifest: Manifest,
+): Promise<void> {
+  if (manifest.format === 1) return;
+  const files = { strategy: algorithm.file, protocol: protocol.file };
+  for (const code of customCodeOf(manifest)) {
+    const bytes = await readCode({ file: files[code.kind], sha256: code.sha256 });
+    if (bytes === null) continue;
+    await storage.put(codeKey(folder, code), bytes, { contentType: 'text/plain' });
+  }
+}
+
+/**
+ * Returns the text of a graph's object. Labels are left out: a cluster may have changed them, and no result depends on
+ * them.
+ */
+export function graphText(source: GraphSource): string {
+  const metadata = { name: source.name };
+  return `${JSON.stringify({ ...graphResourceOf(source), metadata })}\n`;
+}
+
+/** Reads a file with custom code; null if it is missing or has changed. */
+export async function readCode({
+  file,
+  sha256,
+}: Pick<CustomCode, 'file' | 'sha256'>): Promise<Uint8Array | null> {
+  const code = await readFile(file).catch(() => null);
+  if (code === null) return null;
+  return createHash('sha256').update(code).digest('hex') === sha256 ? code : null;
+}
+
+/** Writes `number,label` for each node if labels and numbers of a graph differ. */
+async function recordNodes(storage: Storage, folder: string, source: GraphSource): Promise<void> {
+  const { labels } = source.graph;
+  if (labels === null) return;
+  const lines = labels.map((label, node) => `${numberOf(source.graph, node)},${csvField(label)}\n`);
+  await storage.put(nodesKey({ folder, graph: source.name }), `number,label\n${lines.join('')}`, {
+    contentType: 'text/csv',
+  });
+}

@@ -1,0 +1,131 @@
+import { inputError } from '../../base/errors/index.ts';
+import type { Key } from '../../base/random/index.ts';
+import { withDefaultSignals } from '../../base/runtime/index.ts';
+import type { Graph, GraphSource } from '../../graph/index.ts';
+import { estimateBetweennessSeconds, hubScore, keepMeasures } from '../../graph/measures/index.ts';
+import type { Measure } from '../../model/strategies/index.ts';
+import type { NodeMeasures } from '../../model/strategies/view.ts';
+import type { PlannedGraph } from '../plan/index.ts';
+import { definedScores, estimateNotice, measureNodes } from './node-measures.ts';
+
+/** How measures are computed, and where notices go. */
+export interface MeasureOptions {
+  /** Worker threads. */
+  readonly jobs: number;
+  /** Compute exact betweenness even if it takes long. */
+  readonly exact: boolean;
+  /** Number of pivots to estimate betweenness from; null: compute it exactly. */
+  readonly sample: number | null;
+  /** Ignore results that an earlier command cached. */
+  readonly anew?: boolean;
+  readonly signal?: AbortSignal;
+  /** Called with a sentence about a long computation or about the precision of an estimate. */
+  readonly notice: (text: string) => void;
+}
+
+/** The parts of a planned graph that measuring needs. */
+export interface MeasurableGraph extends Pick<PlannedGraph, 'words' | 'decimals' | 'communities'> {
+  readonly source: Pick<GraphSource, 'name' | 'graph'>;
+}
+
+/** Computes the measures that strategies need, each once per graph and seed. */
+export interface Measurer {
+  /** @throws GossipError `input` if a measure is not defined on the graph or would take too long */
+  measure(
+    graph: MeasurableGraph,
+    measures: readonly Measure[],
+    seed: number,
+  ): Promise<NodeMeasures>;
+}
+
+/** Longer computations of exact betweenness need --exact, in seconds. */
+const LONGEST_SECONDS = 600;
+/** Longer computations are announced, in seconds. */
+const NOTABLE_SECONDS = 5;
+
+/** Creates a measurer that caches its results while the graphs are in use. */
+export function createMeasurer(options: MeasureOptions): Measurer {
+  const known = new WeakMap<Graph, Map<string, Promise<Uint32Array | Float64Array>>>();
+
+  function once<T extends Uint32Array | Float64Array>(
+    graph: Graph,
+    name: string,
+    compute: () => Promise<T>,
+  ): Promise<T> {
+    const ofGraph = known.get(graph) ?? new Map();
+    known.set(graph, ofGraph);
+    if (!ofGraph.has(name)) ofGraph.set(name, compute());
+    return ofGraph.get(name);
+  }
+
+  return {
+    async measure(planned, measures, seed) {
+      const { source } = planned;
+      const { graph, name } = source;
+      const kept = keepMeasures(graph, options);
+      const busy = <T extends Uint32Array | Float64Array>(what: string, compute: () => T) =>
+        once(graph, what, () => withDefaultSignals(compute));
+      return measureNodes(planned, measures, seed, {
+        communities: (key) => busy(`communities ${seed}`, () => kept.communities(key)),
+        betweenness: (key) =>
+          once(graph, `betweenness ${options.sample === null ? '' : seed}`, () =>
+            betweennessOf(source, kept, key, options),
+          ),
+        eigenvector: () =>
+          busy('eigenvector', () =>
+            definedScores(name, 'eigenvector centrality', kept.eigenvector()),
+          ),
+        hubScore: () =>
+          busy('hubScore', () =>
+            definedScores(name, 'the hub score', hubScore(graph, kept.eigenvector())),
+          ),
+      });
+    },
+  };
+}
+
+/**
+ * Announces how long exact betweenness of a graph will take, if that is long.
+ *
+ * @param estimate estimates the seconds from the graph and the number of worker threads
+ * @throws GossipError `input` if it would take over ten minutes and `exact` is not set
+ */
+export function announceBetweenness(
+  { graph, name }: MeasurableGraph['source'],
+  { jobs, exact, anew, notice }: Pick<MeasureOptions, 'jobs' | 'exact' | 'anew' | 'notice'>,
+  estimate = estimateBetweennessSeconds,
+): void {
+  const seconds = estimate(graph, jobs, anew);
+  if (seconds > LONGEST_SECONDS && !exact) {
+    throw inputError(
+      `${name}: exact betweenness of ${graph.nodeCount} nodes would take about ${duration(seconds)}; give --exact to wait for it, or --sample K to estimate it from K nodes`,
+    );
+  }
+  if (seconds >= NOTABLE_SECONDS)
+    notice(`${name}: computing betweenness takes about ${duration(seconds)}`);
+}
+
+async function betweennessOf(
+  source: MeasurableGraph['source'],
+  kept: ReturnType<typeof keepMeasures>,
+  key: Key,
+  options: MeasureOptions,
+): Promise<Float64Array> {
+  const { jobs, sample, signal, notice } = options;
+  if (sample !== null) {
+    const { scores, errorBound } = await kept.betweenness({
+      jobs,
+      signal,
+      sample: { count: sample, key },
+    });
+    notice(estimateNotice(source, sample, errorBound));
+    return scores;
+  }
+  announceBetweenness(source, options);
+  return (await kept.betweenness({ jobs, signal })).scores;
+}
+
+function duration(seconds: number): string {
+  if (seconds < 100) return `${Math.ceil(seconds)} s`;
+  return seconds < 5400 ? `${Math.round(seconds / 60)} min` : `${(seconds / 3600).toFixed(1)} h`;
+}

@@ -1,0 +1,56 @@
+import { inputError } from '../../base/errors/index.ts';
+import { type Key, keyOf, Purpose } from '../../base/random/index.ts';
+import type { GraphSource } from '../../graph/index.ts';
+import type { Scores } from '../../graph/measures/index.ts';
+import type { Measure } from '../../model/strategies/index.ts';
+import type { NodeMeasures } from '../../model/strategies/view.ts';
+import type { PlannedGraph } from '../plan/index.ts';
+
+/** Computes measures of the nodes of one graph. The keys are those of random draws. */
+export interface NodeComputations {
+  communities(key: Key): Promise<Uint32Array> | Uint32Array;
+  betweenness(key: Key): Promise<Float64Array>;
+  eigenvector(): Promise<Float64Array> | Float64Array;
+  hubScore(): Promise<Float64Array> | Float64Array;
+}
+
+/** Computes the data that these measures need, and nothing else. Throws what the computations throw. */
+export async function measureNodes(
+  {
+    words,
+    decimals,
+    communities: planted,
+  }: Pick<PlannedGraph, 'words' | 'decimals' | 'communities'>,
+  measures: readonly Measure[],
+  seed: number,
+  compute: NodeComputations,
+): Promise<NodeMeasures> {
+  const keyFor = (purpose: number) => keyOf({ seed, graphWords: words }, purpose);
+  const wants = (...names: Measure[]) => names.some((name) => measures.includes(name));
+  const result: { -readonly [Name in keyof NodeMeasures]: NodeMeasures[Name] } = { decimals };
+  if (wants('community', 'sameCommunity', 'communityProbability')) {
+    result.communities = planted ?? (await compute.communities(keyFor(Purpose.community)));
+  }
+  if (wants('betweenness')) result.betweenness = await compute.betweenness(keyFor(Purpose.pivot));
+  if (wants('eigenvector')) result.eigenvector = await compute.eigenvector();
+  if (wants('hubScore')) result.hubScore = await compute.hubScore();
+  return result;
+}
+
+/** Returns a sentence about the precision of betweenness that was estimated from some nodes. */
+export function estimateNotice(
+  { name, graph }: Pick<GraphSource, 'name' | 'graph'>,
+  sample: number,
+  errorBound: number,
+): string {
+  const { nodeCount } = graph;
+  return `${name}: betweenness is estimated from ${Math.min(sample, nodeCount)} of ${nodeCount} nodes; no node's error exceeds ${errorBound.toPrecision(2)} with 95 % probability`;
+}
+
+/** Returns the scores of a graph's nodes. Throws GossipError `input` if it has none. */
+export function definedScores(graph: string, what: string, scores: Scores): Float64Array {
+  if (scores.scores !== null) return scores.scores;
+  throw inputError(
+    `${graph}: ${what} is not defined on this graph: ${scores.reason}; choose an algorithm that does not need it`,
+  );
+}

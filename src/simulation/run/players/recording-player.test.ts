@@ -1,0 +1,132 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { ring } from '../../../graph/generators/index.ts';
+import { graphFromEdges } from '../../../graph/index.ts';
+import { shareGraph } from '../../../graph/share.ts';
+import type { HistoryKind } from '../../plan/history.ts';
+import { createPlayer } from './player.ts';
+import { type KeptSetup, keepRounds } from './recording-player.ts';
+import { createThreadPlayer } from './thread-player.ts';
+
+function setup(history: HistoryKind, maxRounds = 1000): KeptSetup {
+  return {
+    host: {
+      graph: shareGraph(ring(50)),
+      graphWords: [1, 2, 3, 4],
+      seed: 5,
+      weights: null,
+      memory: 'complex',
+      priorPartnerFactor: 0.5,
+      aggregate: 'minimum',
+      schedule: 'random',
+      start: { kind: 'random' },
+      redraw: 'run',
+      tolerance: 0.001,
+    },
+    run: { maxRounds, history, aggregate: 'minimum', keptRounds: 100, numbers: null },
+  };
+}
+
+test('a worker thread plays the same runs as this thread, with every kind of history', async () => {
+  const here = keepRounds(createPlayer());
+  const there = createThreadPlayer();
+  for (const kind of ['rounds', 'changes', 'none'] as const) {
+    const what = setup(kind);
+    for (const repetition of [1, 2]) {
+      const expected = await here.play(what, repetition);
+      assert.ok(expected.converged && expected.rounds > 3);
+      assert.is(expected.history === null, kind === 'none');
+      assert.is(expected.valuesByRound?.length, expected.rounds + 1);
+      assert.equal(await there.play(what, repetition), expected);
+    }
+  }
+  await Promise.all([here.close(), there.close()]);
+});
+
+test('keeps the values of runs up to the requested length, and only on request', async () => {
+  const player = keepRounds(createPlayer());
+  const what = setup('rounds');
+  const kept = await player.play(what, 1);
+  const history = JSON.parse(Buffer.concat(kept.history!).toString());
+  for (const [round, values] of kept.valuesByRound!.entries()) {
+    assert.equal([...values], Object.values(history[round].nodes));
+  }
+  for (const keptRounds of [kept.rounds, kept.rounds - 1, 0]) {
+    const { valuesByRound } = await player.play({ ...what, run: { ...what.run, keptRounds } }, 1);
+    assert.is(valuesByRound === null, keptRounds < kept.rounds);
+  }
+});
+
+test('many short runs do not block the event loop', async () => {
+  const player = keepRounds(createPlayer());
+  const what = setup('none', 5);
+  const { now } = performance;
+  // A clock by which no run takes long, even on a busy machine.
+  let time = now.call(performance);
+  performance.now = () => time++;
+  try {
+    let hadTurn = false;
+    setImmediate(() => {
+      hadTurn = true;
+    });
+    for (let run = 1; run <= 1000 && !hadTurn; run++) await player.play(what, run);
+    assert.ok(hadTurn, 'nothing else was done during 1000 runs');
+  } finally {
+    performance.now = now;
+  }
+});
+
+test('a listener gets every round and does not change the run', async () => {
+  const player = keepRounds(createPlayer());
+  const what = { ...setup('none'), run: { ...setup('none').run, keptRounds: 0 } };
+  const expected = await player.play(what, 1);
+  const told: number[][] = [];
+  const ends: boolean[] = [];
+  const outcome = await player.play(what, 1, (round, values, over) => {
+    assert.is(round, told.length);
+    told.push([...values]);
+    ends.push(over);
+  });
+  assert.equal(outcome, expected);
+  const { valuesByRound } = await player.play(setup('none'), 1);
+  assert.equal(
+    told,
+    valuesByRound!.map((values) => [...values]),
+  );
+  assert.equal(ends, [...Array(expected.rounds).fill(false), true]);
+  const short = { ...what, run: { ...what.run, maxRounds: 2 } };
+  const last: boolean[] = [];
+  await player.play(short, 1, (_, __, over) => last.push(over));
+  assert.equal(last, [false, false, true]);
+});
+
+test('closing a player ends an endless run', async () => {
+  const endless = setup('none', 1_000_000_000);
+  // Two pairs: the value of one never reaches the other.
+  const graph = shareGraph(graphFromEdges(4, Uint32Array.of(0, 2), Uint32Array.of(1, 3)));
+  const parts: KeptSetup = {
+    host: { ...endless.host, graph, start: { kind: 'numbers' } },
+    run: endless.run,
+  };
+  for (const player of [createPlayer(), createThreadPlayer()]) {
+    const outcome = player.play(parts, 1).then(
+      () => 'played',
+      () => 'refused',
+    );
+    setTimeout(() => player.close(), 20);
+    assert.is(await outcome, 'refused');
+  }
+});
+
+test('rejects with the error of a worker thread', async () => {
+  const player = createThreadPlayer();
+  const broken = { host: { ...setup('none').host, graph: null }, run: setup('none').run };
+  const error = await player.play(broken as unknown as KeptSetup, 1).then(
+    () => null,
+    (reason: Error) => reason,
+  );
+  assert.instance(error, TypeError);
+  await player.close();
+});
+
+test.run();

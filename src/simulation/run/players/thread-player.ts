@@ -1,0 +1,80 @@
+import { startThread } from '../../../base/runtime/index.ts';
+import type { BehaviorOrigin } from '../../../model/index.ts';
+import type { KeptRun } from '../../record/history.ts';
+import type { KeepingPlayer, KeptSetup } from './recording-player.ts';
+
+/** A request to the thread: the setup, or null if it has not changed, and the repetitions to play. */
+export interface ThreadRequest {
+  /** Functions cannot be sent, so the thread loads the behavior itself. */
+  readonly setup: (KeptSetup & { readonly behavior: BehaviorOrigin | null }) | null;
+  readonly repetitions: readonly number[];
+}
+
+/** The answers of the thread: the outcome of each repetition, then `over`, or the error that ended them. */
+export type ThreadReply =
+  | { readonly repetition: number; readonly outcome: KeptRun }
+  | { readonly over: true }
+  | { readonly error: unknown };
+
+/** The request in progress. */
+interface Waiting {
+  onOutcome(repetition: number, outcome: KeptRun): void;
+  resolve(): void;
+  reject(error: unknown): void;
+}
+
+/** Creates a player that runs in its own worker thread. Graphs and weights in shared memory are not copied. */
+export function createThreadPlayer(): KeepingPlayer {
+  let sent: KeptSetup | null = null;
+  let broken: unknown = null;
+  let waiting: Waiting | null = null;
+  const fail = (error: unknown) => {
+    broken = error;
+    waiting?.reject(error);
+  };
+  const worker = startThread('src/simulation/run/players/thread-player.worker', null, fail);
+  worker.on('message', (reply: ThreadReply) => {
+    if ('error' in reply) waiting?.reject(reply.error);
+    else if ('over' in reply) waiting?.resolve();
+    else waiting?.onOutcome(reply.repetition, reply.outcome);
+  });
+
+  function playAll(
+    setup: KeptSetup,
+    repetitions: readonly number[],
+    done: (repetition: number, outcome: KeptRun) => Promise<void>,
+  ): Promise<void> {
+    return new Promise((resolve, reject) => {
+      if (broken !== null) return reject(broken);
+      let allDone = Promise.resolve();
+      waiting = {
+        reject,
+        resolve: () => void allDone.then(resolve),
+        onOutcome(repetition, outcome) {
+          allDone = allDone.then(() => done(repetition, outcome));
+          allDone.catch(reject);
+        },
+      };
+      const { behavior, ...host } = setup.host;
+      const toSend = { ...setup, host, behavior: behavior?.origin ?? null };
+      worker.postMessage({
+        setup: setup === sent ? null : toSend,
+        repetitions,
+      } satisfies ThreadRequest);
+      sent = setup;
+    });
+  }
+
+  return {
+    atOnce: 1,
+    playAll,
+    async play(setup, repetition) {
+      const outcomes: KeptRun[] = [];
+      await playAll(setup, [repetition], async (_, outcome) => void outcomes.push(outcome));
+      return outcomes[0];
+    },
+    async close() {
+      await worker.terminate();
+    },
+  };
+}

@@ -1,0 +1,39 @@
+import { parentPort } from 'node:worker_threads';
+import { loadBehavior } from '../../../model/node/code.ts';
+import { codeOfFiles } from '../../plugins/open-code.ts';
+import { piecesOf } from '../../record/history.ts';
+import { createPlayer } from './player.ts';
+import { type KeptSetup, keepRounds } from './recording-player.ts';
+import type { ThreadReply, ThreadRequest } from './thread-player.ts';
+
+const port = parentPort!;
+const player = keepRounds(createPlayer());
+let current: KeptSetup | null = null;
+
+port.on('message', async ({ setup, repetitions }: ThreadRequest) => {
+  try {
+    if (setup !== null) current = await load(setup);
+    await player.playAll(current!, repetitions, async (repetition, outcome) => {
+      reply(
+        { repetition, outcome },
+        piecesOf(outcome).map(({ buffer }) => buffer as ArrayBuffer),
+      );
+    });
+    reply({ over: true });
+  } catch (error) {
+    reply({ error });
+  }
+});
+
+function reply(message: ThreadReply, moved: ArrayBuffer[] = []): void {
+  port.postMessage(message, moved);
+}
+
+async function load({
+  behavior,
+  ...setup
+}: NonNullable<ThreadRequest['setup']>): Promise<KeptSetup> {
+  if (behavior === null) return setup;
+  const loaded = await loadBehavior(behavior, codeOfFiles);
+  return { ...setup, host: { ...setup.host, behavior: loaded } };
+}

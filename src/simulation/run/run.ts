@@ -1,0 +1,185 @@
+import { setImmediate } from 'node:timers/promises';
+import { inputError } from '../../base/errors/index.ts';
+import { refuseOnProcesses } from '../../cluster/processes/process-settings.ts';
+import {
+  FEW_EXCHANGES,
+  historyOf,
+  isSameSimulation,
+  type Manifest,
+  type MeasuredGraph,
+  manifestOf,
+  overlapOf,
+  type Part,
+  partOfGraph,
+  type SimulationPlan,
+  sizeOfPart,
+  wholeOf,
+} from '../plan/index.ts';
+import { type KeptRounds, type KeptRun, piecesOf } from '../record/history.ts';
+import { createTimings } from '../record/timings.ts';
+import type { RunRow } from '../storage/index.ts';
+import { createBackground } from './players/background.ts';
+import { createPlayer } from './players/player.ts';
+import { type KeepingPlayer, keepRounds } from './players/recording-player.ts';
+import { createThreadPlayer } from './players/thread-player.ts';
+import type { RunOptions } from './run-options.ts';
+import { tasksOf } from './tasks.ts';
+
+/**
+ * A simulation and its rows, ordered by graph, execution and repetition. Rows of runs that other workers play may be
+ * missing.
+ */
+export interface FinishedSimulation {
+  readonly plan: SimulationPlan;
+  readonly rows: readonly RunRow[];
+}
+
+/** A finished simulation with its manifest, which describes its rows. */
+export interface PlayedSimulation extends FinishedSimulation {
+  readonly manifest: Manifest;
+}
+
+/** Limits for runs that are written while others are played: their number, and the size of their histories in bytes. */
+const RUNS_WRITTEN = 16;
+const BYTES_WRITTEN = 2 ** 26;
+
+/**
+ * Plays all plans: measures their graphs, writes each manifest, plays the runs that are not finished yet, and writes
+ * each simulation's runs.csv after its last run. Finished runs stay in the storage if it throws.
+ *
+ * @throws GossipError, and the signal's reason if it aborts
+ */
+export async function runSimulations(
+  plans: readonly SimulationPlan[],
+  options: RunOptions,
+): Promise<PlayedSimulation[]> {
+  if (options.processes !== null) refuseOnProcesses(plans, options.processes);
+  const { partOf = wholeOf } = options;
+  const toPlay = plans.reduce((sum, plan) => sum + sizeOfPart(partOf(plan)), 0);
+  const threads = options.processes === null ? Math.min(options.jobs, toPlay) : 1;
+  const useThreads = threads > 1 && work(plans, partOf) > FEW_EXCHANGES;
+  const finished: { plan: SimulationPlan; manifest: Manifest; rows: RunRow[] }[] = [];
+  for (const plan of plans) {
+    finished.push({ plan, manifest: await measured(plan, partOf(plan), options), rows: [] });
+  }
+  options.onMeasured?.();
+  const tasks = tasksOf(finished, options, useThreads ? threads : 1);
+  const timings = createTimings(options.storage);
+  const writing = createBackground(RUNS_WRITTEN, BYTES_WRITTEN);
+  const players: KeepingPlayer[] = [];
+  const close = () => Promise.all(players.map((player) => player.close()));
+  const abort = () => void close();
+  options.signal.addEventListener('abort', abort);
+  try {
+    for (let i = 0; i < (useThreads ? threads : 1); i++) {
+      players.push(await playerOf(options, useThreads));
+    }
+    const played = Promise.all(
+      players.flatMap(loopsOf).map(async (player) => {
+        for await (const task of takeFrom(tasks)) {
+          options.signal.throwIfAborted();
+          const { setup, place, repetitions, recorder } = task;
+          const store = async (repetition: number, outcome: KeptRun) => {
+            const kept = await recorder.record(repetition, outcome);
+            const { timing } = outcome;
+            if (timing !== undefined) await timings.add({ ...place, run: repetition }, timing);
+            for (const row of kept) await task.done(row);
+          };
+          await player.playAll(
+            setup,
+            repetitions,
+            (run, outcome) => writing.start(sizeOf(outcome), () => store(run, outcome)),
+            (run) => options.watch?.(setup, { ...place, run }),
+          );
+        }
+      }),
+    );
+    await Promise.race([played, writing.failed]);
+    await writing.end();
+    options.signal.throwIfAborted();
+  } catch (error) {
+    options.signal.throwIfAborted();
+    throw error;
+  } finally {
+    options.signal.removeEventListener('abort', abort);
+    await close();
+    // Finished runs are still written. The first failure is already being thrown.
+    await writing.end().catch(() => {});
+    await timings.flush();
+  }
+  return finished;
+}
+
+/** Returns the memory that a run's history and picture values take, in bytes. */
+function sizeOf(kept: KeptRounds): number {
+  return piecesOf(kept).reduce((sum, { byteLength }) => sum + byteLength, 0);
+}
+
+/** Returns the player once for each run that it can play at a time. */
+function loopsOf(player: KeepingPlayer): KeepingPlayer[] {
+  return Array.from({ length: player.atOnce }, () => player);
+}
+
+async function playerOf({ processes }: RunOptions, useThreads: boolean): Promise<KeepingPlayer> {
+  if (processes !== null) {
+    // Loaded on demand: loading the host client takes longer than playing many simulations in memory.
+    const { createProcessPlayer } = await import('../../cluster/processes/process-player.ts');
+    return keepRounds(createProcessPlayer(processes));
+  }
+  return useThreads ? createThreadPlayer() : keepRounds(createPlayer());
+}
+
+/**
+ * Measures the graphs of a plan and returns its manifest. All manifests are made before anything is written, since a
+ * measure may be undefined on a graph.
+ */
+async function measured(plan: SimulationPlan, part: Part, options: RunOptions): Promise<Manifest> {
+  const { measures } = plan.algorithm.strategy;
+  const graphs: MeasuredGraph[] = [];
+  for (const [index, graph] of plan.graphs.entries()) {
+    const isPlayed = sizeOfPart(overlapOf(part, partOfGraph(plan, index))) > 0;
+    // Betweenness takes long and is not part of the manifest.
+    const wanted = isPlayed ? measures : measures.filter((measure) => measure !== 'betweenness');
+    const found = await options.measurer.measure(graph, wanted, plan.seed);
+    graphs.push({
+      // Planted communities may come from a file that is missing when the simulation is reproduced.
+      communities: found.communities ?? graph.communities,
+      betweennessSample: measures.includes('betweenness') ? options.sample : null,
+    });
+    // Gives signal handlers a chance to run.
+    await setImmediate();
+    options.signal.throwIfAborted();
+  }
+  const made = manifestOf(plan, graphs, historyOf(plan, options.history), options.timestamp);
+  const isOfPlan = ({ simulation, id }: Manifest) => simulation === plan.name && id === plan.id;
+  const manifest = options.manifests?.find(isOfPlan) ?? made;
+  if (isSameSimulation(manifest, made)) return manifest;
+  throw inputError(
+    `${plan.name} cannot be reproduced byte for byte: the communities or measures of its graphs differ from its manifest. Use the version that wrote the manifest: gossip ${manifest.versions.gossip} with louvain ${manifest.versions.louvain}`,
+  );
+}
+
+/** Lets several loops take tasks from one generator. */
+function takeFrom<T>(tasks: AsyncGenerator<T>): AsyncIterable<T> {
+  return { [Symbol.asyncIterator]: () => ({ next: () => tasks.next() }) };
+}
+
+/** Returns the total number of runs of all plans. */
+export function countRuns(plans: readonly SimulationPlan[]): number {
+  return plans.reduce(
+    (sum, { graphs, executions, spec }) =>
+      sum + graphs.length * executions.length * spec.repetitions,
+    0,
+  );
+}
+
+/** Returns the number of exchanges if every run played one round. */
+function work(plans: readonly SimulationPlan[], partOf: (plan: SimulationPlan) => Part): number {
+  const ofGraph = (plan: SimulationPlan, index: number) =>
+    plan.graphs[index].source.graph.nodeCount *
+    sizeOfPart(overlapOf(partOf(plan), partOfGraph(plan, index)));
+  return plans.reduce(
+    (sum, plan) => plan.graphs.reduce((nodes, _, index) => nodes + ofGraph(plan, index), sum),
+    0,
+  );
+}

@@ -1,0 +1,213 @@
+import { type Cache, createCache } from '../../base/runtime/cache.ts';
+import {
+  alignPart,
+  claim,
+  type Manifest,
+  overlapOf,
+  type Part,
+  partOfExecution,
+  partOfGraph,
+  placeOfRun,
+  runsPerBlockOf,
+  type SimulationPlan,
+  sizeOfPart,
+  wholeOf,
+} from '../plan/index.ts';
+import { createBlockRecorder, createBlocks } from '../record/blocks.ts';
+import { createDrawer, type Drawer } from '../record/pictures.ts';
+import { createRecorder, type Recorder } from '../record/record.ts';
+import { type RecordedExecution, recordedExecution } from '../record/recorded.ts';
+import { complete, writeAverage } from '../record/rows.ts';
+import { recordCode, recordGraph } from '../record/sources.ts';
+import type { RunRow, Storage } from '../storage/index.ts';
+import type { KeptSetup } from './players/recording-player.ts';
+import type { RunOptions } from './run-options.ts';
+import { setupOf } from './run-setup.ts';
+import { runsPerTask } from './runs-per-task.ts';
+
+/** Number of runs that are looked up at a time. */
+const LOOKUPS = 16;
+
+/** Runs of one execution to play together, and where their results go. */
+export interface Task {
+  readonly setup: KeptSetup;
+  readonly repetitions: readonly number[];
+  readonly recorder: Recorder;
+  readonly place: RecordedExecution['place'];
+  /** Must be called with each row that was stored. */
+  done(row: RunRow): Promise<void>;
+}
+
+/** Creates the recorder of an execution on a graph. */
+type RecorderOf = (recorded: RecordedExecution) => Recorder;
+
+/** A simulation in progress. */
+interface Playing {
+  readonly plan: SimulationPlan;
+  readonly manifest: Manifest;
+  /** Whether some of its runs may already be in the storage. */
+  readonly isBegun: boolean;
+  /** Caches the recorder factory of the last graph. */
+  readonly recorders: Cache<RecorderOf>;
+  /** Caches the setup of the last execution. */
+  readonly setups: Cache<KeptSetup>;
+  done(row: RunRow, played: boolean): Promise<void>;
+}
+
+/**
+ * Yields the runs that are not finished yet, ordered by graph, execution and repetition. Writes each simulation's
+ * manifest before its first run, the averages, and runs.csv after its last run. Fills `rows` of `finished` on the way.
+ *
+ * @param threads number of threads that play the runs
+ */
+export async function* tasksOf(
+  finished: readonly { plan: SimulationPlan; manifest: Manifest; rows: RunRow[] }[],
+  options: RunOptions,
+  threads: number,
+): AsyncGenerator<Task> {
+  const { storage, notice, partOf = wholeOf, partsOf } = options;
+  for (const { plan, manifest: wanted, rows } of finished) {
+    if (partsOf === undefined && sizeOfPart(partOf(plan)) === 0) continue;
+    const manifest = await claim(storage, plan.folder, wanted);
+    await recordCode(storage, plan, manifest);
+    if (options.history !== null && options.history !== manifest.history) {
+      notice(`${plan.name} was started with --history ${manifest.history} and continues with it`);
+    }
+    const size = runsPerBlockOf(manifest);
+    const part = partsOf === undefined ? alignPart(plan, partOf(plan), size) : wholeOf(plan);
+    const playing = {
+      ...{ plan, manifest, done: counter({ plan, manifest, part, rows }, options) },
+      isBegun: manifest !== wanted || partsOf !== undefined,
+      recorders: lastOf<RecorderOf>(),
+      setups: lastOf<KeptSetup>(),
+    };
+    for await (const one of partsOf?.(plan, size) ?? [part]) {
+      yield* tasksOfPart(playing, one, options, threads);
+    }
+  }
+}
+
+/** Creates a cache for one entry: consecutive parts mostly belong to the same graph and execution. */
+function lastOf<T extends object>(): Cache<T> {
+  return createCache<T>({ most: 1, weigh: () => 1 });
+}
+
+/**
+ * Returns a function that collects the rows of a simulation. It writes averages and runs.csv once their rows are
+ * complete.
+ */
+function counter(
+  {
+    plan,
+    manifest,
+    part,
+    rows,
+  }: Pick<Playing, 'plan' | 'manifest'> & { readonly part: Part; readonly rows: RunRow[] },
+  { storage, onRun }: Pick<RunOptions, 'storage' | 'onRun'>,
+): Playing['done'] {
+  const { repetitions } = plan.spec;
+  const counts = new Map<number, number>();
+  let missing = sizeOfPart(part);
+  return async (row, played) => {
+    const place = placeOfRun(plan, row);
+    rows[place] = row;
+    const execution = Math.floor(place / repetitions);
+    const count = (counts.get(execution) ?? 0) + 1;
+    counts.set(execution, count);
+    if (count === repetitions) await writeAverage(plan, manifest, execution, rows, storage);
+    onRun(row, played);
+    if (--missing === 0) await complete(plan, manifest, part, rows, storage);
+  };
+}
+
+async function* tasksOfPart(
+  playing: Playing,
+  part: Part,
+  options: RunOptions,
+  threads: number,
+): AsyncGenerator<Task> {
+  const { plan, manifest, isBegun, recorders, setups, done } = playing;
+  for (const graphIndex of plan.graphs.keys()) {
+    if (sizeOfPart(overlapOf(part, partOfGraph(plan, graphIndex))) === 0) continue;
+    for (const executionIndex of plan.executions.keys()) {
+      const whole = partOfExecution(plan, graphIndex, executionIndex);
+      const runs = overlapOf(part, whole);
+      if (sizeOfPart(runs) === 0) continue;
+      const recorderOf = await recorders.get(`${graphIndex}`, () =>
+        openGraph(playing, graphIndex, options),
+      );
+      const recorded = recordedExecution(plan, manifest, graphIndex, executionIndex + 1);
+      const recorder = recorderOf(recorded);
+      const { place } = recorded;
+      const repetitions = { first: runs.first - whole.first + 1, end: runs.end - whole.first + 1 };
+      const taskOf = (setup: KeptSetup, some: readonly number[]): Task => {
+        return { setup, repetitions: some, recorder, place, done: (row) => done(row, true) };
+      };
+      let missing: number[] = [];
+      let setup: KeptSetup | null = null;
+      for await (const [repetition, before] of runsOf(recorder, repetitions, isBegun)) {
+        if (before !== null) {
+          await done(before, false);
+          continue;
+        }
+        setup ??= await setups.get(`${graphIndex} ${executionIndex}`, () =>
+          setupOf(plan, manifest, graphIndex, executionIndex, options, threads > 1),
+        );
+        missing.push(repetition);
+        const most = options.processes === null ? runsPerTask(setup, sizeOfPart(runs), threads) : 1;
+        if (missing.length < most) continue;
+        yield taskOf(setup, missing);
+        missing = [];
+      }
+      if (setup !== null && missing.length > 0) yield taskOf(setup, missing);
+    }
+  }
+}
+
+/** Writes the objects that all runs on a graph share, and returns the factory of their recorders. */
+async function openGraph(
+  { plan, manifest }: Playing,
+  graphIndex: number,
+  options: RunOptions,
+): Promise<RecorderOf> {
+  const { storage } = options;
+  await recordGraph(storage, plan, manifest, graphIndex);
+  const size = runsPerBlockOf(manifest);
+  if (size !== null) {
+    const blocks = createBlocks(size);
+    return (recorded) => createBlockRecorder(storage, recorded, blocks);
+  }
+  const drawer = await drawerOf(plan, manifest, graphIndex, options);
+  return (recorded) => createRecorder(storage, recorded, drawer);
+}
+
+/** Returns the drawer for the runs on a graph (by its index in the plan), or null if the runs are not drawn. */
+export async function drawerOf(
+  plan: SimulationPlan,
+  manifest: Manifest,
+  graphIndex: number,
+  { storage, signal, notice }: { storage: Storage } & Pick<RunOptions, 'signal' | 'notice'>,
+): Promise<Drawer | null> {
+  if (!plan.spec.visualize) return null;
+  const { source } = plan.graphs[graphIndex];
+  const { timestamp, graphs } = manifest;
+  const communities = graphs[graphIndex].communities?.split(' ').map(Number) ?? null;
+  return createDrawer({ storage, source, communities, timestamp, signal, notice });
+}
+
+/** Yields each of these repetitions with its row, or null if it is not finished yet. */
+async function* runsOf(
+  recorder: Recorder,
+  repetitions: Part,
+  isBegun: boolean,
+): AsyncGenerator<[number, RunRow | null]> {
+  for (let first = repetitions.first; first < repetitions.end; first += LOOKUPS) {
+    const some = Array.from(
+      { length: Math.min(LOOKUPS, repetitions.end - first) },
+      (_, i) => first + i,
+    );
+    // A simulation that has just begun has no stored runs.
+    const rows = isBegun ? await Promise.all(some.map(recorder.finished)) : [];
+    for (const [i, repetition] of some.entries()) yield [repetition, rows[i] ?? null];
+  }
+}

@@ -1,0 +1,171 @@
+import { link, lstat, open, readdir, readFile, rename, unlink } from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
+import { inputError } from '../../base/errors/index.ts';
+import { codeOf, directoryError } from './directory-errors.ts';
+import { makeFolder } from './make-folder.ts';
+import {
+  type Content,
+  compareKeys,
+  folderOf,
+  keySegments,
+  type PutOptions,
+  type Storage,
+} from './storage.ts';
+import { isTemporary, removeLeftovers, temporaryName } from './temporary.ts';
+
+/**
+ * Creates a storage in a folder. Keys are paths below the folder, which is created at the first write. Objects are
+ * written under a temporary name and then renamed, so a killed process leaves no partial objects. Symbolic links are
+ * followed but not listed.
+ */
+export function createDirectoryStorage(path: string): Storage {
+  const root = resolve(path);
+  /** Folders in which leftover files of killed processes were already removed. */
+  const clean = new Set<string>();
+
+  const placeOf = (key: string): string => {
+    const segments = keySegments(key);
+    if (segments.some(isTemporary)) {
+      throw inputError(
+        `"${key}" is not a valid object key: the name is reserved for unfinished files`,
+      );
+    }
+    return join(root, ...segments);
+  };
+
+  return {
+    async put(key: string, content: Content, options: PutOptions = {}): Promise<boolean> {
+      const place = placeOf(key);
+      const folder = dirname(place);
+      const temporary = join(folder, temporaryName());
+      try {
+        await makeFolder(folder);
+        if (!clean.has(folder)) {
+          await removeLeftovers(folder);
+          clean.add(folder);
+        }
+        await write(temporary, content);
+        if (options.ifAbsent) return await moveIfAbsent(temporary, place);
+        await rename(temporary, place);
+        return true;
+      } catch (error) {
+        await unlink(temporary).catch(() => {});
+        throw directoryError(error, 'write', place);
+      }
+    },
+
+    async get(key: string): Promise<Uint8Array | null> {
+      const place = placeOf(key);
+      try {
+        return await readFile(place);
+      } catch (error) {
+        if (['ENOENT', 'ENOTDIR', 'EISDIR', 'ENAMETOOLONG'].includes(codeOf(error))) return null;
+        throw directoryError(error, 'read', place);
+      }
+    },
+
+    async remove(key: string): Promise<void> {
+      const place = placeOf(key);
+      try {
+        if ((await lstat(place)).isFile()) await unlink(place);
+      } catch (error) {
+        if (!isNowhere(error)) throw directoryError(error, 'remove', place);
+      }
+    },
+
+    async *list(prefix: string): AsyncIterable<string> {
+      yield* walk(root, folderOf(prefix), prefix);
+    },
+
+    async *folders(prefix: string): AsyncIterable<string> {
+      const folder = folderOf(prefix);
+      for (const name of await namesIn(root, folder)) {
+        const key = folder + name;
+        if (name.endsWith('/') && key.startsWith(prefix)) yield key.slice(0, -1);
+      }
+    },
+
+    describe: () => path,
+  };
+}
+
+async function write(path: string, content: Content): Promise<void> {
+  const file = await open(path, 'wx');
+  try {
+    const pieces =
+      typeof content === 'string' || content instanceof Uint8Array ? [content] : content;
+    // Each call continues at the end of the previous one.
+    for (const piece of pieces) await file.writeFile(piece);
+  } finally {
+    await file.close();
+  }
+}
+
+/** Error codes of file systems without hard links. */
+const NO_LINKS = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS'];
+
+/** Moves a file to `place` if nothing exists there. Returns false otherwise. */
+async function moveIfAbsent(temporary: string, place: string): Promise<boolean> {
+  try {
+    // Unlike a rename, a link never replaces an existing file.
+    await link(temporary, place);
+  } catch (error) {
+    const code = codeOf(error);
+    const noLinks = NO_LINKS.includes(code);
+    if (code !== 'EEXIST' && !noLinks) throw error;
+    if (noLinks && !(await isThere(place))) {
+      // Without links, this can only go wrong if two processes write at the same moment.
+      await rename(temporary, place);
+      return true;
+    }
+    await unlink(temporary);
+    return false;
+  }
+  await unlink(temporary);
+  return true;
+}
+
+/** Checks whether an error means that nothing exists at a path. */
+function isNowhere(error: unknown): boolean {
+  return ['ENOENT', 'ENOTDIR', 'ENAMETOOLONG'].includes(codeOf(error));
+}
+
+async function isThere(place: string): Promise<boolean> {
+  try {
+    await lstat(place);
+    return true;
+  } catch (error) {
+    if (codeOf(error) === 'ENOENT') return false;
+    throw error;
+  }
+}
+
+/**
+ * Yields the keys below `folder` ('' or ending in '/') that start with `prefix`. Keeps one folder per level in memory.
+ */
+async function* walk(root: string, folder: string, prefix: string): AsyncGenerator<string> {
+  for (const name of await namesIn(root, folder)) {
+    const key = folder + name;
+    if (name.endsWith('/')) {
+      if (key.startsWith(prefix) || prefix.startsWith(key)) yield* walk(root, key, prefix);
+    } else if (key.startsWith(prefix)) {
+      yield key;
+    }
+  }
+}
+
+/** Returns the names in a folder in the order of keys; names of folders end in '/'. */
+async function namesIn(root: string, folder: string): Promise<string[]> {
+  const path = join(root, folder);
+  const names: string[] = [];
+  try {
+    for (const entry of await readdir(path, { withFileTypes: true })) {
+      // Folders are ordered by the keys in them: "a-b" is before "a/b".
+      if (entry.isDirectory()) names.push(`${entry.name}/`);
+      else if (entry.isFile() && !isTemporary(entry.name)) names.push(entry.name);
+    }
+  } catch (error) {
+    if (!isNowhere(error)) throw directoryError(error, 'read', path);
+  }
+  return names.sort(compareKeys);
+}

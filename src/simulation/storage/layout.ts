@@ -1,0 +1,156 @@
+/**
+ * Keys of a simulation's objects. Some are the keys of the published system, so that its readers find them. Our own
+ * files are outside `<simulation folder>/<graph>/`, which these readers list. Names are DNS-1123 subdomains, so no
+ * graph's name starts with '_'.
+ */
+import { inputError } from '../../base/errors/index.ts';
+
+/** Identifies one run among the objects of its simulation. */
+export interface RunPlace {
+  /** The simulation's name, with which its file names start. */
+  readonly simulation: string;
+  /** The simulation's folder (simulationFolder). */
+  readonly folder: string;
+  /** The graph's name. */
+  readonly graph: string;
+  /** Number of the combination of parameters, from 1, and how many there are. */
+  readonly execution: number;
+  readonly executions: number;
+  /** Number of the repetition, from 1, and how many there are. */
+  readonly run: number;
+  readonly repetitions: number;
+}
+
+/** Our own files in a simulation's folder. Graphs cannot have these names. */
+const OWN_FILES = ['manifest.json', 'runs.csv', 'timings.csv'];
+
+/** Returns the folder of all objects of a simulation. */
+export function simulationFolder(simulation: string, id: string): string {
+  return `${simulation}-${id}`;
+}
+
+/**
+ * Returns the published folder of a combination of parameters, with exec-<i> if there are several.
+ * @throws GossipError `input` if the graph has the name of one of our own files
+ */
+export function executionFolder(
+  place: Omit<RunPlace, 'simulation' | 'run' | 'repetitions'>,
+): string {
+  const { folder, graph } = place;
+  if (OWN_FILES.includes(graph)) {
+    throw inputError(
+      `a graph cannot be named "${graph}": results have a file with this name; rename the graph`,
+    );
+  }
+  return `${folder}/${graph}${executionPart(place)}`;
+}
+
+/**
+ * Returns the published folder of a run, with run-<j> if there are several repetitions. Throws like executionFolder.
+ */
+export function runFolder(place: Omit<RunPlace, 'simulation'>): string {
+  return executionFolder(place) + runPart(place);
+}
+
+/** Returns the key of a run's parameters and rounds (summaryObject). */
+export function summaryKey(place: RunPlace): string {
+  return `${runFolder(place)}/${place.simulation}_summary.json`;
+}
+
+/** Returns the key of all values after each round of a run (historyWriter). */
+export function historyKey(place: RunPlace): string {
+  return `${runFolder(place)}/${place.simulation}_node_value_history.json`;
+}
+
+/** Returns the key of the graph with all values after a round (from 0) of a run, as GEXF. */
+export function gexfKey(place: RunPlace, round: number): string {
+  return `${runFolder(place)}/rounds/${place.graph}-round-${round}.gexf`;
+}
+
+/**
+ * Returns the key of the average over the repetitions of a combination (averageObject); it exists if there are several.
+ */
+export function averageKey(place: RunPlace): string {
+  return `${executionFolder(place)}/${place.simulation}_averaged_result.json`;
+}
+
+/** Returns the key of a run's row and curve (recordLine). It is written last, so it marks the run as finished. */
+export function runKey(place: RunPlace): string {
+  return `${ownRunFolder(place)}/${place.simulation}_run.json`;
+}
+
+/** Returns the key of the changes in each round of a run. */
+export function changesKey(place: RunPlace): string {
+  return `${ownRunFolder(place)}/${place.simulation}_changes.jsonl`;
+}
+
+/** Returns the key of an animated picture of a run's rounds. */
+export function gifKey(place: RunPlace): string {
+  return `${ownRunFolder(place)}/${place.simulation}_rounds.gif`;
+}
+
+/** Returns the key of a picture of some rounds of a run, side by side. */
+export function pngKey(place: RunPlace): string {
+  return `${ownRunFolder(place)}/${place.simulation}_rounds.png`;
+}
+
+/** Returns the key of a graph's node numbers and labels. */
+export function nodesKey({ folder, graph }: Pick<RunPlace, 'folder' | 'graph'>): string {
+  return `${folder}/_gossip/${graph}/nodes.csv`;
+}
+
+/** Returns the key of the graph that the runs used, as a Graph resource. */
+export function graphKey({ folder, graph }: Pick<RunPlace, 'folder' | 'graph'>): string {
+  return `${folder}/_gossip/${graph}/graph.json`;
+}
+
+/** The kinds of custom code that a simulation can have. */
+export type CodeKind = 'strategy' | 'protocol';
+
+const CODE_FOLDERS = { strategy: '_strategies', protocol: '_protocols' } as const;
+
+/** Returns the key of a simulation's custom code. `file` is its original path, on any operating system. */
+export function codeKey(
+  folder: string,
+  { kind, file }: { readonly kind: CodeKind; readonly file: string },
+): string {
+  return `${folder}/_gossip/${CODE_FOLDERS[kind]}/${file.replace(/^.*[/\\]/s, '')}`;
+}
+
+/**
+ * Returns the folder in which runners in a cluster store the end of their log if they fail, one file per pod. Logs are
+ * not results, so everything that reads, compares or packs results ignores them.
+ */
+export function logsFolder(folder: string): string {
+  return `${folder}/_gossip/_logs`;
+}
+
+/** Returns the key of the simulation's manifest, which is written first. */
+export function manifestKey(folder: string): string {
+  return `${folder}/manifest.json`;
+}
+
+/** Returns the key of the table of all runs (runsCsv), which is written last. */
+export function runsCsvKey(folder: string): string {
+  return `${folder}/runs.csv`;
+}
+
+/** Returns the key of the run times on processes. It is the only object that differs between repeated simulations. */
+export function timingsCsvKey(folder: string): string {
+  return `${folder}/timings.csv`;
+}
+
+function ownRunFolder(place: RunPlace): string {
+  return `${place.folder}/_gossip/${place.graph}${executionPart(place)}${runPart(place)}`;
+}
+
+function executionPart({
+  execution,
+  executions,
+}: Pick<RunPlace, 'execution' | 'executions'>): string {
+  return executions > 1 ? `/exec-${execution}` : '';
+}
+
+function runPart({ run, repetitions }: Pick<RunPlace, 'run' | 'repetitions'>): string {
+  return repetitions > 1 ? `/run-${run}` : '';
+}

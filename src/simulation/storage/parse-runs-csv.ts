@@ -1,0 +1,68 @@
+import { inputError } from '../../base/errors/index.ts';
+import { csvRecords, firstLines } from './csv-records.ts';
+import { FURTHER_COLUMNS, RUN_COLUMNS, type RunRow, runRow } from './runs-csv.ts';
+
+const TEXTS: readonly string[] = ['simulation', 'graph', 'algorithm'];
+
+/**
+ * Yields the rows of a runs.csv (runsCsv) without the columns that describe its simulation. Keeps only the text in memory, not the rows.
+ *
+ * @param place the name of the file in messages
+ * @throws GossipError `input` with the line and the field if the file is invalid
+ */
+export function* parseRunsCsv(bytes: Uint8Array, place: string): Generator<RunRow> {
+  const text = textOf(bytes, place);
+  const records = csvRecords(text);
+  const header = records.next().value;
+  if (!header || RUN_COLUMNS.some((column, index) => header[index] !== column)) {
+    throw notOne(`${place}, line 1`, `its first columns must be ${RUN_COLUMNS.join(',')}`);
+  }
+  // Further columns of a run are in front of those that describe its simulation, the first of which is the id.
+  const described = header.indexOf('id', RUN_COLUMNS.length);
+  const own = header.slice(0, Math.max(described, RUN_COLUMNS.length));
+  const columns = own.filter((column, index) => index < RUN_COLUMNS.length || isFurther(column));
+  let record = 0;
+  const wrong = (why: string, field = '') =>
+    notOne(`${place}, line ${firstLines(csvRecords(text).take(record))[record]}${field}`, why);
+  for (const fields of records) {
+    record++;
+    if (fields === null) throw wrong('a quote or the end of the line is missing');
+    if (fields.length !== header.length) {
+      throw wrong(`it has ${fields.length} fields, not ${header.length}`);
+    }
+    const entries = columns.map((column, index) => [column, cellOf(column, fields[index])]);
+    const result = runRow.safeParse(Object.fromEntries(entries));
+    if (!result.success) {
+      const { path, message } = result.error.issues[0];
+      throw wrong(message, `, field ${path.join('.')}`);
+    }
+    yield result.data;
+  }
+}
+
+function isFurther(column: string): boolean {
+  return FURTHER_COLUMNS.some((further) => further === column);
+}
+
+function cellOf(column: string, text: string): string | number | boolean | null {
+  if (TEXTS.includes(column)) return text;
+  if (text === '') return null;
+  if (text === 'true' || text === 'false') return text === 'true';
+  // Number would convert a blank to 0.
+  return /^[-+.\de]+$/.test(text) ? Number(text) : text;
+}
+
+function textOf(bytes: Uint8Array, place: string): string {
+  try {
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
+  } catch (error) {
+    throw notOne(place, (error as Error).message, error);
+  }
+}
+
+function notOne(place: string, why: string, cause?: unknown): Error {
+  return inputError(
+    `${place} is invalid: ${why}; remove the file, and its runs are read from their own objects`,
+    { cause },
+  );
+}

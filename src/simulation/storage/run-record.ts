@@ -1,0 +1,107 @@
+import { z } from 'zod';
+import { inputError } from '../../base/errors/index.ts';
+import { RUN_COLUMNS, type RunRow, runRow } from './runs-csv.ts';
+
+/**
+ * Returns a schema for a list of numbers >= 0. Zod's own list schema would create a message for each invalid number.
+ */
+function curveOf(message: string, isValue: (value: unknown) => boolean) {
+  const isCurve = (list: unknown) =>
+    Array.isArray(list) && list.every((value) => isValue(value) && value >= 0);
+  return z.custom<number[]>(isCurve, message);
+}
+
+/**
+ * The stored data of every run: its row, and its curve from round 0. A curve ends at its last change, and its last
+ * value stays until the end of the run.
+ */
+const runRecord = runRow.extend({
+  /** Number of nodes with the final value after each round; for minimum and maximum. */
+  holding: curveOf('it must be a list of node counts', Number.isSafeInteger).optional(),
+  /** Largest value - smallest value after each round, to 4 digits; for mean. */
+  spread: curveOf('it must be a list of distances', Number.isFinite).optional(),
+});
+
+/** A run's row and its curve. Results of format 1 have no curves. */
+export type RunRecord = Readonly<z.infer<typeof runRecord>>;
+
+/** A run's curve. The aggregate determines which of the two exists. */
+export type RunCurve = Pick<RunRecord, 'holding' | 'spread'>;
+
+/** Identifies a run of a simulation. */
+export type RunName = Pick<RunRow, 'graph' | 'execution' | 'run'>;
+
+/** Returns the name of a run for messages. */
+export function describeRun({ graph, execution, run }: RunName): string {
+  return `run ${run} of execution ${execution} on ${graph}`;
+}
+
+/** Returns the text of `<simulation>_run.json` in results of format 1. */
+export function runObject(row: RunRow): string {
+  return JSON.stringify(row, [...RUN_COLUMNS], 2);
+}
+
+/** Returns a run's record as a line, for `<simulation>_run.json` and for blocks. */
+export function recordLine(record: RunRecord): string {
+  return `${JSON.stringify(record)}\n`;
+}
+
+/**
+ * Reads a `<simulation>_run.json`.
+ *
+ * @param key the name of the object in messages
+ * @param run the expected run (default: any)
+ * @throws GossipError `input` with the field if the object is invalid
+ */
+export function parseRunObject(bytes: Uint8Array, key: string, run?: RunName): RunRow {
+  return rowOfRecord(parseRunRecord(bytes, key, run));
+}
+
+/** Reads a `<simulation>_run.json` like parseRunObject, with the run's curve if it has one. */
+export function parseRunRecord(bytes: Uint8Array, key: string, run?: RunName): RunRecord {
+  return parseRecord(textOf(bytes, key), key, run);
+}
+
+/** Returns a record without its curve. */
+export function rowOfRecord<Record extends RunCurve>({
+  holding: _,
+  spread: __,
+  ...row
+}: Record): Omit<Record, keyof RunCurve> {
+  return row;
+}
+
+const ADVICE = 'remove the file to play its runs again';
+/** Maximum length of a record in characters, enough for a curve of two million rounds. */
+const LONGEST = 2 ** 24;
+
+/** Reads a record from text. Parameters and errors are those of parseRunObject. */
+export function parseRecord(text: string, place: string, run?: RunName): RunRecord {
+  if (text.length > LONGEST) throw inputError(`${place} is too long for a run; ${ADVICE}`);
+  let json: unknown;
+  try {
+    json = JSON.parse(text);
+  } catch (error) {
+    throw inputError(`${place} is not JSON: ${(error as Error).message}; ${ADVICE}`, {
+      cause: error,
+    });
+  }
+  const result = runRecord.safeParse(json);
+  if (result.success) {
+    const [found, wanted] = [result.data, run ?? result.data].map(describeRun);
+    if (found === wanted) return result.data;
+    throw inputError(`${place}: expected ${wanted}, found ${found}; ${ADVICE}`);
+  }
+  const { path, message } = result.error.issues[0];
+  const field = path.length === 0 ? '' : `, field ${path.join('.')}`;
+  throw inputError(`${place}${field}: ${message}; ${ADVICE}`);
+}
+
+/** Decodes an object as UTF-8 text. Throws GossipError `input` if it is not UTF-8. */
+export function textOf(bytes: Uint8Array, key: string): string {
+  try {
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+  } catch (error) {
+    throw inputError(`${key} is not UTF-8 text; ${ADVICE}`, { cause: error });
+  }
+}

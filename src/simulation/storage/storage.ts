@@ -1,0 +1,77 @@
+import { inputError } from '../../base/errors/index.ts';
+
+/** Text (as UTF-8), bytes, or pieces of bytes if one array or string would be too large. */
+export type Content = string | Uint8Array | readonly Uint8Array[];
+
+export interface PutOptions {
+  /** Media type of the object. Folders ignore it. */
+  readonly contentType?: string;
+  /** Whether to keep an existing object with this key instead of replacing it (default: false). */
+  readonly ifAbsent?: boolean;
+}
+
+/**
+ * A storage for results: objects with keys, as in S3. Every method throws GossipError: `input` if the location or the
+ * key is invalid, `failed` if the storage fails.
+ */
+export interface Storage {
+  /**
+   * Stores an object atomically: readers find the old object or the new one, even after a crash. With `ifAbsent`,
+   * returns false and keeps the object if it exists; of several concurrent calls, exactly one returns true.
+   */
+  put(key: string, content: Content, options?: PutOptions): Promise<boolean>;
+  /** Returns the object, or null if it does not exist. */
+  get(key: string): Promise<Uint8Array | null>;
+  /** Removes an object if it exists. */
+  remove(key: string): Promise<void>;
+  /**
+   * Yields the keys that start with `prefix`, ascending by their UTF-8 bytes. The prefix may end within a segment; ''
+   * yields all keys. Keeps only as many names in memory as sorting needs.
+   */
+  list(prefix: string): AsyncIterable<string>;
+  /**
+   * Yields the folders that start with `prefix`, ascending, without the '/' at the end. The prefix may end within a
+   * segment. Does not read the contents of the folders.
+   */
+  folders(prefix: string): AsyncIterable<string>;
+  /** Returns the location of the storage, for messages. */
+  describe(): string;
+}
+
+/** Maximum length of a key in S3, in bytes of UTF-8. */
+const LONGEST_KEY = 1024;
+
+/**
+ * Returns the segments of a key. Keys contain user input, so the checks keep them inside the storage.
+ * @throws GossipError `input` if a segment is empty, '.' or '..', or if the key contains a NUL, a backslash or a lone
+ * surrogate, or is over 1024 bytes
+ */
+export function keySegments(key: string): string[] {
+  const refuse = (why: string) => {
+    const shown = JSON.stringify(key.length > 80 ? `${key.slice(0, 80)}…` : key);
+    return inputError(`${shown} is not a valid object key: ${why}`);
+  };
+  if (Buffer.byteLength(key) > LONGEST_KEY)
+    throw refuse(`it is longer than ${LONGEST_KEY} bytes; use shorter names`);
+  if (/[\0\\]/.test(key)) throw refuse('it contains a NUL or a backslash');
+  if (!key.isWellFormed()) throw refuse('it is not well-formed Unicode');
+  const segments = key.split('/');
+  for (const segment of segments) {
+    if (segment === '')
+      throw refuse('a segment is empty; write it as a/b, without / at either end');
+    if (segment === '.' || segment === '..') throw refuse(`'${segment}' is not allowed in it`);
+  }
+  return segments;
+}
+
+/** Returns the part of a prefix up to its last '/', or '' if it has none. Throws like keySegments. */
+export function folderOf(prefix: string): string {
+  const folder = prefix.slice(0, prefix.lastIndexOf('/') + 1);
+  if (folder !== '') keySegments(folder.slice(0, -1));
+  return folder;
+}
+
+/** Compares keys by their UTF-8 bytes, like S3. JavaScript's own order differs beyond U+FFFF. */
+export function compareKeys(a: string, b: string): number {
+  return Buffer.compare(Buffer.from(a), Buffer.from(b));
+}
