@@ -1,6 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { onProcesses } from '../src/cluster/processes/on-processes.ts';
 import { startProcesses } from '../src/cluster/processes/processes.ts';
 import { createMeasurer, runSimulations } from '../src/simulation/index.ts';
 import type { SimulationPlan } from '../src/simulation/plan/index.ts';
@@ -27,7 +28,7 @@ export async function playedFiles(
       processes:
         hosts === null
           ? null
-          : {
+          : onProcesses({
               nodesPerHost: 1,
               processes: hosts.count,
               retries: 0,
@@ -35,7 +36,7 @@ export async function playedFiles(
               notice,
               start: (count, abort) =>
                 startProcesses(count, { commandOf: hosts.commandOf, signal: abort }),
-            },
+            }),
       history: 'rounds',
       sample: null,
       timestamp: '2026-01-01-00-00-00',

@@ -2,9 +2,8 @@
 import { globSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { cruise, type ICruiseResult } from 'dependency-cruiser';
-import { isDrawn } from './draw.ts';
-import { RULES } from './rules.ts';
+import { cruise, type ICruiseResult, type IModule } from 'dependency-cruiser';
+import { IN_BROWSERS, RULES, TESTS } from './rules.ts';
 
 /** Maximum number of files in a folder, without tests. Larger folders need subfolders. */
 const MOST_FILES = 25;
@@ -48,6 +47,7 @@ export async function checkModules(folder: string): Promise<Checked> {
         ({ rule, from, to, cycle }) =>
           `${rule.name}: ${[from, ...(cycle?.map(({ name }) => name) ?? [to])].join(' → ')}`,
       ),
+      ...nodeModulesInBrowsers(modules),
       ...crowded(files),
     ],
   };
@@ -55,6 +55,22 @@ export async function checkModules(folder: string): Promise<Checked> {
 
 function isCode(file: string): boolean {
   return /^src\/.*\.tsx?$/.test(file);
+}
+
+/** Follows the imports of what a browser runs, except those of types, which leave nothing behind. */
+function nodeModulesInBrowsers(modules: readonly IModule[]): string[] {
+  const imports = new Map(modules.map(({ source, dependencies }) => [source, dependencies]));
+  const first = [...imports.keys()].filter((file) => IN_BROWSERS.test(file) && !TESTS.test(file));
+  const paths = new Map(first.map((file) => [file, file]));
+  const problems: string[] = [];
+  for (const [file, path] of paths) {
+    for (const { resolved, coreModule, dependencyTypes } of imports.get(file) ?? []) {
+      if (dependencyTypes.includes('type-only')) continue;
+      if (coreModule) problems.push(`no Node modules in a browser: ${path} → ${resolved}`);
+      else if (!paths.has(resolved)) paths.set(resolved, `${path} → ${resolved}`);
+    }
+  }
+  return problems;
 }
 
 function crowded(files: readonly string[]): string[] {
@@ -68,10 +84,7 @@ function crowded(files: readonly string[]): string[] {
 
 if (import.meta.main) {
   const { seen, problems } = await checkModules(fileURLToPath(new URL('../..', import.meta.url)));
-  const stale = isDrawn()
-    ? []
-    : ['docs/architecture.md: the picture is out of date. Run npm run architecture'];
-  for (const problem of [...problems, ...stale]) console.error(problem);
-  console.log(`imports: ${seen} files, ${problems.length + stale.length} problems`);
-  process.exitCode = problems.length + stale.length > 0 ? 1 : 0;
+  for (const problem of problems) console.error(problem);
+  console.log(`imports: ${seen} files, ${problems.length} problems`);
+  process.exitCode = problems.length > 0 ? 1 : 0;
 }

@@ -5,7 +5,6 @@ import { dirname, join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { checkModules } from './check.ts';
-import { MODULES } from './rules.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
@@ -16,7 +15,7 @@ const PROJECT: Files = {
   'src/base/errors/index.ts': "export { inputError } from './errors.ts';",
   'src/base/errors/errors.ts': 'export const inputError = Error;',
   'src/graph/index.ts': "export type { Graph } from './graph.ts';",
-  'src/graph/graph.ts': "import '../errors/index.ts';\nexport type Graph = 1;",
+  'src/graph/graph.ts': "import '../base/errors/index.ts';\nexport type Graph = 1;",
   'src/graph/measures/index.ts': "import 'node:fs';",
   'src/engine/index.ts': "export type { Graph as Host } from '../graph/index.ts';",
   'src/engine/host.fixture.ts': "import '../graph/graph.ts';",
@@ -29,23 +28,18 @@ const PROJECT: Files = {
 const BREACHES: readonly (readonly [rule: string, files: Files, message: string])[] = [
   [
     'graph may not import',
-    { 'src/graph/up.ts': "import type { Host } from '../host/index.ts';" },
+    { 'src/graph/up.ts': "import type { Host } from '../engine/index.ts';" },
     'src/graph/up.ts → src/engine/index.ts',
   ],
   [
-    'host-server may not import',
-    { 'src/cluster/host/server/lazy.ts': "import('../runner/index.ts');" },
-    'src/cluster/host/server/lazy.ts → src/simulation/index.ts',
+    'engine may not import',
+    { 'src/engine/lazy.ts': "import('../simulation/index.ts');" },
+    'src/engine/lazy.ts → src/simulation/index.ts',
   ],
   [
-    'every module is in the table',
+    'every file is in a wing',
     { 'src/utils/a.ts': "import './b.ts';", 'src/utils/b.ts': '' },
     'src/utils/a.ts → src/utils/b.ts',
-  ],
-  [
-    'modules are imported through their entry points',
-    { 'src/graph/deep.ts': "import '../errors/errors.ts';" },
-    'src/graph/deep.ts → src/base/errors/errors.ts',
   ],
   [
     'no circular imports',
@@ -62,12 +56,12 @@ const BREACHES: readonly (readonly [rule: string, files: Files, message: string]
     'src/apps/page/replay/read.ts → fs/promises',
   ],
   [
-    'the engine in a browser imports only itself',
+    'no Node modules in a browser',
     {
       'src/engine/read.ts': "import '../graph/measures/index.ts';",
       'src/engine/type.ts': "import type {} from '../graph/measures/index.ts';",
     },
-    'src/engine/read.ts → src/graph/measures/index.ts',
+    'src/engine/read.ts → src/graph/measures/index.ts → fs',
   ],
   [
     'only tests import test files',
@@ -116,7 +110,7 @@ test('reports the import or folder that breaks each rule', async () => {
 test('knip reports an unused file and an unused export', async () => {
   const files = {
     'package.json': '{}',
-    'src/apps/cli/main.ts': "import '../tls/used.ts';",
+    'src/apps/cli/main.ts': "import '../../cluster/tls/used.ts';",
     'src/cluster/tls/used.ts': 'export const unused = 1;',
     'src/cluster/tls/alone.ts': '',
   };
@@ -127,18 +121,9 @@ test('knip reports an unused file and an unused export', async () => {
       { encoding: 'utf8' },
     ),
   );
-  assert.match(stdout, /Unused files.*\n.*src\/tls\/alone\.ts/);
-  assert.match(stdout, /Unused exports.*\n.*src\/tls\/used\.ts: unused/);
+  assert.match(stdout, /Unused files.*\n.*src\/cluster\/tls\/alone\.ts/);
+  assert.match(stdout, /Unused exports.*\n.*src\/cluster\/tls\/used\.ts: unused/);
   assert.is(status, 1);
-});
-
-test('each module imports only modules above it', () => {
-  const above = new Set(['']);
-  for (const [module, others] of Object.entries(MODULES)) {
-    for (const other of others.split(' '))
-      assert.ok(above.has(other), `${module} imports ${other}`);
-    above.add(module);
-  }
 });
 
 test.run();

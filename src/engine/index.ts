@@ -1,3 +1,14 @@
+/**
+ * What plays the model. A browser runs this wing. host.ts is the interface through which runs are played.
+ *
+ * rounds/ has four loops with the same results, draw by draw:
+ * - general/ plays everything, exchange by exchange.
+ * - fast/ plays the plain exchange in JavaScript, in blocks of turns.
+ * - lanes/ plays the plain exchange in WebAssembly, several repetitions at a time.
+ * - shards/ plays a part of the nodes, and exchanges messages with the other parts.
+ *
+ * rounds/steps.ts and rounds/explain.ts show single exchanges. testing/ has the naive implementation that checks all loops.
+ */
 export { createHost, type Host } from './host.ts';
 export type { ExplainedPick } from './rounds/explain.ts';
 export { loadRoundsKernel, type RoundsKernel } from './rounds/lanes/kernel.ts';

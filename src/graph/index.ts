@@ -1,3 +1,10 @@
+/**
+ * Undirected graphs in typed arrays (compressed sparse rows), which is what the engine's loops read.
+ *
+ * formats/ reads files and generators/ makes graphs of a family; both end in builder.ts. writers/ writes graphs, and
+ * communities/ reads the communities of nodes. measures/ computes what strategies and reports need to know of a graph.
+ * content-hash.ts identifies a graph by its edges and labels; the hash enters every draw.
+ */
 export { adjacencyLines, adjacencyText } from './adjacency-text.ts';
 export { components } from './components.ts';
 export { graphFromEdges } from './csr.ts';

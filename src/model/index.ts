@@ -1,3 +1,11 @@
+/**
+ * What nodes do, apart from what plays it. A browser runs this wing.
+ *
+ * In a round, schedule/ says whose turn it is. That node picks its partners in partners/, by the weights that one of the
+ * strategies/ gave its neighbors. What the two say and do is one of the protocols/. faults/ draws which messages are
+ * lost and which nodes are down. node/ holds the state of nodes: start values, interest in a rumor, and when a run ends.
+ * configuration.ts is all that a host must know to play it.
+ */
 export type { HostConfiguration } from './configuration.ts';
 export { hasLedger } from './faults/balance.ts';
 export type { Damage } from './faults/damage.ts';

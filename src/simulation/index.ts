@@ -1,3 +1,11 @@
+/**
+ * From what a user asks for to stored results.
+ *
+ * plan/ checks Simulation resources and graphs, and turns them into plans; plugins/ loads the code that they name.
+ * estimate/ predicts the time, memory and disk that a plan needs. run/ splits a plan into runs and gives them to players:
+ * in this thread, in worker threads, or in hosts that the caller passes in. record/ turns each finished run into objects
+ * and a row, and writes them to storage/: a folder or S3. pictures/ draws the rounds of a run.
+ */
 export { type Column, describeRuns, mergeColumns } from './record/describe-runs.ts';
 export { createRoundsKeeper, type KeptRun } from './record/history.ts';
 export { createDrawer, type Drawer } from './record/pictures.ts';

@@ -1,14 +1,27 @@
 import { GossipError } from '../../base/errors/index.ts';
 import { quantileOf } from '../../base/statistics/index.ts';
+import type { Sharing } from '../../simulation/plan/index.ts';
 import { processesFor, RUNS_AT_ONCE, runsFor } from '../../simulation/plan/index.ts';
 import { type OnRound, playRun } from '../../simulation/run/players/play-run.ts';
 import type { Player, RunSetup } from '../../simulation/run/players/player.ts';
 import type { RunTiming } from '../../simulation/run/players/run-timing.ts';
 import type { RunOutcome } from '../../simulation/run/players/tally.ts';
-import type { ProcessSettings } from './process-settings.ts';
 import { type Processes, startProcesses } from './processes.ts';
 import { createRemoteHosts, type RemoteHosts } from './remote-host.ts';
 import type { RemoteRun } from './remote-run.ts';
+
+/** How nodes are distributed over local processes. */
+export interface ProcessSettings extends Sharing {
+  /** How often a failed run is played again. */
+  readonly retries: number;
+  readonly notice: (text: string) => void;
+  /** Further arguments for the hosts that this program starts, such as folders with custom code. */
+  readonly hostArguments?: readonly string[];
+  /** Starts the processes; by default runs this program. */
+  readonly start?: (count: number, signal: AbortSignal) => Promise<Processes>;
+  /** How long a host may take to answer a check that it is alive, in milliseconds. */
+  readonly signOfLife?: number;
+}
 
 /** Processes with hosts. They are replaced together if one of them fails. */
 interface Deployment {

@@ -1,6 +1,7 @@
 import type { Graph } from '../../graph/index.ts';
 import type { LearningOrigin } from '../index.ts';
-import type { LoadedStrategy, Parameters } from './index.ts';
+import type { LoadedStrategy } from './algorithms.ts';
+import type { Parameters } from './strategy.ts';
 import { createView, type NodeData } from './view.ts';
 
 /**

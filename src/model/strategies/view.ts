@@ -2,7 +2,7 @@ import { GossipError } from '../../base/errors/index.ts';
 import type { Graph } from '../../graph/index.ts';
 import { communityProbabilities } from '../../graph/measures/community-probability.ts';
 import { roundTo } from '../../graph/measures/round.ts';
-import type { Measure, Strategy, View } from './index.ts';
+import type { Measure, Strategy, View } from './strategy.ts';
 
 /** The computed measures of a graph, as arrays by node. Only those that a strategy needs are present. */
 export interface NodeMeasures {

@@ -1,6 +1,6 @@
 import { inputError } from '../../base/errors/index.ts';
 import { type Graph, numberOf } from '../../graph/index.ts';
-import type { Parameters, Strategy } from './index.ts';
+import type { Parameters, Strategy } from './strategy.ts';
 import { createView, type NodeData } from './view.ts';
 
 /** The weights that a strategy gives to all edges of a graph. */

@@ -1,9 +1,16 @@
-import type { ProcessSettings } from '../../cluster/processes/process-settings.ts';
 import type { HistoryKind, Manifest, Part, SimulationPlan } from '../plan/index.ts';
 import type { RunPlace, RunRow, Storage } from '../storage/index.ts';
 import type { Measurer } from './measures.ts';
 import type { OnRound } from './players/play-run.ts';
+import type { Player } from './players/player.ts';
 import type { KeptSetup } from './players/recording-player.ts';
+
+/** Hosts in other processes, which play the runs instead of this one. */
+export interface RemoteHosts {
+  /** Throws GossipError `input` for plans that these hosts cannot play, before anything is started or written. */
+  refuse(plans: readonly SimulationPlan[]): void;
+  createPlayer(): Promise<Player>;
+}
 
 /** Options that all runs of a command share. */
 export interface RunOptions {
@@ -11,8 +18,8 @@ export interface RunOptions {
   readonly measurer: Measurer;
   /** Number of threads that play runs in memory. */
   readonly jobs: number;
-  /** How nodes are distributed over local processes; null: runs are played in memory. */
-  readonly processes: ProcessSettings | null;
+  /** Null: runs are played in memory. */
+  readonly processes: RemoteHosts | null;
   /** Which histories to write; null: rounds for graphs of up to 10,000 nodes, none for larger ones. */
   readonly history: HistoryKind | null;
   /** Number of pivots to estimate betweenness from; null: compute it exactly. */

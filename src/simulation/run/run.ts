@@ -1,6 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
 import { inputError } from '../../base/errors/index.ts';
-import { refuseOnProcesses } from '../../cluster/processes/process-settings.ts';
 import {
   FEW_EXCHANGES,
   historyOf,
@@ -53,7 +52,7 @@ export async function runSimulations(
   plans: readonly SimulationPlan[],
   options: RunOptions,
 ): Promise<PlayedSimulation[]> {
-  if (options.processes !== null) refuseOnProcesses(plans, options.processes);
+  options.processes?.refuse(plans);
   const { partOf = wholeOf } = options;
   const toPlay = plans.reduce((sum, plan) => sum + sizeOfPart(partOf(plan)), 0);
   const threads = options.processes === null ? Math.min(options.jobs, toPlay) : 1;
@@ -121,11 +120,7 @@ function loopsOf(player: KeepingPlayer): KeepingPlayer[] {
 }
 
 async function playerOf({ processes }: RunOptions, useThreads: boolean): Promise<KeepingPlayer> {
-  if (processes !== null) {
-    // Loaded on demand: loading the host client takes longer than playing many simulations in memory.
-    const { createProcessPlayer } = await import('../../cluster/processes/process-player.ts');
-    return keepRounds(createProcessPlayer(processes));
-  }
+  if (processes !== null) return keepRounds(await processes.createPlayer());
   return useThreads ? createThreadPlayer() : keepRounds(createPlayer());
 }
 

@@ -1,5 +1,6 @@
 import { inputError } from '../../../base/errors/index.ts';
 import type { ProcessSettings } from '../../../cluster/index.ts';
+import { onProcesses } from '../../../cluster/processes/on-processes.ts';
 import { countRuns, createMeasurer, runSimulations } from '../../../simulation/index.ts';
 import {
   type Manifest,
@@ -87,6 +88,7 @@ export async function playAsked(
     warnOfSize(plans, flags, notice);
     const storage = await openStorageToWrite(results, process.env, { notice, signal });
     if (flags.resume) plans = await resumePlans(asked, storage);
+    const processes = processesOf(plans, notice);
     const simulations = await runSimulations(plans, {
       storage,
       measurer: createMeasurer({
@@ -97,7 +99,7 @@ export async function playAsked(
         notice,
       }),
       jobs: flags.jobs,
-      processes: processesOf(plans, notice),
+      processes: processes && onProcesses(processes),
       history: manifests[0]?.history ?? flags.history ?? null,
       sample,
       timestamp: playing.timestamp ?? timestamp(new Date()),

@@ -3,7 +3,7 @@ import {
   processesFor,
   type SimulationPlan,
 } from '../../../simulation/plan/index.ts';
-import type { ProcessSettings } from '../../processes/process-settings.ts';
+import type { ProcessSettings } from '../../processes/process-player.ts';
 import type { Processes } from '../../processes/processes.ts';
 import { hostNames } from './cluster-names.ts';
 import type { Surroundings } from './dependencies.ts';

@@ -15,6 +15,7 @@ import {
 } from '../../../simulation/plan/index.ts';
 import { createMeasurer } from '../../../simulation/run/measures.ts';
 import { runSimulations } from '../../../simulation/run/run.ts';
+import { onProcesses } from '../../processes/on-processes.ts';
 import type { Surroundings } from './dependencies.ts';
 import { readAssignedGraphs } from './graphs.ts';
 import { waitForHosts } from './hosts.ts';
@@ -65,7 +66,7 @@ export async function playAssignment(
       // here.
       measurer: createMeasurer({ jobs, exact: true, sample: null, signal, notice }),
       jobs,
-      processes: hosts?.settings ?? null,
+      processes: hosts && onProcesses(hosts.settings),
       history: null,
       sample: null,
       timestamp: assignment.timestamp,

@@ -1,19 +1,19 @@
 import { inputError } from '../../base/errors/index.ts';
-import { processesFor, type Sharing, type SimulationPlan } from '../../simulation/plan/index.ts';
+import { processesFor, type SimulationPlan } from '../../simulation/plan/index.ts';
+import type { RemoteHosts } from '../../simulation/run/run-options.ts';
 import { refuseWithoutFiles } from './open-files.ts';
-import type { Processes } from './processes.ts';
+import type { ProcessSettings } from './process-player.ts';
 
-/** How nodes are distributed over local processes. */
-export interface ProcessSettings extends Sharing {
-  /** How often a failed run is played again. */
-  readonly retries: number;
-  readonly notice: (text: string) => void;
-  /** Further arguments for the hosts that this program starts, such as folders with custom code. */
-  readonly hostArguments?: readonly string[];
-  /** Starts the processes; by default runs this program. */
-  readonly start?: (count: number, signal: AbortSignal) => Promise<Processes>;
-  /** How long a host may take to answer a check that it is alive, in milliseconds. */
-  readonly signOfLife?: number;
+/** Returns hosts in processes for the runner. */
+export function onProcesses(settings: ProcessSettings): RemoteHosts {
+  return {
+    refuse: (plans) => refuseOnProcesses(plans, settings),
+    async createPlayer() {
+      // Loaded on demand: loading the host client takes longer than playing many simulations in memory.
+      const { createProcessPlayer } = await import('./process-player.ts');
+      return createProcessPlayer(settings);
+    },
+  };
 }
 
 /**
