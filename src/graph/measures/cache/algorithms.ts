@@ -1,5 +1,5 @@
 /**
  * The start of the SHA-256 of the code that computes cached measures. It is part of the cache keys, so a changed
- * algorithm never returns the results of an earlier one. kept.test.ts reports the correct value.
+ * algorithm never returns the results of an earlier one. cache.test.ts reports the correct value.
  */
-export const ALGORITHMS = 'f6d53a1a9971df55';
+export const ALGORITHMS = 'c2790af6af1f88af';

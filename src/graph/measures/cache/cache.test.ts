@@ -71,7 +71,7 @@ test('does not use the cached results of other algorithm versions', async () => 
   const { outputFiles } = await build({
     absWorkingDir: fileURLToPath(new URL('../../../..', import.meta.url)),
     entryPoints: ['src/graph/measures/cache/cache.ts'],
-    external: ['./algorithms.ts', '*/program/index.ts', '*/errors/index.ts'],
+    external: ['./algorithms.ts', '*/runtime/index.ts', '*/errors/index.ts'],
     platform: 'node',
     format: 'esm',
     bundle: true,
