@@ -5,7 +5,7 @@ import { processesFor, RUNS_AT_ONCE, runsFor } from '../../simulation/plan/index
 import { type OnRound, playRun } from '../../simulation/run/players/play-run.ts';
 import type { Player, RunSetup } from '../../simulation/run/players/player.ts';
 import type { RunTiming } from '../../simulation/run/players/run-timing.ts';
-import type { RunOutcome } from '../../simulation/run/players/tally.ts';
+import type { RunResult } from '../../simulation/run/players/tally.ts';
 import { type Processes, startProcesses } from './processes.ts';
 import { createRemoteHosts, type RemoteHosts } from './remote-host.ts';
 import type { RemoteRun } from './remote-run.ts';
@@ -111,7 +111,7 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
     repetition: number,
     replays: number,
     onRound?: OnRound,
-  ): Promise<RunOutcome | null> {
+  ): Promise<RunResult | null> {
     const [on, run] = await lease(setup, repetition);
     try {
       const begin = performance.now();
@@ -133,7 +133,7 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
 
   function timingOf(
     setup: RunSetup,
-    { exchanges }: RunOutcome,
+    { exchanges }: RunResult,
     run: RemoteRun,
     wallSeconds: number,
     replays: number,

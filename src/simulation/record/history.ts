@@ -1,6 +1,6 @@
 import type { HistoryKind } from '../plan/index.ts';
 import type { OnRound } from '../run/players/play-run.ts';
-import type { RunOutcome } from '../run/players/tally.ts';
+import type { RunResult } from '../run/players/tally.ts';
 import { historyWriter } from '../storage/index.ts';
 import { changesWriter } from './changes.ts';
 
@@ -22,7 +22,7 @@ export interface KeptRounds {
 }
 
 /** The outcome of a run with its kept rounds. */
-export interface KeptRun extends RunOutcome, KeptRounds {}
+export interface KeptRun extends RunResult, KeptRounds {}
 
 /** Keeps the rounds of one run. */
 export interface RoundsKeeper {

@@ -1,6 +1,6 @@
 import type { Aggregate } from '../../model/index.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
-import type { RunOutcome } from '../run/players/tally.ts';
+import type { RunResult } from '../run/players/tally.ts';
 import type { RunPlace, RunRecord, Summary } from '../storage/index.ts';
 
 /** The values that all rows of an execution share. */
@@ -22,7 +22,7 @@ export type PlayedAlgorithm = Pick<
 export function recordOf(
   { place, seed, played, aggregate }: RowsOrigin,
   run: number,
-  outcome: RunOutcome,
+  outcome: RunResult,
 ): RunRecord {
   return {
     simulation: place.simulation,
@@ -49,7 +49,7 @@ export function recordOf(
 }
 
 /** Returns the columns that only some simulations have. */
-function furtherOf({ further }: RunOutcome): Partial<RunRecord> {
+function furtherOf({ further }: RunResult): Partial<RunRecord> {
   const { messages, residue, traffic, tLast, times, lost, reached, sums } = further;
   const [time50, time90, time99, time100] = (times ?? []).map((time) =>
     time === null ? null : toFourDecimals(time),

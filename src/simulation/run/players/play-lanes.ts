@@ -1,7 +1,7 @@
 import type { Lanes } from '../../../engine/index.ts';
 import { isPauseDue, pause } from './pause.ts';
 import type { OnRound, RunSettings } from './play-run.ts';
-import { createTally, type RunOutcome, type Tally } from './tally.ts';
+import { createTally, type RunResult, type Tally } from './tally.ts';
 
 /** Takes the outcome of a repetition. The player waits for it. */
 export type OnOutcome<Outcome> = (repetition: number, outcome: Outcome) => Promise<void>;
@@ -24,7 +24,7 @@ export async function playLanes(
   lanes: Lanes,
   { maxRounds }: Pick<RunSettings, 'maxRounds'>,
   repetitions: readonly number[],
-  done: OnOutcome<RunOutcome>,
+  done: OnOutcome<RunResult>,
   listenTo?: ListenTo,
   signal?: AbortSignal,
 ): Promise<void> {

@@ -3,7 +3,7 @@ import { type Aggregate, finalValue, spread } from '../../../model/index.ts';
 import type { CountedNumbers } from '../../plan/model/counted.ts';
 import { createFurther } from './further-numbers.ts';
 import { isPauseDue, pause } from './pause.ts';
-import { createTally, type RunOutcome } from './tally.ts';
+import { createTally, type RunResult } from './tally.ts';
 
 /** Settings that all runs of an execution share, in addition to the host's configuration. */
 export interface RunSettings {
@@ -32,7 +32,7 @@ export async function playRun(
   repetition: number,
   signal?: AbortSignal,
   onRound?: OnRound,
-): Promise<RunOutcome> {
+): Promise<RunResult> {
   let progress = await host.reset(repetition);
   let values = await host.values();
   onRound?.(0, values, false);

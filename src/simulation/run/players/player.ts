@@ -10,7 +10,7 @@ import {
 import type { HostConfiguration } from '../../../model/index.ts';
 import { type ListenTo, type OnOutcome, playLanes } from './play-lanes.ts';
 import { type OnRound, playRun, type RunSettings } from './play-run.ts';
-import type { RunOutcome } from './tally.ts';
+import type { RunResult } from './tally.ts';
 
 /** The setup that all runs of an execution on a graph share. */
 export interface RunSetup {
@@ -22,14 +22,14 @@ export interface RunSetup {
 export interface Player {
   /** Number of runs that it can play at a time. */
   readonly atOnce: number;
-  play(setup: RunSetup, repetition: number, onRound?: OnRound): Promise<RunOutcome>;
+  play(setup: RunSetup, repetition: number, onRound?: OnRound): Promise<RunResult>;
   /**
    * Plays several repetitions together. They may end in any order. Absent if the player does not gain by it.
    */
   playAll?(
     setup: RunSetup,
     repetitions: readonly number[],
-    done: OnOutcome<RunOutcome>,
+    done: OnOutcome<RunResult>,
     listenTo?: ListenTo,
   ): Promise<void>;
   /** Stops immediately, together with the runs in progress. */
@@ -76,7 +76,7 @@ export function createPlayer(): Player {
     return prepared.lanes;
   }
 
-  async function play(setup: RunSetup, repetition: number, onRound?: OnRound): Promise<RunOutcome> {
+  async function play(setup: RunSetup, repetition: number, onRound?: OnRound): Promise<RunResult> {
     if (configured !== setup) await host.configure(setup.host);
     configured = setup;
     return playRun(host, setup.run, repetition, signal, onRound);

@@ -4,7 +4,7 @@ import type { FurtherNumbers } from './further-numbers.ts';
 import type { RunTiming } from './run-timing.ts';
 
 /** The outcome of a run. */
-export interface RunOutcome {
+export interface RunResult {
   readonly rounds: number;
   readonly converged: boolean;
   /**
@@ -37,7 +37,7 @@ export interface Tally {
   /**
    * Adds a round.
    *
-   * @param height the number for the curve (see RunOutcome)
+   * @param height the number for the curve (see RunResult)
    */
   add(played: Pick<Played & Progress, 'exchanges' | 'useful' | 'holding'>, height: number): void;
   /**
@@ -47,8 +47,8 @@ export interface Tally {
    */
   end(
     busiest: number,
-    rest: Pick<RunOutcome, 'converged' | 'value' | 'further'>,
-  ): Omit<RunOutcome, 'timing'>;
+    rest: Pick<RunResult, 'converged' | 'value' | 'further'>,
+  ): Omit<RunResult, 'timing'>;
 }
 
 /**

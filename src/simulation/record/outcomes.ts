@@ -1,0 +1,272 @@
+/**
+ * The outcomes of a run, each declared once. Rows, runs.csv, Parquet, summaries, tables, captions and the page follow
+ * from this table. It imports only types, so that a browser loads nothing else with it.
+ */
+import type { Counts } from '../../model/node/counters.ts';
+import type { Protocol } from '../../model/protocols/index.ts';
+import type { SimulationSpec } from '../plan/simulation.ts';
+
+/** What is measured in every run, with the counters summed over its rounds. Outcomes are computed from it. */
+export interface Measurements extends Readonly<Counts> {
+  readonly nodes: number;
+  readonly rounds: number;
+  /** Number of nodes that hold the final value at the end. */
+  readonly holding: number;
+  /** The first round in which 50, 90, 99 % of the nodes hold the final value; null: never. */
+  readonly t50: number | null;
+  readonly t90: number | null;
+  readonly t99: number | null;
+  /** The last round in which more nodes came to hold it; 0: none did. */
+  readonly tLast: number;
+  /** Participations per round of the busiest node. */
+  readonly maxLoad: number;
+  /** With clocks: when 50, 90, 99 and 100 % of the nodes held the final value, in rounds; null: never. */
+  readonly times?: readonly (number | null)[];
+  /** With faults and a protocol that keeps the sum of all values: where this sum is at the end. */
+  readonly sums?: { readonly up: number; readonly down: number; readonly missing: number };
+}
+
+/** The declaration of an outcome. */
+export interface OutcomeDeclaration {
+  /** Its name above a column of a table. */
+  readonly heading: string;
+  readonly unit: string;
+  /** What it is in one run, as captions and docs say it: in lower case, without a period. */
+  readonly definition: string;
+  /** null: neither less nor more is better. */
+  readonly lessIsBetter: boolean | null;
+  readonly type: 'integer' | 'number';
+  /** The bounds of its values, if it has any. */
+  readonly min?: number;
+  readonly max?: number;
+  /** Whether it is null in runs that never get that far. */
+  readonly isNullable?: true;
+  /** Number of decimals to which it is rounded in rows (default: all). */
+  readonly storedDecimals?: number;
+  /** Whether only files have it, and not the page's table of runs. */
+  readonly isDetail?: true;
+  /**
+   * Checks whether the runs of a simulation have it; absent: all do. A new outcome needs this, since stored results
+   * lack its column.
+   *
+   * @param builtIn the simulation's protocol; undefined for a custom one
+   */
+  exists?(spec: SimulationSpec, builtIn: Protocol | undefined): boolean;
+  /** Computes it, for a run that has it. */
+  of(run: Measurements): number | null;
+  /** How tables of several runs show it; absent: they do not. */
+  readonly summary?: OutcomeSummary;
+}
+
+/** How an outcome is summarized over runs. A summary is null if the outcome is null in one of them. */
+export interface OutcomeSummary {
+  /**
+   * - mean: the mean alone
+   * - interval: the mean with its 95 % confidence interval, cut to the bounds
+   * - censored: the same and the median, where a run that did not converge counts as infinite
+   */
+  readonly kind: 'mean' | 'interval' | 'censored';
+  /** Number of decimals in tables. */
+  readonly decimals: number;
+  /** Whether tables show it in percent, or divided by the number of nodes. */
+  readonly scale?: 'percent' | 'per node';
+  /** Replace the outcome's heading and definition where the summary needs other words. */
+  readonly heading?: string;
+  readonly definition?: string;
+  /** Returns its value in a run whose row lacks it; null: unknown. */
+  implied?(row: { readonly exchanges: number | null }): number | null;
+}
+
+const COUNT = { type: 'integer', min: 0, lessIsBetter: true } as const;
+const AMOUNT = { type: 'number', min: 0, lessIsBetter: true, storedDecimals: 4 } as const;
+const SHARE = { ...AMOUNT, unit: 'share of nodes', max: 1 } as const;
+
+const hasInterest = (spec: SimulationSpec) => spec.interest !== undefined;
+const hasFaults = (spec: SimulationSpec) => spec.faults !== undefined;
+
+const roundUntil = (percent: 50 | 90 | 99) => {
+  const name = `t${percent}` as const;
+  return {
+    ...COUNT,
+    heading: name,
+    unit: 'rounds',
+    definition: `first round in which ${percent} % of nodes hold the final value`,
+    isNullable: true,
+    of: (run: Measurements) => run[name],
+  } as const;
+};
+
+const timeUntil = (percent: number, index: number) =>
+  ({
+    ...AMOUNT,
+    heading: `time${percent}`,
+    unit: 'rounds',
+    definition: `time at which ${percent} % of nodes hold the final value`,
+    isNullable: true,
+    isDetail: true,
+    exists: (spec: SimulationSpec) => spec.schedule === 'asynchronous' && spec.aggregate !== 'mean',
+    of: (run: Measurements) => run.times![index],
+  }) as const;
+
+/** The three parts add up to the sum at the start, up to rounding. */
+const partOfSum = (part: 'up' | 'down' | 'missing', definition: string) =>
+  ({
+    heading: `sum_${part}`,
+    unit: 'as the values',
+    definition,
+    lessIsBetter: null,
+    type: 'number',
+    isDetail: true,
+    exists: (spec: SimulationSpec, builtIn: Protocol | undefined) =>
+      hasFaults(spec) && spec.aggregate === 'mean' && builtIn?.sum !== undefined,
+    of: (run: Measurements) => run.sums![part],
+  }) as const;
+
+/** By the name of the column, in the order of runs.csv. Add a new outcome at the end. */
+const TABLE = {
+  num_rounds: {
+    ...COUNT,
+    heading: 'rounds',
+    unit: 'rounds',
+    definition: 'rounds until the end of the run',
+    of: (run) => run.rounds,
+    summary: { kind: 'censored', decimals: 2 },
+  },
+  exchanges: {
+    ...COUNT,
+    heading: 'exchanges',
+    unit: 'exchanges',
+    definition: 'contacts between two nodes, also those in which neither tells a value',
+    of: (run) => run.exchanges,
+  },
+  useful: {
+    ...COUNT,
+    heading: 'useful',
+    unit: 'exchanges',
+    definition: 'exchanges that changed the value of a node',
+    lessIsBetter: null,
+    of: (run) => run.useful,
+  },
+  t50: roundUntil(50),
+  t90: roundUntil(90),
+  t99: { ...roundUntil(99), summary: { kind: 'mean', decimals: 1 } },
+  max_load: {
+    ...AMOUNT,
+    heading: 'busiest node',
+    unit: 'exchanges per round',
+    definition: 'exchanges per round of the busiest node, as initiator or partner',
+    of: (run) => run.maxLoad,
+    summary: { kind: 'mean', decimals: 1, definition: 'its exchanges per round' },
+  },
+  messages: {
+    ...COUNT,
+    heading: 'messages',
+    unit: 'messages',
+    definition: 'all requests and replies, also those without a value',
+    exists: (spec) => (spec.protocol ?? spec.fanOut ?? spec.interest ?? spec.faults) !== undefined,
+    of: (run) => run.messages,
+    summary: {
+      kind: 'mean',
+      decimals: 1,
+      scale: 'per node',
+      heading: 'messages per node',
+      // The plain exchange has a request and a reply.
+      implied: ({ exchanges }) => (exchanges === null ? null : 2 * exchanges),
+    },
+  },
+  residue: {
+    ...SHARE,
+    heading: 'residue',
+    definition: 'share of nodes that never got the rumor',
+    exists: hasInterest,
+    of: (run) => 1 - run.holding / run.nodes,
+    summary: { kind: 'interval', decimals: 4 },
+  },
+  traffic: {
+    ...AMOUNT,
+    heading: 'traffic',
+    unit: 'messages per node',
+    definition: 'messages with the rumor, per node',
+    isDetail: true,
+    exists: hasInterest,
+    of: (run) => run.rumors / run.nodes,
+    summary: { kind: 'mean', decimals: 2 },
+  },
+  t_last: {
+    ...COUNT,
+    heading: 't_last',
+    unit: 'rounds',
+    definition: 'last round in which a node got the rumor; 0 if none did',
+    isDetail: true,
+    exists: hasInterest,
+    of: (run) => run.tLast,
+    summary: { kind: 'mean', decimals: 1, definition: 'last round in which a node got it' },
+  },
+  time50: timeUntil(50, 0),
+  time90: timeUntil(90, 1),
+  time99: timeUntil(99, 2),
+  time100: {
+    ...timeUntil(100, 3),
+    summary: {
+      kind: 'mean',
+      decimals: 2,
+      heading: 'time',
+      definition: 'mean time until all nodes hold the final value; a round is a unit of time',
+    },
+  },
+  lost: {
+    ...COUNT,
+    heading: 'lost',
+    unit: 'messages',
+    definition: 'messages that were lost by simulated faults',
+    exists: hasFaults,
+    of: (run) => run.lost,
+  },
+  reached: {
+    ...SHARE,
+    heading: 'reached',
+    definition: 'share of all nodes that hold the final value at the end',
+    lessIsBetter: false,
+    exists: (spec) => (spec.faults ?? spec.until?.coverage ?? spec.until?.fixed) !== undefined,
+    of: (run) => run.holding / run.nodes,
+    summary: { kind: 'mean', decimals: 1, scale: 'percent' },
+  },
+  sum_up: partOfSum('up', 'what nodes that are up hold of the sum of all values'),
+  sum_down: partOfSum('down', 'what nodes that are down hold of the sum of all values'),
+  sum_missing: partOfSum('missing', 'what faults have removed from the sum; negative: added'),
+} as const satisfies Record<string, OutcomeDeclaration>;
+
+type Table = typeof TABLE;
+
+/** The name of an outcome's column. */
+export type OutcomeName = keyof Table;
+
+/** The outcomes that only some simulations have. */
+export type OptionalOutcomeName = {
+  [Name in OutcomeName]: Table[Name] extends { exists: unknown } ? Name : never;
+}[OutcomeName];
+
+type ValueOf<Name extends OutcomeName> = Table[Name] extends { isNullable: true }
+  ? number | null
+  : number;
+
+/** The outcomes in the row of a run. */
+export type OutcomeCells = {
+  readonly [Name in Exclude<OutcomeName, OptionalOutcomeName>]: ValueOf<Name>;
+} & { readonly [Name in OptionalOutcomeName]?: ValueOf<Name> };
+
+/** An outcome with its name. */
+export interface RunOutcome extends OutcomeDeclaration {
+  readonly name: OutcomeName;
+}
+
+/** All outcomes, in the order of runs.csv. */
+export const OUTCOMES: readonly RunOutcome[] = Object.entries(TABLE).map(([name, declared]) => ({
+  ...declared,
+  name: name as OutcomeName,
+}));
+
+/** The outcomes by name. */
+export const OUTCOME = Object.fromEntries(
+  OUTCOMES.map((outcome) => [outcome.name, outcome]),
+) as Readonly<Record<OutcomeName, RunOutcome>>;
