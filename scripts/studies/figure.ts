@@ -2,9 +2,8 @@ import { parseHTML } from 'linkedom';
 import type { Comparison } from '../../src/analysis/compare/index.ts';
 import { createNames } from '../../src/analysis/compare/texts/names.ts';
 import { svgText } from '../../src/analysis/report/charts/canvas.ts';
-import { drawOverGraphs } from '../../src/analysis/report/charts/over-graphs.ts';
 import { PAPER } from '../../src/analysis/report/charts/palette.ts';
-import { drawSpeedUps } from '../../src/analysis/report/charts/speed-ups.ts';
+import { drawOverGraphs, drawSpeedUps } from '../../src/analysis/report/charts/speed-ups.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
 /** Pixels around what is drawn. */

@@ -1,22 +1,22 @@
+import { parseHTML } from 'linkedom';
 import { visibleLine } from '../../base/errors/index.ts';
 import { isPlain } from '../compare/behavior-texts.ts';
 import { hasRumors } from '../compare/compared-reach.ts';
 import type { ComparedSeries, Comparison } from '../compare/index.ts';
 import { createNames, type Named } from '../compare/texts/names.ts';
-import type { Figure } from './charts/canvas.ts';
+import { type Figure, svgText } from './charts/canvas.ts';
 import { costsOf, drawCosts } from './charts/costs.ts';
 import { drawCurves, panelsOf } from './charts/curves.ts';
 import { drawDistribution } from './charts/distribution.ts';
 import { drawLoad } from './charts/load.ts';
 import { differing, drawMeasures, FITTED } from './charts/measures.ts';
-import { drawOverGraphs } from './charts/over-graphs.ts';
-import { SERIES } from './charts/palette.ts';
-import { drawSpeedUps } from './charts/speed-ups.ts';
+import { type FigurePalette, LIGHT_DARK, SERIES, VARIABLES } from './charts/palette.ts';
+import { drawOverGraphs, drawSpeedUps } from './charts/speed-ups.ts';
 import type { ComparedMeasure } from './measured.ts';
 import type { Spread } from './spread.ts';
 
 /** Data that figures show in addition to the comparison. */
-export interface Shown {
+export interface FigureData {
   readonly spreads: readonly Spread[];
   readonly measures: readonly ComparedMeasure[];
 }
@@ -28,7 +28,7 @@ export interface Figures {
 }
 
 /** Returns the figures of a comparison. Figures without data are omitted. */
-export function figuresOf(compared: Comparison, { spreads, measures }: Shown): Figures {
+export function figuresOf(compared: Comparison, { spreads, measures }: FigureData): Figures {
   // SVG files must not contain control characters.
   const comparison = { ...compared, baseline: visibleLine(compared.baseline) };
   const { graphs, series, baseline } = comparison;
@@ -131,4 +131,34 @@ function measuresCaption({ rows, graphs }: ComparedSeries, baseline: string): st
 function fileName(place: string, index: number): string {
   const text = place.replace(/[^A-Za-z0-9]+/g, '-').replace(/^-|-$/g, '');
   return `${index + 1}-${text.slice(0, 60)}`.replace(/-$/, '');
+}
+
+/** A figure that is part of a page. Its colors follow the page's color scheme. */
+export interface PageFigure {
+  readonly title: string;
+  readonly caption: string;
+  /** An SVG element for screens. */
+  readonly wide: string;
+  /** An SVG element for phones. */
+  readonly narrow: string;
+}
+
+/** Draws the curves of all runs by round, and the rounds by each measure of the graphs. */
+export function pageFigures(comparison: Comparison, figureData: FigureData): PageFigure[] {
+  const { series, graphs } = figuresOf(comparison, figureData);
+  return [...series, ...graphs]
+    .flat()
+    .filter(({ name }) => /-(curves|measures)$/.test(name))
+    .map((figure) => ({
+      title: figure.title,
+      caption: figure.caption,
+      wide: drawn(figure, false),
+      narrow: drawn(figure, true),
+    }));
+}
+
+function drawn({ draw }: Figure, isNarrow: boolean): string {
+  const { document } = parseHTML('<html></html>');
+  const text = svgText(draw({ document, palette: VARIABLES, isNarrow }));
+  return text.replace(/var\(--(\w+)\)/g, (_, name: keyof FigurePalette) => LIGHT_DARK[name]);
 }

@@ -1,5 +1,5 @@
-export { type PageFigure, pageFigures } from './page-figures.ts';
+export { type ReportData, reportText, writeReport } from './document/document.ts';
+export { type PageFigure, pageFigures } from './figures.ts';
 export { writeFigures } from './paper/write-figures.ts';
-export { readShown } from './read-shown.ts';
+export { readFigureData } from './read-figure-data.ts';
 export { createSpreadCollector, type Spread } from './spread.ts';
-export { type Reported, reportText, writeReport } from './write-report.ts';

@@ -17,14 +17,14 @@ export interface Spread {
   readonly high: readonly number[];
 }
 
-/** Collects the curves of one sample. Keeps only some of the rounds of long runs, to save memory. */
+/** Collects the curves of one sample. Samples only some of the rounds of long runs, to save memory. */
 export interface SpreadCollector {
   add(curve: RunCurve): void;
   /** Returns null if a run has no curve, as in results of format 1 and of the published system. */
   spread(): Omit<Spread, 'folder' | 'graph' | 'parameters'> | null;
 }
 
-/** Every round up to EACH is kept. After that, each kept round is STEP times the previous one. */
+/** Every round up to EACH is sampled. After that, each sampled round is STEP times the previous one. */
 const EACH = 50;
 const STEP = 1.04;
 
@@ -63,7 +63,7 @@ function valueAt(values: ArrayLike<number>, place: number): number {
   return values[Math.min(place, values.length - 1)];
 }
 
-/** Yields the rounds that are kept, up to the first one at or after `last`. */
+/** Yields the sampled rounds, up to the first one at or after `last`. */
 function* roundsUntil(last: number, most = Number.POSITIVE_INFINITY): Generator<number> {
   let count = 0;
   for (let round = 0; count < most; round = round < EACH ? round + 1 : Math.round(round * STEP)) {

@@ -1,10 +1,10 @@
 import { type Markish, type PlotOptions, plot } from '@observablehq/plot';
-import type { Palette } from './palette.ts';
+import type { FigurePalette } from './palette.ts';
 
 /** The target that a figure is drawn on. Its document only needs to create elements. */
 export interface Canvas {
   readonly document: Document;
-  readonly palette: Palette;
+  readonly palette: FigurePalette;
   /** Whether the figure is as wide as one column of a paper, which also fits phones, or as two. */
   readonly isNarrow: boolean;
 }
@@ -69,4 +69,38 @@ export function svgText(svg: SVGSVGElement): string {
       .replace(/ aria-(?:label|hidden|description)="[^"]*"/g, '')
       .replace(/-?\d+\.\d{2,}/g, (number) => `${Math.round(Number(number) * 10) / 10}`),
   );
+}
+
+/** Approximate width of a character relative to the font size. */
+const LETTER_WIDTH = 0.54;
+
+/** Returns the approximate width of a text, in pixels. */
+export function textWidth(text: string, size: number): number {
+  return text.length * size * LETTER_WIDTH;
+}
+
+/**
+ * Splits a name into at most `most` lines of `width` pixels, after spaces and underscores if possible. A name that does
+ * not fit ends in "…".
+ */
+export function wrapName(name: string, size: number, width: number, most: number): string[] {
+  const letters = Math.max(4, Math.floor(width / (size * LETTER_WIDTH)));
+  const lines: string[] = [''];
+  for (const part of name.split(/(?<=[ _])/)) {
+    const longer = `${lines.at(-1)}${part}`;
+    if (longer.trimEnd().length <= letters) lines[lines.length - 1] = longer;
+    else if (lines.at(-1) === '') lines[lines.length - 1] = part;
+    else lines.push(part);
+  }
+  const shown = lines.slice(0, most).map((line) => line.trimEnd());
+  return shown.map((line, index) => {
+    const isCut = index === most - 1 && lines.length > most;
+    if (!isCut && line.length <= letters) return line;
+    return `${line.slice(0, letters - 1)}…`;
+  });
+}
+
+/** Returns the largest font size, up to `size`, at which `longest` characters fit into `width` pixels. */
+export function fittingSize(longest: number, size: number, width: number): number {
+  return Math.min(size, Math.floor((10 * width) / (longest * LETTER_WIDTH)) / 10);
 }

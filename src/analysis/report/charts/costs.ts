@@ -1,8 +1,7 @@
 import { axisX, axisY, dot, gridX, gridY, ruleX, text } from '@observablehq/plot';
 import { residueOf } from '../../compare/compared-reach.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
-import { type Canvas, drawPlot, widthOf } from './canvas.ts';
-import { textWidth, wrapName } from './labels.ts';
+import { type Canvas, drawPlot, textWidth, widthOf, wrapName } from './canvas.ts';
 
 /** A row of the comparison as a point: its messages per node, and its rounds or the share of nodes that it reaches. */
 interface Point {

@@ -1,9 +1,8 @@
 import { areaY, axisX, axisY, gridY, lineY, text } from '@observablehq/plot';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
 import type { Spread } from '../spread.ts';
-import { type Canvas, drawPlot, widthOf } from './canvas.ts';
+import { type Canvas, drawPlot, widthOf, wrapName } from './canvas.ts';
 import { addKnowledgeKey, hasKnowledgeKey } from './knowledge-key.ts';
-import { wrapName } from './labels.ts';
 import { knowledgeColor } from './palette.ts';
 
 const LEFT = 34;

@@ -2,12 +2,12 @@ import { dot, rectX, ruleX, ruleY } from '@observablehq/plot';
 import { quantile } from '../../../base/statistics/index.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
 import type { Canvas } from './canvas.ts';
-import { drawRows, type Lane } from './row-chart.ts';
+import { drawRows, type RowPlace } from './row-chart.ts';
 
 /** The axis is logarithmic if maximum / minimum is greater than this. */
 const WIDE_RANGE = 15;
 /** Maximum number of bins per row. Each bin has one number of rounds, or several if there are more than this. */
-const PLACES = 60;
+const MOST_BINS = 60;
 
 /** Draws the distribution of rounds per algorithm, with quartiles and the mean with its interval. */
 export function drawDistribution(
@@ -19,11 +19,11 @@ export function drawDistribution(
   // Math.min and Math.max fail with very many arguments.
   const all = rows
     .flatMap(({ rounds }) => rounds.filter((count) => count !== null))
-    .sort(ascending);
+    .sort((a, b) => a - b);
   const [least, most] = [all[0], all.at(-1)!];
   const isWide = least > 0 && most / least > WIDE_RANGE;
-  const heaps = rows.map((row) => heapsOf(row, Math.ceil((most - least + 1) / PLACES)));
-  const highest = Math.max(...heaps.flat().map(({ runs }) => runs));
+  const bins = rows.map((row) => binsOf(row, Math.ceil((most - least + 1) / MOST_BINS)));
+  const highest = Math.max(...bins.flat().map(({ runs }) => runs));
   return drawRows(canvas, {
     rows: rows.map((row) => ({ name: rowName(row), knows: row.knows, value: meanText(row) })),
     valueTitle: 'mean',
@@ -33,16 +33,24 @@ export function drawDistribution(
         ? { type: 'log', domain: [least * 0.9, most * 1.1] }
         : { domain: [least - 0.5, most + 0.5], isWhole: true }),
     },
-    marks: (lanes) => {
-      const upper = (lane: Lane) => lane.middle - lane.height * 0.16;
-      const lower = (lane: Lane) => lane.middle + lane.height * 0.26;
+    marks: (rowPlaces) => {
+      const upper = (row: RowPlace) => row.middle - row.height * 0.16;
+      const lower = (row: RowPlace) => row.middle + row.height * 0.26;
       const boxes = rows.flatMap(({ rounds }, index) => {
         if (rounds.includes(null)) return [];
         const [low, first, median, third, high] = [0, 0.25, 0.5, 0.75, 1].map((share) =>
           quantile(rounds as number[], share),
         );
         return [
-          { low, first, median, third, high, y: lower(lanes[index]), color: lanes[index].color },
+          {
+            low,
+            first,
+            median,
+            third,
+            high,
+            y: lower(rowPlaces[index]),
+            color: rowPlaces[index].color,
+          },
         ];
       });
       const means = rows.flatMap(({ meanRounds, interval }, index) =>
@@ -53,22 +61,22 @@ export function drawDistribution(
                 mean: meanRounds,
                 low: interval?.low ?? meanRounds,
                 high: interval?.high ?? meanRounds,
-                y: lower(lanes[index]),
+                y: lower(rowPlaces[index]),
               },
             ],
       );
-      const radius = lanes[0].height * 0.26;
+      const radius = rowPlaces[0].height * 0.26;
       return [
         dot(
-          heaps.flatMap((some, index) => some.map((heap) => ({ ...heap, lane: lanes[index] }))),
+          bins.flatMap((some, index) => some.map((bin) => ({ ...bin, row: rowPlaces[index] }))),
           {
             x: 'rounds',
-            y: ({ lane }) => upper(lane),
+            y: ({ row }) => upper(row),
             r: {
               value: ({ runs }: { runs: number }) => radius * Math.sqrt(runs / highest),
               scale: null,
             },
-            fill: { value: ({ lane }: { lane: Lane }) => lane.color, scale: null },
+            fill: { value: ({ row }: { row: RowPlace }) => row.color, scale: null },
             fillOpacity: 0.55,
           },
         ),
@@ -101,17 +109,13 @@ export function drawDistribution(
   });
 }
 
-function ascending(one: number, other: number): number {
-  return one - other;
-}
-
 /** Counts the runs in bins of `step` rounds. */
-function heapsOf({ rounds }: ComparedRow, step: number): { rounds: number; runs: number }[] {
-  const heaps = Map.groupBy(
+function binsOf({ rounds }: ComparedRow, step: number): { rounds: number; runs: number }[] {
+  const bins = Map.groupBy(
     rounds.filter((count) => count !== null),
     (count) => Math.floor(count / step),
   );
-  return [...heaps].map(([place, { length }]) => ({
+  return [...bins].map(([place, { length }]) => ({
     rounds: (place + 0.5) * step - 0.5,
     runs: length,
   }));

@@ -18,9 +18,11 @@ export function drawLoad(
     })),
     valueTitle: 'exchanges',
     x: { label: 'exchanges per round of the busiest node', domain: [0, most * 1.03] },
-    marks: (lanes) => {
+    marks: (rowPlaces) => {
       const drawn = rows.flatMap(({ maxLoad }, index) =>
-        maxLoad === null ? [] : [{ maxLoad, y: lanes[index].middle, color: lanes[index].color }],
+        maxLoad === null
+          ? []
+          : [{ maxLoad, y: rowPlaces[index].middle, color: rowPlaces[index].color }],
       );
       const stroke = { value: 'color', scale: null };
       return [

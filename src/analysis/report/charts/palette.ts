@@ -1,7 +1,7 @@
 import type { Knowledge } from '../../../model/strategies/index.ts';
 
 /** The CSS colors of a figure. */
-export interface Palette {
+export interface FigurePalette {
   readonly ground: string;
   readonly ink: string;
   readonly quiet: string;
@@ -13,7 +13,7 @@ export interface Palette {
 }
 
 /** Colors for print. The last three are from the color-blind safe palette of M. Okabe and K. Ito (2008). */
-export const PAPER: Palette = {
+export const PAPER: FigurePalette = {
   ground: '#ffffff',
   ink: '#16191f',
   quiet: '#565d6b',
@@ -24,7 +24,7 @@ export const PAPER: Palette = {
 };
 
 /** Colors on a dark background. */
-const DARK: Palette = {
+const DARK: FigurePalette = {
   ground: '#14161a',
   ink: '#e8eaee',
   quiet: '#a3abb9',
@@ -37,21 +37,21 @@ const DARK: Palette = {
 /** CSS variables instead of colors, so that the page around the figure defines them. */
 export const VARIABLES = Object.fromEntries(
   Object.keys(PAPER).map((name) => [name, `var(--${name})`]),
-) as unknown as Palette;
+) as unknown as FigurePalette;
 
 /** The colors as CSS values that follow the color scheme of the page. */
 export const LIGHT_DARK = Object.fromEntries(
-  (Object.keys(PAPER) as (keyof Palette)[]).map((name) => [
+  (Object.keys(PAPER) as (keyof FigurePalette)[]).map((name) => [
     name,
     `light-dark(${PAPER[name]}, ${DARK[name]})`,
   ]),
-) as unknown as Palette;
+) as unknown as FigurePalette;
 
 /** Returns the color for what nodes must know; null: unknown. */
-export function knowledgeColor(knows: Knowledge | null, palette: Palette): string {
+export function knowledgeColor(knows: Knowledge | null, palette: FigurePalette): string {
   if (knows === null) return palette.quiet;
   const names = { nothing: 'nothing', 'its neighbors': 'neighbors', 'the whole graph': 'graph' };
-  return palette[names[knows] as keyof Palette];
+  return palette[names[knows] as keyof FigurePalette];
 }
 
 /** Colors for individual algorithms, from the same palette; they are legible on light and dark backgrounds. */

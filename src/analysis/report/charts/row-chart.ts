@@ -1,13 +1,11 @@
 import { axisX, gridX, type Markish, rectY, ruleX, text } from '@observablehq/plot';
 import type { Knowledge } from '../../../model/strategies/index.ts';
-import { type Canvas, drawPlot, widthOf } from './canvas.ts';
+import { type Canvas, drawPlot, fittingSize, textWidth, widthOf, wrapName } from './canvas.ts';
 import { addKnowledgeKey, hasKnowledgeKey } from './knowledge-key.ts';
-import { fittingSize, textWidth, wrapName } from './labels.ts';
 import { knowledgeColor } from './palette.ts';
-import { type Axis, ticksOf } from './ticks.ts';
 
 /** A row of a chart, for one algorithm. */
-export interface ChartRow {
+interface ChartRow {
   readonly name: string;
   readonly knows: Knowledge | null;
   /** Its value as text, shown on the right. */
@@ -15,13 +13,13 @@ export interface ChartRow {
 }
 
 /** Position of a row, in pixels from the top, and its color. */
-export interface Lane {
+export interface RowPlace {
   readonly middle: number;
   readonly height: number;
   readonly color: string;
 }
 
-export interface RowChart {
+interface RowChart {
   readonly rows: readonly ChartRow[];
   /** Heading of the values. */
   readonly valueTitle: string;
@@ -29,7 +27,7 @@ export interface RowChart {
   /** Position of a line across all rows (default: no line). */
   readonly line?: number;
   /** Returns the marks of all rows, drawn over the grid. */
-  readonly marks: (lanes: readonly Lane[]) => Markish[];
+  readonly marks: (rowPlaces: readonly RowPlace[]) => Markish[];
 }
 
 const SIZE = 11;
@@ -57,14 +55,14 @@ export function drawRows(canvas: Canvas, chart: RowChart): SVGSVGElement {
   const right = isNarrow ? 8 : Math.max(...values.map((value) => textWidth(value, SIZE))) + 18;
   const top = isNarrow && !hasKnowledgeKey(rows) ? 6 : 34;
   const bottom = top + rows.length * (above + height);
-  const lanes = rows.map(
-    ({ knows }, index): Lane => ({
+  const rowPlaces = rows.map(
+    ({ knows }, index): RowPlace => ({
       middle: top + index * (above + height) + above + height / 2,
       height,
       color: knowledgeColor(knows, palette),
     }),
   );
-  const nameAt = ({ middle }: Lane) => (isNarrow ? middle - height / 2 - NEAR : middle);
+  const nameAt = ({ middle }: RowPlace) => (isNarrow ? middle - height / 2 - NEAR : middle);
   const ticks = ticksOf(x, isNarrow ? 5 : 8);
   const onLeft = { frameAnchor: 'left', textAnchor: 'start', dx: -left } as const;
   const onRight = { frameAnchor: 'right', textAnchor: 'end', dx: right, fontSize: SIZE } as const;
@@ -85,25 +83,25 @@ export function drawRows(canvas: Canvas, chart: RowChart): SVGSVGElement {
       line === undefined ? null : ruleX([line], { stroke: palette.ink }),
       // A background behind the names keeps them legible over the grid.
       isNarrow
-        ? rectY(lanes, {
-            y1: (lane) => nameAt(lane) - above + NEAR,
-            y2: (lane) => nameAt(lane) + NEAR,
+        ? rectY(rowPlaces, {
+            y1: (row) => nameAt(row) - above + NEAR,
+            y2: (row) => nameAt(row) + NEAR,
             fill: palette.ground,
           })
         : text([valueTitle], { y: [top - 14], fill: palette.quiet, ...onRight }),
-      text(lanes, {
+      text(rowPlaces, {
         ...{ y: nameAt, text: (_, index) => names[index].join('\n'), lineHeight: 1.05 },
         ...{ fontSize: size, fill: palette.ink, ...onLeft, dx: isNarrow ? -6 : -left },
       }),
       isNarrow
         ? null
-        : text(lanes, {
+        : text(rowPlaces, {
             y: 'middle',
             text: (_, index) => rows[index].value,
             fill: palette.ink,
             ...onRight,
           }),
-      ...marks(lanes),
+      ...marks(rowPlaces),
     ],
   });
   return addKnowledgeKey(svg, canvas, rows);
@@ -123,4 +121,41 @@ function rowsLayout(rows: readonly ChartRow[], isNarrow: boolean, width: number)
   const isLong = wrap(SIZE, 9).some(({ length }) => length > 2);
   const size = isLong ? 10 : SIZE;
   return { size, above: 0, height: isMany ? 32 : 44, names: wrap(size, isLong ? 3 : 2) };
+}
+
+/** Below this ratio of its ends, a logarithmic axis has room for a label on every tick. */
+const SHORT = 5;
+
+/** The options of an axis. */
+interface Axis {
+  readonly type?: 'linear' | 'log';
+  readonly domain: [number, number];
+  /** Whether all values are integers. */
+  readonly isWhole?: boolean;
+}
+
+/** Returns Observable Plot's options for about `count` ticks. */
+function ticksOf({ type, domain: [low, high], isWhole }: Axis, count: number) {
+  if (type === 'log') {
+    return { ticks: count, text: high / low < SHORT ? shortNumber : firstDigitIn(high / low) };
+  }
+  if (!isWhole) return { ticks: count };
+  return { interval: wholeStep((high - low) / count), text: shortNumber };
+}
+
+/** Returns the smallest of 1, 2, 5, 10, 20 … that is at least `step`. */
+function wholeStep(step: number): number {
+  const power = 10 ** Math.floor(Math.log10(Math.max(1, step)));
+  return [1, 2, 5, 10].map((factor) => factor * power).find((one) => one >= step)!;
+}
+
+/** Formats 1, 2, 3, 5, 10 …, fewer on longer logarithmic axes, and leaves other ticks without a label. */
+function firstDigitIn(ratio: number): (value: number) => string {
+  const digits = ratio < 20 ? '1235' : ratio < 200 ? '125' : '1';
+  return (value) => (digits.includes(value.toExponential(0)[0]) ? shortNumber(value) : '');
+}
+
+/** Formats a number without rounding errors. */
+function shortNumber(value: number): string {
+  return `${Number(value.toPrecision(3))}`;
 }

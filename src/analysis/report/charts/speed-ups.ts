@@ -1,5 +1,11 @@
 import { dot, ruleY } from '@observablehq/plot';
-import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
+import type {
+  ComparedGraph,
+  ComparedRow,
+  ComparedSeries,
+  Comparison,
+} from '../../compare/index.ts';
+import type { Names } from '../../compare/texts/names.ts';
 import { SAME_RUNS, withInterval } from '../../compare/texts/numbers.ts';
 import type { Canvas } from './canvas.ts';
 import { drawRows } from './row-chart.ts';
@@ -28,11 +34,11 @@ export function drawSpeedUps(
     valueTitle: 'speed-up (95 % CI)',
     x: speedUpAxis(ratios, baseline),
     line: 1,
-    marks: (lanes) => {
+    marks: (rowPlaces) => {
       const drawn = rows.flatMap(({ contrast, isBaseline }, index) => {
         if (contrast === null && !isBaseline) return [];
         const { ratio, interval = null } = contrast ?? { ratio: 1 };
-        const { middle: y, color } = lanes[index];
+        const { middle: y, color } = rowPlaces[index];
         return [
           {
             ratio,
@@ -70,7 +76,7 @@ export function drawSpeedUps(
 }
 
 /** Returns a logarithmic axis, on which twice as fast and half as fast have the same distance from 1. */
-export function speedUpAxis(ratios: readonly number[], baseline: string) {
+function speedUpAxis(ratios: readonly number[], baseline: string) {
   const domain: [number, number] = [
     Math.min(0.9, ...ratios) / 1.04,
     Math.max(1.1, ...ratios) * 1.04,
@@ -83,4 +89,58 @@ function ratioText({ isBaseline, contrast }: ComparedRow): string {
   if (contrast === null) return '-';
   if (contrast.isSame) return SAME_RUNS;
   return withInterval(contrast.ratio, contrast.interval);
+}
+
+type SeriesRow = ComparedSeries['rows'][number];
+
+/** Draws each algorithm's speed-up over the baseline on each graph, and its mean over all graphs. */
+export function drawOverGraphs(
+  canvas: Canvas,
+  { graphs, baseline }: Comparison,
+  { rows, graphs: places }: ComparedSeries,
+  names: Names,
+): SVGSVGElement {
+  const { palette } = canvas;
+  const ratiosOf = ({ algorithm, parameters }: SeriesRow) =>
+    places.flatMap((place) => {
+      const same = graphs[place].rows.filter(
+        (row) => row.algorithm === algorithm && row.parameters === parameters,
+      );
+      return same[0]?.contrast?.ratio ?? [];
+    });
+  const all = rows.map((row) => (row.isBaseline ? [] : ratiosOf(row)));
+  const ends = rows.flatMap(({ interval }) => Object.values(interval ?? {}));
+  return drawRows(canvas, {
+    rows: rows.map((row) => ({
+      name: names.rowName(row),
+      knows: row.knows,
+      value: seriesText(row),
+    })),
+    valueTitle: rows.some(({ interval }) => interval !== null) ? 'speed-up (95 % CI)' : 'speed-up',
+    x: speedUpAxis([...all.flat(), ...ends], baseline),
+    line: 1,
+    marks: (rowPlaces) => {
+      const each = all.flatMap((ratios, index) =>
+        ratios.map((ratio) => ({
+          ratio,
+          y: rowPlaces[index].middle,
+          color: rowPlaces[index].color,
+        })),
+      );
+      const means = rows.map(({ ratio, interval }, index) => ({
+        ...{ ratio, low: interval?.low ?? ratio, high: interval?.high ?? ratio },
+        y: rowPlaces[index].middle,
+      }));
+      const color = { value: 'color', scale: null };
+      return [
+        dot(each, { x: 'ratio', y: 'y', r: 4.5, fill: color, fillOpacity: 0.45 }),
+        ruleY(means, { x1: 'low', x2: 'high', y: 'y', stroke: palette.ink, strokeWidth: 1.5 }),
+        dot(means, { x: 'ratio', y: 'y', r: 2.5, fill: palette.ink }),
+      ];
+    },
+  });
+}
+
+function seriesText({ isBaseline, ratio, interval }: SeriesRow): string {
+  return isBaseline ? 'baseline' : withInterval(ratio, interval);
 }

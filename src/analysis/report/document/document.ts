@@ -1,8 +1,41 @@
 import { createHash } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
+import { parseHTML } from 'linkedom';
 import { ownFile } from '../../../base/runtime/index.ts';
+import type { Comparison } from '../../compare/index.ts';
+import { writeWhole } from '../../results/index.ts';
 import { LIGHT_DARK } from '../charts/palette.ts';
+import { type FigureData, figuresOf } from '../figures.ts';
+import { contentOf, titleOf } from './content.ts';
 import { type Html, html } from './html.ts';
+
+/** Data that a report shows in addition to the comparison. */
+export interface ReportData extends FigureData {
+  /** The command line that reproduces the report. */
+  readonly command: string;
+}
+
+/** Returns a comparison as one self-contained HTML document. */
+export async function reportText(comparison: Comparison, reported: ReportData): Promise<string> {
+  const { document } = parseHTML('<html></html>');
+  const figures = figuresOf(comparison, reported);
+  const content = contentOf(comparison, figures, reported.command, document);
+  return documentOf(titleOf(comparison), content);
+}
+
+/**
+ * Writes a comparison as one self-contained HTML file, atomically.
+ *
+ * @throws GossipError if the file cannot be written
+ */
+export async function writeReport(
+  comparison: Comparison,
+  reported: ReportData,
+  file: string,
+): Promise<void> {
+  const text = await reportText(comparison, reported);
+  await writeWhole(file, (path) => writeFile(path, text));
+}
 
 const FONTS = { 400: 'inter-latin-400.woff2', 600: 'inter-latin-600.woff2' } as const;
 
@@ -10,7 +43,7 @@ const FONTS = { 400: 'inter-latin-400.woff2', 600: 'inter-latin-600.woff2' } as 
  * Returns a self-contained HTML document. Its Content-Security-Policy allows only its own script and style, and no
  * requests.
  */
-export async function documentOf(title: string, content: Html): Promise<string> {
+async function documentOf(title: string, content: Html): Promise<string> {
   const read = (path: string) => readFile(ownFile(`src/analysis/report/document/${path}`), 'utf8');
   const fonts = await Promise.all(Object.entries(FONTS).map(fontFace));
   const style = [...fonts, colors(), await read('page.css')].join('\n');

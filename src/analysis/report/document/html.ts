@@ -1,5 +1,8 @@
 import { visible } from '../../../base/errors/index.ts';
 import { xmlText } from '../../../simulation/pictures/xml.ts';
+import type { TextTable } from '../../compare/texts/index.ts';
+import { type Figure, svgText } from '../charts/canvas.ts';
+import { VARIABLES } from '../charts/palette.ts';
 
 /** A piece of an HTML document. */
 export interface Html {
@@ -23,4 +26,34 @@ function written(part: Part): string {
 export function breakable(text: string): Html {
   const parts = text.split(/(?<=_)/);
   return html`${parts.map((part, index) => (index === 0 ? part : html`<wbr>${part}`))}`;
+}
+
+/** Returns a sortable table. */
+export function tableOf({ title, head, rows, isNumber }: TextTable): Html {
+  const kind = (column: number) => (isNumber[column] ? 'number' : column === 1 ? 'name' : 'text');
+  return html`<div class="scroll" role="region" aria-label="Table: ${title}" tabindex="0"><table>
+<thead><tr>${head.map((text, column) => html`<th scope="col" class="${kind(column)}"><button type="button">${text}</button></th>`)}</tr></thead>
+<tbody>
+${rows.map((cells) => html`<tr>${cells.map((text, column) => html`<td class="${kind(column)}">${breakable(text)}</td>`)}</tr>\n`)}</tbody>
+</table></div>`;
+}
+
+/** Returns a figure with a wide and a narrow drawing, its title, its caption and its downloads. */
+export function drawnFigure({ name, title, caption, draw }: Figure, document: Document): Html {
+  const drawn = [false, true].map((isNarrow): Html => {
+    const svg = draw({ document, palette: VARIABLES, isNarrow });
+    svg.setAttribute('role', 'img');
+    svg.setAttribute('aria-labelledby', `${name}-title`);
+    return { html: svgText(svg) };
+  });
+  return html`<figure id="${name}">
+<h3 id="${name}-title">${breakable(title)}</h3>
+<div class="wide">${drawn[0]}</div>
+<div class="narrow">${drawn[1]}</div>
+<figcaption><p>${caption}</p><div class="downloads">${['svg', 'png'].map(
+    (format) =>
+      html`<button type="button" value="${format}" aria-label="Download as ${format.toUpperCase()}: ${title}">${format.toUpperCase()}</button>`,
+  )}</div></figcaption>
+</figure>
+`;
 }

@@ -7,7 +7,7 @@ import type { Comparison } from '../../compare/index.ts';
 import { writeWhole } from '../../results/index.ts';
 import { type Figure, POINTS, svgText } from '../charts/canvas.ts';
 import { PAPER } from '../charts/palette.ts';
-import { figuresOf, type Shown } from '../figures.ts';
+import { type FigureData, figuresOf } from '../figures.ts';
 
 /** File name endings for the widths of one column (88 mm) and two columns (180 mm) of a paper. */
 const WIDTHS = [
@@ -23,13 +23,13 @@ const WIDTHS = [
  */
 export async function writeFigures(
   comparison: Comparison,
-  shown: Shown,
+  figureData: FigureData,
   directory: string,
 ): Promise<string[]> {
   await mkdir(directory, { recursive: true }).catch((error) => {
     throw directoryError(error, 'write', directory);
   });
-  const { series, graphs } = figuresOf(comparison, shown);
+  const { series, graphs } = figuresOf(comparison, figureData);
   const font = await readFile(ownFile('src/simulation/pictures/font/inter-latin-400.woff'));
   const names: string[] = [];
   for (const figure of [...series, ...graphs].flat()) {

@@ -57,17 +57,17 @@ export async function writeAsked(
     console.error(`Table: ${table}`);
   }
   if (report === undefined && figures === undefined) return;
-  const { readShown, writeFigures, writeReport } = await import(
+  const { readFigureData, writeFigures, writeReport } = await import(
     '../../../analysis/report/index.ts'
   );
-  const shown = await readShown(comparison, storages, notice);
+  const figureData = await readFigureData(comparison, storages, notice);
   if (report !== undefined) {
     const command = ['gossip', ...process.argv.slice(2), ...more].map(shellWord).join(' ');
-    await writeReport(comparison, { ...shown, command }, report);
+    await writeReport(comparison, { ...figureData, command }, report);
     console.error(`Report: ${report}`);
   }
   if (figures !== undefined) {
-    const files = await writeFigures(comparison, shown, figures);
+    const files = await writeFigures(comparison, figureData, figures);
     console.error(`Figures: ${files.length} files in ${figures}`);
   }
 }

@@ -1,7 +1,7 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import pLimit from 'p-limit';
 import { type Comparison, comparisonMessage } from '../../../../../analysis/compare/index.ts';
-import type { PageFigure, Reported, Spread } from '../../../../../analysis/report/index.ts';
+import type { PageFigure, ReportData, Spread } from '../../../../../analysis/report/index.ts';
 import { readRecords } from '../../../../../analysis/results/index.ts';
 import { shellWord } from '../../../../../base/errors/index.ts';
 import type {
@@ -16,7 +16,7 @@ import { breathing } from '../yielding.ts';
 import type { MeasureCompared } from './measure-compared.ts';
 
 /** The input of the thread that writes a report. */
-export interface ReportWork extends Pick<Reported, 'measures' | 'command'> {
+export interface ReportWork extends Pick<ReportData, 'measures' | 'command'> {
   readonly comparison: Comparison;
   readonly curves: readonly Curves[];
 }

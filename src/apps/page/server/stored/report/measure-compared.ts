@@ -1,6 +1,6 @@
 import { ConnectError } from '@connectrpc/connect';
 import type { Comparison } from '../../../../../analysis/compare/index.ts';
-import type { Reported } from '../../../../../analysis/report/index.ts';
+import type { ReportData } from '../../../../../analysis/report/index.ts';
 import { measureCompared } from '../../../../../analysis/report/measured.ts';
 import { GossipError } from '../../../../../base/errors/index.ts';
 import type { MeasureName } from '../../../../../graph/measures/index.ts';
@@ -13,7 +13,7 @@ import type { GraphOf } from '../stored-graphs.ts';
 export type MeasureCompared = (
   comparison: Comparison,
   entered: readonly Entered[],
-) => Promise<Reported['measures']>;
+) => Promise<ReportData['measures']>;
 
 /** Creates the function. Graphs that are too large or cannot be measured have null values. */
 export function createMeasureCompared(graphOf: GraphOf, analyzer: GraphAnalyzer): MeasureCompared {

@@ -3,7 +3,7 @@ import { type MeasureName, measureGraph } from '../../graph/measures/index.ts';
 import type { Storage } from '../../simulation/storage/index.ts';
 import { type ComparedGraph, type Comparison, parametersText } from '../compare/index.ts';
 import { findSimulations, graphOf, readRecords, type StoredSimulation } from '../results/index.ts';
-import type { Shown } from './figures.ts';
+import type { FigureData } from './figures.ts';
 import { measureCompared } from './measured.ts';
 import { createSpreadCollector, type Spread, type SpreadCollector } from './spread.ts';
 
@@ -21,11 +21,11 @@ interface Found {
  * @param notice is called with notes on missing data and estimates
  * @throws GossipError `input` if a run does not match its key
  */
-export async function readShown(
+export async function readFigureData(
   comparison: Comparison,
   storages: readonly Storage[],
   notice: (text: string) => void,
-): Promise<Shown> {
+): Promise<FigureData> {
   const found = new Map<string, Found>();
   const folders = new Set(
     comparison.graphs.flatMap(({ rows }) => rows.map(({ folder }) => folder)),
