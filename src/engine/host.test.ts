@@ -5,6 +5,7 @@ import { graphFromEdges } from '../graph/index.ts';
 import { BASE, randomWeights } from '../model/configuration.fixture.ts';
 import type { HostConfiguration } from '../model/configuration.ts';
 import { AGGREGATES } from '../model/node/aggregate.ts';
+import { NO_COUNTS } from '../model/node/counters.ts';
 import { SCHEDULES } from '../model/schedule/schedule.ts';
 import { hostConformance } from './host.conformance.ts';
 import { createHost } from './host.ts';
@@ -20,7 +21,7 @@ test('two nodes, by hand', async () => {
   const start = { kind: 'values', values: Float64Array.of(6, 0) } as const;
   const graph = graphFromEdges(2, Uint32Array.of(0), Uint32Array.of(1));
   const ends = { minimum: [0, 0], maximum: [6, 6], mean: [3, 3] };
-  const sent = { messages: 4, rumors: 0, lost: 0, arrivals: [] };
+  const sent = { ...NO_COUNTS, messages: 4, arrivals: [] };
   for (const aggregate of AGGREGATES) {
     for (const schedule of SCHEDULES) {
       // The number of turns is random.
@@ -33,13 +34,13 @@ test('two nodes, by hand', async () => {
       const played = await host.play(1);
       assert.equal([...(await host.participations())], [2, 2]);
       if (schedule !== 'synchronous') {
-        assert.equal(played, { exchanges: 2, useful: 1, converged: true, holding: 2, ...sent });
+        assert.equal(played, { ...sent, exchanges: 2, useful: 1, converged: true, holding: 2 });
         assert.equal([...(await host.values())], ends[aggregate]);
       } else if (aggregate !== 'mean') {
-        assert.equal(played, { exchanges: 2, useful: 2, converged: true, holding: 2, ...sent });
+        assert.equal(played, { ...sent, exchanges: 2, useful: 2, converged: true, holding: 2 });
       } else {
         // Both pick each other: two exchanges that each move the values by 1 / 3 of their difference.
-        assert.equal(played, { exchanges: 2, useful: 2, converged: false, holding: 0, ...sent });
+        assert.equal(played, { ...sent, exchanges: 2, useful: 2, converged: false, holding: 0 });
         assert.equal([...(await host.values())], [2, 4]);
       }
     }

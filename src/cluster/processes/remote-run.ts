@@ -13,6 +13,7 @@ import {
   hasLedger,
   progressOf,
 } from '../../model/index.ts';
+import { countsOf } from '../../model/node/counters.ts';
 import { isComplete, join, type Round, sizeOf } from './shares.ts';
 
 /** The cost of the exchanges between hosts in a run, including rounds that were played beyond its end. */
@@ -141,7 +142,6 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
       values = left.values;
       participations = left.participations;
       played = round;
-      const { exchanges, useful, messages, rumors, lost, arrivals } = left;
       const ofRound = faults?.ofRound(round) ?? null;
       const byDefault = progressOf(
         ...([aggregate, values, beginning, hasInterest ? spreading : null] as const),
@@ -152,7 +152,7 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
         isDown: (node) => ofRound?.isDown(node) ?? false,
         sums: keepsLedger ? { held: left.held, missing: left.missing } : null,
       };
-      return { exchanges, useful, messages, rumors, lost, arrivals, ...progress };
+      return { ...countsOf(left), arrivals: left.arrivals, ...progress };
     },
     async timeOf(round, place) {
       order.reset(repetition);

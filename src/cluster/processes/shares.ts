@@ -1,6 +1,7 @@
 import type * as proto from '../../base/gen/gossip/v1/host_pb.ts';
 import type { NodeRange } from '../../engine/index.ts';
 import { addParts, type PlayedPart } from '../../model/index.ts';
+import { NO_COUNTS } from '../../model/node/counters.ts';
 
 /** A round of all nodes, as reported by their hosts. */
 export interface Round extends PlayedPart {
@@ -69,5 +70,6 @@ export function join(
   const ledgerOf = (name: 'held' | 'missing') =>
     Float64Array.from(parts.flatMap((part) => part[name]));
   const [held, missing] = [ledgerOf('held'), ledgerOf('missing')];
-  return { ...addParts(parts), values, participations, held, missing };
+  const sum = addParts(parts.map((part) => ({ ...NO_COUNTS, ...part.counts, ...part })));
+  return { ...sum, values, participations, held, missing };
 }

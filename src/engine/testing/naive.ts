@@ -3,6 +3,7 @@ import { degreeOf } from '../../graph/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
 import { createFaults, type RoundFaults } from '../../model/faults/faults.ts';
 import { finalValue } from '../../model/node/aggregate.ts';
+import { NO_COUNTS } from '../../model/node/counters.ts';
 import type { Played, Progress } from '../../model/node/progress.ts';
 import { startValues } from '../../model/node/start.ts';
 import { aliasTables, LARGE_DEGREE, pickByAlias } from '../../model/partners/sampling.ts';
@@ -208,6 +209,7 @@ export function createNaive(configuration: HostConfiguration) {
     const count = (of: (exchange: NaiveExchange) => number) =>
       exchanges.reduce((sum, exchange) => sum + of(exchange), 0);
     return {
+      ...NO_COUNTS,
       exchanges: exchanges.length,
       useful: count(({ isUseful }) => +isUseful),
       messages: count(({ messages }) => messages),

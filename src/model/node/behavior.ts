@@ -3,6 +3,7 @@ import { createLedger, hasLedger, type Ledger } from '../faults/balance.ts';
 import type { RoundFaults } from '../faults/faults.ts';
 import type { Choice } from '../partners/choice.ts';
 import { createPartners, type Partners } from '../partners/partners.ts';
+import { createCounters, type RoundCounters } from './counters.ts';
 import { createInterests } from './interest.ts';
 import { createMessage, EMPTY, IDLE, KNOWS, type Message, NEWS } from './message.ts';
 import { createParticipants } from './participants.ts';
@@ -19,6 +20,8 @@ export interface Behavior {
   readonly hasReplies: boolean;
   /** What is missing of the sum of all values; null without faults, or if the protocol does not keep it. */
   readonly ledger: Ledger | null;
+  /** What the nodes count in each round. */
+  readonly counters: RoundCounters;
   createMessage(): Message;
   /** Begins a run with these start values, at whose end all nodes hold `final`. */
   begin(repetition: number, start: Float64Array, final: number): void;
@@ -81,13 +84,19 @@ export interface Behavior {
   endRound(first: number, end: number, round: number): void;
 }
 
-/** Creates the behavior of the nodes of a graph. `choice` has the weights that contacts lower. */
+/**
+ * Creates the behavior of the nodes of a graph.
+ *
+ * @param choice has the weights that contacts lower
+ * @param counters by default, all nodes count together
+ */
 export function createBehavior(
   configuration: Pick<
     HostConfiguration,
     'graph' | 'graphWords' | 'seed' | 'aggregate' | 'weights' | 'behavior' | 'faults'
   >,
   choice: Choice,
+  counters = createCounters(configuration.graph.nodeCount),
 ): Behavior {
   const { graph, aggregate, weights, behavior } = configuration;
   const { protocol, fanOut, interest, createLearner } = behavior ?? PLAIN;
@@ -131,6 +140,7 @@ export function createBehavior(
     picksAreFixed: choice.memory === null && learner === null,
     hasReplies: hasReplies({ protocol, interest }),
     ledger,
+    counters,
     createMessage: () => createMessage(numbers.message, learner?.tells ?? 0),
     isSpreading,
     restart,
@@ -139,6 +149,7 @@ export function createBehavior(
     },
     begin(repetition, start, end) {
       final = end;
+      counters.clear();
       participants.begin(start);
       ledger?.begin();
       interests?.begin(repetition);

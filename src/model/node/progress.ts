@@ -2,19 +2,11 @@ import { keyOf, Purpose } from '../../base/random/index.ts';
 import type { HostConfiguration } from '../configuration.ts';
 import type { RoundFaults } from '../faults/faults.ts';
 import { type Aggregate, finalValue, spread } from './aggregate.ts';
+import { addCounts, type Counts, NO_COUNTS } from './counters.ts';
 import { startValues } from './start.ts';
 
 /** The exchanges of one round. */
-export interface Played {
-  readonly exchanges: number;
-  /** Exchanges that changed a value. */
-  readonly useful: number;
-  /** Requests and replies. */
-  readonly messages: number;
-  /** Messages that contain a rumor in which nodes can lose interest. */
-  readonly rumors: number;
-  /** Messages that were lost by simulated faults. */
-  readonly lost: number;
+export interface Played extends Readonly<Counts> {
   /**
    * With the schedule asynchronous: for each node that came to hold the final value, the place of its exchange in the
    * order of the round, ascending. Empty with other schedules, and for a mean.
@@ -30,15 +22,9 @@ export interface PlayedPart extends Played {
 
 /** Adds up the parts of a round. */
 export function addParts(parts: readonly PlayedPart[]): PlayedPart {
-  const sum = (count: Exclude<keyof PlayedPart, 'arrivals'>) =>
-    parts.reduce((all, part) => all + part[count], 0);
   return {
-    exchanges: sum('exchanges'),
-    useful: sum('useful'),
-    messages: sum('messages'),
-    rumors: sum('rumors'),
-    lost: sum('lost'),
-    spreading: sum('spreading'),
+    ...parts.reduce(addCounts, { ...NO_COUNTS }),
+    spreading: parts.reduce((sum, { spreading }) => sum + spreading, 0),
     arrivals: parts.flatMap(({ arrivals }) => arrivals).sort((a, b) => a - b),
   };
 }

@@ -5,9 +5,11 @@ import {
   Aggregate,
   HostService,
   type PlayEachRequest,
+  PlayedRoundSchema,
   PlayRequestSchema,
   type PlayResponseSchema,
 } from '../../../base/gen/gossip/v1/host_pb.ts';
+import { COUNTERS } from '../../../model/node/counters.ts';
 import { slowReader } from '../../http/connect/index.ts';
 import { AGGREGATE_CODES } from '../converters/index.ts';
 import { LARGEST_CONFIGURE } from './access.ts';
@@ -113,6 +115,9 @@ export function hostService(
   router.rpc(playEach, handlers.playEach, large);
 }
 
+/** The counters that have no field of their own in a round's message. */
+const BY_NAME = COUNTERS.filter((name) => !(name in PlayedRoundSchema.field));
+
 function playedOf({ rounds, traffic }: Played): MessageInitShape<typeof PlayResponseSchema> {
   const { sentBytes, retries, latencies } = traffic;
   return {
@@ -123,6 +128,9 @@ function playedOf({ rounds, traffic }: Played): MessageInitShape<typeof PlayResp
     },
     rounds: rounds.map(({ epoch: _, ranges: __, repetition: ___, ...round }) => ({
       ...round,
+      counts: Object.fromEntries(
+        BY_NAME.filter((name) => round[name] > 0).map((name) => [name, round[name]]),
+      ),
       arrivals: [...round.arrivals],
       values: Array.from(round.values),
       participations: Array.from(round.participations),

@@ -1,6 +1,7 @@
 import { GossipError } from '../../../base/errors/index.ts';
 import type { Host } from '../../../engine/index.ts';
 import { type Beginning, countHolding, progressOf } from '../../../model/index.ts';
+import { NO_COUNTS } from '../../../model/node/counters.ts';
 import type { PublishedClient } from './client.ts';
 
 /** All published nodes of a graph. Each is a host, and together they are played like one. */
@@ -65,11 +66,9 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
       for (const node of nodes) await inRound(() => node.gossip({}));
       await look();
       return {
+        ...NO_COUNTS,
         exchanges: nodes.length,
-        useful: 0,
         messages: 2 * nodes.length,
-        rumors: 0,
-        lost: 0,
         arrivals: [],
         converged: values.every((value) => value === values[0]),
         holding: countHolding(values, beginning.final),

@@ -1,4 +1,5 @@
 import type { Key } from '../../../base/random/index.ts';
+import { NO_COUNTS } from '../../../model/node/counters.ts';
 import type { Played } from '../../../model/node/progress.ts';
 import { pickAll } from '../../../model/partners/choice.ts';
 import { forget, remember } from '../../../model/partners/memory.ts';
@@ -79,5 +80,5 @@ export function playAtOnce(
     if (values[node] === nodes.final) nodes.holding++;
   }
   const exchanges = turns.count;
-  return { exchanges, useful, messages: 2 * exchanges, rumors: 0, lost: 0, arrivals: [] };
+  return { ...NO_COUNTS, exchanges, useful, messages: 2 * exchanges, arrivals: [] };
 }

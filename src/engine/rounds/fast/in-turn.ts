@@ -1,4 +1,5 @@
 import type { Key } from '../../../base/random/index.ts';
+import { NO_COUNTS } from '../../../model/node/counters.ts';
 import type { Played } from '../../../model/node/progress.ts';
 import { pickAll } from '../../../model/partners/choice.ts';
 import type { Turns } from '../../../model/schedule/turns.ts';
@@ -25,5 +26,5 @@ export function playInTurn({ nodes, order }: Engine, block: Turns, { k0, k1 }: K
     }
     exchanges += block.count;
   }
-  return { exchanges, useful, messages: 2 * exchanges, rumors: 0, lost: 0, arrivals };
+  return { ...NO_COUNTS, exchanges, useful, messages: 2 * exchanges, arrivals };
 }

@@ -1,5 +1,6 @@
 import { type Key, word } from '../../../base/random/index.ts';
 import type { Losses } from '../../../model/faults/message-loss.ts';
+import { NO_COUNTS } from '../../../model/node/counters.ts';
 import type { Played } from '../../../model/node/progress.ts';
 import { pickAll } from '../../../model/partners/choice.ts';
 import type { Turns } from '../../../model/schedule/turns.ts';
@@ -49,7 +50,7 @@ export function playLossy(
       if (arrived[turn] === 1) arrivals.push(turns.counters[turn]);
     }
   }
-  return { exchanges, useful, messages, rumors: 0, lost: messages - delivered, arrivals };
+  return { ...NO_COUNTS, exchanges, useful, messages, lost: messages - delivered, arrivals };
 }
 
 /** Plays turns whose partners and losses are known. Returns the number of exchanges that changed a value. */

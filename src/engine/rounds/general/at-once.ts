@@ -26,7 +26,7 @@ export function createEachAtOnce(
 ): PlayEach {
   const { choice, values, participations } = nodes;
   const { offsets, neighbors, memory } = choice;
-  const { partners, hasReplies, ledger } = behavior;
+  const { partners, hasReplies, ledger, counters } = behavior;
   const turns = createTurns(values.length);
   const before = new Float64Array(values.length);
   const contacts = new Uint32Array(values.length);
@@ -49,10 +49,7 @@ export function createEachAtOnce(
     contacts.fill(0);
     let place = 0;
     let count = 0;
-    let useful = 0;
-    let rumors = 0;
-    let messages = 0;
-    let lost = 0;
+    const counts = counters.of(0, round);
     order.take(turns, 0);
     for (let turn = 0; turn < turns.count; turn++) {
       const initiator = turns.initiators[turn];
@@ -82,17 +79,18 @@ export function createEachAtOnce(
     }
     for (let index = 0; index < count; index++) {
       const { initiator, slot, fate, request, reply } = exchanges[index];
-      messages++;
+      counts.exchanges++;
+      counts.messages++;
       if (fate === 'request lost') {
-        lost++;
-        rumors += behavior.countRumors(request, null);
+        counts.lost++;
+        counts.rumors += behavior.countRumors(request, null);
         continue;
       }
       behavior.answer(neighbors[slot], reverse[slot], round, request, reply);
-      if (behavior.isUseful(initiator, slot, reply, fate === 'delivered')) useful++;
-      if (hasReplies) messages++;
-      if (fate === 'reply lost') lost++;
-      rumors += behavior.countRumors(request, reply);
+      if (behavior.isUseful(initiator, slot, reply, fate === 'delivered')) counts.useful++;
+      if (hasReplies) counts.messages++;
+      if (fate === 'reply lost') counts.lost++;
+      counts.rumors += behavior.countRumors(request, reply);
     }
     for (let index = 0; index < count; index++) {
       const { initiator, slot, fate, request, reply } = exchanges[index];
@@ -128,6 +126,6 @@ export function createEachAtOnce(
       watcher?.onExchange(place, initiator, partner, before[initiator], before[partner], fate);
     }
     behavior.endRound(0, values.length, round);
-    return { exchanges: count, useful, messages, rumors, lost, arrivals: [] };
+    return { ...counters.take(0, round), arrivals: [] };
   };
 }

@@ -23,7 +23,7 @@ export function createEachInTurn(
 ): PlayEach {
   const { choice, values, participations } = nodes;
   const { offsets, neighbors, memory } = choice;
-  const { partners, hasReplies, ledger } = behavior;
+  const { partners, hasReplies, ledger, counters } = behavior;
   const request = behavior.createMessage();
   const reply = behavior.createMessage();
   const block = createTurns(Math.min(BLOCK, values.length));
@@ -35,11 +35,7 @@ export function createEachInTurn(
     const arrivals: number[] = [];
     /** The place of the next exchange in the round. */
     let place = 0;
-    let exchanges = 0;
-    let useful = 0;
-    let rumors = 0;
-    let messages = 0;
-    let lost = 0;
+    const counts = counters.of(0, round);
     if (faults !== null) behavior.restartAll(faults);
     for (let next = 0; next < order.places; ) {
       next = order.take(block, next);
@@ -58,13 +54,13 @@ export function createEachInTurn(
           const own = values[node];
           const other = values[partner];
           const fate = faults === null ? 'delivered' : faults.fateOf(place, node, partner);
-          exchanges++;
-          messages++;
+          counts.exchanges++;
+          counts.messages++;
           participations[node]++;
           if (fate === 'request lost') {
-            lost++;
+            counts.lost++;
             ledger?.loseRequest(node, request.content);
-            rumors += behavior.countRumors(request, null);
+            counts.rumors += behavior.countRumors(request, null);
             behavior.concludeAsked(node, round, place, request, null);
             if (memory !== null) remember(memory, slot);
             watcher?.onExchange(place, node, partner, own, other, fate);
@@ -73,18 +69,18 @@ export function createEachInTurn(
           participations[partner]++;
           behavior.answer(partner, back, round, request, reply);
           const isHeard = fate === 'delivered';
-          if (behavior.isUseful(node, slot, reply, isHeard)) useful++;
+          if (behavior.isUseful(node, slot, reply, isHeard)) counts.useful++;
           const held = ledger?.heldBy(partner) ?? 0;
           behavior.hear(partner, back, round, false, request, reply, 0);
           ledger?.answer(partner, held, request.content, isHeard ? reply.content : null);
           if (hasReplies) {
-            messages++;
+            counts.messages++;
             if (isHeard) behavior.hear(node, slot, round, true, reply, request, 0);
-            else lost++;
+            else counts.lost++;
           }
           behavior.concludeAsked(node, round, place, request, isHeard ? reply : null);
           behavior.concludeAnswered(partner, request, reply);
-          rumors += behavior.countRumors(request, reply);
+          counts.rumors += behavior.countRumors(request, reply);
           if (hasArrivals) {
             if (values[node] === final && own !== final) arrivals.push(counter);
             if (values[partner] === final && other !== final) arrivals.push(counter);
@@ -100,6 +96,6 @@ export function createEachInTurn(
       }
     }
     behavior.endRound(0, values.length, round);
-    return { exchanges, useful, messages, rumors, lost, arrivals };
+    return { ...counters.take(0, round), arrivals };
   };
 }

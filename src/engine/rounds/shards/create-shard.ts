@@ -120,7 +120,8 @@ export function createShard(
     play(from, to) {
       return new Promise((resolve, reject) => {
         begin(reject);
-        rounds = createRounds(own, from, to, ledger !== null, resolve);
+        const takeCounts = (round: number) => behavior.counters.take(first, round);
+        rounds = createRounds(own, from, to, ledger !== null, takeCounts, resolve);
         lastRound = to;
         roundOf.fill(from);
         run(() => {

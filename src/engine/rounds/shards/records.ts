@@ -22,7 +22,7 @@ export function createRecords(
   roundOf: Uint32Array,
 ): Records {
   const { offsets, memory } = choice;
-  const { values, hasReplies } = behavior;
+  const { values, hasReplies, counters } = behavior;
   const participations = new Uint32Array(last - first);
   const lastExchanges = createLastExchanges(last - first);
   const initiated = createLastExchanges(last - first);
@@ -34,17 +34,19 @@ export function createRecords(
       const index = node - first;
       const round = roundOf[index];
       const after = values[node];
+      const counts = counters.of(node, round);
       participations[index] += sides.length;
       for (const { turn, isInitiator, other, said, heard, fate } of sides) {
         lastExchanges.note(index, round, turn, other, before, after, fate);
         if (!isInitiator) continue;
         initiated.note(index, round, turn, other, before, after, fate);
         picks.confirm(node);
-        const hasReply = hasReplies && fate !== 'request lost';
-        const rumors = behavior.countRumors(said, heard);
-        rounds.count(round, hasReply ? 2 : 1, rumors, fate === 'delivered' ? 0 : 1);
+        counts.exchanges++;
+        counts.messages += hasReplies && fate !== 'request lost' ? 2 : 1;
+        counts.rumors += behavior.countRumors(said, heard);
+        if (fate !== 'delivered') counts.lost++;
       }
-      rounds.countUseful(round, useful);
+      counts.useful += useful;
       if (after === awaited && before !== awaited) {
         rounds.arrive(round, plan(round).counters[sides[0].turn]);
       }

@@ -1,3 +1,4 @@
+import type { Counts } from '../../../model/node/counters.ts';
 import type { ShardRound } from './shard.ts';
 
 /** The state of a node at the end of a round. */
@@ -12,10 +13,6 @@ interface LeavingNode {
 
 /** Collects the results of rounds in progress. */
 export interface Rounds {
-  /** Must be called for each exchange that a node of the shard has initiated, with its numbers of messages. */
-  count(round: number, messages: number, rumors: number, lost: number): void;
-  /** Must be called with the number of these exchanges that changed a value. */
-  countUseful(round: number, useful: number): void;
   /** Must be called when a node has come to hold the awaited value, with the place in the order of the round. */
   arrive(round: number, place: number): void;
   /** Must be called when a node of the shard (counted from its first) has finished a round. */
@@ -32,15 +29,11 @@ export function createRounds(
   from: number,
   to: number,
   hasLedger: boolean,
+  takeCounts: (round: number) => Counts,
   onEnd: (rounds: ShardRound[]) => void,
 ): Rounds {
   const rounds = Array.from({ length: to - from + 1 }, (_, index) => ({
     round: from + index,
-    exchanges: 0,
-    useful: 0,
-    messages: 0,
-    rumors: 0,
-    lost: 0,
     arrivals: [] as number[],
     spreading: 0,
     values: new Float64Array(own),
@@ -50,16 +43,6 @@ export function createRounds(
   }));
   let left = rounds.length * own;
   return {
-    count(round, messages, rumors, lost) {
-      const counts = rounds[round - from];
-      counts.exchanges++;
-      counts.messages += messages;
-      counts.rumors += rumors;
-      counts.lost += lost;
-    },
-    countUseful(round, useful) {
-      rounds[round - from].useful += useful;
-    },
     arrive(round, place) {
       rounds[round - from].arrivals.push(place);
     },
@@ -72,7 +55,7 @@ export function createRounds(
         ended.held[node] = held;
         ended.missing[node] = missing;
       }
-      if (--left === 0) onEnd(rounds);
+      if (--left === 0) onEnd(rounds.map((one) => ({ ...one, ...takeCounts(one.round) })));
     },
   };
 }

@@ -3,6 +3,7 @@ import type { HostConfiguration } from '../../../model/configuration.ts';
 import { createFaults } from '../../../model/faults/faults.ts';
 import { finalValue } from '../../../model/node/aggregate.ts';
 import { createBehavior } from '../../../model/node/behavior.ts';
+import { createCounters } from '../../../model/node/counters.ts';
 import type { Message } from '../../../model/node/message.ts';
 import { PLAIN } from '../../../model/node/settings.ts';
 import { createChoice, resetChoice } from '../../../model/partners/choice.ts';
@@ -53,7 +54,7 @@ export function createShards(configuration: ShardsConfiguration, link: Link): Sh
   const { graph, aggregate, schedule, ranges } = configuration;
   const { fanOut } = configuration.behavior ?? PLAIN;
   const choice = createChoice(graph, configuration, () => reverseEdges(graph));
-  const behavior = createBehavior(configuration, choice);
+  const behavior = createBehavior(configuration, choice, createCounters(graph.nodeCount, ranges));
   const { partners, values, picksAreFixed } = behavior;
   const order = createOrder(configuration);
   const createMoves = schedule === 'synchronous' ? createMovesAtOnce : createMovesInTurn;
