@@ -7,7 +7,7 @@ import { isLocal, jsonLog } from '../../cluster/http/index.ts';
 import type { Credentials } from '../../cluster/tls/index.ts';
 import { formatAddress, parseAddress } from '../../cluster/transport/address.ts';
 import { pageFolder, serveSimulations } from '../page/server/index.ts';
-import type { Limits } from '../page/server/jobs/index.ts';
+import type { JobLimits } from '../page/server/jobs/index.ts';
 import {
   type CodeFlags,
   codeFolders,
@@ -171,7 +171,7 @@ async function hostsIdentity(flags: ServeFlags): Promise<Identity> {
   return { token, credentials };
 }
 
-function limitsOf({ host, publicUrl: publicUrls = [], ...flags }: ServeFlags): Limits {
+function limitsOf({ host, publicUrl: publicUrls = [], ...flags }: ServeFlags): JobLimits {
   const standard = isLocal({ host, publicUrls }) ? NO_LIMITS : LIMITS;
   return {
     nodes: flags.mostNodes ?? standard.nodes,

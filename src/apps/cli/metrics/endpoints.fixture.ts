@@ -4,7 +4,7 @@ import { createMetrics } from '../../../cluster/kubernetes/operator/monitoring/m
 import type { PublishedHost } from '../../../cluster/published/node/host.ts';
 import { nodeMetrics } from '../../../cluster/published/node/metrics.ts';
 import { metricsText } from '../../../cluster/telemetry/metrics/metrics-text.ts';
-import { serverMetrics } from '../../page/server/metrics.ts';
+import { serverMetrics } from '../../page/server/calls.ts';
 
 /** For tests: returns /metrics of each program, with a sample of every metric. */
 export async function scrapes(): Promise<Record<string, string>> {

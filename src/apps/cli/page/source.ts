@@ -8,11 +8,11 @@ import {
 import { GossipError } from '../../../base/errors/index.ts';
 import { SimulationService } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { runHandlers } from '../../page/replay/index.ts';
-import { openReading, type ReadingOptions } from '../../page/server/stored/index.ts';
+import { openStoredReader, type StoredReaderOptions } from '../../page/server/stored/index.ts';
 
 /** Opens the simulations of a storage through the service that the page of a server uses. */
-export function openSource(options: Omit<ReadingOptions, 'graphs' | 'ended'>) {
-  const { handlers, openRun } = openReading({ ...options, graphs: new Map(), ended: () => 0 });
+export function openSource(options: Omit<StoredReaderOptions, 'graphs' | 'ended'>) {
+  const { handlers, openRun } = openStoredReader({ ...options, graphs: new Map(), ended: () => 0 });
   const transport = createRouterTransport(
     ({ service }) => {
       service(SimulationService, { ...handlers, ...runHandlers({ open: openRun }) });

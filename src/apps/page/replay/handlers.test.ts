@@ -16,9 +16,8 @@ import {
 import { complete, ring } from '../../../graph/generators/index.ts';
 import { BASE } from '../../../model/configuration.fixture.ts';
 import type { HostConfiguration } from '../../../model/configuration.ts';
-import { runHandlers } from './handlers.ts';
+import { type OpenedRun, openReplay, runHandlers } from './handlers.ts';
 import { createHistoryDecoder } from './history-decoder.ts';
-import { type OpenedRun, openReplay } from './opened-run.ts';
 import { createReplay } from './replay.ts';
 
 const HOST: HostConfiguration = { ...BASE, graph: complete(5), start: { kind: 'numbers' } };

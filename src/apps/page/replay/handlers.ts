@@ -1,11 +1,60 @@
+import { create } from '@bufbuild/protobuf';
 import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
-import type { SimulationService } from '../../../base/gen/gossip/v1/simulation_pb.ts';
+import {
+  type RunPlace,
+  RunPlaceSchema,
+  type SimulationService,
+} from '../../../base/gen/gossip/v1/simulation_pb.ts';
+import { createCache } from '../../../base/runtime/cache.ts';
 import { explanationOf, FATE_CODES, neighborsOf } from '../../../cluster/host/converters/index.ts';
+import type { Aggregate } from '../../../model/index.ts';
 import { createHistoryEncoder, type HistoryEncoder } from './history-encoder.ts';
-import type { OpenedRun, OpenRun } from './opened-run.ts';
-import { createOpenedRuns, wholePlace } from './opened-runs.ts';
 import type { Replay } from './replay.ts';
-import { createBreath } from './yield.ts';
+import { yielding } from './yield.ts';
+
+/** An open run from which runHandlers answer. It does not change while it is open. */
+export interface OpenedRun {
+  /** The labels of the nodes in order, as in GetGraph. */
+  readonly names: readonly string[];
+  readonly aggregate: Aggregate;
+  /** The tolerance for mean, as a share of max - min at the start; otherwise unused. */
+  readonly tolerance: number;
+  /** The last round; null if it is unknown. It is then found by reading the history. */
+  readonly lastRound: number | null;
+  /**
+   * Yields the values of all nodes at the start and after each round. Each array is valid until the next one is
+   * requested. It can be called several times, also in parallel, and callers can stop early. Long computations let
+   * other tasks run, and throw the signal's reason once it aborts.
+   */
+  history(signal: AbortSignal): AsyncIterable<Float64Array> | Iterable<Float64Array>;
+  /** The replay of the run, or the reason why it cannot be replayed. */
+  readonly replay: Replay | { readonly problem: string };
+}
+
+/**
+ * Opens a run; place.execution and place.run are 1 or more. The result is cached for several callers, so it takes no
+ * signal.
+ *
+ * @throws ConnectError NotFound if the run does not exist, GossipError `input` if it cannot be read
+ */
+export type OpenRun = (place: RunPlace) => Promise<OpenedRun>;
+
+/**
+ * Opens a run that exists only as a replay.
+ *
+ * @param names the labels of its nodes
+ */
+export function openReplay(
+  replay: Replay,
+  names: readonly string[],
+  lastRound: number | null,
+): OpenedRun {
+  const { aggregate, tolerance } = replay.configuration;
+  return { names, aggregate, tolerance, lastRound, history: replay.history, replay };
+}
+
+/** Maximum number of runs that stay open, the most recent ones: users switch between a few. */
+const MOST_OPEN = 8;
 
 type RunHandlers = Pick<
   ServiceImpl<typeof SimulationService>,
@@ -20,17 +69,22 @@ type RunHandlers = Pick<
  * FailedPrecondition if a call needs a replay that is not possible
  */
 export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
-  const runs = createOpenedRuns(open);
+  const opened = createCache<OpenedRun>({ most: MOST_OPEN, weigh: () => 1 });
+  function runAt(place: RunPlace | undefined): Promise<OpenedRun> {
+    const whole = wholePlace(place);
+    const { folder, graph, execution, run } = whole;
+    return opened.get(JSON.stringify([folder, graph, execution, run]), () => open(whole));
+  }
   return {
     async *readHistory({ place, exact }, { signal }) {
-      const run = await runs.at(place);
+      const run = await runAt(place);
       const { aggregate, tolerance } = run;
       const lastRound = await lastRoundOf(run, signal);
       const about = { place: wholePlace(place), aggregate, tolerance, lastRound, exact };
       const simulation = 'problem' in run.replay ? undefined : run.replay.configuration;
       let encoder: HistoryEncoder | null = null;
       let round = 0;
-      for await (const values of unhurried(run, signal)) {
+      for await (const values of yielding(run.history(signal), signal)) {
         encoder ??= createHistoryEncoder({ ...about, simulation, start: values.slice() });
         const part = encoder.add(round++, values);
         if (part !== null) yield { part };
@@ -39,13 +93,13 @@ export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
       if (part !== null) yield { part };
     },
     async getValues({ place, round }, { signal }) {
-      const run = await runs.at(place);
+      const run = await runAt(place);
       const values = await valuesAfter(run, round, signal);
       if (values === null) throw await tooLate(run, round, signal);
       return { values: Array.from(values) };
     },
     async getExchanges({ place, round }, { signal }) {
-      const run = await runs.at(place);
+      const run = await runAt(place);
       if (round === 0) throw new ConnectError('rounds are counted from 1', Code.InvalidArgument);
       const seen = await replayOf(run).exchanges(round, signal);
       if (seen === null) throw await tooLate(run, round, signal);
@@ -60,7 +114,7 @@ export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
       };
     },
     async getNode({ place, node, round }, { signal }) {
-      const run = await runs.at(place);
+      const run = await runAt(place);
       const { names } = run;
       if (node >= names.length) {
         throw new ConnectError(
@@ -69,9 +123,9 @@ export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
         );
       }
       const replay = replayOf(run);
-      const story = await replay.node(node, round, (other) => names[other], signal);
-      if (story === null) throw await tooLate(run, round, signal);
-      const { values, participations, weights, meetings, choice } = story;
+      const history = await replay.node(node, round, (other) => names[other], signal);
+      if (history === null) throw await tooLate(run, round, signal);
+      const { values, participations, weights, meetings, choice } = history;
       const named = { graph: replay.configuration.graph, names };
       return {
         node,
@@ -86,26 +140,18 @@ export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
   };
 }
 
-/** Yields the history of a run and lets other tasks run between the rounds. */
-async function* unhurried(run: OpenedRun, signal: AbortSignal): AsyncGenerator<Float64Array> {
-  const breathe = createBreath(signal);
-  for await (const values of run.history(signal)) {
-    yield values;
-    await breathe();
-  }
-}
-
 async function lastRoundOf(run: OpenedRun, signal: AbortSignal): Promise<number> {
   if (run.lastRound !== null) return run.lastRound;
   let round = -1;
-  for await (const _ of unhurried(run, signal)) round++;
+  for await (const _ of yielding(run.history(signal), signal)) round++;
   return round;
 }
 
 async function valuesAfter(run: OpenedRun, round: number, signal: AbortSignal) {
   if (!('problem' in run.replay)) return run.replay.values(round, signal);
   let passed = 0;
-  for await (const values of unhurried(run, signal)) if (passed++ === round) return values;
+  for await (const values of yielding(run.history(signal), signal))
+    if (passed++ === round) return values;
   return null;
 }
 
@@ -120,4 +166,22 @@ async function tooLate(run: OpenedRun, round: number, signal: AbortSignal): Prom
     `round ${round} does not exist: the run ended after round ${last}`,
     Code.OutOfRange,
   );
+}
+
+/**
+ * Returns the place with its defaults filled in.
+ *
+ * @throws ConnectError InvalidArgument if it is missing
+ */
+function wholePlace(place: RunPlace | undefined): RunPlace {
+  if (place === undefined) {
+    throw new ConnectError('place is missing: name a run', Code.InvalidArgument);
+  }
+  const { folder, graph, execution, run } = place;
+  return create(RunPlaceSchema, {
+    folder,
+    graph,
+    execution: execution || 1,
+    run: run || 1,
+  });
 }

@@ -4,8 +4,8 @@ import type {
   HistoryPart,
   Round,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
-import { createKeptRounds, type KeptRounds, type RoundFigures, thinned } from './round-cache.ts';
-import { type Codes, type Scale, scaleOf } from './scale.ts';
+import { type Affected, countBytes } from './affected.ts';
+import { type CodeScale, scaleOf, type ValueCodes } from './scale.ts';
 
 /** Decodes a history that arrives in parts. Its rounds can be read in any order at any time. */
 export interface HistoryDecoder {
@@ -22,7 +22,7 @@ export interface HistoryDecoder {
    * Returns the codes of all nodes after this round, or after the last received round before it. They are valid until
    * the next call, and empty before the first round.
    */
-  codes(round: number): Codes;
+  codes(round: number): ValueCodes;
   /** Returns the value of a code; for steps, the middle of the possible values. */
   valueOf(code: number): number;
 }
@@ -35,14 +35,14 @@ export interface HistoryDecoder {
  */
 export function createHistoryDecoder(most = 2 ** 27): HistoryDecoder {
   let beginning: HistoryBeginning | null = null;
-  let scale: Scale = scaleOf({ levels: [], least: 0, greatest: 0, exact: true });
-  let kept = createKeptRounds();
-  let latest: Codes = new Uint8Array(0);
+  let scale: CodeScale = scaleOf({ levels: [], least: 0, greatest: 0, exact: true });
+  let cache = createRoundCache();
+  let latest: ValueCodes = new Uint8Array(0);
 
   function begin(next: HistoryBeginning): void {
     beginning = next;
     scale = scaleOf(next);
-    kept = createKeptRounds();
+    cache = createRoundCache();
     latest = new Uint8Array(0);
   }
 
@@ -50,7 +50,7 @@ export function createHistoryDecoder(most = 2 ** 27): HistoryDecoder {
     if (beginning === null) throw broken('it has no beginning');
     const { nodes } = beginning;
     const { round, changed, holding, distinct, spread, affected } = message;
-    const before = kept.figures.at(-1);
+    const before = cache.figures.at(-1);
     if (before !== undefined && round <= before.round) {
       throw broken(`round ${round} comes after round ${before.round}`);
     }
@@ -75,12 +75,12 @@ export function createHistoryDecoder(most = 2 ** 27): HistoryDecoder {
       changedNodes[i] = node;
       latest[node] = codes[i];
     }
-    kept.add(
+    cache.add(
       { round, holding, distinct, spread, ...(affected && { affected }) },
       changedNodes,
       latest,
     );
-    if (kept.bytes > most && kept.figures.length > 2) kept = thinned(kept);
+    if (cache.bytes > most && cache.figures.length > 2) cache = thinned(cache);
   }
 
   return {
@@ -92,18 +92,18 @@ export function createHistoryDecoder(most = 2 ** 27): HistoryDecoder {
       return beginning;
     },
     get rounds() {
-      return kept.figures;
+      return cache.figures;
     },
     codes(round) {
-      const index = indexOf(kept, round);
-      return index < 0 ? latest.subarray(0, 0) : kept.codes(index);
+      const index = indexOf(cache, round);
+      return index < 0 ? latest.subarray(0, 0) : cache.codes(index);
     },
     valueOf: (code) => scale.valueOf(code),
   };
 }
 
 /** Returns the index of a round, or of the last one before it; -1 if there is none. */
-function indexOf({ figures }: KeptRounds, round: number): number {
+function indexOf({ figures }: RoundCache, round: number): number {
   let low = -1;
   let high = figures.length;
   while (low + 1 < high) {
@@ -116,4 +116,111 @@ function indexOf({ figures }: KeptRounds, round: number): number {
 
 function broken(what: string): GossipError {
   return new GossipError('failed', `invalid run history: ${what}`);
+}
+
+/** Figures of all nodes after a round. */
+export interface RoundFigures {
+  readonly round: number;
+  /** Number of nodes that hold the final value; for mean, of nodes within the tolerance. */
+  readonly holding: number;
+  /** Number of distinct values. */
+  readonly distinct: number;
+  /** max - min of the values. */
+  readonly spread: number;
+  /** The nodes that simulated faults affected in the round; absent: none. */
+  readonly affected?: Affected;
+}
+
+/** A compact store for the codes of many rounds, with access in any order. */
+interface RoundCache {
+  /** Ascending by round. */
+  readonly figures: readonly RoundFigures[];
+  /** Approximate size of all rounds, in bytes. */
+  readonly bytes: number;
+  /** Adds a round: the nodes whose codes have changed, and all codes. */
+  add(figures: RoundFigures, changed: Uint32Array, codes: ValueCodes): void;
+  /**
+   * Returns the codes of all nodes after the round with this index in `figures`. They are valid until the next call.
+   */
+  codes(index: number): ValueCodes;
+}
+
+/** The codes of these nodes, or of all nodes if null. */
+interface CachedRound {
+  readonly nodes: Uint32Array | null;
+  readonly codes: ValueCodes;
+}
+
+/** Approximate size of a round without its arrays, in bytes. */
+const OVERHEAD = 300;
+
+/**
+ * Creates an empty store. It keeps the changes of each round, and all codes whenever as many changes have added up as
+ * there are nodes. This limits both the steps to reach a round and the memory for complete rounds.
+ */
+function createRoundCache(): RoundCache {
+  const figures: RoundFigures[] = [];
+  const cached: CachedRound[] = [];
+  let bytes = 0;
+  /** Number of changes since all codes were last stored. */
+  let changes = 0;
+  /** The codes after the round with the index `at`. */
+  let shown: ValueCodes = new Uint8Array(0);
+  let at = -1;
+
+  return {
+    figures,
+    get bytes() {
+      return bytes;
+    },
+    add(round, changed, codes) {
+      changes += changed.length + 1;
+      const isWhole = cached.length === 0 || changes >= codes.length;
+      if (isWhole) changes = 0;
+      const nodes = isWhole ? null : changed;
+      const own = codes.slice(0, nodes?.length);
+      nodes?.forEach((node, i) => {
+        own[i] = codes[node];
+      });
+      cached.push({ nodes, codes: own });
+      figures.push(round);
+      bytes += own.byteLength + (nodes?.byteLength ?? 0) + countBytes(round.affected) + OVERHEAD;
+    },
+    codes(index) {
+      let whole = index;
+      while (cached[whole].nodes !== null) whole--;
+      if (at < whole || at > index) {
+        shown = cached[whole].codes.slice();
+        at = whole;
+      }
+      while (at < index) {
+        const { nodes, codes } = cached[++at];
+        nodes?.forEach((node, i) => {
+          shown[node] = codes[i];
+        });
+      }
+      return shown;
+    },
+  };
+}
+
+/** Returns a copy without every second round, except for the first and the last. */
+function thinned(rounds: RoundCache): RoundCache {
+  const thinner = createRoundCache();
+  const last = rounds.figures.length - 1;
+  let before: ValueCodes = new Uint8Array(0);
+  for (const [index, figures] of rounds.figures.entries()) {
+    if (index % 2 === 1 && index < last) continue;
+    const codes = rounds.codes(index);
+    thinner.add(figures, differences(before, codes), codes);
+    before = codes.slice();
+  }
+  return thinner;
+}
+
+function differences(before: ValueCodes, after: ValueCodes): Uint32Array {
+  const nodes: number[] = [];
+  for (let node = 0; node < after.length; node++)
+    if (before[node] !== after[node]) nodes.push(node);
+  return Uint32Array.from(nodes);
 }

@@ -6,8 +6,7 @@ import { createSteps } from '../../../engine/rounds/steps.ts';
 import { ring } from '../../../graph/generators/index.ts';
 import { BASE, configurations } from '../../../model/configuration.fixture.ts';
 import { playRun } from '../../../simulation/run/players/play-run.ts';
-import type { NodeStory } from './node-history.ts';
-import { createReplay, type Replay, type ReplaySettings } from './replay.ts';
+import { createReplay, type NodeHistory, type Replay, type ReplaySettings } from './replay.ts';
 
 const nameOf = (node: number) => `node ${node}`;
 
@@ -56,7 +55,7 @@ function expectedStory(settings: ReplaySettings, repetition: number, node: numbe
       ...{ node: other, initiated, answered, lastRound },
     })),
     choice: steps.explain(nameOf),
-  } satisfies NodeStory;
+  } satisfies NodeHistory;
 }
 
 test('a history matches the run for every configuration', async () => {

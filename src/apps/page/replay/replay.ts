@@ -1,7 +1,12 @@
-import { createHost, createSteps, type RoundExchanges, type Steps } from '../../../engine/index.ts';
+import {
+  createHost,
+  createSteps,
+  type ExplainedPick,
+  type RoundExchanges,
+  type Steps,
+} from '../../../engine/index.ts';
 import type { HostConfiguration, Progress } from '../../../model/index.ts';
-import { createStoryTeller, type NodeStory, type StoryTeller } from './node-history.ts';
-import { createBreath } from './yield.ts';
+import { createYield } from './yield.ts';
 
 /** The settings of a run. */
 export interface ReplaySettings {
@@ -12,7 +17,7 @@ export interface ReplaySettings {
 
 /**
  * A run that is played again from its seed for users who explore it. Going forward costs only the rounds in between.
- * Going back, or to another node's story, starts over. Long computations let other tasks run, and throw the signal's
+ * Going back, or to another node's history, starts over. Long computations let other tasks run, and throw the signal's
  * reason once it aborts. Parallel calls are answered one after the other, except for histories.
  */
 export interface Replay {
@@ -23,19 +28,19 @@ export interface Replay {
   values(round: number, signal?: AbortSignal): Promise<Float64Array | null>;
   /** Returns the exchanges of a round (from 1); null if the run ends before it. */
   exchanges(round: number, signal?: AbortSignal): Promise<RoundExchanges | null>;
-  /** Returns the story of a node up to a round; null if the run ends before it. */
+  /** Returns the history of a node up to a round; null if the run ends before it. */
   node(
     node: number,
     round: number,
     nameOf: (node: number) => string,
     signal?: AbortSignal,
-  ): Promise<NodeStory | null>;
+  ): Promise<NodeHistory | null>;
 }
 
 /** Creates the replay of a repetition, counted from 1. */
 export function createReplay({ host, maxRounds }: ReplaySettings, repetition: number): Replay {
   let steps: Steps | null = null;
-  let story: StoryTeller | null = null;
+  let recorder: NodeRecorder | null = null;
   let round = 0;
   let isOver = false;
   let last: Promise<unknown> = Promise.resolve();
@@ -47,21 +52,21 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
   function begin(node: number | null): Steps {
     steps ??= createSteps(host);
     steps.reset(repetition, node);
-    story = node === null ? null : createStoryTeller(steps, node);
+    recorder = node === null ? null : createNodeRecorder(steps, node);
     round = 0;
     isOver = false;
     return steps;
   }
 
-  /** Plays up to a round and records the story of a node if one is given. Returns null if the run ends before it. */
+  /** Plays up to a round and records the history of a node if one is given. Returns null if the run ends before it. */
   async function reach(target: number, node: number | null, signal?: AbortSignal) {
-    const isHere = steps !== null && round <= target && (node === null || story?.node === node);
-    const playing = isHere ? steps! : begin(node ?? story?.node ?? null);
-    const breathe = createBreath(signal);
-    for (await breathe(); round < target && !isOver; await breathe()) {
+    const isHere = steps !== null && round <= target && (node === null || recorder?.node === node);
+    const playing = isHere ? steps! : begin(node ?? recorder?.node ?? null);
+    const yieldIfDue = createYield(signal);
+    for (await yieldIfDue(); round < target && !isOver; await yieldIfDue()) {
       const progress = playing.play(round + 1);
       round++;
-      story?.hear(round);
+      recorder?.record(round);
       isOver = endsAfter(round, progress);
     }
     return round === target ? playing : null;
@@ -78,11 +83,11 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
     configuration: host,
     async *history(signal) {
       const own = createHost();
-      const breathe = createBreath(signal);
+      const yieldIfDue = createYield(signal);
       await own.configure(host);
       let progress = await own.reset(repetition);
       for (let played = 0; ; progress = await own.play(++played)) {
-        await breathe();
+        await yieldIfDue();
         yield await own.values();
         if (endsAfter(played, progress)) return;
       }
@@ -96,7 +101,7 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
       }),
     node: (node, target, nameOf, signal) =>
       inTurn(async () =>
-        (await reach(target, node, signal)) === null ? null : story!.tell(nameOf),
+        (await reach(target, node, signal)) === null ? null : recorder!.history(nameOf),
       ),
   };
 }
@@ -111,5 +116,75 @@ function copyOf(seen: RoundExchanges): RoundExchanges {
     initiatorsAfter: seen.initiatorsAfter.slice(),
     partnersAfter: seen.partnersAfter.slice(),
     fates: seen.fates.slice(),
+  };
+}
+
+/** The history of one node up to a round. */
+export interface NodeHistory {
+  /** The values by round, from the start. */
+  readonly values: readonly number[];
+  readonly participations: number;
+  /** The weights for its next pick, one per neighbor. */
+  readonly weights: Float64Array;
+  /** The neighbors that it has exchanged with, ascending. */
+  readonly meetings: readonly NeighborExchanges[];
+  /** Its last pick; null before the first. */
+  readonly choice: ExplainedPick | null;
+}
+
+/** The exchanges between a node and one neighbor. */
+interface NeighborExchanges {
+  readonly node: number;
+  /** Number of exchanges initiated by the node, and by the neighbor. */
+  readonly initiated: number;
+  readonly answered: number;
+  readonly lastRound: number;
+}
+
+/** Collects the history of one node during a run. */
+interface NodeRecorder {
+  readonly node: number;
+  /** Must be called after each round. */
+  record(round: number): void;
+  history(nameOf: (node: number) => string): NodeHistory;
+}
+
+/** Creates the recorder for a run that has just begun. `steps` must record the picks of this node. */
+function createNodeRecorder(steps: Steps, node: number): NodeRecorder {
+  const values = [steps.values[node]];
+  const met = new Map<number, { initiated: number; answered: number; lastRound: number }>();
+
+  function meetingWith(other: number, round: number) {
+    const meeting = met.get(other) ?? { initiated: 0, answered: 0, lastRound: round };
+    meeting.lastRound = round;
+    met.set(other, meeting);
+    return meeting;
+  }
+
+  function meet({ initiators, partners, fates }: RoundExchanges, round: number): void {
+    for (let turn = 0; turn < initiators.length; turn++) {
+      if (initiators[turn] === node) meetingWith(partners[turn], round).initiated++;
+      // A partner whose request was lost knows of nothing.
+      else if (partners[turn] === node && fates[turn] !== 'request lost')
+        meetingWith(initiators[turn], round).answered++;
+    }
+  }
+
+  return {
+    node,
+    record(round) {
+      values.push(steps.values[node]);
+      meet(steps.exchanges(), round);
+    },
+    history(nameOf) {
+      const meetings = Array.from(met, ([other, meeting]) => ({ node: other, ...meeting }));
+      return {
+        values: [...values],
+        participations: steps.participations[node],
+        weights: steps.weightsOf(node),
+        meetings: meetings.sort((a, b) => a.node - b.node),
+        choice: steps.explain(nameOf),
+      };
+    },
   };
 }

@@ -2,12 +2,12 @@ import { inputError } from '../../../base/errors/index.ts';
 import type { HistoryBeginning } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 
 /** The codes of all nodes; for exact scales, their values. */
-export type Codes = Uint8Array | Uint16Array | Uint32Array | Float64Array;
+export type ValueCodes = Uint8Array | Uint16Array | Uint32Array | Float64Array;
 
 /** How values are encoded. `kind` is the name of the field of a Round that contains the codes. */
-export interface Scale {
+export interface CodeScale {
   readonly kind: 'levels' | 'steps' | 'values';
-  codes(count: number): Codes;
+  codes(count: number): ValueCodes;
   /** Returns the code of a value. Throws GossipError `input` if no level has this value. */
   codeOf(value: number): number;
   valueOf(code: number): number;
@@ -19,12 +19,12 @@ const LAST_STEP = 255;
 /** Returns the scale of a history from its beginning. */
 export function scaleOf(
   beginning: Pick<HistoryBeginning, 'levels' | 'least' | 'greatest' | 'exact'>,
-): Scale {
+): CodeScale {
   if (beginning.levels.length > 0) return levelScale(beginning.levels);
   return beginning.exact ? EXACT : stepScale(beginning.least, beginning.greatest);
 }
 
-function levelScale(levels: readonly number[]): Scale {
+function levelScale(levels: readonly number[]): CodeScale {
   let codes: Map<number, number> | null = null;
   return {
     kind: 'levels',
@@ -41,7 +41,7 @@ function levelScale(levels: readonly number[]): Scale {
   };
 }
 
-function stepScale(least: number, greatest: number): Scale {
+function stepScale(least: number, greatest: number): CodeScale {
   // Halves avoid an overflow when the numbers are very large.
   const half = greatest / 2 - least / 2;
   return {
@@ -55,7 +55,7 @@ function stepScale(least: number, greatest: number): Scale {
   };
 }
 
-const EXACT: Scale = {
+const EXACT: CodeScale = {
   kind: 'values',
   codes: (count) => new Float64Array(count),
   codeOf: (value) => value,

@@ -1,5 +1,5 @@
 /** Longest time for which the event loop is blocked, in milliseconds: nearly two frames of a page. */
-const PATIENCE = 30;
+const LONGEST_BLOCK = 30;
 
 /**
  * Creates a function that long computations should await now and then. It lets other tasks run if they have waited long
@@ -7,13 +7,25 @@ const PATIENCE = 30;
  *
  * @throws the signal's reason once it has aborted
  */
-export function createBreath(signal?: AbortSignal): () => Promise<void> {
+export function createYield(signal?: AbortSignal): () => Promise<void> {
   let last = performance.now();
   return async () => {
-    if (performance.now() - last > PATIENCE) {
+    if (performance.now() - last > LONGEST_BLOCK) {
       await new Promise((resolve) => setTimeout(resolve, 0));
       last = performance.now();
     }
     signal?.throwIfAborted();
   };
+}
+
+/** Yields the same items, and lets other tasks run in between. Throws the signal's reason once it has aborted. */
+export async function* yielding<T>(
+  items: AsyncIterable<T> | Iterable<T>,
+  signal?: AbortSignal,
+): AsyncGenerator<T> {
+  const yieldIfDue = createYield(signal);
+  for await (const item of items) {
+    yield item;
+    await yieldIfDue();
+  }
 }

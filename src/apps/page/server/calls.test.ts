@@ -14,14 +14,14 @@ import { GossipError, inputError } from '../../../base/errors/errors.ts';
 import { SimulationService } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { serveOnePort } from '../../../cluster/http/one-port.ts';
 import { within } from '../../../cluster/transport/within.fixture.ts';
-import { type Calls, createCalls } from './calls.ts';
+import { type CallCounter, createCalls } from './calls.ts';
 import type { Handlers } from './simulation-service.ts';
 import { allOf } from './stored/rows.ts';
 
 /** Creates a client of these handlers with createCalls, and collects the log. */
 function served(handlers: Handlers) {
   const logged: unknown[] = [];
-  const calls: Calls = createCalls((_, fields) => logged.push(fields?.problem));
+  const calls: CallCounter = createCalls((_, fields) => logged.push(fields?.problem));
   const transport = createRouterTransport((router) =>
     router.service(SimulationService, handlers, { interceptors: [calls.interceptor] }),
   );

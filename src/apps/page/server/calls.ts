@@ -1,9 +1,10 @@
 import { Code, ConnectError, type Interceptor } from '@connectrpc/connect';
 import { GossipError } from '../../../base/errors/index.ts';
 import { atMostOneASecond, type Log } from '../../../cluster/http/index.ts';
+import type { Metric } from '../../../cluster/telemetry/metrics/index.ts';
 
 /** Statistics of calls since the server started. */
-export interface CallFigures {
+interface CallFigures {
   /** The number of completed calls by method and code, such as "ListRuns ok". Includes closed streams. */
   readonly ended: ReadonlyMap<string, number>;
   /** The number of open streams. */
@@ -11,12 +12,12 @@ export interface CallFigures {
 }
 
 /** Counts calls, and converts errors to ConnectError. */
-export interface Calls extends CallFigures {
+export interface CallCounter extends CallFigures {
   readonly interceptor: Interceptor;
 }
 
 /** @param log receives internal errors */
-export function createCalls(log: Log): Calls {
+export function createCalls(log: Log): CallCounter {
   const ended = new Map<string, number>();
   const logged = atMostOneASecond(log);
   let streams = 0;
@@ -27,12 +28,12 @@ export function createCalls(log: Log): Calls {
   }
 
   function failed(method: string, error: unknown, signal: AbortSignal): ConnectError {
-    const told = toldOf(error, signal);
-    count(method, Code[told.code].replace(/\B[A-Z]/g, '_$&').toLowerCase());
-    if (told.code === Code.Internal) {
+    const answer = callerError(error, signal);
+    count(method, Code[answer.code].replace(/\B[A-Z]/g, '_$&').toLowerCase());
+    if (answer.code === Code.Internal) {
       logged('a call failed', { method, problem: `${(error as Error).stack ?? error}` });
     }
-    return told;
+    return answer;
   }
 
   async function* followed<T>(method: string, messages: AsyncIterable<T>, signal: AbortSignal) {
@@ -69,11 +70,48 @@ export function createCalls(log: Log): Calls {
 }
 
 /** Returns the error for the caller: details of invalid requests, but none of internal errors. */
-function toldOf(error: unknown, signal: AbortSignal): ConnectError {
+function callerError(error: unknown, signal: AbortSignal): ConnectError {
   if (error instanceof ConnectError) return error;
   if (error instanceof GossipError && error.code === 'input') {
     return new ConnectError(error.message, Code.InvalidArgument);
   }
   if (signal.aborted) return ConnectError.from(signal.reason, Code.Canceled);
   return new ConnectError('internal error: see the log of this server', Code.Internal);
+}
+
+/** The sources of a server's metrics. */
+interface ServerFigures {
+  readonly calls: CallFigures;
+  /** Returns the number of simulations started on this server, by state. */
+  readonly jobs: () => Readonly<Record<string, number>>;
+}
+
+/** Returns the metrics of a server. */
+export function serverMetrics({ calls, jobs }: ServerFigures): Metric[] {
+  return [
+    {
+      name: 'gossip_server_calls_total',
+      type: 'counter',
+      help: 'Completed calls by method and code.',
+      labels: ['method', 'code'],
+      read: () =>
+        [...calls.ended].map(([key, count]) => {
+          const [method, code] = key.split(' ');
+          return [{ method, code }, count];
+        }),
+    },
+    {
+      name: 'gossip_server_streams',
+      type: 'gauge',
+      help: 'Open streams.',
+      read: () => calls.streams,
+    },
+    {
+      name: 'gossip_server_jobs',
+      type: 'gauge',
+      help: 'Simulations started on this server, by state. Only recently finished ones are included.',
+      labels: ['state'],
+      read: () => Object.entries(jobs()).map(([state, count]) => [{ state }, count]),
+    },
+  ];
 }

@@ -9,7 +9,7 @@ import type { Identity } from '../../../cluster/host/client/index.ts';
 import { createInspector } from '../../../cluster/host/client/inspector.ts';
 
 /** The nodes of a host. */
-export interface Held {
+export interface HostNodes {
   /** 0: no runner has configured the host. */
   readonly epoch: bigint;
   /** The number of nodes in the whole graph. */
@@ -22,7 +22,7 @@ export interface Held {
 /** Events of a host that is followed. */
 export interface HostEvents {
   /** Called with the host's nodes, at first and after each change. */
-  onHeld(held: Held): void;
+  onHeld(held: HostNodes): void;
   /** Called for each round. */
   onRound(round: WatchResponse): void;
   /** Called with the reason why the host cannot be followed, and with null when it can be followed again. */
@@ -72,7 +72,7 @@ async function connect(
   const inspector = createInspector(address, identity, TOKEN_VARIABLE);
   const ending = new AbortController();
   const ended = AbortSignal.any([signal, ending.signal]);
-  let held: Held | null = null;
+  let held: HostNodes | null = null;
   let looking: Promise<void> | null = null;
 
   async function look(): Promise<void> {

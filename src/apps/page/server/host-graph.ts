@@ -8,7 +8,7 @@ import {
 import { contentHash, wordsOfHash } from '../../../graph/content-hash.ts';
 import { type Graph, graphFromEdges } from '../../../graph/index.ts';
 import { edgesOf } from './stored/get-graph.ts';
-import type { WorkOnGraph } from './stored/graph-worker.ts';
+import type { WorkOnGraph } from './stored/graph-analyzer.ts';
 
 /** The graph whose nodes several hosts hold. */
 export interface HostsGraph {

@@ -13,7 +13,7 @@ import { slowReader } from '../../../cluster/http/connect/index.ts';
 import { createHistoryEncoder, type HistoryEncoder } from '../replay/index.ts';
 import { drawHosts } from './host-graph.ts';
 import type { WholeRound } from './host-rounds.ts';
-import { createGraphWorker } from './stored/graph-worker.ts';
+import { createGraphWorker } from './stored/graph-analyzer.ts';
 import { createWatchedHosts, type HostsNews } from './watched-hosts.ts';
 
 type Message = MessageInitShape<typeof WatchHostsResponseSchema>;

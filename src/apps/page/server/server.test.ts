@@ -16,9 +16,9 @@ import {
 } from '../../../base/gen/grpc/health/v1/health_pb.ts';
 import { ServerReflection } from '../../../base/gen/grpc/reflection/v1/reflection_pb.ts';
 import { VERSION } from '../../../base/runtime/index.ts';
-import { HEADERS } from './handler.ts';
 import { ask } from './page.fixture.ts';
 import { withServer } from './server.fixture.ts';
+import { HEADERS } from './server.ts';
 import { allOf } from './stored/rows.ts';
 
 const CALL = '/gossip.v1.SimulationService/GetServer';

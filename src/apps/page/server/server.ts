@@ -5,17 +5,29 @@ import {
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { file_grpc_health_v1_health, Health } from '../../../base/gen/grpc/health/v1/health_pb.ts';
 import { file_grpc_reflection_v1_reflection } from '../../../base/gen/grpc/reflection/v1/reflection_pb.ts';
-import { healthService, reflectionService } from '../../../cluster/http/connect/index.ts';
-import { type Log, type OnePort, serveOnePort } from '../../../cluster/http/index.ts';
+import {
+  healthService,
+  nodeHandler,
+  reflectionService,
+} from '../../../cluster/http/connect/index.ts';
+import {
+  createGate,
+  type Handler,
+  type Log,
+  type OnePort,
+  type Site,
+  serveOnePort,
+} from '../../../cluster/http/index.ts';
 import { metricsText } from '../../../cluster/telemetry/metrics/index.ts';
 import type { Credentials } from '../../../cluster/tls/index.ts';
-import { createAccess } from './access.ts';
-import { createCalls } from './calls.ts';
-import { pageHandler } from './handler.ts';
-import { serverMetrics } from './metrics.ts';
-import { simulationService } from './simulation-service.ts';
-import { openSimulations, type SimulationsOptions } from './simulations.ts';
-import { readStaticFiles } from './static-files.ts';
+import { type Access, createAccess } from './access.ts';
+import { createCalls, serverMetrics } from './calls.ts';
+import {
+  openSimulations,
+  type SimulationsOptions,
+  simulationService,
+} from './simulation-service.ts';
+import { readStaticFiles, type StaticFiles } from './static-files.ts';
 
 /** The options of a server. */
 export interface ServerOptions extends SimulationsOptions {
@@ -88,5 +100,40 @@ export async function serveSimulations(options: ServerOptions): Promise<Server> 
       stopping.abort(new ConnectError('the server is shutting down', Code.Unavailable));
       await Promise.all([simulations.stop(), web.close(deadline)]);
     },
+  };
+}
+
+/** Security headers of all responses. Browsers load and run only content of this server. */
+export const HEADERS: Readonly<Record<string, string>> = {
+  'Content-Security-Policy': [
+    "default-src 'none'",
+    "script-src 'self'",
+    "style-src 'self'",
+    "img-src 'self' blob: data:",
+    "connect-src 'self'",
+    "worker-src 'self'",
+    "font-src 'self'",
+    "base-uri 'none'",
+    "form-action 'none'",
+    "frame-ancestors 'none'",
+  ].join('; '),
+  'X-Content-Type-Options': 'nosniff',
+  'Referrer-Policy': 'no-referrer',
+  'Cross-Origin-Opener-Policy': 'same-origin',
+  'Cross-Origin-Resource-Policy': 'same-origin',
+  'Permissions-Policy': 'camera=(), geolocation=(), microphone=(), payment=(), usb=()',
+};
+
+/** Serves the page's files and the site on one port. The gate checks each request first. */
+function pageHandler(site: Site, files: StaticFiles, access: Access): Handler {
+  const call = nodeHandler(site);
+  const gate = createGate(access, (request, response, message) => {
+    const [path] = (request.url ?? '').split('?', 1);
+    if (files.has(path)) return files.answer(path, request, response);
+    return call(request, response, message);
+  });
+  return (request, response) => {
+    for (const [name, value] of Object.entries(HEADERS)) response.setHeader(name, value);
+    return gate(request, response);
   };
 }

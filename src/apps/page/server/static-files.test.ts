@@ -5,9 +5,8 @@ import { pathToFileURL } from 'node:url';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { encodingFor } from './encodings.ts';
 import { ask, withFiles } from './page.fixture.ts';
-import { readStaticFiles } from './static-files.ts';
+import { encodingFor, readStaticFiles } from './static-files.ts';
 
 test('serves files with their type, length and cache policy', () =>
   withFiles(async (url) => {

@@ -1,11 +1,13 @@
-// Not sirv, which leaks files when clients disconnect and throws for some ranges. Not send, which does not compress.
 import { createHash } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';
 import { extname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { brotliCompress, constants, gzip } from 'node:zlib';
 import { GossipError } from '../../../base/errors/index.ts';
 import type { Handler } from '../../../cluster/http/index.ts';
-import { type Encoded, encodable, encodingFor } from './encodings.ts';
+
+// Not sirv, which leaks files when clients disconnect and throws for some ranges. Not send, which does not compress.
 
 /** Static files, served from memory. */
 export interface StaticFiles {
@@ -83,4 +85,49 @@ function staticFile(path: string, bytes: Buffer): StaticFile {
     Vary: 'Accept-Encoding',
   };
   return { headers, content: encodable(bytes, /^(text|image\/svg|application\/json)/.test(type)) };
+}
+
+/** The supported content encodings. */
+type Encoding = 'br' | 'gzip';
+
+/** Returns content in an encoding that the client accepts; `name` is null if the content is not compressed. */
+type Encoded = (
+  encoding: Encoding | null,
+) => Promise<{ readonly bytes: Buffer; readonly name: Encoding | null }>;
+
+/** Minimum size for compression, in bytes. */
+const LEAST = 1024;
+
+/** The compression functions. Their quality takes milliseconds for a script; the best takes seconds. */
+const COMPRESS: Readonly<Record<Encoding, (bytes: Buffer) => Promise<Buffer>>> = {
+  br: (bytes) =>
+    promisify(brotliCompress)(bytes, { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } }),
+  gzip: (bytes) => promisify(gzip)(bytes, { level: 9 }),
+};
+
+/** Returns the best encoding that an Accept-Encoding header allows; null: none. */
+export function encodingFor(accepted: string): Encoding | null {
+  const offers = accepted.split(',').map((offer) =>
+    offer
+      .trim()
+      .toLowerCase()
+      .split(/\s*;\s*/),
+  );
+  const allows = (name: Encoding) =>
+    offers.some(([offered, weight]) => offered === name && !/^q=0(\.0*)?$/.test(weight ?? ''));
+  return (['br', 'gzip'] as const).find(allows) ?? null;
+}
+
+/**
+ * Returns content that is compressed at the first request and then cached.
+ *
+ * @param gains whether compression reduces the size, as for text
+ */
+function encodable(bytes: Buffer, gains: boolean): Encoded {
+  const compressed = new Map<Encoding, Promise<Buffer>>();
+  return async (encoding) => {
+    if (encoding === null || !gains || bytes.length < LEAST) return { bytes, name: null };
+    if (!compressed.has(encoding)) compressed.set(encoding, COMPRESS[encoding](bytes));
+    return { bytes: await compressed.get(encoding)!, name: encoding };
+  };
 }

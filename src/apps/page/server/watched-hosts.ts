@@ -2,7 +2,7 @@ import { GossipError } from '../../../base/errors/index.ts';
 import type { Aggregate, WatchResponse } from '../../../base/gen/gossip/v1/host_pb.ts';
 import type { GraphPicture } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
-import { followHost, type Held } from './follow-host.ts';
+import { followHost, type HostNodes } from './follow-host.ts';
 import { graphOfHosts, type HostsGraph } from './host-graph.ts';
 import { createRoundJoiner, type RoundJoiner, type WholeRound } from './host-rounds.ts';
 
@@ -59,7 +59,7 @@ function followAll(
   tell: (news: HostsNews) => void,
 ) {
   const ending = new AbortController();
-  const held = new Map<string, Held>();
+  const held = new Map<string, HostNodes>();
   const unreachable = new Map<string, string>();
   let problems: readonly string[] = [];
   let simulation = simulationOf(0n);

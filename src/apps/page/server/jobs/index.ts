@@ -1,4 +1,4 @@
-export { createJobs } from './create-jobs.ts';
+export type { JobLimits } from './admission.ts';
 export { examples } from './examples.ts';
-export type { Jobs, JobsOptions, Limits } from './jobs.ts';
-export { starting } from './starting.ts';
+export type { Jobs, JobsOptions } from './jobs.ts';
+export { createJobs, jobHandlers } from './jobs.ts';

@@ -1,22 +1,30 @@
 import { randomUUID } from 'node:crypto';
-import { create } from '@bufbuild/protobuf';
-import { JobState, RunPlaceSchema } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import type { FollowMessage, JobMessage } from './jobs.ts';
+import { create, type MessageInitShape } from '@bufbuild/protobuf';
+import {
+  type FollowSimulationResponseSchema,
+  type JobSchema,
+  JobState,
+  RunPlaceSchema,
+} from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { startThread } from '../../../../base/runtime/index.ts';
+import type { RunRow } from '../../../../simulation/storage/index.ts';
+import { runMessage } from '../stored/messages.ts';
 import { createLiveRun, NOTHING_READ } from './live-run.ts';
-import { type Bell, createBell } from './notifier.ts';
-import type { Ending, PlayNews, PlayRequest } from './play.ts';
-import { type Playing, startPlaying } from './playing.ts';
+import { createNotifier, type Notifier } from './notifier.ts';
+import { failureOf, type JobEnding, type PlayMessage, type PlayRequest } from './play.ts';
 import type { PreparedGraph, PreparedSimulation } from './prepare.ts';
-import { createRecentRuns } from './recent-runs.ts';
 import { FOLLOWERS, UNTAKEN } from './rounds-shown.ts';
 
+export type JobMessage = MessageInitShape<typeof JobSchema>;
+export type FollowMessage = MessageInitShape<typeof FollowSimulationResponseSchema>;
+
 /** A simulation that was started: queued, running or finished. */
-export interface Job {
+export interface ServerJob {
   readonly id: string;
   readonly folder: string;
   readonly graphs: readonly PreparedGraph[];
   /** Resolves with the result when the job ends. */
-  readonly over: Promise<Ending>;
+  readonly over: Promise<JobEnding>;
   isWaiting(): boolean;
   isOver(): boolean;
   play(): void;
@@ -25,19 +33,19 @@ export interface Job {
   message(before: number): JobMessage;
   /** Yields progress until the job ends or the signal aborts. */
   follow(before: () => number, signal: AbortSignal): AsyncGenerator<FollowMessage>;
-  /** Rings when there is new progress. */
-  readonly bell: Bell;
+  /** Notifies when there is new progress. */
+  readonly notifier: Notifier;
 }
 
 /** Callbacks of a job. */
-export interface JobEvents {
+interface JobEvents {
   /** Called when the state changes. */
   onChange(): void;
   /** Receives messages for the operator of the server. */
   notice(text: string): void;
 }
 
-const ENDED: Readonly<Record<Ending['state'], JobState>> = {
+const ENDED: Readonly<Record<JobEnding['state'], JobState>> = {
   finished: JobState.FINISHED,
   canceled: JobState.CANCELED,
   failed: JobState.FAILED,
@@ -52,13 +60,13 @@ export function createJob(
   prepared: PreparedSimulation,
   request: Omit<PlayRequest, 'simulation' | 'seed' | 'graphs' | 'counters'>,
   { onChange, notice }: JobEvents,
-): Job {
+): ServerJob {
   const id = randomUUID();
   const { name, folder, algorithm, graphs, runs } = prepared;
-  const bell = createBell();
+  const notifier = createNotifier();
   const live = createLiveRun();
   const recent = createRecentRuns();
-  const over = Promise.withResolvers<Ending>();
+  const over = Promise.withResolvers<JobEnding>();
   const counters = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
   let playing: Playing | null = null;
   let state: JobState = JobState.WAITING;
@@ -67,11 +75,11 @@ export function createJob(
   const isOver = () => state > JobState.PLAYING;
 
   function changed(): void {
-    bell.ring();
+    notifier.notify();
     onChange();
   }
 
-  function end(ending: Ending): void {
+  function end(ending: JobEnding): void {
     state = ENDED[ending.state];
     problem = ending.problem;
     if (ending.state === 'failed') notice(`${folder}: ${ending.detail || ending.problem}`);
@@ -79,7 +87,7 @@ export function createJob(
     changed();
   }
 
-  function take(news: PlayNews): void {
+  function take(news: PlayMessage): void {
     switch (news.kind) {
       case 'notice':
         notice(`${folder}: ${news.text}`);
@@ -90,7 +98,7 @@ export function createJob(
       case 'round':
         Atomics.sub(counters, UNTAKEN, 1);
         live.add(news.round, news.values);
-        bell.ring();
+        notifier.notify();
         break;
       case 'measured':
         state = JobState.PLAYING;
@@ -122,7 +130,7 @@ export function createJob(
     folder,
     graphs,
     over: over.promise,
-    bell,
+    notifier,
     isOver,
     isWaiting: () => state === JobState.WAITING,
     message,
@@ -141,25 +149,100 @@ export function createJob(
     },
     async *follow(before, signal) {
       let cursor = NOTHING_READ;
-      let told = 0;
-      signal.addEventListener('abort', bell.ring);
+      let sent = 0;
+      signal.addEventListener('abort', notifier.notify);
       Atomics.add(counters, FOLLOWERS, 1);
       try {
         while (!signal.aborted) {
-          const rung = bell.next();
+          const notified = notifier.next();
           const isLast = isOver();
           const read = live.read(cursor);
           cursor = read.cursor;
-          const overSince = recent.since(told);
-          told = recent.count;
+          const overSince = recent.since(sent);
+          sent = recent.count;
           yield { job: message(before()), runs: overSince, part: read.part ?? undefined };
           if (isLast) return;
-          await rung;
+          await notified;
         }
       } finally {
         Atomics.sub(counters, FOLLOWERS, 1);
-        signal.removeEventListener('abort', bell.ring);
+        signal.removeEventListener('abort', notifier.notify);
       }
     },
+  };
+}
+
+/** A simulation that runs in a separate thread. */
+interface Playing {
+  /** Resolves with the result. Finished runs stay stored after a failure. Never rejects. */
+  readonly ended: Promise<JobEnding>;
+  cancel(): void;
+}
+
+/** Time after which a canceled thread is terminated, in milliseconds. */
+const CANCEL_TIMEOUT = 5000;
+
+/** Plays a simulation in a thread; `onNews` receives all messages but the last. */
+function startPlaying(request: PlayRequest, onNews: (news: PlayMessage) => void): Playing {
+  const { promise, resolve } = Promise.withResolvers<JobEnding>();
+  let timer: NodeJS.Timeout | undefined;
+  const thread = startThread('src/apps/page/server/jobs/play.worker', request, (error) =>
+    end({ ...failureOf(error), cpuSeconds: 0 }),
+  );
+  let ending: JobEnding | null = null;
+
+  function end(found: JobEnding): void {
+    if (ending !== null) return;
+    ending = found;
+    clearTimeout(timer);
+    // Resolves after the thread has terminated, so that it cannot write anymore.
+    void thread.terminate().then(() => resolve(found));
+  }
+
+  thread.on('message', (news: PlayMessage) => {
+    if (news.kind === 'over') end(news);
+    else onNews(news);
+  });
+  return {
+    ended: promise,
+    cancel() {
+      thread.postMessage('cancel');
+      timer ??= setTimeout(
+        () => end({ state: 'canceled', problem: '', detail: '', cpuSeconds: 0 }),
+        CANCEL_TIMEOUT,
+      );
+    },
+  };
+}
+
+type RunMessage = ReturnType<typeof runMessage>;
+
+/** The last finished runs. Each reader continues at its position. */
+interface RecentRuns {
+  add(rows: readonly RunRow[]): void;
+  /** The number of finished runs, including dropped ones. */
+  readonly count: number;
+  /** Returns the runs after the first `from`, without dropped ones. */
+  since(from: number): RunMessage[];
+}
+
+/** Minimum number of runs in the list. It holds at most twice as many. */
+const RECENT_RUNS = 2000;
+
+/** Creates an empty list of runs. */
+function createRecentRuns(): RecentRuns {
+  let runs: RunMessage[] = [];
+  let dropped = 0;
+  return {
+    add(rows) {
+      for (const row of rows) runs.push(runMessage(row));
+      if (runs.length < 2 * RECENT_RUNS) return;
+      dropped += runs.length - RECENT_RUNS;
+      runs = runs.slice(-RECENT_RUNS);
+    },
+    get count() {
+      return dropped + runs.length;
+    },
+    since: (from) => runs.slice(Math.max(0, from - dropped)),
   };
 }

@@ -16,7 +16,7 @@ import {
   ProblemSchema,
   SimulationService,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { createJobs, type Jobs, type JobsOptions, starting } from './index.ts';
+import { createJobs, type Jobs, type JobsOptions, jobHandlers } from './index.ts';
 
 /** A client of the handlers, with their jobs and results folder. */
 export interface Started {
@@ -45,7 +45,7 @@ export function openJobs(
     ...options,
   });
   const transport = createRouterTransport((router) =>
-    router.service(SimulationService, starting(jobs)),
+    router.service(SimulationService, jobHandlers(jobs)),
   );
   return {
     ...{ client: createClient(SimulationService, transport), jobs, results, notices },

@@ -1,23 +1,17 @@
-import type { MessageInitShape } from '@bufbuild/protobuf';
+import { availableParallelism } from 'node:os';
+import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
 import type {
-  FollowSimulationResponseSchema,
   GetGraphRequest,
-  JobSchema,
+  SimulationService,
   SourceFile,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
-
-/** Limits for starting simulations; 0: no limit. */
-export interface Limits {
-  /** Maximum number of nodes per graph. */
-  readonly nodes: number;
-  /** Maximum number of runs per simulation: graphs × executions × repetitions. */
-  readonly runs: number;
-  /** Number of simulations that run at the same time; at least 1. */
-  readonly atOnce: number;
-  /** Maximum number of queued simulations. */
-  readonly waiting: number;
-}
+import { timestamp } from '../../../../simulation/plan/index.ts';
+import { accepted, checkedFiles, type JobLimits, refuseBeyond, storedGraphs } from './admission.ts';
+import { createJob, type FollowMessage, type JobMessage, type ServerJob } from './job.ts';
+import { createNotifier } from './notifier.ts';
+import type { PreparedSimulation } from './prepare.ts';
+import { createPreparing, type Preparing } from './preparing.ts';
 
 /** The options for starting simulations. */
 export interface JobsOptions {
@@ -28,7 +22,7 @@ export interface JobsOptions {
   readonly strategies: readonly string[];
   /** Folders with custom protocols. */
   readonly protocols: readonly string[];
-  readonly limits: Limits;
+  readonly limits: JobLimits;
   /** Returns a graph of a stored simulation. Throws ConnectError or GossipError `input` if it does not exist. */
   readonly graphOf: (folder: string, graph: string) => Promise<GraphSource>;
   /** Receives messages for the operator of the server. */
@@ -36,7 +30,7 @@ export interface JobsOptions {
 }
 
 /** The fields of a StartSimulationsRequest. */
-export interface StartRequest {
+interface StartRequest {
   readonly files: readonly Pick<SourceFile, 'name' | 'content'>[];
   readonly examples: readonly string[];
   readonly graphs: readonly Pick<GetGraphRequest, 'folder' | 'graph'>[];
@@ -44,13 +38,10 @@ export interface StartRequest {
 }
 
 /** The fields of a PreviewGraphRequest. */
-export interface ReadRequest extends Pick<StartRequest, 'files' | 'examples'> {
+interface ReadRequest extends Pick<StartRequest, 'files' | 'examples'> {
   /** The name of the graph in these files. */
   readonly graph: string;
 }
-
-export type JobMessage = MessageInitShape<typeof JobSchema>;
-export type FollowMessage = MessageInitShape<typeof FollowSimulationResponseSchema>;
 
 /** The simulations started on this server: queued, running and recently finished. */
 export interface Jobs {
@@ -77,4 +68,204 @@ export interface Jobs {
   cancel(id: string): Promise<void>;
   /** Cancels all jobs, waits for them, and closes their streams. */
   stop(): Promise<void>;
+}
+
+/** Number of finished jobs that stay listed. */
+const MOST_OVER = 20;
+/**
+ * Runs whose history could exceed this size are stored without it, since it is kept in memory during a run; in bytes.
+ */
+const LARGEST_HISTORY = 2 ** 28;
+const BYTES_A_VALUE = 17;
+
+/**
+ * Creates the queue of simulations. It runs `limits.atOnce` simulations at a time in threads, first come, first served.
+ */
+export function createJobs(options: JobsOptions): Jobs {
+  const { limits, notice } = options;
+  // One core is reserved for calls.
+  const threads = Math.max(1, availableParallelism() - 1);
+  const preparing = createPreparing();
+  const notifier = createNotifier();
+  const graphs = new Map<string, GraphSource>();
+  let jobs: ServerJob[] = [];
+  let stopped = false;
+  let ended = 0;
+
+  const waiting = () => jobs.filter((job) => job.isWaiting());
+  const over = () => jobs.filter((job) => job.isOver());
+  const free = () => limits.atOnce - (jobs.length - waiting().length - over().length);
+
+  /** Starts the next jobs, and removes old finished ones. */
+  function proceed(): void {
+    if (!stopped) for (const job of waiting().slice(0, Math.max(0, free()))) job.play();
+    const old = over().slice(0, -MOST_OVER);
+    jobs = jobs.filter((job) => !old.includes(job));
+    const known = new Set(jobs.flatMap((job) => job.graphs.map(({ sha256 }) => sha256)));
+    for (const sha256 of graphs.keys()) if (!known.has(sha256)) graphs.delete(sha256);
+    notifier.notify();
+    for (const job of waiting()) job.notifier.notify();
+  }
+
+  /** Returns an unfinished job for the same simulation. */
+  function same({ folder }: PreparedSimulation): ServerJob | undefined {
+    return jobs.find((job) => job.folder === folder && !job.isOver());
+  }
+
+  function add(prepared: PreparedSimulation): ServerJob {
+    const nodes = Math.max(...prepared.graphs.map(({ source }) => source.graph.nodeCount));
+    const isLarge = nodes * prepared.maxRounds * BYTES_A_VALUE > LARGEST_HISTORY;
+    const { results, environment, strategies, protocols } = options;
+    const job = createJob(
+      prepared,
+      {
+        results,
+        // A copy, since Deno cannot send process.env to a thread.
+        environment: { ...environment },
+        strategies,
+        protocols,
+        jobs: threads,
+        history: isLarge ? 'none' : null,
+        timestamp: timestamp(new Date()),
+      },
+      { onChange: notifier.notify, notice },
+    );
+    jobs.push(job);
+    for (const { sha256, source } of prepared.graphs) graphs.set(sha256, source);
+    void job.over.then(() => {
+      ended++;
+      proceed();
+    });
+    return job;
+  }
+
+  /** Returns the number of jobs ahead of a queued one. */
+  function before(job: ServerJob): number {
+    const playing = limits.atOnce - free();
+    return playing + Math.max(0, waiting().indexOf(job));
+  }
+
+  function list(): JobMessage[] {
+    const current = jobs.filter((job) => !job.isOver());
+    return [...current, ...over()].map((job) => job.message(before(job)));
+  }
+
+  function find(id: string): ServerJob {
+    const job = jobs.find((job) => job.id === id);
+    if (job !== undefined) return job;
+    throw new ConnectError(
+      'no current or recent simulation has this id; older simulations are only in the results',
+      Code.NotFound,
+    );
+  }
+
+  function refuseStopped(): void {
+    if (stopped) throw new ConnectError('the server is shutting down', Code.Unavailable);
+  }
+
+  return {
+    list,
+    graphs,
+    ended: () => ended,
+    async start({ files, examples, graphs: stored, onlyCheck }) {
+      refuseStopped();
+      const prepared = await preparing.prepare({
+        files: checkedFiles(files),
+        examples,
+        graphs: await storedGraphs(stored, options.graphOf),
+        strategies: options.strategies,
+        protocols: options.protocols,
+        jobs: threads,
+      });
+      const { simulations, warnings } = accepted(prepared);
+      refuseStopped();
+      const added = simulations.filter((simulation) => same(simulation) === undefined).length;
+      refuseBeyond(limits, simulations, Math.max(0, waiting().length + added - free()));
+      if (onlyCheck) return { jobs: simulations.map(checked), warnings: [...warnings] };
+      const started = simulations.map((simulation) => same(simulation) ?? add(simulation));
+      proceed();
+      return { jobs: started.map((job) => job.message(before(job))), warnings: [...warnings] };
+    },
+    async read(request) {
+      refuseStopped();
+      return readGraph(request, preparing, limits);
+    },
+    async *watch(signal) {
+      signal.addEventListener('abort', notifier.notify);
+      try {
+        while (!signal.aborted && !stopped) {
+          const notified = notifier.next();
+          yield { jobs: list() };
+          await notified;
+        }
+      } finally {
+        signal.removeEventListener('abort', notifier.notify);
+      }
+    },
+    async *follow(id, signal) {
+      const job = find(id);
+      yield* job.follow(() => before(job), signal);
+    },
+    async cancel(id) {
+      const job = find(id);
+      job.cancel();
+      await job.over;
+    },
+    async stop() {
+      stopped = true;
+      preparing.stop();
+      for (const job of jobs) job.cancel();
+      notifier.notify();
+      await Promise.all(jobs.map((job) => job.over));
+    },
+  };
+}
+
+/** Returns the message for a simulation that was only checked. */
+function checked({ name, folder, algorithm, graphs, runs }: PreparedSimulation): JobMessage {
+  return { name, folder, algorithm, graphs: graphs.map(({ source }) => source.name), runs };
+}
+
+/** Implements Jobs.read: prepares a simulation on the graph, and returns the graph. */
+async function readGraph(
+  { files, examples, graph }: ReadRequest,
+  preparing: Preparing,
+  limits: JobLimits,
+): Promise<GraphSource> {
+  const resource = {
+    apiVersion: 'gossip.io/v1',
+    kind: 'Simulation',
+    metadata: { name: 'preview' },
+    spec: { graphSelector: { matchLabels: { name: graph } }, algorithm: 'default', repetitions: 1 },
+  };
+  const content = new TextEncoder().encode(JSON.stringify(resource));
+  const prepared = await preparing.prepare({
+    files: [...checkedFiles(files), { name: 'preview of a graph.json', content }],
+    examples,
+    graphs: [],
+    strategies: [],
+    protocols: [],
+    jobs: 1,
+  });
+  const { simulations } = accepted(prepared);
+  refuseBeyond({ ...limits, runs: 0 }, simulations, 0);
+  return simulations.at(-1)!.graphs[0].source;
+}
+
+type Handlers = Pick<
+  ServiceImpl<typeof SimulationService>,
+  'startSimulations' | 'followSimulation' | 'cancelSimulation' | 'watchServer'
+>;
+
+/** Returns the handlers of SimulationService that start and follow simulations. */
+export function jobHandlers(jobs: Jobs): Handlers {
+  return {
+    startSimulations: (request) => jobs.start(request),
+    followSimulation: ({ id }, context) => jobs.follow(id, context.signal),
+    async cancelSimulation({ id }) {
+      await jobs.cancel(id);
+      return {};
+    },
+    watchServer: (_, context) => jobs.watch(context.signal),
+  };
 }

@@ -1,18 +1,18 @@
 /** A signal that wakes all waiting tasks. */
-export interface Bell {
-  ring(): void;
-  /** Resolves at the next ring. Call it before reading the state, so that no change is missed. */
+export interface Notifier {
+  notify(): void;
+  /** Resolves at the next notification. Call it before reading the state, so that no change is missed. */
   next(): Promise<void>;
 }
 
-/** Creates a bell. */
-export function createBell(): Bell {
-  let rung = Promise.withResolvers<void>();
+/** Creates a notifier. */
+export function createNotifier(): Notifier {
+  let pending = Promise.withResolvers<void>();
   return {
-    ring() {
-      rung.resolve();
-      rung = Promise.withResolvers();
+    notify() {
+      pending.resolve();
+      pending = Promise.withResolvers();
     },
-    next: () => rung.promise,
+    next: () => pending.promise,
   };
 }

@@ -31,17 +31,17 @@ export interface PlayRequest {
 }
 
 /** The messages of the thread. */
-export type PlayNews =
+export type PlayMessage =
   | ShownNews
   | { readonly kind: 'measured' }
   | { readonly kind: 'notice'; readonly text: string }
   /** Finished runs. */
   | { readonly kind: 'rows'; readonly rows: readonly RunRow[] }
   /** The last message. */
-  | ({ readonly kind: 'over' } & Ending);
+  | ({ readonly kind: 'over' } & JobEnding);
 
 /** The result of playing a simulation. */
-export interface Ending {
+export interface JobEnding {
   readonly state: 'finished' | 'canceled' | 'failed';
   /** The reason of a failure, for users. */
   readonly problem: string;
@@ -51,7 +51,7 @@ export interface Ending {
   readonly cpuSeconds: number;
 }
 
-type Post = (news: PlayNews, transfer?: ArrayBuffer[]) => void;
+type Post = (news: PlayMessage, transfer?: ArrayBuffer[]) => void;
 
 /** Interval at which rows are sent together, in milliseconds. */
 const ROWS_WAIT = 200;
@@ -67,7 +67,7 @@ async function playAll(
   request: PlayRequest,
   post: Post,
   signal: AbortSignal,
-): Promise<Omit<Ending, 'cpuSeconds'>> {
+): Promise<Omit<JobEnding, 'cpuSeconds'>> {
   const { simulation, graphs, seed, results, environment, jobs, history, timestamp } = request;
   const rows = createRows((rows) => post({ kind: 'rows', rows }));
   const notice = (text: string) => post({ kind: 'notice', text });
@@ -103,7 +103,7 @@ async function playAll(
 }
 
 /** Converts an error to a result. */
-export function failureOf(error: unknown): Omit<Ending, 'cpuSeconds'> {
+export function failureOf(error: unknown): Omit<JobEnding, 'cpuSeconds'> {
   const state = 'failed';
   if (error instanceof GossipError) return { state, problem: error.message, detail: '' };
   const detail = error instanceof Error ? (error.stack ?? error.message) : String(error);

@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { inputError } from '../../../../base/errors/errors.ts';
+import { refusal } from './admission.ts';
 import { problemsOf } from './problems.ts';
-import { refusal } from './refusal.ts';
 
 test('keeps the place of an error', () => {
   const field = 'spec.seed';

@@ -36,7 +36,7 @@ export function createRoundsShown(
 ): (setup: RunSetup, place: RunPlace) => OnRound {
   const pause = 1000 / RATE;
   let next = 0;
-  /** The run that is shown until it ends. Other lanes play their runs at the same time. */
+  /** The run that is shown until it ends. Other runs can be played at the same time. */
   let shown: RunPlace | null = null;
 
   function begin(setup: RunSetup, { folder, graph, execution, run }: RunPlace): void {

@@ -9,13 +9,13 @@ export type FindSimulation = (folder: string) => Promise<StoredSimulation>;
 
 /** Time for which a simulation is cached, in milliseconds, so that a page's requests share one read of the storage. */
 const AGE = 2000;
-const MOST_REMEMBERED = 8;
+const MOST_CACHED = 8;
 /** Maximum length of request fields in error messages. */
 const LONGEST_SHOWN = 80;
 
-/** @param ended the same as in ReadingOptions */
+/** @param ended the same as in StoredReaderOptions */
 export function createFindSimulation(storage: Storage, ended: () => number): FindSimulation {
-  const found = createCache<StoredSimulation>({ most: MOST_REMEMBERED, weigh: () => 1, age: AGE });
+  const found = createCache<StoredSimulation>({ most: MOST_CACHED, weigh: () => 1, age: AGE });
   return async (folder) => {
     refuseFolder(folder);
     return found.get(`${ended()} ${folder}`, () => find(storage, folder));

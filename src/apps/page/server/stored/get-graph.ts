@@ -6,14 +6,23 @@ import type {
   GetMeasureRequest,
   GetMeasureResponseSchema,
   GraphPictureSchema,
+  MeasureGraphRequest,
+  MeasureGraphResponseSchema,
+  PreviewGraphResponseSchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { degreeOf, type Graph } from '../../../../graph/index.ts';
+import { sourceHash } from '../../../../graph/content-hash.ts';
+import { degreeOf, type Graph, type GraphSource } from '../../../../graph/index.ts';
+import {
+  type GraphMeasures,
+  MEASURES,
+  type MeasureName,
+} from '../../../../graph/measures/index.ts';
 import { sampleOf } from '../../../../simulation/plan/index.ts';
 import { type FindSimulation, shown } from './find.ts';
 import type { GraphAnalyzer } from './graph-analyzer.ts';
 import { wellFormed } from './messages.ts';
 import { invalid } from './refusals.ts';
-import { type GraphOf, namesOf, type StoredGraph } from './stored-graphs.ts';
+import { type GraphOf, namesOf, type StoredGraph, storedGraph } from './stored-graphs.ts';
 
 const SCORES = ['betweenness', 'eigenvector', 'hubScore'] as const;
 
@@ -34,7 +43,7 @@ export function getGraph(find: FindSimulation, graphOf: GraphOf, analyzer: Graph
 }
 
 /** Returns a graph with positions, and with the communities for a seed. */
-export async function pictureOf(
+async function pictureOf(
   stored: Pick<StoredGraph, 'source'>,
   graph: ReturnType<typeof measuredOf>,
   seed: number,
@@ -105,4 +114,73 @@ export function edgesOf({ nodeCount, offsets, neighbors }: Graph) {
     }
   }
   return { sources, targets };
+}
+
+const MEASURE_NAMES = Object.keys(MEASURES) as MeasureName[];
+
+/** Implements SimulationService.measureGraph. */
+export function measureGraph(find: FindSimulation, graphOf: GraphOf, analyzer: GraphAnalyzer) {
+  return async ({
+    folder,
+    graph,
+    measures,
+  }: MeasureGraphRequest): Promise<MessageInitShape<typeof MeasureGraphResponseSchema>> => {
+    const unknown = measures.find((name) => !Object.hasOwn(MEASURES, name));
+    if (unknown !== undefined) {
+      throw invalid(`measures: ${shown(unknown)} is unknown. Use ${MEASURE_NAMES.join(', ')}`);
+    }
+    const simulation = await find(folder);
+    const stored = await graphOf(simulation, graph);
+    const only = MEASURE_NAMES.filter((name) => measures.length === 0 || measures.includes(name));
+    const { findings, remarks } = await analyzer.whole(
+      measuredOf(stored),
+      seedOf(simulation),
+      only,
+    );
+    return measuresMessage({ findings, remarks });
+  };
+}
+
+/** Converts the measures of a graph to their message. */
+function measuresMessage({ findings, remarks }: GraphMeasures) {
+  return {
+    measures: [...findings].map(([name, { value, error }]) => ({
+      name,
+      meaning: MEASURES[name].meaning,
+      value: value ?? undefined,
+      error,
+    })),
+    remarks: remarks.map(wellFormed),
+  };
+}
+
+/** Graphs with more nodes are only measured, since their layout takes seconds. */
+const MOST_DRAWN = 2000;
+/** The measures that tell the most about how fast a value spreads. */
+const PREVIEW_MEASURES: readonly MeasureName[] = [
+  'nodeCount',
+  'numEdges',
+  'averageNodeDegree',
+  'transitivity',
+  'averagePathLength',
+  'diameter',
+  'numCommunities',
+  'modularity',
+];
+/** Communities depend on a seed, and a preview has none. */
+const PREVIEW_SEED = 0;
+
+/** Returns a function that implements SimulationService.previewGraph for a graph that was read or generated. */
+export function createPreviewGraph(analyzer: GraphAnalyzer) {
+  return async (
+    source: GraphSource,
+  ): Promise<MessageInitShape<typeof PreviewGraphResponseSchema>> => {
+    const stored = storedGraph(source, sourceHash(source));
+    const graph = measuredOf(stored);
+    const isDrawn = source.graph.nodeCount <= MOST_DRAWN;
+    return {
+      graph: isDrawn ? await pictureOf(stored, graph, PREVIEW_SEED, analyzer) : undefined,
+      ...measuresMessage(await analyzer.whole(graph, PREVIEW_SEED, PREVIEW_MEASURES)),
+    };
+  };
 }

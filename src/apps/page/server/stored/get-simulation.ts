@@ -1,11 +1,12 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import pMap from 'p-map';
 import {
+  parametersText,
   type SummarizedRun,
   summarize,
   summarizedRun,
 } from '../../../../analysis/compare/index.ts';
-import type { StoredSimulation } from '../../../../analysis/results/index.ts';
+import { readRecords, type StoredSimulation } from '../../../../analysis/results/index.ts';
 import type {
   ExecutionSchema,
   GetSimulationRequest,
@@ -13,17 +14,18 @@ import type {
   GraphSummarySchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
+import { describeRuns } from '../../../../simulation/index.ts';
 import {
+  csvRecords,
   manifestKey,
   type PartialRunRow,
+  RUN_COLUMNS,
+  runsCsvLine,
   type Storage,
 } from '../../../../simulation/storage/index.ts';
-import { parametersOf, parametersOfRun } from './executions.ts';
 import type { FindSimulation } from './find.ts';
-import { firstCurve } from './first-curve.ts';
 import { simulationMessage, summaryMessage, uint32, wellFormed } from './messages.ts';
 import { type RowsOf, stateOf } from './rows.ts';
-import { createRunCells } from './run-cells.ts';
 import type { GraphOf } from './stored-graphs.ts';
 
 type Response = MessageInitShape<typeof GetSimulationResponseSchema>;
@@ -31,7 +33,7 @@ type GraphSummary = MessageInitShape<typeof GraphSummarySchema>;
 type Execution = MessageInitShape<typeof ExecutionSchema>;
 
 /** Number of cached responses; most have a few kilobytes. */
-const MOST_REMEMBERED = 32;
+const MOST_CACHED = 32;
 /** Number of graphs read at the same time, since a storage can be slow. */
 const AT_ONCE = 8;
 
@@ -42,7 +44,7 @@ export function getSimulation(
   rowsOf: RowsOf,
   graphOf: GraphOf,
 ) {
-  const answers = createCache<Response>({ most: MOST_REMEMBERED, weigh: () => 1 });
+  const answers = createCache<Response>({ most: MOST_CACHED, weigh: () => 1 });
 
   async function answer(simulation: StoredSimulation): Promise<Response> {
     const { folder, manifest, graphs } = simulation;
@@ -134,4 +136,73 @@ async function* groupsOf(rows: ReturnType<RowsOf>): AsyncGenerator<Group> {
     group.runs.push(summarizedRun(row));
   }
   if (group !== null) yield group;
+}
+
+/** The parameters that the published system stores with each run. */
+type StoredParameters = Pick<
+  PartialRunRow,
+  'factor' | 'prior_partner_factor' | 'weighting_param_a'
+>;
+
+/** Returns the parameters of an execution (from 1) in the manifest; null if there is no manifest or execution. */
+function parametersOf({ manifest }: StoredSimulation, execution: number): string | null {
+  const parameters = manifest?.executions[execution - 1];
+  return parameters === undefined ? null : parametersText(parameters);
+}
+
+/** Returns the parameters of an execution from one of its runs. */
+function parametersOfRun(row: StoredParameters): string {
+  const { factor, prior_partner_factor, weighting_param_a } = row;
+  const named = {
+    factor,
+    priorPartnerFactor: prior_partner_factor,
+    weightingParamA: weighting_param_a,
+  };
+  const known = Object.entries(named).filter(([, value]) => value !== null);
+  return parametersText(Object.fromEntries(known) as Record<string, number>);
+}
+
+/** Maximum number of points, more than a small chart has pixels. */
+const MOST_POINTS = 100;
+
+/** Returns GetSimulationResponse.curve, from the first finished run on the first graph. */
+async function firstCurve(storage: Storage, simulation: StoredSimulation): Promise<number[]> {
+  const [graph] = simulation.manifest?.graphs ?? [];
+  if (graph === undefined || simulation.finished === 0) return [];
+  for await (const { holding, spread } of readRecords(storage, simulation, graph.name)) {
+    if (holding !== undefined) return evenlySpaced(holding.map((nodes) => nodes / graph.nodes));
+    const [first = 0] = spread ?? [];
+    return evenlySpaced((spread ?? []).map((distance) => (first === 0 ? 1 : 1 - distance / first)));
+  }
+  return [];
+}
+
+/** Returns evenly spaced points, with the first and the last. */
+function evenlySpaced(points: readonly number[]): number[] {
+  if (points.length <= MOST_POINTS) return [...points];
+  const step = (points.length - 1) / (MOST_POINTS - 1);
+  return Array.from({ length: MOST_POINTS }, (_, index) => points[Math.round(index * step)]);
+}
+
+/** The columns and cells of runs.csv for a simulation. */
+interface RunCells {
+  /** The names of the columns, in order. */
+  readonly columns: readonly string[];
+  /** Returns the cells of a run, parallel to the columns. */
+  cellsOf(row: PartialRunRow): string[];
+}
+
+/** Returns the columns and cells of a simulation. Runs of the published system have only the basic columns. */
+function createRunCells({ manifest }: StoredSimulation): RunCells {
+  const description = manifest && describeRuns(manifest);
+  const further = description?.columns.map(({ name }) => name) ?? [];
+  return {
+    columns: [...RUN_COLUMNS, ...further].map(wellFormed),
+    cellsOf(row) {
+      const described = { ...row, ...description?.cellsOf(row.graph, row.execution) };
+      // Formats and parses a line, so that numbers have the same format as in the file.
+      const [cells] = csvRecords(runsCsvLine(described, further));
+      return cells!.map(wellFormed);
+    },
+  };
 }

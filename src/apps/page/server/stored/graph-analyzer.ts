@@ -1,9 +1,12 @@
+import pLimit from 'p-limit';
 import { createCache } from '../../../../base/runtime/cache.ts';
+import { workInThread } from '../../../../base/runtime/thread-work.ts';
+import { shareGraph } from '../../../../graph/index.ts';
 import type { GraphMeasures, MeasureName } from '../../../../graph/measures/index.ts';
 import type { Measurer } from '../../../../simulation/index.ts';
 import type { Layout } from '../../../../simulation/pictures/index.ts';
 import type { GraphWork, GraphWorkDone } from './graph-work.ts';
-import type { WorkOnGraph } from './graph-worker.ts';
+import { tooLarge } from './refusals.ts';
 
 /** A graph to measure. */
 type Measured = Pick<GraphWork, 'graph' | 'name' | 'words'>;
@@ -28,13 +31,13 @@ export interface GraphAnalyzer {
 }
 
 /** Size of the cache, in bytes. */
-const MOST_REMEMBERED = 64 * 2 ** 20;
+const MOST_CACHED = 64 * 2 ** 20;
 /** Measures of whole graphs that need communities. */
 const OF_COMMUNITIES = /^modularity$|Communit(ies|ySize)$/;
 
 /** Creates the cache; `work` computes missing values. */
 export function createGraphAnalyzer(work: WorkOnGraph): GraphAnalyzer {
-  const known = createCache<GraphWorkDone>({ most: MOST_REMEMBERED, weigh: bytesOf });
+  const known = createCache<GraphWorkDone>({ most: MOST_CACHED, weigh: bytesOf });
 
   function get(
     { graph, name, words }: Measured,
@@ -93,4 +96,38 @@ function bytesOf({ layout, measures, ...ofNodes }: GraphWorkDone): number {
   const arrays = [...Object.values(ofNodes), layout?.x, layout?.y];
   const findings = BYTES_A_FINDING * (measures?.findings.size ?? 0);
   return arrays.reduce((sum, array) => sum + (array?.byteLength ?? 0), findings);
+}
+
+/** Runs a computation on a graph in another thread, so that the server stays responsive. */
+export type WorkOnGraph = (work: GraphWork) => Promise<GraphWorkDone>;
+
+/**
+ * The number of threads, the length of their queue, and the size (nodes and edge ends) up to which drawing and measuring
+ * a graph is faster than starting a thread.
+ */
+const LIMITS = { atOnce: 2, waiting: 32, small: 1200 };
+
+/**
+ * Creates the worker. It starts a thread for each computation except the smallest, two at a time; `signal` stops them.
+ * Calls throw ConnectError if the queue is full, and the errors of doGraphWork.
+ */
+export function createGraphWorker(signal: AbortSignal, limits = LIMITS): WorkOnGraph {
+  const inTurn = pLimit(limits.atOnce);
+  return async (work) => {
+    const { graph } = work;
+    if (graph.nodeCount + graph.neighbors.length <= limits.small) {
+      const { doGraphWork } = await import('./graph-work.ts');
+      return doGraphWork({ ...work, graph: { ...graph, labels: null } });
+    }
+    if (inTurn.activeCount + inTurn.pendingCount >= limits.atOnce + limits.waiting) {
+      throw tooLarge('too many graphs are being measured; try again in a minute');
+    }
+    return inTurn(() =>
+      workInThread<GraphWorkDone>(
+        'src/apps/page/server/stored/graph.worker',
+        { ...work, graph: { ...shareGraph(graph), labels: null } },
+        signal,
+      ),
+    );
+  };
 }

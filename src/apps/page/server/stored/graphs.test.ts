@@ -14,7 +14,7 @@ import { type Manifest, parseManifest } from '../../../../simulation/plan/index.
 import { openStrategies } from '../../../../simulation/plugins/strategies/index.ts';
 import { graphKey, manifestKey, type Storage } from '../../../../simulation/storage/index.ts';
 import { TELLING } from '../../web/measures/words.ts';
-import { openReading } from './index.ts';
+import { openStoredReader } from './index.ts';
 import { inResults, karate, playInto, reader, refused } from './reading.fixture.ts';
 
 const PUBLISHED = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';
@@ -161,7 +161,7 @@ test('reads names from nodes.csv and start values from round 0', () =>
 test('returns the original graph for new simulations', () =>
   inResults(async (storage) => {
     const { plan } = await playInto(storage, 'default', { spec: { repetitions: 1 } });
-    const reading = openReading({
+    const reading = openStoredReader({
       ...{ storage, strategies: openStrategies(), graphs: new Map(), notice: () => {} },
       ended: () => 0,
       signal: new AbortController().signal,

@@ -1,5 +1,6 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { ServiceImpl } from '@connectrpc/connect';
+import { GossipError } from '../../../../base/errors/index.ts';
 import type {
   PreviewGraphResponseSchema,
   SimulationService,
@@ -11,25 +12,20 @@ import type { Storage } from '../../../../simulation/storage/index.ts';
 import type { OpenRun } from '../../replay/index.ts';
 import { compareSimulations, createEnterContestants } from './compare.ts';
 import { createFindSimulation } from './find.ts';
-import { getGraph, getMeasure } from './get-graph.ts';
+import { createPreviewGraph, getGraph, getMeasure, measureGraph } from './get-graph.ts';
 import { getSimulation } from './get-simulation.ts';
-import { measureGraph } from './graph/measure-graph.ts';
-import { createPreviewGraph } from './graph/preview-graph.ts';
-import { createGraphAnalyzer } from './graph-analyzer.ts';
-import { createGraphWorker } from './graph-worker.ts';
-import { listRuns } from './list-runs.ts';
-import { listSimulations } from './list-simulations.ts';
+import { createGraphAnalyzer, createGraphWorker } from './graph-analyzer.ts';
 import { listStrategies } from './list-strategies.ts';
+import { listRuns, listSimulations } from './lists.ts';
 import { createOpenRun } from './open-run.ts';
 import { createPrepareRuns } from './prepared-runs.ts';
-import { readOnly } from './read-only.ts';
 import { getReport } from './report/get-report.ts';
 import { createMeasureCompared } from './report/measure-compared.ts';
 import { createRowsOf } from './rows.ts';
 import { createGraphOf } from './stored-graphs.ts';
 
 /** The options for reading stored simulations. */
-export interface ReadingOptions {
+export interface StoredReaderOptions {
   readonly storage: Storage;
   readonly strategies: Strategies;
   /**
@@ -48,7 +44,7 @@ export interface ReadingOptions {
 }
 
 /** Read access to stored simulations. */
-export interface Reading {
+interface StoredReader {
   readonly handlers: Pick<
     ServiceImpl<typeof SimulationService>,
     | 'listSimulations'
@@ -72,7 +68,7 @@ export interface Reading {
  * Creates the handlers of SimulationService that read, and the function that opens runs for the handlers of src/apps/page/replay.
  * They throw ConnectError, and GossipError `input` for invalid results. They read nothing outside of the storage.
  */
-export function openReading(options: ReadingOptions): Reading {
+export function openStoredReader(options: StoredReaderOptions): StoredReader {
   const { strategies, graphs, ended, signal, notice } = options;
   const storage = readOnly(options.storage);
   const find = createFindSimulation(storage, ended);
@@ -96,4 +92,38 @@ export function openReading(options: ReadingOptions): Reading {
     preview: createPreviewGraph(analyzer),
     graphOf: async (folder, graph) => (await graphOf(await find(folder), graph)).source,
   };
+}
+
+/**
+ * Returns a read-only view of a storage, for remote callers. Error messages do not contain the location of the storage.
+ * Failures to read it are internal errors.
+ */
+function readOnly(storage: Storage): Storage {
+  const refuse = async (key: string) => {
+    throw new GossipError('failed', `${key} cannot be changed: the storage is read-only`);
+  };
+  return {
+    put: refuse,
+    remove: refuse,
+    get: (key) => storage.get(key).catch(fail),
+    list: (prefix) => failing(storage.list(prefix)),
+    folders: (prefix) => failing(storage.folders(prefix)),
+    describe: () => 'results',
+  };
+}
+
+async function* failing(keys: AsyncIterable<string>): AsyncGenerator<string> {
+  try {
+    yield* keys;
+  } catch (error) {
+    fail(error);
+  }
+}
+
+function fail(error: unknown): never {
+  // An invalid key is an error of the caller.
+  if (error instanceof GossipError && error.code === 'input' && error.cause === undefined) {
+    throw error;
+  }
+  throw new GossipError('failed', 'cannot read the results', { cause: error });
 }

@@ -25,11 +25,11 @@ export type PrepareRuns = (
 ) => Promise<Prepared>;
 
 /** Size of the cache in nodes and edge ends, of up to 8 bytes each. */
-const MOST_REMEMBERED = 4_000_000;
+const MOST_CACHED = 4_000_000;
 
 /** Creates the function, which caches its results. */
 export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyzer): PrepareRuns {
-  const known = createCache<Prepared>({ most: MOST_REMEMBERED, weigh: sizeOf });
+  const known = createCache<Prepared>({ most: MOST_CACHED, weigh: sizeOf });
 
   async function prepare(
     { folder, manifest }: StoredSimulation,

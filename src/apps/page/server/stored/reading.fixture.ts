@@ -25,7 +25,7 @@ import { runSimulations } from '../../../../simulation/run/run.ts';
 import { createDirectoryStorage, type Storage } from '../../../../simulation/storage/index.ts';
 import { runHandlers } from '../../replay/index.ts';
 import { createCalls } from '../calls.ts';
-import { openReading, type ReadingOptions } from './index.ts';
+import { openStoredReader, type StoredReaderOptions } from './index.ts';
 
 const KARATE = fileURLToPath(new URL('../../../../../examples/karate.yaml', import.meta.url));
 
@@ -92,9 +92,9 @@ export async function playInto(
 /** For tests: returns a client of the handlers for a storage. */
 export function reader(
   storage: Storage,
-  options: Partial<ReadingOptions> = {},
+  options: Partial<StoredReaderOptions> = {},
 ): Client<typeof SimulationService> {
-  const { handlers, openRun } = openReading({
+  const { handlers, openRun } = openStoredReader({
     storage,
     strategies: openStrategies(),
     graphs: new Map(),

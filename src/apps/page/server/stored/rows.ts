@@ -1,7 +1,7 @@
 import { readRows, type StoredSimulation } from '../../../../analysis/results/index.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
 import type { PartialRunRow, Storage } from '../../../../simulation/storage/index.ts';
-import { breathing } from './yielding.ts';
+import { yielding } from '../../replay/index.ts';
 
 /** Yields the rows of a simulation's finished runs in the order of runs.csv, optionally of one graph. */
 export type RowsOf = (
@@ -10,24 +10,24 @@ export type RowsOf = (
 ) => AsyncIterable<PartialRunRow>;
 
 /** Maximum number of cached rows, of about 300 bytes each. */
-const MOST_REMEMBERED = 200_000;
+const MOST_CACHED = 200_000;
 
 /** Creates a reader of rows. It caches them until another run is finished. */
 export function createRowsOf(storage: Storage): RowsOf {
   const known = createCache<readonly PartialRunRow[]>({
-    most: MOST_REMEMBERED,
+    most: MOST_CACHED,
     weigh: ({ length }) => length,
   });
 
   return async function* (simulation, graph) {
-    if (simulation.finished > MOST_REMEMBERED) {
-      yield* breathing(readRows(storage, simulation, graph === null ? null : [graph]));
+    if (simulation.finished > MOST_CACHED) {
+      yield* yielding(readRows(storage, simulation, graph === null ? null : [graph]));
       return;
     }
     const rows = await known.get(stateOf(simulation), () =>
-      allOf(breathing(readRows(storage, simulation, null))),
+      allOf(yielding(readRows(storage, simulation, null))),
     );
-    yield* breathing(wanted(rows, graph));
+    yield* yielding(wanted(rows, graph));
   };
 }
 

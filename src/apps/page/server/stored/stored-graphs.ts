@@ -29,12 +29,12 @@ export type GraphOf = (simulation: StoredSimulation, graph: string) => Promise<S
 const MOST_NODES = 50_000;
 const MOST_EDGES = 500_000;
 /** Size of the cache in nodes and edges, of about 30 bytes each. */
-const MOST_REMEMBERED = 3_000_000;
+const MOST_CACHED = 3_000_000;
 
 /** @param known graphs in memory, by the SHA-256 in manifests; others are rebuilt from results */
 export function createGraphOf(storage: Storage, known: ReadonlyMap<string, GraphSource>): GraphOf {
   const graphs = createCache<StoredGraph>({
-    most: MOST_REMEMBERED,
+    most: MOST_CACHED,
     weigh: ({ source: { graph } }) => graph.nodeCount + graph.edgeCount,
   });
 

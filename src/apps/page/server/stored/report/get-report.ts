@@ -10,9 +10,9 @@ import type {
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { workInThread } from '../../../../../base/runtime/thread-work.ts';
 import type { RunCurve, Storage } from '../../../../../simulation/storage/index.ts';
+import { yielding } from '../../../replay/index.ts';
 import type { EnterContestants, Entered } from '../compare.ts';
 import { tooLarge } from '../refusals.ts';
-import { breathing } from '../yielding.ts';
 import type { MeasureCompared } from './measure-compared.ts';
 
 /** The input of the thread that writes a report. */
@@ -91,7 +91,7 @@ async function curvesOf(storage: Storage, entered: readonly Entered[]): Promise<
     if (manifest === null) continue;
     if (finished > MOST_READ) throw tooLarge(`${folder} has over ${MOST_READ} runs: ${ELSEWHERE}`);
     const runs: RunCurve[] = [];
-    for await (const record of breathing(readRecords(storage, simulation, graph))) {
+    for await (const record of yielding(readRecords(storage, simulation, graph))) {
       if (record.execution !== sample.execution) continue;
       const { holding, spread } = record;
       numbers += (holding ?? spread ?? []).length;

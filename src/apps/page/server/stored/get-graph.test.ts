@@ -1,10 +1,10 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { ring } from '../../../../../graph/generators/index.ts';
-import { createGraphAnalyzer } from '../graph-analyzer.ts';
-import { doGraphWork } from '../graph-work.ts';
-import { karate } from '../reading.fixture.ts';
-import { createPreviewGraph } from './preview-graph.ts';
+import { ring } from '../../../../graph/generators/index.ts';
+import { createPreviewGraph } from './get-graph.ts';
+import { createGraphAnalyzer } from './graph-analyzer.ts';
+import { doGraphWork } from './graph-work.ts';
+import { karate } from './reading.fixture.ts';
 
 test('draws and measures a small graph', async () => {
   const preview = createPreviewGraph(createGraphAnalyzer(doGraphWork));

@@ -2,8 +2,8 @@ import { Code } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { complete, ring } from '../../../../graph/generators/index.ts';
+import { createGraphWorker } from './graph-analyzer.ts';
 import { doGraphWork, type GraphWork } from './graph-work.ts';
-import { createGraphWorker } from './graph-worker.ts';
 import { refused } from './reading.fixture.ts';
 
 const never = new AbortController().signal;

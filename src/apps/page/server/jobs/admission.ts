@@ -1,0 +1,142 @@
+import { Code, ConnectError } from '@connectrpc/connect';
+import { GossipError } from '../../../../base/errors/index.ts';
+import { ProblemSchema } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import type { GraphSource } from '../../../../graph/index.ts';
+import type { NamedBytes } from '../../../../simulation/plan/index.ts';
+import type { Preparation, PreparedSimulation } from './prepare.ts';
+import { ofRequest, type Problem, problemsOf } from './problems.ts';
+
+/** Limits for starting simulations; 0: no limit. */
+export interface JobLimits {
+  /** Maximum number of nodes per graph. */
+  readonly nodes: number;
+  /** Maximum number of runs per simulation: graphs × executions × repetitions. */
+  readonly runs: number;
+  /** Number of simulations that run at the same time; at least 1. */
+  readonly atOnce: number;
+  /** Maximum number of queued simulations. */
+  readonly waiting: number;
+}
+
+/**
+ * Checks simulations against the limits of this server.
+ *
+ * @param waiting the number of simulations that would be queued
+ * @throws ConnectError ResourceExhausted with the limits
+ */
+export function refuseBeyond(
+  limits: JobLimits,
+  simulations: readonly PreparedSimulation[],
+  waiting: number,
+): void {
+  const problems: string[] = [];
+  for (const { name, graphs, runs } of simulations) {
+    for (const { source } of graphs) {
+      const { nodeCount } = source.graph;
+      if (isBeyond(nodeCount, limits.nodes))
+        problems.push(
+          `the graph ${source.name} has ${nodeCount} nodes: at most ${limits.nodes} are allowed on this server`,
+        );
+    }
+    if (isBeyond(runs, limits.runs)) {
+      problems.push(
+        `${name} has ${runs} runs (graphs, combinations of parameters and repetitions): at most ${limits.runs} are allowed on this server`,
+      );
+    }
+  }
+  if (isBeyond(waiting, limits.waiting)) {
+    problems.push(
+      `${waiting} simulations would be queued: at most ${limits.waiting} are allowed on this server; try again later`,
+    );
+  }
+  if (problems.length > 0)
+    throw refusal([...new Set(problems)].map(ofRequest), Code.ResourceExhausted);
+}
+
+function isBeyond(count: number, limit: number): boolean {
+  return limit > 0 && count > limit;
+}
+
+/** Limits for the files of a request; `MOST_BYTES` is their total size. */
+const MOST_FILES = 100;
+const LONGEST_NAME = 255;
+const MOST_BYTES = 32 * 2 ** 20;
+
+/** Checks the number, size and names of files, before they are read. */
+function fileProblems(files: readonly NamedBytes[]): Problem[] {
+  if (files.length > MOST_FILES)
+    return [ofRequest(`${files.length} files: at most ${MOST_FILES} are accepted at once`)];
+  const bytes = files.reduce((sum, { content }) => sum + content.length, 0);
+  if (bytes > MOST_BYTES) {
+    return [
+      ofRequest(
+        `the files have ${Math.ceil(bytes / 2 ** 20)} MiB: at most ${MOST_BYTES / 2 ** 20} MiB are accepted; use gossip run for larger files`,
+      ),
+    ];
+  }
+  const names = new Set<string>();
+  return files.flatMap(({ name }) => {
+    const problem = names.has(name) ? 'another file has the same name' : nameProblem(name);
+    names.add(name);
+    return problem === null ? [] : [ofRequest(`${JSON.stringify(name.slice(0, 80))}: ${problem}`)];
+  });
+}
+
+/** Checks a file name. Manifests contain it, and files are read again from there, so it must not contain a path. */
+function nameProblem(name: string): string | null {
+  if (name.length > LONGEST_NAME) return `the name is longer than ${LONGEST_NAME} characters`;
+  if (/[/\\]/.test(name) || /^\.*$/.test(name))
+    return 'the name must not be empty or contain a path';
+  if (!name.isWellFormed() || /\p{C}/u.test(name)) return 'the name contains control characters';
+  return null;
+}
+
+/** Maximum number of stored graphs per request. */
+const MOST_GRAPHS = 16;
+
+/** Returns the distinct graphs of stored simulations that a request names. Throws ConnectError if one is missing. */
+export async function storedGraphs(
+  wanted: readonly { readonly folder: string; readonly graph: string }[],
+  graphOf: (folder: string, graph: string) => Promise<GraphSource>,
+): Promise<GraphSource[]> {
+  const places = new Map(
+    wanted.map((place) => [JSON.stringify([place.folder, place.graph]), place]),
+  );
+  if (places.size > MOST_GRAPHS) {
+    throw refusal([
+      ofRequest(`${places.size} stored graphs: at most ${MOST_GRAPHS} are accepted at once`),
+    ]);
+  }
+  try {
+    return await Promise.all(
+      [...places.values()].map(({ folder, graph }) => graphOf(folder, graph)),
+    );
+  } catch (error) {
+    if (!(error instanceof GossipError) || error.code !== 'input') throw error;
+    throw refusal(problemsOf(error));
+  }
+}
+
+/** Creates the error of a request with these problems. */
+export function refusal(problems: readonly Problem[], code = Code.InvalidArgument): ConnectError {
+  const details = problems.map((value) => ({ desc: ProblemSchema, value }));
+  return new ConnectError(problems.map(asText).join('\n'), code, undefined, details);
+}
+
+function asText({ file, line, field, text }: Problem): string {
+  const place = line === 0 ? file : `${file}, line ${line}`;
+  return [place, field, text].filter((part) => part !== '').join(': ');
+}
+
+/** Returns the files of a request as plain objects. Throws ConnectError if they are too many, too large or misnamed. */
+export function checkedFiles(files: readonly NamedBytes[]): NamedBytes[] {
+  const problems = fileProblems(files);
+  if (problems.length > 0) throw refusal(problems);
+  return files.map(({ name, content }) => ({ name, content }));
+}
+
+/** Returns the prepared simulations. Throws ConnectError with the problems if there are any. */
+export function accepted(preparation: Preparation): Exclude<Preparation, { problems: unknown }> {
+  if ('problems' in preparation) throw refusal(preparation.problems);
+  return preparation;
+}

@@ -1,0 +1,139 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { z } from 'zod';
+import { findSimulations } from '../../../../analysis/results/index.ts';
+import type {
+  ListRunsRequest,
+  ListRunsResponseSchema,
+  ListSimulationsRequest,
+  ListSimulationsResponseSchema,
+} from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { createCache } from '../../../../base/runtime/cache.ts';
+import {
+  compareKeys,
+  type PartialRunRow,
+  type Storage,
+} from '../../../../simulation/storage/index.ts';
+import { type FindSimulation, refuseGraph } from './find.ts';
+import { runMessage, simulationMessage, wellFormed } from './messages.ts';
+import { invalid } from './refusals.ts';
+import type { RowsOf } from './rows.ts';
+
+type Page = MessageInitShape<typeof ListSimulationsResponseSchema>;
+
+const USUAL_SIMULATIONS = 200;
+const MOST_SIMULATIONS = 1000;
+/** Time for which a page is cached, in milliseconds. */
+const AGE = 500;
+const MOST_CACHED = 4;
+const ALL = { folder: null, simulations: null, algorithms: null };
+
+/**
+ * Implements SimulationService.listSimulations.
+ *
+ * @param ended the same as in StoredReaderOptions
+ */
+export function listSimulations(storage: Storage, ended: () => number) {
+  const pages = createCache<Page>({ most: MOST_CACHED, weigh: () => 1, age: AGE });
+  return async (request: ListSimulationsRequest): Promise<Page> => {
+    const size = pageSize(request.pageSize, USUAL_SIMULATIONS, MOST_SIMULATIONS);
+    const [after] = placeOfToken(request.pageToken, z.tuple([z.string()])) ?? [null];
+    return pages.get(JSON.stringify([ended(), size, after]), () => pageAfter(storage, after, size));
+  };
+}
+
+async function pageAfter(storage: Storage, after: string | null, size: number): Promise<Page> {
+  const simulations: ReturnType<typeof simulationMessage>[] = [];
+  const problems: string[] = [];
+  const rest = { ...storage, folders: () => foldersAfter(storage, after) };
+  let last = '';
+  for await (const simulation of findSimulations(rest, ALL, addProblem)) {
+    if (simulations.length === size) {
+      return { simulations, problems, nextPageToken: pageToken([last]) };
+    }
+    simulations.push(simulationMessage(simulation));
+    last = simulation.folder;
+  }
+  return { simulations, problems };
+
+  function addProblem({ message }: Error) {
+    problems.push(wellFormed(message));
+  }
+}
+
+async function* foldersAfter(storage: Storage, after: string | null): AsyncGenerator<string> {
+  for await (const folder of storage.folders('')) {
+    if (after === null || compareKeys(folder, after) > 0) yield folder;
+  }
+}
+
+const USUAL_RUNS = 1000;
+const MOST_RUNS = 10_000;
+/** Graph, execution and run of the last run on the previous page. */
+const PLACE = z.tuple([z.string(), z.int().min(1), z.int().min(1)]);
+
+/** Implements SimulationService.listRuns. */
+export function listRuns(find: FindSimulation, rowsOf: RowsOf) {
+  return async (
+    request: ListRunsRequest,
+  ): Promise<MessageInitShape<typeof ListRunsResponseSchema>> => {
+    const size = pageSize(request.pageSize, USUAL_RUNS, MOST_RUNS);
+    const place = placeOfToken(request.pageToken, PLACE);
+    const simulation = await find(request.folder);
+    if (request.graph !== '') refuseGraph(simulation, request.graph);
+    const isAfter = filterAfter(simulation.graphs, place);
+    const runs: ReturnType<typeof runMessage>[] = [];
+    let last: PartialRunRow | null = null;
+    for await (const row of rowsOf(simulation, request.graph || null)) {
+      if (request.execution !== 0 && row.execution !== request.execution) continue;
+      if (!isAfter(row)) continue;
+      if (runs.length === size) {
+        return { runs, nextPageToken: pageToken([last!.graph, last!.execution, last!.run]) };
+      }
+      runs.push(runMessage(row));
+      last = row;
+    }
+    return { runs };
+  };
+}
+
+/** Returns a filter for runs after a place. Runs finished between two pages do not cause duplicates. */
+function filterAfter(graphs: readonly string[], place: z.infer<typeof PLACE> | null) {
+  if (place === null) return () => true;
+  const [graph, execution, run] = place;
+  const order = new Map(graphs.map((name, index) => [name, index]));
+  const indexOf = (name: string) => order.get(name) ?? -1;
+  return (row: PartialRunRow) =>
+    (indexOf(row.graph) - indexOf(graph) || row.execution - execution || row.run - run) > 0;
+}
+
+/** Maximum length of a valid token. */
+const LONGEST_TOKEN = 4000;
+
+/** Encodes the end of a page as an opaque token. */
+function pageToken(place: readonly (string | number)[]): string {
+  return Buffer.from(JSON.stringify(place)).toString('base64url');
+}
+
+/** Decodes the end of the previous page; null for the first page. Throws ConnectError if the token is invalid. */
+function placeOfToken<T>(token: string, schema: z.ZodType<T>): T | null {
+  if (token === '') return null;
+  const result = schema.safeParse(token.length > LONGEST_TOKEN ? null : jsonOf(token));
+  if (result.success) return result.data;
+  throw invalid(
+    'page_token: invalid token. Use next_page_token of the previous response; leave it empty for the first page',
+  );
+}
+
+function jsonOf(token: string): unknown {
+  try {
+    return JSON.parse(Buffer.from(token, 'base64url').toString());
+  } catch {
+    return null;
+  }
+}
+
+/** Returns the requested page size, or `standard` for 0. Throws ConnectError if it is larger than `most`. */
+function pageSize(asked: number, standard: number, most: number): number {
+  if (asked > most) throw invalid(`page_size: ${asked} is too large. Use 0 to ${most}`);
+  return asked === 0 ? standard : asked;
+}
