@@ -1,20 +1,26 @@
+import type { ComponentChildren } from 'preact';
 import { lazy, Suspense } from 'preact/compat';
-import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import {
+  useEffect,
+  useErrorBoundary,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'preact/hooks';
 import { ClientProvider, type SimulationClient, useClient } from './calls/client.ts';
 import { ConnectionProvider, createConnection } from './calls/connection.ts';
 import { ServerProvider } from './calls/server.ts';
-import { useAnswer } from './calls/use-request.ts';
-import { usePlace, type View, type ViewName } from './place.ts';
+import { errorText, useAnswer } from './calls/use-request.ts';
+import { type PageView, placeLink, usePlace, type ViewName } from './place.ts';
 import { Banner } from './shell/banner.tsx';
-import { Boundary, PartMissing } from './shell/boundary.tsx';
 import { DropTarget } from './shell/drop-target.tsx';
 import { Header } from './shell/header.tsx';
-import { useHeadingFocus } from './shell/heading-focus.ts';
 import { KeyboardHelp } from './shell/keyboard-help.tsx';
 import { showTitle } from './title.ts';
 
 /** Each view's code is loaded when the view is first shown. */
-const VIEWS: Readonly<Record<ViewName, View>> = {
+const VIEWS: Readonly<Record<ViewName, PageView>> = {
   simulations: part(() => import('./views/simulations/index.tsx')),
   run: part(() => import('./views/run/index.tsx')),
   compare: part(() => import('./views/compare/index.tsx')),
@@ -77,10 +83,72 @@ function skip(): void {
   document.getElementById('main')?.focus();
 }
 
-function part(load: () => Promise<{ default: View }>): View {
+function part(load: () => Promise<{ default: PageView }>): PageView {
   return lazy(() =>
     load().catch((cause) => {
       throw new PartMissing('part of this page could not be loaded', { cause });
     }),
   );
+}
+
+/** Thrown if code of the page cannot be loaded: the server is unreachable or has a newer version of the page. */
+class PartMissing extends Error {
+  override readonly name = 'PartMissing';
+}
+
+/** Shows an error of the components below it, and ways to continue. */
+function Boundary({ children }: { children: ComponentChildren }) {
+  const [error, tryAgain] = useErrorBoundary((error) => console.error(error));
+  if (error === undefined) return <>{children}</>;
+  // Browsers do not retry an import that failed, so only reloading the page helps.
+  const isMissing = error instanceof PartMissing;
+  return (
+    <div role="alert" class="notice">
+      <h1>This page could not be displayed</h1>
+      <p class="wrong">{errorText(error)}</p>
+      {isMissing && <p>The server is unreachable, or it has a newer version of this page.</p>}
+      <p>Stored results are safe, and running simulations continue.</p>
+      <p class="row">
+        {!isMissing && (
+          <button type="button" class="main" onClick={tryAgain}>
+            Try again
+          </button>
+        )}
+        <button type="button" class={isMissing ? 'main' : ''} onClick={() => location.reload()}>
+          Reload the page
+        </button>
+        <a href={placeLink('simulations')}>All simulations</a>
+      </p>
+    </div>
+  );
+}
+
+/**
+ * Moves the focus to the view's heading when the view changes, so that screen readers continue there. Waits until the
+ * view is loaded. Does nothing for the first view, where reading starts at the top of the page.
+ */
+function useHeadingFocus(view: string): void {
+  const before = useRef(view);
+  useEffect(() => {
+    if (before.current === view) return;
+    before.current = view;
+    scrollTo(0, 0);
+    return whenThere('main h1', (heading) => {
+      heading.tabIndex = -1;
+      heading.focus({ preventScroll: true });
+    });
+  }, [view]);
+}
+
+function whenThere(selector: string, found: (element: HTMLElement) => void): () => void {
+  const look = () => {
+    const element = document.querySelector<HTMLElement>(selector);
+    if (element === null) return;
+    observer.disconnect();
+    found(element);
+  };
+  const observer = new MutationObserver(look);
+  observer.observe(document.body, { childList: true, subtree: true });
+  look();
+  return () => observer.disconnect();
 }

@@ -3,7 +3,7 @@ import { render } from 'preact';
 import { App } from './app.tsx';
 import { createSimulationClient } from './calls/client.ts';
 import { setLayoutWorker } from './graph/layout/start-worker.ts';
-import { showStoredTheme } from './theme.ts';
+import { showStoredTheme } from './theme.tsx';
 import './shell/shell.css';
 
 showStoredTheme();

@@ -1,22 +1,22 @@
 import type { ComponentType } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 
 /** The views. Each has a folder in views/. */
-export const VIEWS = ['simulations', 'run', 'compare', 'start', 'hosts'] as const;
+const VIEWS = ['simulations', 'run', 'compare', 'start', 'hosts'] as const;
 
 export type ViewName = (typeof VIEWS)[number];
 
 /** A location within the page. It determines what a view shows, so links reproduce it. */
-export interface Place {
+interface PagePlace {
   readonly view: ViewName;
   readonly params: URLSearchParams;
 }
 
 /** A view. The parameters determine what it shows. Its heading is an h1. */
-export type View = ComponentType<Pick<Place, 'params'>>;
+export type PageView = ComponentType<Pick<PagePlace, 'params'>>;
 
 /** Parses a URL's fragment, such as "#/run?simulation=club-1a2b3c4d&graph=karate&round=2". */
-export function parsePlace(fragment: string): Place {
+export function parsePlace(fragment: string): PagePlace {
   const [, name = '', query = ''] = /^#?\/?([a-z]*)(?:\?(.*))?$/s.exec(fragment) ?? [];
   const view = VIEWS.find((known) => known === name) ?? 'simulations';
   return { view, params: new URLSearchParams(query) };
@@ -46,7 +46,7 @@ export function goTo(link: string, { replace = false } = {}): void {
 }
 
 /** Returns the current place, and renders the component again when it changes. */
-export function usePlace(): Place {
+export function usePlace(): PagePlace {
   const [fragment, setFragment] = useState(location.hash);
   useEffect(() => {
     const changed = () => setFragment(location.hash);
@@ -58,4 +58,62 @@ export function usePlace(): Place {
     };
   }, []);
   return parsePlace(fragment);
+}
+
+/** The new value or values of a URL parameter; null or empty removes it. */
+type Change = string | readonly string[] | null;
+
+/** Returns a link to a view with some parameters changed and the others kept. */
+export function linkWith(
+  view: ViewName,
+  params: URLSearchParams,
+  changes: Readonly<Record<string, Change>>,
+): string {
+  const all: Record<string, string[]> = {};
+  for (const name of new Set(params.keys())) all[name] = params.getAll(name);
+  for (const [name, value] of Object.entries(changes)) all[name] = [value ?? []].flat();
+  return placeLink(view, all);
+}
+
+/** Delay before the URL changes, in milliseconds. Browsers allow about 100 changes in 30 seconds. */
+const URL_DELAY = 350;
+
+/**
+ * Keeps a fast-changing value, such as typed text, in the URL. The value changes at once, and the URL changes when the
+ * value has been stable for a moment. If the URL changes otherwise, for example by a link, the value follows.
+ *
+ * @param inUrl the value in the URL now
+ * @param changesOf returns the URL parameters of a value, for linkWith; equal values must have equal parameters
+ */
+export function useInUrl<T>(
+  view: ViewName,
+  inUrl: T,
+  changesOf: (value: T) => Readonly<Record<string, Change>>,
+): [T, (value: T) => void] {
+  const textOf = (one: T) => JSON.stringify(changesOf(one));
+  const [value, setValue] = useState(inUrl);
+  const text = textOf(inUrl);
+  const written = useRef(text);
+  useEffect(() => {
+    if (text === written.current) return;
+    written.current = text;
+    setValue(inUrl);
+  }, [text]);
+  useEffect(() => {
+    const changed = textOf(value);
+    if (changed === written.current) return;
+    const timer = setTimeout(() => {
+      written.current = changed;
+      // Reads the current URL, since other components may have changed other parameters.
+      const place = parsePlace(location.hash);
+      if (place.view === view) {
+        goTo(linkWith(view, place.params, changesOf(value)), { replace: true });
+      }
+    }, URL_DELAY);
+    return () => clearTimeout(timer);
+  }, [value]);
+  const change = useCallback((next: T) => {
+    setValue((now) => (textOf(now) === textOf(next) ? now : next));
+  }, []);
+  return [value, change];
 }

@@ -1,6 +1,6 @@
 import { useId, useState } from 'preact/hooks';
 import { useServer } from './calls/server.ts';
-import { keepToken, storedToken } from './calls/token.ts';
+import { storedToken, storeToken } from './calls/token.ts';
 
 /** Asks for the token if the server requires one. The token is kept until the tab is closed. */
 export function TokenField({ onChange }: { onChange?: (token: string) => void }) {
@@ -20,7 +20,7 @@ export function TokenField({ onChange }: { onChange?: (token: string) => void })
         aria-describedby={`${id}-help`}
         onInput={({ currentTarget: { value } }) => {
           setToken(value);
-          keepToken(value);
+          storeToken(value);
           onChange?.(value);
         }}
       />

@@ -13,7 +13,7 @@ import { betweenness, eigenvector, measureGraph } from '../../../../graph/measur
 import { type Manifest, parseManifest } from '../../../../simulation/plan/index.ts';
 import { openStrategies } from '../../../../simulation/plugins/strategies/index.ts';
 import { graphKey, manifestKey, type Storage } from '../../../../simulation/storage/index.ts';
-import { TELLING } from '../../web/measures/words.ts';
+import { MAIN_MEASURES } from '../../web/measures/words.ts';
 import { openStoredReader } from './index.ts';
 import { inResults, karate, playInto, reader, refused } from './reading.fixture.ts';
 
@@ -124,7 +124,7 @@ test('returns measures of the whole graph for the seed of the simulation', () =>
         ['diameter', 'longest distance between two nodes', 100],
       ],
     );
-    const telling = Object.keys(TELLING);
+    const telling = Object.keys(MAIN_MEASURES);
     assert.is(
       (await client.measureGraph({ ...request, measures: telling })).measures.length,
       telling.length,

@@ -1,9 +1,8 @@
-import type { Compared } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import type { Compared, Summary } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { decimal } from '../format.ts';
 import { Name } from '../name.tsx';
 import { type Shown, shownOf } from '../views/compare/contestant.ts';
 import './answer.css';
-import { spanOf } from './span.ts';
 
 /**
  * Ranks strategies from the fastest: a dot for the mean number of rounds, and a bar for its 95 % confidence interval.
@@ -110,4 +109,18 @@ function Row({
       )}
     </tr>
   );
+}
+
+/** Returns the range of a chart of means and their intervals, with a margin on both sides. */
+function spanOf(
+  summaries: readonly Pick<Summary, 'mean' | 'interval'>[],
+): readonly [low: number, high: number] {
+  const ends = summaries.flatMap(({ mean, interval }) => [
+    ...(mean === undefined ? [] : [mean]),
+    ...(interval === undefined ? [] : [interval.low, interval.high]),
+  ]);
+  if (ends.length === 0) return [0, 1];
+  const [low, high] = [Math.min(...ends), Math.max(...ends)];
+  const margin = 0.06 * (high - low) || 1;
+  return [low - margin, high + margin];
 }

@@ -11,14 +11,14 @@ export function createSimulationClient(transport: Transport): SimulationClient {
   return createClient(SimulationService, transport);
 }
 
-const Asked = createContext<SimulationClient | null>(null);
+const ClientContext = createContext<SimulationClient | null>(null);
 
 /** Provides the client to all components below it. */
-export const ClientProvider = Asked.Provider;
+export const ClientProvider = ClientContext.Provider;
 
 /** Returns the client of the page. */
 export function useClient(): SimulationClient {
-  const client = useContext(Asked);
+  const client = useContext(ClientContext);
   if (client === null) throw new Error('useClient needs a ClientProvider above the component');
   return client;
 }

@@ -3,7 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createSimulationClient } from './client.ts';
-import { type Connection, createConnection } from './connection.ts';
+import { type ConnectionState, createConnection } from './connection.ts';
 import { retrying, StreamEnded } from './retrying.ts';
 
 /** A document that only knows whether it is visible. */
@@ -49,7 +49,7 @@ function connect() {
     }),
   );
   const source = createConnection(createSimulationClient(transport));
-  const comes = (holds: (now: Connection) => boolean) => until(() => holds(source.now()));
+  const comes = (holds: (now: ConnectionState) => boolean) => until(() => holds(source.now()));
   return { source, comes, open, cut: () => cut() };
 }
 

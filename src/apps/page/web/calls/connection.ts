@@ -4,10 +4,9 @@ import { useContext, useEffect, useState } from 'preact/hooks';
 import type { Job } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { SimulationClient } from './client.ts';
 import { retrying, StreamEnded, wake } from './retrying.ts';
-import { whileShown } from './shown.ts';
 
 /** The state of the connection to the server. */
-export interface Connection {
+export interface ConnectionState {
   /**
    * - `connecting`: the server has not responded yet;
    * - `connected`;
@@ -26,11 +25,11 @@ export interface Connection {
   readonly jobs: readonly Job[];
 }
 
-const BEGINNING: Connection = { state: 'connecting', nextAttempt: null, version: 0, jobs: [] };
+const BEGINNING: ConnectionState = { state: 'connecting', nextAttempt: null, version: 0, jobs: [] };
 
 /** The WatchServer stream, which all views share. */
-export interface ConnectionSource {
-  now(): Connection;
+interface ConnectionSource {
+  now(): ConnectionState;
   /** Calls `changed` at each change. Returns a function that unsubscribes. */
   subscribe(changed: () => void): () => void;
   /** Watches the server while the page is visible. Returns a function that stops it. */
@@ -41,7 +40,7 @@ export interface ConnectionSource {
 export function createConnection(client: SimulationClient): ConnectionSource {
   let connection = BEGINNING;
   const listeners = new Set<() => void>();
-  const change = (changes: Partial<Connection>) => {
+  const change = (changes: Partial<ConnectionState>) => {
     connection = { ...connection, ...changes };
     for (const changed of listeners) changed();
   };
@@ -78,14 +77,14 @@ export function createConnection(client: SimulationClient): ConnectionSource {
   };
 }
 
-const Connected = createContext<ConnectionSource | null>(null);
+const ConnectionContext = createContext<ConnectionSource | null>(null);
 
 /** Provides the connection to all components below it. */
-export const ConnectionProvider = Connected.Provider;
+export const ConnectionProvider = ConnectionContext.Provider;
 
 /** Returns the state of the connection, and renders the component again when it changes. */
-export function useConnection(): Connection {
-  const source = useContext(Connected);
+export function useConnection(): ConnectionState {
+  const source = useContext(ConnectionContext);
   const [connection, setConnection] = useState(source?.now() ?? BEGINNING);
   useEffect(() => {
     if (source === null) return;
@@ -99,4 +98,28 @@ export function useConnection(): Connection {
 /** Returns the queued, running and recently finished simulations. */
 export function useJobs(): readonly Job[] {
   return useConnection().jobs;
+}
+
+/**
+ * Does work while the tab is visible. Aborts it when the tab is hidden, and starts it again when the tab is shown:
+ * browsers allow six connections to a server over HTTP/1.1, and hidden tabs would keep them. Returns a function that
+ * stops the work.
+ */
+export function whileShown(work: (signal: AbortSignal) => Promise<unknown>): () => void {
+  let ending: AbortController | null = null;
+  const change = () => {
+    if (document.hidden) {
+      ending?.abort(new DOMException('the tab is hidden', 'AbortError'));
+      ending = null;
+    } else if (ending === null) {
+      ending = new AbortController();
+      void work(ending.signal);
+    }
+  };
+  document.addEventListener('visibilitychange', change);
+  change();
+  return () => {
+    document.removeEventListener('visibilitychange', change);
+    ending?.abort(new DOMException('no longer needed', 'AbortError'));
+  };
 }

@@ -1,16 +1,9 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { useClient } from './client.ts';
-import { useConnection } from './connection.ts';
-import {
-  type HistoryPlace,
-  type KnownHistory,
-  nothing,
-  type Reading,
-  readOn,
-} from './history-reading.ts';
-import { whileShown } from './shown.ts';
-
-export type { HistoryPlace, KnownHistory } from './history-reading.ts';
+import { createHistoryDecoder, type HistoryDecoder } from '../../replay/index.ts';
+import { type SimulationClient, useClient } from './client.ts';
+import { useConnection, whileShown } from './connection.ts';
+import { retrying } from './retrying.ts';
+import { errorText } from './use-request.ts';
 
 /** Browsers allow six connections to a server over HTTP/1.1. */
 const AT_ONCE = 3;
@@ -27,7 +20,7 @@ const MOST_BYTES = 2 ** 28;
  */
 export function useHistory(place: HistoryPlace | null): KnownHistory {
   const places = place === null ? [] : [place];
-  const none = useMemo(nothing, []);
+  const none = useMemo(emptyHistory, []);
   return useHistories(places)[0] ?? none;
 }
 
@@ -36,21 +29,21 @@ export function useHistories(places: readonly HistoryPlace[]): readonly KnownHis
   const client = useClient();
   const { version } = useConnection();
   const [, setChanges] = useState(0);
-  const readings = useRef(new Map<string, Reading>()).current;
+  const loads = useRef(new Map<string, HistoryLoad>()).current;
   const keys = places.map(keyOf);
   for (const [index, key] of keys.entries()) {
-    if (!readings.has(key)) readings.set(key, { place: places[index], known: nothing() });
+    if (!loads.has(key)) loads.set(key, { place: places[index], known: emptyHistory() });
   }
 
   useEffect(() => {
-    for (const key of [...readings.keys()]) if (!keys.includes(key)) readings.delete(key);
+    for (const key of [...loads.keys()]) if (!keys.includes(key)) loads.delete(key);
     const changed = oncePerFrame(() => setChanges((changes) => changes + 1));
     const end = whileShown((signal) => {
-      const waiting = [...readings.values()].filter(({ known }) => !known.isWhole).values();
-      const most = MOST_BYTES / readings.size;
+      const waiting = [...loads.values()].filter(({ known }) => !known.isWhole).values();
+      const most = MOST_BYTES / loads.size;
       return Promise.all(
         Array.from({ length: AT_ONCE }, async () => {
-          for (const reading of waiting) await readOn(reading, { client, signal, changed, most });
+          for (const load of waiting) await loadHistory(load, { client, signal, changed, most });
         }),
       );
     });
@@ -60,7 +53,7 @@ export function useHistories(places: readonly HistoryPlace[]): readonly KnownHis
     };
   }, [client, version, keys.join('\n')]);
 
-  return keys.map((key) => readings.get(key)!.known);
+  return keys.map((key) => loads.get(key)!.known);
 }
 
 function keyOf({ folder, graph, execution, run, exact = false }: HistoryPlace): string {
@@ -81,4 +74,74 @@ function oncePerFrame(call: () => void): (() => void) & { cancel(): void } {
       if (frame !== null) cancelAnimationFrame(frame);
     },
   });
+}
+
+/** The run of a history. */
+export interface HistoryPlace {
+  readonly folder: string;
+  readonly graph: string;
+  /** Both from 1. */
+  readonly execution: number;
+  readonly run: number;
+  /** Whether values are exact for mean too, instead of rounded to 256 steps. */
+  readonly exact?: boolean;
+}
+
+/** The loaded part of a history. A new object replaces it whenever more is loaded. */
+export interface KnownHistory {
+  /** The decoder, which stays the same object while the history grows. */
+  readonly decoder: HistoryDecoder;
+  readonly isWhole: boolean;
+  /** The reason why the rest cannot be loaded. */
+  readonly error: string | undefined;
+}
+
+/** A history that is being loaded. */
+export interface HistoryLoad {
+  readonly place: HistoryPlace;
+  known: KnownHistory;
+}
+
+interface LoadSettings {
+  readonly client: Pick<SimulationClient, 'readHistory'>;
+  readonly signal: AbortSignal;
+  /** Called when more is loaded. */
+  readonly changed: () => void;
+  /** Approximate limit of the history's size in memory, in bytes. */
+  readonly most: number;
+}
+
+/**
+ * Loads a history until it is complete, fails, or the signal aborts. After a lost connection it starts again, and the
+ * part loaded before stays visible until the new one is as long.
+ */
+export async function loadHistory(load: HistoryLoad, settings: LoadSettings): Promise<void> {
+  const { client, signal, changed, most } = settings;
+  const { exact = false, ...place } = load.place;
+  const know = (known: Partial<KnownHistory>) => {
+    load.known = { ...load.known, ...known };
+    changed();
+  };
+  try {
+    await retrying(
+      async (attempt, answered) => {
+        const decoder = createHistoryDecoder(most);
+        for await (const { part } of client.readHistory({ place, exact }, { signal: attempt })) {
+          answered();
+          if (part !== undefined) decoder.add(part);
+          const shown = load.known.decoder.rounds.length;
+          if (decoder.rounds.length >= shown) know({ decoder, error: undefined });
+        }
+        know({ decoder, isWhole: true, error: undefined });
+      },
+      { signal },
+    );
+  } catch (error) {
+    if (!signal.aborted) know({ error: errorText(error) });
+  }
+}
+
+/** Returns an empty history. */
+export function emptyHistory(): KnownHistory {
+  return { decoder: createHistoryDecoder(), isWhole: false, error: undefined };
 }

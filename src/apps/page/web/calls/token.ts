@@ -13,7 +13,7 @@ export function storedToken(): string {
 let lastToken = '';
 
 /** Keeps a token until the tab is closed. */
-export function keepToken(token: string): void {
+export function storeToken(token: string): void {
   lastToken = token.trim();
   try {
     sessionStorage.setItem(KEY, lastToken);

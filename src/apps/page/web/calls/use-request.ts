@@ -1,25 +1,25 @@
 import { Code, ConnectError } from '@connectrpc/connect';
 import { useEffect, useState } from 'preact/hooks';
-import { useConnection } from './connection.ts';
+import { useConnection, whileShown } from './connection.ts';
 import { retrying } from './retrying.ts';
-import { whileShown } from './shown.ts';
 
 /** The state of a request. */
-export interface Answer<T> {
+export interface RequestState<T> {
   /** The last response. It stays while the same request is repeated, for example after an outage. */
   readonly value: T | undefined;
   /** The error message for users, if the request failed. */
   readonly error: string | undefined;
   /** The error itself, with its code and details. */
   readonly cause: unknown;
-  readonly asking: boolean;
+  readonly isPending: boolean;
 }
 
-const ASKING: Answer<never> = {
+/** The state before the first response. */
+export const PENDING: RequestState<never> = {
   value: undefined,
   error: undefined,
   cause: undefined,
-  asking: true,
+  isPending: true,
 };
 
 /**
@@ -32,19 +32,22 @@ const ASKING: Answer<never> = {
 export function useAnswer<T>(
   ask: (signal: AbortSignal) => Promise<T>,
   about: readonly unknown[],
-): Answer<T> {
+): RequestState<T> {
   const { version } = useConnection();
-  const [answered, setAnswered] = useState<{ about: readonly unknown[]; answer: Answer<T> }>();
-  const known = answered !== undefined && same(answered.about, about) ? answered.answer : ASKING;
+  const [answered, setAnswered] = useState<{
+    about: readonly unknown[];
+    answer: RequestState<T>;
+  }>();
+  const known = answered !== undefined && same(answered.about, about) ? answered.answer : PENDING;
   useEffect(() => {
     const ending = new AbortController();
-    const answer = (given: Answer<T>) => {
+    const answer = (given: RequestState<T>) => {
       if (!ending.signal.aborted) setAnswered({ about, answer: given });
     };
-    if (!known.asking) answer({ ...known, asking: true });
+    if (!known.isPending) answer({ ...known, isPending: true });
     retrying(ask, { signal: ending.signal }).then(
-      (value) => answer({ value, error: undefined, cause: undefined, asking: false }),
-      (cause) => answer({ value: undefined, error: errorText(cause), cause, asking: false }),
+      (value) => answer({ value, error: undefined, cause: undefined, isPending: false }),
+      (cause) => answer({ value: undefined, error: errorText(cause), cause, isPending: false }),
     );
     return () => ending.abort();
   }, [version, ...about]);

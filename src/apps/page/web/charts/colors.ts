@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { Palette } from './svg.ts';
+import type { ChartPalette } from './svg.ts';
 
 /** Number of colors for lines. Further lines reuse them with dashes. */
 const SERIES_COLORS = 8;
@@ -25,7 +25,7 @@ export function resolveColor(color: string, scheme?: 'light' | 'dark'): string {
 }
 
 /** Resolves the palette, for canvases and files. */
-export function resolvePalette(scheme?: 'light' | 'dark'): Palette {
+export function resolvePalette(scheme?: 'light' | 'dark'): ChartPalette {
   return {
     ground: resolveColor('var(--ground)', scheme),
     text: resolveColor('var(--text)', scheme),

@@ -1,12 +1,12 @@
 import { withInterval } from '../../../../analysis/compare/texts/numbers.ts';
 import { formatNumber, ticks } from './axis.ts';
-import { csv } from './csv.ts';
-import { type Dot, type Dots, heapDots, type Rounds } from './dots.ts';
+import { type Dot, type Dots, heapDots, type RunRounds } from './dots.ts';
+import { csv } from './download.ts';
 import { shorten } from './lines.ts';
-import { label, line, type Palette, type Picture, round, type Shape } from './svg.ts';
+import { type ChartPalette, label, line, type Picture, round, type SvgShape } from './svg.ts';
 
 /** The runs of one row, with their statistics. */
-export interface DistributionRow extends Rounds {
+export interface DistributionRow extends RunRounds {
   readonly label: string;
   /** A CSS color. */
   readonly color: string;
@@ -23,7 +23,7 @@ export interface DistributionRow extends Rounds {
 export interface DistributionPicture {
   readonly title: string;
   readonly rows: readonly DistributionRow[];
-  readonly palette: Palette;
+  readonly palette: ChartPalette;
   readonly width?: number;
   /** The number of the run to highlight in all rows. */
   readonly marked?: number | null;
@@ -62,7 +62,7 @@ export function distributionPicture(settings: DistributionPicture): Picture {
   const apart = Math.min(2 * RADIUS, (STACK - 2 * RADIUS) / highest);
   const bottom = TOP + rows.length * ROW;
   const keys = wrapped(KEYS, width - 2 * SIDE);
-  const shapes: Shape[] = [
+  const shapes: SvgShape[] = [
     ...ticks(low, high, width / 80, 1).flatMap((mark) => [
       line([x(mark), TOP], [x(mark), bottom], palette.line),
       label(`${mark}`, [x(mark), bottom + 16], palette.quiet, { anchor: 'middle' }),
@@ -74,7 +74,7 @@ export function distributionPicture(settings: DistributionPicture): Picture {
   ];
   return { width, height: bottom + 52 + 16 * keys.length, title, shapes };
 
-  function rowOf(row: DistributionRow, { dots, each }: Dots, index: number): Shape[] {
+  function rowOf(row: DistributionRow, { dots, each }: Dots, index: number): SvgShape[] {
     const top = TOP + index * ROW;
     const ground = top + LABEL + STACK;
     const share = each === 1 ? '' : ` (one dot: up to ${each} runs)`;
@@ -93,7 +93,7 @@ export function distributionPicture(settings: DistributionPicture): Picture {
     index: number,
     { at, across, converged, runs }: Dot,
     y: number,
-  ): Shape {
+  ): SvgShape {
     const isMarked = runs.some((index) => row.runs[index] === marked);
     const stroke = isMarked ? palette.text : row.color;
     return {
@@ -111,7 +111,7 @@ export function distributionPicture(settings: DistributionPicture): Picture {
     };
   }
 
-  function boxOf({ quartiles, color }: DistributionRow, y: number): Shape[] {
+  function boxOf({ quartiles, color }: DistributionRow, y: number): SvgShape[] {
     if (quartiles.length !== 5) return [];
     const [least, first, median, third, most] = quartiles.map(x);
     return [
@@ -132,7 +132,7 @@ export function distributionPicture(settings: DistributionPicture): Picture {
     ];
   }
 
-  function meanOf({ mean, interval }: DistributionRow, y: number): Shape[] {
+  function meanOf({ mean, interval }: DistributionRow, y: number): SvgShape[] {
     if (mean === null) return [];
     const diamond = `M${round(x(mean))} ${y - 4}l4 4l-4 4l-4-4z`;
     return [

@@ -10,7 +10,7 @@ import {
   distributionText,
 } from './distribution.ts';
 import { ChartFrame } from './frame.tsx';
-import { PAGE_PALETTE, type Shape } from './svg.ts';
+import { PAGE_PALETTE, type SvgShape } from './svg.ts';
 
 export interface DistributionProps {
   title: string;
@@ -76,7 +76,7 @@ export function Distribution({ title, rows, marked = null, onPick, fileName }: D
   );
 }
 
-function drawn({ tag, attributes, text }: Shape, index: number) {
+function drawn({ tag, attributes, text }: SvgShape, index: number) {
   const content = tag === 'text' || text === undefined ? text : h('title', {}, text);
   return h(tag, { key: index, ...attributes }, content);
 }

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { type DotsRoom, heapDots, type Rounds } from './dots.ts';
+import { type DotsRoom, heapDots, type RunRounds } from './dots.ts';
 
 const ROOM: DotsRoom = { step: 1, widest: 10, comfortable: 4, highest: 16, dots: 500 };
 
-function all(rounds: readonly number[]): Rounds {
+function all(rounds: readonly number[]): RunRounds {
   return { rounds, converged: rounds.map(() => true) };
 }
 

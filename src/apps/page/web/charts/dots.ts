@@ -1,5 +1,5 @@
 /** The number of rounds of each run. */
-export interface Rounds {
+export interface RunRounds {
   readonly rounds: readonly number[];
   /** Parallel to `rounds`: whether the run converged, instead of reaching its limit of rounds. */
   readonly converged: readonly boolean[];
@@ -42,7 +42,7 @@ export interface Dots {
  * Arranges the dots of several rows (L. Wilkinson, Dot plots, The American Statistician 53, 1999). The stacks of all
  * rows have the same width, which is as small as possible. Runs that did not converge are on top.
  */
-export function heapDots(rows: readonly Rounds[], room: DotsRoom): Dots[] {
+export function heapDots(rows: readonly RunRounds[], room: DotsRoom): Dots[] {
   const heaps = rows.map((row) => heapsOf(row, room.step));
   const largest = Math.max(1, ...heaps.map(largestOf));
   const width = Math.min(Math.max(1, room.widest), Math.ceil(largest / room.comfortable));
@@ -66,7 +66,7 @@ interface Heap {
   readonly endless: number[];
 }
 
-function heapsOf({ rounds, converged }: Rounds, step: number): Heap[] {
+function heapsOf({ rounds, converged }: RunRounds, step: number): Heap[] {
   const heaps = new Map<number, Heap>();
   for (const [run, round] of rounds.entries()) {
     const place = Math.floor(round / step);

@@ -1,8 +1,3 @@
-import { type Picture, svgFile } from './svg.ts';
-
-/** Resolution of PNG files, relative to the page. */
-const SHARPNESS = 2;
-
 /** Lets the browser download a file. */
 export function download(name: string, content: Blob): void {
   const url = URL.createObjectURL(content);
@@ -19,33 +14,6 @@ export function downloadCsv(name: string, text: string): void {
   download(`${name}.csv`, new Blob([text], { type: 'text/csv' }));
 }
 
-/** Downloads a picture as an SVG file. */
-export function downloadSvg(name: string, picture: Picture, ground: string): void {
-  download(`${name}.svg`, svgBlob(picture, ground));
-}
-
-/** Downloads a picture as a PNG file. */
-export async function downloadPng(name: string, picture: Picture, ground: string): Promise<void> {
-  const url = URL.createObjectURL(svgBlob(picture, ground));
-  try {
-    const image = new Image();
-    image.src = url;
-    await image.decode();
-    const canvas = document.createElement('canvas');
-    canvas.width = picture.width * SHARPNESS;
-    canvas.height = picture.height * SHARPNESS;
-    canvas.getContext('2d')!.drawImage(image, 0, 0, canvas.width, canvas.height);
-    const blob = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/png'));
-    if (blob !== null) download(`${name}.png`, blob);
-  } finally {
-    URL.revokeObjectURL(url);
-  }
-}
-
-function svgBlob(picture: Picture, ground: string): Blob {
-  return new Blob([svgFile(picture, ground)], { type: 'image/svg+xml' });
-}
-
 /** Converts a title to a file name of letters, digits and hyphens. */
 export function fileName(text: string): string {
   return (
@@ -54,4 +22,18 @@ export function fileName(text: string): string {
       .replace(/^-|-$/g, '')
       .slice(0, 100) || 'chart'
   );
+}
+
+/** Formats records as CSV (RFC 4180, but with \n as line end). Null becomes an empty field. */
+export function csv(records: Iterable<readonly (string | number | boolean | null)[]>): string {
+  let text = '';
+  for (const record of records) text += `${record.map(field).join(',')}\n`;
+  return text;
+}
+
+function field(value: string | number | boolean | null): string {
+  if (typeof value !== 'string') return `${value ?? ''}`;
+  // The quote prevents spreadsheets from evaluating the text as a formula.
+  const safe = /^[=+\-@\t\r]/.test(value) && Number.isNaN(Number(value)) ? `'${value}` : value;
+  return /[",\n\r]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }

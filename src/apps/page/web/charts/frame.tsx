@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { Scroll } from '../scroll.tsx';
+import { Scroll } from '../table.tsx';
 import { resolvePalette } from './colors.ts';
-import { downloadCsv, downloadPng, downloadSvg, fileName } from './download.ts';
-import type { Palette, Picture } from './svg.ts';
+import { downloadCsv, fileName } from './download.ts';
+import { type ChartPalette, downloadPng, downloadSvg, type Picture } from './svg.ts';
 
 export interface ChartFrameProps {
   title: string;
@@ -11,7 +11,7 @@ export interface ChartFrameProps {
   fileName: string;
   csv: () => string;
   /** Draws the chart for a file, in the light theme. */
-  picture: (palette: Palette, scheme: 'light') => Picture;
+  picture: (palette: ChartPalette, scheme: 'light') => Picture;
   /** Renders the data as a table, when the user opens it. */
   table: () => ComponentChildren;
   children: ComponentChildren;

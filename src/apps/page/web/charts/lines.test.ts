@@ -1,9 +1,9 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { type Line, lastRound, linesCsv, linesPicture, roundAfterKey, valueAt } from './lines.ts';
-import { type Palette, type Shape, svgFile } from './svg.ts';
+import { type ChartPalette, type SvgShape, svgFile } from './svg.ts';
 
-const PALETTE: Palette = { ground: '#fff', text: '#000', quiet: '#555', line: '#ccc' };
+const PALETTE: ChartPalette = { ground: '#fff', text: '#000', quiet: '#555', line: '#ccc' };
 const LINES: Line[] = [
   { label: 'default', values: [34, 20, 10, 1], color: 'rgb(1, 2, 3)' },
   { label: '<script>alert("x")</script>', values: [34, null, 2], color: '#aabbcc', dashed: true },
@@ -14,7 +14,7 @@ function picture(lines: readonly Line[] = LINES, logarithmic = false) {
 }
 
 /** Returns the points of a drawn line. */
-function placesOf({ attributes: { d } }: Shape): [number, number][] {
+function placesOf({ attributes: { d } }: SvgShape): [number, number][] {
   return `${d}`
     .split(/[ML]/)
     .slice(1)

@@ -1,6 +1,7 @@
+import type { RoundFigures } from '../../replay/index.ts';
 import { formatNumber, powersOfTen, ticks } from './axis.ts';
-import { csv } from './csv.ts';
-import { label, line, type Palette, type Picture, round, type Shape } from './svg.ts';
+import { csv } from './download.ts';
+import { type ChartPalette, label, line, type Picture, round, type SvgShape } from './svg.ts';
 
 /** A line of values by round. */
 export interface Line {
@@ -17,7 +18,7 @@ export interface LinesPicture {
   readonly title: string;
   readonly lines: readonly Line[];
   readonly logarithmic: boolean;
-  readonly palette: Palette;
+  readonly palette: ChartPalette;
   readonly width?: number;
 }
 
@@ -80,7 +81,7 @@ export function linesPicture({
   const x = (at: number) => LEFT + (at / last) * (right - LEFT);
   const { y, marks } = scaleOf(lines, logarithmic);
   const legend = bottom + 60;
-  const shapes: Shape[] = [
+  const shapes: SvgShape[] = [
     label(title, [LEFT, 24], palette.text, { size: 15 }),
     ...marks.flatMap((mark) => [
       line([LEFT, y(mark)], [right, y(mark)], palette.line),
@@ -92,7 +93,7 @@ export function linesPicture({
       label(`${mark}`, [x(mark), bottom + 18], palette.quiet, { anchor: 'middle' }),
     ]),
     label('round', [(LEFT + right) / 2, bottom + 36], palette.text, { anchor: 'middle' }),
-    ...lines.flatMap((shown, index): Shape[] => {
+    ...lines.flatMap((shown, index): SvgShape[] => {
       const at = legend + index * LEGEND_LINE;
       const stroke = { fill: 'none', stroke: shown.color, 'stroke-width': 2, ...dashes(shown) };
       return [
@@ -161,4 +162,14 @@ function path(
 /** Truncates a label to `most` characters. */
 export function shorten(text: string, most = 100): string {
   return text.length <= most ? text : `${text.slice(0, Math.max(0, most - 1))}…`;
+}
+
+/** Returns a figure by round, from round 0; null for rounds that were not received. */
+export function byRound(
+  rounds: readonly RoundFigures[],
+  figure: 'holding' | 'distinct' | 'spread',
+): (number | null)[] {
+  const values: (number | null)[] = new Array((rounds.at(-1)?.round ?? -1) + 1).fill(null);
+  for (const figures of rounds) values[figures.round] = figures[figure];
+  return values;
 }

@@ -1,7 +1,7 @@
 import uPlot from 'uplot';
 import { formatNumber, powersOfTen } from './axis.ts';
 import { DASHES, type Line, lastRound } from './lines.ts';
-import type { Palette } from './svg.ts';
+import type { ChartPalette } from './svg.ts';
 
 /** Lines drawn on a canvas that fills the width of an element. */
 export interface Plot {
@@ -15,7 +15,7 @@ export interface Plot {
 export interface PlotOptions {
   /** The lines. Their colors and those of the palette must be resolved. */
   readonly lines: readonly Line[];
-  readonly palette: Palette;
+  readonly palette: ChartPalette;
   readonly logarithmic: boolean;
   /** Height in pixels. */
   readonly height: number;

@@ -2,7 +2,7 @@ import { DOMParser } from '@xmldom/xmldom';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { type Shape, svgFile } from './svg.ts';
+import { type SvgShape, svgFile } from './svg.ts';
 
 /** Texts with many characters that are special in XML. */
 const TEXT = fc.string({ unit: fc.constantFrom(...`<>&;"'/]![-ab é漢🙂`) });
@@ -14,7 +14,7 @@ function refuse(_: string, message: string): never {
 test('escapes texts and attributes so that an XML parser returns the same elements', () => {
   fc.assert(
     fc.property(TEXT, TEXT, TEXT, (title, text, color) => {
-      const shapes: Shape[] = [
+      const shapes: SvgShape[] = [
         { tag: 'text', attributes: { fill: color }, text },
         { tag: 'circle', attributes: { r: 1 }, text },
         { tag: 'path', attributes: { d: 'M0 0' } },

@@ -1,7 +1,8 @@
 import { xmlText } from '../../../../simulation/pictures/xml.ts';
+import { download } from './download.ts';
 
 /** An SVG element of a picture. */
-export interface Shape {
+export interface SvgShape {
   readonly tag: 'circle' | 'line' | 'path' | 'rect' | 'text';
   readonly attributes: Readonly<Record<string, string | number>>;
   /** The content of a text element, or the tooltip of another element. */
@@ -13,11 +14,11 @@ export interface Picture {
   readonly width: number;
   readonly height: number;
   readonly title: string;
-  readonly shapes: readonly Shape[];
+  readonly shapes: readonly SvgShape[];
 }
 
 /** The colors of a chart's parts, as CSS colors. */
-export interface Palette {
+export interface ChartPalette {
   readonly ground: string;
   readonly text: string;
   readonly quiet: string;
@@ -25,7 +26,7 @@ export interface Palette {
 }
 
 /** The palette of the page, which follows its theme. */
-export const PAGE_PALETTE: Palette = {
+export const PAGE_PALETTE: ChartPalette = {
   ground: 'var(--ground)',
   text: 'var(--text)',
   quiet: 'var(--quiet)',
@@ -44,7 +45,7 @@ export function svgFile({ width, height, title, shapes }: Picture, ground: strin
   ].join('\n');
 }
 
-function element({ tag, attributes, text }: Shape): string {
+function element({ tag, attributes, text }: SvgShape): string {
   const written = Object.entries(attributes).map(
     ([name, value]) => ` ${name}="${xmlText(`${value}`)}"`,
   );
@@ -61,7 +62,7 @@ export function line(
   [x2, y2]: readonly [number, number],
   stroke: string,
   width = 1,
-): Shape {
+): SvgShape {
   return {
     tag: 'line',
     attributes: {
@@ -81,7 +82,7 @@ export function label(
   [x, y]: readonly [number, number],
   fill: string,
   { anchor = 'start', size = 12 }: { anchor?: 'start' | 'middle' | 'end'; size?: number } = {},
-): Shape {
+): SvgShape {
   return {
     tag: 'text',
     attributes: { x: round(x), y: round(y), fill, 'text-anchor': anchor, 'font-size': size },
@@ -92,4 +93,34 @@ export function label(
 /** Rounds to hundredths of a pixel. */
 export function round(pixels: number): number {
   return Math.round(pixels * 100) / 100;
+}
+
+/** Resolution of PNG files, relative to the page. */
+const SHARPNESS = 2;
+
+/** Downloads a picture as an SVG file. */
+export function downloadSvg(name: string, picture: Picture, ground: string): void {
+  download(`${name}.svg`, svgBlob(picture, ground));
+}
+
+/** Downloads a picture as a PNG file. */
+export async function downloadPng(name: string, picture: Picture, ground: string): Promise<void> {
+  const url = URL.createObjectURL(svgBlob(picture, ground));
+  try {
+    const image = new Image();
+    image.src = url;
+    await image.decode();
+    const canvas = document.createElement('canvas');
+    canvas.width = picture.width * SHARPNESS;
+    canvas.height = picture.height * SHARPNESS;
+    canvas.getContext('2d')!.drawImage(image, 0, 0, canvas.width, canvas.height);
+    const blob = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/png'));
+    if (blob !== null) download(`${name}.png`, blob);
+  } finally {
+    URL.revokeObjectURL(url);
+  }
+}
+
+function svgBlob(picture: Picture, ground: string): Blob {
+  return new Blob([svgFile(picture, ground)], { type: 'image/svg+xml' });
 }

@@ -1,7 +1,7 @@
 import type { Coordinates } from 'sigma/types';
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { hasNode } from '../../replay/index.ts';
-import { rgb, type Theme } from './theme.ts';
+import { type GraphTheme, rgb } from './colors.ts';
 
 /** More cut edges than this would cover the graph. The shapes of the nodes still show the partition. */
 const MOST = 600;
@@ -24,7 +24,7 @@ export function listCuts(
 export function drawCuts(
   context: CanvasRenderingContext2D,
   cuts: ReturnType<typeof listCuts>,
-  { ground, wrong }: Theme,
+  { ground, wrong }: GraphTheme,
   placeOf: (node: number) => Coordinates,
 ): void {
   context.beginPath();

@@ -3,7 +3,7 @@ import { NodeProgram, type NodeProgramType, type ProgramInfo } from 'sigma/rende
 import type { NodeDisplayData, RenderParams } from 'sigma/types';
 import type { Color } from '../../../../simulation/pictures/colors.ts';
 import { hasNode } from '../../replay/index.ts';
-import type { NodeColors } from './node-colors.ts';
+import type { NodeColors } from './colors.ts';
 import { JUST_NOW, type Paint } from './paint.ts';
 
 /** The appearance of a graph's nodes. Changed fields take effect when the nodes are drawn again. */

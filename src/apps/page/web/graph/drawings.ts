@@ -1,25 +1,16 @@
 import type Sigma from 'sigma';
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { hasNode } from '../../replay/index.ts';
+import { colorOf, type GraphTheme } from './colors.ts';
 import { drawCuts, listCuts } from './cuts.ts';
 import type { DiscLook } from './disc-program.ts';
+import { degreesOf, type Places } from './geometry.ts';
 import { drawHulls, type Hulls } from './hulls.ts';
-import { createLayer } from './layers.ts';
-import { drawNames, type NamedDisc } from './names.ts';
-import { colorOf } from './node-colors.ts';
+import { drawNames, type NamedDisc, shortName } from './names.ts';
 import { drawMarks, type Marks, placeOf } from './overlay.ts';
-import { degreesOf } from './radii.ts';
-import { shortName } from './short-name.ts';
-import type { Theme } from './theme.ts';
-
-/** The positions of nodes: x to the right, y down, in any unit. */
-export interface Places {
-  readonly x: ArrayLike<number>;
-  readonly y: ArrayLike<number>;
-}
 
 /** What is drawn around the nodes: communities and cut edges below them, and names, messages and highlights above them. */
-export interface Drawings {
+interface Drawings {
   /** Draws everything, after the camera has moved. */
   draw(): void;
   /** Draws what depends on the colors of nodes. */
@@ -32,10 +23,10 @@ export interface Drawings {
 }
 
 /** The state that drawings read whenever they draw. */
-export interface Drawn {
+interface Drawn {
   readonly look: DiscLook;
   readonly marks: Marks;
-  readonly theme: () => Theme;
+  readonly theme: () => GraphTheme;
   readonly textOf: (node: number) => string;
 }
 
@@ -142,6 +133,44 @@ export function createDrawings(
     place(next) {
       places = next;
       hulls = null;
+    },
+  };
+}
+
+/** A canvas above or below the nodes, in pixels of the page. */
+interface Layer {
+  readonly context: CanvasRenderingContext2D;
+  /** Clears the layer and draws on it; null: it stays empty and costs nothing. */
+  draw(drawing: ((context: CanvasRenderingContext2D) => void) | null): void;
+}
+
+/** Adds a canvas to a drawn graph. It follows the size of the graph. */
+function createLayer(
+  renderer: Sigma,
+  id: string,
+  where: { readonly beforeLayer: string } | { readonly afterLayer: string },
+): Layer {
+  const canvas = renderer.createCanvas(id, where);
+  const context = canvas.getContext('2d')!;
+  const fit = () => {
+    const { width, height } = renderer.getDimensions();
+    canvas.width = width * devicePixelRatio;
+    canvas.height = height * devicePixelRatio;
+    Object.assign(canvas.style, { width: `${width}px`, height: `${height}px` });
+  };
+  fit();
+  renderer.on('resize', fit);
+  return {
+    context,
+    draw(drawing) {
+      // The browser blends all visible layers in every frame, which is slow without a GPU.
+      canvas.classList.toggle('empty', drawing === null);
+      if (drawing === null) return;
+      const { width, height } = renderer.getDimensions();
+      const ratio = canvas.width / Math.max(1, width);
+      context.setTransform(ratio, 0, 0, ratio, 0, 0);
+      context.clearRect(0, 0, width, height);
+      drawing(context);
     },
   };
 }

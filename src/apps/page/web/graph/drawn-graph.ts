@@ -1,16 +1,16 @@
+import Graph from 'graphology';
 import Sigma from 'sigma';
+import { EdgeLineProgram, EdgeRectangleProgram } from 'sigma/rendering';
+import type { Settings } from 'sigma/settings';
 import type { Coordinates } from 'sigma/types';
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { boundsOf } from './bounds.ts';
-import { createDiscProgram, type DiscLook, NoDiscs } from './disc-program.ts';
-import { createDrawings, type Places } from './drawings.ts';
+import { type GraphTheme, themeNow } from './colors.ts';
+import { createDiscProgram, type DiscData, type DiscLook, NoDiscs } from './disc-program.ts';
+import { createDrawings } from './drawings.ts';
+import { boundsOf, nodeAt, type Places, radiiOf } from './geometry.ts';
+import { shortName } from './names.ts';
 import type { Marks } from './overlay.ts';
 import type { Paint } from './paint.ts';
-import { nodeAt } from './pointing.ts';
-import { radiiOf } from './radii.ts';
-import { sigmaGraph } from './sigma-graph.ts';
-import { sigmaSettings, themeSettings } from './sigma-settings.ts';
-import { themeNow } from './theme.ts';
 
 /** A graph drawn with WebGL. */
 export interface DrawnGraph {
@@ -208,4 +208,60 @@ function boxBelow({ x, y }: Places, { clientHeight }: HTMLElement, headroom: num
     y: [-bottom - below * perShare, -top + above * perShare],
   };
   return box;
+}
+
+/** Converts a graph for sigma. Keys of nodes and edges are their numbers. */
+export function sigmaGraph(
+  { names, sources, targets, x, y }: GraphPicture,
+  radii: Float32Array,
+): Graph {
+  const graph = new Graph({ type: 'undirected', allowSelfLoops: false });
+  for (let node = 0; node < x.length; node++) {
+    const data: DiscData & Record<string, unknown> = {
+      node,
+      x: x[node],
+      // Sigma's y axis points up.
+      y: -y[node],
+      size: radii[node],
+      label: shortName(names[node] ?? String(node)),
+    };
+    graph.addNode(String(node), data);
+  }
+  for (let edge = 0; edge < sources.length; edge++) {
+    graph.addEdgeWithKey(String(edge), String(sources[edge]), String(targets[edge]));
+  }
+  return graph;
+}
+
+/** Above this number, edges are thin lines, since wider ones are slow without a GPU. */
+const MANY_EDGES = 600;
+/** Above this number, edges are hidden while the camera moves. */
+const TOO_MANY_EDGES = 20_000;
+
+/** Returns sigma's settings for a graph of this size, without the theme's. */
+export function sigmaSettings(edges: number): Partial<Settings> {
+  return {
+    allowInvalidContainer: true,
+    defaultNodeType: 'disc',
+    defaultEdgeType: 'edge',
+    edgeProgramClasses: { edge: edges > MANY_EDGES ? EdgeLineProgram : EdgeRectangleProgram },
+    defaultDrawNodeHover: () => {},
+    renderLabels: false,
+    hideEdgesOnMove: edges > TOO_MANY_EDGES,
+    minCameraRatio: 0.02,
+    maxCameraRatio: 4,
+    stagePadding: 28,
+    minEdgeThickness: 1.5,
+    zoomingRatio: 1.4,
+  };
+}
+
+/** Returns sigma's settings for a theme. The more edges, the paler they are. */
+export function themeSettings(edges: number, { line }: GraphTheme): Partial<Settings> {
+  const opacity = edges <= MANY_EDGES ? 0.8 : Math.max(0.03, 8 / Math.sqrt(edges));
+  // Sigma blends premultiplied colors.
+  const parts = line.map((part) => Math.round(part * opacity));
+  return {
+    defaultEdgeColor: `rgba(${parts.join(', ')}, ${opacity.toFixed(3)})`,
+  };
 }

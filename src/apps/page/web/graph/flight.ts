@@ -1,6 +1,5 @@
 import type { Coordinates } from 'sigma/types';
-import type { NodeColors } from './node-colors.ts';
-import { rgb } from './theme.ts';
+import { type NodeColors, rgb } from './colors.ts';
 
 /** The messages of a round on their way. */
 export interface Flight {

@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { svgFile } from '../charts/svg.ts';
+import { valueShades } from './colors.ts';
 import { type GraphMoment, graphPicture } from './graph-picture.ts';
-import { valueShades } from './node-colors.ts';
 import { paintOf } from './paint.ts';
 
 const MOMENT: GraphMoment = {

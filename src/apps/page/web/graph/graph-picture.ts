@@ -2,20 +2,25 @@ import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.
 import { communityColors, hex } from '../../../../simulation/pictures/colors.ts';
 import { shortNumber } from '../../../../simulation/pictures/film.ts';
 import { hasNode } from '../../replay/index.ts';
-import { label, line, type Palette, type Picture, round, type Shape } from '../charts/svg.ts';
-import { boundsOf } from './bounds.ts';
+import {
+  type ChartPalette,
+  label,
+  line,
+  type Picture,
+  round,
+  type SvgShape,
+} from '../charts/svg.ts';
+import { colorOf, type NodeColors } from './colors.ts';
 import { listCuts } from './cuts.ts';
-import { holdsText } from './holds-text.ts';
-import { colorOf, type NodeColors } from './node-colors.ts';
-import type { Paint, Scale } from './paint.ts';
-import { radiiOf } from './radii.ts';
-import { shortName } from './short-name.ts';
+import { boundsOf, radiiOf } from './geometry.ts';
+import { shortName } from './names.ts';
+import { holdsText, type Paint, type ValueRange } from './paint.ts';
 
 /** The contents of a picture file: a graph at a moment. */
 export interface GraphMoment {
   readonly graph: Omit<GraphPicture, '$typeName' | 'communities'>;
   readonly paint: Paint;
-  readonly scale: Scale;
+  readonly scale: ValueRange;
   /** The final value. Marked nodes hold it or, for mean, are within the tolerance of it. */
   readonly final: number;
   readonly isMean: boolean;
@@ -27,7 +32,7 @@ export interface GraphMoment {
   /** The title, and below it the caption that describes the moment. */
   readonly title: string;
   readonly caption: string;
-  readonly palette: Palette;
+  readonly palette: ChartPalette;
   readonly colors: NodeColors;
 }
 
@@ -43,7 +48,7 @@ export function graphPicture(moment: GraphMoment): Picture {
   const nodes = graph.x.length;
   const radii = radiiOf(nodes, sizes, BOX.width * BOX.height);
   const { x, y } = placesOf(graph);
-  const shapes: Shape[] = [
+  const shapes: SvgShape[] = [
     label(title, [BOX.left, 34], palette.text, { size: 20 }),
     label(caption, [BOX.left, 60], palette.quiet, { size: 15 }),
     edgesOf(graph, x, y, palette),
@@ -95,8 +100,8 @@ function edgesOf(
   { sources, targets }: GraphMoment['graph'],
   x: readonly number[],
   y: readonly number[],
-  { quiet }: Palette,
-): Shape {
+  { quiet }: ChartPalette,
+): SvgShape {
   let d = '';
   for (let edge = 0; edge < sources.length; edge++) {
     const [from, to] = [sources[edge], targets[edge]];
@@ -113,7 +118,7 @@ function legendOf({ paint, scale, final, isMean, palette, colors, communities }:
   const y = HEIGHT - 24;
   const text = (content: string, x: number) => label(content, [x, y], palette.quiet, { size: 15 });
   const dot = (x: number, fill: string) => disc(x, y - 5, 7, fill);
-  const shapes: Shape[] = [
+  const shapes: SvgShape[] = [
     dot(420, hex(colors.heard)),
     text(paint.isRumor ? 'heard it' : holdsText(final, isMean), 434),
   ];
@@ -122,7 +127,7 @@ function legendOf({ paint, scale, final, isMean, palette, colors, communities }:
     shapes.push(dot(BOX.left + 7, hex(colors.unheard)), text('not yet', BOX.left + 21));
   } else {
     const { shades } = colors;
-    const bar = Array.from({ length: 32 }, (_, step): Shape => {
+    const bar = Array.from({ length: 32 }, (_, step): SvgShape => {
       const at = 3 * Math.round((step / 31) * 255);
       const fill = hex([shades[at], shades[at + 1], shades[at + 2]]);
       const attributes = { x: 150 + 5 * step, y: y - 12, width: 5.5, height: 13, fill };
@@ -148,22 +153,22 @@ function legendOf({ paint, scale, final, isMean, palette, colors, communities }:
 }
 
 /** Adds a halo to a text, so that it is readable on edges and nodes. */
-function onGround(text: Shape, { ground }: Palette): Shape {
+function onGround(text: SvgShape, { ground }: ChartPalette): SvgShape {
   const halo = { stroke: ground, 'stroke-width': 3, 'paint-order': 'stroke' };
   return { ...text, attributes: { ...text.attributes, ...halo } };
 }
 
-function disc(cx: number, cy: number, radius: number, fill: string): Shape {
+function disc(cx: number, cy: number, radius: number, fill: string): SvgShape {
   return { tag: 'circle', attributes: { cx, cy, r: round(radius), fill } };
 }
 
-function square(x: number, y: number, radius: number, fill: string): Shape {
+function square(x: number, y: number, radius: number, fill: string): SvgShape {
   const side = round(2 * radius);
   const corner = { x: round(x - radius), y: round(y - radius) };
   return { tag: 'rect', attributes: { ...corner, width: side, height: side, fill } };
 }
 
-function cross(x: number, y: number, radius: number, stroke: string): Shape {
+function cross(x: number, y: number, radius: number, stroke: string): SvgShape {
   const side = round(1.4 * radius);
   const d = `M${round(x - side / 2)} ${round(y - side / 2)}l${side} ${side}m0 ${-side}l${-side} ${side}`;
   return { tag: 'path', attributes: { d, stroke, 'stroke-width': round(0.4 * radius) } };

@@ -2,13 +2,12 @@ import './graph.css';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useTheme } from '../charts/colors.ts';
-import { moveCamera } from './camera/camera-keys.ts';
-import type { CameraLink } from './camera/camera-link.ts';
-import type { Places } from './drawings.ts';
+import { type CameraLink, moveCamera } from './camera.ts';
 import type { DrawnGraph } from './drawn-graph.ts';
 import type { Flight } from './flight.ts';
+import type { Places } from './geometry.ts';
+import { shortName } from './names.ts';
 import type { Paint } from './paint.ts';
-import { shortName } from './short-name.ts';
 
 export interface GraphViewProps {
   /** The graph. A new object is drawn from scratch. */

@@ -1,5 +1,5 @@
 import { communityColors } from '../../../../simulation/pictures/colors.ts';
-import { boundsOf } from './bounds.ts';
+import { boundsOf, type Places } from './geometry.ts';
 
 /** The areas of communities as an image, and the section of the graph that it covers, in the units of positions. */
 export interface Hulls {
@@ -19,13 +19,10 @@ const AREA = 0.13;
 const BORDER = 0.3;
 
 /**
- * Draws the areas in which communities are dense. Each node spreads over its surroundings, and a pixel belongs to the
+ * Draws the areas in which communities are dense. Each node spreads over the pixels near it, and a pixel belongs to the
  * community with the greatest density. Unlike convex hulls, areas do not overlap.
  */
-export function drawHulls(
-  { x, y }: { readonly x: ArrayLike<number>; readonly y: ArrayLike<number> },
-  communities: ArrayLike<number>,
-): Hulls {
+export function drawHulls({ x, y }: Places, communities: ArrayLike<number>): Hulls {
   const nodes = x.length;
   const [left, right] = boundsOf(x);
   const [top, bottom] = boundsOf(y);

@@ -1,12 +1,11 @@
 import { hex } from '../../../../simulation/pictures/colors.ts';
 import { shortNumber } from '../../../../simulation/pictures/film.ts';
 import type { Affected } from '../../replay/index.ts';
-import { holdsText } from './holds-text.ts';
-import { valueShades } from './node-colors.ts';
-import type { Scale } from './paint.ts';
+import { valueShades } from './colors.ts';
+import { holdsText, type ValueRange } from './paint.ts';
 
 export interface ValueLegendProps {
-  readonly scale: Scale;
+  readonly scale: ValueRange;
   /** The final value; null: nodes with it have no color of their own. */
   readonly final: number | null;
   /** Whether marked nodes are only within the tolerance of the final value. */

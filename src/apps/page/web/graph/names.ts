@@ -1,6 +1,6 @@
 import type { Coordinates } from 'sigma/types';
 import type { Color } from '../../../../simulation/pictures/colors.ts';
-import { rgb, type Theme } from './theme.ts';
+import { type GraphTheme, rgb } from './colors.ts';
 
 /** A node in sight. */
 export interface NamedDisc extends Coordinates {
@@ -25,7 +25,7 @@ export function drawNames(
   context: CanvasRenderingContext2D,
   discs: readonly NamedDisc[],
   { width, height }: { readonly width: number; readonly height: number },
-  { text, ground }: Theme,
+  { text, ground }: GraphTheme,
 ): void {
   const columns = Math.ceil(width / CELL) + 1;
   const taken = new Uint8Array(columns * (Math.ceil(height / CELL) + 1));
@@ -75,4 +75,12 @@ export function drawNames(
 /** Returns the typeface of the page. */
 export function fontOf({ canvas }: CanvasRenderingContext2D): string {
   return getComputedStyle(canvas).fontFamily || 'sans-serif';
+}
+
+/** Maximum length of a name in a drawn graph. */
+const LONGEST = 24;
+
+/** Truncates a node's name for a drawn graph. */
+export function shortName(name: string): string {
+  return name.length <= LONGEST ? name : `${name.slice(0, LONGEST - 1).toWellFormed()}…`;
 }

@@ -1,9 +1,8 @@
 import type Sigma from 'sigma';
 import type { Coordinates } from 'sigma/types';
+import { type GraphTheme, type NodeColors, rgb } from './colors.ts';
 import { drawFlight, type Flight } from './flight.ts';
 import { fontOf } from './names.ts';
-import type { NodeColors } from './node-colors.ts';
-import { rgb, type Theme } from './theme.ts';
 
 /** The highlights above the nodes of a drawn graph. */
 export interface Marks {
@@ -18,7 +17,7 @@ export function drawMarks(
   context: CanvasRenderingContext2D,
   renderer: Sigma,
   { selected, exchange, hovered, flight }: Marks,
-  theme: Theme,
+  theme: GraphTheme,
   colors: NodeColors,
   textOf: (node: number) => string,
 ): void {
@@ -78,7 +77,7 @@ function arrow(
   context: CanvasRenderingContext2D,
   from: Disc,
   to: Disc,
-  { accent, ground }: Theme,
+  { accent, ground }: GraphTheme,
 ): void {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   if (length < from.radius + to.radius + 6) return;
@@ -113,7 +112,7 @@ function name(
   context: CanvasRenderingContext2D,
   { x, y, radius }: Disc,
   text: string,
-  theme: Theme,
+  theme: GraphTheme,
 ): void {
   context.font = `600 13px ${fontOf(context)}`;
   context.textAlign = 'left';

@@ -1,3 +1,5 @@
+import { Aggregate } from '../../../../base/gen/gossip/v1/host_pb.ts';
+import { shortNumber } from '../../../../simulation/pictures/film.ts';
 import type { Affected, HistoryDecoder } from '../../replay/index.ts';
 
 /** The colors of a graph's nodes. A new object is drawn, even if it has the same arrays as the previous one. */
@@ -16,7 +18,7 @@ const HOLDS = 1;
 export const JUST_NOW = 2;
 
 /** The range of values of the color scale. */
-export interface Scale {
+export interface ValueRange {
   readonly low: number;
   readonly high: number;
 }
@@ -27,7 +29,7 @@ export interface Scale {
  */
 export function paintOf(
   values: ArrayLike<number>,
-  { low, high }: Scale,
+  { low, high }: ValueRange,
   final: number | null,
   out: Paint = createPaint(values.length),
 ): Paint {
@@ -88,4 +90,20 @@ export function markNews(
     const heldBefore = before !== null && decoder.valueOf(before[node]) === final;
     if (held[node] > 0 && !heldBefore) held[node] = JUST_NOW;
   }
+}
+
+/** Returns whether the values of a run are a rumor: a node has the final value or the only other one. */
+export function isRumor(run: {
+  readonly aggregate: Aggregate;
+  /** The start values, each once. */
+  readonly levels: readonly number[];
+}): boolean {
+  return run.aggregate !== Aggregate.MEAN && run.levels.length === 2;
+}
+
+/** Explains the color of nodes with the final value, for legends. */
+export function holdsText(final: number, isMean: boolean): string {
+  return isMean
+    ? `within the tolerance of ${shortNumber(final)}`
+    : `holds the final value, ${shortNumber(final)}`;
 }

@@ -3,10 +3,10 @@ import { useState } from 'preact/hooks';
 import type { GraphMeasure } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useClient } from '../calls/client.ts';
 import { useAnswer } from '../calls/use-request.ts';
-import { Scroll } from '../scroll.tsx';
-import { measureText, TELLING } from './words.ts';
+import { Scroll } from '../table.tsx';
+import { MAIN_MEASURES, measureText } from './words.ts';
 
-const NAMES = Object.keys(TELLING);
+const NAMES = Object.keys(MAIN_MEASURES);
 
 export interface GraphMeasuresProps {
   readonly folder: string;
@@ -21,11 +21,11 @@ export default function GraphMeasures({ folder, graph, isTime = true }: GraphMea
   const some = useMeasures(folder, graph, isTime ? NAMES : null);
   const found = new Map(some.value?.measures.map((measure) => [measure.name, measure]));
   return (
-    <section class="graph-measures" aria-label={`Measures of ${graph}`} aria-busy={some.asking}>
+    <section class="graph-measures" aria-label={`Measures of ${graph}`} aria-busy={some.isPending}>
       {some.error === undefined ? (
         <dl class="telling">
           {NAMES.map((name) => (
-            <Measure key={name} term={TELLING[name]} measure={found.get(name)} />
+            <Measure key={name} term={MAIN_MEASURES[name]} measure={found.get(name)} />
           ))}
         </dl>
       ) : (

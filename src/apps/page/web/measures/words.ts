@@ -2,7 +2,7 @@ import type { GraphMeasure } from '../../../../base/gen/gossip/v1/simulation_pb.
 import { count } from '../format.ts';
 
 /** The most important measures of graphs: names and labels. */
-export const TELLING: Readonly<Record<string, string>> = {
+export const MAIN_MEASURES: Readonly<Record<string, string>> = {
   nodeCount: 'nodes',
   numEdges: 'edges',
   averageNodeDegree: 'mean degree',

@@ -6,7 +6,7 @@ import { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.
 import { App } from '../app.tsx';
 import { createSimulationClient } from '../calls/client.ts';
 import icon from '../icon.svg?inline';
-import { showStoredTheme } from '../theme.ts';
+import { showStoredTheme } from '../theme.tsx';
 import { exportedHandlers } from './handlers.ts';
 import { EXPORTED_ID, unpackExported } from './unpack.ts';
 

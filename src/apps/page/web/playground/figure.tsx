@@ -1,9 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
-import { type HistoryPlace, useHistories } from '../calls/history.ts';
-import { nothing } from '../calls/history-reading.ts';
-import { createCameraLink } from '../graph/camera/camera-link.ts';
+import { emptyHistory, type HistoryPlace, useHistories } from '../calls/history.ts';
+import { createCameraLink } from '../graph/camera.ts';
 import { usePicture } from '../graph/layout/use-picture.ts';
-import { useRunKeys } from '../views/run/playback/use-run-keys.ts';
+import { useRunKeys } from '../views/run/playback/run-keys.ts';
 import type { Position } from '../views/run/run-params.ts';
 import { Stage } from '../views/run/stage/stage.tsx';
 import { type PairedRun, usePair } from '../views/run/stage/use-pair.ts';
@@ -11,7 +10,7 @@ import { Timeline } from '../views/run/timeline/timeline.tsx';
 import type { Game, PlayedSide } from './game.ts';
 
 const NOTHING = () => {};
-const EMPTY = nothing();
+const EMPTY = emptyHistory();
 const START: Position = { round: 0, exchange: null };
 
 export interface FigureProps {

@@ -2,15 +2,15 @@ import type { HostConfiguration } from '../../../../model/index.ts';
 import type { Row, SimulateOptions } from '../../../library/index.ts';
 
 /** A graph of a family, as `gossip generate` makes it. */
-export interface GraphWish {
+export interface GraphChoices {
   readonly family: string;
   readonly parameters: Readonly<Record<string, number | string | boolean>>;
   readonly seed: number;
 }
 
 /** What to play: up to two settings on the same graph. */
-export interface Wish {
-  readonly graph: GraphWish;
+export interface GameChoices {
+  readonly graph: GraphChoices;
   readonly sides: readonly {
     /** What distinguishes it from the other side. */
     readonly label: string;
@@ -36,9 +36,9 @@ export interface PlayedSide {
   readonly maxRounds: number;
 }
 
-/** A played wish. */
+/** A played game. */
 export interface Game {
-  /** The wish as JSON, which identifies the game, and that of its graph. */
+  /** The choices as JSON, which identify the game, and those of its graph. */
   readonly key: string;
   readonly graphKey: string;
   readonly graph: PlayedGraph;

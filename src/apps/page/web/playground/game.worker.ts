@@ -1,18 +1,20 @@
-import type { Game, Wish } from './game.ts';
-import { playWish } from './play-choices.ts';
+import type { Game, GameChoices } from './game.ts';
+import { playChoices } from './play-choices.ts';
 
-/** The answer to a wish: its game, or why it cannot be played. */
-export type Answer = { readonly game: Game } | { readonly problem: string; readonly wish: Wish };
+/** A played game, or why it cannot be played. */
+export type GameResult =
+  | { readonly game: Game }
+  | { readonly problem: string; readonly choices: GameChoices };
 
 const scope = globalThis as unknown as {
-  onmessage: (event: MessageEvent<Wish>) => void;
-  postMessage: (answer: Answer) => void;
+  onmessage: (event: MessageEvent<GameChoices>) => void;
+  postMessage: (answer: GameResult) => void;
 };
 
 scope.onmessage = async ({ data }) => {
   try {
-    scope.postMessage({ game: await playWish(data) });
+    scope.postMessage({ game: await playChoices(data) });
   } catch (error) {
-    scope.postMessage({ problem: (error as Error).message, wish: data });
+    scope.postMessage({ problem: (error as Error).message, choices: data });
   }
 };

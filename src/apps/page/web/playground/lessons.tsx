@@ -1,30 +1,33 @@
 import type { ComponentChildren } from 'preact';
-import type { Game, GraphWish, Wish } from './game.ts';
-import { meanRounds } from './rounds.tsx';
+import { useState } from 'preact/hooks';
+import { Figure } from './figure.tsx';
+import type { Game, GameChoices, GraphChoices } from './game.ts';
+import { meanRounds, Rounds } from './rounds.tsx';
+import { useGame } from './use-game.ts';
 
 /** A short page about one idea, with a figure that its choices change. */
-export interface Lesson {
+interface Lesson {
   /** The name in the URL. */
   readonly name: string;
   readonly title: string;
   readonly text: ComponentChildren;
   /** What readers can change. */
   readonly question: string;
-  readonly choices: readonly { readonly label: string; readonly wish: Wish }[];
+  readonly variants: readonly { readonly label: string; readonly choices: GameChoices }[];
   /** Says what the figure shows, from its numbers. */
   readonly result: (game: Game) => string;
   readonly communities?: boolean;
 }
 
 const RUMOR = { start: 'source', seed: 7, repetitions: 30 } as const;
-const plain = (graph: GraphWish, label = 'any neighbor'): Wish => ({
+const plain = (graph: GraphChoices, label = 'any neighbor'): GameChoices => ({
   graph,
   sides: [{ label, options: RUMOR }],
 });
-const regular = (nodeCount: number, degree: number): GraphWish => ({
+const regular = (nodeCount: number, degree: number): GraphChoices => ({
   ...{ family: 'random-regular', parameters: { nodeCount, degree }, seed: 1 },
 });
-const villages = (between: number): GraphWish => ({
+const villages = (between: number): GraphChoices => ({
   family: 'simple-popularity',
   parameters: {
     nodeCount: 180,
@@ -56,9 +59,9 @@ export const LESSONS: readonly Lesson[] = [
       </>
     ),
     question: 'How many nodes?',
-    choices: [32, 128, 512, 2000].map((nodes) => ({
+    variants: [32, 128, 512, 2000].map((nodes) => ({
       label: `${nodes}`,
-      wish: plain(regular(nodes, 4)),
+      choices: plain(regular(nodes, 4)),
     })),
     result: (game) => `${game.graph.names.length} nodes need ${rounds(game)} rounds on average.`,
   },
@@ -78,14 +81,14 @@ export const LESSONS: readonly Lesson[] = [
       </>
     ),
     question: 'Which network?',
-    choices: [
+    variants: [
       {
         label: 'With hubs',
-        wish: plain({
+        choices: plain({
           ...{ family: 'barabasi-albert', parameters: { nodeCount: 200, newEdges: 2 }, seed: 1 },
         }),
       },
-      { label: 'Without hubs', wish: plain(regular(200, 4)) },
+      { label: 'Without hubs', choices: plain(regular(200, 4)) },
     ],
     result: (game) =>
       `All nodes know the rumor after ${rounds(game)} rounds. The busiest node has ${busiest(game)} exchanges per round.`,
@@ -106,10 +109,10 @@ export const LESSONS: readonly Lesson[] = [
       </>
     ),
     question: 'How many bridges?',
-    choices: [
-      { label: 'Few', wish: plain(villages(0.001)) },
-      { label: 'Some', wish: plain(villages(0.004)) },
-      { label: 'Many', wish: plain(villages(0.03)) },
+    variants: [
+      { label: 'Few', choices: plain(villages(0.001)) },
+      { label: 'Some', choices: plain(villages(0.004)) },
+      { label: 'Many', choices: plain(villages(0.03)) },
     ],
     result: (game) => `With these bridges, the rumor needs ${rounds(game)} rounds on average.`,
     communities: true,
@@ -131,7 +134,7 @@ export const LESSONS: readonly Lesson[] = [
       </>
     ),
     question: 'Which network?',
-    choices: (
+    variants: (
       [
         ['Communities', villages(0.002)],
         ['Ring', { family: 'ring', parameters: { nodeCount: 60 }, seed: 1 }],
@@ -142,7 +145,7 @@ export const LESSONS: readonly Lesson[] = [
       ] as const
     ).map(([label, graph]) => ({
       label,
-      wish: {
+      choices: {
         graph,
         sides: [
           { label: 'no memory', options: { ...RUMOR, algorithm: 'default' } },
@@ -169,14 +172,14 @@ export const LESSONS: readonly Lesson[] = [
       </>
     ),
     question: 'Which network?',
-    choices: (
+    variants: (
       [
         ['Grid', { family: 'grid', parameters: { rows: 10, columns: 14 }, seed: 1 }],
         ['Random', regular(200, 4)],
       ] as const
     ).map(([label, graph]) => ({
       label,
-      wish: {
+      choices: {
         graph,
         sides: [
           { label: 'in turn', options: { ...RUMOR, schedule: 'ascending' } },
@@ -188,3 +191,48 @@ export const LESSONS: readonly Lesson[] = [
       `Over 30 runs, ${rounds(game)} rounds in turn, and ${rounds(game, 1)} all at once.`,
   },
 ];
+
+/** A lesson: its text and choices, and the figure that they change. */
+export function LessonView({ lesson }: { lesson: Lesson }) {
+  const [chosen, choose] = useState(0);
+  const { game, problem, isPlaying } = useGame(lesson.variants[chosen].choices);
+  const number = LESSONS.indexOf(lesson);
+  const next = LESSONS[number + 1];
+  return (
+    <div class="lesson">
+      <article>
+        <h1>{lesson.title}</h1>
+        {lesson.text}
+        <fieldset class="choices">
+          <legend>{lesson.question}</legend>
+          {lesson.variants.map(({ label }, index) => (
+            <label key={label}>
+              <input
+                type="radio"
+                name="choice"
+                checked={index === chosen}
+                onChange={() => choose(index)}
+              />
+              {label}
+            </label>
+          ))}
+        </fieldset>
+        <p class="result" role="status" aria-busy={isPlaying}>
+          {game === null ? 'Playing…' : lesson.result(game)}
+        </p>
+        {problem !== '' && <p class="wrong">{problem}</p>}
+        {game !== null && <Rounds sides={game.sides} />}
+        <p>
+          {next === undefined ? (
+            <a href="#/play">Now play yourself</a>
+          ) : (
+            <a href={`#/${next.name}`}>Next: {next.title}</a>
+          )}
+        </p>
+      </article>
+      {game !== null && (
+        <Figure key={game.key} game={game} communities={lesson.communities ?? false} />
+      )}
+    </div>
+  );
+}

@@ -10,14 +10,11 @@ import { ClientProvider, createSimulationClient } from '../calls/client.ts';
 import { ConnectionProvider, createConnection } from '../calls/connection.ts';
 import LayoutWorker from '../graph/layout/layout.worker.ts?worker&inline';
 import { setLayoutWorker } from '../graph/layout/start-worker.ts';
-import { Mark } from '../shell/mark.tsx';
-import { ThemeSwitch } from '../shell/theme-switch.tsx';
-import { showStoredTheme } from '../theme.ts';
-import { gameHandlers } from './handlers.ts';
-import { LessonView } from './lesson-view.tsx';
-import { LESSONS } from './lessons.tsx';
+import { Mark } from '../shell/header.tsx';
+import { showStoredTheme, ThemeSwitch } from '../theme.tsx';
+import { LESSONS, LessonView } from './lessons.tsx';
 import { Sandbox } from './sandbox.tsx';
-import { games } from './use-game.ts';
+import { gameHandlers } from './use-game.ts';
 
 /** The lessons, and a place to play. The URL's fragment selects one. */
 function Playground() {
@@ -66,7 +63,7 @@ function Playground() {
 
 function App() {
   const client = useMemo(() => {
-    const handlers = gameHandlers(games);
+    const handlers = gameHandlers();
     return createSimulationClient(
       createRouterTransport(({ service }) => service(SimulationService, handlers)),
     );

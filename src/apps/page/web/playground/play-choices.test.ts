@@ -7,17 +7,17 @@ import { plainSimulation, planResources } from '../../../../simulation/plan/inde
 import { openStrategies } from '../../../../simulation/plugins/strategies/index.ts';
 import { RUN_COLUMNS, runsCsv } from '../../../../simulation/storage/index.ts';
 import { createReplay } from '../../replay/index.ts';
-import type { Wish } from './game.ts';
-import { playWish } from './play-choices.ts';
+import type { GameChoices } from './game.ts';
+import { playChoices } from './play-choices.ts';
 import { GRAPHS, PROBLEMS, STRATEGIES } from './sandbox-choices.ts';
 
 const notice = () => {};
 
-/** Returns the wish of someone who changes everything at random. */
+/** Returns the choices of someone who changes everything at random. */
 function randomWish(draw: number) {
   const pick = <T>(place: number, all: readonly T[]) => all[integer(7, draw, place, all.length)];
   const graph = {
-    ...pick(0, Object.values(GRAPHS)).wish(20 + integer(7, draw, 1, 60)),
+    ...pick(0, Object.values(GRAPHS)).graphOf(20 + integer(7, draw, 1, 60)),
     seed: draw,
   };
   const options = { ...pick(2, Object.values(PROBLEMS)).options, seed: draw, repetitions: 2 };
@@ -35,7 +35,7 @@ test('50 random games have the rows of gossip run', async () => {
     const { graph, options, algorithm } = randomWish(draw);
     const sides = [{ label: '', options: { ...options, algorithm } }];
     // As the worker sends it to the page.
-    const { sides: played } = structuredClone(await playWish({ graph, sides }));
+    const { sides: played } = structuredClone(await playChoices({ graph, sides }));
     const request = { ...graph, connect: 'edges' } as const;
     const name = 'playground';
     const source = describe(request, generate(request), {
@@ -62,8 +62,11 @@ test('50 random games have the rows of gossip run', async () => {
 
 test('a run can be replayed from its settings', async () => {
   const { graph, options, algorithm } = randomWish(1);
-  const wish: Wish = { graph, sides: [{ label: '', options: { ...options, algorithm } }] };
-  const { sides } = await playWish(wish);
+  const choices: GameChoices = {
+    graph,
+    sides: [{ label: '', options: { ...options, algorithm } }],
+  };
+  const { sides } = await playChoices(choices);
   const { num_rounds } = sides[0].rows[1];
   const replay = createReplay(sides[0], 2);
   assert.is.not(await replay.values(num_rounds), null);
@@ -72,7 +75,9 @@ test('a run can be replayed from its settings', async () => {
 
 test('refuses graphs that are too large for a browser', async () => {
   const graph = { family: 'ring', parameters: { nodeCount: 2001 }, seed: 1 };
-  const error = await playWish({ graph, sides: [{ label: '', options: {} }] }).catch((one) => one);
+  const error = await playChoices({ graph, sides: [{ label: '', options: {} }] }).catch(
+    (one) => one,
+  );
   assert.match(error.message, 'up to 2000 nodes');
 });
 

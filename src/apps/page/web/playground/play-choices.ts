@@ -5,16 +5,16 @@ import { type Graph, labelOf } from '../../../../graph/index.ts';
 import { communities } from '../../../../graph/measures/louvain.ts';
 import type { HostConfiguration } from '../../../../model/index.ts';
 import { simulateWith } from '../../../library/simulate-with.ts';
-import { type Game, MOST_NODES, type PlayedSide, type Wish } from './game.ts';
+import { type Game, type GameChoices, MOST_NODES, type PlayedSide } from './game.ts';
 
 /**
- * Plays a wish with the engine of the package. The rows are those that `gossip run` writes for the graph that `gossip
+ * Plays a game with the engine of the package. The rows are those that `gossip run` writes for the graph that `gossip
  * generate` makes.
  *
  * @throws GossipError if the graph or an option is invalid
  */
-export async function playWish({ graph: wished, sides }: Wish): Promise<Game> {
-  const request = { ...wished, connect: 'edges' } as const;
+export async function playChoices({ graph: chosenGraph, sides }: GameChoices): Promise<Game> {
+  const request = { ...chosenGraph, connect: 'edges' } as const;
   const made = generate(request);
   const { graph } = made;
   if (graph.nodeCount > MOST_NODES) {
@@ -36,8 +36,8 @@ export async function playWish({ graph: wished, sides }: Wish): Promise<Game> {
   const { graphWords } = played[0].host;
   const found = communities(graph, sequence(keyOf({ seed, graphWords }, Purpose.community)));
   return {
-    key: JSON.stringify({ wished, sides }),
-    graphKey: JSON.stringify(wished),
+    key: JSON.stringify({ chosenGraph, sides }),
+    graphKey: JSON.stringify(chosenGraph),
     graph: { ...edgesOf(graph), communities: Array.from(found) },
     sides: played,
   };

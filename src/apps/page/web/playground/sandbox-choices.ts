@@ -1,17 +1,17 @@
 import { protocolsWith } from '../../../library/protocols.ts';
 import { strategiesWith } from '../../../library/strategies.ts';
-import type { GraphWish, Wish } from './game.ts';
+import type { GameChoices, GraphChoices } from './game.ts';
 
-interface GraphChoice {
+interface Network {
   readonly title: string;
-  readonly wish: (nodes: number) => Omit<GraphWish, 'seed'>;
+  readonly graphOf: (nodes: number) => Omit<GraphChoices, 'seed'>;
 }
 
 /** The networks of the playground. */
 export const GRAPHS = {
   communities: {
     title: 'communities',
-    wish: (nodes) => ({
+    graphOf: (nodes) => ({
       family: 'simple-popularity',
       parameters: {
         nodeCount: nodes,
@@ -24,40 +24,40 @@ export const GRAPHS = {
   },
   hubs: {
     title: 'hubs',
-    wish: (nodes) => ({
+    graphOf: (nodes) => ({
       family: 'barabasi-albert',
       parameters: { nodeCount: nodes, newEdges: 2 },
     }),
   },
   random: {
     title: 'random, 4 links each',
-    wish: (nodes) => ({
+    graphOf: (nodes) => ({
       family: 'random-regular',
       parameters: { nodeCount: nodes, degree: 4 },
     }),
   },
   smallWorld: {
     title: 'small world',
-    wish: (nodes) => ({
+    graphOf: (nodes) => ({
       family: 'watts-strogatz',
       parameters: { nodeCount: nodes, neighbors: 4, probability: 0.05 },
     }),
   },
   grid: {
     title: 'grid',
-    wish: (nodes) => {
+    graphOf: (nodes) => {
       const rows = Math.max(1, Math.round(Math.sqrt(nodes / 1.6)));
       return { family: 'grid', parameters: { rows, columns: Math.floor(nodes / rows) } };
     },
   },
-} satisfies Record<string, GraphChoice>;
+} satisfies Record<string, Network>;
 
 /** What nodes do with their values. */
 export const PROBLEMS = {
   rumor: { title: 'spread a rumor', options: { start: 'source' } },
   minimum: { title: 'find the minimum', options: { aggregate: 'minimum' } },
   mean: { title: 'find the average', options: { aggregate: 'mean' } },
-} satisfies Record<string, { title: string; options: Wish['sides'][number]['options'] }>;
+} satisfies Record<string, { title: string; options: GameChoices['sides'][number]['options'] }>;
 
 /** The strategies by name. */
 export const STRATEGIES: Readonly<Record<string, { readonly title: string }>> = Object.fromEntries(
@@ -67,3 +67,22 @@ export const STRATEGIES: Readonly<Record<string, { readonly title: string }>> = 
     .filter((name) => !name.startsWith('community_label_propagation'))
     .map((name) => [name, { title: name.replaceAll('_', ' ') }]),
 );
+
+/** Returns the commands that play a game in a terminal. Its sides may differ only in their algorithm. */
+export function commandsOf({ graph, sides }: GameChoices): string {
+  const { seed, repetitions, algorithm: _, ...options } = sides[0].options;
+  const algorithms = sides.map((side) => side.options.algorithm).join(',');
+  const all = { algorithm: algorithms, ...options, repetitions, seed };
+  return [
+    `gossip generate ${graph.family}${flags(graph.parameters)} --seed ${graph.seed} --output graph.yaml`,
+    `gossip run graph.yaml${flags(all)}`,
+  ].join('\n');
+}
+
+function flags(values: Readonly<Record<string, unknown>>): string {
+  return Object.entries(values)
+    .map(
+      ([name, value]) => ` --${name.replace(/[A-Z]/g, (one) => `-${one.toLowerCase()}`)} ${value}`,
+    )
+    .join('');
+}

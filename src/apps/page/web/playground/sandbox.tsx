@@ -1,9 +1,8 @@
 import { useState } from 'preact/hooks';
-import { commandsOf } from './commands.ts';
 import { Figure } from './figure.tsx';
-import type { GraphWish, Wish } from './game.ts';
+import type { GameChoices, GraphChoices } from './game.ts';
 import { meanRounds, Rounds } from './rounds.tsx';
-import { GRAPHS, PROBLEMS, STRATEGIES } from './sandbox-choices.ts';
+import { commandsOf, GRAPHS, PROBLEMS, STRATEGIES } from './sandbox-choices.ts';
 import { useGame } from './use-game.ts';
 
 /** Plays any two strategies on a generated graph. */
@@ -14,14 +13,14 @@ export function Sandbox() {
   const [first, setFirst] = useState('default');
   const [second, setSecond] = useState('default_complex_memory');
   const [seed, setSeed] = useState(1);
-  const graph: GraphWish = { ...GRAPHS[family].wish(nodes), seed };
+  const graph: GraphChoices = { ...GRAPHS[family].graphOf(nodes), seed };
   const options = { ...PROBLEMS[problemName].options, seed, repetitions: 30 };
   const names = second === '' || second === first ? [first] : [first, second];
-  const wish: Wish = {
+  const choices: GameChoices = {
     graph,
     sides: names.map((algorithm) => ({ label: algorithm, options: { ...options, algorithm } })),
   };
-  const { game, problem, isPlaying } = useGame(wish);
+  const { game, problem, isPlaying } = useGame(choices);
   return (
     <div class="lesson">
       <article>
@@ -71,7 +70,7 @@ export function Sandbox() {
         {game !== null && <Rounds sides={game.sides} />}
         <details>
           <summary>The same numbers in a terminal</summary>
-          <pre>{commandsOf(wish)}</pre>
+          <pre>{commandsOf(choices)}</pre>
         </details>
       </article>
       {game !== null && (

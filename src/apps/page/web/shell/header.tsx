@@ -1,8 +1,7 @@
 import { useConnection } from '../calls/connection.ts';
 import { useServer } from '../calls/server.ts';
 import { placeLink, type ViewName } from '../place.ts';
-import { Mark } from './mark.tsx';
-import { ThemeSwitch } from './theme-switch.tsx';
+import { ThemeSwitch } from '../theme.tsx';
 
 /** The page's header: navigation, storage, theme and help. */
 export function Header({ view, onHelp }: { view: ViewName; onHelp: () => void }) {
@@ -45,5 +44,17 @@ export function Header({ view, onHelp }: { view: ViewName; onHelp: () => void })
         </button>
       </div>
     </header>
+  );
+}
+
+/** The page's mark: a node that heard the rumor, one that just did, and one that has not yet. */
+export function Mark() {
+  return (
+    <svg class="mark" viewBox="0 0 32 32" aria-hidden="true">
+      <path class="edge" d="M8 23 15 8l8.4 9.6" />
+      <circle class="heard" cx="8" cy="23" r="6" />
+      <circle class="news" cx="15" cy="8" r="4.8" />
+      <circle class="unheard" cx="25.6" cy="20.2" r="3.4" />
+    </svg>
   );
 }

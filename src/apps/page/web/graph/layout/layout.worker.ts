@@ -2,7 +2,21 @@ import { keyOf, Purpose, sequence } from '../../../../../base/random/index.ts';
 import { graphFromEdges } from '../../../../../graph/index.ts';
 import { communities } from '../../../../../graph/measures/louvain.ts';
 import { isHigh, settle } from '../../../../../simulation/pictures/layout.ts';
-import type { LayoutRequest, LayoutStep } from './messages.ts';
+
+/** A graph to lay out, as the ends of its edges. */
+export interface LayoutRequest {
+  readonly nodes: number;
+  readonly sources: Uint32Array;
+  readonly targets: Uint32Array;
+}
+
+/** The positions of all nodes: x to the right, y down, in any unit. */
+export interface LayoutStep {
+  readonly x: Float64Array;
+  readonly y: Float64Array;
+  /** Whether these are the final positions. */
+  readonly isOver: boolean;
+}
 
 /** Time between two steps that are shown, in milliseconds. */
 const PAUSE = 120;

@@ -6,7 +6,7 @@ import {
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useClient } from '../../calls/client.ts';
 import { useAnswer } from '../../calls/use-request.ts';
-import type { LayoutRequest, LayoutStep } from './messages.ts';
+import type { LayoutRequest, LayoutStep } from './layout.worker.ts';
 import { createLayoutWorker } from './start-worker.ts';
 
 /** A graph that can be drawn while its layout settles. */

@@ -1,6 +1,6 @@
 import { memo } from 'preact/compat';
 import { useClient } from '../../calls/client.ts';
-import { FetchedCsv } from '../../charts/fetched-csv.tsx';
+import { CsvButton } from '../../charts/download-button.tsx';
 import { runsCsv } from '../simulations/runs-csv.ts';
 import type { Shown } from './contestant.ts';
 import { ContestantsTable } from './contestants-table.tsx';
@@ -35,7 +35,7 @@ function Downloads({ all, baseline, title }: Pick<AllRunsProps, 'all' | 'baselin
   const client = useClient();
   return (
     <p class="row">
-      <FetchedCsv
+      <CsvButton
         label="Download all runs as CSV"
         title={`${title}-runs`}
         fetchText={() =>

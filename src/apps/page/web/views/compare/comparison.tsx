@@ -5,8 +5,7 @@ import type { Compared } from '../../../../../base/gen/gossip/v1/simulation_pb.t
 import { Ranking } from '../../answer/ranking.tsx';
 import { useHistories } from '../../calls/history.ts';
 import { LineChart } from '../../charts/line-chart.tsx';
-import { linkWith } from '../../link-with.ts';
-import { goTo } from '../../place.ts';
+import { goTo, linkWith } from '../../place.ts';
 import { AllRuns } from './all-runs.tsx';
 import { shownOf, standingsText } from './contestant.ts';
 import { Controls } from './controls.tsx';

@@ -4,12 +4,10 @@ import {
   withInterval,
 } from '../../../../../analysis/compare/texts/numbers.ts';
 import { decimal } from '../../format.ts';
-import { Heads } from '../../heads.tsx';
-import { linkWith } from '../../link-with.ts';
-import { TELLING } from '../../measures/words.ts';
+import { MAIN_MEASURES } from '../../measures/words.ts';
 import { Name } from '../../name.tsx';
-import { goTo, placeLink } from '../../place.ts';
-import { Scroll } from '../../scroll.tsx';
+import { goTo, linkWith, placeLink } from '../../place.ts';
+import { Heads, Scroll } from '../../table.tsx';
 import type { Shown } from './contestant.ts';
 import { graphMeasureOf, MeasureCell, MeasureChoice } from './graph-measure.tsx';
 import { listOf, withFirst, without } from './list.ts';
@@ -54,7 +52,7 @@ export function ContestantsTable({
             <tr>
               {isCompared && <Heads names={['Rank']} isNumber />}
               <Heads names={['Algorithm', ...(hasGraphs ? ['Graph'] : [])]} />
-              {measure !== null && <Heads names={[capitalized(TELLING[measure])]} isNumber />}
+              {measure !== null && <Heads names={[capitalized(MAIN_MEASURES[measure])]} isNumber />}
               <Heads names={[...NUMBERS, ...(isCompared ? speedUp : [])]} isNumber />
               <Heads names={['Must know']} />
               <Heads names={['t99', 'Busiest node']} isNumber />

@@ -1,12 +1,11 @@
-import { linkWith } from '../../link-with.ts';
 import { useMeasures } from '../../measures/graph-measures.tsx';
-import { measureText, TELLING } from '../../measures/words.ts';
-import { goTo } from '../../place.ts';
+import { MAIN_MEASURES, measureText } from '../../measures/words.ts';
+import { goTo, linkWith } from '../../place.ts';
 
 /** Returns the graph measure that the URL selects for a column of the table; null: none. */
 export function graphMeasureOf(params: URLSearchParams): string | null {
   const name = params.get('measure') ?? '';
-  return Object.hasOwn(TELLING, name) ? name : null;
+  return Object.hasOwn(MAIN_MEASURES, name) ? name : null;
 }
 
 /** Selects the graph measure that the table shows. */
@@ -21,7 +20,7 @@ export function MeasureChoice({ params }: { params: URLSearchParams }) {
         }
       >
         <option value="">none</option>
-        {Object.entries(TELLING).map(([name, text]) => (
+        {Object.entries(MAIN_MEASURES).map(([name, text]) => (
           <option key={name} value={name}>
             {text}
           </option>

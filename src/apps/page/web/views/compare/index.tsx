@@ -2,9 +2,7 @@ import './compare.css';
 import { useRef } from 'preact/hooks';
 import { useClient } from '../../calls/client.ts';
 import { useAnswer } from '../../calls/use-request.ts';
-import { linkWith } from '../../link-with.ts';
-import type { View } from '../../place.ts';
-import { goTo } from '../../place.ts';
+import { goTo, linkWith, type PageView } from '../../place.ts';
 import { parseChoice } from '../simulations/contestants.ts';
 import { Add } from './add.tsx';
 import { Answer } from './answer.tsx';
@@ -18,7 +16,7 @@ import { Suggestions } from './suggestions.tsx';
  * Compares algorithms. Parameters of the URL: `with` names each contestant as "folder/graph/execution", `baseline` the
  * one that the others are compared with, `run` and `round` the selected moment.
  */
-const Compare: View = ({ params }) => {
+const Compare: PageView = ({ params }) => {
   const client = useClient();
   const list = listOf(params);
   // 0: the server chooses the baseline.
@@ -31,14 +29,14 @@ const Compare: View = ({ params }) => {
     [client, list.join('\n'), baseline],
   );
   const before = useRef(asked.value);
-  if (!asked.asking) before.current = asked.value;
+  if (!asked.isPending) before.current = asked.value;
   // The last answer stays visible until the next one arrives.
-  const answer = asked.value ?? (asked.asking ? before.current : undefined);
+  const answer = asked.value ?? (asked.isPending ? before.current : undefined);
   const graph = list.length === 0 ? null : parseChoice(list[0]).graph;
   const change = (changed: string[]) => goTo(linkWith('compare', params, { with: changed }));
   const all = answer?.contestants ?? [];
   return (
-    <div class="compare" aria-busy={asked.asking}>
+    <div class="compare" aria-busy={asked.isPending}>
       <div class="row between">
         <h1>Compare</h1>
         <Suggestions list={list} />
@@ -46,7 +44,7 @@ const Compare: View = ({ params }) => {
       {asked.error !== undefined && (
         <Refused error={asked.error} list={list} onRemove={(gone) => change(without(list, gone))} />
       )}
-      {list.length > 0 && all.length === 0 && asked.asking && <p class="quiet">Comparing…</p>}
+      {list.length > 0 && all.length === 0 && asked.isPending && <p class="quiet">Comparing…</p>}
       {answer && all.length > 0 && (
         <>
           <Answer {...answer} />

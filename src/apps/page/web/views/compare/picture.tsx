@@ -4,9 +4,9 @@ import type { RoundFigures } from '../../../replay/index.ts';
 import { useClient } from '../../calls/client.ts';
 import type { KnownHistory } from '../../calls/history.ts';
 import { useAnswer } from '../../calls/use-request.ts';
-import type { CameraLink } from '../../graph/camera/camera-link.ts';
+import type { CameraLink } from '../../graph/camera.ts';
 import { GraphView } from '../../graph/graph-view.tsx';
-import { createPaint, markHolding, markNews, paintOf, type Scale } from '../../graph/paint.ts';
+import { createPaint, markHolding, markNews, paintOf, type ValueRange } from '../../graph/paint.ts';
 import { Name } from '../../name.tsx';
 import type { Shown } from './contestant.ts';
 import { standingText } from './in-step.ts';
@@ -17,7 +17,7 @@ export interface PictureProps {
   readonly round: number;
   readonly history: KnownHistory;
   /** The color scale that all graphs share. */
-  readonly scale: Scale;
+  readonly scale: ValueRange;
   /** Whether the values of all graphs are rumors, which have two colors instead of the scale. */
   readonly isRumor: boolean;
   readonly link: CameraLink;
@@ -76,7 +76,7 @@ function usePaint(
   history: KnownHistory,
   round: number,
   figures: RoundFigures | undefined,
-  scale: Scale,
+  scale: ValueRange,
   isRumor: boolean,
 ) {
   const { decoder } = history;

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
 import type { KnownHistory } from '../../calls/history.ts';
-import { createCameraLink } from '../../graph/camera/camera-link.ts';
+import { createCameraLink } from '../../graph/camera.ts';
 import { ValueLegend } from '../../graph/legend.tsx';
-import { isRumor } from '../../graph/rumor.ts';
+import { isRumor } from '../../graph/paint.ts';
 import type { Shown } from './contestant.ts';
 import { MOST_PICTURES } from './list.ts';
 import { Picture } from './picture.tsx';

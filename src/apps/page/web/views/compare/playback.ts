@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { useInUrl } from '../../use-in-url.ts';
+import { useInUrl } from '../../place.ts';
 import { numberIn } from './in-step.ts';
 
 /** The speeds offered, in rounds per second. */

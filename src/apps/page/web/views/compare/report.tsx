@@ -2,7 +2,7 @@ import type { CompareSimulationsResponse } from '../../../../../base/gen/gossip/
 import { useClient } from '../../calls/client.ts';
 import { useServer } from '../../calls/server.ts';
 import { download, fileName } from '../../charts/download.ts';
-import { FetchedFile } from '../../charts/fetched-file.tsx';
+import { DownloadButton } from '../../charts/download-button.tsx';
 import { graphsOf } from './words.ts';
 
 /** Downloads the comparison as an HTML report, if the server offers reports. */
@@ -19,5 +19,5 @@ export function Report({
     const name = fileName(`compare-${graphsOf(contestants).join('-')}`);
     download(`${name}.html`, new Blob([html], { type: 'text/html' }));
   }
-  return <FetchedFile label="Download report" fetchFile={fetchFile} />;
+  return <DownloadButton label="Download report" fetchFile={fetchFile} />;
 }

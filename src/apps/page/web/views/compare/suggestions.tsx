@@ -2,8 +2,7 @@ import { useEffect, useMemo } from 'preact/hooks';
 import { useConnection } from '../../calls/connection.ts';
 import { useSimulations } from '../../calls/simulations.ts';
 import { goTo, placeLink } from '../../place.ts';
-import { conditionsOf, groupTitle, withOf } from '../simulations/answers/group-choice.ts';
-import { groupsOf } from '../simulations/answers/groups.ts';
+import { conditionsOf, groupsOf, groupTitle, withOf } from '../simulations/answers/groups.ts';
 
 /**
  * Offers the comparisons that the stored simulations allow. If nothing is selected, it selects the latest: all strategies on

@@ -10,17 +10,18 @@ import { useServer } from '../../calls/server.ts';
 import { useStream } from '../../calls/use-request.ts';
 import { formatNumber } from '../../charts/axis.ts';
 import { LineChart } from '../../charts/line-chart.tsx';
+import { byRound } from '../../charts/lines.ts';
+import { degreesOf } from '../../graph/geometry.ts';
 import { GraphView } from '../../graph/graph-view.tsx';
 import { ValueLegend } from '../../graph/legend.tsx';
 import { paintOf } from '../../graph/paint.ts';
-import { linkWith } from '../../link-with.ts';
-import type { View } from '../../place.ts';
-import { goTo } from '../../place.ts';
-import { NodeTable } from './node-table.tsx';
-import { byRound, nothingWatched, roundText, type Watched, withMessage } from './watched.ts';
+import { Name } from '../../name.tsx';
+import { goTo, linkWith, type PageView } from '../../place.ts';
+import { Chunks, Heads, Scroll } from '../../table.tsx';
+import { type HostsState, nothingWatched, roundText, withMessage } from './watched.ts';
 
 /** Watches the configured hosts while a runner plays on them. The URL's `node` selects a node. */
-const Hosts: View = ({ params }) => {
+const Hosts: PageView = ({ params }) => {
   const { value: server } = useServer();
   const { watched, error } = useWatched();
   const { picture, decoder, problems } = watched;
@@ -137,7 +138,7 @@ function nodeText(name: string, value: number | undefined): string {
 }
 
 /** Follows the hosts, and renders changes at most once per frame. */
-function useWatched(): { watched: Watched; error: string | null } {
+function useWatched(): { watched: HostsState; error: string | null } {
   const client = useClient();
   const { version } = useConnection();
   const [watched, setWatched] = useState(nothingWatched);
@@ -165,3 +166,54 @@ function useWatched(): { watched: Watched; error: string | null } {
 }
 
 export default Hosts;
+
+interface NodeTableProps {
+  readonly picture: GraphPicture;
+  /** By node; empty before the first round. */
+  readonly values: readonly number[];
+  readonly selected: number | null;
+  readonly onSelect: (node: number | null) => void;
+}
+
+/** A table of the nodes with their values. */
+function NodeTable({ picture, values, selected, onSelect }: NodeTableProps) {
+  const degrees = useMemo(() => degreesOf(picture.names.length, picture), [picture]);
+  return (
+    <Scroll label="Table of nodes" isTall>
+      <table class="nodes" aria-rowcount={picture.names.length + 1}>
+        <thead>
+          <tr>
+            <Heads names={['Node']} />
+            <Heads names={['Value', 'Neighbors']} isNumber />
+          </tr>
+        </thead>
+        <Chunks
+          rows={picture.names}
+          columns={3}
+          pinned={selected ?? undefined}
+          row={(name, node) => (
+            <tr
+              key={node}
+              class={node === selected ? 'selected' : undefined}
+              aria-rowindex={node + 2}
+            >
+              <th scope="row">
+                <button
+                  type="button"
+                  aria-pressed={node === selected}
+                  onClick={() => onSelect(node === selected ? null : node)}
+                >
+                  <Name text={name} />
+                </button>
+              </th>
+              <td class="number">
+                {values[node] === undefined ? '–' : formatNumber(values[node])}
+              </td>
+              <td class="number">{degrees[node]}</td>
+            </tr>
+          )}
+        />
+      </table>
+    </Scroll>
+  );
+}

@@ -3,7 +3,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GraphPictureSchema } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createHistoryEncoder } from '../../../replay/index.ts';
-import { byRound, nothingWatched, roundText, withMessage } from './watched.ts';
+import { byRound } from '../../charts/lines.ts';
+import { nothingWatched, roundText, withMessage } from './watched.ts';
 
 const encoder = (start: number[]) =>
   createHistoryEncoder({ aggregate: 'minimum', tolerance: 0, start: Float64Array.from(start) });

@@ -9,7 +9,7 @@ import {
 } from '../../../replay/index.ts';
 
 /** The state received so far from a WatchHosts stream. */
-export interface Watched {
+export interface HostsState {
   /** Null: the hosts' graph is not known yet. */
   readonly picture: GraphPicture | null;
   /** The rounds of the current run; empty before the first one. */
@@ -19,28 +19,18 @@ export interface Watched {
 }
 
 /** Returns the state before the first message. */
-export function nothingWatched(): Watched {
+export function nothingWatched(): HostsState {
   return { picture: null, decoder: createHistoryDecoder(), problems: [] };
 }
 
 /** Returns the state after a message. Keeps the decoder unless the message has a new graph. */
 export function withMessage(
-  before: Watched,
+  before: HostsState,
   { graph, part, problems }: Pick<WatchHostsResponse, 'graph' | 'part' | 'problems'>,
-): Watched {
+): HostsState {
   const decoder = graph === undefined ? before.decoder : createHistoryDecoder();
   if (part !== undefined) decoder.add(part);
   return { picture: graph ?? before.picture, decoder, problems };
-}
-
-/** Returns a figure by round, from round 0; null for rounds that were not received. */
-export function byRound(
-  rounds: readonly RoundFigures[],
-  figure: 'distinct' | 'spread',
-): (number | null)[] {
-  const values: (number | null)[] = new Array((rounds.at(-1)?.round ?? -1) + 1).fill(null);
-  for (const figures of rounds) values[figures.round] = figures[figure];
-  return values;
 }
 
 /** Describes the state of all nodes after a round. */

@@ -1,12 +1,94 @@
 import './run.css';
-import type { View } from '../../place.ts';
+import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
+import { useClient } from '../../calls/client.ts';
+import { useHistory } from '../../calls/history.ts';
+import { useAnswer } from '../../calls/use-request.ts';
+import { usePicture } from '../../graph/layout/use-picture.ts';
+import { type PageView, placeLink } from '../../place.ts';
+import { useTitle } from '../../title.ts';
 import { LiveRun } from './live-run.tsx';
-import { StoredRun } from './stored-run.tsx';
+import { runParamsOf } from './run-params.ts';
+import { RunScreen } from './run-screen.tsx';
 
 /** A stored run, or a running simulation. */
-const RunView: View = ({ params }) => {
+const RunView: PageView = ({ params }) => {
   const job = params.get('job');
   return job === null ? <StoredRun params={params} /> : <LiveRun key={job} id={job} />;
 };
+
+/** Up to this number of nodes, values of mean are loaded exactly instead of in 256 steps. */
+const FEW_NODES = 1000;
+
+/** A stored run. */
+function StoredRun({ params }: { params: URLSearchParams }) {
+  const client = useClient();
+  const named = runParamsOf(params);
+  const { folder, execution } = named;
+  const about = useAnswer(
+    (signal) => client.getSimulation({ folder }, { signal }),
+    [client, folder],
+  );
+  const graph = named.graph || (about.value?.graphs[0]?.name ?? '');
+  const run = { ...named, graph };
+  const { picture, places, error: problem } = usePicture(folder, graph);
+  const isMean = about.value?.simulation?.aggregate === Aggregate.MEAN;
+  const nodes = about.value?.graphs.find(({ name }) => name === graph)?.nodes ?? 0;
+  const exact = isMean && nodes <= FEW_NODES;
+  const known = about.value !== undefined && graph !== '';
+  const place = { folder, graph, execution, run: run.run, exact };
+  const history = useHistory(known ? place : null);
+  useTitle(`${about.value?.simulation?.name ?? folder}, run ${run.run}`);
+
+  const error = about.error ?? problem;
+  if (about.value === undefined) {
+    return (
+      <>
+        <h1>Run</h1>
+        {error === undefined ? (
+          <p class="quiet">Loading the simulation…</p>
+        ) : (
+          <Missing text={error} />
+        )}
+      </>
+    );
+  }
+  return (
+    <div class="run whole">
+      {picture === undefined && (
+        <>
+          <h1 class="unseen">
+            {about.value.simulation?.name} on {graph}
+          </h1>
+          {error === undefined ? (
+            <p class="quiet waiting">Laying out the graph…</p>
+          ) : (
+            <Missing text={error} />
+          )}
+        </>
+      )}
+      {picture !== undefined && (
+        <RunScreen
+          // A new key resets the state when another run is selected.
+          key={`${folder}/${graph}/${execution}/${run.run}`}
+          about={about.value}
+          picture={picture}
+          places={places}
+          known={history}
+          place={place}
+          run={run}
+          params={params}
+        />
+      )}
+    </div>
+  );
+}
+
+function Missing({ text }: { text: string }) {
+  return (
+    <p class="notice">
+      <span class="wrong">{text}</span> <a href={placeLink('simulations')}>All simulations</a>
+    </p>
+  );
+}
 
 export default RunView;

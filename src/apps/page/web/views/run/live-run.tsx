@@ -1,20 +1,23 @@
 import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
 import type { GraphPicture, Job, Run } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import type { KnownHistory } from '../../calls/history.ts';
+import { createHistoryDecoder } from '../../../replay/index.ts';
+import { useClient } from '../../calls/client.ts';
+import { emptyHistory, type KnownHistory } from '../../calls/history.ts';
+import { StreamEnded } from '../../calls/retrying.ts';
 import { useServer } from '../../calls/server.ts';
-import { count } from '../../format.ts';
-import type { Places } from '../../graph/drawings.ts';
+import { useStream } from '../../calls/use-request.ts';
+import { count, decimal } from '../../format.ts';
+import type { Places } from '../../graph/geometry.ts';
 import { usePicture } from '../../graph/layout/use-picture.ts';
 import { Name } from '../../name.tsx';
 import { placeLink } from '../../place.ts';
+import { Heads, Scroll } from '../../table.tsx';
 import { useTitle } from '../../title.ts';
 import { TokenForm } from '../../token-field.tsx';
-import { isOver, jobText } from '../simulations/job-text.ts';
-import { useCancel } from '../simulations/use-cancel.ts';
-import { RunRows } from './run-rows.tsx';
+import { isOver, jobText, useCancel } from '../simulations/job-state.ts';
+import { useShown } from './stage/shown-values.ts';
 import { Stage } from './stage/stage.tsx';
-import { useShown } from './stage/use-shown.ts';
-import { useLive } from './use-live.ts';
 import { useSettled } from './use-settled.ts';
 import { momentText } from './words.ts';
 
@@ -155,4 +158,109 @@ function LiveScreen({
       </Stage>
     </div>
   );
+}
+
+/** Maximum number of runs shown. */
+const MOST_ROWS = 50;
+
+/** The finished runs, latest first. */
+function RunRows({ folder, runs }: { folder: string; runs: readonly Run[] }) {
+  if (runs.length === 0) return null;
+  return (
+    <section aria-labelledby="runs-over">
+      <h2 id="runs-over">
+        {runs.length > MOST_ROWS
+          ? `Last ${MOST_ROWS} of ${count(runs.length)} runs`
+          : 'Finished runs'}
+      </h2>
+      <Scroll label="Finished runs" isTall>
+        <table>
+          <thead>
+            <tr>
+              <Heads names={['Graph']} />
+              <Heads names={['Execution']} isNumber />
+              <Heads names={['Run']} />
+              <Heads names={['Rounds', 't99', 'Busiest node']} isNumber />
+            </tr>
+          </thead>
+          <tbody>
+            {runs
+              .slice(-MOST_ROWS)
+              .reverse()
+              .map(({ graph, execution, run, rounds, converged, t99, maxLoad }) => (
+                <tr key={`${graph}/${execution}/${run}`}>
+                  <td>
+                    <Name text={graph} />
+                  </td>
+                  <td class="number">{execution}</td>
+                  <td>
+                    <a href={placeLink('run', { simulation: folder, graph, execution, run })}>
+                      run {run}
+                    </a>
+                  </td>
+                  <td class="number">
+                    {converged ? count(rounds) : `${count(rounds)} (not converged)`}
+                  </td>
+                  <td class="number">{t99 ?? '–'}</td>
+                  <td class="number">{decimal(maxLoad)}</td>
+                </tr>
+              ))}
+          </tbody>
+        </table>
+      </Scroll>
+    </section>
+  );
+}
+
+/** The known state of a running simulation. */
+interface Live {
+  readonly job: Job | undefined;
+  /** The finished runs, in the order in which they finished. */
+  readonly runs: readonly Run[];
+  /** The rounds of one run in progress. */
+  readonly history: KnownHistory;
+  /** The reason why the simulation cannot be followed. */
+  readonly error: string | undefined;
+}
+
+/** Follows a running simulation, and reconnects if the connection is lost. */
+function useLive(id: string): Live {
+  const client = useClient();
+  const [live, setLive] = useState<Live>(() => ({
+    job: undefined,
+    runs: [],
+    history: emptyHistory(),
+    error: undefined,
+  }));
+  useStream(
+    async (signal, answered) => {
+      const runs = new Map<string, Run>();
+      const decoder = createHistoryDecoder();
+      let over = false;
+      for await (const message of client.followSimulation({ id }, { signal })) {
+        answered();
+        for (const run of message.runs) runs.set(`${run.graph}/${run.execution}/${run.run}`, run);
+        if (message.part !== undefined) decoder.add(message.part);
+        const { job } = message;
+        over = job !== undefined && isOver(job);
+        setLive((before) => ({
+          job: job ?? before.job,
+          runs:
+            message.runs.length === 0 && before.runs.length === runs.size
+              ? before.runs
+              : [...runs.values()],
+          // The previous run stays visible until the next one has rounds.
+          history:
+            message.part === undefined || decoder.rounds.length === 0
+              ? before.history
+              : { decoder, isWhole: false, error: undefined },
+          error: undefined,
+        }));
+      }
+      if (!over) throw new StreamEnded('the server closed the stream');
+    },
+    (error) => setLive((before) => ({ ...before, error })),
+    [client, id],
+  );
+  return live;
 }

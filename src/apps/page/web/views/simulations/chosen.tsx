@@ -3,14 +3,11 @@ import {
   JobState,
   type Simulation,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { linkWith } from '../../link-with.ts';
 import { Name } from '../../name.tsx';
-import { goTo, placeLink } from '../../place.ts';
+import { goTo, linkWith, placeLink } from '../../place.ts';
+import { MOST_COMPARED } from './answers/groups.ts';
 import { contestants, parseChoice } from './contestants.ts';
-import { isOver } from './job-text.ts';
-
-/** The server's limit for one comparison. */
-const MOST = 16;
+import { isOver } from './job-state.ts';
 
 /** The simulations selected for comparison, with a link that compares them. */
 export function Chosen({
@@ -37,8 +34,8 @@ export function Chosen({
     ? 'You can compare these when all of them are finished.'
     : chosen.length < 2
       ? 'Select another simulation to compare.'
-      : chosen.length > MOST
-        ? `You can compare up to ${MOST}.`
+      : chosen.length > MOST_COMPARED
+        ? `You can compare up to ${MOST_COMPARED}.`
         : 'problem' in result
           ? result.problem
           : null;

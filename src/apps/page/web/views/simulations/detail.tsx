@@ -3,11 +3,9 @@ import { useClient } from '../../calls/client.ts';
 import { useAnswer } from '../../calls/use-request.ts';
 import { download } from '../../charts/download.ts';
 import { count, decimal } from '../../format.ts';
-import { Heads } from '../../heads.tsx';
-import { linkWith } from '../../link-with.ts';
 import { Name } from '../../name.tsx';
-import { goTo, placeLink } from '../../place.ts';
-import { Scroll } from '../../scroll.tsx';
+import { goTo, linkWith, placeLink } from '../../place.ts';
+import { Heads, Scroll } from '../../table.tsx';
 import { choiceParam } from './contestants.ts';
 import { Runs } from './runs.tsx';
 

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { isTaken, useKeyHelp } from '../../keys.ts';
-import { useInUrl } from '../../use-in-url.ts';
-import { chosenIn, type Facet, withChosen } from './facets.ts';
+import { useInUrl } from '../../place.ts';
+import { chosenIn, type Facet, withChosen } from './rows.ts';
 
 const KEYS = { title: 'Simulations', keys: [['/', 'filter simulations']] } as const;
 

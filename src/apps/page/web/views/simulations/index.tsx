@@ -3,24 +3,21 @@ import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb
 import { useJobs } from '../../calls/connection.ts';
 import { useSimulations } from '../../calls/simulations.ts';
 import { count, counted } from '../../format.ts';
-import { linkWith } from '../../link-with.ts';
-import type { View } from '../../place.ts';
-import { goTo } from '../../place.ts';
+import { goTo, linkWith, type PageView } from '../../place.ts';
 import { Answers } from './answers/answers.tsx';
-import { type Group, groupsOf } from './answers/groups.ts';
+import { groupsOf, type SimulationGroup } from './answers/groups.ts';
 import { Chosen } from './chosen.tsx';
 import { differences } from './differences.ts';
-import { facetsOf } from './facets.ts';
 import { Filter } from './filter.tsx';
-import { FirstMinute } from './first-minute.tsx';
-import { isOver } from './job-text.ts';
+import { isOver } from './job-state.ts';
 import { Jobs } from './jobs.tsx';
-import { filtered } from './rows.ts';
+import { facetsOf, filtered } from './rows.ts';
 import { SimulationTable } from './table.tsx';
+import { Welcome } from './welcome.tsx';
 import './simulations.css';
 
 /** The overview: running simulations, the latest answers, and all stored simulations. */
-const Simulations: View = ({ params }) => {
+const Simulations: PageView = ({ params }) => {
   const jobs = useJobs();
   const { simulations, problems, isComplete, error } = useSimulations();
   const filter = params.get('filter') ?? '';
@@ -58,7 +55,7 @@ const Simulations: View = ({ params }) => {
         </p>
       )}
       <Problems problems={problems} />
-      {isEmpty && <FirstMinute />}
+      {isEmpty && <Welcome />}
       {isComplete && <Answers groups={groups} />}
       {simulations.length > 0 && (
         <section class="stored" aria-labelledby="stored">
@@ -88,7 +85,7 @@ const Simulations: View = ({ params }) => {
 };
 
 /** Returns the baseline of each simulation in a group, by folder. */
-function baselinesOf(groups: readonly Group[]): ReadonlyMap<string, Simulation> {
+function baselinesOf(groups: readonly SimulationGroup[]): ReadonlyMap<string, Simulation> {
   return new Map(
     groups
       .filter(({ differ }) => differ === 'strategies')

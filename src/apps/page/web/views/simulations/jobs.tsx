@@ -4,8 +4,7 @@ import { useServer } from '../../calls/server.ts';
 import { Name } from '../../name.tsx';
 import { placeLink } from '../../place.ts';
 import { TokenForm } from '../../token-field.tsx';
-import { announcement, isOver, jobText } from './job-text.ts';
-import { useCancel } from './use-cancel.ts';
+import { announcement, isOver, jobText, useCancel } from './job-state.ts';
 
 /** The simulations that are queued or running, and those that ended otherwise than planned. */
 export function Jobs() {

@@ -1,15 +1,13 @@
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type {
   GetSimulationResponse,
   Simulation,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { useSummary } from '../../calls/summaries.ts';
+import { type SimulationClient, useClient } from '../../calls/client.ts';
 import { count, moment } from '../../format.ts';
-import { linkWith } from '../../link-with.ts';
 import { Name } from '../../name.tsx';
-import { goTo, placeLink } from '../../place.ts';
-import { roundsText, speedUpText } from './results-text.ts';
-import { Spark } from './spark.tsx';
+import { goTo, linkWith, placeLink } from '../../place.ts';
+import { roundsText, speedUpText } from './words.ts';
 
 /** A simulation in the list, with its results. */
 export function Row({
@@ -97,18 +95,105 @@ export function Row({
 
 /** The cells with results, which are requested when the row is shown. */
 function Results({ row, baseline }: { row: Simulation; baseline: Simulation | undefined }) {
-  const told: GetSimulationResponse | undefined = useSummary(row);
+  const details: GetSimulationResponse | undefined = useSummary(row);
   const compared = useSummary(baseline?.folder === row.folder ? undefined : baseline);
   const isBaseline = baseline?.folder === row.folder;
   return (
     <>
       <td class="of-spread">
-        <Spark curve={told?.curve ?? []} />
+        <Spark curve={details?.curve ?? []} />
       </td>
-      <td class="number of-rounds">{told === undefined ? '' : roundsText(told.summaries)}</td>
+      <td class="number of-rounds">{details === undefined ? '' : roundsText(details.summaries)}</td>
       <td class="number of-speed-up quiet">
-        {isBaseline ? 'baseline' : speedUpText(told?.summaries, compared?.summaries)}
+        {isBaseline ? 'baseline' : speedUpText(details?.summaries, compared?.summaries)}
       </td>
     </>
   );
+}
+
+const SPARK_WIDTH = 96;
+const SPARK_HEIGHT = 24;
+
+/** A small curve of shares from 0 to 1 by round. */
+function Spark({ curve }: { curve: readonly number[] }) {
+  if (curve.length < 2) return null;
+  const points = curve.map((share, index) => {
+    const x = 1 + (index / (curve.length - 1)) * (SPARK_WIDTH - 2);
+    return `${x.toFixed(1)} ${(SPARK_HEIGHT - 2 - share * (SPARK_HEIGHT - 4)).toFixed(1)}`;
+  });
+  const line = `M${points.join('L')}`;
+  return (
+    <svg class="spark" viewBox={`0 0 ${SPARK_WIDTH} ${SPARK_HEIGHT}`} aria-hidden="true">
+      <path
+        class="area"
+        d={`${line}L${SPARK_WIDTH - 1} ${SPARK_HEIGHT - 1}L1 ${SPARK_HEIGHT - 1}z`}
+      />
+      <path class="curve" d={line} />
+    </svg>
+  );
+}
+
+/** A simulation to summarize. */
+type SummaryRequest = Pick<Simulation, 'folder' | 'finished'>;
+
+/** Number of requests at a time, so that rows in sight do not delay other requests. */
+const AT_ONCE = 2;
+
+/** The summaries of a client, which rows share. */
+interface SummaryCache {
+  readonly answers: Map<string, Promise<GetSimulationResponse | null>>;
+  readonly waiting: (() => void)[];
+  running: number;
+}
+
+const caches = new WeakMap<SimulationClient, SummaryCache>();
+
+/**
+ * Returns the details of a simulation for its row in a list; undefined while they load or if they cannot be read. They are
+ * requested once, and again when further runs are finished.
+ */
+function useSummary(request: SummaryRequest | undefined): GetSimulationResponse | undefined {
+  const client = useClient();
+  const key = request === undefined ? '' : `${request.folder} ${request.finished}`;
+  const [loaded, setLoaded] = useState<{ key: string; value: GetSimulationResponse | null }>();
+  useEffect(() => {
+    if (request === undefined || request.finished === 0) return;
+    let isOld = false;
+    summaryOf(client, request.folder, key).then((value) => {
+      if (!isOld) setLoaded({ key, value });
+    });
+    return () => {
+      isOld = true;
+    };
+  }, [client, key]);
+  return loaded?.key === key ? (loaded.value ?? undefined) : undefined;
+}
+
+function summaryOf(
+  client: SimulationClient,
+  folder: string,
+  key: string,
+): Promise<GetSimulationResponse | null> {
+  const of = caches.get(client) ?? { answers: new Map(), waiting: [], running: 0 };
+  caches.set(client, of);
+  const before = of.answers.get(key);
+  if (before !== undefined) return before;
+  const answer = inTurn(of, () => client.getSimulation({ folder })).catch(() => {
+    // Requested again when the row is shown again.
+    of.answers.delete(key);
+    return null;
+  });
+  of.answers.set(key, answer);
+  return answer;
+}
+
+async function inTurn<T>(of: SummaryCache, ask: () => Promise<T>): Promise<T> {
+  if (of.running >= AT_ONCE) await new Promise<void>((resolve) => of.waiting.push(resolve));
+  of.running++;
+  try {
+    return await ask();
+  } finally {
+    of.running--;
+    of.waiting.shift()?.();
+  }
 }

@@ -1,6 +1,16 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { filtered, parseSort, sortBy, sorted, sortParam } from './rows.ts';
+import {
+  chosenIn,
+  type Faceted,
+  facetsOf,
+  filtered,
+  parseSort,
+  sortBy,
+  sorted,
+  sortParam,
+  withChosen,
+} from './rows.ts';
 
 function row(name: string, fields: Partial<ReturnType<typeof plain>> = {}) {
   return { ...plain(name), ...fields };
@@ -83,6 +93,33 @@ test('a second click on a column reverses the order', () => {
   assert.is(sortParam(sortBy('name', usual)), 'name');
   assert.is(sortParam(sortBy('name', parseSort('name'))), '-name');
   assert.is(sortParam(sortBy('runs', usual)), '-runs');
+});
+
+test.run();
+
+const ONE: Faceted = {
+  algorithm: 'default',
+  graphs: ['karate'],
+  fields: { schedule: 'ascending', start: 'random', tolerance: '0.1', 'graph karate': 'a' },
+};
+
+test('offers strategy, graph and other fields that differ', () => {
+  const other = { ...ONE, algorithm: 'b', fields: { ...ONE.fields, schedule: 'random' } };
+  assert.equal(facetsOf([ONE, other]), [
+    { name: 'strategy', values: ['b', 'default'] },
+    { name: 'schedule', values: ['ascending', 'random'] },
+  ]);
+  assert.equal(facetsOf([ONE, ONE]), []);
+  assert.equal(facetsOf([ONE, { ...ONE, fields: { ...ONE.fields, tolerance: '1' } }]), []);
+});
+
+test('changes one field of a filter and keeps the other words', () => {
+  const filter = withChosen('club graph=karate', 'strategy', 'default');
+  assert.is(filter, 'club graph=karate strategy=default');
+  assert.is(chosenIn(filter, 'graph'), 'karate');
+  assert.is(chosenIn(filter, 'schedule'), '');
+  assert.is(withChosen(filter, 'graph', ''), 'club strategy=default');
+  assert.is(withChosen('', 'graph', 'ring'), 'graph=ring');
 });
 
 test.run();

@@ -1,14 +1,13 @@
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { textsOf } from './facets.ts';
 
 /** The columns that sort the list. */
-export const COLUMNS = ['name', 'algorithm', 'graphs', 'seed', 'runs', 'began'] as const;
+const COLUMNS = ['name', 'algorithm', 'graphs', 'seed', 'runs', 'began'] as const;
 
-export type Column = (typeof COLUMNS)[number];
+export type SortColumn = (typeof COLUMNS)[number];
 
 /** A sort order. */
 export interface Sort {
-  readonly column: Column;
+  readonly column: SortColumn;
   readonly isDescending: boolean;
 }
 
@@ -34,7 +33,7 @@ export function sortParam({ column, isDescending }: Sort): string {
 }
 
 /** Returns the order after a click on a column. A second click reverses it. Dates and counts start with the highest. */
-export function sortBy(column: Column, before: Sort): Sort {
+export function sortBy(column: SortColumn, before: Sort): Sort {
   if (before.column === column) return { column, isDescending: !before.isDescending };
   return { column, isDescending: column === 'began' || column === 'runs' };
 }
@@ -68,7 +67,7 @@ export function sorted<T extends Row>(rows: readonly T[], { column, isDescending
     .map(({ row }) => row);
 }
 
-function keyOf(row: Row, column: Column): string | number | bigint {
+function keyOf(row: Row, column: SortColumn): string | number | bigint {
   switch (column) {
     case 'seed':
       return row.seed ?? -1;
@@ -85,4 +84,54 @@ function keyOf(row: Row, column: Column): string | number | bigint {
 
 function compare(a: string | number | bigint, b: string | number | bigint): number {
   return a < b ? -1 : a > b ? 1 : 0;
+}
+
+/** The fields of a simulation that facets use. */
+export type Faceted = Pick<Simulation, 'algorithm' | 'graphs' | 'fields'>;
+
+/** A field in which simulations differ, with its values. The filter accepts "name=value". */
+export interface Facet {
+  readonly name: string;
+  readonly values: readonly string[];
+}
+
+const MOST_FACETS = 5;
+const MOST_VALUES = 40;
+/** Fields of strategies and numerical settings, which say little in a list. */
+const OMITTED =
+  /^(graph .*|factor|priorPartnerFactor|weightingParamA|favor|measure_decimals|betweenness_sample|max_rounds|tolerance)$/;
+
+/** Returns the most useful fields to filter by: strategy and graph first, and only those that differ. */
+export function facetsOf(simulations: readonly Faceted[]): Facet[] {
+  const names = new Set(simulations.flatMap(({ fields }) => Object.keys(fields)));
+  return ['strategy', 'graph', ...names]
+    .filter((name) => !OMITTED.test(name))
+    .map((name) => ({ name, values: valuesOf(simulations, name) }))
+    .filter(({ values }) => values.length > 1 && values.length <= MOST_VALUES)
+    .slice(0, MOST_FACETS);
+}
+
+function valuesOf(simulations: readonly Faceted[], name: string): string[] {
+  const values = new Set(simulations.flatMap((one) => textsOf(one, name)));
+  // The filter separates words at spaces.
+  return [...values].filter((value) => value !== '' && !/\s/.test(value)).sort();
+}
+
+/** Returns the values of a simulation's field. */
+function textsOf({ algorithm, graphs, fields }: Faceted, name: string): readonly string[] {
+  if (name === 'strategy') return [algorithm];
+  if (name === 'graph') return graphs;
+  return Object.hasOwn(fields, name) ? [fields[name]] : [];
+}
+
+/** Returns the value that a filter selects for a field; empty: all. */
+export function chosenIn(filter: string, name: string): string {
+  const word = filter.split(/\s+/).findLast((one) => one.startsWith(`${name}=`));
+  return word === undefined ? '' : word.slice(name.length + 1);
+}
+
+/** Returns the filter with another value for a field; an empty value selects all. */
+export function withChosen(filter: string, name: string, value: string): string {
+  const others = filter.split(/\s+/).filter((one) => one !== '' && !one.startsWith(`${name}=`));
+  return [...others, ...(value === '' ? [] : [`${name}=${value}`])].join(' ');
 }

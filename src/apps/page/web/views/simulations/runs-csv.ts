@@ -1,7 +1,7 @@
 import type { Run } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { Cell, RunRow } from '../../../../../simulation/storage/runs-csv.ts';
 import type { SimulationClient } from '../../calls/client.ts';
-import { csv } from '../../charts/csv.ts';
+import { csv } from '../../charts/download.ts';
 import { type RunsPlace, runPages } from './run-pages.ts';
 
 type Parameter = 'factor' | 'prior_partner_factor' | 'weighting_param_a';

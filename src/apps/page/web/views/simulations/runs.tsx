@@ -1,12 +1,10 @@
 import type { Run } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { type SimulationClient, useClient } from '../../calls/client.ts';
 import { useAnswer } from '../../calls/use-request.ts';
-import { FetchedCsv } from '../../charts/fetched-csv.tsx';
-import { Chunks } from '../../chunks.tsx';
+import { CsvButton } from '../../charts/download-button.tsx';
 import { count, counted, decimal } from '../../format.ts';
-import { Heads } from '../../heads.tsx';
 import { placeLink } from '../../place.ts';
-import { Scroll } from '../../scroll.tsx';
+import { Chunks, Heads, Scroll } from '../../table.tsx';
 import { type RunsPlace, runPages } from './run-pages.ts';
 import { runsCsv } from './runs-csv.ts';
 
@@ -35,12 +33,12 @@ export function Runs({ folder, graph, execution }: RunsPlace) {
     <section aria-label="Runs">
       <p class="row">
         <span>{counted(runs.length, 'run')}</span>
-        <FetchedCsv
+        <CsvButton
           label="Download as CSV"
           title={`${folder}-${graph}-${execution}-runs`}
           fetchText={() => runsCsv(client, [place])}
         />
-        <FetchedCsv
+        <CsvButton
           label="Download all runs of the simulation"
           title={`${folder}-runs`}
           fetchText={() => runsCsv(client, [{ folder, graph: '', execution: 0 }])}

@@ -1,14 +1,12 @@
 import { Fragment } from 'preact';
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { Chunks } from '../../chunks.tsx';
-import { linkWith } from '../../link-with.ts';
-import { goTo } from '../../place.ts';
-import { Scroll } from '../../scroll.tsx';
+import { goTo, linkWith } from '../../place.ts';
+import { Chunks, Scroll } from '../../table.tsx';
 import { Detail } from './detail.tsx';
 import { Row } from './row.tsx';
-import { type Column, parseSort, type Sort, sortBy, sorted, sortParam } from './rows.ts';
+import { parseSort, type Sort, type SortColumn, sortBy, sorted, sortParam } from './rows.ts';
 
-type Title = readonly [column: Column, title: string];
+type Title = readonly [column: SortColumn, title: string];
 
 /** The columns before and after those with results. */
 const BEFORE: readonly Title[] = [
@@ -21,7 +19,7 @@ const AFTER: readonly Title[] = [
   ['seed', 'Seed'],
   ['began', 'Started (UTC)'],
 ];
-const NUMBERS: readonly Column[] = ['seed', 'runs'];
+const NUMBERS: readonly SortColumn[] = ['seed', 'runs'];
 /** Columns with results, which are loaded row by row and cannot be sorted by. */
 const RESULTS = ['Spread', 'Rounds', 'Speed-up'];
 const COLUMNS = BEFORE.length + AFTER.length + RESULTS.length + 1;
@@ -74,7 +72,7 @@ export function SimulationTable({
         <Chunks
           rows={rows}
           columns={COLUMNS}
-          kept={rows.findIndex(({ folder }) => folder === open)}
+          pinned={rows.findIndex(({ folder }) => folder === open)}
           row={(row, index) => (
             <Fragment key={row.folder}>
               <Row
@@ -114,7 +112,7 @@ function Head({
   sort,
   params,
 }: {
-  column: Column;
+  column: SortColumn;
   title: string;
   sort: Sort;
   params: URLSearchParams;

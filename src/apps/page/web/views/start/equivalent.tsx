@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { download } from '../../charts/download.ts';
 import { copyText } from '../../copy.ts';
-import { Scroll } from '../../scroll.tsx';
+import { Scroll } from '../../table.tsx';
 
 /** A command or file that runs the same simulations, with buttons to copy and download it. */
 export function Equivalent({

@@ -3,7 +3,7 @@ import { useClient } from '../../calls/client.ts';
 import { useServer } from '../../calls/server.ts';
 import { useSimulations } from '../../calls/simulations.ts';
 import { useAnswer } from '../../calls/use-request.ts';
-import type { View } from '../../place.ts';
+import type { PageView } from '../../place.ts';
 import { FilesPanel } from './files-panel.tsx';
 import { FormView } from './form-view.tsx';
 import { graphOptions, graphOrFirst } from './graph/graph-options.ts';
@@ -13,7 +13,7 @@ import { useForm } from './use-form.ts';
 import './start.css';
 
 /** Starts simulations, from a form or from files. */
-const Start: View = ({ params }) => {
+const Start: PageView = ({ params }) => {
   const client = useClient();
   const { value: server } = useServer();
   const { value: strategies, error } = useAnswer(

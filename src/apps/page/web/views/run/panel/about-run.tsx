@@ -6,8 +6,7 @@ import {
 } from '../../../../../../cluster/host/converters/index.ts';
 import { useServer } from '../../../calls/server.ts';
 import { count, moment } from '../../../format.ts';
-import { linkWith } from '../../../link-with.ts';
-import { goTo, placeLink } from '../../../place.ts';
+import { goTo, linkWith, placeLink } from '../../../place.ts';
 import type { RunParams } from '../run-params.ts';
 import { commandOf } from '../words.ts';
 

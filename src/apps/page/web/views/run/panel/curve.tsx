@@ -1,8 +1,9 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { RoundFigures } from '../../../../replay/index.ts';
 import { LineChart } from '../../../charts/line-chart.tsx';
+import { byRound } from '../../../charts/lines.ts';
 
-export interface CurveProps {
+interface CurveProps {
   /** The figures by round. When rounds are added, this is a new array or `known` is a new object. */
   readonly rounds: readonly RoundFigures[];
   readonly known: unknown;
@@ -51,13 +52,4 @@ export function Curve({ rounds, known, isMean, round, onPick, fileName }: CurveP
       )}
     </div>
   );
-}
-
-function byRound(
-  rounds: readonly RoundFigures[],
-  figure: 'holding' | 'distinct' | 'spread',
-): (number | null)[] {
-  const values = new Array<number | null>((rounds.at(-1)?.round ?? -1) + 1).fill(null);
-  for (const one of rounds) values[one.round] = one[figure];
-  return values;
 }

@@ -1,6 +1,6 @@
 import type { RefObject } from 'preact';
 import { useId, useState } from 'preact/hooks';
-import { findNodes } from './find-node.ts';
+import { findNodes } from './nodes.ts';
 
 export interface NodeSearchProps {
   /** By node. */

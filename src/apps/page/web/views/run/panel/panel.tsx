@@ -1,6 +1,25 @@
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, RefObject } from 'preact';
+import type {
+  GetSimulationResponse,
+  GraphPicture,
+} from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import type { HistoryPlace, KnownHistory } from '../../../calls/history.ts';
+import type { Places } from '../../../graph/geometry.ts';
+import GraphMeasures from '../../../measures/graph-measures.tsx';
+import { linkWith } from '../../../place.ts';
+import type { Moments } from '../playback/use-moments.ts';
+import { positionChanges, type RunParams } from '../run-params.ts';
+import type { Sized, SizeMeasure } from '../stage/measures.ts';
+import type { Track } from '../stage/use-track.ts';
+import { AboutRun } from './about-run.tsx';
+import { Curve } from './curve.tsx';
+import { NodeSearch } from './node-search.tsx';
+import { valueRecords } from './nodes.ts';
+import { Downloads, Share } from './share.tsx';
+import { ValueTable } from './value-table.tsx';
+import { GraphOptions } from './view-options.tsx';
 
-export interface PanelProps {
+interface PanelProps {
   readonly isOpen: boolean;
   readonly onOpen: (isOpen: boolean) => void;
   readonly children: ComponentChildren;
@@ -21,5 +40,100 @@ export function Panel({ isOpen, onOpen, children }: PanelProps) {
       </button>
       {isOpen && <div class="panel-content">{children}</div>}
     </aside>
+  );
+}
+
+interface RunDetailsProps {
+  readonly about: GetSimulationResponse;
+  readonly run: RunParams;
+  readonly params: URLSearchParams;
+  readonly picture: GraphPicture;
+  /** The current positions of the nodes. */
+  readonly places: Places;
+  readonly known: KnownHistory;
+  readonly place: HistoryPlace;
+  readonly moments: Moments;
+  readonly track: Track;
+  readonly measure: SizeMeasure | null;
+  readonly sized: Sized;
+  /** By node; null: they are hidden. */
+  readonly communities: ArrayLike<number> | null;
+  readonly areCommunitiesShown: boolean;
+  /** Changes parameters in the URL. */
+  readonly change: (changes: Record<string, string | null>) => void;
+  readonly select: (node: number | null) => void;
+  readonly onFind: (node: number) => void;
+  readonly field: RefObject<HTMLInputElement | null>;
+  /** Selects the run beside this one. */
+  readonly beside: ComponentChildren;
+  /** The details of the selected node. */
+  readonly children: ComponentChildren;
+}
+
+/** The content of the side panel: the selected node, and everything about the run. */
+export function RunDetails(props: RunDetailsProps) {
+  const { about, run, params, picture, places, known, place, moments, track, communities } = props;
+  const { values, paint, scale, final, isMean } = track.shown;
+  const { names } = picture;
+  const title = `${about.simulation?.name || place.folder} on ${picture.name}, run ${place.run}`;
+  const { beginning, rounds } = known.decoder;
+  return (
+    <>
+      <NodeSearch names={names} onFind={props.onFind} field={props.field} />
+      <Share link={linkWith('run', params, positionChanges(track.position))}>
+        <Downloads
+          name={`${title} round ${track.position.round}`}
+          moment={() => ({
+            graph: { ...picture, x: Array.from(places.x), y: Array.from(places.y) },
+            ...{ paint, scale, final, isMean, communities, title },
+            sizes: props.sized.sizes,
+            exchange: track.exchange,
+            caption: [track.text, track.exchangeText].filter(Boolean).join('; '),
+          })}
+          values={() => valueRecords(names, values)}
+        />
+      </Share>
+      {props.children}
+      <AboutRun about={about} run={run} params={params} />
+      <section aria-label="View">
+        <h2>View</h2>
+        <div class="options">
+          <GraphOptions
+            measure={props.measure}
+            onMeasure={(size) => props.change({ size })}
+            problem={props.sized.problem}
+            communities={props.areCommunitiesShown}
+            onCommunities={(shown) => props.change({ rims: shown ? '1' : null })}
+          />
+          {props.beside}
+        </div>
+      </section>
+      <section aria-label="Graph">
+        <h2>Graph</h2>
+        <GraphMeasures folder={run.folder} graph={run.graph} />
+      </section>
+      {known.error !== undefined && (
+        <p class="wrong" role="status">
+          Cannot load the rest of the run: {known.error}
+        </p>
+      )}
+      <Curve
+        rounds={rounds}
+        known={known}
+        isMean={isMean}
+        round={track.position.round}
+        onPick={(round) => moments.go({ round, exchange: null })}
+        fileName={`${title} rounds`}
+      />
+      <ValueTable
+        names={names}
+        values={values}
+        held={paint.held}
+        affected={paint.affected}
+        steps={isMean && !beginning?.exact ? place : null}
+        position={track.position}
+        onSelect={props.select}
+      />
+    </>
   );
 }

@@ -1,6 +1,12 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { resolvePalette } from '../../../charts/colors.ts';
+import { csv, downloadCsv, fileName } from '../../../charts/download.ts';
+import { downloadPng, downloadSvg } from '../../../charts/svg.ts';
 import { copyText } from '../../../copy.ts';
+import { themeNow } from '../../../graph/colors.ts';
+import { type GraphMoment, graphPicture } from '../../../graph/graph-picture.ts';
+import type { valueRecords } from './nodes.ts';
 
 const LOCAL_HOSTS = /^(|localhost|127\..*|\[::1\])$/;
 
@@ -31,5 +37,49 @@ export function Share({ link, children }: { link: string; children: ComponentChi
         )}
       </div>
     </section>
+  );
+}
+
+interface DownloadsProps {
+  /** The name of downloaded files, without extension. */
+  readonly name: string;
+  readonly moment: () => Omit<GraphMoment, 'palette' | 'colors'>;
+  readonly values: () => ReturnType<typeof valueRecords>;
+}
+
+/** Buttons that download the graph and its values at the moment shown. */
+export function Downloads({ name, moment, values }: DownloadsProps) {
+  const file = fileName(name);
+  const picture = () => {
+    const palette = resolvePalette('light');
+    return [
+      graphPicture({ ...moment(), palette, colors: themeNow('light').nodes }),
+      palette.ground,
+    ] as const;
+  };
+  return (
+    <span class="row tight downloads">
+      <button
+        type="button"
+        aria-label="Download the graph as PNG"
+        onClick={() => void downloadPng(file, ...picture())}
+      >
+        PNG
+      </button>
+      <button
+        type="button"
+        aria-label="Download the graph as SVG"
+        onClick={() => downloadSvg(file, ...picture())}
+      >
+        SVG
+      </button>
+      <button
+        type="button"
+        aria-label="Download the values as CSV"
+        onClick={() => downloadCsv(file, csv(values()))}
+      >
+        CSV
+      </button>
+    </span>
   );
 }

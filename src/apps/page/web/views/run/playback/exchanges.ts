@@ -1,5 +1,11 @@
+import { useEffect, useReducer, useRef } from 'preact/hooks';
 import type { Fate } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
 import type { GetExchangesResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { useClient } from '../../../calls/client.ts';
+import { useConnection } from '../../../calls/connection.ts';
+import type { HistoryPlace, KnownHistory } from '../../../calls/history.ts';
+import { retrying } from '../../../calls/retrying.ts';
+import { errorText } from '../../../calls/use-request.ts';
 import { formatNumber } from '../../../charts/axis.ts';
 import { describeLoss } from '../words.ts';
 
@@ -46,4 +52,93 @@ export function exchangeText(
   const result = mine === theirs ? mine : `${mine} and ${theirs}`;
   const when = atOnce ? ' at the end of the round' : '';
   return `${names[initiator]} asked ${names[partner]}: ${held} → ${result}${when}${describeLoss(fate)}`;
+}
+
+/** The exchanges of the requested rounds. */
+export interface KnownExchanges {
+  /** Returns the exchanges of a round; undefined: not loaded yet. */
+  of(round: number): Exchanges | undefined;
+  /** Number of loaded rounds. */
+  readonly size: number;
+  /** The reason why they cannot be loaded. */
+  readonly problem: string | undefined;
+}
+
+/** Maximum number of rounds whose exchanges are cached. */
+const MOST_ROUNDS = 64;
+/** Approximate maximum number of exchanges in the cache. */
+const MOST_EXCHANGES = 1_000_000;
+/** A run with at most this number of exchanges is loaded completely. */
+const FEW_EXCHANGES = 5000;
+/** Delay before a round is requested, in milliseconds, to skip rounds while scrubbing. */
+const PAUSE = 80;
+
+/** Requests the exchanges of the rounds near a round; null: of none. */
+export function useExchangesNear(
+  place: HistoryPlace,
+  { decoder, isWhole }: KnownHistory,
+  round: number | null,
+): KnownExchanges {
+  const nodes = decoder.beginning?.nodes ?? 0;
+  const last = decoder.rounds.at(-1)?.round ?? 0;
+  const isFew = last <= MOST_ROUNDS && last * nodes <= FEW_EXCHANGES;
+  const near = isFew
+    ? Array.from({ length: last }, (_, index) => index + 1)
+    : [round ?? 0, (round ?? 0) + 1, (round ?? 0) + 2].filter((one) => one >= 1 && one <= last);
+  return useExchanges(place, isWhole && round !== null ? near : []);
+}
+
+/** Requests the exchanges of some rounds of a run, and caches those of recent rounds. */
+function useExchanges(place: HistoryPlace, rounds: readonly number[]): KnownExchanges {
+  const client = useClient();
+  const { version } = useConnection();
+  const { folder, graph, execution, run } = place;
+  const key = JSON.stringify([folder, graph, execution, run]);
+  const [, draw] = useReducer((count: number) => count + 1, 0);
+  const cache = useRef<ExchangeCache>({ key, rounds: new Map(), problem: undefined });
+  if (cache.current.key !== key) cache.current = { key, rounds: new Map(), problem: undefined };
+  const here = cache.current;
+  const missing = rounds.filter((round) => !here.rounds.has(round));
+
+  useEffect(() => {
+    if (missing.length === 0) return;
+    const ending = new AbortController();
+    const { signal } = ending;
+    const timer = setTimeout(() => void ask(), here.rounds.size === 0 ? 0 : PAUSE);
+    return () => {
+      clearTimeout(timer);
+      ending.abort();
+    };
+
+    async function ask() {
+      try {
+        for (const round of missing) {
+          const asked = { place: { folder, graph, execution, run }, round };
+          const answer = await retrying((each) => client.getExchanges(asked, { signal: each }), {
+            signal,
+          });
+          here.rounds.set(round, answer);
+          here.problem = undefined;
+          const most = Math.min(MOST_ROUNDS, MOST_EXCHANGES / answer.initiators.length);
+          for (const old of here.rounds.keys()) {
+            if (here.rounds.size > most && !rounds.includes(old)) here.rounds.delete(old);
+          }
+          draw(0);
+        }
+      } catch (error) {
+        if (signal.aborted) return;
+        here.problem = errorText(error);
+        draw(0);
+      }
+    }
+  }, [client, version, key, missing.join(' ')]);
+
+  const { rounds: loaded, problem } = here;
+  return { of: (round) => loaded.get(round), size: loaded.size, problem };
+}
+
+interface ExchangeCache {
+  readonly key: string;
+  readonly rounds: Map<number, Exchanges>;
+  problem: string | undefined;
 }

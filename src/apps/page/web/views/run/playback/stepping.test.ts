@@ -1,7 +1,16 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Position } from '../run-params.ts';
-import { inRange, isEnd, START, stepExchange, stepRound } from './stepping.ts';
+import {
+  exchangesAt,
+  inRange,
+  isEnd,
+  positionAt,
+  START,
+  stepExchange,
+  stepRound,
+  timeOf,
+} from './stepping.ts';
 
 const at = (round: number, exchange: number | null = null): Position => ({ round, exchange });
 /** A run of 2 rounds with 3 exchanges each. */
@@ -59,6 +68,34 @@ test('replaces a moment that does not exist by the nearest one', () => {
     inRange(at(1, 9), LAST, () => null),
     at(1, 9),
   );
+});
+
+test.run();
+
+const seven = () => 7;
+const unknown = () => null;
+
+test('every position has a time that leads back to it', () => {
+  for (let round = 1; round < 5; round++) {
+    assert.equal(positionAt(timeOf({ round, exchange: null }, seven), seven), {
+      round,
+      exchange: null,
+    });
+    for (let exchange = 1; exchange < 7; exchange++) {
+      const position = { round, exchange };
+      assert.equal(positionAt(timeOf(position, seven), seven), position);
+    }
+  }
+});
+
+test('within a round whose exchanges are unknown, the position is the round before', () => {
+  assert.equal(positionAt(2.9, unknown), { round: 2, exchange: null });
+  assert.is(timeOf({ round: 3, exchange: 5 }, unknown), 2.5);
+});
+
+test('the progress of the next exchange is a fraction', () => {
+  assert.is(exchangesAt(2.75, 10), 7.5);
+  assert.is(exchangesAt(3, 10), 0);
 });
 
 test.run();

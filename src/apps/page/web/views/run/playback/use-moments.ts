@@ -1,10 +1,16 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { HistoryPlace, KnownHistory } from '../../../calls/history.ts';
 import type { Position } from '../run-params.ts';
-import { type CountOf, inRange, stepExchange, type Way } from './stepping.ts';
-import { positionAt, type Time, timeOf } from './time.ts';
-import { type KnownExchanges, useExchangesNear } from './use-exchanges.ts';
-import { type Playback, type PlaybackSettings, usePlayback } from './use-playback.ts';
+import { type KnownExchanges, useExchangesNear } from './exchanges.ts';
+import {
+  type CountOf,
+  type Direction,
+  inRange,
+  positionAt,
+  stepExchange,
+  type Time,
+  timeOf,
+} from './stepping.ts';
 
 /** The selected moment of a run, and functions that select another. */
 export interface Moments {
@@ -18,15 +24,15 @@ export interface Moments {
   /** Selects a time and pauses playback. */
   goTo(time: Time): void;
   /** Steps to the next or previous exchange, once the number of exchanges is known. */
-  goWithin(way: Way): void;
-  readonly playback: Playback;
+  goWithin(direction: Direction): void;
+  readonly playback: RunPlayback;
   readonly countOf: CountOf;
   readonly exchanges: KnownExchanges;
   /** Whether messages are slow enough to be seen. */
   readonly isSlow: boolean;
 }
 
-export interface MomentsSettings {
+interface MomentsSettings {
   readonly known: KnownHistory;
   readonly place: HistoryPlace;
   /** The last round of a run beside it; 0: none. */
@@ -47,7 +53,7 @@ export function useMoments(settings: MomentsSettings): Moments {
   // The time since the position, which the URL does not contain.
   const [since, setSince] = useState(0);
   // A step that waits until the number of exchanges is known.
-  const [pending, setPending] = useState<Way | null>(null);
+  const [pending, setPending] = useState<Direction | null>(null);
   const latest = useRef<PlaybackSettings | null>(null);
   const playback = usePlayback(last, latest);
   const isSlow = !playback.isPlaying || playback.speed <= SLOW;
@@ -65,7 +71,8 @@ export function useMoments(settings: MomentsSettings): Moments {
   latest.current = { time, seek, isWhole, isWaiting };
 
   const canStep = exchanges.problem === undefined;
-  const step = (way: Way) => (canStep ? stepExchange(position, way, own, countOf) : position);
+  const step = (direction: Direction) =>
+    canStep ? stepExchange(position, direction, own, countOf) : position;
   useEffect(() => {
     const next = pending === null ? null : step(pending);
     if (next === null) return;
@@ -86,11 +93,11 @@ export function useMoments(settings: MomentsSettings): Moments {
       playback.pause();
       seek(next);
     },
-    goWithin(way) {
-      const next = step(way);
+    goWithin(direction) {
+      const next = step(direction);
       if (next !== null) return go(next);
       playback.pause();
-      setPending(way);
+      setPending(direction);
     },
     playback,
     countOf,
@@ -102,4 +109,79 @@ export function useMoments(settings: MomentsSettings): Moments {
 /** Returns the last round of a history, or the last one loaded so far. */
 export function lastRoundOf({ decoder }: KnownHistory): number {
   return decoder.beginning?.lastRound ?? decoder.rounds.at(-1)?.round ?? 0;
+}
+
+/** The speeds offered, in rounds per second. */
+export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8, 16, 60] as const;
+
+/** Duration of a whole run at the initial speed, in seconds, if a speed is close to it. */
+const SHOW = 12;
+
+interface RunPlayback {
+  readonly isPlaying: boolean;
+  /** Plays or pauses; starts again from the beginning at the end of the run. */
+  toggle(): void;
+  pause(): void;
+  readonly speed: number;
+  setSpeed(speed: number): void;
+}
+
+interface PlaybackSettings {
+  readonly time: Time;
+  readonly seek: (time: Time) => void;
+  /** Whether the whole run is loaded, so that no rounds follow the last one. */
+  readonly isWhole: boolean;
+  /** Whether playback must wait for the exchanges of the next round. */
+  readonly isWaiting: (round: number) => boolean;
+}
+
+/**
+ * Moves through a run at the selected speed.
+ *
+ * @param last the last round
+ * @param latest settings that depend on the playback, so the caller sets them afterwards, in every render
+ */
+function usePlayback(
+  last: number,
+  latest: { readonly current: PlaybackSettings | null },
+): RunPlayback {
+  const [isPlaying, setPlaying] = useState(false);
+  const [chosen, setSpeed] = useState<number | null>(null);
+  const speed = chosen ?? usualSpeed(last);
+  const end = useRef(last);
+  end.current = last;
+
+  useEffect(() => {
+    if (!isPlaying) return;
+    let before = performance.now();
+    let { time } = latest.current!;
+    let frame = requestAnimationFrame(function next(now) {
+      const { seek, isWhole, isWaiting } = latest.current!;
+      // Limited, so that a hidden tab does not catch up when it is shown again. The first frame may have begun before.
+      const passed = Math.min(0.1, Math.max(0, (now - before) / 1000));
+      before = now;
+      frame = requestAnimationFrame(next);
+      if (isWaiting(Math.floor(time) + 1)) return;
+      time = Math.min(end.current, time + passed * speed);
+      seek(time);
+      if (time >= end.current && isWhole) setPlaying(false);
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [isPlaying, speed]);
+
+  return {
+    isPlaying,
+    toggle() {
+      const { time, seek } = latest.current!;
+      if (!isPlaying && time >= last) seek(0);
+      setPlaying(!isPlaying);
+    },
+    pause: () => setPlaying(false),
+    speed,
+    setSpeed,
+  };
+}
+
+function usualSpeed(last: number): number {
+  return SPEEDS.find((speed) => last / speed <= SHOW) ?? SPEEDS[SPEEDS.length - 1];
 }

@@ -2,10 +2,10 @@ import type { ComponentChildren } from 'preact';
 import type { GraphPicture } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { shortNumber } from '../../../../../../simulation/pictures/film.ts';
 import { formatNumber } from '../../../charts/axis.ts';
-import type { CameraLink } from '../../../graph/camera/camera-link.ts';
+import type { CameraLink } from '../../../graph/camera.ts';
 import { GraphView, type GraphViewProps } from '../../../graph/graph-view.tsx';
 import { ValueLegend } from '../../../graph/legend.tsx';
-import { shortName } from '../../../graph/short-name.ts';
+import { shortName } from '../../../graph/names.ts';
 import type { Track } from './use-track.ts';
 
 export interface StageProps

@@ -1,17 +1,21 @@
 import { useMemo } from 'preact/hooks';
 import type { KnownHistory } from '../../../calls/history.ts';
 import type { Flight } from '../../../graph/flight.ts';
-import { type Exchange, exchangeAt, exchangeText } from '../playback/exchanges.ts';
-import { exchangesAt, positionAt, type Time } from '../playback/time.ts';
-import type { KnownExchanges } from '../playback/use-exchanges.ts';
+import {
+  type Exchange,
+  exchangeAt,
+  exchangeText,
+  type KnownExchanges,
+} from '../playback/exchanges.ts';
+import { exchangesAt, positionAt, type Time } from '../playback/stepping.ts';
 import { lastRoundOf } from '../playback/use-moments.ts';
 import type { Position } from '../run-params.ts';
 import { momentText } from '../words.ts';
-import { type Shown, useShown } from './use-shown.ts';
+import { type ShownValues, useShown } from './shown-values.ts';
 
 /** A run at a moment, ready to be drawn. */
 export interface Track {
-  readonly shown: Shown;
+  readonly shown: ShownValues;
   readonly position: Position;
   /** The last exchange, while it is highlighted; null: none. */
   readonly exchange: Exchange | null;
@@ -21,7 +25,7 @@ export interface Track {
   readonly exchangeText: string;
 }
 
-export interface TrackSettings {
+interface TrackSettings {
   readonly known: KnownHistory;
   readonly names: readonly string[];
   readonly exchanges: KnownExchanges;

@@ -2,7 +2,7 @@ import type { HistoryDecoder } from '../../../../replay/index.ts';
 import type { Exchanges } from '../playback/exchanges.ts';
 
 /** The progress of a run, 0..1, at a time in rounds. */
-export type Point = readonly [time: number, progress: number];
+export type CurvePoint = readonly [time: number, progress: number];
 
 /** Longer curves are thinned out evenly. */
 const MOST_POINTS = 1500;
@@ -11,7 +11,7 @@ const MOST_POINTS = 1500;
  * Returns the progress of a run by round: the share of nodes that hold the final value. For mean, nodes reach it only at
  * the end, so it is how much the spread of the values has decreased, on a logarithmic scale.
  */
-export function pointsOf({ beginning, rounds }: HistoryDecoder, isMean: boolean): Point[] {
+export function pointsOf({ beginning, rounds }: HistoryDecoder, isMean: boolean): CurvePoint[] {
   if (beginning === null) return [];
   const step = Math.ceil(rounds.length / MOST_POINTS);
   const some = rounds.filter((_, index) => index % step === 0 || index === rounds.length - 1);
@@ -32,11 +32,11 @@ export function pointsOf({ beginning, rounds }: HistoryDecoder, isMean: boolean)
 export function exchangePoints(
   decoder: HistoryDecoder,
   exchangesOf: (round: number) => Exchanges | undefined,
-): Point[] | null {
+): CurvePoint[] | null {
   const { beginning, rounds } = decoder;
   if (beginning === null || rounds.length < 2) return null;
   const { nodes, final } = beginning;
-  const points: Point[] = [[0, rounds[0].holding / nodes]];
+  const points: CurvePoint[] = [[0, rounds[0].holding / nodes]];
   let { holding } = rounds[0];
   for (const { round } of rounds.slice(1)) {
     const exchanges = exchangesOf(round);
@@ -56,8 +56,8 @@ export function exchangePoints(
 }
 
 /** Returns the path of a curve for SVG, in a box of 1000 by 100. */
-export function pathOf(points: readonly Point[], last: number): string {
-  const at = ([time, progress]: Point) =>
+export function pathOf(points: readonly CurvePoint[], last: number): string {
+  const at = ([time, progress]: CurvePoint) =>
     `${((1000 * time) / Math.max(1, last)).toFixed(1)} ${(100 - 100 * progress).toFixed(1)}`;
   return points.map((point, index) => `${index === 0 ? 'M' : 'L'}${at(point)}`).join('');
 }

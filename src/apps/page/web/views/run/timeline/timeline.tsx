@@ -3,8 +3,7 @@ import { useMemo } from 'preact/hooks';
 import type { KnownHistory } from '../../../calls/history.ts';
 import type { Exchanges } from '../playback/exchanges.ts';
 import { stepRound } from '../playback/stepping.ts';
-import { lastRoundOf, type Moments } from '../playback/use-moments.ts';
-import { SPEEDS } from '../playback/use-playback.ts';
+import { lastRoundOf, type Moments, SPEEDS } from '../playback/use-moments.ts';
 import { exchangePoints, labeledRounds, pathOf, pointsOf } from './curve-points.ts';
 
 /** A run on the timeline. */

@@ -1,20 +1,25 @@
+import { useMemo } from 'preact/hooks';
+import { Aggregate } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
+import type { Compared } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { AnswerLine } from '../../../answer/answer-line.tsx';
 import { Ranking } from '../../../answer/ranking.tsx';
 import { useClient } from '../../../calls/client.ts';
+import { useHistory } from '../../../calls/history.ts';
 import { useAnswer } from '../../../calls/use-request.ts';
+import { count } from '../../../format.ts';
 import { placeLink } from '../../../place.ts';
+import { Sketch } from '../../../sketch/index.tsx';
 import { parseChoice } from '../contestants.ts';
-import { Film } from './film.tsx';
-import { conditionsOf, groupTitle, withOf } from './group-choice.ts';
-import type { Group } from './groups.ts';
+import { framesOf, MOST_FRAMES } from './frames.ts';
+import { conditionsOf, groupTitle, type SimulationGroup, withOf } from './groups.ts';
 
 /** Number of answers on the overview. The comparison view offers all. */
-const MOST = 3;
+const MOST_ANSWERS = 3;
 
 /** The latest answers: which strategy is fastest, and how a value spread with it. */
-export function Answers({ groups }: { groups: readonly Group[] }) {
+export function Answers({ groups }: { groups: readonly SimulationGroup[] }) {
   const apart = conditionsOf(groups);
-  const [first, ...others] = groups.slice(0, MOST);
+  const [first, ...others] = groups.slice(0, MOST_ANSWERS);
   if (first === undefined) return null;
   return (
     <>
@@ -35,7 +40,7 @@ function LatestAnswer({
   conditions = '',
   isLarge = false,
 }: {
-  group: Group;
+  group: SimulationGroup;
   /** What distinguishes it from other comparisons on the same graph. */
   conditions?: string;
   isLarge?: boolean;
@@ -78,6 +83,63 @@ function LatestAnswer({
   );
 }
 
-function keyOf({ members }: Group): string {
+function keyOf({ members }: SimulationGroup): string {
   return members.map(({ folder, finished }) => `${folder} ${finished}`).join('\n');
+}
+
+/** Graphs with more nodes are not drawn this small. */
+const MOST_NODES = 1500;
+
+/** The first run of a strategy in a few pictures, each of which links to its round. */
+function Film({ contestant }: { contestant: Compared | undefined }) {
+  const client = useClient();
+  const { folder = '', graph = '', execution = 1 } = contestant?.contestant ?? {};
+  const run = contestant?.runs[0] ?? 1;
+  const asked = useAnswer(
+    async (signal) => {
+      if (folder === '') return null;
+      const { graphs } = await client.getSimulation({ folder }, { signal });
+      const nodes = graphs.find(({ name }) => name === graph)?.nodes ?? 0;
+      if (nodes === 0 || nodes > MOST_NODES) return 'large';
+      return (await client.getGraph({ folder, graph }, { signal })).graph ?? 'large';
+    },
+    [client, folder, graph],
+  );
+  const picture = typeof asked.value === 'object' ? asked.value : null;
+  const history = useHistory(picture === null ? null : { folder, graph, execution, run });
+  const frames = useMemo(
+    () => (history.isWhole && picture !== null ? framesOf(history.decoder) : []),
+    [history, picture],
+  );
+  const isMean = history.decoder.beginning?.aggregate === Aggregate.MEAN;
+  if (
+    asked.error !== undefined ||
+    asked.value === 'large' ||
+    history.error !== undefined ||
+    isMean
+  ) {
+    return null;
+  }
+  return (
+    <ol class="film" aria-label={`Run ${run} with ${contestant?.algorithm ?? ''}, round by round`}>
+      {frames.length === 0
+        ? Array.from({ length: MOST_FRAMES }, (_, index) => (
+            <li key={index} class="empty" aria-hidden="true" />
+          ))
+        : frames.map(({ round, states, heard }) => (
+            <li key={round}>
+              <a href={placeLink('run', { simulation: folder, graph, execution, run, round })}>
+                <Sketch
+                  picture={picture!}
+                  states={states}
+                  label={`${heard} of ${states.length} nodes hold the final value`}
+                />
+                <span class="quiet">
+                  round {round} · <b>{count(heard)}</b> of {count(states.length)}
+                </span>
+              </a>
+            </li>
+          ))}
+    </ol>
+  );
 }

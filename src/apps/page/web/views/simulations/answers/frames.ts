@@ -5,7 +5,7 @@ import { HEARD, NEWS, UNHEARD } from '../../../sketch/sketch.ts';
 export const MOST_FRAMES = 8;
 
 /** A moment of a run. */
-export interface Frame {
+export interface FilmFrame {
   readonly round: number;
   /** By node, for a Sketch: whether it holds the final value, and whether it did in the frame before. */
   readonly states: Uint8Array;
@@ -19,7 +19,7 @@ export interface Frame {
  */
 export function framesOf(
   decoder: Pick<HistoryDecoder, 'beginning' | 'rounds' | 'codes' | 'valueOf'>,
-): Frame[] {
+): FilmFrame[] {
   const { rounds } = decoder;
   const last = rounds.at(-1)?.round ?? 0;
   const nodes = decoder.beginning?.nodes ?? 1;

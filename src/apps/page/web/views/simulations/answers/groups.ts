@@ -1,4 +1,6 @@
 import type { Simulation } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { contestants, parseChoice } from '../contestants.ts';
+import { differences } from '../differences.ts';
 
 /** The fields of a simulation that groups depend on. */
 export type Grouped = Pick<
@@ -7,7 +9,7 @@ export type Grouped = Pick<
 >;
 
 /** Simulations that differ in only one thing, so that comparing them shows its effect. */
-export interface Group<T extends Grouped = Simulation> {
+export interface SimulationGroup<T extends Grouped = Simulation> {
   readonly differ: 'strategies' | 'faults';
   /** The graphs that all have. */
   readonly graphs: readonly string[];
@@ -16,14 +18,14 @@ export interface Group<T extends Grouped = Simulation> {
 }
 
 /** The server's limit for one comparison. */
-const MOST_MEMBERS = 16;
+export const MOST_COMPARED = 16;
 /** Fields that belong to strategies. */
 const OF_STRATEGIES = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor', 'parameters'];
 
 /** Returns the comparisons that these simulations allow, the latest first. */
-export function groupsOf<T extends Grouped>(simulations: readonly T[]): Group<T>[] {
+export function groupsOf<T extends Grouped>(simulations: readonly T[]): SimulationGroup<T>[] {
   const usable = simulations.filter(({ finished, hasManifest }) => hasManifest && finished > 0);
-  const groupBy = (differ: Group['differ'], same: (one: T) => string) =>
+  const groupBy = (differ: SimulationGroup['differ'], same: (one: T) => string) =>
     [...Map.groupBy(usable, (one) => keyOf(one) + same(one)).values()]
       .map((members) => distinct(members))
       .filter((members) => members.length > 1)
@@ -58,9 +60,42 @@ function distinct<T extends Grouped>(members: readonly T[]): T[] {
   }
   const isFirst = (member: T) =>
     Number(member.algorithm !== 'default') + Number(faultsOf(member) !== '');
-  return [...one.values()].slice(0, MOST_MEMBERS).sort((a, b) => isFirst(a) - isFirst(b));
+  return [...one.values()].slice(0, MOST_COMPARED).sort((a, b) => isFirst(a) - isFirst(b));
 }
 
 function latest(members: readonly Grouped[]): string {
   return members.reduce((last, { timestamp }) => (timestamp > last ? timestamp : last), '');
+}
+
+/** Returns the title of a comparison: "karate · 3 strategies · start source, seed 7". */
+export function groupTitle({ differ, graphs, members }: SimulationGroup, conditions = ''): string {
+  const what =
+    differ === 'faults' ? `${members[0].algorithm} under faults` : `${members.length} strategies`;
+  return [graphs.join(', '), what, conditions].filter(Boolean).join(' · ');
+}
+
+/** Returns how groups on the same graphs differ: "start source, seed 7". */
+export function conditionsOf(
+  groups: readonly SimulationGroup[],
+): ReadonlyMap<SimulationGroup, string> {
+  const baselines = groups.map(({ members: [baseline] }) => ({
+    ...baseline,
+    fields: { ...baseline.fields, seed: `${baseline.seed ?? '-'}` },
+  }));
+  const apart = differences(baselines, ({ graphs }) => graphs.join(' '));
+  return new Map(
+    groups.map((group, index) => {
+      const parts = (apart.get(baselines[index]) ?? '')
+        .split(/ (?=\S+=)/)
+        .filter((part) => !/=-?$/.test(part));
+      return [group, parts.map((part) => part.replace('=', ' ')).join(', ')];
+    }),
+  );
+}
+
+/** Returns the URL parameters that compare these simulations. All have the same graphs. */
+export function withOf(members: readonly Simulation[]): string[] {
+  const choices = members.map(({ folder }) => parseChoice(folder));
+  const found = contestants(choices, members);
+  return 'with' in found ? found.with : [];
 }

@@ -1,5 +1,5 @@
-import type { Answer } from '../../../calls/use-request.ts';
-import { measureText, TELLING } from '../../../measures/words.ts';
+import type { RequestState } from '../../../calls/use-request.ts';
+import { MAIN_MEASURES, measureText } from '../../../measures/words.ts';
 import { Sketch } from '../../../sketch/index.tsx';
 import type { Preview } from './use-preview.ts';
 
@@ -14,8 +14,14 @@ const SHOWN = [
 ];
 
 /** The selected graph and its measures. */
-export function GraphPreview({ name, preview }: { name: string; preview: Answer<Preview | null> }) {
-  const { value, error, asking } = preview;
+export function GraphPreview({
+  name,
+  preview,
+}: {
+  name: string;
+  preview: RequestState<Preview | null>;
+}) {
+  const { value, error, isPending } = preview;
   if (error !== undefined) {
     return (
       <div class="preview">
@@ -27,7 +33,7 @@ export function GraphPreview({ name, preview }: { name: string; preview: Answer<
   if (value === null) return null;
   const measures = new Map(value?.measures.map((measure) => [measure.name, measure]));
   return (
-    <figure class="preview" aria-busy={asking}>
+    <figure class="preview" aria-busy={isPending}>
       <div class="drawn">
         {value?.graph !== undefined ? (
           <Sketch picture={value.graph} label={`The graph ${name}`} />
@@ -42,7 +48,7 @@ export function GraphPreview({ name, preview }: { name: string; preview: Answer<
           const found = measures.get(measure);
           return (
             <div key={measure} title={found?.meaning}>
-              <dt>{TELLING[measure]}</dt>
+              <dt>{MAIN_MEASURES[measure]}</dt>
               <dd>{found === undefined ? '…' : measureText(found)}</dd>
             </div>
           );

@@ -3,8 +3,8 @@ import { stringify } from 'yaml';
 import type { PreviewGraphResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { type SimulationClient, useClient } from '../../../calls/client.ts';
 import { tokenHeaders } from '../../../calls/token.ts';
-import { type Answer, useAnswer } from '../../../calls/use-request.ts';
-import { TELLING } from '../../../measures/words.ts';
+import { type RequestState, useAnswer } from '../../../calls/use-request.ts';
+import { MAIN_MEASURES } from '../../../measures/words.ts';
 import { type GraphChoice, graphParam } from '../form.ts';
 import type { Given } from '../use-contents.ts';
 import { generatedResource } from './generated.ts';
@@ -26,7 +26,7 @@ export function usePreview(
   given: readonly Given[],
   mayRead: boolean,
   token: string,
-): Answer<Preview | null> {
+): RequestState<Preview | null> {
   const client = useClient();
   const key = graph === null ? '' : graphParam(graph);
   const [settled, setSettled] = useState(key);
@@ -43,8 +43,8 @@ export function usePreview(
     [client, settled, files, mayRead, token],
   );
   const before = useRef(asked.value);
-  if (!asked.asking) before.current = asked.value;
-  return { ...asked, value: asked.value ?? (asked.asking ? before.current : undefined) };
+  if (!asked.isPending) before.current = asked.value;
+  return { ...asked, value: asked.value ?? (asked.isPending ? before.current : undefined) };
 }
 
 async function previewOf(
@@ -57,7 +57,7 @@ async function previewOf(
     const place = { folder: graph.folder, graph: graph.name };
     const [drawn, measured] = await Promise.all([
       client.getGraph(place, { signal }),
-      client.measureGraph({ ...place, measures: Object.keys(TELLING) }, { signal }),
+      client.measureGraph({ ...place, measures: Object.keys(MAIN_MEASURES) }, { signal }),
     ]);
     return { graph: drawn.graph, measures: measured.measures, remarks: measured.remarks };
   }

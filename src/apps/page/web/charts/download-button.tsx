@@ -1,0 +1,48 @@
+import { useState } from 'preact/hooks';
+import { errorText } from '../calls/use-request.ts';
+import { downloadCsv, fileName } from './download.ts';
+
+/** A button that requests a file when clicked, and shows errors. */
+export function DownloadButton({
+  label,
+  fetchFile,
+}: {
+  label: string;
+  /** Requests the file and downloads it. */
+  fetchFile: () => Promise<void>;
+}) {
+  const [said, setSaid] = useState('');
+  async function download() {
+    setSaid('Loading…');
+    try {
+      await fetchFile();
+      setSaid('');
+    } catch (error) {
+      setSaid(errorText(error));
+    }
+  }
+  return (
+    <>
+      <button type="button" onClick={download}>
+        {label}
+      </button>
+      <span role="status">{said}</span>
+    </>
+  );
+}
+
+/** A button that requests a CSV text and downloads it. */
+export function CsvButton({
+  label,
+  title,
+  fetchText,
+}: {
+  label: string;
+  /** The title that the file is named after. */
+  title: string;
+  /** Returns the CSV text. */
+  fetchText: () => Promise<string>;
+}) {
+  const fetchFile = async () => downloadCsv(fileName(title), await fetchText());
+  return <DownloadButton label={label} fetchFile={fetchFile} />;
+}

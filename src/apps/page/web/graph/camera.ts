@@ -1,0 +1,77 @@
+import type { Camera } from 'sigma';
+import type { CameraState } from 'sigma/types';
+
+/** The visible section: its center, as a share of the graph's extent, and its size (1: the whole graph). */
+interface View {
+  readonly x: number;
+  readonly y: number;
+  readonly ratio: number;
+}
+
+/** The part of sigma's camera that keys control. */
+export interface Movable {
+  getState(): View;
+  setState(state: View): unknown;
+}
+
+/** The shortcuts, for the help dialog. */
+export const CAMERA_KEYS = [
+  ['+ −', 'zoom (focus in the graph)'],
+  ['← ↑ → ↓', 'move (focus in the graph)'],
+  ['0', 'reset zoom (focus in the graph)'],
+] as const;
+
+/** Distance of one move, as a share of the visible section. */
+const STEP = 0.15;
+const ZOOM = 1.5;
+const WAYS: Readonly<Record<string, readonly [x: number, y: number]>> = {
+  ArrowLeft: [-1, 0],
+  ArrowRight: [1, 0],
+  ArrowUp: [0, 1],
+  ArrowDown: [0, -1],
+};
+
+/** Moves a camera according to a key. Returns false if the key has no effect. */
+export function moveCamera(camera: Movable, key: string): boolean {
+  const state = stateAfter(camera.getState(), key);
+  if (state !== null) camera.setState(state);
+  return state !== null;
+}
+
+function stateAfter({ x, y, ratio }: View, key: string): View | null {
+  const way = Object.hasOwn(WAYS, key) ? WAYS[key] : null;
+  if (way !== null) return { x: x + way[0] * STEP * ratio, y: y + way[1] * STEP * ratio, ratio };
+  if (key === '+' || key === '=') return { x, y, ratio: ratio / ZOOM };
+  if (key === '-' || key === '−') return { x, y, ratio: ratio * ZOOM };
+  return key === '0' ? { x: 0.5, y: 0.5, ratio: 1 } : null;
+}
+
+/** Synchronizes the cameras of several drawn graphs. */
+export interface CameraLink {
+  /** Adds a camera, which moves with the others. Returns a function that removes it. */
+  join(camera: Camera): () => void;
+}
+
+export function createCameraLink(): CameraLink {
+  const cameras = new Set<Camera>();
+  let moving = false;
+  return {
+    join(camera) {
+      const [other] = cameras;
+      if (other !== undefined) camera.setState(other.getState());
+      const moved = (state: CameraState) => {
+        // Ignores the updates that this function causes itself.
+        if (moving) return;
+        moving = true;
+        for (const each of cameras) if (each !== camera) each.setState(state);
+        moving = false;
+      };
+      cameras.add(camera);
+      camera.on('updated', moved);
+      return () => {
+        cameras.delete(camera);
+        camera.off('updated', moved);
+      };
+    },
+  };
+}

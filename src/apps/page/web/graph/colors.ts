@@ -1,0 +1,85 @@
+import type { Color } from '../../../../simulation/pictures/colors.ts';
+import { resolveColor } from '../charts/colors.ts';
+import { JUST_NOW, type Paint } from './paint.ts';
+
+/** The page's colors that a drawn graph uses. */
+export interface GraphTheme {
+  readonly ground: Color;
+  readonly text: Color;
+  readonly line: Color;
+  readonly accent: Color;
+  readonly wrong: Color;
+  readonly nodes: NodeColors;
+}
+
+/** Returns the colors of a theme; absent: of the current one. */
+export function themeNow(scheme?: 'light' | 'dark'): GraphTheme {
+  const of = (name: string) => parts(resolveColor(`var(--${name})`, scheme));
+  const ground = of('ground');
+  return {
+    ground,
+    text: of('text'),
+    line: of('quiet'),
+    accent: of('accent'),
+    wrong: of('wrong'),
+    nodes: {
+      heard: of('heard'),
+      news: of('news'),
+      unheard: of('unheard'),
+      edge: of('edge'),
+      shades: valueShades(ground[1] < 128),
+    },
+  };
+}
+
+/** Formats a color for CSS, with an opacity from 0 to 1. */
+export function rgb([red, green, blue]: Color, opacity = 1): string {
+  return `rgba(${red}, ${green}, ${blue}, ${opacity})`;
+}
+
+/** Parses a computed color, which is rgb(…) for all colors of the page. */
+function parts(color: string): Color {
+  const [red = 0, green = 0, blue = 0] = (color.match(/[\d.]+/g) ?? []).map(Number);
+  return [red, green, blue];
+}
+
+/** The colors of nodes in a theme. */
+export interface NodeColors {
+  /** Nodes that hold the final value, such as a rumor, and those that do since the last round. */
+  readonly heard: Color;
+  readonly news: Color;
+  /** Nodes that have not heard a rumor, and their outline. */
+  readonly unheard: Color;
+  readonly edge: Color;
+  /** Other values from low to high: red, green and blue of 256 shades, one byte each. */
+  readonly shades: Uint8Array;
+}
+
+/**
+ * The scale of values. Its lightness grows evenly and stays apart from the colors of final values, so that all can be
+ * told apart by color-blind people and in gray.
+ */
+const LIGHT = shadesOf([225, 238, 236], [150, 199, 201], [74, 142, 163]);
+const DARK = shadesOf([38, 56, 66], [45, 91, 107], [74, 142, 156]);
+
+/** Returns the scale of values on a light or a dark background. */
+export function valueShades(isDark: boolean): Uint8Array {
+  return isDark ? DARK : LIGHT;
+}
+
+/** Returns the color of a node. */
+export function colorOf(colors: NodeColors, { held, isRumor, shades }: Paint, node: number): Color {
+  if (held[node] > 0) return held[node] === JUST_NOW ? colors.news : colors.heard;
+  if (isRumor) return colors.unheard;
+  const shade = 3 * shades[node];
+  return [colors.shades[shade], colors.shades[shade + 1], colors.shades[shade + 2]];
+}
+
+function shadesOf(...stops: readonly Color[]): Uint8Array {
+  return Uint8Array.from({ length: 3 * 256 }, (_, at) => {
+    const place = (Math.floor(at / 3) / 255) * (stops.length - 1);
+    const low = Math.min(stops.length - 2, Math.floor(place));
+    const [from, to] = [stops[low][at % 3], stops[low + 1][at % 3]];
+    return Math.round(from + (to - from) * (place - low));
+  });
+}

@@ -1,0 +1,73 @@
+/** The positions of nodes: x to the right, y down, in any unit. */
+export interface Places {
+  readonly x: ArrayLike<number>;
+  readonly y: ArrayLike<number>;
+}
+/** Returns the least and the greatest coordinate. */
+export function boundsOf(coordinates: ArrayLike<number>): [least: number, greatest: number] {
+  let [least, greatest] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  for (let node = 0; node < coordinates.length; node++) {
+    least = Math.min(least, coordinates[node]);
+    greatest = Math.max(greatest, coordinates[node]);
+  }
+  return [least, greatest];
+}
+
+/**
+ * Returns the radii of nodes in pixels, by node. A measure (at least 0) determines their areas, from a tenth of the
+ * largest area for 0. Without one, all are equal. Together they cover about a twentieth of the picture's `pixels`.
+ */
+export function radiiOf(
+  nodes: number,
+  measure: ArrayLike<number> | null,
+  pixels: number,
+): Float32Array {
+  const usual = Math.min(14, Math.max(1.5, Math.sqrt(pixels / Math.max(1, nodes)) * 0.13));
+  const radii = new Float32Array(nodes).fill(usual);
+  if (measure === null) return radii;
+  let greatest = 0;
+  for (let node = 0; node < nodes; node++) greatest = Math.max(greatest, measure[node]);
+  if (greatest === 0) return radii;
+  for (let node = 0; node < nodes; node++) {
+    radii[node] = 1.7 * usual * Math.sqrt(0.1 + 0.9 * Math.max(0, measure[node] / greatest));
+  }
+  return radii;
+}
+
+/** Returns the number of neighbors of each node. */
+export function degreesOf(
+  nodes: number,
+  edges: { readonly sources: ArrayLike<number>; readonly targets: ArrayLike<number> },
+): Uint32Array {
+  const degrees = new Uint32Array(nodes);
+  for (let edge = 0; edge < edges.sources.length; edge++) {
+    degrees[edges.sources[edge]]++;
+    degrees[edges.targets[edge]]++;
+  }
+  return degrees;
+}
+
+/** A point of a drawn graph, in the units of its nodes' coordinates. */
+interface GraphPoint {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** Returns the nearest node whose reach includes a point; null: none. */
+export function nodeAt(
+  { x, y }: GraphPoint,
+  places: Places,
+  reaches: ArrayLike<number>,
+  perReach: number,
+): number | null {
+  let nearest: number | null = null;
+  let least = Number.POSITIVE_INFINITY;
+  for (let node = 0; node < places.x.length; node++) {
+    const away = (places.x[node] - x) ** 2 + (places.y[node] - y) ** 2;
+    if (away < least && away <= (reaches[node] * perReach) ** 2) {
+      nearest = node;
+      least = away;
+    }
+  }
+  return nearest;
+}

@@ -1,0 +1,18 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { commandsOf } from './sandbox-choices.ts';
+
+test('the commands generate the graph and compare the strategies on it', () => {
+  const graph = { family: 'ring', parameters: { nodeCount: 20 }, seed: 3 };
+  const options = { start: 'source', seed: 3, repetitions: 30 } as const;
+  const sides = ['default', 'default_memory'].map((algorithm) => ({
+    label: algorithm,
+    options: { ...options, algorithm },
+  }));
+  assert.equal(commandsOf({ graph, sides }).split('\n'), [
+    'gossip generate ring --node-count 20 --seed 3 --output graph.yaml',
+    'gossip run graph.yaml --algorithm default,default_memory --start source --repetitions 30 --seed 3',
+  ]);
+});
+
+test.run();

@@ -1,0 +1,120 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+
+/** A scrollable box for wide content, which the keyboard can scroll too. */
+export function Scroll({
+  label,
+  isTall = false,
+  children,
+}: {
+  label: string;
+  /** Whether it has a limited height and scrolls vertically too. */
+  isTall?: boolean;
+  children: ComponentChildren;
+}) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable areas must be reachable by keyboard
+    <section class={isTall ? 'scroll tall' : 'scroll'} aria-label={label} tabIndex={0}>
+      {children}
+    </section>
+  );
+}
+
+/** Header cells of a table. Columns of numbers are aligned to the right. */
+export function Heads({
+  names,
+  isNumber = false,
+}: {
+  names: readonly string[];
+  isNumber?: boolean;
+}) {
+  return (
+    <>
+      {names.map((name) => (
+        <th key={name} scope="col" class={isNumber ? 'number' : undefined}>
+          {name}
+        </th>
+      ))}
+    </>
+  );
+}
+
+const ROWS = 25;
+/** Estimated height of a row that has not been rendered yet, in pixels. */
+const ROW_HEIGHT = 37;
+/** Rows within this distance of the visible area are rendered too. */
+const MARGIN = '800px';
+
+/** The body of a long table. Only rows in or near the visible area are rendered. */
+export function Chunks<T>({
+  rows,
+  columns,
+  pinned = -1,
+  row,
+}: {
+  rows: readonly T[];
+  /** Number of columns. */
+  columns: number;
+  /** The index of a row that is always rendered. */
+  pinned?: number;
+  /** Renders a row; `index` counts from 0. */
+  row: (one: T, index: number) => ComponentChildren;
+}) {
+  const chunks = Array.from({ length: Math.ceil(rows.length / ROWS) }, (_, index) => index * ROWS);
+  return (
+    <>
+      {chunks.map((first) => (
+        <Chunk
+          key={first}
+          count={Math.min(ROWS, rows.length - first)}
+          columns={columns}
+          isPinned={first === 0 || (pinned >= first && pinned < first + ROWS)}
+          draw={() => rows.slice(first, first + ROWS).map((one, index) => row(one, first + index))}
+        />
+      ))}
+    </>
+  );
+}
+
+function Chunk({
+  count,
+  columns,
+  isPinned,
+  draw,
+}: {
+  count: number;
+  columns: number;
+  isPinned: boolean;
+  draw: () => ComponentChildren;
+}) {
+  const body = useRef<HTMLTableSectionElement>(null);
+  const height = useRef<number | null>(null);
+  const [isNear, setNear] = useState(false);
+  useEffect(() => {
+    const element = body.current!;
+    const observer = new IntersectionObserver(
+      (entries) => {
+        // A busy browser reports several changes at once, oldest first.
+        const { isIntersecting, boundingClientRect } = entries[entries.length - 1];
+        // Removing the row that has the keyboard focus would lose the focus.
+        if (!isIntersecting && element.contains(document.activeElement)) return;
+        if (!isIntersecting) height.current = boundingClientRect.height;
+        setNear(isIntersecting);
+      },
+      { rootMargin: MARGIN },
+    );
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
+  return (
+    <tbody ref={body}>
+      {isNear || isPinned ? (
+        draw()
+      ) : (
+        <tr style={{ height: `${height.current ?? count * ROW_HEIGHT}px` }}>
+          <td colSpan={columns} />
+        </tr>
+      )}
+    </tbody>
+  );
+}

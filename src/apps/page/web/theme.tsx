@@ -1,0 +1,69 @@
+import { useState } from 'preact/hooks';
+
+/** The color themes; `system` follows the operating system. */
+const THEMES = ['system', 'light', 'dark'] as const;
+
+type Theme = (typeof THEMES)[number];
+
+const KEY = 'gossip-theme';
+
+/** Returns the theme that was selected in this browser; `system` by default. */
+function storedTheme(): Theme {
+  try {
+    const stored = localStorage.getItem(KEY);
+    return THEMES.find((theme) => theme === stored) ?? 'system';
+  } catch {
+    // If storage is disabled, the selection lasts until the page is closed.
+    return 'system';
+  }
+}
+
+/** Applies a theme and stores it. */
+function chooseTheme(theme: Theme): void {
+  show(theme);
+  try {
+    if (theme === 'system') localStorage.removeItem(KEY);
+    else localStorage.setItem(KEY, theme);
+  } catch {
+    // Storage is disabled.
+  }
+}
+
+/** Applies the stored theme. Called before the first render, to avoid a flash of another theme. */
+export function showStoredTheme(): void {
+  show(storedTheme());
+  // The theme was changed in another tab.
+  addEventListener('storage', ({ key }) => {
+    if (key === KEY) show(storedTheme());
+  });
+}
+
+function show(theme: Theme): void {
+  document.documentElement.dataset.theme = theme;
+}
+
+const NAMES: Readonly<Record<Theme, string>> = { system: 'System', light: 'Light', dark: 'Dark' };
+
+/** Selects the color theme. */
+export function ThemeSwitch() {
+  const [chosen, setChosen] = useState(storedTheme);
+  return (
+    <label class="theme">
+      <span class="unseen">Theme</span>
+      <select
+        value={chosen}
+        onChange={({ currentTarget }) => {
+          const theme = currentTarget.value as Theme;
+          chooseTheme(theme);
+          setChosen(theme);
+        }}
+      >
+        {THEMES.map((theme) => (
+          <option key={theme} value={theme}>
+            {NAMES[theme]}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}

@@ -1,0 +1,191 @@
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { GetNodeResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { useClient } from '../../../calls/client.ts';
+import type { HistoryPlace, KnownHistory } from '../../../calls/history.ts';
+import { useAnswer } from '../../../calls/use-request.ts';
+import { formatNumber } from '../../../charts/axis.ts';
+import { LineChart } from '../../../charts/line-chart.tsx';
+import { count, counted } from '../../../format.ts';
+import { Name } from '../../../name.tsx';
+import { Heads, Scroll } from '../../../table.tsx';
+import { valuesOfNode } from '../stage/shown-values.ts';
+import { useSettled } from '../use-settled.ts';
+import { describeLoss } from '../words.ts';
+import { neighborRows, percent } from './nodes.ts';
+
+interface NodePanelProps {
+  readonly place: HistoryPlace;
+  readonly node: number;
+  readonly name: string;
+  /** The node's value at the selected moment. */
+  readonly value: number;
+  /** The node's faults at that moment, such as "down"; empty: none. */
+  readonly faults: string;
+  /** The last completed round at that moment. */
+  readonly round: number;
+  readonly known: KnownHistory;
+  readonly onRound: (round: number) => void;
+  readonly onSelect: (node: number | null) => void;
+  /** A new object moves the focus to this panel, after a search for the node. */
+  readonly found: { readonly node: number } | null;
+}
+
+/** Delay before details of a round are requested, in milliseconds, to skip rounds while scrubbing. */
+const PAUSE = 200;
+
+/** The history of a node: its values, its neighbors and exchanges, and how it selected its last partner. */
+export function NodePanel(props: NodePanelProps) {
+  const { node, name, value, known, found, onSelect, onRound } = props;
+  const client = useClient();
+  const { folder, graph, execution, run } = props.place;
+  const round = useSettled(props.round, PAUSE);
+  const { value: history, error } = useAnswer(
+    (signal) =>
+      client.getNode({ place: { folder, graph, execution, run }, node, round }, { signal }),
+    [client, folder, graph, execution, run, node, round],
+  );
+  // The previous details stay visible until the next ones arrive.
+  const [shown, setShown] = useState(history);
+  useEffect(() => {
+    if (history !== undefined) setShown(history);
+  }, [history]);
+  const seen = history ?? (shown?.node === node ? shown : undefined);
+  const values = useMemo(() => valuesOfNode(known.decoder, node), [known, node]);
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    if (found !== null) heading.current?.focus();
+  }, [found]);
+  return (
+    <section class="node-panel" aria-labelledby="node-name">
+      <div class="row">
+        <h2 id="node-name" ref={heading} tabIndex={-1} class="grow">
+          Node <Name text={name} />
+        </h2>
+        <button type="button" onClick={() => onSelect(null)}>
+          Close
+        </button>
+      </div>
+      <p>
+        Value: <b>{formatNumber(value)}</b>.
+        {props.faults !== '' && ` This node is ${props.faults}.`}
+        {seen !== undefined &&
+          ` It took part in ${counted(seen.participations, 'exchange')} up to round ${seen.values.length - 1}.`}
+      </p>
+      <LineChart
+        title="Value by round"
+        lines={[{ label: name, values, color: 'var(--series-1)' }]}
+        marker={props.round}
+        onPick={onRound}
+        height={110}
+        fileName={`node ${name}`}
+      />
+      {error !== undefined && <p class="quiet">Details are not available: {error}.</p>}
+      {seen !== undefined && (
+        <>
+          <LastPick history={seen} onSelect={onSelect} />
+          <Neighbors history={seen} onSelect={onSelect} />
+        </>
+      )}
+    </section>
+  );
+}
+
+interface NodeHistoryProps {
+  readonly history: GetNodeResponse;
+  readonly onSelect: (node: number) => void;
+}
+
+/** Number of neighbors shown at first. */
+const FEW = 20;
+
+/** A node's neighbors, with the weights of its next selection and the number of exchanges. */
+function Neighbors({ history, onSelect }: NodeHistoryProps) {
+  const [all, setAll] = useState(false);
+  const rows = neighborRows(history);
+  const greatest = rows[0]?.chance ?? 1;
+  return (
+    <section aria-label="Neighbors">
+      <h3>Neighbors</h3>
+      <Scroll label="Table of neighbors">
+        <table class="neighbors">
+          <thead>
+            <tr>
+              <Heads names={['Neighbor', 'Next weight']} />
+              <Heads names={['Initiated', 'Answered', 'Last round']} isNumber />
+            </tr>
+          </thead>
+          <tbody>
+            {rows.slice(0, all ? rows.length : FEW).map((row) => (
+              <tr key={row.node}>
+                <th scope="row">
+                  <button type="button" class="link" onClick={() => onSelect(row.node)}>
+                    <Name text={row.name} />
+                  </button>
+                </th>
+                <td
+                  class="weight"
+                  title={`Probability of being selected next: ${percent(row.chance)}`}
+                >
+                  <span class="bar" style={{ width: `${(2 * row.chance) / greatest}rem` }} />
+                  {formatNumber(row.weight)}
+                </td>
+                <td class="number">{row.asked}</td>
+                <td class="number">{row.answered}</td>
+                <td class="number">{row.lastRound === null ? '–' : row.lastRound}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </Scroll>
+      {rows.length > FEW && !all && (
+        <button type="button" onClick={() => setAll(true)}>
+          Show all {count(rows.length)}
+        </button>
+      )}
+    </section>
+  );
+}
+
+/** Explains how a node selected its last partner. */
+function LastPick({ history, onSelect }: NodeHistoryProps) {
+  const { choice } = history;
+  const exchange = choice?.exchange;
+  if (choice === undefined || exchange === undefined) {
+    return <p class="quiet">This node has not selected a partner yet.</p>;
+  }
+  const rows = neighborRows({ neighbors: choice.neighbors, meetings: [] });
+  const partner = rows.find(({ node }) => node === exchange.other)!;
+  const [before, after] = [exchange.valueBefore, exchange.valueAfter].map(formatNumber);
+  return (
+    <section aria-label="Last selected partner">
+      <h3>Last selected partner</h3>
+      <p>
+        In round {exchange.round}, exchange {exchange.turn + 1}, this node asked{' '}
+        <button type="button" class="link" onClick={() => onSelect(exchange.other)}>
+          <Name text={exchange.otherName} />
+        </button>
+        {describeLoss(exchange.fate)}. Its own value{' '}
+        {before === after ? `stayed ${after}` : `went from ${before} to ${after}`}.
+      </p>
+      {choice.draws.length === 0 ? (
+        <p>It asks every neighbor in each turn, so it drew no partner.</p>
+      ) : (
+        <>
+          <p>
+            It drew from {counted(rows.length, 'neighbor')} by their weights. This one had the
+            weight {formatNumber(partner.weight)}, a chance of <b>{percent(partner.chance)}</b> in
+            one draw.
+          </p>
+          <details>
+            <summary>The draw in numbers</summary>
+            <p>
+              Weights by place, from 0:{' '}
+              {choice.neighbors.map(({ weight }) => formatNumber(weight)).join(', ')}
+            </p>
+            <p class="derivation">{choice.derivation}</p>
+          </details>
+        </>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,66 @@
+import { create } from '@bufbuild/protobuf';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { GetNodeResponseSchema } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { csv } from '../../../charts/download.ts';
+import { findNodes, neighborRows, valueRecords } from './nodes.ts';
+
+const NAMES = ['Annabel', 'Bo', 'Joanna', 'anna', 'Ann'];
+
+test('sorts exact matches before prefixes, and prefixes before other matches', () => {
+  assert.equal(findNodes(NAMES, ' anna ', 9), [3, 0, 2]);
+  assert.equal(findNodes(NAMES, 'ann', 9), [4, 0, 3, 2]);
+});
+
+test('limits the number of matches, and finds none for an empty text', () => {
+  assert.equal(findNodes(NAMES, 'n', 2), [0, 2]);
+  assert.equal(findNodes(NAMES, '  ', 2), []);
+  assert.equal(findNodes(NAMES, '.*', 2), []);
+});
+
+test.run();
+
+const story = (weights: number[]) =>
+  create(GetNodeResponseSchema, {
+    neighbors: weights.map((weight, node) => ({ node, name: `n${node}`, weight })),
+    meetings: [{ node: 1, name: 'n1', initiated: 2, answered: 1, lastRound: 4 }],
+  });
+
+test('sorts neighbors by probability, with their exchanges', () => {
+  const rows = neighborRows(story([1, 3, 0]));
+  assert.equal(
+    rows.map(({ name }) => name),
+    ['n1', 'n0', 'n2'],
+  );
+  assert.equal(
+    rows.map(({ chance }) => chance),
+    [0.75, 0.25, 0],
+  );
+  const { asked, answered, lastRound } = rows[0];
+  assert.equal([asked, answered, lastRound], [2, 1, 4]);
+  assert.is(rows[1].lastRound, null);
+});
+
+test('gives neighbors the same probability if all weights are 0', () => {
+  assert.equal(
+    neighborRows(story([0, 0])).map(({ chance }) => chance),
+    [0.5, 0.5],
+  );
+});
+
+test('handles weights whose sum overflows', () => {
+  const { MAX_VALUE } = Number;
+  assert.equal(
+    neighborRows(story([MAX_VALUE, MAX_VALUE])).map(({ chance }) => chance),
+    [0.5, 0.5],
+  );
+});
+
+test.run();
+
+test('returns one CSV record per node', () => {
+  const text = csv(valueRecords(['a', 'b, "c"'], Float64Array.of(0.1, 1e21)));
+  assert.is(text, 'node,value\na,0.1\n"b, ""c""",1e+21\n');
+});
+
+test.run();

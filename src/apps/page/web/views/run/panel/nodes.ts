@@ -1,0 +1,69 @@
+import type { GetNodeResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+
+/** Returns nodes by name, ignoring case. Exact matches come first, then prefixes, then other matches. */
+export function findNodes(names: readonly string[], typed: string, most: number): number[] {
+  const wanted = typed.trim().toLowerCase();
+  if (wanted === '') return [];
+  const same: number[] = [];
+  const beginning: number[] = [];
+  const having: number[] = [];
+  for (let node = 0; node < names.length; node++) {
+    const name = names[node].toLowerCase();
+    if (name === wanted) same.push(node);
+    else if (beginning.length < most && name.startsWith(wanted)) beginning.push(node);
+    else if (having.length < most && name.includes(wanted)) having.push(node);
+  }
+  return [...same, ...beginning, ...having].slice(0, most);
+}
+
+/** A neighbor of a node, with their exchanges so far. */
+interface NeighborRow {
+  readonly node: number;
+  readonly name: string;
+  readonly weight: number;
+  /** The probability that the node selects it next, 0..1. */
+  readonly chance: number;
+  /** The number of exchanges that the node (`asked`) and the neighbor (`answered`) initiated. */
+  readonly asked: number;
+  readonly answered: number;
+  /** The round of their last exchange; null: none yet. */
+  readonly lastRound: number | null;
+}
+
+/** Returns a node's neighbors, sorted by descending probability of being selected next. */
+export function neighborRows({
+  neighbors,
+  meetings,
+}: Pick<GetNodeResponse, 'neighbors' | 'meetings'>): NeighborRow[] {
+  const met = new Map(meetings.map((meeting) => [meeting.node, meeting]));
+  // Scaled, since the sum of large weights could overflow.
+  const greatest = neighbors.reduce((most, { weight }) => Math.max(most, weight), 0);
+  const sum = neighbors.reduce(
+    (so, { weight }) => so + (greatest === 0 ? 1 : weight / greatest),
+    0,
+  );
+  return neighbors
+    .map(({ node, name, weight }) => ({
+      node,
+      name,
+      weight,
+      chance: (greatest === 0 ? 1 : weight / greatest) / sum,
+      asked: met.get(node)?.initiated ?? 0,
+      answered: met.get(node)?.answered ?? 0,
+      lastRound: met.get(node)?.lastRound ?? null,
+    }))
+    .sort((a, b) => b.chance - a.chance || a.node - b.node);
+}
+
+/** Formats a probability with 3 digits. */
+export function percent(share: number): string {
+  return `${Number((100 * share).toPrecision(3))} %`;
+}
+
+/** Returns the values of all nodes as CSV records, with a header. */
+export function valueRecords(
+  names: readonly string[],
+  values: ArrayLike<number>,
+): (string | number)[][] {
+  return [['node', 'value'], ...names.map((name, node) => [name, values[node]])];
+}

@@ -1,0 +1,96 @@
+import type { Simulation } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { useSimulations } from '../../../calls/simulations.ts';
+import { MEASURES, measureOf, type SizeMeasure } from '../stage/measures.ts';
+
+interface GraphOptionsProps {
+  readonly measure: SizeMeasure | null;
+  readonly onMeasure: (measure: SizeMeasure | null) => void;
+  /** The reason why the measure is not available. */
+  readonly problem: string | undefined;
+  readonly communities: boolean;
+  readonly onCommunities: (shown: boolean) => void;
+}
+
+/** Options of the drawn graph: node sizes and communities. */
+export function GraphOptions(props: GraphOptionsProps) {
+  const { measure, onMeasure, problem, communities, onCommunities } = props;
+  return (
+    <>
+      <label>
+        Node size{' '}
+        <select
+          value={measure ?? ''}
+          onChange={(event) => onMeasure(measureOf(event.currentTarget.value))}
+        >
+          <option value="">equal</option>
+          {Object.entries(MEASURES).map(([name, title]) => (
+            <option key={name} value={name}>
+              {title}
+            </option>
+          ))}
+        </select>
+      </label>
+      <label>
+        <input
+          type="checkbox"
+          checked={communities}
+          onChange={(event) => onCommunities(event.currentTarget.checked)}
+        />{' '}
+        Communities
+      </label>
+      {problem !== undefined && (
+        <span class="wrong" role="status">
+          {problem}
+        </span>
+      )}
+    </>
+  );
+}
+
+interface BesideChoiceProps {
+  readonly simulation: Simulation | undefined;
+  readonly graph: string;
+  /** The folder of the simulation beside this one; empty: none. */
+  readonly chosen: string;
+  readonly onChoose: (folder: string) => void;
+}
+
+/** Selects a simulation whose run is shown beside this one: on the same graph, and if possible with the same seed. */
+export function BesideChoice({ simulation, graph, chosen, onChoose }: BesideChoiceProps) {
+  const { simulations } = useSimulations();
+  const hash = `graph ${graph}`;
+  const others = simulations.filter(
+    (one) =>
+      one.folder !== simulation?.folder &&
+      one.graphs.includes(graph) &&
+      one.fields[hash] === simulation?.fields[hash],
+  );
+  const isPaired = (one: Simulation) => one.seed === simulation?.seed;
+  const groups = [
+    ['Same seed', others.filter(isPaired)],
+    ['Other seeds', others.filter((one) => !isPaired(one))],
+  ] as const;
+  if (others.length === 0) {
+    return <p class="quiet">No other simulation has runs on this graph.</p>;
+  }
+  return (
+    <label class="beside">
+      Beside it{' '}
+      <select value={chosen} onChange={(event) => onChoose(event.currentTarget.value)}>
+        <option value="">nothing</option>
+        {groups.map(
+          ([label, some]) =>
+            some.length > 0 && (
+              <optgroup key={label} label={label}>
+                {some.map((one) => (
+                  <option key={one.folder} value={one.folder}>
+                    {one.name}
+                  </option>
+                ))}
+              </optgroup>
+            ),
+        )}
+      </select>
+    </label>
+  );
+}

@@ -1,0 +1,80 @@
+import { useEffect, useState } from 'preact/hooks';
+import { type Job, JobState } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { useClient } from '../../calls/client.ts';
+import { tokenHeaders } from '../../calls/token.ts';
+import { errorText } from '../../calls/use-request.ts';
+import { count } from '../../format.ts';
+
+/** Describes the state of a job. */
+export function jobText({
+  state,
+  before,
+  finished,
+  runs,
+  problem,
+}: Pick<Job, 'state' | 'before' | 'finished' | 'runs' | 'problem'>): string {
+  switch (state) {
+    case JobState.WAITING:
+      return before === 0 ? 'queued, next in line' : `queued, ${count(before)} ahead`;
+    case JobState.MEASURING:
+      return 'measuring the graph';
+    case JobState.PLAYING:
+      return `running, ${count(finished)} of ${count(runs)} runs finished`;
+    case JobState.FINISHED:
+      return `finished, ${count(finished)} of ${count(runs)} runs`;
+    case JobState.FAILED:
+      return `failed: ${problem || 'the server gave no reason'}`;
+    case JobState.CANCELED:
+      return `canceled after ${count(finished)} of ${count(runs)} runs`;
+    default:
+      return '';
+  }
+}
+
+/** Returns whether a job has finished, failed or been canceled. */
+export function isOver({ state }: Pick<Job, 'state'>): boolean {
+  return state >= JobState.FINISHED;
+}
+
+/** Returns what screen readers announce: that jobs start and end, but not each run. */
+export function announcement(jobs: readonly Pick<Job, 'name' | 'state'>[]): string {
+  const words: Partial<Record<JobState, string>> = {
+    [JobState.PLAYING]: 'is running',
+    [JobState.FINISHED]: 'is finished',
+    [JobState.FAILED]: 'failed',
+    [JobState.CANCELED]: 'was canceled',
+  };
+  return jobs
+    .filter(({ state }) => words[state] !== undefined)
+    .slice(0, 10)
+    .map(({ name, state }) => `${name.slice(0, 80)} ${words[state]}`)
+    .join(', ');
+}
+
+/** Cancels a queued or running job. */
+export function useCancel(id: string): {
+  /** Whether cancellation was requested and not refused. */
+  readonly isEnding: boolean;
+  /** The reason why cancellation was refused, or an empty text. */
+  readonly problem: string;
+  readonly cancel: () => Promise<void>;
+} {
+  const client = useClient();
+  const [isEnding, setEnding] = useState(false);
+  const [problem, setProblem] = useState('');
+  useEffect(() => {
+    setEnding(false);
+    setProblem('');
+  }, [id]);
+  async function cancel() {
+    setEnding(true);
+    setProblem('');
+    try {
+      await client.cancelSimulation({ id }, { headers: tokenHeaders() });
+    } catch (error) {
+      setProblem(errorText(error));
+      setEnding(false);
+    }
+  }
+  return { isEnding, problem, cancel };
+}

@@ -1,0 +1,122 @@
+import { useState } from 'preact/hooks';
+import type { Example, SourceFile } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { useClient } from '../../calls/client.ts';
+import { useServer } from '../../calls/server.ts';
+import { startAndSee } from '../../calls/starting.ts';
+import { storedToken, tokenHeaders } from '../../calls/token.ts';
+import { errorText, useAnswer } from '../../calls/use-request.ts';
+import { count } from '../../format.ts';
+import { Name } from '../../name.tsx';
+import { placeLink } from '../../place.ts';
+import { Sketch } from '../../sketch/index.tsx';
+import { TokenForm } from '../../token-field.tsx';
+import { exampleTitle } from './words.ts';
+
+/** The empty state of the list: offers examples to run. */
+export function Welcome() {
+  const { value: server, error } = useServer();
+  if (error !== undefined) return <p class="wrong">{error}</p>;
+  if (server === undefined) return null;
+  if (!server.mayStart) {
+    return (
+      <div class="notice">
+        <p>
+          No simulations in <Name text={server.storage} /> yet. This server is read-only. To add
+          simulations, write results there with <code>gossip run --results</code>.
+        </p>
+      </div>
+    );
+  }
+  return (
+    <section class="welcome">
+      <p class="answer-text">How fast does a value spread on a network?</p>
+      <p class="lead">
+        And whom should a node talk to? Run an example, or drop your own graph on this page.
+      </p>
+      <p class="row">
+        <a class="button main" href={placeLink('start')}>
+          New simulation
+        </a>
+        <span class="quiet">
+          No simulations in <Name text={server.storage} /> yet.
+        </span>
+      </p>
+      <TokenForm />
+      <div class="examples">
+        {server.examples.map((example) => (
+          <Playable
+            key={example.name}
+            example={example}
+            isLocked={server.needsToken && storedToken() === ''}
+          />
+        ))}
+      </div>
+    </section>
+  );
+}
+
+/** @param isLocked whether the server requires a token that was not entered yet */
+function Playable({ example, isLocked }: { example: Example; isLocked: boolean }) {
+  const client = useClient();
+  const [problem, setProblem] = useState('');
+  const [isStarting, setStarting] = useState(false);
+  const { name, title, summary, nodes, edges, simulations } = example;
+  // Without a token there is no picture, but the example can still be read about.
+  const { value: drawn } = useAnswer(
+    (signal) =>
+      isLocked
+        ? Promise.resolve(null)
+        : client.previewGraph(
+            { examples: [name], graph: name },
+            { signal, headers: tokenHeaders() },
+          ),
+    [client, name, isLocked],
+  );
+
+  async function play(files: SourceFile[]) {
+    setStarting(true);
+    setProblem('');
+    try {
+      await startAndSee(client, { files, examples: [name] });
+    } catch (error) {
+      setProblem(errorText(error));
+    }
+    setStarting(false);
+  }
+
+  return (
+    <section class="example" aria-labelledby={`example-${name}`}>
+      <div class="drawn">
+        {drawn?.graph && <Sketch picture={drawn.graph} label={`The graph ${title || name}`} />}
+      </div>
+      <h2 id={`example-${name}`}>{title || name}</h2>
+      <p>{summary}</p>
+      <p class="quiet">
+        {count(nodes)} nodes, {count(edges)} edges
+      </p>
+      <p class="row">
+        {simulations.length > 1 && (
+          <button
+            type="button"
+            class="main"
+            disabled={isStarting}
+            onClick={() => play(simulations)}
+          >
+            Compare {simulations.length} strategies
+          </button>
+        )}
+        {simulations.slice(0, 1).map((file) => (
+          <button type="button" key={file.name} disabled={isStarting} onClick={() => play([file])}>
+            Run {exampleTitle(file.name, name)}
+          </button>
+        ))}
+        <a href={placeLink('start', { graph: `example/${name}` })}>More options</a>
+      </p>
+      {problem && (
+        <p role="alert" class="wrong">
+          {problem}
+        </p>
+      )}
+    </section>
+  );
+}

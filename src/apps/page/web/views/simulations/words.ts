@@ -1,0 +1,35 @@
+import type { Summary } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { count, decimal } from '../../format.ts';
+
+type Summarized = Pick<Summary, 'graph' | 'execution' | 'runs' | 'converged' | 'mean'>;
+
+/** Returns the mean number of rounds, or the range of several executions or graphs: "3.13 to 16.50". */
+export function roundsText(summaries: readonly Summarized[]): string {
+  const means = summaries.flatMap(({ mean }) => mean ?? []);
+  if (means.length < summaries.length) {
+    const missing = summaries.reduce((sum, { runs, converged }) => sum + runs - converged, 0);
+    return `${count(missing)} not converged`;
+  }
+  if (means.length === 0) return '';
+  const [least, most] = [Math.min(...means), Math.max(...means)].map((mean) => decimal(mean));
+  return least === most ? least : `${least} to ${most}`;
+}
+
+/** Returns how many times as fast a simulation is as its baseline; empty if that is not one number. */
+export function speedUpText(
+  [one, ...more]: readonly Summarized[] = [],
+  baseline: readonly Summarized[] = [],
+): string {
+  if (one?.mean === undefined || more.length > 0) return '';
+  const same = baseline.filter(({ graph }) => graph === one.graph);
+  return same.length !== 1 || same[0].mean === undefined
+    ? ''
+    : `${(same[0].mean / one.mean).toFixed(2)}×`;
+}
+
+/** Returns the title of an example's simulation: "default memory" for "karate-default-memory.yaml" of karate. */
+export function exampleTitle(file: string, example: string): string {
+  const stem = file.replace(/\.[a-z]+$/i, '');
+  const own = stem.startsWith(`${example}-`) ? stem.slice(example.length + 1) : stem;
+  return own.replaceAll(/[-_]+/g, ' ');
+}
