@@ -71,7 +71,7 @@ async function compare(
     const begin = processorSeconds();
     while (exchanges < EXCHANGES) {
       await players[kernel].playAll!(setup, runs, async (_, outcome) => {
-        exchanges += outcome.exchanges;
+        exchanges += outcome.counts.exchanges;
       });
     }
     return (processorSeconds() - begin) / exchanges;

@@ -19,7 +19,7 @@ export async function playLarge(): Promise<void> {
   const before = processorSeconds();
   let exchanges = 0;
   await createPlayer().playAll!(setup, repetitions, async (_, outcome) => {
-    exchanges += outcome.exchanges;
+    exchanges += outcome.counts.exchanges;
   });
   const run = { exchanges, seconds: processorSeconds() - before };
   // maxRSS is in KiB.

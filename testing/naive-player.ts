@@ -5,7 +5,7 @@ import { type Player, playRun } from '../src/simulation/index.ts';
 
 /**
  * Creates a player whose nodes are those of the naive implementation. It only knows the built-in protocols, and does not
- * report `further.sums`.
+ * report `sums`.
  */
 export function createNaivePlayer(): Player {
   return {
@@ -33,8 +33,7 @@ export function createNaivePlayer(): Player {
           return { isDown: (node) => ofRound?.isDown(node) ?? false, sums: null };
         },
       };
-      const counted = run.counted && { ...run.counted, sums: false };
-      return playRun(host, { ...run, counted }, repetition, undefined, onRound);
+      return playRun(host, run, repetition, undefined, onRound);
     },
     async close() {},
   };

@@ -87,7 +87,7 @@ for (const { seconds, what } of times.sort((a, b) => b.seconds - a.seconds).slic
 process.exitCode = different === 0 ? 0 : 1;
 
 function isSameBesidesSums(a: KeptRun, b: KeptRun): boolean {
-  const [one, other] = [a, b].map((run) => ({ ...run, further: { ...run.further, sums: null } }));
+  const [one, other] = [a, b].map((run) => ({ ...run, sums: null }));
   return isDeepStrictEqual(one, other);
 }
 

@@ -1,12 +1,13 @@
 import { fileWriter, parquetWriteRows } from 'hyparquet-writer';
 import type { Column } from '../../simulation/index.ts';
+import { OUTCOMES, type OutcomeName } from '../../simulation/record/outcomes.ts';
 import { type Cell, RUN_COLUMNS } from '../../simulation/storage/index.ts';
 import type { RunsTable } from './runs-table.ts';
 
 type Type = 'STRING' | 'BOOLEAN' | 'DOUBLE' | 'INT64';
 
-/** Types of the columns of a run's row. Integers have 64 bits, because seeds go up to 2^53. */
-const ROW_TYPES: Readonly<Record<(typeof RUN_COLUMNS)[number], Type>> = {
+/** Types of the columns of a run's row, other than outcomes. Integers have 64 bits, because seeds go up to 2^53. */
+const ROW_TYPES: Readonly<Record<Exclude<(typeof RUN_COLUMNS)[number], OutcomeName>, Type>> = {
   simulation: 'STRING',
   graph: 'STRING',
   algorithm: 'STRING',
@@ -16,15 +17,8 @@ const ROW_TYPES: Readonly<Record<(typeof RUN_COLUMNS)[number], Type>> = {
   execution: 'INT64',
   run: 'INT64',
   seed: 'INT64',
-  num_rounds: 'INT64',
   converged: 'BOOLEAN',
   value: 'DOUBLE',
-  exchanges: 'INT64',
-  useful: 'INT64',
-  t50: 'INT64',
-  t90: 'INT64',
-  t99: 'INT64',
-  max_load: 'DOUBLE',
 };
 const TYPES: Readonly<Record<Column['type'], Type>> = {
   text: 'STRING',
@@ -43,8 +37,12 @@ const ROW_GROUP = 10_000;
 
 /** Writes a table as a Parquet file with the columns of runs.csv; unknown values are null. */
 export async function writeParquet(path: string, { columns, rows }: RunsTable): Promise<void> {
+  const types: Readonly<Record<string, Type>> = {
+    ...ROW_TYPES,
+    ...Object.fromEntries(OUTCOMES.map(({ name, type }) => [name, TYPES[type]])),
+  };
   const typed = [
-    ...RUN_COLUMNS.map((name) => ({ name: name as string, type: ROW_TYPES[name] })),
+    ...RUN_COLUMNS.map((name) => ({ name, type: types[name] })),
     ...columns.map(({ name, type }) => ({ name, type: TYPES[type] })),
   ];
   await writeParquetRows(path, typed, rows);

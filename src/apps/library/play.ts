@@ -4,7 +4,7 @@ import type { Measurer } from '../../simulation/index.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { manifestOf } from '../../simulation/plan/manifest-of.ts';
 import { describeRuns } from '../../simulation/record/describe-runs.ts';
-import { playedAlgorithm, recordOf } from '../../simulation/record/record-of.ts';
+import { outcomesOf, playedAlgorithm, recordOf } from '../../simulation/record/record-of.ts';
 import { playRun } from '../../simulation/run/players/play-run.ts';
 import { setupBy } from '../../simulation/run/setup-by.ts';
 import { rowOfRecord } from '../../simulation/storage/run-record.ts';
@@ -31,6 +31,7 @@ export async function play(plan: SimulationPlan, settings: PlaySettings): Promis
   const measured = { communities: null, betweennessSample: isMeasured ? sample : null };
   const manifest = manifestOf(plan, [measured], 'none', '');
   const { cellsOf } = describeRuns(manifest);
+  const outcomes = outcomesOf(plan.spec);
   const graph = plan.graphs[0].source.name;
   const host = createHost();
   for (const [index, parameters] of plan.executions.entries()) {
@@ -51,7 +52,7 @@ export async function play(plan: SimulationPlan, settings: PlaySettings): Promis
       const rounds: Float64Array[] = [];
       const keep = (_round: number, values: Float64Array) => void rounds.push(values.slice());
       const outcome = await playRun(host, setup.run, run, signal, keepRounds ? keep : undefined);
-      const record = recordOf({ place, aggregate, seed, played }, run, outcome);
+      const record = recordOf({ place, aggregate, seed, played, outcomes }, run, outcome);
       onRun({ ...rowOfRecord(record), ...described } as Row, rounds);
     }
   }

@@ -4,8 +4,7 @@ import type { Sharing } from '../../simulation/plan/index.ts';
 import { processesFor, RUNS_AT_ONCE, runsFor } from '../../simulation/plan/index.ts';
 import { type OnRound, playRun } from '../../simulation/run/players/play-run.ts';
 import type { Player, RunSetup } from '../../simulation/run/players/player.ts';
-import type { RunTiming } from '../../simulation/run/players/run-timing.ts';
-import type { RunResult } from '../../simulation/run/players/tally.ts';
+import type { RunResult, RunTiming } from '../../simulation/run/players/tally.ts';
 import { type Processes, startProcesses } from './processes.ts';
 import { createRemoteHosts, type RemoteHosts } from './remote-host.ts';
 import type { RemoteRun } from './remote-run.ts';
@@ -133,7 +132,7 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
 
   function timingOf(
     setup: RunSetup,
-    { exchanges }: RunResult,
+    { counts: { exchanges } }: RunResult,
     run: RemoteRun,
     wallSeconds: number,
     replays: number,

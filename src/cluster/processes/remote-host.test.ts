@@ -133,7 +133,9 @@ test('the trace is the same if a fifth of the frames is delayed, lost, duplicate
         assert.equal(outcome, await inMemory(what, 1));
         const traffic = run.traffic();
         const counted = traffic.latencies.reduce((sum, count) => sum + count, 0);
-        assert.ok(traffic.bytes > outcome.exchanges && counted > outcome.exchanges / 2);
+        assert.ok(
+          traffic.bytes > outcome.counts.exchanges && counted > outcome.counts.exchanges / 2,
+        );
         retries += traffic.retries;
       }
       // Checks that faults have happened.

@@ -1,7 +1,7 @@
 import type { Manifest } from '../plan/index.ts';
-import { countedNumbers } from '../plan/model/counted.ts';
 import { describeFields } from '../plan/model/describe-fields.ts';
-import { type Cell, FURTHER_COLUMNS, RUN_COLUMNS } from '../storage/runs-csv.ts';
+import { type Cell, RUN_COLUMNS } from '../storage/runs-csv.ts';
+import { outcomesOf } from './record-of.ts';
 
 /** A column of a table of runs. */
 export interface Column {
@@ -55,7 +55,9 @@ export function describeRuns(manifest: Manifest): RunsDescription {
   const own = Object.entries(executions[0] ?? {})
     .filter(([name, value]) => !BUILT_IN.includes(name) || isWord(name, value))
     .map(([name]) => name);
-  const counted = furtherColumnsOf(manifest);
+  const counted = outcomesOf(spec)
+    .filter(({ exists }) => exists)
+    .map(({ name, type }): Column => ({ name, type }));
   const settings = settingsOf(spec);
   const taken: readonly string[] = [
     ...[...RUN_COLUMNS, ...Object.keys(FIXED)],
@@ -103,22 +105,6 @@ export function describeRuns(manifest: Manifest): RunsDescription {
       return cells;
     },
   };
-}
-
-/** Returns the columns of a run that only some simulations have, in the order of FURTHER_COLUMNS. */
-function furtherColumnsOf({ spec }: Manifest): Column[] {
-  const has = countedNumbers(spec);
-  const isCounted = (name: string) => {
-    if (name === 'messages') return has.messages;
-    if (name === 'lost') return has.faults;
-    if (name === 'reached') return has.reached;
-    if (name.startsWith('sum_')) return has.sums;
-    return name.startsWith('time') ? has.times : has.rumor;
-  };
-  return FURTHER_COLUMNS.filter(isCounted).map((name) => ({
-    name,
-    type: ['messages', 't_last', 'lost'].includes(name) ? 'integer' : 'number',
-  }));
 }
 
 /** Returns the cells for settings that only some simulations have. */

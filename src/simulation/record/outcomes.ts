@@ -6,8 +6,10 @@ import type { Counts } from '../../model/node/counters.ts';
 import type { Protocol } from '../../model/protocols/index.ts';
 import type { SimulationSpec } from '../plan/simulation.ts';
 
-/** What is measured in every run, with the counters summed over its rounds. Outcomes are computed from it. */
-export interface Measurements extends Readonly<Counts> {
+/** What is measured in every run. Outcomes are computed from it. */
+export interface Measurements {
+  /** The counters, summed over all rounds. */
+  readonly counts: Readonly<Counts>;
   readonly nodes: number;
   readonly rounds: number;
   /** Number of nodes that hold the final value at the end. */
@@ -20,10 +22,10 @@ export interface Measurements extends Readonly<Counts> {
   readonly tLast: number;
   /** Participations per round of the busiest node. */
   readonly maxLoad: number;
-  /** With clocks: when 50, 90, 99 and 100 % of the nodes held the final value, in rounds; null: never. */
-  readonly times?: readonly (number | null)[];
-  /** With faults and a protocol that keeps the sum of all values: where this sum is at the end. */
-  readonly sums?: { readonly up: number; readonly down: number; readonly missing: number };
+  /** Only valid with clocks: when 50, 90, 99 and 100 % of the nodes held the final value, in rounds; null: never. */
+  readonly times: readonly (number | null)[];
+  /** Where the sum of all values is at the end; null without faults, or if the protocol does not keep it. */
+  readonly sums: { readonly up: number; readonly down: number; readonly missing: number } | null;
 }
 
 /** The declaration of an outcome. */
@@ -105,7 +107,7 @@ const timeUntil = (percent: number, index: number) =>
     isNullable: true,
     isDetail: true,
     exists: (spec: SimulationSpec) => spec.schedule === 'asynchronous' && spec.aggregate !== 'mean',
-    of: (run: Measurements) => run.times![index],
+    of: (run: Measurements) => run.times[index],
   }) as const;
 
 /** The three parts add up to the sum at the start, up to rounding. */
@@ -137,7 +139,7 @@ const TABLE = {
     heading: 'exchanges',
     unit: 'exchanges',
     definition: 'contacts between two nodes, also those in which neither tells a value',
-    of: (run) => run.exchanges,
+    of: (run) => run.counts.exchanges,
   },
   useful: {
     ...COUNT,
@@ -145,7 +147,7 @@ const TABLE = {
     unit: 'exchanges',
     definition: 'exchanges that changed the value of a node',
     lessIsBetter: null,
-    of: (run) => run.useful,
+    of: (run) => run.counts.useful,
   },
   t50: roundUntil(50),
   t90: roundUntil(90),
@@ -164,7 +166,7 @@ const TABLE = {
     unit: 'messages',
     definition: 'all requests and replies, also those without a value',
     exists: (spec) => (spec.protocol ?? spec.fanOut ?? spec.interest ?? spec.faults) !== undefined,
-    of: (run) => run.messages,
+    of: (run) => run.counts.messages,
     summary: {
       kind: 'mean',
       decimals: 1,
@@ -189,7 +191,7 @@ const TABLE = {
     definition: 'messages with the rumor, per node',
     isDetail: true,
     exists: hasInterest,
-    of: (run) => run.rumors / run.nodes,
+    of: (run) => run.counts.rumors / run.nodes,
     summary: { kind: 'mean', decimals: 2 },
   },
   t_last: {
@@ -220,7 +222,7 @@ const TABLE = {
     unit: 'messages',
     definition: 'messages that were lost by simulated faults',
     exists: hasFaults,
-    of: (run) => run.lost,
+    of: (run) => run.counts.lost,
   },
   reached: {
     ...SHARE,
@@ -270,3 +272,6 @@ export const OUTCOMES: readonly RunOutcome[] = Object.entries(TABLE).map(([name,
 export const OUTCOME = Object.fromEntries(
   OUTCOMES.map((outcome) => [outcome.name, outcome]),
 ) as Readonly<Record<OutcomeName, RunOutcome>>;
+
+/** The outcomes that all simulations have. */
+export const COMMON_OUTCOMES = OUTCOMES.filter(({ exists }) => exists === undefined);

@@ -1,7 +1,10 @@
 import type { Aggregate } from '../../model/index.ts';
+import { BUILTIN_PROTOCOLS, type Protocol } from '../../model/protocols/index.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
+import type { SimulationSpec } from '../plan/simulation.ts';
 import type { RunResult } from '../run/players/tally.ts';
 import type { RunPlace, RunRecord, Summary } from '../storage/index.ts';
+import { OUTCOMES, type RunOutcome } from './outcomes.ts';
 
 /** The values that all rows of an execution share. */
 export interface RowsOrigin {
@@ -10,6 +13,8 @@ export interface RowsOrigin {
   /** Null if the nodes draw from unknown seeds. */
   readonly seed: number | null;
   readonly played: PlayedAlgorithm;
+  /** The outcomes that the simulation has; see outcomesOf. */
+  readonly outcomes: readonly RunOutcome[];
 }
 
 /** An algorithm and the parameters that the published system has; null if the algorithm lacks them. */
@@ -18,13 +23,20 @@ export type PlayedAlgorithm = Pick<
   'algorithm' | 'factor' | 'priorPartnerFactor' | 'weightingParamA'
 >;
 
+/** Returns the outcomes that the runs of a simulation have, in the order of runs.csv. */
+export function outcomesOf(spec: SimulationSpec): RunOutcome[] {
+  const builtIn: Readonly<Record<string, Protocol>> = BUILTIN_PROTOCOLS;
+  const protocol = builtIn[spec.protocol ?? 'push-pull'];
+  return OUTCOMES.filter(({ exists }) => exists?.(spec, protocol) ?? true);
+}
+
 /** Returns the record of a run. */
 export function recordOf(
-  { place, seed, played, aggregate }: RowsOrigin,
+  { place, seed, played, aggregate, outcomes }: RowsOrigin,
   run: number,
-  outcome: RunResult,
+  result: RunResult,
 ): RunRecord {
-  return {
+  const record: Record<string, unknown> = {
     simulation: place.simulation,
     graph: place.graph,
     algorithm: played.algorithm,
@@ -34,44 +46,22 @@ export function recordOf(
     execution: place.execution,
     run,
     seed,
-    num_rounds: outcome.rounds,
-    converged: outcome.converged,
-    value: outcome.value,
-    exchanges: outcome.exchanges,
-    useful: outcome.useful,
-    t50: outcome.t50,
-    t90: outcome.t90,
-    t99: outcome.t99,
-    max_load: toFourDecimals(outcome.maxLoad),
-    ...furtherOf(outcome),
-    [aggregate === 'mean' ? 'spread' : 'holding']: outcome.curve,
+    // Stored records have this outcome in front of the next two fields.
+    num_rounds: result.rounds,
+    converged: result.converged,
+    value: result.value,
   };
+  for (const { name, of, storedDecimals } of outcomes) {
+    record[name] = rounded(of(result), storedDecimals);
+  }
+  record[aggregate === 'mean' ? 'spread' : 'holding'] = result.curve;
+  return record as RunRecord;
 }
 
-/** Returns the columns that only some simulations have. */
-function furtherOf({ further }: RunResult): Partial<RunRecord> {
-  const { messages, residue, traffic, tLast, times, lost, reached, sums } = further;
-  const [time50, time90, time99, time100] = (times ?? []).map((time) =>
-    time === null ? null : toFourDecimals(time),
-  );
-  return {
-    ...(messages !== undefined && { messages }),
-    ...(residue !== undefined && { residue: toFourDecimals(residue) }),
-    ...(traffic !== undefined && { traffic: toFourDecimals(traffic) }),
-    ...(tLast !== undefined && { t_last: tLast }),
-    ...(times !== undefined && { time50, time90, time99, time100 }),
-    ...(lost !== undefined && { lost }),
-    ...(reached !== undefined && { reached: toFourDecimals(reached) }),
-    ...(sums !== undefined && {
-      sum_up: sums.up,
-      sum_down: sums.down,
-      sum_missing: sums.missing,
-    }),
-  };
-}
-
-function toFourDecimals(number: number): number {
-  return Math.round(number * 1e4) / 1e4;
+function rounded(value: number | null, decimals: number | undefined): number | null {
+  if (value === null || decimals === undefined) return value;
+  const scale = 10 ** decimals;
+  return Math.round(value * scale) / scale;
 }
 
 /** Returns an algorithm (by name) under the parameters of an execution. */

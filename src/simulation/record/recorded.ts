@@ -6,7 +6,7 @@ import {
   type SimulationPlan,
 } from '../plan/index.ts';
 import type { RunPlace, Summary } from '../storage/index.ts';
-import { playedAlgorithm, type RowsOrigin } from './record-of.ts';
+import { outcomesOf, playedAlgorithm, type RowsOrigin } from './record-of.ts';
 
 /** The properties of a simulation, a graph and an execution that the objects of runs contain. */
 export interface RecordedExecution extends RowsOrigin {
@@ -38,6 +38,7 @@ export function recordedExecution(
     aggregate: plan.aggregate,
     seed: plan.seed,
     played,
+    outcomes: outcomesOf(plan.spec),
     summarize: () => summaryOf(plan, manifest, graphIndex, played),
   };
 }

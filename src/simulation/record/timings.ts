@@ -1,4 +1,4 @@
-import type { RunTiming } from '../run/players/run-timing.ts';
+import type { RunTiming } from '../run/players/tally.ts';
 import { type RunPlace, type Storage, timingsCsvKey } from '../storage/index.ts';
 
 /** The place of a timed run. */

@@ -5,7 +5,6 @@ import { EQUAL, weigh } from '../../model/strategies/weights.ts';
 import { mostRounds } from '../pictures/limits.ts';
 import { at } from '../plan/at.ts';
 import type { Manifest, SimulationPlan } from '../plan/index.ts';
-import { countedNumbers } from '../plan/model/counted.ts';
 import type { KeptSetup } from './players/recording-player.ts';
 import type { RunOptions } from './run-options.ts';
 
@@ -73,7 +72,6 @@ export async function setupBy(
       aggregate,
       keptRounds: spec.visualize ? mostRounds(graph) : 0,
       numbers: graph.numbers,
-      counted: countedNumbers(plan.spec),
     },
   };
 }

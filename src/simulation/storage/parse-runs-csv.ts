@@ -1,6 +1,6 @@
 import { inputError } from '../../base/errors/index.ts';
 import { csvRecords, firstLines } from './csv-records.ts';
-import { FURTHER_COLUMNS, RUN_COLUMNS, type RunRow, runRow } from './runs-csv.ts';
+import { OPTIONAL_COLUMNS, RUN_COLUMNS, type RunRow, runRow } from './runs-csv.ts';
 
 const TEXTS: readonly string[] = ['simulation', 'graph', 'algorithm'];
 
@@ -17,10 +17,12 @@ export function* parseRunsCsv(bytes: Uint8Array, place: string): Generator<RunRo
   if (!header || RUN_COLUMNS.some((column, index) => header[index] !== column)) {
     throw notOne(`${place}, line 1`, `its first columns must be ${RUN_COLUMNS.join(',')}`);
   }
-  // Further columns of a run are in front of those that describe its simulation, the first of which is the id.
+  // Optional outcomes are in front of those that describe its simulation, the first of which is the id.
   const described = header.indexOf('id', RUN_COLUMNS.length);
   const own = header.slice(0, Math.max(described, RUN_COLUMNS.length));
-  const columns = own.filter((column, index) => index < RUN_COLUMNS.length || isFurther(column));
+  const columns = own.filter(
+    (column, index) => index < RUN_COLUMNS.length || OPTIONAL_COLUMNS.includes(column),
+  );
   let record = 0;
   const wrong = (why: string, field = '') =>
     notOne(`${place}, line ${firstLines(csvRecords(text).take(record))[record]}${field}`, why);
@@ -38,10 +40,6 @@ export function* parseRunsCsv(bytes: Uint8Array, place: string): Generator<RunRo
     }
     yield result.data;
   }
-}
-
-function isFurther(column: string): boolean {
-  return FURTHER_COLUMNS.some((further) => further === column);
 }
 
 function cellOf(column: string, text: string): string | number | boolean | null {

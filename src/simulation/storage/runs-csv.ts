@@ -1,41 +1,38 @@
 import { z } from 'zod';
+import {
+  type OptionalOutcomeName,
+  OUTCOMES,
+  type OutcomeCells,
+  type OutcomeName,
+  type RunOutcome,
+} from '../record/outcomes.ts';
 import { pythonFloat } from './python-json.ts';
 
 const count = z.int().min(0);
 const parameter = z.number().nullable();
 
-/** Columns that only some simulations have: the optional fields of a run, in order. */
-const furtherColumns = {
-  /** Requests and replies, if nodes do more than the plain exchange. */
-  messages: count.optional(),
-  /** Share of the nodes that never got a rumor in which nodes can lose interest. */
-  residue: z.number().min(0).max(1).optional(),
-  /** Messages with this rumor, per node. */
-  traffic: z.number().min(0).optional(),
-  /** The last round in which a node got it; 0: none did. */
-  t_last: count.optional(),
-  /** With schedule asynchronous: when 50, 90, 99 and 100 % of the nodes held the final value, in rounds; null: never. */
-  time50: z.number().min(0).nullable().optional(),
-  time90: z.number().min(0).nullable().optional(),
-  time99: z.number().min(0).nullable().optional(),
-  time100: z.number().min(0).nullable().optional(),
-  /** With simulated faults: lost messages. */
-  lost: count.optional(),
-  /** With faults, or if runs end before all nodes agree: share of the nodes that hold the final value at the end. */
-  reached: z.number().min(0).max(1).optional(),
-  /**
-   * If the protocol keeps the sum of the values: what nodes that are up hold of it, what nodes that are down hold, and
-   * what faults have removed (negative: added). Together they are the sum at the start, up to rounding.
-   */
-  sum_up: z.number().optional(),
-  sum_down: z.number().optional(),
-  sum_missing: z.number().optional(),
+function schemaOf({ type, min, max, isNullable, exists }: RunOutcome): z.ZodType {
+  let number = type === 'integer' ? z.int() : z.number();
+  if (min !== undefined) number = number.min(min);
+  if (max !== undefined) number = number.max(max);
+  const cell = isNullable ? number.nullable() : number;
+  return exists ? cell.optional() : cell;
+}
+
+type OutcomeSchemas = {
+  readonly [Name in OutcomeName]: Name extends OptionalOutcomeName
+    ? z.ZodOptional<z.ZodType<OutcomeCells[Name]>>
+    : z.ZodType<OutcomeCells[Name]>;
 };
 
-/** The names of the columns that only some simulations have. */
-export const FURTHER_COLUMNS = Object.keys(
-  furtherColumns,
-) as readonly (keyof typeof furtherColumns)[];
+const outcomes = Object.fromEntries(
+  OUTCOMES.map((outcome) => [outcome.name, schemaOf(outcome)]),
+) as OutcomeSchemas;
+
+/** The names of the outcomes that only some simulations have. */
+export const OPTIONAL_COLUMNS: readonly string[] = OUTCOMES.flatMap(({ name, exists }) =>
+  exists ? name : [],
+);
 
 const columns = {
   simulation: z.string(),
@@ -50,24 +47,16 @@ const columns = {
   run: z.int().min(1),
   /** Null if the runner did not know the seeds of the nodes. */
   seed: count.nullable(),
-  /** Rounds until all values were equal, or the maximum number of rounds if the run did not converge. */
-  num_rounds: count,
+  // Files have this outcome in front of the next two columns.
+  ...{ num_rounds: outcomes.num_rounds },
   converged: z.boolean(),
   /** The final value of all nodes; null if the run did not converge. */
   value: z.number().nullable(),
-  exchanges: count,
-  /** Exchanges that changed a value. */
-  useful: count,
-  /** The first round in which 50, 90, 99 % of the nodes hold the final value; null: never. */
-  t50: count.nullable(),
-  t90: count.nullable(),
-  t99: count.nullable(),
-  /** Exchanges per round of the busiest node. */
-  max_load: z.number().min(0),
+  ...outcomes,
 };
 
 /** A row of runs.csv. */
-export const runRow = z.strictObject({ ...columns, ...furtherColumns });
+export const runRow = z.strictObject(columns);
 
 /** One run, with the column names of runs.csv. */
 export type RunRow = Readonly<z.infer<typeof runRow>>;
@@ -84,7 +73,9 @@ export type Cell = string | number | boolean | null;
 export type DescribedRow = PartialRunRow & Readonly<Record<string, Cell>>;
 
 /** The names of the columns that all simulations have, in order. */
-export const RUN_COLUMNS = Object.keys(columns) as readonly (keyof typeof columns)[];
+export const RUN_COLUMNS = Object.keys(columns).filter(
+  (name) => !OPTIONAL_COLUMNS.includes(name),
+) as readonly Exclude<keyof RunRow, OptionalOutcomeName>[];
 
 const PARAMETERS: readonly string[] = [
   'factor',

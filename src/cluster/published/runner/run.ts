@@ -11,6 +11,7 @@ import {
   type RecordedExecution,
 } from '../../../simulation/index.ts';
 import { leftOut, mostRounds } from '../../../simulation/pictures/limits.ts';
+import { COMMON_OUTCOMES } from '../../../simulation/record/outcomes.ts';
 import {
   parseRunObject,
   type RunRow,
@@ -97,7 +98,7 @@ export async function playPublishedNodes(
         const { history, valuesByRound } = keeper.kept();
         const [row] = await recorder.record(repetition, {
           ...outcome,
-          useful: hosts.useful,
+          counts: { ...outcome.counts, useful: hosts.useful },
           history,
           valuesByRound: valuesByRound?.map((values) => byNode(environment, values)) ?? null,
         });
@@ -165,6 +166,7 @@ function recordedPublishedExecution(
     aggregate: 'minimum',
     seed: variables.SEED ?? null,
     played,
+    outcomes: COMMON_OUTCOMES,
     summarize: () => ({
       timestamp,
       ...played,

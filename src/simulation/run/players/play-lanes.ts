@@ -1,7 +1,8 @@
 import type { Lanes } from '../../../engine/index.ts';
+import { NO_COUNTS } from '../../../model/node/counters.ts';
 import { isPauseDue, pause } from './pause.ts';
 import type { OnRound, RunSettings } from './play-run.ts';
-import { createTally, type RunResult, type Tally } from './tally.ts';
+import { createTally, type RunResult, type RunTally } from './tally.ts';
 
 /** Takes the outcome of a repetition. The player waits for it. */
 export type OnOutcome<Outcome> = (repetition: number, outcome: Outcome) => Promise<void>;
@@ -11,8 +12,10 @@ export type ListenTo = (repetition: number) => OnRound | undefined;
 /** A run in a lane. */
 interface LaneRun {
   readonly repetition: number;
-  readonly tally: Tally;
+  readonly tally: RunTally;
   readonly onRound: OnRound | undefined;
+  /** Exchanges so far that changed a value. */
+  useful: number;
 }
 
 /**
@@ -28,7 +31,7 @@ export async function playLanes(
   listenTo?: ListenTo,
   signal?: AbortSignal,
 ): Promise<void> {
-  const { nodeCount, exchanges } = lanes;
+  const { nodeCount } = lanes;
   const waiting = [...repetitions].reverse();
 
   function begin(lane: number): LaneRun | null {
@@ -37,7 +40,7 @@ export async function playLanes(
     const holding = lanes.begin(lane, repetition);
     const onRound = listenTo?.(repetition);
     onRound?.(0, lanes.valuesOf(lane), false);
-    return { repetition, onRound, tally: createTally(nodeCount, holding, holding) };
+    return { repetition, onRound, useful: 0, tally: createTally(nodeCount, holding, holding) };
   }
 
   const runs = Array.from({ length: lanes.count }, (_, lane) => begin(lane));
@@ -48,17 +51,20 @@ export async function playLanes(
       const run = runs[lane];
       if (run === null) continue;
       const holding = rounds.holding[lane];
-      run.tally.add({ exchanges, useful: rounds.useful[lane], holding }, holding);
+      run.useful += rounds.useful[lane];
+      run.tally.add(holding, holding);
       const isOver = holding === nodeCount || run.tally.rounds === maxRounds;
       run.onRound?.(run.tally.rounds, lanes.valuesOf(lane), isOver);
       if (isOver) over.push(lane);
     }
     const busiest = over.length > 0 ? lanes.busiest(over) : [];
     for (const [index, lane] of over.entries()) {
-      const { repetition, tally } = runs[lane]!;
+      const { repetition, tally, useful } = runs[lane]!;
       const converged = rounds.holding[lane] === nodeCount;
       const value = converged ? lanes.finalOf(lane) : null;
-      const outcome = tally.end(busiest[index], { converged, value, further: {} });
+      const exchanges = tally.rounds * lanes.exchanges;
+      const counts = { ...NO_COUNTS, exchanges, useful, messages: 2 * exchanges };
+      const outcome = tally.end({ converged, value, counts, busiest: busiest[index] });
       lanes.end(lane);
       runs[lane] = begin(lane);
       await done(repetition, outcome);

@@ -1,7 +1,6 @@
 import type { Host } from '../../../engine/index.ts';
-import { type Aggregate, finalValue, spread } from '../../../model/index.ts';
-import type { CountedNumbers } from '../../plan/model/counted.ts';
-import { createFurther } from './further-numbers.ts';
+import { type Aggregate, type Damage, finalValue, spread } from '../../../model/index.ts';
+import { addCounts, NO_COUNTS } from '../../../model/node/counters.ts';
 import { isPauseDue, pause } from './pause.ts';
 import { createTally, type RunResult } from './tally.ts';
 
@@ -9,8 +8,6 @@ import { createTally, type RunResult } from './tally.ts';
 export interface RunSettings {
   readonly maxRounds: number;
   readonly aggregate: Aggregate;
-  /** Numbers to count that only some simulations have. */
-  readonly counted?: CountedNumbers;
 }
 
 /**
@@ -38,30 +35,43 @@ export async function playRun(
   onRound?.(0, values, false);
   const isMean = settings.aggregate === 'mean';
   const { holding } = progress;
-  const further = createFurther(host, settings, values.length, holding);
+  const counts = { ...NO_COUNTS };
   const tally = createTally(values.length, holding, isMean ? shortSpread(values) : holding);
   do {
     const round = tally.rounds + 1;
     const played = await host.play(round);
     progress = played;
-    await further.add(round, played);
-    tally.add(played, isMean ? shortSpread(await host.values()) : played.holding);
+    addCounts(counts, played);
+    tally.add(played.holding, isMean ? shortSpread(await host.values()) : played.holding);
+    if (played.arrivals.length > 0) {
+      await tally.addTimes(played.arrivals, (place) => host.timeOf!(round, place));
+    }
     const over = progress.converged || round === settings.maxRounds;
     onRound?.(round, await host.values(), over);
     if (isPauseDue()) await pause(signal);
   } while (!progress.converged && tally.rounds < settings.maxRounds);
-  const damage = settings.counted?.faults ? await host.damage!() : null;
+  const damage = await host.damage?.();
   values = await host.values();
-  if (damage !== null) values = values.filter((_, node) => !damage.isDown(node));
+  if (damage) values = valuesUp(values, damage);
   // A run can end before all nodes agree: if they lose interest in a rumor, or by another rule.
   const agree = isMean || spread(values) === 0;
   let busiest = 0;
   for (const count of await host.participations()) busiest = Math.max(busiest, count);
-  return tally.end(busiest, {
+  return tally.end({
     converged: progress.converged,
     value: progress.converged && agree ? finalValue(settings.aggregate, values) : null,
-    further: further.numbers(damage),
+    counts,
+    busiest,
+    damage,
   });
+}
+
+/** Returns the values of the nodes that are up. It copies them only if a node is down. */
+function valuesUp(values: Float64Array, { isDown }: Damage): Float64Array {
+  for (let node = 0; node < values.length; node++) {
+    if (isDown(node)) return values.filter((_, other) => !isDown(other));
+  }
+  return values;
 }
 
 function shortSpread(values: Float64Array): number {

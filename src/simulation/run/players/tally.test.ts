@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createCurve } from './curve.ts';
+import { createCurve } from './tally.ts';
 
 function curveOf(values: readonly number[]): readonly number[] {
   const curve = createCurve();
