@@ -74,8 +74,9 @@ const all = await bundle([
   'src/apps/cli/main.ts',
   'src/base/runtime/own-files.ts',
   ...globSync('src/**/*.worker.ts'),
-  ...globSync('src/model/strategies/builtin/*.ts'),
 ]);
+// Only so that LoadedStrategy.file exists: the command has its own copy, in fewer files.
+await bundle(globSync('src/model/strategies/builtin/*.ts'));
 // By itself, since modules are shared by being cut into files, each of which takes time to load.
 const host = await bundle(['src/apps/cli/node-main.ts']);
 if (Object.keys(host.metafile.inputs).some((file) => file.includes('/@kubernetes/'))) {

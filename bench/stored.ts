@@ -11,7 +11,7 @@ import { edgeList } from '../src/apps/cli/command.fixture.ts';
 import { median } from '../src/base/statistics/index.ts';
 import { createMeasurer, playRows, runSimulations } from '../src/simulation/index.ts';
 import { planSimulation, readResources, simulationSpec } from '../src/simulation/plan/index.ts';
-import { openStrategies } from '../src/simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../src/simulation/plugins/index.ts';
 import { createDirectoryStorage } from '../src/simulation/storage/index.ts';
 import { benchGraph } from './workload.ts';
 

@@ -5,8 +5,7 @@ import {
   type SimulationPlan,
   simulationSpec,
 } from '../src/simulation/plan/index.ts';
-import { openProtocols } from '../src/simulation/plugins/protocols/index.ts';
-import { openStrategies } from '../src/simulation/plugins/strategies/index.ts';
+import { openProtocols, openStrategies } from '../src/simulation/plugins/index.ts';
 
 type Graphs = Parameters<typeof planSimulation>[1];
 

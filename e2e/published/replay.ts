@@ -10,7 +10,7 @@ import {
   type SimulationPlan,
   simulationSpec,
 } from '../../src/simulation/plan/index.ts';
-import { openStrategies } from '../../src/simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../src/simulation/plugins/index.ts';
 import { playRun } from '../../src/simulation/run/players/play-run.ts';
 import type { Group } from './runs.ts';
 import { createUnresetHost } from './unreset-host.ts';

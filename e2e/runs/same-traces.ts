@@ -7,7 +7,7 @@ import {
   type SimulationPlan,
   simulationSpec,
 } from '../../src/simulation/plan/index.ts';
-import { openStrategies } from '../../src/simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../src/simulation/plugins/index.ts';
 import { DENO, NODE, playedFiles } from '../../testing/played-files.ts';
 
 const ALGORITHMS = ['default', 'community_probabilities_complex_memory', 'low_degree'];

@@ -2,7 +2,7 @@
 import { createHost } from '../../src/engine/index.ts';
 import { createMeasurer, playRun, setupOf } from '../../src/simulation/index.ts';
 import { planOn, readResources, simulationSpec } from '../../src/simulation/plan/index.ts';
-import { openStrategies } from '../../src/simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../src/simulation/plugins/index.ts';
 
 const quiet = () => {};
 const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice: quiet });

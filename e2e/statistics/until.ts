@@ -13,7 +13,7 @@ import { deriveKey, sequence } from '../../src/base/random/index.ts';
 import { mean, pairedMeans, ratioInterval } from '../../src/base/statistics/index.ts';
 import { createMeasurer, playRows } from '../../src/simulation/index.ts';
 import { planOn, readResources, simulationSpec } from '../../src/simulation/plan/index.ts';
-import { openStrategies } from '../../src/simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../src/simulation/plugins/index.ts';
 
 const POPULATION = 40_000;
 const CONFIDENCE = 0.95;

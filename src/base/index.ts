@@ -6,7 +6,7 @@
  * - schema/: zod schemas for what people write, and their messages.
  * - statistics/: summaries, intervals and tests.
  * - runtime/: threads, caches, the program's own files, and the loader of WebAssembly.
- * - plugins/: finds, loads and checks the code that users bring.
+ * - plugins/: the registry of strategies, protocols and measures; finds, loads and checks those that users bring.
  * - gen/: generated from proto/ and kernel/ by `npm run proto`.
  *
  * Import a part by its own index.ts, so that a command loads only what it uses.

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { ring } from '../../graph/generators/index.ts';
 import { planSimulation } from '../../simulation/plan/plan.ts';
 import { simulationSpec } from '../../simulation/plan/simulation.ts';
-import { openStrategies } from '../../simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../simulation/plugins/index.ts';
 import type { FinishedSimulation } from '../../simulation/run/run.ts';
 import type { RunRow } from '../../simulation/storage/index.ts';
 import { baselineOf } from './default-baseline.ts';

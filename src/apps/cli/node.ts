@@ -136,7 +136,7 @@ async function host(flags: NodeFlags) {
 async function codeOf(flags: CodeFlags): Promise<NodeCode | undefined> {
   const folders = codeFolders(flags);
   if (folders.strategies.length + folders.protocols.length === 0) return undefined;
-  const { openCode } = await import('../../simulation/plugins/open-code.ts');
+  const { openCode } = await import('../../simulation/plugins/index.ts');
   return openCode(folders);
 }
 

@@ -17,7 +17,7 @@ import {
   ReadHistoryResponseSchema,
   SimulationService,
 } from '../../base/gen/gossip/v1/simulation_pb.ts';
-import { openStrategies } from '../../simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../simulation/plugins/index.ts';
 import { openStorage } from '../../simulation/storage/index.ts';
 import { exportedHandlers } from '../page/web/offline/handlers.ts';
 import { runsCsv } from '../page/web/views/simulations/runs-csv.ts';

@@ -1,13 +1,13 @@
 /** `gossip/strategies`: the types of custom strategies, and the names that earlier releases also had. */
-import { BUILTIN, type LoadedStrategy } from '../../model/strategies/algorithms.ts';
+import { loadPluginFile } from '../../base/plugins/index.ts';
+import { type LoadedStrategy, STRATEGY } from '../../model/strategies/algorithms.ts';
 import * as current from '../../model/strategies/index.ts';
-import type { StrategyFile } from '../../simulation/plugins/strategies/file.ts';
-import * as files from '../../simulation/plugins/strategies/index.ts';
+import * as files from '../../simulation/plugins/index.ts';
 
 export {
   /** @deprecated Use `gossip strategies check`. */
   CHECK_LIMIT,
-} from '../../base/plugins/check-code.ts';
+} from '../../base/plugins/check.ts';
 export type {
   /** @deprecated Pass the name to `simulate` of `gossip`. */
   LoadedStrategy,
@@ -16,13 +16,15 @@ export {
   /** @deprecated Use `gossip strategies check`. */
   checkStrategy,
   /** @deprecated Use `gossip strategies check`. */
-  type Finding,
+  type StrategyFinding as Finding,
 } from '../../model/strategies/conformance.ts';
-export type {
+export {
+  /** @deprecated Internal to gossip; there is no replacement. */
+  createKnowledge,
   /** @deprecated Use `gossip strategies`. */
-  DescribedStrategy,
+  type DescribedStrategy,
   /** @deprecated Use `gossip strategies`. */
-  Knowledge,
+  type Knowledge,
 } from '../../model/strategies/index.ts';
 export {
   /** @deprecated Pass the name to `simulate` of `gossip`. */
@@ -49,19 +51,13 @@ export {
   zodOfParameter,
 } from '../../model/strategies/parameters.ts';
 export * from '../../model/strategies/strategy.ts';
-export type {
-  /** @deprecated Import the file, and pass its strategy to `simulate` of `gossip`. */
-  StrategyFile,
-} from '../../simulation/plugins/strategies/file.ts';
 export {
   /** @deprecated Use `gossip strategies check`. */
   checkStrategyFile,
-  /** @deprecated Internal to gossip; there is no replacement. */
-  createKnowledge,
-} from '../../simulation/plugins/strategies/index.ts';
+} from '../../simulation/plugins/index.ts';
 
 /** Built-in strategies after the first ten. They may learn, so they fail on a view that an earlier program makes. */
-const LATER: readonly string[] = BUILTIN.slice(10);
+const LATER: readonly string[] = Object.keys(STRATEGY.builtin).slice(10);
 
 /** The SHA-256 that a file must have. A number is ignored: it is the index that `files.map(load)` passes. */
 type Wanted = string | number | null;
@@ -95,12 +91,23 @@ export function openStrategies(
 }
 
 /**
+ * A strategy with the SHA-256 of its file, in hex. The hash does not cover other files that it imports.
+ *
+ * @deprecated Import the file, and pass its strategy to `simulate` of `gossip`.
+ */
+export interface StrategyFile {
+  readonly strategy: current.Strategy;
+  readonly sha256: string;
+}
+
+/**
  * Loads the strategy in a file (.ts, .js or .mjs) and runs its code.
  *
  * @deprecated Import the file, and pass its strategy to `simulate` of `gossip`.
  */
-export function loadStrategyFile(file: string, sha256?: Wanted): Promise<StrategyFile> {
-  return files.loadStrategyFile(file, hashOf(sha256));
+export async function loadStrategyFile(file: string, sha256?: Wanted): Promise<StrategyFile> {
+  const loaded = await loadPluginFile(STRATEGY, file, hashOf(sha256));
+  return { strategy: loaded.code, sha256: loaded.sha256 };
 }
 
 /**

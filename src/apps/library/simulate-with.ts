@@ -6,10 +6,9 @@ import { checkOptions, FIELDS, refuseName, SWEPT } from './check-options.ts';
 import { createMeasurer } from './measurer.ts';
 import type { SimulateOptions } from './options.ts';
 import { type PlaySettings, play } from './play.ts';
-import { protocolsWith } from './protocols.ts';
+import { strategiesWith } from './plugins.ts';
 import { type GraphInput, readGraph } from './read-graph.ts';
 import type { Row, Simulation, SimulationWithRounds } from './simulation.ts';
-import { strategiesWith } from './strategies.ts';
 
 /**
  * Does the same as `simulate`.
@@ -27,7 +26,7 @@ export async function simulateWith(
   refuseName(name);
   const planning = await planResources({
     resources: { graphs: [source], simulations: [plainSimulation(name, 'simulate')] },
-    strategies: strategiesWith(options.strategies ?? {}, protocolsWith(options.protocols ?? {})),
+    strategies: strategiesWith(options),
     overrides: overridesOf(options, [algorithm].flat()),
   });
   if (planning.problems.length > 0) throw planning.problems[0].error;

@@ -3,10 +3,11 @@ import { fileURLToPath } from 'node:url';
 import { DirectedGraph, UndirectedGraph } from 'graphology';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { loadPluginFile } from '../../base/plugins/index.ts';
+import { PROTOCOL } from '../../model/protocols/protocols.ts';
 import { createMeasurer, playRows, runsCsvOf } from '../../simulation/index.ts';
 import { plainSimulation, planResources, readResources } from '../../simulation/plan/index.ts';
-import { loadProtocolFile } from '../../simulation/plugins/protocols/index.ts';
-import { openStrategies } from '../../simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../simulation/plugins/index.ts';
 import { RUN_COLUMNS, runsCsv } from '../../simulation/storage/index.ts';
 import { GossipError, type Row, readGraph, type SimulateOptions, simulate } from './index.ts';
 
@@ -14,7 +15,7 @@ const KARATE = fileURLToPath(new URL('../../../examples/karate.yaml', import.met
 const EXAMPLE = fileURLToPath(
   new URL('../../../examples/protocols/hear-twice.ts', import.meta.url),
 );
-const { protocol: hearTwice } = await loadProtocolFile(EXAMPLE);
+const { code: hearTwice } = await loadPluginFile(PROTOCOL, EXAMPLE);
 const PATH = 'ann bob\nbob cid\ncid dan\n';
 const notice = () => {};
 

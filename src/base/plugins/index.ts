@@ -1,4 +1,3 @@
-export { answerCheck } from './answer-check.ts';
-export { CHECK_LIMIT, checkCodeFile } from './check-code.ts';
-export { describeThrown, loadCodeFile } from './code-file.ts';
-export { findCodeFiles } from './code-files.ts';
+export { answerCheck, CHECK_LIMIT, checkPluginFile } from './check.ts';
+export { describeThrown, findPluginFiles, loadPluginFile, openRegistry } from './files.ts';
+export type { PluginKind } from './registry.ts';

@@ -1,10 +1,11 @@
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { loadProtocolFile } from '../../simulation/plugins/protocols/index.ts';
+import { loadPluginFile } from '../../base/plugins/index.ts';
 import { BUILTIN_PROTOCOLS, PUSH_PULL } from './builtin-protocols.ts';
 import { checkProtocol } from './conformance.ts';
 import type { Protocol } from './protocol.ts';
+import { PROTOCOL } from './protocols.ts';
 
 for (const [name, protocol] of Object.entries(BUILTIN_PROTOCOLS)) {
   test(`${name} keeps all rules`, () => assert.equal(checkProtocol(protocol), []));
@@ -12,7 +13,7 @@ for (const [name, protocol] of Object.entries(BUILTIN_PROTOCOLS)) {
 
 test('the example keeps all rules', async () => {
   const file = new URL('../../../examples/protocols/hear-twice.ts', import.meta.url);
-  const { protocol } = await loadProtocolFile(fileURLToPath(file));
+  const { code: protocol } = await loadPluginFile(PROTOCOL, fileURLToPath(file));
   assert.equal(checkProtocol(protocol), []);
 });
 

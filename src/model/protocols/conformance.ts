@@ -3,7 +3,7 @@ import { playTrial, type Trial, type Variant } from './trial.ts';
 import type { Rule } from './trial-nodes.ts';
 
 /** A rule that a protocol breaks. */
-export interface Finding {
+export interface ProtocolFinding {
   /** The broken rule. */
   readonly check: Rule | 'deterministic' | 'agreement' | 'mean kept';
   /** Describes the first trial that breaks the rule. */
@@ -35,15 +35,18 @@ const EXACT = 1e-6;
 /**
  * Lets eight nodes, which all know each other, use a protocol with each aggregate and in each way that it supports. Each
  * trial runs twice. No findings mean that the protocol keeps the contract of Protocol, as far as these trials show. The
- * protocol's shape is not checked here: loadProtocolFile does that.
+ * protocol's shape is not checked here: loadPluginFile does that.
  *
  * @returns the first trial that breaks each rule
  */
-export function checkProtocol(protocol: Protocol): Finding[] {
-  const findings = new Map<Finding['check'], Finding>();
+export function checkProtocol(protocol: Protocol): ProtocolFinding[] {
+  const findings = new Map<ProtocolFinding['check'], ProtocolFinding>();
   for (const trial of trialsOf(protocol)) {
     const [first, second] = VARIANTS.map((variant) => playTrial(protocol, trial, variant));
-    const problems = new Map<Finding['check'], string>([...second.problems, ...first.problems]);
+    const problems = new Map<ProtocolFinding['check'], string>([
+      ...second.problems,
+      ...first.problems,
+    ]);
     const isSame =
       first.useful === second.useful &&
       first.values.every((value, node) => Object.is(value, second.values[node]));
@@ -86,7 +89,7 @@ function checkValues(
   { keepsMean = false }: Protocol,
   { aggregate, start }: Trial,
   values: Float64Array,
-  problems: Map<Finding['check'], string>,
+  problems: Map<ProtocolFinding['check'], string>,
 ): void {
   const [low, high] = [Math.min(...values), Math.max(...values)];
   const expected = aggregateOf(aggregate, start);

@@ -1,8 +1,3 @@
 export { BUILTIN_PROTOCOLS, PUSH_PULL } from './builtin-protocols.ts';
 export type { Aggregate, Participant, Protocol } from './protocol.ts';
-export {
-  builtinProtocols,
-  createProtocols,
-  type LoadedProtocol,
-  type Protocols,
-} from './protocols.ts';
+export type { LoadedProtocol, Protocols } from './protocols.ts';

@@ -1,79 +1,90 @@
-import { inputError, nearest } from '../../base/errors/index.ts';
+import { z } from 'zod';
+import {
+  createRegistry,
+  type Plugin,
+  type PluginKind,
+  type Registry,
+} from '../../base/plugins/registry.ts';
 import { BUILTIN_PROTOCOLS } from './builtin-protocols.ts';
 import type { Protocol } from './protocol.ts';
 
 /** A protocol with its name and its origin. */
-export interface LoadedProtocol {
+export interface LoadedProtocol extends Omit<Plugin<Protocol>, 'code'> {
   readonly name: string;
   readonly protocol: Protocol;
-  /** Path of its file, or another name for messages. */
-  readonly file: string;
-  /** SHA-256 of the file of a custom protocol, in hex; null for a built-in one. */
-  readonly sha256: string | null;
 }
 
-/** The available protocols: the built-in ones and the user's. */
-export interface Protocols {
-  /** Returns all names: the default, the other built-in ones, then the user's in alphabetical order. */
-  names(): string[];
-  /**
-   * Returns the path of a protocol's file without running it; the name of a built-in one.
-   *
-   * @throws GossipError `input` if the protocol does not exist
-   */
-  fileOf(name: string): string;
-  /**
-   * Loads a protocol. Only files that existed when the protocols were opened can be loaded, so a name never becomes a
-   * path.
-   *
-   * @param sha256 the expected LoadedProtocol.sha256; a file with another hash is not run. Without it, any file is
-   * accepted
-   * @throws GossipError `input` if the protocol does not exist, its file has another hash, or the file is not a protocol
-   */
-  load(name: string, sha256?: string | null): Promise<LoadedProtocol>;
-}
+/** The available protocols: the built-in ones, the default first, and the user's. */
+export type Protocols = Registry<LoadedProtocol>;
 
-/** The source of a custom protocol. */
-export interface ProtocolOrigin {
-  /** Path of its file, or another name for messages. */
-  readonly file: string;
-  /** Loads the protocol with its SHA-256; `wanted` is the `sha256` of Protocols.load. */
-  load(wanted?: string | null): Promise<{ readonly protocol: Protocol; readonly sha256: string }>;
-}
+/** Maximum count of numbers in a message, and of those that a node keeps for itself or for each neighbor. */
+const MOST_NUMBERS = 64;
 
-/** Creates the built-in protocols with these custom ones. */
-export function createProtocols(own: ReadonlyMap<string, ProtocolOrigin> = new Map()): Protocols {
-  const builtin = new Map<string, Protocol>(Object.entries(BUILTIN_PROTOCOLS));
-  const names = [...builtin.keys(), ...own.keys()];
+const aggregate = z.enum(['minimum', 'maximum', 'mean'], 'it must be minimum, maximum or mean');
+const flag = z.boolean('it must be true or false');
+const count = (least: number) => {
+  const error = `it must be an integer from ${least} to ${MOST_NUMBERS}`;
+  return z.int(error).min(least, error).max(MOST_NUMBERS, error);
+};
+const method = (parameters: string) =>
+  z.custom((value) => typeof value === 'function', `it must be a function (${parameters})`);
+
+/** The shape of a custom protocol: the default export of its file. */
+const protocolShape = z.object(
+  {
+    summary: z
+      .string('it must be a string of one line')
+      .regex(/^[^\r\n]+$/, 'it must be a string of one line'),
+    speakers: z.enum(
+      ['both', 'initiator', 'partner'],
+      "it must be 'both', 'initiator' or 'partner'",
+    ),
+    aggregates: z
+      .array(aggregate, 'it must be a list of minimum, maximum and mean')
+      .min(1, 'it must have at least one entry'),
+    keepsMean: flag.optional(),
+    supports: z.object(
+      { synchronous: flag, fanOut: flag, interest: flag },
+      'it must be an object with synchronous, fanOut and interest',
+    ),
+    numbers: z.object(
+      { message: count(1), node: count(0), neighbor: count(0) },
+      'it must be an object with message, node and neighbor',
+    ),
+    sum: z
+      .object(
+        {
+          held: method('node'),
+          sent: method('request').optional(),
+          repaired: method('request, reply').optional(),
+        },
+        'it must be an object with held',
+      )
+      .optional(),
+    begin: method('node').optional(),
+    say: method('node, message'),
+    hear: method('node, message'),
+    isNews: method('node, message'),
+  },
+  'it must be a protocol: an object with summary, speakers, aggregates, supports, numbers, say, hear and isNews',
+);
+
+/** Protocols as a kind of plugin. */
+export const PROTOCOL: PluginKind<Protocol> = {
+  noun: 'protocol',
+  builtin: BUILTIN_PROTOCOLS,
+  shape: protocolShape,
+  isName: (name) => /^[a-z][a-z0-9_-]{0,62}$/.test(name),
+  nameRule: 'has up to 63 lower case letters, digits, - and _, and begins with a letter',
+};
+
+/** Returns the protocols of a registry (default: the built-in ones). */
+export function createProtocols(registry = createRegistry(PROTOCOL)): Protocols {
   return {
-    names: () => [...names],
-    fileOf(name) {
-      if (!names.includes(name)) throw unknownProtocol(name, names);
-      return own.get(name)?.file ?? name;
-    },
+    ...registry,
     async load(name, wanted) {
-      const origin = own.get(name);
-      if (origin !== undefined) return { name, file: origin.file, ...(await origin.load(wanted)) };
-      const protocol = builtin.get(name);
-      if (protocol === undefined) throw unknownProtocol(name, names);
-      if (typeof wanted === 'string') {
-        throw inputError(
-          `${name} is a built-in protocol, but a file with SHA-256 ${wanted} is expected`,
-        );
-      }
-      return { name, protocol, file: name, sha256: null };
+      const { code, file, sha256 } = await registry.load(name, wanted);
+      return { name, protocol: code, file, sha256 };
     },
   };
-}
-
-/** The built-in protocols. */
-export const builtinProtocols: Protocols = createProtocols();
-
-/** Returns the error for a protocol that does not exist. */
-function unknownProtocol(name: string, names: readonly string[]): Error {
-  const near = nearest(name, names);
-  const meant = near === null ? '.' : `; did you mean ${near}?`;
-  return inputError(
-    `unknown protocol ${JSON.stringify(name.slice(0, 100))}${meant} Available: ${names.join(', ')}`,
-  );
 }

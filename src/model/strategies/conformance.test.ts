@@ -1,7 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { loadStrategyFile } from '../../simulation/plugins/strategies/file.ts';
+import { loadPluginFile } from '../../base/plugins/index.ts';
+import { STRATEGY } from './algorithms.ts';
 import { checkStrategy } from './conformance.ts';
 import type { Strategy } from './strategy.ts';
 
@@ -101,7 +102,7 @@ test('reports exactly the broken rule', () => {
 
 test('accepts the example of a custom strategy', async () => {
   const file = new URL('../../../examples/strategies/low_degree.ts', import.meta.url);
-  const { strategy } = await loadStrategyFile(fileURLToPath(file));
+  const { code: strategy } = await loadPluginFile(STRATEGY, fileURLToPath(file));
   assert.equal(checkStrategy(strategy), []);
   const out = new Float64Array(2);
   const measures = { degree: Float64Array.of(2, 4) } as never;

@@ -3,7 +3,7 @@ import { MEASURES, type Measure, type Strategy, type View } from './strategy.ts'
 import { type Trial, trialsOf } from './trials.ts';
 
 /** A rule that a strategy breaks. */
-export interface Finding {
+export interface StrategyFinding {
   /** The broken rule. */
   readonly check:
     | 'runs'
@@ -22,7 +22,7 @@ export interface Finding {
   readonly message: string;
 }
 
-type Check = Finding['check'];
+type Check = StrategyFinding['check'];
 
 /** Values for the array entries that a strategy must not read. They differ between the two calls. */
 interface Fill {
@@ -43,11 +43,11 @@ interface Outcome {
 /**
  * Runs a strategy on small example nodes, with its default parameters and their extremes. Each case runs twice, in a
  * different order. No findings mean that the strategy keeps the contract of Strategy, as far as these cases show. The
- * strategy's shape is not checked here: loadStrategyFile does that.
+ * strategy's shape is not checked here: loadPluginFile does that.
  *
  * @returns the first case that breaks each rule
  */
-export function checkStrategy(strategy: Strategy): Finding[] {
+export function checkStrategy(strategy: Strategy): StrategyFinding[] {
   const trials = trialsOf(strategy);
   const first = trials.map((trial) => attempt(strategy, trial, FIRST));
   const second = trials
@@ -55,7 +55,7 @@ export function checkStrategy(strategy: Strategy): Finding[] {
     .map((trial) => attempt(strategy, trial, SECOND))
     .reverse();
 
-  const findings = new Map<Check, Finding>();
+  const findings = new Map<Check, StrategyFinding>();
   trials.forEach((trial, t) => {
     const problems = [
       ...first[t].problems,

@@ -1,7 +1,21 @@
 import type { MemoryKind } from '../index.ts';
 import type { Strategies } from './algorithms.ts';
-import { type Knowledge, knowledge } from './knowledge.ts';
-import type { ParameterSchema } from './strategy.ts';
+import type { ParameterSchema, Strategy } from './strategy.ts';
+
+/** What a node must know to weigh its neighbors. */
+export type Knowledge = 'nothing' | 'its neighbors' | 'the whole graph';
+
+/**
+ * Returns what each node must know for a strategy. All measures except the degree are computed over the whole graph. A
+ * strategy that learns knows what its neighbors tell it.
+ */
+export function knowledge({
+  measures,
+  learning,
+}: Pick<Strategy, 'measures' | 'learning'>): Knowledge {
+  if (measures.length === 0) return learning === undefined ? 'nothing' : 'its neighbors';
+  return measures.every((measure) => measure === 'degree') ? 'its neighbors' : 'the whole graph';
+}
 
 /** The description of an algorithm. */
 export interface DescribedStrategy {
@@ -35,5 +49,20 @@ export async function describeStrategy(
     knows: knowledge(strategy),
     parameters,
     memory,
+  };
+}
+
+/**
+ * Returns a function that tells what nodes must know for an algorithm. It returns null for unknown names, such as a
+ * custom strategy that is not loaded here.
+ */
+export function createKnowledge(
+  strategies: Strategies,
+): (algorithm: string) => Promise<Knowledge | null> {
+  let names: ReadonlySet<string> | null = null;
+  return async (algorithm) => {
+    names ??= new Set(strategies.names());
+    if (!names.has(algorithm)) return null;
+    return knowledge((await strategies.load(algorithm)).strategy);
   };
 }

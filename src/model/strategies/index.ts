@@ -1,6 +1,11 @@
 export type { LoadedStrategy, Strategies } from './algorithms.ts';
-export { type DescribedStrategy, describeStrategy } from './described.ts';
-export { type Knowledge, knowledge } from './knowledge.ts';
+export {
+  createKnowledge,
+  type DescribedStrategy,
+  describeStrategy,
+  type Knowledge,
+  knowledge,
+} from './described.ts';
 export { namesOf, parseAlgorithmName } from './name.ts';
 export { executions, zodOfParameter } from './parameters.ts';
 export type { Measure, ParameterSchema, Parameters, Strategy, View } from './strategy.ts';

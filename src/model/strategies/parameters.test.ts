@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
-import { openStrategies } from '../../simulation/plugins/strategies/loader.ts';
+import { openStrategies } from '../../simulation/plugins/index.ts';
 import { checkParameters, executions, typedParameters, valueOfText } from './parameters.ts';
 import type { ParameterSchema, Parameters } from './strategy.ts';
 

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { openStrategies } from '../../simulation/plugins/strategies/loader.ts';
+import { openStrategies } from '../../simulation/plugins/index.ts';
 import { checkStrategy } from './conformance.ts';
 import { checkParameters } from './parameters.ts';
 import type { Measure, Parameters, View } from './strategy.ts';

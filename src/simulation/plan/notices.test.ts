@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { openStrategies } from '../plugins/strategies/index.ts';
+import { openStrategies } from '../plugins/index.ts';
 import { planSimulation } from './plan.ts';
 import { parseResources } from './resources.ts';
 import { simulationSpec } from './simulation.ts';

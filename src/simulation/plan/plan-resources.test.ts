@@ -11,7 +11,7 @@ import { readGraphs } from '../../cluster/kubernetes/operator/accept/read-graphs
 import { clusterFixture } from '../../cluster/kubernetes/operator/cluster.fixture.ts';
 import { GRAPH } from '../../cluster/kubernetes/operator/kinds.ts';
 import { seenSimulation } from '../../cluster/kubernetes/operator/seen-simulation.ts';
-import { openStrategies } from '../plugins/strategies/index.ts';
+import { openStrategies } from '../plugins/index.ts';
 import { planResources } from './plan-resources.ts';
 import { parseResources } from './resources.ts';
 

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { openStrategies } from '../plugins/strategies/index.ts';
+import { openStrategies } from '../plugins/index.ts';
 import { planSimulation } from './plan.ts';
 import { readResources } from './resources.ts';
 import { simulationSpec } from './simulation.ts';

@@ -7,7 +7,7 @@ import { shareOf } from '../plan/part.ts';
 import { planSimulation, type SimulationPlan } from '../plan/plan.ts';
 import { readResources } from '../plan/resources.ts';
 import { simulationSpec } from '../plan/simulation.ts';
-import { openStrategies } from '../plugins/strategies/index.ts';
+import { openStrategies } from '../plugins/index.ts';
 import { createMeasurer } from '../run/measures.ts';
 import { runSimulations } from '../run/run.ts';
 import { createDirectoryStorage } from '../storage/index.ts';

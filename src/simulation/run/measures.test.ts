@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { ring } from '../../graph/generators/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { planOn, simulationSpec } from '../plan/index.ts';
-import { openStrategies } from '../plugins/strategies/index.ts';
+import { openStrategies } from '../plugins/index.ts';
 import { announceBetweenness, createMeasurer } from './measures.ts';
 
 const source = { name: 'ring', graph: ring(5) } as GraphSource;

@@ -5,7 +5,7 @@ import { modelRounds } from '../estimate/rounds.ts';
 import { sizesOf } from '../estimate/sizes.ts';
 import { planSimulation, type SimulationPlan } from '../plan/plan.ts';
 import { simulationSpec } from '../plan/simulation.ts';
-import { openStrategies } from '../plugins/strategies/index.ts';
+import { openStrategies } from '../plugins/index.ts';
 import { createMeasurer } from './measures.ts';
 import { tryRounds } from './pilot-run.ts';
 

@@ -1,6 +1,6 @@
 import { type Sample, samplesOf } from '../../../analysis/compare/index.ts';
 import { findSimulations, type Place, readRows } from '../../../analysis/results/index.ts';
-import { createKnowledge } from '../../../simulation/plugins/strategies/index.ts';
+import { createKnowledge } from '../../../model/strategies/index.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 import { openNamedCode } from '../flags/named-code.ts';
 import { chosenSimulations } from '../results/chosen.ts';

@@ -1,4 +1,4 @@
-import type { CodeFolders } from '../../../simulation/plugins/open-code.ts';
+import type { CodeFolders } from '../../../simulation/plugins/index.ts';
 
 /** The flags of all commands that load custom code. */
 export const STRATEGIES_FLAG = [

@@ -1,6 +1,5 @@
 import type { Strategies } from '../../../model/strategies/index.ts';
-import { openProtocols } from '../../../simulation/plugins/protocols/index.ts';
-import { openStrategies } from '../../../simulation/plugins/strategies/index.ts';
+import { openProtocols, openStrategies } from '../../../simulation/plugins/index.ts';
 import { type CodeFlags, codeFolders } from './code-folders.ts';
 
 /**

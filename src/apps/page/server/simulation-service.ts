@@ -2,8 +2,7 @@ import type { ConnectRouter, ConnectRouterOptions, ServiceImpl } from '@connectr
 import { JobState, SimulationService } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { VERSION } from '../../../base/runtime/index.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
-import { openProtocols } from '../../../simulation/plugins/protocols/index.ts';
-import { openStrategies } from '../../../simulation/plugins/strategies/index.ts';
+import { openProtocols, openStrategies } from '../../../simulation/plugins/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import { runHandlers } from '../replay/index.ts';
 import { type Access, LARGEST_START } from './access.ts';

@@ -8,7 +8,7 @@ import type {
   ResetRequest,
 } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { loadBehavior, type NodeCode } from '../../../model/node/code.ts';
-import { openCode } from '../../../simulation/plugins/open-code.ts';
+import { openCode } from '../../../simulation/plugins/index.ts';
 import {
   type ExchangeRequest,
   type Outcome,

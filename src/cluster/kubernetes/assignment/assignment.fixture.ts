@@ -6,7 +6,7 @@ import type { Assignment } from '../../../simulation/plan/assignment.ts';
 import { planSimulation } from '../../../simulation/plan/plan.ts';
 import { readResources } from '../../../simulation/plan/resources.ts';
 import { simulationSpec } from '../../../simulation/plan/simulation.ts';
-import { openStrategies } from '../../../simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../../simulation/plugins/index.ts';
 import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
 import type { Surroundings } from './dependencies.ts';
 import { type PlayedAssignment, playAssignment } from './play-assignment.ts';

@@ -4,7 +4,7 @@ import { parseGraphResource } from '../../../graph/formats/index.ts';
 import type { Assignment } from '../../../simulation/plan/assignment.ts';
 import { planOn } from '../../../simulation/plan/plan.ts';
 import { simulationSpec } from '../../../simulation/plan/simulation.ts';
-import { openStrategies } from '../../../simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../../simulation/plugins/index.ts';
 import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
 import { readAssignedGraphs } from './graphs.ts';
 

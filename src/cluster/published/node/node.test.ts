@@ -13,7 +13,7 @@ import type { Graph } from '../../../graph/graph.ts';
 import { executions, type Measure } from '../../../model/strategies/index.ts';
 import { createView } from '../../../model/strategies/view.ts';
 import { weigh } from '../../../model/strategies/weights.ts';
-import { openStrategies } from '../../../simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../../simulation/plugins/index.ts';
 import { readNodeEnvironment } from './environment.ts';
 import { createPublishedNode, type PublishedNode } from './node.ts';
 import { NODE } from './served-node.fixture.ts';

@@ -9,7 +9,7 @@ import {
   type View,
   zodOfParameter,
 } from '../../../model/strategies/index.ts';
-import { openStrategies } from '../../../simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../../simulation/plugins/index.ts';
 import { type NodeEnvironment, VARIABLE_OF_MEASURE } from './environment.ts';
 
 /** An algorithm, applied to the neighbors of a node. */

@@ -1,7 +1,15 @@
+import { z } from 'zod';
 import { inputError } from '../../../base/errors/index.ts';
-import { findCodeFiles } from '../../../base/plugins/index.ts';
+import {
+  describeThrown,
+  findPluginFiles,
+  loadPluginFile,
+  type PluginKind,
+} from '../../../base/plugins/index.ts';
+import { withDefaultSignals } from '../../../base/runtime/index.ts';
+import { exactly, missing } from '../finding.ts';
 import { MEASURES, type Measure } from '../table.ts';
-import { loadMeasureFile } from './load-measure.ts';
+import type { OwnMeasure } from './own-measure.ts';
 
 /** Measures of whole graphs by name, in display order. */
 export type Measures = Readonly<Record<string, Measure>>;
@@ -12,24 +20,41 @@ export type KnownMeasures = Readonly<Record<string, Measure | string>>;
 /** Fields beside the measures in the output. */
 const RESERVED = ['errors', 'remarks', 'files'];
 
+const shape = z.strictObject(
+  {
+    meaning: z
+      .string('it must be a string of one line')
+      .regex(/^[^\r\n]+$/, 'it must be a string of one line'),
+    isCount: z.boolean('it must be true or false').optional(),
+    measure: z.custom((value) => typeof value === 'function', 'it must be a function (graph)'),
+  },
+  {
+    error: (issue) =>
+      issue.code === 'invalid_type'
+        ? 'it must be a measure: an object with meaning and measure'
+        : undefined,
+  },
+);
+
+/** Measures of whole graphs as a kind of plugin. */
+const MEASURE: PluginKind<OwnMeasure, Measure> = {
+  noun: 'measure',
+  builtin: MEASURES,
+  shape,
+  isName: (name) => /^[a-z][A-Za-z0-9_]{0,62}$/.test(name),
+  nameRule: 'has up to 63 letters, digits and _, and begins with a lower case letter',
+  whyReserved: (name) =>
+    RESERVED.includes(name) ? `the name ${name} is reserved; rename the file` : null,
+};
+
 /**
- * Returns the built-in measures, then the custom measures in a folder. A file's name is the name of its measure:
- * letters, digits and _, beginning with a lower case letter.
+ * Returns the built-in measures, then the custom measures in a folder. A file's name is the name of its measure.
  *
  * @throws GossipError `input` if the folder cannot be read, or a file's name is taken
  */
 export function knownMeasures(directory?: string): KnownMeasures {
   if (directory === undefined) return MEASURES;
-  const files = findCodeFiles([directory], {
-    kind: 'measure',
-    taken: Object.keys(MEASURES),
-    isName(name, file) {
-      if (RESERVED.includes(name))
-        throw inputError(`${file}: the name ${name} is reserved; rename the file`);
-      return /^[a-z][A-Za-z0-9_]{0,62}$/.test(name);
-    },
-  });
-  return { ...MEASURES, ...Object.fromEntries(files) };
+  return { ...MEASURES, ...Object.fromEntries(findPluginFiles(MEASURE, [directory])) };
 }
 
 /**
@@ -47,4 +72,39 @@ export async function loadMeasures(
     measures[name] = typeof measure === 'string' ? await loadMeasureFile(measure) : measure;
   }
   return measures;
+}
+
+/**
+ * Loads the measure in a file and runs its code.
+ *
+ * @throws GossipError `input` if the file has no measure. The measure throws one if its function returns an invalid
+ * value
+ */
+async function loadMeasureFile(file: string): Promise<Measure> {
+  const { code: exported, sha256 } = await loadPluginFile(MEASURE, file);
+  const { meaning, isCount = false } = exported;
+  return {
+    meaning,
+    isCount,
+    file: { path: file, sha256 },
+    async find({ graph }) {
+      // The object prevents that a returned promise is awaited.
+      const { value } = await withDefaultSignals(() => ({
+        value: exported.measure(graph) as unknown,
+      })).catch((cause) => {
+        throw inputError(`${file}: measure threw ${describeThrown(cause)}`, { cause });
+      });
+      if (value === null) return missing(null);
+      const isRight = isCount ? Number.isSafeInteger(value) : Number.isFinite(value);
+      if (isRight) return exactly(value as number);
+      const right = isCount ? 'an integer, because isCount is true,' : 'a finite number';
+      throw inputError(
+        `${file}: measure returned ${shown(value)}; it must return ${right} or null`,
+      );
+    },
+  };
+}
+
+function shown(value: unknown): string {
+  return typeof value === 'number' ? String(value) : `a value of type ${typeof value}`;
 }

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../../base/errors/index.ts';
-import { openStrategies } from '../../plugins/strategies/index.ts';
+import { openStrategies } from '../../plugins/index.ts';
 import { planSimulation } from '../plan.ts';
 import { parseResources } from '../resources.ts';
 

@@ -1,6 +1,6 @@
 import { parentPort } from 'node:worker_threads';
 import { loadBehavior } from '../../../model/node/code.ts';
-import { codeOfFiles } from '../../plugins/open-code.ts';
+import { codeOfFiles } from '../../plugins/index.ts';
 import { piecesOf } from '../../record/history.ts';
 import { createPlayer } from './player.ts';
 import { type KeptSetup, keepRounds } from './recording-player.ts';

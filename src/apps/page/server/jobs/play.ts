@@ -6,8 +6,7 @@ import {
   planOn,
   type SimulationSource,
 } from '../../../../simulation/plan/index.ts';
-import { openProtocols } from '../../../../simulation/plugins/protocols/index.ts';
-import { openStrategies } from '../../../../simulation/plugins/strategies/index.ts';
+import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
 import { openStorageToWrite, type RunRow } from '../../../../simulation/storage/index.ts';
 import { createRoundsShown, type ShownNews } from './rounds-shown.ts';
 

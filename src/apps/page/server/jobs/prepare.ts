@@ -10,8 +10,7 @@ import {
   type SimulationPlan,
   type SimulationSource,
 } from '../../../../simulation/plan/index.ts';
-import { openProtocols } from '../../../../simulation/plugins/protocols/index.ts';
-import { openStrategies } from '../../../../simulation/plugins/strategies/index.ts';
+import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
 import { exampleFile } from './examples.ts';
 import { ofRequest, type Problem, problemsOf } from './problems.ts';
 

@@ -9,10 +9,8 @@ import {
   ownObjects,
   publishedObjects,
 } from '../../../../analysis/results/storage.fixture.ts';
-import {
-  createKnowledge,
-  openStrategies,
-} from '../../../../simulation/plugins/strategies/index.ts';
+import { createKnowledge } from '../../../../model/strategies/index.ts';
+import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { inResults, karate, playInto, reader, refused } from './reading.fixture.ts';
 
 const PUBLISHED = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';

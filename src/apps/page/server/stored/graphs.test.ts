@@ -11,7 +11,7 @@ import { ring } from '../../../../graph/generators/index.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
 import { betweenness, eigenvector, measureGraph } from '../../../../graph/measures/index.ts';
 import { type Manifest, parseManifest } from '../../../../simulation/plan/index.ts';
-import { openStrategies } from '../../../../simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { graphKey, manifestKey, type Storage } from '../../../../simulation/storage/index.ts';
 import { MAIN_MEASURES } from '../../web/measures/words.ts';
 import { openStoredReader } from './index.ts';

@@ -7,7 +7,7 @@ import type {
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
 import type { Strategies } from '../../../../model/strategies/index.ts';
-import { createKnowledge } from '../../../../simulation/plugins/strategies/index.ts';
+import { createKnowledge } from '../../../../model/strategies/index.ts';
 import type { Storage } from '../../../../simulation/storage/index.ts';
 import type { OpenRun } from '../../replay/index.ts';
 import { compareSimulations, createEnterContestants } from './compare.ts';

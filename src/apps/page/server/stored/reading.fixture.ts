@@ -20,7 +20,7 @@ import {
   readResources,
   simulationSpec,
 } from '../../../../simulation/plan/index.ts';
-import { openStrategies } from '../../../../simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { runSimulations } from '../../../../simulation/run/run.ts';
 import { createDirectoryStorage, type Storage } from '../../../../simulation/storage/index.ts';
 import { runHandlers } from '../../replay/index.ts';

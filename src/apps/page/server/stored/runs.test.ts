@@ -7,7 +7,7 @@ import * as assert from 'uvu/assert';
 import { roundsOf } from '../../../../analysis/results/index.ts';
 import { memoryStorage, publishedObjects } from '../../../../analysis/results/storage.fixture.ts';
 import type { HistoryKind } from '../../../../simulation/plan/history.ts';
-import { openStrategies } from '../../../../simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import {
   changesKey,
   historyKey,

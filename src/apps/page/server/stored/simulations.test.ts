@@ -9,7 +9,7 @@ import {
 } from '../../../../analysis/results/storage.fixture.ts';
 import { Aggregate, Memory, Schedule } from '../../../../base/gen/gossip/v1/host_pb.ts';
 import { simulationSpec } from '../../../../simulation/plan/index.ts';
-import { openStrategies } from '../../../../simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { manifestKey, runsCsvKey } from '../../../../simulation/storage/index.ts';
 import { inResults, playInto, reader, refused } from './reading.fixture.ts';
 

@@ -4,7 +4,7 @@ import { integer } from '../../../../base/random/index.ts';
 import { describe, generate } from '../../../../graph/generators/index.ts';
 import { createMeasurer, playRows, runsCsvOf } from '../../../../simulation/index.ts';
 import { plainSimulation, planResources } from '../../../../simulation/plan/index.ts';
-import { openStrategies } from '../../../../simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { RUN_COLUMNS, runsCsv } from '../../../../simulation/storage/index.ts';
 import { createReplay } from '../../replay/index.ts';
 import type { GameChoices } from './game.ts';

@@ -1,5 +1,4 @@
-import { protocolsWith } from '../../../library/protocols.ts';
-import { strategiesWith } from '../../../library/strategies.ts';
+import { strategiesWith } from '../../../library/plugins.ts';
 import type { GameChoices, GraphChoices } from './game.ts';
 
 interface Network {
@@ -61,7 +60,7 @@ export const PROBLEMS = {
 
 /** The strategies by name. */
 export const STRATEGIES: Readonly<Record<string, { readonly title: string }>> = Object.fromEntries(
-  strategiesWith({}, protocolsWith({}))
+  strategiesWith({})
     .names()
     // It learns by functions, which the worker cannot send to the page.
     .filter((name) => !name.startsWith('community_label_propagation'))

@@ -6,7 +6,7 @@ import {
   planSimulation,
   simulationSpec,
 } from '../../../../simulation/plan/index.ts';
-import { openStrategies } from '../../../../simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { accept } from './accept.ts';
 
 const resource = (name: string, spec: object) => ({

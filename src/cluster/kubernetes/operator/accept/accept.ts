@@ -8,7 +8,7 @@ import {
   type SimulationSpec,
   withSeed,
 } from '../../../../simulation/plan/index.ts';
-import { openStrategies } from '../../../../simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { type AcceptedGraph, edgesOf, onHosts, podsOf } from '../objects/index.ts';
 import type { Acceptance } from './acceptance.ts';
 import type { SelectedGraphs } from './read-graphs.ts';

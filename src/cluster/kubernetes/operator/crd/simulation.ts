@@ -1,7 +1,7 @@
 import { VALIDATIONS } from '../../../../base/schema/index.ts';
-import { builtinProtocols } from '../../../../model/protocols/index.ts';
+import { BUILTIN_PROTOCOLS } from '../../../../model/protocols/index.ts';
 import { simulationResource } from '../../../../simulation/plan/index.ts';
-import { openStrategies } from '../../../../simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { simulationStatus, UNSEEN } from '../status.ts';
 import { definitionOf } from './definition.ts';
 import { isUntyped, type Structural, structural } from './structural.ts';
@@ -15,7 +15,7 @@ const fields = Object.entries(spec.properties as Record<string, Structural>);
 const immutable = fields.filter(([field]) => !MUTABLE.includes(field)).map(immutabilityRule);
 
 const algorithms = openStrategies().names();
-const protocols = builtinProtocols.names();
+const protocols = Object.keys(BUILTIN_PROTOCOLS);
 
 /** Lets the API server refuse an unknown algorithm, also in a dry run. */
 const knownAlgorithm = {

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { parse, parseAllDocuments } from 'yaml';
 import { z } from 'zod';
 import { simulationResource, simulationSpec } from '../../../../../simulation/plan/simulation.ts';
-import { openStrategies } from '../../../../../simulation/plugins/strategies/index.ts';
+import { openStrategies } from '../../../../../simulation/plugins/index.ts';
 import { commandsOf, fileCommand, graphFile } from './command.ts';
 import { parseForm } from './form.ts';
 import { type Known, resourcesOf, yamlOf } from './resources.ts';

@@ -1,7 +1,8 @@
-import { Worker } from 'node:worker_threads';
-import { inputError } from '../errors/index.ts';
+import { parentPort, Worker, workerData } from 'node:worker_threads';
+import { GossipError, inputError } from '../errors/index.ts';
 import { ownModule } from '../runtime/own-files.ts';
-import type { CheckNews, Step } from './answer-check.ts';
+import { loadPluginFile } from './files.ts';
+import type { PluginKind } from './registry.ts';
 
 /** Maximum duration of a check of custom code, in seconds. */
 export const CHECK_LIMIT = 10;
@@ -11,9 +12,9 @@ const END_LIMIT = 3;
 const MOST_MEGABYTES = 256;
 
 /** What is checked. */
-export interface CheckOptions {
-  /** What the file contains, for messages: "strategy". */
-  readonly kind: string;
+export interface PluginCheck {
+  /** PluginKind.noun of what the file contains. */
+  readonly noun: string;
   /** The functions that the check calls, for messages: "weigh". */
   readonly functions: string;
   /** Path for ownModule; the module calls answerCheck. */
@@ -29,12 +30,12 @@ export interface CheckOptions {
  * @throws GossipError `input` if the file cannot be loaded, or if its code exits the process, never returns, uses too
  * much memory, or keeps running after the check
  */
-export async function checkCodeFile<Finding>(
+export async function checkPluginFile<Finding>(
   file: string,
-  { kind, functions, module, limit = CHECK_LIMIT }: CheckOptions,
+  { noun, functions, module, limit = CHECK_LIMIT }: PluginCheck,
 ): Promise<readonly Finding[]> {
   const thread = new Worker(ownModule(module), {
-    workerData: file,
+    workerData: { noun, file },
     resourceLimits: { maxOldGenerationSizeMb: MOST_MEGABYTES },
   });
   let step: Step = 'load';
@@ -44,18 +45,18 @@ export async function checkCodeFile<Finding>(
   const late = () =>
     refuse(`${file} ${findings === null ? tooLong(step, functions, limit) : GOES_ON}`);
   let timer: NodeJS.Timeout | undefined;
-  thread.on('message', (news: CheckNews<Finding>) => {
+  thread.on('message', (message: CheckMessage<Finding>) => {
     // The timer starts with the first message: a slow start of the thread on a busy machine is not the file's fault.
     timer ??= setTimeout(late, limit * 1000);
-    if ('step' in news) step = news.step;
-    else if ('refused' in news) refuse(news.refused);
+    if ('step' in message) step = message.step;
+    else if ('refused' in message) refuse(message.refused);
     else {
-      findings = news.findings;
+      findings = message.findings;
       clearTimeout(timer);
       timer = setTimeout(late, END_LIMIT * 1000);
     }
   });
-  thread.on('error', (error) => refuse(`${file} ${failure(error, kind, functions)}`));
+  thread.on('error', (error) => refuse(`${file} ${failure(error, noun, functions)}`));
   thread.on('exit', () =>
     findings === null ? refuse(`${file} ${endOf(step, functions)}`) : ended.resolve(),
   );
@@ -87,8 +88,38 @@ function tooLong(step: Step, functions: string, seconds: number): string {
     : `is not loaded after ${seconds} s: look for an endless loop or an await that does not settle`;
 }
 
-function failure(error: unknown, kind: string, functions: string): string {
+function failure(error: unknown, noun: string, functions: string): string {
   return (error as NodeJS.ErrnoException).code === 'ERR_WORKER_OUT_OF_MEMORY'
-    ? `needs more than ${MOST_MEGABYTES} MB of memory: reduce what the ${kind} stores`
+    ? `needs more than ${MOST_MEGABYTES} MB of memory: reduce what the ${noun} stores`
     : `throws outside of ${functions}: ${(error as Error)?.message ?? error}`;
+}
+
+/** A message from the thread of a check: its next step, an error, or its findings. */
+type CheckMessage<Finding> =
+  | { readonly step: Step }
+  | { readonly refused: string }
+  | { readonly findings: readonly Finding[] };
+
+/** What the thread is doing. `idle` means that its event loop is empty, but the file is not loaded yet. */
+type Step = 'load' | 'idle' | 'check';
+
+/** Loads and checks the file that checkPluginFile gave to this thread, if it is of this kind, and sends the findings. */
+export async function answerCheck<Code, Finding>(
+  kind: PluginKind<Code>,
+  check: (code: Code) => readonly Finding[],
+): Promise<void> {
+  if (workerData.noun !== kind.noun) return;
+  const say = (message: CheckMessage<Finding>) => parentPort!.postMessage(message);
+  const idle = () => say({ step: 'idle' });
+  process.once('beforeExit', idle);
+  say({ step: 'load' });
+  try {
+    const { code } = await loadPluginFile(kind, workerData.file);
+    process.off('beforeExit', idle);
+    say({ step: 'check' });
+    say({ findings: check(code) });
+  } catch (error) {
+    if (!(error instanceof GossipError)) throw error;
+    say({ refused: error.message });
+  }
 }

@@ -4,9 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { GossipError } from '../../../base/errors/errors.ts';
-import { checkProtocolFile } from './check-file.ts';
-import { openProtocols } from './loader.ts';
+import { GossipError } from '../../base/errors/errors.ts';
+import { checkProtocolFile, openProtocols } from './index.ts';
 
 const GOOD = `export default {
   summary: 'as push', speakers: 'initiator', aggregates: ['minimum'],

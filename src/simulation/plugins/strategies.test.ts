@@ -1,14 +1,15 @@
 import { createHash } from 'node:crypto';
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join, parse } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { GossipError } from '../../../base/errors/errors.ts';
-import { importCode } from '../../../base/plugins/import-code.ts';
-import { knowledge } from '../../../model/strategies/knowledge.ts';
-import type { Learning, Measure } from '../../../model/strategies/strategy.ts';
-import { openStrategies } from './loader.ts';
+import { GossipError } from '../../base/errors/errors.ts';
+import { importCode } from '../../base/plugins/files.ts';
+import { knowledge } from '../../model/strategies/described.ts';
+import type { Learning, Measure } from '../../model/strategies/strategy.ts';
+import { openStrategies } from './index.ts';
 
 const GOOD = `export default {
   summary: 'all alike', parameters: {}, measures: ['degree'],
@@ -47,6 +48,16 @@ test('loads a built-in algorithm', async () => {
   const plain = await openStrategies().load('weighted_factor');
   assert.is(plain.strategy, loaded.strategy);
   assert.equal(Object.keys(plain.parameters), ['factor', 'favor']);
+});
+
+test('lists every file in builtin/ under its name', async () => {
+  const { fileOf, names, load } = openStrategies();
+  for (const entry of readdirSync(dirname(fileOf('default')))) {
+    const { name } = parse(entry);
+    assert.ok(names().includes(name), `add ${name} to BUILTIN_STRATEGIES`);
+    const { strategy, file } = await load(name);
+    assert.is(strategy, (await import(pathToFileURL(file).href)).default, name);
+  }
 });
 
 test("loads .ts, .js and .mjs files from a user's folder", async ({ directory }) => {

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { GossipError } from '../../../base/errors/errors.ts';
-import { checkStrategyFile } from './check-file.ts';
+import { GossipError } from '../../base/errors/errors.ts';
+import { checkStrategyFile } from './index.ts';
 
 const test = suite('check of a file', { directory: '' });
 

@@ -1,0 +1,167 @@
+/** `gossip strategies` and `gossip protocols`, which list what can be named and check a custom file. */
+import Table from 'cli-table3';
+import { Command } from 'commander';
+import { CHECK_LIMIT } from '../../base/plugins/index.ts';
+import { describeStrategy, type ParameterSchema } from '../../model/strategies/index.ts';
+import {
+  checkProtocolFile,
+  checkStrategyFile,
+  openProtocols,
+  openStrategies,
+} from '../../simulation/plugins/index.ts';
+import {
+  type CodeFlags,
+  codeFolders,
+  PROTOCOLS_FLAG,
+  STRATEGIES_FLAG,
+} from './flags/code-folders.ts';
+import { formatExamples } from './flags/examples.ts';
+import { createChoiceOption } from './flags/flags.ts';
+
+/** What differs between the commands. A Row is an entry of the list, as it is printed in JSON. */
+interface PluginCommand<Row> {
+  readonly name: string;
+  readonly help: Readonly<Record<'command' | 'list' | 'check' | 'file' | 'exampleFile', string>>;
+  readonly folderFlag: readonly [flags: string, description: string];
+  list(flags: CodeFlags): Promise<Row>[];
+  /** The width of each column in characters, by its heading. */
+  readonly columns: Readonly<Record<string, number>>;
+  cellsOf(row: Row): string[];
+  /** Returns a line for each broken rule. */
+  check(file: string): Promise<string[]>;
+}
+
+/** Creates `gossip strategies` and `gossip strategies check FILE`. */
+export function strategiesCommand(done: (code: number) => void): Command {
+  return createCommand(done, {
+    name: 'strategies',
+    help: {
+      command: 'list all algorithms, or check a custom strategy',
+      list: 'list all algorithms with their parameters and what each node must know',
+      check:
+        'check that a strategy gives every neighbor a finite, non-negative and reproducible weight',
+      file: 'strategy file (.ts, .js)',
+      exampleFile: 'strategies/low_degree.ts',
+    },
+    folderFlag: STRATEGIES_FLAG,
+    list(flags) {
+      const strategies = openStrategies(codeFolders(flags).strategies);
+      return strategies.names().map(async (name) => {
+        const { memory: _, ...row } = await describeStrategy(strategies, name);
+        return row;
+      });
+    },
+    columns: {
+      algorithm: 42,
+      'what it does': 44,
+      'each node must know': 14,
+      'parameters (default)': 34,
+    },
+    cellsOf: ({ name, summary, knows, parameters }) => [
+      name,
+      summary,
+      knows,
+      Object.entries(parameters).map(describe).join('\n'),
+    ],
+    check: async (file) =>
+      (await checkStrategyFile(file)).map(
+        ({ check, message, view }) => `${check}: ${message} (${view})`,
+      ),
+  });
+}
+
+function describe([name, schema]: [string, ParameterSchema]): string {
+  if (schema.type === 'string') return `${name} ${schema.enum.join('|')} (${schema.default})`;
+  const low =
+    schema.exclusiveMinimum !== undefined ? `> ${schema.exclusiveMinimum}` : schema.minimum;
+  const bounds = schema.maximum === undefined ? low : `${low}..${schema.maximum}`;
+  return bounds === undefined
+    ? `${name} (${schema.default})`
+    : `${name} ${bounds} (${schema.default})`;
+}
+
+/** What a protocol can support, as on the command line. */
+const FEATURES = {
+  synchronous: '--schedule synchronous',
+  fanOut: '--fan-out',
+  interest: '--interest',
+} as const;
+
+/** Creates `gossip protocols` and `gossip protocols check FILE`. */
+export function protocolsCommand(done: (code: number) => void): Command {
+  return createCommand(done, {
+    name: 'protocols',
+    help: {
+      command: 'list all protocols, or check a custom one',
+      list: 'list all protocols with what they compute and support',
+      check: 'check that nodes agree with a protocol, in each way that it supports',
+      file: 'protocol file (.ts, .js)',
+      exampleFile: 'protocols/hear-twice.ts',
+    },
+    folderFlag: PROTOCOLS_FLAG,
+    list(flags) {
+      const protocols = openProtocols(codeFolders(flags).protocols);
+      return protocols.names().map(async (name) => {
+        const { protocol } = await protocols.load(name);
+        const { summary, speakers, aggregates, keepsMean = false, supports } = protocol;
+        return { name, summary, speakers, aggregates, keepsMean, supports };
+      });
+    },
+    columns: { protocol: 24, 'what it does': 50, computes: 20, supports: 26 },
+    cellsOf({ name, summary, aggregates, keepsMean, supports }) {
+      const computed = aggregates.map((aggregate) =>
+        aggregate === 'mean' && !keepsMean ? 'mean (about)' : aggregate,
+      );
+      const features = (['synchronous', 'fanOut', 'interest'] as const)
+        .filter((feature) => supports[feature])
+        .map((feature) => FEATURES[feature]);
+      return [name, summary, computed.join('\n'), features.join('\n')];
+    },
+    check: async (file) =>
+      (await checkProtocolFile(file)).map(
+        ({ check, message, trial }) => `${check}: ${message} (${trial})`,
+      ),
+  });
+}
+
+function createCommand<Row>(
+  done: (code: number) => void,
+  { name, help, folderFlag, list, columns, cellsOf, check }: PluginCommand<Row>,
+): Command {
+  const command = new Command(name)
+    .description(help.command)
+    .addHelpText(
+      'after',
+      formatExamples(`gossip ${name}`, `gossip ${name} check ${help.exampleFile}`),
+    );
+  command
+    .command('list', { isDefault: true })
+    .description(help.list)
+    .option(...folderFlag)
+    .addOption(
+      createChoiceOption('--format <format>', 'output format', ['table', 'json']).default('table'),
+    )
+    .action(async (flags: CodeFlags & { readonly format: string }) => {
+      const rows = await Promise.all(list(flags));
+      if (flags.format === 'json') return console.log(JSON.stringify(rows, null, 2));
+      const table = new Table({
+        head: Object.keys(columns),
+        style: { head: [], border: [] },
+        colWidths: Object.values(columns),
+        wordWrap: true,
+      });
+      table.push(...rows.map(cellsOf));
+      console.log(table.toString());
+    });
+  command
+    .command('check')
+    .argument('<file>', help.file)
+    .description(`${help.check} (takes up to ${CHECK_LIMIT} s)`)
+    .action(async (file: string) => {
+      const findings = await check(file);
+      for (const finding of findings) console.log(`${file}: ${finding}`);
+      if (findings.length === 0) console.log(`${file}: no problems found`);
+      done(findings.length === 0 ? 0 : 1);
+    });
+  return command;
+}

@@ -1,0 +1,32 @@
+import { registryOfValues } from '../../base/plugins/registry.ts';
+import { createProtocols, PROTOCOL } from '../../model/protocols/protocols.ts';
+import { createStrategies, STRATEGY, type Strategies } from '../../model/strategies/algorithms.ts';
+import type { Strategy } from '../../model/strategies/strategy.ts';
+import type { SimulateOptions } from './options.ts';
+
+/**
+ * Returns the built-in strategies and protocols, and those in the options.
+ *
+ * @throws GossipError `input` if a name or a shape is invalid
+ */
+export function strategiesWith(
+  options: Pick<SimulateOptions, 'strategies' | 'protocols'>,
+): Strategies {
+  const protocols = registryOfValues(
+    PROTOCOL,
+    'protocols',
+    Object.entries(options.protocols ?? {}),
+  );
+  const own = Object.entries(options.strategies ?? {}).map(
+    ([name, given]) => [name, strategyOf(name, given)] as const,
+  );
+  return createStrategies(
+    registryOfValues(STRATEGY, 'strategies', own),
+    createProtocols(protocols),
+  );
+}
+
+function strategyOf(name: string, given: Strategy | Strategy['weigh']): Strategy {
+  if (typeof given !== 'function') return given;
+  return { summary: name, parameters: {}, measures: ['degree'], weigh: given };
+}

@@ -1,0 +1,171 @@
+import { createHash } from 'node:crypto';
+import { readdirSync, statSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { registerHooks } from 'node:module';
+import { join, parse, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { stripVTControlCharacters } from 'node:util';
+import type { z } from 'zod';
+import { inputError } from '../errors/index.ts';
+import { withDefaultSignals } from '../runtime/default-signals.ts';
+import {
+  createRegistry,
+  type Plugin,
+  type PluginKind,
+  type PluginSource,
+  type Registry,
+} from './registry.ts';
+
+/**
+ * Opens the registry of a kind with the custom code in these directories. A file runs only when it is loaded.
+ * `fileOfBuiltin` is that of createRegistry, and the errors are those of findPluginFiles.
+ */
+export function openRegistry<Code>(
+  kind: PluginKind<Code>,
+  directories: readonly string[],
+  fileOfBuiltin?: (name: string) => string,
+): Registry<Plugin<Code>> {
+  const custom = new Map<string, PluginSource<Code>>();
+  for (const [name, file] of findPluginFiles(kind, directories)) {
+    custom.set(name, { file, load: (wanted) => loadPluginFile(kind, file, wanted) });
+  }
+  return createRegistry(kind, custom, fileOfBuiltin);
+}
+
+/**
+ * Returns the files with code directly in these directories, by base name, ordered by name. Only .ts, .js and .mjs
+ * files with a valid name count. Others, such as `Shared.ts`, `x.test.ts` and `x.d.ts`, are ignored, since they may be
+ * imported by these files. Duplicate directories count once. No file is run.
+ *
+ * @throws GossipError if a directory cannot be read, or if the name of a file is taken or reserved
+ */
+export function findPluginFiles(
+  { noun, builtin, isName, whyReserved }: PluginKind<unknown>,
+  directories: readonly string[],
+): Map<string, string> {
+  const files = new Map<string, string>();
+  for (const directory of new Set(directories.map((path) => resolve(path)))) {
+    for (const entry of entriesOf(directory, noun)) {
+      const { name: base, ext } = parse(entry);
+      const file = join(directory, entry);
+      if (!['.ts', '.js', '.mjs'].includes(ext) || !isFile(file)) continue;
+      const reserved = whyReserved?.(base);
+      if (reserved) throw inputError(`${file}: ${reserved}`);
+      if (!isName(base)) continue;
+      if (Object.hasOwn(builtin, base)) {
+        throw inputError(`${file}: ${base} is a built-in ${noun}; give the file another name`);
+      }
+      const other = files.get(base);
+      if (other !== undefined) {
+        throw inputError(`${file} and ${other} are both called ${base}; rename one of them`);
+      }
+      files.set(base, file);
+    }
+  }
+  return new Map([...files].sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+function entriesOf(directory: string, noun: string): string[] {
+  try {
+    return readdirSync(directory).sort();
+  } catch (cause) {
+    throw inputError(
+      `the ${noun} directory ${directory} cannot be read: ${(cause as Error).message}`,
+      { cause },
+    );
+  }
+}
+
+/** Checks whether a path is a file or a link to one, since files of a mounted ConfigMap are links. */
+function isFile(file: string): boolean {
+  try {
+    return statSync(file).isFile();
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Loads a file with code (.ts, .js or .mjs) and runs it. Its default export is returned unchanged.
+ *
+ * @param wanted the required SHA-256; a file with another one is not run. Null: a built-in one is required, so no file
+ * is run (default: any file)
+ * @throws GossipError `input` if the file has another SHA-256, cannot be read or run, or has an invalid default export,
+ * with the first invalid field
+ */
+export async function loadPluginFile<Code>(
+  { noun, shape }: PluginKind<Code, unknown>,
+  file: string,
+  wanted?: string | null,
+): Promise<Plugin<Code> & { readonly sha256: string }> {
+  const bytes = await readFile(file).catch((cause) => {
+    throw inputError(`${file} cannot be read: ${cause.message}`, { cause });
+  });
+  const sha256 = createHash('sha256').update(bytes).digest('hex');
+  if (wanted !== undefined && wanted !== sha256) {
+    const meant = wanted === null ? `a built-in ${noun}` : wanted;
+    throw inputError(`${file} was not run: its SHA-256 is ${sha256}, but expected was ${meant}`);
+  }
+  const module = await withDefaultSignals(() => importCode(file, bytes, sha256)).catch((cause) => {
+    throw inputError(`${file} cannot be loaded: ${describeThrown(cause)}`, { cause });
+  });
+  if (!('default' in module)) {
+    throw inputError(
+      `${file} has no default export: it must export a ${noun}, export default { … }`,
+    );
+  }
+  const result = shape.safeParse(module.default);
+  if (result.success) return { code: module.default as Code, file, sha256 };
+  const [issue] = result.error.issues;
+  const place = issue.path.length === 0 ? 'its default export' : issue.path.join('.');
+  throw inputError(`${file}: ${place} is invalid: ${messageOf(issue)}`);
+}
+
+/**
+ * Describes an error from custom code: the message, and the line if the runtime reports it. Node writes "file:line" at
+ * the top of the stack of TypeScript errors.
+ */
+export function describeThrown(thrown: unknown): string {
+  if (!(thrown instanceof Error)) return String(thrown);
+  const line = /^\S.*:(\d+)$/m.exec((thrown.stack ?? '').split('\n', 1)[0])?.[1];
+  const message = stripVTControlCharacters(thrown.message);
+  const named = message.includes('Error') ? message : `${thrown.name}: ${message}`;
+  return line === undefined ? named : `${named} (line ${line})`;
+}
+
+/**
+ * Returns our own message of an issue. For invalid keys, zod stores it elsewhere; for unknown fields, we replace zod's.
+ */
+function messageOf(issue: z.core.$ZodIssue): string {
+  if (issue.code === 'invalid_key') return issue.issues[0].message;
+  if (issue.code === 'unrecognized_keys') return `it must not have ${issue.keys.join(', ')}`;
+  return issue.message;
+}
+
+/**
+ * Imports a module from its code, even if the file has changed since it was read. Its own imports are resolved from the
+ * file as usual. Each version of the code is a separate module.
+ *
+ * On Deno, the file is read again. With a hook, a program would never exit if its module awaits forever.
+ *
+ * @param sha256 the SHA-256 of the code
+ */
+export async function importCode(
+  file: string,
+  code: Uint8Array,
+  sha256: string,
+): Promise<Readonly<Record<string, unknown>>> {
+  const url = `${pathToFileURL(resolve(file)).href}?sha256=${sha256}`;
+  if ('Deno' in globalThis) return import(url);
+  const hooks = registerHooks({
+    load(wanted, context, next) {
+      const loaded = next(wanted, context);
+      return wanted === url ? { ...loaded, source: code } : loaded;
+    },
+  });
+  try {
+    return await import(url);
+  } finally {
+    hooks.deregister();
+  }
+}

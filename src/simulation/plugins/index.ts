@@ -1,0 +1,87 @@
+/** Strategies and protocols from the folders and files that the owner of this process has named. */
+import { fileURLToPath } from 'node:url';
+import { checkPluginFile, loadPluginFile, openRegistry } from '../../base/plugins/index.ts';
+import { ownModule } from '../../base/runtime/own-files.ts';
+import type { NodeCode } from '../../model/node/code.ts';
+import type { ProtocolFinding } from '../../model/protocols/conformance.ts';
+import { createProtocols, PROTOCOL, type Protocols } from '../../model/protocols/protocols.ts';
+import { createStrategies, STRATEGY, type Strategies } from '../../model/strategies/algorithms.ts';
+import type { StrategyFinding } from '../../model/strategies/conformance.ts';
+
+/** Finds the built-in protocols and those in these folders. Throws the errors of openRegistry. */
+export function openProtocols(directories: readonly string[] = []): Protocols {
+  return createProtocols(openRegistry(PROTOCOL, directories));
+}
+
+/** Finds the built-in strategies and those in these folders. Throws the errors of openRegistry. */
+export function openStrategies(
+  directories: readonly string[] = [],
+  protocols?: Protocols,
+): Strategies {
+  const fileOfBuiltin = (name: string) =>
+    fileURLToPath(ownModule(`src/model/strategies/builtin/${name}`));
+  return createStrategies(openRegistry(STRATEGY, directories, fileOfBuiltin), protocols);
+}
+
+/** Folders with custom code that the owner of this process has named. */
+export interface CodeFolders {
+  readonly strategies: readonly string[];
+  readonly protocols: readonly string[];
+}
+
+/**
+ * Opens the code for nodes that another process configures. A request can only name code in these folders by its name
+ * and SHA-256, never a path.
+ *
+ * @throws GossipError `input` if a folder cannot be read, or the name of a file in it is not allowed
+ */
+export function openCode(folders: CodeFolders = { strategies: [], protocols: [] }): NodeCode {
+  const protocols = openProtocols(folders.protocols);
+  const strategies = openStrategies(folders.strategies, protocols);
+  return {
+    loadProtocol: async ({ name, sha256 }) => (await protocols.load(name, sha256)).protocol,
+    loadStrategy: async ({ name, sha256 }) => (await strategies.load(name, sha256)).strategy,
+  };
+}
+
+const builtin = openCode();
+
+/**
+ * The code for other threads of the process that planned a simulation. It is read again from the files that the plan has
+ * loaded, because functions cannot be sent to threads.
+ */
+export const codeOfFiles: NodeCode = {
+  async loadProtocol(origin) {
+    const { file, sha256 } = origin;
+    if (file === null) return builtin.loadProtocol(origin);
+    return (await loadPluginFile(PROTOCOL, file, sha256)).code;
+  },
+  async loadStrategy(origin) {
+    const { file, sha256 } = origin;
+    if (file === null) return builtin.loadStrategy(origin);
+    return (await loadPluginFile(STRATEGY, file, sha256)).code;
+  },
+};
+
+const WORKER = 'src/simulation/plugins/check.worker';
+
+/** Checks the strategy in a file as checkStrategy does, for up to `limit` seconds. Throws the errors of checkPluginFile. */
+export function checkStrategyFile(
+  file: string,
+  limit?: number,
+): Promise<readonly StrategyFinding[]> {
+  return checkPluginFile(file, { noun: STRATEGY.noun, functions: 'weigh', module: WORKER, limit });
+}
+
+/** Checks the protocol in a file as checkProtocol does, for up to `limit` seconds. Throws the errors of checkPluginFile. */
+export function checkProtocolFile(
+  file: string,
+  limit?: number,
+): Promise<readonly ProtocolFinding[]> {
+  return checkPluginFile(file, {
+    noun: PROTOCOL.noun,
+    functions: 'say or hear',
+    module: WORKER,
+    limit,
+  });
+}
