@@ -7,7 +7,7 @@ import {
   simulation,
   world,
 } from '../../src/cluster/kubernetes/operator/decide/decide.fixture.ts';
-import type { SeenSimulation } from '../../src/cluster/kubernetes/operator/observation.ts';
+import type { ParsedSimulation } from '../../src/cluster/kubernetes/operator/simulation.ts';
 import { UNSEEN } from '../../src/cluster/kubernetes/operator/status.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
@@ -51,7 +51,7 @@ function inAllStates(): Record<keyof typeof SAID, object> {
     return all;
   };
   const queued = world(simulation('a'));
-  queued.look(fine);
+  queued.reconcile(fine);
   const running = started();
   running.setReady();
   running.settle();
@@ -76,11 +76,11 @@ function inAllStates(): Record<keyof typeof SAID, object> {
     Failed: resourceOf(failed.get()),
     Refused: resourceOf(refused.get()),
     'Complete, of an earlier spec': resourceOf({ ...done, generation: 2 }),
-    Deleted: resourceOf({ ...done, going: true }),
+    Deleted: resourceOf({ ...done, deleting: true }),
   };
 }
 
-function resourceOf({ name, generation, created, going, status }: SeenSimulation): object {
-  const metadata = { name, generation, ...(going && { deletionTimestamp: created }) };
+function resourceOf({ name, generation, created, deleting, status }: ParsedSimulation): object {
+  const metadata = { name, generation, ...(deleting && { deletionTimestamp: created }) };
   return { apiVersion: 'gossip.io/v1', kind: 'Simulation', metadata, status };
 }

@@ -8,8 +8,8 @@ import { createGrpcTransport, Http2SessionManager } from '@connectrpc/connect-no
 import { serveRunnerPages } from '../../src/apps/cli/runner/pages.ts';
 import { withServer } from '../../src/apps/page/server/server.fixture.ts';
 import { serveHost } from '../../src/cluster/host/server/index.ts';
-import { createProgressKeeper } from '../../src/cluster/index.ts';
-import { serveMetrics } from '../../src/cluster/kubernetes/operator/monitoring/serve-metrics.ts';
+import { createProgressTracker } from '../../src/cluster/index.ts';
+import { serveMetrics } from '../../src/cluster/kubernetes/operator/monitoring/metrics.ts';
 import { withNode } from '../../src/cluster/published/node/served-node.fixture.ts';
 
 const SOURCE = join(import.meta.dirname, '../../src');
@@ -41,7 +41,7 @@ export async function listRoutes(): Promise<string[]> {
   const metrics = { text: async () => '' };
   const operator = await serveMetrics({ host: LOOPBACK, port: 0, metrics, ready: () => null });
   await ask('operator', operator.port, []).finally(operator.close);
-  const runner = await serveRunnerPages(createProgressKeeper(), 0);
+  const runner = await serveRunnerPages(createProgressTracker(), 0);
   await ask('runner', runner.port, []).finally(runner.close);
   return routes;
 }

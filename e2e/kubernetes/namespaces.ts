@@ -8,7 +8,7 @@ import { mkdtempSync, openSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { hostNames } from '../../src/cluster/kubernetes/assignment/cluster-names.ts';
+import { hostNames } from '../../src/cluster/kubernetes/assignment/dns.ts';
 import { runnerResources } from '../../src/simulation/estimate/pods.ts';
 import type { Assignment } from '../../src/simulation/plan/assignment.ts';
 import { simulationSpec } from '../../src/simulation/plan/simulation.ts';

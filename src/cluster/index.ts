@@ -8,12 +8,12 @@
  * In kubernetes/, submit/ creates a Simulation, operator/ makes pods for it, and assignment/ is what the runner's pod
  * does. All three call the API server through api/. published/ speaks the protocol of the published system.
  */
-export { clusterDomain, createLookup } from './kubernetes/assignment/cluster-names.ts';
-export { runnerMetrics } from './kubernetes/assignment/metrics.ts';
+export { clusterDomain, createLookup } from './kubernetes/assignment/dns.ts';
 export { type PlayedAssignment, playAssignment } from './kubernetes/assignment/play-assignment.ts';
 export {
-  createProgressKeeper,
-  type ProgressKeeper,
+  createProgressTracker,
+  type ProgressTracker,
+  runnerMetrics,
   type StorageTrouble,
 } from './kubernetes/assignment/progress.ts';
 export { openHosts, stopHosts } from './processes/addresses.ts';

@@ -3,7 +3,7 @@
 import { writeSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connectKubernetes, openCluster } from '../../../src/cluster/kubernetes/api/index.ts';
-import { campaign } from '../../../src/cluster/kubernetes/operator/lead/leader.ts';
+import { campaign } from '../../../src/cluster/kubernetes/operator/lead/election.ts';
 
 const PAUSE = 20;
 const [namespace, identity] = process.argv.slice(2);

@@ -11,7 +11,7 @@ import {
   openCluster,
   watchAll,
 } from '../../../src/cluster/kubernetes/api/index.ts';
-import { campaign } from '../../../src/cluster/kubernetes/operator/lead/leader.ts';
+import { campaign } from '../../../src/cluster/kubernetes/operator/lead/election.ts';
 import { check, exitCode } from '../../../testing/report.ts';
 
 const RESTART = fileURLToPath(new URL('../../../../shared/kube/restart', import.meta.url));

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import {
-  type Answer,
+  type ApiReply,
   json,
   kubeConfig,
   status,
@@ -34,7 +34,7 @@ function pod(name: string, { graph = 0, index = 0, phase = 'Succeeded', uid = 'u
 
 /** Formats a log as the API server sends it: with times, and in pieces. */
 const log =
-  (...lines: string[]): Answer =>
+  (...lines: string[]): ApiReply =>
   (response) => {
     for (const [second, line] of lines.entries())
       response.write(`2026-01-02T03:04:0${second}.123456789Z ${line}`);
@@ -44,7 +44,7 @@ const log =
 interface Cluster {
   readonly pods: readonly object[];
   readonly state?: object | null;
-  readonly logs?: Readonly<Record<string, Answer | Answer[]>>;
+  readonly logs?: Readonly<Record<string, ApiReply | ApiReply[]>>;
   /** Called at each request for the Simulation. */
   readonly onLook?: (looks: number) => Partial<Cluster>;
 }
@@ -54,7 +54,7 @@ async function logs(cluster: Cluster, ...flags: string[]): Promise<Said & { aske
   let now = cluster;
   let looks = 0;
   const given = new Map<string, number>();
-  const answer = (path: string): Answer => {
+  const answer = (path: string): ApiReply => {
     const [, name] = /\/pods\/([^/]+)\/log$/.exec(path) ?? [];
     if (name !== undefined) {
       const found = [now.logs?.[name] ?? log('nothing\n')].flat();

@@ -1,7 +1,7 @@
 import { Command } from 'commander';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import { connectKubernetes, openCluster } from '../../cluster/kubernetes/api/index.ts';
-import { SIMULATION, seenSimulation } from '../../cluster/kubernetes/operator/index.ts';
+import { parseRawSimulation, SIMULATION } from '../../cluster/kubernetes/operator/index.ts';
 import { formatExamples } from './flags/examples.ts';
 import { CONTEXT_FLAG } from './flags/on-kubernetes-flags.ts';
 import { followLogs, type Looked } from './logs/follow.ts';
@@ -43,7 +43,7 @@ async function printLogs(name: string, flags: LogsFlags): Promise<number> {
     const found = await cluster.get(SIMULATION, { name, namespace });
     if (found === null)
       throw inputError(`there is no Simulation ${name} in the namespace ${namespace}`);
-    const simulation = seenSimulation(found);
+    const simulation = parseRawSimulation(found);
     return { simulation, pods: await findPods(cluster, simulation, hosts) };
   };
   const printer = createPrinter();

@@ -9,8 +9,7 @@ import { GossipError } from '../../base/errors/index.ts';
 import { accept } from '../../cluster/kubernetes/operator/accept/accept.ts';
 import { readGraphs } from '../../cluster/kubernetes/operator/accept/read-graphs.ts';
 import { clusterFixture } from '../../cluster/kubernetes/operator/cluster.fixture.ts';
-import { GRAPH } from '../../cluster/kubernetes/operator/kinds.ts';
-import { seenSimulation } from '../../cluster/kubernetes/operator/seen-simulation.ts';
+import { GRAPH, parseRawSimulation } from '../../cluster/kubernetes/operator/simulation.ts';
 import { openStrategies } from '../plugins/index.ts';
 import { planResources } from './plan-resources.ts';
 import { parseResources } from './resources.ts';
@@ -84,12 +83,12 @@ async function onPage(resource: SimulationResource): Promise<Outcome> {
 async function inCluster(resource: SimulationResource): Promise<Outcome> {
   const cluster = clusterFixture();
   for (const one of GRAPHS) cluster.put(GRAPH, one);
-  const { asked, name } = seenSimulation(resource);
-  if (typeof asked === 'string') return outcomeOf(asked);
-  const { matchLabels } = asked.spec.graphSelector;
+  const { requested, name } = parseRawSimulation(resource);
+  if (typeof requested === 'string') return outcomeOf(requested);
+  const { matchLabels } = requested.spec.graphSelector;
   const selected = await readGraphs(cluster, NAMESPACE, matchLabels);
   const limits = { hosts: 100 };
-  const acceptance = await accept({ name, namespace: NAMESPACE, ...asked, selected, limits });
+  const acceptance = await accept({ name, namespace: NAMESPACE, ...requested, selected, limits });
   return acceptance.accepted
     ? { folder: acceptance.folder!(resource.spec.seed) }
     : outcomeOf(acceptance.message);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { inFolder } from '../../apps/cli/command.fixture.ts';
-import { accepted, surroundings } from '../../cluster/kubernetes/assignment/assignment.fixture.ts';
+import { accepted, dependencies } from '../../cluster/kubernetes/assignment/assignment.fixture.ts';
 import { readAssignedGraphs } from '../../cluster/kubernetes/assignment/graphs.ts';
 import { playAssignment } from '../../cluster/kubernetes/assignment/play-assignment.ts';
 import { parseManifest } from '../plan/manifest.ts';
@@ -38,7 +38,7 @@ test('a worker that is not the last one stops looking early', () =>
       ...(await accepted({ repetitions: 100 })),
       play: { on: 'memory', workers: 1 } as const,
     };
-    const around = surroundings(folder);
+    const around = dependencies(folder);
     await playAssignment(assignment, around);
     const { spec } = assignment;
     const graphs = await readAssignedGraphs(assignment, around.readGraph, storage);

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { inputError } from '../../../base/errors/index.ts';
-import type { SeenSimulation } from '../../../cluster/kubernetes/operator/index.ts';
+import type { ParsedSimulation } from '../../../cluster/kubernetes/operator/index.ts';
 import type { LoggedPod } from './pods.ts';
 import type { LogReader } from './read.ts';
 
 /** A Simulation and the pods whose logs to print. */
 export interface Looked {
-  readonly simulation: SeenSimulation;
+  readonly simulation: ParsedSimulation;
   readonly pods: readonly LoggedPod[];
 }
 

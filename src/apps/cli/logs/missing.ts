@@ -1,16 +1,16 @@
-import type { SeenSimulation } from '../../../cluster/kubernetes/operator/index.ts';
-import { onHosts } from '../../../cluster/kubernetes/operator/objects/index.ts';
+import type { ParsedSimulation } from '../../../cluster/kubernetes/operator/index.ts';
+import { onHosts } from '../../../cluster/kubernetes/operator/objects/blueprint.ts';
 import { logsFolder } from '../../../simulation/storage/index.ts';
 import type { LoggedPod } from './pods.ts';
 
 /** Explains in a sentence why logs are missing, or returns null if none are. */
 export function explainMissingLogs(
-  { name, asked, status }: SeenSimulation,
+  { name, requested, status }: ParsedSimulation,
   pods: readonly LoggedPod[],
   hosts: boolean,
 ): string | null {
   const { state = '', progress = '', results, graphs } = status;
-  const hosted = typeof asked === 'string' || onHosts(asked.deployment);
+  const hosted = typeof requested === 'string' || onHosts(requested.deployment);
   if (hosts && !hosted) return `${name} runs on workers, not on hosts: remove --hosts`;
   if (hosts && pods.length === 0)
     return `${name} has no hosts at the moment; their logs are deleted with them`;

@@ -6,9 +6,9 @@ import {
   LABELS,
   MANAGER,
   namesOf,
-  type SeenSimulation,
+  type ParsedSimulation,
 } from '../../../cluster/kubernetes/operator/index.ts';
-import { simulationLabel } from '../../../cluster/kubernetes/operator/objects/index.ts';
+import { simulationLabel } from '../../../cluster/kubernetes/operator/objects/blueprint.ts';
 
 /** A pod of a Simulation, with what is needed to read its log. */
 export interface LoggedPod {
@@ -29,7 +29,7 @@ const PAGE = 200;
  */
 export async function findPods(
   cluster: Cluster,
-  simulation: SeenSimulation,
+  simulation: ParsedSimulation,
   hosts: boolean,
 ): Promise<LoggedPod[]> {
   const { name, namespace } = simulation;
@@ -54,7 +54,7 @@ export async function findPods(
 }
 
 /** Returns whether a pod belongs to this Simulation, and not to an earlier one with the same name. */
-function isOf(simulation: SeenSimulation, pod: Pod): boolean {
+function isOf(simulation: ParsedSimulation, pod: Pod): boolean {
   const { hosts, runner } = namesOf(simulation, graphOf(pod));
   return [hosts, runner].includes(pod.metadata?.labels?.[JOB_NAME] ?? '');
 }

@@ -1,5 +1,5 @@
 import { hostMetrics } from '../../../cluster/host/server/metrics.ts';
-import { createProgressKeeper, runnerMetrics } from '../../../cluster/index.ts';
+import { createProgressTracker, runnerMetrics } from '../../../cluster/index.ts';
 import { createMetrics } from '../../../cluster/kubernetes/operator/monitoring/metrics.ts';
 import type { PublishedHost } from '../../../cluster/published/node/host.ts';
 import { nodeMetrics } from '../../../cluster/published/node/metrics.ts';
@@ -28,7 +28,7 @@ export async function scrapes(): Promise<Record<string, string>> {
   return {
     operator: await operator.text(),
     page: await metricsText(page)(),
-    runner: await metricsText(runnerMetrics(createProgressKeeper()))(),
+    runner: await metricsText(runnerMetrics(createProgressTracker()))(),
     host: await metricsText(hostMetrics({ traffic }))(),
     'published node': await metricsText(published, { node: 'a' })(),
   };

@@ -7,13 +7,13 @@ import {
 } from '../../../cluster/kubernetes/api/index.ts';
 import { SIMULATION } from '../../../cluster/kubernetes/operator/index.ts';
 import {
-  type Begun,
-  begin,
   type Ended,
   fetchResults,
   follow,
   isLeftRunning,
-  type Source,
+  type StoredInCluster,
+  type Submitted,
+  submit,
 } from '../../../cluster/kubernetes/submit/index.ts';
 import { countRuns, type PlayedSimulation } from '../../../simulation/index.ts';
 import { type Manifest, type PlannedSimulation, withSeed } from '../../../simulation/plan/index.ts';
@@ -58,7 +58,7 @@ export async function playOnKubernetes(
   for (const warning of new Set(asked.flatMap(({ plan }) => plan.warnings))) notice(warning);
   const interruption = onSignals();
   const { signal } = interruption;
-  const begun: Begun[] = [];
+  const begun: Submitted[] = [];
   const ended: Ended[] = [];
   try {
     // Reports problems with the storage before anything runs.
@@ -67,7 +67,7 @@ export async function playOnKubernetes(
       signal,
     });
     const beginning = { cluster, namespace, deployment, ...folders, signal, notice };
-    await begin(asked, beginning, begun);
+    await submit(asked, beginning, begun);
     await follow(begun, cluster, namespace, { progress, signal, ended });
     // In the order of the command line.
     const complete = begun.flatMap(({ name }) =>
@@ -106,7 +106,7 @@ function exitCode(ended: readonly Ended[]): number {
   return codes.includes('failed') ? 1 : 2;
 }
 
-function sourceOf({ name, uid, status }: Ended): Source {
+function sourceOf({ name, uid, status }: Ended): StoredInCluster {
   const { results } = status;
   if (results !== undefined) return { name, uid, results };
   throw new GossipError('failed', `${name} is complete, but its status does not name its results`);
@@ -144,7 +144,7 @@ async function readFinished(
  * @param byHand whether Ctrl-C was pressed, so that there is a user to ask
  */
 async function interrupted(
-  begun: readonly Begun[],
+  begun: readonly Submitted[],
   ended: readonly Ended[],
   cluster: Cluster,
   namespace: string,

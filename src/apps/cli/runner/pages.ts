@@ -4,7 +4,7 @@ import {
   servePages,
   textPage,
 } from '../../../cluster/http/index.ts';
-import { type ProgressKeeper, runnerMetrics } from '../../../cluster/index.ts';
+import { type ProgressTracker, runnerMetrics } from '../../../cluster/index.ts';
 import { metricsText } from '../../../cluster/telemetry/metrics/index.ts';
 
 /**
@@ -13,7 +13,7 @@ import { metricsText } from '../../../cluster/telemetry/metrics/index.ts';
  * @param port the port; 0 selects a free one
  * @throws GossipError `input` if the port is not available
  */
-export function serveRunnerPages(progress: ProgressKeeper, port: number): Promise<ServedPages> {
+export function serveRunnerPages(progress: ProgressTracker, port: number): Promise<ServedPages> {
   const metrics = metricsText(runnerMetrics(progress));
   const pages = {
     '/progress': () => ({

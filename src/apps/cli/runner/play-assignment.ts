@@ -5,9 +5,9 @@ import type { Log } from '../../../cluster/http/index.ts';
 import {
   clusterDomain,
   createLookup,
-  createProgressKeeper,
+  createProgressTracker,
   type PlayedAssignment,
-  type ProgressKeeper,
+  type ProgressTracker,
   playAssignment,
 } from '../../../cluster/index.ts';
 import { openTracing } from '../../../cluster/telemetry/tracing/index.ts';
@@ -41,7 +41,7 @@ type Open = ((failure?: string) => unknown)[];
  * result and leaves it as the termination message of the pod.
  */
 export async function playAssigned(file: string, flags: AssignmentFlags): Promise<number> {
-  const progress = createProgressKeeper();
+  const progress = createProgressTracker();
   const report = createPodReport(progress);
   const interruption = onSignals(() => void report.interrupted(signal));
   const { signal } = interruption;
@@ -63,7 +63,7 @@ export async function playAssigned(file: string, flags: AssignmentFlags): Promis
 }
 
 interface Playing {
-  readonly progress: ProgressKeeper;
+  readonly progress: ProgressTracker;
   readonly log: Log;
   readonly signal: AbortSignal;
   readonly open: Open;

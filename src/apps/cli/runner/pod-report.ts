@@ -1,6 +1,6 @@
 import { GossipError } from '../../../base/errors/index.ts';
 import { createKeptLog, type Log } from '../../../cluster/http/index.ts';
-import type { PlayedAssignment, ProgressKeeper } from '../../../cluster/index.ts';
+import type { PlayedAssignment, ProgressTracker } from '../../../cluster/index.ts';
 import { exitCodeOf } from '../terminal/interruption.ts';
 import { storeLog } from './store-log.ts';
 import { leaveMessage } from './termination.ts';
@@ -23,7 +23,7 @@ export interface PodReport {
 }
 
 /** Creates a report that includes the number of finished runs from `progress`. */
-export function createPodReport(progress: ProgressKeeper): PodReport {
+export function createPodReport(progress: ProgressTracker): PodReport {
   const { log, text } = createKeptLog(MOST_LOG);
   return {
     log,

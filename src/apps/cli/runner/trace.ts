@@ -1,11 +1,11 @@
-import type { ProgressKeeper } from '../../../cluster/index.ts';
+import type { ProgressTracker } from '../../../cluster/index.ts';
 import type { Tracing } from '../../../cluster/telemetry/tracing/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 
 /** Records the spans of one runner or worker. */
 export interface RunnerTrace {
   /** Wraps the progress, and records a span for each phase. */
-  readonly progress: ProgressKeeper;
+  readonly progress: ProgressTracker;
   /** Wraps a storage, and records one span from its first to its last written object. */
   storage(storage: Storage): Storage;
   /** Records the open spans, and sends all spans. */
@@ -16,7 +16,7 @@ export interface RunnerTrace {
 export function traceRunner(
   tracing: Tracing,
   uid: string,
-  progress: ProgressKeeper,
+  progress: ProgressTracker,
   now = Date.now,
 ): RunnerTrace {
   let phaseBegan = now();

@@ -8,7 +8,7 @@ import { connectKubernetes } from './connection.ts';
 import { openCluster } from './open-cluster.ts';
 
 /** A request that a scripted API server received. */
-export interface Asked {
+export interface ApiCall {
   readonly method: string;
   readonly path: string;
   readonly query: URLSearchParams;
@@ -17,22 +17,22 @@ export interface Asked {
 }
 
 /** Answers a request to a scripted API server. */
-export type Answer = (response: ServerResponse, asked: Asked) => void;
+export type ApiReply = (response: ServerResponse, asked: ApiCall) => void;
 
 /** Answers with a JSON object. */
 export const json =
-  (value: object, status = 200, headers: Record<string, string> = {}): Answer =>
+  (value: object, status = 200, headers: Record<string, string> = {}): ApiReply =>
   (response) => {
     response.writeHead(status, { 'Content-Type': 'application/json', ...headers });
     response.end(JSON.stringify(value));
   };
 
 /** Answers with a Status, like an API server that reports an error. */
-export const status = (code: number, reason: string, message = 'said by a test'): Answer =>
+export const status = (code: number, reason: string, message = 'said by a test'): ApiReply =>
   json({ kind: 'Status', code, reason, message }, code);
 
 /** Sends half a response and closes the connection. Without any response, Deno would retry by itself. */
-export const cut: Answer = (response) => {
+export const cut: ApiReply = (response) => {
   response.writeHead(200, { 'Content-Length': '100' });
   response.write('{');
   setTimeout(() => response.destroy(), 5);
@@ -40,10 +40,10 @@ export const cut: Answer = (response) => {
 
 /** Starts an API server that answers requests with `answer`, and calls the test with a client of it. */
 export async function withApiServer(
-  answer: (asked: Asked) => Answer,
-  use: (cluster: Cluster, asked: readonly Asked[]) => Promise<void>,
+  answer: (asked: ApiCall) => ApiReply,
+  use: (cluster: Cluster, asked: readonly ApiCall[]) => Promise<void>,
 ): Promise<void> {
-  const all: Asked[] = [];
+  const all: ApiCall[] = [];
   const server = createServer(async (request, response) => {
     let body = '';
     for await (const chunk of request) body += chunk;

@@ -24,7 +24,7 @@ export interface RequestOptions {
 }
 
 /** Selects objects of a kind. */
-export interface Selection extends RequestOptions {
+export interface ListOptions extends RequestOptions {
   /** A label selector in the syntax of kubectl's `-l`, or labels that must all match. */
   readonly labels?: string | Readonly<Record<string, string>>;
   /** Field selectors, such as `involvedObject.name=x`. */
@@ -40,7 +40,7 @@ export interface Listed<T> {
   readonly resourceVersion: string;
 }
 
-export interface DeleteOptions extends RequestOptions {
+interface DeleteOptions extends RequestOptions {
   /** How to delete the objects that it owns; by default after the object itself (Background). */
   readonly propagation?: 'Background' | 'Foreground' | 'Orphan';
   readonly gracePeriodSeconds?: number;
@@ -78,13 +78,13 @@ export interface Cluster {
   list<T extends KubernetesObject>(
     kind: Kind<T>,
     namespace: string | null,
-    selection?: Selection,
+    selection?: ListOptions,
   ): Promise<Listed<T>>;
   /** Lists only the metadata, which is useful for large objects. */
   listMetadata(
     kind: Kind,
     namespace: string | null,
-    selection?: Selection,
+    selection?: ListOptions,
   ): Promise<Listed<{ readonly metadata: Metadata }>>;
   /** Creates an object. Returns null if the name exists already, possibly from an earlier attempt. */
   create<T extends KubernetesObject>(
@@ -134,14 +134,14 @@ export interface Cluster {
   close(): void;
 }
 
-export interface LogOptions extends Pick<RequestOptions, 'signal'> {
+interface LogOptions extends Pick<RequestOptions, 'signal'> {
   /** Whether to wait for further lines until the container exits. */
   readonly follow?: boolean;
   /** Yield only lines from this second on (ISO 8601). */
   readonly since?: string;
 }
 
-export interface WatchOptions extends Pick<Selection, 'labels' | 'fields' | 'signal'> {
+interface WatchOptions extends Pick<ListOptions, 'labels' | 'fields' | 'signal'> {
   readonly resourceVersion: string;
   /** Requested duration of the stream. */
   readonly seconds: number;

@@ -1,10 +1,10 @@
 import { Writable } from 'node:stream';
 import type { V1Status } from '@kubernetes/client-node';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
-import type { Connection } from './connection.ts';
+import type { ApiConnection } from './connection.ts';
 
 /** A container of a pod. */
-export interface Container {
+interface Container {
   readonly namespace: string;
   readonly pod: string;
   readonly container: string;
@@ -22,7 +22,7 @@ const MOST_SAID = 4000;
  * @throws GossipError with the command's standard error if it fails, or if the connection is lost; or the signal's reason
  */
 export async function execute(
-  { kubeConfig, server }: Pick<Connection, 'kubeConfig' | 'server'>,
+  { kubeConfig, server }: Pick<ApiConnection, 'kubeConfig' | 'server'>,
   { namespace, pod, container }: Container,
   command: readonly string[],
   stdout: Writable,

@@ -1,5 +1,6 @@
+export { machinesOf, quotasIn } from './capacity.ts';
 export type { Cluster, ExactKey, ObjectKey, RequestCount } from './cluster.ts';
-export { type Connection, connectKubernetes } from './connection.ts';
+export { type ApiConnection, connectKubernetes } from './connection.ts';
 export { execute } from './exec.ts';
 export {
   CLUSTER_NODE,
@@ -29,5 +30,4 @@ export {
 } from './kinds.ts';
 export { KubernetesError } from './kubernetes-error.ts';
 export { openCluster } from './open-cluster.ts';
-export { machinesOf, quotasIn } from './room.ts';
 export { keyOf, watchAll } from './watch.ts';

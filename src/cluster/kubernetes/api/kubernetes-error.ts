@@ -1,13 +1,13 @@
 import { type ErrorCode, GossipError } from '../../../base/errors/index.ts';
 
 /** HTTP statuses of temporary problems. */
-const PASSING = [408, 429, 500, 502, 503, 504];
+const TEMPORARY = [408, 429, 500, 502, 503, 504];
 /** The server's message for an invalid manifest, which it sends with status 500. */
 const WRONG_MANIFEST = /failed to create typed patch object/;
 const LONGEST_MESSAGE = 2000;
 
 /** The subject of a request, for messages. */
-export interface Attempted {
+export interface RequestSubject {
   /** The verb in RBAC. */
   readonly verb: string;
   /** The resource in RBAC, such as `jobs.batch` or `simulations.gossip.io/status`. */
@@ -51,27 +51,29 @@ export interface ApiStatus {
 /**
  * Converts an unsuccessful response to an error.
  *
- * @param asked the Retry-After header, in seconds
+ * @param retryAfter the Retry-After header, in seconds
  */
 export function refusal(
-  attempted: Attempted,
+  subject: RequestSubject,
   status: number,
   { reason = '', message = '', details }: ApiStatus,
-  asked?: string,
+  retryAfter?: string,
 ): KubernetesError {
-  const { verb, resource, server } = attempted;
-  const seconds = /^\d{1,6}$/.test(asked ?? '') ? Number(asked) : (details?.retryAfterSeconds ?? 0);
+  const { verb, resource, server } = subject;
+  const seconds = /^\d{1,6}$/.test(retryAfter ?? '')
+    ? Number(retryAfter)
+    : (details?.retryAfterSeconds ?? 0);
   const said = printable(message) || `status ${status}`;
   const wrong = [400, 422].includes(status) || WRONG_MANIFEST.test(said);
-  const passing = PASSING.includes(status) && !wrong;
+  const isTemporary = TEMPORARY.includes(status) && !wrong;
   const because = (code: ErrorCode, why: string) =>
-    new KubernetesError(code, `${cannot(attempted)}: ${why}`, {
+    new KubernetesError(code, `${cannot(subject)}: ${why}`, {
       status,
       reason,
-      retryAfter: passing ? seconds * 1000 : null,
+      retryAfter: isTemporary ? seconds * 1000 : null,
     });
   if (wrong) return because('input', said);
-  if (passing)
+  if (isTemporary)
     return because('failed', `${server} is temporarily unavailable (status ${status}): ${said}`);
   switch (status) {
     case 401:
@@ -100,14 +102,14 @@ export function refusal(
 }
 
 /** Returns the error of a request without a response, or with one that is not from the API. */
-export function failure(attempted: Attempted, error: unknown): KubernetesError {
+export function failure(subject: RequestSubject, error: unknown): KubernetesError {
   if (error instanceof KubernetesError) return error;
-  const { server } = attempted;
+  const { server } = subject;
   const { name, code, message } = error as NodeJS.ErrnoException;
   const reason = name === 'TimeoutError' ? 'ETIMEDOUT' : String(code ?? '');
   const said = printable(String(message).split('\n', 1)[0]);
   const because = (code: ErrorCode, why: string, retryAfter: number | null) =>
-    new KubernetesError(code, `${cannot(attempted)}: ${why}`, { status: 0, reason, retryAfter });
+    new KubernetesError(code, `${cannot(subject)}: ${why}`, { status: 0, reason, retryAfter });
   // Some codes of certificate errors do not contain the word, such as UNABLE_TO_VERIFY_LEAF_SIGNATURE.
   if (/certificate|CERT_|_CERT|ERR_TLS/i.test(`${reason} ${said}`))
     return because(
@@ -125,15 +127,15 @@ export function failure(attempted: Attempted, error: unknown): KubernetesError {
 }
 
 /** Returns the error for a response that is not from an API server. */
-export function notKubernetes(attempted: Attempted): KubernetesError {
+export function notKubernetes(subject: RequestSubject): KubernetesError {
   return new KubernetesError(
     'input',
-    `${cannot(attempted)}: ${attempted.server} is not an API server of Kubernetes; KUBECONFIG must name one`,
+    `${cannot(subject)}: ${subject.server} is not an API server of Kubernetes; KUBECONFIG must name one`,
     { status: 200, reason: '', retryAfter: null },
   );
 }
 
-function cannot({ verb, resource, name, namespace }: Attempted): string {
+function cannot({ verb, resource, name, namespace }: RequestSubject): string {
   const what = name === undefined ? resource : `${resource} "${name}"`;
   return `cannot ${verb} ${what}${namespace === undefined ? '' : ` in the namespace "${namespace}"`}`;
 }

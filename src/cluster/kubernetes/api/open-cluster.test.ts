@@ -3,7 +3,14 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../../base/errors/errors.ts';
 import { timedTest } from '../../transport/within.fixture.ts';
-import { type Answer, type Asked, cut, json, status, withApiServer } from './api-server.fixture.ts';
+import {
+  type ApiCall,
+  type ApiReply,
+  cut,
+  json,
+  status,
+  withApiServer,
+} from './api-server.fixture.ts';
 import type { Cluster } from './cluster.ts';
 import { CONFIG_MAP, JOB, NAMESPACE } from './kinds.ts';
 import { KubernetesError } from './kubernetes-error.ts';
@@ -15,8 +22,8 @@ const gone = status(410, 'Expired');
 
 /** Starts a server that gives these answers in order, and repeats the last one. */
 const answering = (
-  answers: readonly Answer[],
-  use: (cluster: Cluster, asked: readonly Asked[]) => Promise<void>,
+  answers: readonly ApiReply[],
+  use: (cluster: Cluster, asked: readonly ApiCall[]) => Promise<void>,
 ) => {
   let next = 0;
   return withApiServer(() => answers[Math.min(next++, answers.length - 1)], use);
@@ -217,8 +224,8 @@ timedTest('respects the pause that the server requests', async () => {
 });
 
 timedTest('handles a missed deadline, an incomplete response and a signal', async () => {
-  const never: Answer = () => {};
-  const half: Answer = (response) => {
+  const never: ApiReply = () => {};
+  const half: ApiReply = (response) => {
     response.writeHead(200, { 'Content-Length': '100' });
     response.write('{');
   };
@@ -242,7 +249,7 @@ timedTest('handles a missed deadline, an incomplete response and a signal', asyn
 });
 
 test('errors explain the problem, the place and the fix', async () => {
-  const cases: [Answer, RegExp][] = [
+  const cases: [ApiReply, RegExp][] = [
     [
       status(401, 'Unauthorized'),
       /^cannot list jobs\.batch in the namespace "ns": http:\S+ does not accept the credentials/,

@@ -1,17 +1,15 @@
 import type {
   Cluster,
   Listed,
+  ListOptions,
   ObjectKey,
   RequestOptions,
-  Selection,
   WatchEvent,
 } from './cluster.ts';
-import type { Connection } from './connection.ts';
+import type { ApiConnection } from './connection.ts';
 import { type Kind, type KubernetesObject, POD } from './kinds.ts';
 import { type ApiStatus, KubernetesError, refusal } from './kubernetes-error.ts';
-import { selectionQuery } from './paths.ts';
-import { type Action, questionOf } from './request.ts';
-import { createAsker } from './retry.ts';
+import { type ApiAction, createSender, requestOf, selectionQuery } from './request.ts';
 
 export interface OpenOptions {
   /** The owner of the fields that `apply` sets, and the user agent of requests. */
@@ -29,32 +27,32 @@ const METADATA = {
 };
 
 /** Opens a client for a connection. Sends no request yet. */
-export function openCluster(connection: Connection, options: OpenOptions): Cluster {
+export function openCluster(connection: ApiConnection, options: OpenOptions): Cluster {
   const { server, namespace } = connection;
   const { fieldManager, patience = PATIENCE } = options;
-  const asker = createAsker(connection, patience);
+  const sender = createSender(connection, patience);
   // By default, the server drops unknown fields silently. With `Strict` they are errors.
   const strictly = { fieldManager, fieldValidation: 'Strict' };
 
-  const ask = <T extends KubernetesObject>(
+  const send = <T extends KubernetesObject>(
     kind: Kind<T>,
-    action: Action,
+    action: ApiAction,
     options?: RequestOptions,
-  ) => asker.ask(questionOf(kind, action, fieldManager), options) as Promise<T>;
+  ) => sender.send(requestOf(kind, action, fieldManager), options) as Promise<T>;
 
   /** Reads all pages of a list. Starts again once if the server has expired the list in between. */
   async function list<T extends KubernetesObject>(
     kind: Kind,
     namespace: string | null,
-    selection: Selection,
+    selection: ListOptions,
     headers?: Readonly<Record<string, string>>,
   ): Promise<Listed<T>> {
     const key = { namespace: namespace ?? undefined };
     const query = { ...selectionQuery(selection), limit: selection.limit ?? PAGE };
     const page = (next?: string) => {
       const action = { verb: 'list', method: 'GET', key, headers } as const;
-      const asked = ask(kind, { ...action, query: { ...query, continue: next } }, selection);
-      return asked as Promise<Page<T>>;
+      const sent = send(kind, { ...action, query: { ...query, continue: next } }, selection);
+      return sent as Promise<Page<T>>;
     };
     for (let again = false; ; again = true) {
       try {
@@ -75,9 +73,9 @@ export function openCluster(connection: Connection, options: OpenOptions): Clust
   return {
     server,
     namespace,
-    requests: asker.requests,
+    requests: sender.requests,
     get: (kind, key, options) =>
-      ask(kind, { verb: 'get', method: 'GET', key }, options).catch(nullAt(404)),
+      send(kind, { verb: 'get', method: 'GET', key }, options).catch(nullAt(404)),
     list: (kind, namespace, selection = {}) => list(kind, namespace, selection),
     listMetadata: (kind, namespace, selection = {}) => list(kind, namespace, selection, METADATA),
     create(kind, object, options) {
@@ -88,24 +86,24 @@ export function openCluster(connection: Connection, options: OpenOptions): Clust
         key: keyIn(object),
         query: strictly,
       } as const;
-      return ask(kind, { ...action, body }, options).catch(nullAt('AlreadyExists'));
+      return send(kind, { ...action, body }, options).catch(nullAt('AlreadyExists'));
     },
     apply(kind, object, options) {
       const query = { ...strictly, force: true };
       const action = { verb: 'patch', method: 'PATCH', key: keyIn(object), query } as const;
-      return ask(kind, { ...action, headers: APPLY, body: complete(kind, object) }, options);
+      return send(kind, { ...action, headers: APPLY, body: complete(kind, object) }, options);
     },
     patch(kind, key, fields, options) {
       const { uid, resourceVersion } = key;
       const body = { ...fields, metadata: { ...fields.metadata, uid, resourceVersion } };
       const action = { verb: 'patch', method: 'PATCH', key, query: strictly, body } as const;
-      return ask(kind, { ...action, headers: MERGE }, options).catch(nullAt(404, 409));
+      return send(kind, { ...action, headers: MERGE }, options).catch(nullAt(404, 409));
     },
     patchStatus(kind, key, status, options) {
       const body = complete(kind, { metadata: key, status });
       const query = { fieldManager, force: true };
       const action = { verb: 'patch', method: 'PATCH', key, subresource: 'status', query } as const;
-      return ask(kind, { ...action, headers: APPLY, body }, options).catch(nullAt(404, 409));
+      return send(kind, { ...action, headers: APPLY, body }, options).catch(nullAt(404, 409));
     },
     update(kind, object, options) {
       const action = {
@@ -114,7 +112,7 @@ export function openCluster(connection: Connection, options: OpenOptions): Clust
         key: keyIn(object),
         query: strictly,
       } as const;
-      return ask(kind, { ...action, body: complete(kind, object) }, options).catch(
+      return send(kind, { ...action, body: complete(kind, object) }, options).catch(
         nullAt(404, 409),
       );
     },
@@ -124,7 +122,7 @@ export function openCluster(connection: Connection, options: OpenOptions): Clust
       const body = { propagationPolicy: propagation, gracePeriodSeconds, preconditions };
       const action = { verb: 'delete', method: 'DELETE', key, body } as const;
       const absent = uid === undefined && resourceVersion === undefined ? [404] : [404, 409];
-      return (await ask(kind, action, options).catch(nullAt(...absent))) !== null;
+      return (await send(kind, action, options).catch(nullAt(...absent))) !== null;
     },
     async *watch(kind, namespace, { labels, fields, resourceVersion, seconds, signal }) {
       const key = { namespace: namespace ?? undefined };
@@ -135,11 +133,11 @@ export function openCluster(connection: Connection, options: OpenOptions): Clust
         allowWatchBookmarks: true,
         timeoutSeconds: seconds,
       };
-      const question = questionOf(kind, { verb: 'watch', method: 'GET', key, query }, fieldManager);
-      for await (const line of asker.stream(question, seconds, signal)) {
+      const request = requestOf(kind, { verb: 'watch', method: 'GET', key, query }, fieldManager);
+      for await (const line of sender.stream(request, seconds, signal)) {
         const { type, object } = line as WatchEvent | { type: 'ERROR'; object: ApiStatus };
         if (type === 'ERROR')
-          throw refusal({ ...question.attempted, server }, object.code ?? 0, object);
+          throw refusal({ ...request.subject, server }, object.code ?? 0, object);
         yield { type, object: slim(object, kind) };
       }
     },
@@ -147,7 +145,7 @@ export function openCluster(connection: Connection, options: OpenOptions): Clust
       const query = { container, follow, sinceTime, timestamps: true };
       const headers = { Accept: '*/*' };
       const action = { verb: 'get', method: 'GET', key, subresource: 'log', query } as const;
-      return asker.lines(questionOf(POD, { ...action, headers }, fieldManager), signal);
+      return sender.lines(requestOf(POD, { ...action, headers }, fieldManager), signal);
     },
     close: connection.close,
   };

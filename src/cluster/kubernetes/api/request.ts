@@ -1,11 +1,27 @@
-import type { ExactKey } from './cluster.ts';
-import type { ApiRequest } from './connection.ts';
+import type { IncomingMessage } from 'node:http';
+import { GossipError } from '../../../base/errors/index.ts';
+import { retry } from '../../../base/runtime/index.ts';
+import type { ExactKey, ListOptions, ObjectKey, RequestCount, RequestOptions } from './cluster.ts';
+import {
+  type ApiConnection,
+  type ApiRequest,
+  createDeadline,
+  type Deadline,
+  linesOf,
+  textOf,
+} from './connection.ts';
 import type { Kind } from './kinds.ts';
-import type { Attempted } from './kubernetes-error.ts';
-import { collectionPath, objectPath, resourceOf, withQuery } from './paths.ts';
+import {
+  type ApiStatus,
+  failure,
+  KubernetesError,
+  notKubernetes,
+  type RequestSubject,
+  refusal,
+} from './kubernetes-error.ts';
 
 /** An action on objects of a kind. */
-export interface Action {
+export interface ApiAction {
   /** The verb in RBAC. */
   readonly verb: string;
   readonly method: ApiRequest['method'];
@@ -18,15 +34,15 @@ export interface Action {
 }
 
 /** A request with its description. */
-export interface Question extends ApiRequest {
+export interface DescribedRequest extends ApiRequest {
   /** The subject of the request, for messages. */
-  readonly attempted: Omit<Attempted, 'server'>;
+  readonly subject: Omit<RequestSubject, 'server'>;
   /** The kind for metrics, such as `Simulation/status`. */
   readonly counted: string;
 }
 
 /** Returns the request for an action. */
-export function questionOf(kind: Kind, action: Action, userAgent: string): Question {
+export function requestOf(kind: Kind, action: ApiAction, userAgent: string): DescribedRequest {
   const { verb, method, key, subresource, query = {}, headers, body } = action;
   const { name, namespace } = key;
   const path =
@@ -43,7 +59,7 @@ export function questionOf(kind: Kind, action: Action, userAgent: string): Quest
       ...headers,
     },
     body: body && JSON.stringify(body),
-    attempted: {
+    subject: {
       verb,
       resource: resourceOf(kind, subresource),
       name,
@@ -51,4 +67,190 @@ export function questionOf(kind: Kind, action: Action, userAgent: string): Quest
     },
     counted: subresource === undefined ? kind.kind : `${kind.kind}/${subresource}`,
   };
+}
+
+/** Default deadline of one attempt, in milliseconds. */
+const DEADLINE = 30_000;
+const FIRST_PAUSE = 100;
+/** Maximum pause between attempts, in milliseconds. It also limits the pauses that the server requests. */
+const LONGEST_PAUSE = 10_000;
+/** How much longer than requested a stream may last, in milliseconds. */
+const GRACE = 10_000;
+/** The longest delay of a timer, in milliseconds. */
+const LONGEST_TIMER = 2 ** 31 - 1;
+
+/** Sends requests with deadlines and retries, and counts them. Failures are KubernetesErrors. */
+export interface Sender {
+  readonly requests: readonly RequestCount[];
+  /** Sends a request, and returns the JSON object in the response. */
+  send(request: DescribedRequest, options?: RequestOptions): Promise<object>;
+  /** Yields the objects of a stream that lasts the given number of seconds. Does not retry. */
+  stream(request: DescribedRequest, seconds: number, signal?: AbortSignal): AsyncGenerator<object>;
+  /** Yields the lines of a text as they arrive, including an unfinished last line. Has no time limit, and does not retry. */
+  lines(request: DescribedRequest, signal?: AbortSignal): AsyncGenerator<string>;
+}
+
+/**
+ * Creates a Sender.
+ *
+ * @param patience default time for retries after the first failure, in milliseconds
+ */
+export function createSender(connection: ApiConnection, patience: number): Sender {
+  const { server } = connection;
+  const counts = new Map<string, RequestCount>();
+  const requests: RequestCount[] = [];
+
+  function count({ subject: { verb }, counted: kind }: DescribedRequest, status: number): void {
+    const key = `${verb} ${kind} ${status}`;
+    let entry = counts.get(key);
+    if (entry === undefined) {
+      entry = { verb, kind, status, count: 0 };
+      counts.set(key, entry);
+      requests.push(entry);
+    }
+    entry.count++;
+  }
+
+  /** Makes one attempt, and reads the response if it is successful. */
+  async function attempt<T>(
+    request: DescribedRequest,
+    deadline: Deadline,
+    read: (response: IncomingMessage) => Promise<T>,
+  ): Promise<T> {
+    let status = 0;
+    try {
+      const response = await connection.send(request, deadline.signal);
+      status = response.statusCode ?? 0;
+      if (status >= 200 && status < 300) return await read(response);
+      const text = await textOf(response);
+      const said: ApiStatus = parsed(text) ?? { message: text };
+      throw refusal(about(request), status, said, response.headers['retry-after']);
+    } catch (error) {
+      if (error instanceof GossipError) throw error;
+      status = 0;
+      throw failure(about(request), error);
+    } finally {
+      count(request, status);
+    }
+  }
+
+  /** Yields the lines of one response, which may last `lasting` milliseconds. */
+  async function* read(
+    request: DescribedRequest,
+    { lasting, ...how }: { readonly lasting: number; readonly unfinished: boolean },
+    signal?: AbortSignal,
+  ): AsyncGenerator<string> {
+    const deadline = createDeadline(DEADLINE, signal);
+    try {
+      const response = await attempt(request, deadline, async (response) => response);
+      deadline.restart(lasting);
+      try {
+        yield* linesOf(response, how);
+      } finally {
+        response.destroy();
+      }
+    } catch (error) {
+      signal?.throwIfAborted();
+      throw error instanceof GossipError ? error : failure(about(request), error);
+    } finally {
+      deadline.end();
+    }
+  }
+
+  const about = ({ subject }: DescribedRequest): RequestSubject => ({ ...subject, server });
+
+  function object(text: string, request: DescribedRequest): object {
+    const value = parsed(text);
+    if (value === null) throw notKubernetes(about(request));
+    return value;
+  }
+
+  return {
+    requests,
+    send(request, options = {}) {
+      const { signal } = options;
+      const once = async () => {
+        const deadline = createDeadline(options.deadline ?? DEADLINE, signal);
+        try {
+          return await attempt(request, deadline, async (response) =>
+            object(await textOf(response), request),
+          );
+        } finally {
+          deadline.end();
+        }
+      };
+      return retry(once, {
+        delayOf: (error) => (error instanceof KubernetesError ? error.retryAfter : null),
+        patience: options.patience ?? patience,
+        firstPause: FIRST_PAUSE,
+        longestPause: LONGEST_PAUSE,
+        onRetry() {},
+        signal,
+      }).catch((error) => {
+        signal?.throwIfAborted();
+        throw error;
+      });
+    },
+    async *stream(request, seconds, signal) {
+      const how = { lasting: seconds * 1000 + GRACE, unfinished: false };
+      for await (const line of read(request, how, signal)) yield object(line, request);
+    },
+    lines: (request, signal) => read(request, { lasting: LONGEST_TIMER, unfinished: true }, signal),
+  };
+}
+
+/** Parses a JSON object. Returns null if the text is something else. */
+function parsed(text: string): object | null {
+  try {
+    const value: unknown = JSON.parse(text);
+    return typeof value === 'object' ? value : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Returns the name of a kind in RBAC and messages: `pods`, `jobs.batch`, `simulations.gossip.io/status`. */
+export function resourceOf({ apiVersion, plural }: Kind, subresource?: string): string {
+  const [group, version] = apiVersion.split('/');
+  const resource = version === undefined ? plural : `${plural}.${group}`;
+  return subresource === undefined ? resource : `${resource}/${subresource}`;
+}
+
+/** Returns the path of all objects of a kind, in a namespace or in all (null). */
+function collectionPath({ apiVersion, plural, namespaced }: Kind, namespace: string | null) {
+  const root = apiVersion.includes('/') ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
+  if (!namespaced || namespace === null) return `${root}/${plural}`;
+  return `${root}/namespaces/${segment(namespace, 'namespace')}/${plural}`;
+}
+
+/** Returns the path of an object. Throws if the key is incomplete. */
+function objectPath(kind: Kind, { name, namespace }: ObjectKey, subresource?: string) {
+  if (kind.namespaced && namespace === undefined)
+    throw new Error(`the ${kind.kind} "${name}" is given without its namespace`);
+  const path = `${collectionPath(kind, namespace ?? null)}/${segment(name, 'name')}`;
+  return subresource === undefined ? path : `${path}/${subresource}`;
+}
+
+/** Appends query parameters to a path. Undefined ones are omitted. */
+function withQuery(path: string, query: Readonly<Record<string, unknown>>): string {
+  const given = Object.entries(query).filter(([, value]) => value !== undefined);
+  if (given.length === 0) return path;
+  return `${path}?${new URLSearchParams(given.map(([name, value]) => [name, String(value)]))}`;
+}
+
+/** Returns the query parameters that select objects. */
+export function selectionQuery({ labels, fields }: Pick<ListOptions, 'labels' | 'fields'>) {
+  const labelSelector =
+    typeof labels === 'object'
+      ? Object.entries(labels)
+          .map(([name, value]) => `${name}=${value}`)
+          .join(',')
+      : labels;
+  return { labelSelector, fieldSelector: fields };
+}
+
+/** Encodes a segment of a path. An empty segment, or one of dots, would lead to another path. */
+function segment(text: string, what: string): string {
+  if (/^(|\.|\.\.)$/.test(text)) throw new Error(`"${text}" is not a valid ${what}`);
+  return encodeURIComponent(text);
 }

@@ -4,7 +4,14 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { seededDraw } from '../../../base/statistics/seeded-draw.fixture.ts';
 import { timedTest } from '../../transport/within.fixture.ts';
-import { type Answer, type Asked, cut, json, status, withApiServer } from './api-server.fixture.ts';
+import {
+  type ApiCall,
+  type ApiReply,
+  cut,
+  json,
+  status,
+  withApiServer,
+} from './api-server.fixture.ts';
 import type { Cluster } from './cluster.ts';
 import { CONFIG_MAP, type ConfigMap } from './kinds.ts';
 import { type WatchAllOptions, type WatchTiming, watchAll } from './watch.ts';
@@ -28,7 +35,7 @@ const line = (type: string, object: object) => `${JSON.stringify({ type, object 
 
 /** Sends a stream of lines that then ends, breaks, or stays open. */
 const stream =
-  (lines: readonly string[], then: 'end' | 'cut' | 'hold'): Answer =>
+  (lines: readonly string[], then: 'end' | 'cut' | 'hold'): ApiReply =>
   (response) => {
     response.writeHead(200);
     response.write(lines.join(''));
@@ -48,12 +55,12 @@ interface Told {
 
 /** Watches a server that gives these answers to lists and watches in order, and repeats the last one. */
 async function watching(
-  { lists, watches }: { lists: readonly Answer[]; watches: readonly Answer[] },
-  use: (told: Told, asked: readonly Asked[], objects: ReadonlyMap<string, ConfigMap>) => unknown,
+  { lists, watches }: { lists: readonly ApiReply[]; watches: readonly ApiReply[] },
+  use: (told: Told, asked: readonly ApiCall[], objects: ReadonlyMap<string, ConfigMap>) => unknown,
   timing: Partial<WatchTiming> = {},
 ): Promise<void> {
   const next = { list: 0, watch: 0 };
-  const answer = ({ query }: Asked) =>
+  const answer = ({ query }: ApiCall) =>
     query.has('watch')
       ? watches[Math.min(next.watch++, watches.length - 1)]
       : lists[Math.min(next.list++, lists.length - 1)];
@@ -99,7 +106,7 @@ function telling() {
   return { changes, notices, onChange, change };
 }
 
-const watchesIn = (asked: readonly Asked[]) =>
+const watchesIn = (asked: readonly ApiCall[]) =>
   asked.filter(({ query }) => query.has('watch')).map(({ query }) => query.get('resourceVersion'));
 
 timedTest('lists objects, and then follows the changes', async () => {
@@ -123,7 +130,7 @@ timedTest('lists objects, and then follows the changes', async () => {
 });
 
 timedTest('continues from the last version or bookmark when a stream ends on time', async () => {
-  const inTime: Answer = (response, { query }) => {
+  const inTime: ApiReply = (response, { query }) => {
     response.write(line('BOOKMARK', { metadata: { resourceVersion: '50' } }));
     setTimeout(() => response.end(), Number(query.get('timeoutSeconds')) * 1000);
   };
@@ -151,7 +158,7 @@ timedTest('after a broken stream, a new list reports exactly the missed changes'
     object('e', 18),
   );
   const gone = { kind: 'Status', code: 410, reason: 'Expired', message: 'too old' };
-  const broken: [string, Answer, number][] = [
+  const broken: [string, ApiReply, number][] = [
     ['it ends silently', stream([], 'end'), 0],
     ['it is cut', stream([], 'cut'), 1],
     ['it is cut in a line', stream(['{"type":"ADDED","ob'], 'cut'), 1],
@@ -193,7 +200,7 @@ timedTest('logs an outage of the server once, and once when it is over', async (
 });
 
 timedTest('a resync reports all objects, changed or not', async () => {
-  const inTime: Answer = (response, { query }) => {
+  const inTime: ApiReply = (response, { query }) => {
     setTimeout(() => response.end(), Number(query.get('timeoutSeconds')) * 1000);
     response.flushHeaders();
   };
@@ -213,7 +220,7 @@ timedTest('a resync reports all objects, changed or not', async () => {
 
 timedTest('a list of one namespace removes no object of another', async () => {
   let lists = 0;
-  const answer = ({ path, query }: Asked): Answer => {
+  const answer = ({ path, query }: ApiCall): ApiReply => {
     const [, namespace] = /namespaces\/([^/]+)/.exec(path) ?? [];
     if (query.has('watch')) return namespace === 'one' && lists < 4 ? stream([], 'end') : HOLD;
     lists++;
@@ -291,7 +298,7 @@ function unreliableServer(draw: () => number) {
   const streams = new Set<ServerResponse>();
   let [version, forgotten, ends] = [1, 0, 0];
 
-  const answer = ({ query }: Asked): Answer => {
+  const answer = ({ query }: ApiCall): ApiReply => {
     if (draw() < 0.1) return draw() < 0.5 ? cut : status(500, 'InternalError');
     if (!query.has('watch')) return list(version, ...objects.values());
     const since = Number(query.get('resourceVersion'));

@@ -1,9 +1,9 @@
 // Our own implementation, because the informer of @kubernetes/client-node stops at the first error and never resyncs.
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Cluster, Selection } from './cluster.ts';
+import type { Cluster, ListOptions } from './cluster.ts';
 import type { Kind, KubernetesObject } from './kinds.ts';
 import { KubernetesError } from './kubernetes-error.ts';
-import { resourceOf } from './paths.ts';
+import { resourceOf } from './request.ts';
 
 /** Timing of a watch, in milliseconds. */
 export interface WatchTiming {
@@ -19,7 +19,7 @@ export interface WatchTiming {
 export interface WatchAllOptions<T> {
   /** The namespaces to watch; null for all. */
   readonly namespaces: readonly string[] | null;
-  readonly labels?: Selection['labels'];
+  readonly labels?: ListOptions['labels'];
   /**
    * Called for each object that was created, changed, replaced by another one of the same name, or deleted (null). Each
    * resync calls it for all existing objects. Must not throw.
@@ -39,7 +39,7 @@ const TIMING: WatchTiming = {
 };
 
 /** The watched objects. */
-export interface Watched<T> {
+interface WatchedObjects<T> {
   /** The objects by `namespace/name`, without `metadata.managedFields`. */
   readonly objects: ReadonlyMap<string, T>;
   /** Resolves when all objects have been listed once. Rejects with the signal's reason if it aborts before. */
@@ -61,7 +61,7 @@ export function watchAll<T extends KubernetesObject>(
   cluster: Cluster,
   kind: Kind<T>,
   { namespaces, labels, onChange, notice = () => {}, signal, ...options }: WatchAllOptions<T>,
-): Watched<T> {
+): WatchedObjects<T> {
   const timing = { ...TIMING, ...options.timing };
   const objects = new Map<string, T>();
   let away = false;

@@ -8,9 +8,9 @@ import { readResources } from '../../../simulation/plan/resources.ts';
 import { simulationSpec } from '../../../simulation/plan/simulation.ts';
 import { openStrategies } from '../../../simulation/plugins/index.ts';
 import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
-import type { Surroundings } from './dependencies.ts';
+import type { AssignmentDependencies } from './dependencies.ts';
 import { type PlayedAssignment, playAssignment } from './play-assignment.ts';
-import { createProgressKeeper } from './progress.ts';
+import { createProgressTracker } from './progress.ts';
 
 /** The namespace of all assignments in these tests. */
 export const NAMESPACE = 'lab';
@@ -113,7 +113,10 @@ export function comparable(folder: string): Record<string, string> {
 }
 
 /** For tests: returns the surroundings of a runner in this process that writes its results to a folder. */
-export function surroundings(folder: string, more: Partial<Surroundings> = {}): Surroundings {
+export function dependencies(
+  folder: string,
+  more: Partial<AssignmentDependencies> = {},
+): AssignmentDependencies {
   return {
     // The API server returns maps sorted by key.
     readGraph: async (_, name) => sorted(parse(GRAPHS[name])),
@@ -125,7 +128,7 @@ export function surroundings(folder: string, more: Partial<Surroundings> = {}): 
     domain: 'cluster.test',
     hostPort: 0,
     lookup: () => Promise.reject(new Error('there is no host')),
-    progress: createProgressKeeper(),
+    progress: createProgressTracker(),
     signal: new AbortController().signal,
     notice() {},
     ...more,
@@ -143,11 +146,11 @@ export async function work(
   folder: string,
   workers: number,
   worker: number,
-  more?: Partial<Surroundings>,
+  more?: Partial<AssignmentDependencies>,
 ): Promise<PlayedAssignment> {
   const play = { on: 'memory', workers } as const;
   const assignment = { ...(await accepted()), play };
-  return playAssignment(assignment, surroundings(folder, { worker, ...more }));
+  return playAssignment(assignment, dependencies(folder, { worker, ...more }));
 }
 
 /** For tests: compares files. On a difference, it shows only the paths. */

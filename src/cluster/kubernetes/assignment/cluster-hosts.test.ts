@@ -10,15 +10,15 @@ import { timedTest } from '../../transport/within.fixture.ts';
 import {
   accepted,
   comparable,
+  dependencies,
   NAMESPACE,
   playedAtOnce,
-  surroundings,
 } from './assignment.fixture.ts';
 import { type TestCluster, withCluster } from './cluster-hosts.fixture.ts';
 import { type ClusterHosts, openClusterHosts } from './cluster-hosts.ts';
-import { hostNames } from './cluster-names.ts';
+import { hostNames } from './dns.ts';
 import { playAssignment } from './play-assignment.ts';
-import { createProgressKeeper } from './progress.ts';
+import { createProgressTracker } from './progress.ts';
 
 const NEVER = new AbortController().signal;
 
@@ -43,7 +43,10 @@ async function failure(promise: Promise<unknown>): Promise<GossipError> {
 timedTest('waits for hosts that start late, and does not look up a resolved name again', () =>
   withCluster(async (cluster) => {
     const counts: number[] = [];
-    const hosts = hostsOf(cluster, { onReady: (ready) => counts.push(ready), believed: 3_600_000 });
+    const hosts = hostsOf(cluster, {
+      onReady: (ready) => counts.push(ready),
+      addressLifetime: 3_600_000,
+    });
     await hostFor(cluster, 'a-0.s.');
     const opened = openClusterHosts(hosts, NEVER);
     const asked = (name: string, from = 0) =>
@@ -126,7 +129,7 @@ timedTest('looks up a name again if its host does not answer for a while', () =>
   withCluster(async (cluster) => {
     const gone = await hostFor(cluster, 'a-0.s.');
     await cluster.kill(gone);
-    const hosts = hostsOf(cluster, { names: ['a-0.s.'], believed: 100 });
+    const hosts = hostsOf(cluster, { names: ['a-0.s.'], addressLifetime: 100 });
     const opened = openClusterHosts(hosts, NEVER);
     await sleep(300);
     const address = await hostFor(cluster, 'a-0.s.');
@@ -206,7 +209,7 @@ async function playGraph(
   const names = hostNames({ job, service: job, namespace: NAMESPACE }, hosts, 'cluster.test');
   for (const name of names) await hostFor(cluster, name);
   const notices: string[] = [];
-  const progress = createProgressKeeper();
+  const progress = createProgressTracker();
   const phases: string[] = [];
   const update = (changes: Parameters<typeof progress.update>[0]) => {
     progress.update(changes);
@@ -215,7 +218,7 @@ async function playGraph(
   };
   const played = await playAssignment(
     { ...(await accepted()), play },
-    surroundings(folder, {
+    dependencies(folder, {
       lookup: cluster.lookup,
       hostPort: cluster.port,
       progress: { ...progress, update },
@@ -282,7 +285,7 @@ timedTest('missing hosts stop the assignment, even while graphs are measured', (
       const { code, message } = await failure(
         playAssignment(
           { ...(await accepted()), play },
-          surroundings(folder, { lookup, hostPort: port }),
+          dependencies(folder, { lookup, hostPort: port }),
         ),
       );
       assert.is(code, 'failed');

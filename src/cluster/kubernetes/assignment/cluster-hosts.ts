@@ -22,7 +22,7 @@ export interface ClusterHosts extends Identity {
    * How long to keep the address of a host that does not answer before its name is looked up again, in milliseconds; by
    * default 5000.
    */
-  readonly believed?: number;
+  readonly addressLifetime?: number;
   /** Called with the number of hosts that are ready, from 0. */
   readonly onReady: (ready: number) => void;
 }
@@ -32,7 +32,7 @@ const AT_ONCE = 16;
 const FIRST_PAUSE = 100;
 /** Maximum pause between two attempts to reach a host, in milliseconds. */
 const LONGEST_PAUSE = 1000;
-const BELIEVED = 5000;
+const ADDRESS_LIFETIME = 5000;
 /** An idle host must answer within this time, in milliseconds. */
 const SHORT_DEADLINE = 10_000;
 /** Long enough for a batch of rounds of many runs on a busy machine, in milliseconds. */
@@ -76,17 +76,17 @@ export async function openClusterHosts(
       };
       await pMap(wanted, reach, { concurrency: AT_ONCE });
       refuseLate(late, names.length);
-      const strangers = new Set<number>();
+      const silent = new Set<number>();
       // Describe is called only when all hosts are running: a host takes longer to load the code for it than to start.
       const ask = async (index: number) => {
         const reason = await describe(found[index]!);
         if (reason === null) return;
-        strangers.add(index);
+        silent.add(index);
         late[index] = { name: shortName(names[index]), reason };
       };
       await pMap(wanted, ask, { concurrency: AT_ONCE });
       if (performance.now() + LONGEST_PAUSE > end) refuseLate(late, names.length);
-      wanted = [...strangers.union(new Set(twice(found)))];
+      wanted = [...silent.union(new Set(sharingAnAddress(found)))];
     }
     return {
       remotes: found.map((host) => ({ client: host!.client, ...host!.described! })),
@@ -121,18 +121,21 @@ async function find(
   end: number,
   signal: AbortSignal,
 ): Promise<Found | Pick<Late, 'reason'>> {
-  const { port, lookup, believed = BELIEVED } = hosts;
+  const { port, lookup, addressLifetime = ADDRESS_LIFETIME } = hosts;
   let address: string | null = null;
-  let doubted = 0;
+  let expires = 0;
   for (let pause = FIRST_PAUSE; ; pause = Math.min(2 * pause, LONGEST_PAUSE)) {
     signal.throwIfAborted();
     let reason: string;
     try {
-      if (address === null || performance.now() > doubted) {
+      if (address === null || performance.now() > expires) {
         address = await lookup(name);
-        doubted = performance.now() + believed;
+        expires = performance.now() + addressLifetime;
       }
-      return { address, client: await meet(formatAddress({ host: address, port }), hosts, signal) };
+      return {
+        address,
+        client: await connectTo(formatAddress({ host: address, port }), hosts, signal),
+      };
     } catch (error) {
       signal.throwIfAborted();
       reason = (error as Error).message;
@@ -148,7 +151,11 @@ async function pauseFor(milliseconds: number, signal: AbortSignal): Promise<void
 }
 
 /** Connects to the host at "host:port". Throws if it does not serve. */
-async function meet(address: string, identity: Identity, signal: AbortSignal): Promise<HostClient> {
+async function connectTo(
+  address: string,
+  identity: Identity,
+  signal: AbortSignal,
+): Promise<HostClient> {
   const client = createHostClient(address, identity, CALL_DEADLINE);
   const close = () => client.close();
   signal.addEventListener('abort', close);
@@ -184,7 +191,7 @@ async function describe(host: Found): Promise<string | null> {
  * Returns the hosts that share an address with another one. A name can resolve to the address of a deleted pod for a
  * while, and another pod may have that address now.
  */
-function twice(found: readonly (Found | undefined)[]): number[] {
+function sharingAnAddress(found: readonly (Found | undefined)[]): number[] {
   const byAddress = Map.groupBy(found.keys(), (index) => found[index]?.address);
   return [...byAddress.values()].filter(({ length }) => length > 1).flat();
 }

@@ -3,10 +3,10 @@ import type { Storage } from '../../../simulation/storage/index.ts';
 import type { Identity } from '../../host/client/index.ts';
 import type { ClusterHosts } from './cluster-hosts.ts';
 import type { ReadGraph } from './graphs.ts';
-import type { ProgressKeeper } from './progress.ts';
+import type { ProgressTracker } from './progress.ts';
 
 /** The environment in which an assignment is played. */
-export interface Surroundings {
+export interface AssignmentDependencies {
   readonly readGraph: ReadGraph;
   /** The storage for the assignment's results. */
   readonly storage: Storage;
@@ -24,7 +24,7 @@ export interface Surroundings {
   /** The port on which hosts listen for their runner. */
   readonly hostPort: number;
   readonly lookup: ClusterHosts['lookup'];
-  readonly progress: ProgressKeeper;
+  readonly progress: ProgressTracker;
   readonly signal: AbortSignal;
   readonly notice: (text: string) => void;
 }

@@ -5,8 +5,8 @@ import {
 } from '../../../simulation/plan/index.ts';
 import type { ProcessSettings } from '../../processes/process-player.ts';
 import type { Processes } from '../../processes/processes.ts';
-import { hostNames } from './cluster-names.ts';
-import type { Surroundings } from './dependencies.ts';
+import type { AssignmentDependencies } from './dependencies.ts';
+import { hostNames } from './dns.ts';
 
 /** Pods are often replaced, and each lost pod fails all runs in progress. */
 const RETRIES = 10;
@@ -25,7 +25,7 @@ const SIGN_OF_LIFE = 120_000;
 export function waitForHosts(
   { play, simulation: { namespace } }: Assignment,
   plan: SimulationPlan,
-  { identity, domain, hostPort: port, lookup, progress, signal, notice }: Surroundings,
+  { identity, domain, hostPort: port, lookup, progress, signal, notice }: AssignmentDependencies,
   fail: (error: unknown) => void,
 ): { readonly settings: ProcessSettings; end(): Promise<void> } | null {
   if (play.on === 'memory') return null;

@@ -12,13 +12,13 @@ import {
   accepted,
   assertSame,
   comparable,
+  dependencies,
   playedAtOnce,
-  surroundings,
   work,
 } from './assignment.fixture.ts';
 import { readAssignedGraphs } from './graphs.ts';
 import { playAssignment } from './play-assignment.ts';
-import { createProgressKeeper } from './progress.ts';
+import { createProgressTracker } from './progress.ts';
 
 const EXPECTED = await playedAtOnce();
 const RUNS = 20;
@@ -66,7 +66,7 @@ for (const moment of MOMENTS) {
       // The stopped worker continues after the end, and the killed one is replaced.
       woken.resolve();
       assert.is((await stopped).runs, 5);
-      const progress = createProgressKeeper();
+      const progress = createProgressTracker();
       await work(folder, 4, 1, { ...PATIENCE, progress });
       assertSame(comparable(folder), EXPECTED);
       const { phase, runs, runsDone, runsKnown } = progress.now();
@@ -114,7 +114,7 @@ test('workers write the same blocks, whichever of them plays a run', async () =>
       const worked = Array.from({ length: workers }, (_, worker) => {
         const storage = worker === 1 ? struckAfter(20, directory, strike) : directory;
         const more = { ...PATIENCE, worker, storage, readGraph };
-        return playAssignment({ ...assignment, play }, surroundings(folder, more)).catch(
+        return playAssignment({ ...assignment, play }, dependencies(folder, more)).catch(
           (error) => error.message,
         );
       });
@@ -129,7 +129,7 @@ test('workers write the same blocks, whichever of them plays a run', async () =>
 test('shares runs with a worker of an earlier version, which only plays its own share', () =>
   inFolder({}, async (folder) => {
     const assignment = { ...(await accepted()), play: { on: 'memory', workers: 3 } as const };
-    const around = surroundings(folder);
+    const around = dependencies(folder);
     const graphs = await readAssignedGraphs(assignment, around.readGraph, around.storage);
     const { spec, timestamp } = assignment;
     const source = { name: 'sim', spec, place: 'a test' };

@@ -38,7 +38,7 @@ import {
 } from '../../../simulation/storage/index.ts';
 
 /** The simulation that workers share, and the index of this worker. */
-export interface Sharing {
+export interface LeaseOptions {
   readonly plan: SimulationPlan;
   readonly storage: Storage;
   /** The index of this worker, from 0. */
@@ -72,12 +72,12 @@ const STRETCHES_OF_EACH = 8;
 /** Others may hold a lease for this share of the time that this worker has played. A stretch takes far less. */
 const PATIENCE = 1 / 8;
 /** The pause between two checks for finished stretches, as a share of `patience`. */
-const LOOK = 1 / 20;
+const CHECK_PAUSE = 1 / 20;
 const AT_ONCE = 16;
 
 /** Creates the leases of a worker. */
-export function createLeases(sharing: Sharing): Leases {
-  const { plan, storage, worker, workers, signal, onFound } = sharing;
+export function createLeases(options: LeaseOptions): Leases {
+  const { plan, storage, worker, workers, signal, onFound } = options;
   const { folder } = plan;
   const each = Math.max(STRETCHES_OF_EACH, Math.ceil(STRETCHES / workers));
   /** The stretch after all others stands for reading all rows and writing the objects that need them. */
@@ -85,7 +85,7 @@ export function createLeases(sharing: Sharing): Leases {
   const holder = randomUUID().slice(0, 8);
   const begin = performance.now();
   /** When this worker first saw the leases of others, by key. */
-  const seen = new Map<string, number>();
+  const firstSeen = new Map<string, number>();
   const mine = new Set<string>();
   let writing: Promise<unknown> = Promise.resolve();
 
@@ -104,16 +104,16 @@ export function createLeases(sharing: Sharing): Leases {
   /** Returns since when others hold stretches, by the latest lease of each; null if the simulation is complete. */
   async function held(): Promise<Map<number, number> | null> {
     const since = new Map<number, number>();
-    let kept = 0;
+    let present = 0;
     for await (const key of storage.list(leasesPrefix(folder))) {
       const lease = leaseOfKey(key);
-      if (mine.has(key)) kept++;
+      if (mine.has(key)) present++;
       if (lease === null || lease.workers !== workers || lease.worker === worker) continue;
-      const time = seen.get(key) ?? performance.now();
-      seen.set(key, time);
+      const time = firstSeen.get(key) ?? performance.now();
+      firstSeen.set(key, time);
       since.set(lease.stretch, Math.max(time, since.get(lease.stretch) ?? 0));
     }
-    if (kept === mine.size) return since;
+    if (present === mine.size) return since;
     if (await isComplete()) return null;
     throw new GossipError(
       'failed',
@@ -124,7 +124,7 @@ export function createLeases(sharing: Sharing): Leases {
   /** Checks whether others have held a stretch for too long. */
   function isLate(since: number): boolean {
     const now = performance.now();
-    return now - since > Math.max(sharing.patience, (now - begin) * PATIENCE);
+    return now - since > Math.max(options.patience, (now - begin) * PATIENCE);
   }
 
   return {
@@ -141,7 +141,7 @@ export function createLeases(sharing: Sharing): Leases {
       /** Finds stretches that others have finished. Returns whether there are new ones. */
       async function find(): Promise<boolean> {
         const before = found.length;
-        const look = async (stretch: number) => {
+        const check = async (stretch: number) => {
           const part = partOf(stretch);
           const run = runPlaceAt(plan, part.end - 1);
           if ((await readKept(storage, run, size)).length === 0) return;
@@ -149,7 +149,7 @@ export function createLeases(sharing: Sharing): Leases {
           found.push(part);
           onFound(part);
         };
-        await pMap([...left], look, { concurrency: AT_ONCE });
+        await pMap([...left], check, { concurrency: AT_ONCE });
         return found.length > before;
       }
 
@@ -167,7 +167,7 @@ export function createLeases(sharing: Sharing): Leases {
           next = free[Math.floor(((worker + 0.5) / workers) * free.length)];
         }
         if (next === undefined) {
-          await sleep(sharing.patience * LOOK, null, { signal }).catch(() => {});
+          await sleep(options.patience * CHECK_PAUSE, null, { signal }).catch(() => {});
           signal.throwIfAborted();
           continue;
         }

@@ -8,14 +8,14 @@ import {
   accepted,
   assertSame,
   comparable,
+  dependencies,
   GRAPHS,
   playedAtOnce,
-  surroundings,
   work,
 } from './assignment.fixture.ts';
-import type { Surroundings } from './dependencies.ts';
+import type { AssignmentDependencies } from './dependencies.ts';
 import { playAssignment } from './play-assignment.ts';
-import { createProgressKeeper } from './progress.ts';
+import { createProgressTracker } from './progress.ts';
 
 const EXPECTED = await playedAtOnce();
 const RUNS = 20;
@@ -59,7 +59,7 @@ for (const workers of [1, 3, 30]) {
 test('finished runs stay when a worker is stopped', () =>
   inFolder({}, async (folder) => {
     const leaving = new AbortController();
-    const progress = createProgressKeeper();
+    const progress = createProgressTracker();
     const update = (changes: Parameters<typeof progress.update>[0]) => {
       progress.update(changes);
       if (changes.runsDone === 2) leaving.abort('SIGTERM');
@@ -73,10 +73,10 @@ test('finished runs stay when a worker is stopped', () =>
     assertSame(comparable(folder), EXPECTED);
   }));
 
-const refused = async (folder: string, more: Partial<Surroundings>, graph?: object) => {
+const refused = async (folder: string, more: Partial<AssignmentDependencies>, graph?: object) => {
   const assignment = { ...(await accepted()), play: { on: 'memory', workers: 2 } as const };
   const graphs = assignment.graphs.map((one) => ({ ...one, ...graph }));
-  const error = await playAssignment({ ...assignment, graphs }, surroundings(folder, more)).catch(
+  const error = await playAssignment({ ...assignment, graphs }, dependencies(folder, more)).catch(
     (error) => error,
   );
   assert.instance(error, GossipError);
@@ -117,9 +117,9 @@ test('reads a graph with spec.source.object from the storage of the results', ()
       graphs: [{ name: 'ring', sha256: null }],
       play: { on: 'memory', workers: 1 } as const,
     };
-    const play = (readGraph: Surroundings['readGraph']) =>
-      playAssignment(assignment, surroundings(folder, { readGraph }));
-    const said = async (readGraph: Surroundings['readGraph']) =>
+    const play = (readGraph: AssignmentDependencies['readGraph']) =>
+      playAssignment(assignment, dependencies(folder, { readGraph }));
+    const said = async (readGraph: AssignmentDependencies['readGraph']) =>
       (await play(readGraph).catch((error) => error)).message;
     assert.match(
       await said(objectOf(5)),

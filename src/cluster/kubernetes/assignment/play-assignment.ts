@@ -16,11 +16,11 @@ import {
 import { createMeasurer } from '../../../simulation/run/measures.ts';
 import { runSimulations } from '../../../simulation/run/run.ts';
 import { onProcesses } from '../../processes/on-processes.ts';
-import type { Surroundings } from './dependencies.ts';
+import type { AssignmentDependencies } from './dependencies.ts';
 import { readAssignedGraphs } from './graphs.ts';
 import { waitForHosts } from './hosts.ts';
 import { createLeases, type Leases } from './leases.ts';
-import { createTally } from './tally.ts';
+import { countFinishedRuns } from './progress.ts';
 
 /** The result of an assignment. */
 export interface PlayedAssignment {
@@ -41,23 +41,23 @@ const PATIENCE = 5000;
  */
 export async function playAssignment(
   assignment: Assignment,
-  surroundings: Surroundings,
+  dependencies: AssignmentDependencies,
 ): Promise<PlayedAssignment> {
-  const { storage, progress, notice, jobs } = surroundings;
-  const plan = await planOf(assignment, surroundings);
-  const part = partOf(assignment, plan, surroundings.worker);
+  const { storage, progress, notice, jobs } = dependencies;
+  const plan = await planOf(assignment, dependencies);
+  const part = partOf(assignment, plan, dependencies.worker);
   progress.update({ runs: sizeOfPart(part), folder: plan.folder });
   const failed = new AbortController();
-  const signal = AbortSignal.any([surroundings.signal, failed.signal]);
+  const signal = AbortSignal.any([dependencies.signal, failed.signal]);
   const fail = (error: unknown) => failed.abort(error);
-  const hosts = waitForHosts(assignment, plan, { ...surroundings, signal }, fail);
-  const tally = createTally(wholeOf(plan).end, part);
+  const hosts = waitForHosts(assignment, plan, { ...dependencies, signal }, fail);
+  const finished = countFinishedRuns(wholeOf(plan).end, part);
   const onFound = (found: Part) => {
-    tally.add(found);
-    const { all: runsKnown, ofShare: runsDone } = tally.now();
+    finished.add(found);
+    const { all: runsKnown, ofShare: runsDone } = finished.now();
     progress.update({ runsKnown, runsDone });
   };
-  const leases = leasesOf(assignment, plan, { ...surroundings, signal }, onFound);
+  const leases = leasesOf(assignment, plan, { ...dependencies, signal }, onFound);
   let isComplete = false;
   try {
     await runSimulations([plan], {
@@ -81,7 +81,7 @@ export async function playAssignment(
       },
     });
     isComplete = true;
-    return { folder: plan.folder, runs: tally.now().ofShare };
+    return { folder: plan.folder, runs: finished.now().ofShare };
   } finally {
     failed.abort(new Error('the player is closed'));
     await hosts?.end();
@@ -95,7 +95,7 @@ export async function playAssignment(
 function leasesOf(
   { play }: Assignment,
   plan: SimulationPlan,
-  { storage, worker, patience = PATIENCE, signal }: Surroundings,
+  { storage, worker, patience = PATIENCE, signal }: AssignmentDependencies,
   onFound: (part: Part) => void,
 ): Leases | undefined {
   if (play.on === 'hosts' || play.workers === 1) return undefined;
@@ -105,7 +105,7 @@ function leasesOf(
 
 async function planOf(
   assignment: Assignment,
-  { readGraph, storage, strategies, notice }: Surroundings,
+  { readGraph, storage, strategies, notice }: AssignmentDependencies,
 ): Promise<SimulationPlan> {
   const { simulation, spec } = assignment;
   const graphs = await readAssignedGraphs(assignment, readGraph, storage);

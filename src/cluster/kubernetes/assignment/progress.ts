@@ -1,6 +1,9 @@
+import { overlapOf, type Part } from '../../../simulation/plan/index.ts';
+import type { Metric } from '../../telemetry/metrics/index.ts';
+
 /** The phases of a runner: it measures graphs, waits for its hosts, plays. */
-export const PHASES = ['measuring', 'waiting', 'playing'] as const;
-export type Phase = (typeof PHASES)[number];
+const PHASES = ['measuring', 'waiting', 'playing'] as const;
+type Phase = (typeof PHASES)[number];
 
 /** A problem that prevents a runner from using its storage. */
 export interface StorageTrouble {
@@ -28,7 +31,7 @@ export interface RunnerProgress {
 }
 
 /** Tracks a runner's progress. */
-export interface ProgressKeeper {
+export interface ProgressTracker {
   now(): RunnerProgress;
   /** Returns the time that it has spent in each phase, in seconds. */
   seconds(): Record<Phase, number>;
@@ -36,7 +39,7 @@ export interface ProgressKeeper {
 }
 
 /** Creates the progress of a runner that begins now. */
-export function createProgressKeeper(): ProgressKeeper {
+export function createProgressTracker(): ProgressTracker {
   let known: Omit<RunnerProgress, 'phase'> = {
     hostsReady: 0,
     hosts: 0,
@@ -70,4 +73,66 @@ export function createProgressKeeper(): ProgressKeeper {
       known = { ...known, ...changes };
     },
   };
+}
+
+/** Counts finished runs, each once even if it is reported again. */
+export interface FinishedRuns {
+  add(part: Part): void;
+  /** Returns the number of finished runs, in total and in this worker's share. */
+  now(): { readonly all: number; readonly ofShare: number };
+}
+
+/** Creates a count for `runs` runs, none of them finished. */
+export function countFinishedRuns(runs: number, share: Part): FinishedRuns {
+  const isFinished = new Uint8Array(runs);
+  let all = 0;
+  let ofShare = 0;
+  const count = ({ first, end }: Part) => {
+    let fresh = 0;
+    for (let place = first; place < end; place++) fresh += 1 - isFinished[place];
+    return fresh;
+  };
+  return {
+    add(part) {
+      all += count(part);
+      ofShare += count(overlapOf(part, share));
+      isFinished.fill(1, part.first, part.end);
+    },
+    now: () => ({ all, ofShare }),
+  };
+}
+
+const COUNTS = {
+  runs: ['gossip_runner_runs', 'Runs assigned to this runner.'],
+  runsDone: ['gossip_runner_runs_done', 'Assigned runs that are finished.'],
+  hosts: ['gossip_runner_hosts', 'Hosts that hold the nodes; 0 if runs are played in memory.'],
+  hostsReady: ['gossip_runner_hosts_ready', 'Hosts that are ready.'],
+} as const;
+
+/** Returns the metrics of the progress of a runner or worker. */
+export function runnerMetrics(progress: ProgressTracker): Metric[] {
+  return [
+    ...Object.entries(COUNTS).map(
+      ([field, [name, help]]): Metric => ({
+        name,
+        type: 'gauge',
+        help,
+        read: () => progress.now()[field as keyof typeof COUNTS],
+      }),
+    ),
+    {
+      name: 'gossip_runner_phase',
+      type: 'gauge',
+      help: 'Phase of the runner: 1 for the current phase, 0 for the others.',
+      labels: ['phase'],
+      read: () => PHASES.map((phase) => [{ phase }, Number(progress.now().phase === phase)]),
+    },
+    {
+      name: 'gossip_runner_phase_seconds',
+      type: 'gauge',
+      help: 'Time that the runner has spent in each phase.',
+      labels: ['phase'],
+      read: () => Object.entries(progress.seconds()).map(([phase, spent]) => [{ phase }, spent]),
+    },
+  ];
 }

@@ -2,17 +2,17 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { timedTest } from '../../transport/within.fixture.ts';
 import type { Cluster, Event, KubernetesObject } from '../api/index.ts';
-import { createRecorder, type Happening, type RecorderOptions } from './events.ts';
+import { createRecorder, type EventRecorderOptions, type NewEvent } from './events.ts';
 
 const OBJECT: KubernetesObject = {
   apiVersion: 'gossip.io/v1',
   kind: 'Simulation',
   metadata: { namespace: 'ns', name: 'sim', uid: 'u' },
 };
-const BAD: Happening = { type: 'Warning', reason: 'Bad', message: 'it is bad' };
+const BAD: NewEvent = { type: 'Warning', reason: 'Bad', message: 'it is bad' };
 
 /** Creates a recorder, and collects its Events and notices. */
-function recording(options: Partial<RecorderOptions> = {}, fails = () => false) {
+function recording(options: Partial<EventRecorderOptions> = {}, fails = () => false) {
   const written: Event[] = [];
   const notices: string[] = [];
   const cluster = {

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Cluster, EVENT, type Event, type KubernetesObject } from '../api/index.ts';
 
-/** Something that happened to an object, for an Event. */
-export interface Happening {
+/** An Event to record about an object. */
+export interface NewEvent {
   /** Warning means that it needs attention. */
   readonly type: 'Normal' | 'Warning';
   /** One word in CamelCase, such as a condition's reason. */
@@ -13,17 +13,17 @@ export interface Happening {
 }
 
 /** Writes Events, which `kubectl describe` and `kubectl get events` show. */
-export interface Recorder {
+export interface EventRecorder {
   /**
    * Schedules an Event, and never throws. Repetitions increase the count of the first Event. If too many Events wait, new
    * ones are dropped. The object needs its apiVersion, kind and metadata.
    */
-  record(object: KubernetesObject, happening: Happening): void;
+  record(object: KubernetesObject, event: NewEvent): void;
   /** Resolves when all Events are written or have failed. */
   flush(): Promise<void>;
 }
 
-export interface RecorderOptions {
+export interface EventRecorderOptions {
   readonly cluster: Cluster;
   /** The name of the program, such as gossip-operator, and of its process, such as the name of the pod. */
   readonly component: string;
@@ -53,7 +53,7 @@ const MOST_REMEMBERED = 1000;
 const PATIENCE = 10_000;
 
 /** Creates a recorder that writes one Event after the other. */
-export function createRecorder(options: RecorderOptions): Recorder {
+export function createRecorder(options: EventRecorderOptions): EventRecorder {
   const { cluster, component, instance, notice = () => {} } = options;
   const { pause = 100, repeatPause = 10_000 } = options;
   // The counts of an earlier process are unknown, so each process uses its own names for Events.
@@ -63,7 +63,7 @@ export function createRecorder(options: RecorderOptions): Recorder {
   let writing: Promise<void> | null = null;
   let hurry = false;
 
-  function record(object: KubernetesObject, { type, reason, message }: Happening): void {
+  function record(object: KubernetesObject, { type, reason, message }: NewEvent): void {
     const { name: about = '', namespace = 'default', uid } = object.metadata ?? {};
     const text = cut(message);
     const hash = createHash('sha256').update(

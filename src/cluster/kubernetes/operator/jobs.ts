@@ -1,10 +1,10 @@
-import type { Job, KubernetesObject } from '../api/index.ts';
-import { queueOf } from './kueue.ts';
-import { LABELS } from './names.ts';
-import { SEED_ANNOTATION, START_ANNOTATION } from './objects/index.ts';
+import { type Job, type KubernetesObject, keyOf } from '../api/index.ts';
+import { LABELS, namesOf, queueOf } from './names.ts';
+import { onHosts, SEED_ANNOTATION, START_ANNOTATION } from './objects/blueprint.ts';
+import { type ParsedSimulation, SIMULATION } from './simulation.ts';
 
 /** Whether a Job is being deleted. It exists until its pods are gone. */
-export function isGoing({ metadata }: Job): boolean {
+export function isDeleting({ metadata }: Job): boolean {
   return metadata?.deletionTimestamp !== undefined;
 }
 
@@ -25,7 +25,7 @@ export function hasEnded(job: Job): boolean {
 
 /** Whether a Job's pods are no longer needed: it is complete, suspended or being deleted. */
 export function isReleased(job: Job): boolean {
-  return isComplete(job) || isGoing(job) || job.spec?.suspend === true;
+  return isComplete(job) || isDeleting(job) || job.spec?.suspend === true;
 }
 
 /** Whether a Job has failed. Its pods may still exist. */
@@ -70,7 +70,7 @@ function hasFewerThan({ status }: Job, pods: number): boolean {
 
 /** Returns the indexes of the graphs whose Jobs exist and are not being deleted. */
 export function graphsOf(jobs: readonly Job[]): number[] {
-  const graphs = new Set(jobs.filter((job) => !isGoing(job)).map(graphOf));
+  const graphs = new Set(jobs.filter((job) => !isDeleting(job)).map(graphOf));
   return [...graphs].sort((a, b) => a - b);
 }
 
@@ -93,4 +93,38 @@ export function beginningOf(jobs: readonly Job[]): { seed?: number; startTime?: 
 
 function holds({ status }: Job, type: string): boolean {
   return status?.conditions?.some((one) => one.type === type && one.status === 'True') === true;
+}
+
+/** Returns the key of the Simulation that owns a Job. */
+export function ownerOf({ metadata = {} }: Job): string | undefined {
+  const owner = metadata.ownerReferences?.find(({ kind }) => kind === SIMULATION.kind);
+  return owner && keyOf({ metadata: { namespace: metadata.namespace, name: owner.name } });
+}
+
+/** Whether a Simulation owns a Job. An earlier Simulation of the same name does not count. */
+export function isOwner({ uid, namespace }: ParsedSimulation, { metadata = {} }: Job): boolean {
+  const { ownerReferences = [] } = metadata;
+  return metadata.namespace === namespace && ownerReferences.some((owner) => owner.uid === uid);
+}
+
+/** The Jobs that play a graph, if they exist. */
+export interface GraphJobs {
+  /** The index of the graph among the accepted ones; 0 if workers play all graphs. */
+  readonly graph: number;
+  /** The Job of hosts, or of workers. */
+  readonly hosts: Job | undefined;
+  /** The Job that completes when all runs are played: the runner, or the workers. */
+  readonly player: Job | undefined;
+}
+
+/** Returns the Jobs of a Simulation's current graph. */
+export function currentJobs(simulation: ParsedSimulation, jobs: readonly Job[]): GraphJobs {
+  const { status, requested } = simulation;
+  const { done, total } = status.graphs ?? { done: 0, total: 1 };
+  const hosted = typeof requested === 'string' || onHosts(requested.deployment);
+  const graph = hosted ? Math.min(done, total - 1) : 0;
+  const names = namesOf(simulation, graph);
+  const named = (name: string) => jobs.find(({ metadata }) => metadata?.name === name);
+  const hosts = named(names.hosts);
+  return { graph, hosts, player: hosted ? named(names.runner) : hosts };
 }

@@ -26,10 +26,10 @@ export const MANAGER = 'gossip-operator';
 export const PLAY_ANNOTATION = 'gossip.io/play';
 
 /** When the operator last requested pods of a Job. Changing it makes Kubernetes retry at once after a quota refused pods. */
-export const ASKED_ANNOTATION = 'gossip.io/pods-asked-for';
+export const REQUESTED_ANNOTATION = 'gossip.io/pods-asked-for';
 
 /** The names of the objects for a graph of a Simulation. */
-export interface ObjectNames {
+interface ObjectNames {
   /** The Job of the hosts, their headless Service, and the NetworkPolicy; or the Job of the workers. */
   readonly hosts: string;
   readonly runner: string;
@@ -52,4 +52,20 @@ export function namesOf(
   const room = LONGEST_LABEL - INDEX - '-runner'.length - end.length;
   const hosts = `${plain.slice(0, room).replace(/-+$/, '')}${end}`;
   return { hosts, runner: `${hosts}-runner`, secret: `gossip-${uid}-g${graph}` };
+}
+
+/** The prefix of labels for Kueue, such as a Job's queue and priority. */
+const PREFIX = 'kueue.x-k8s.io/';
+const QUEUE = `${PREFIX}queue-name`;
+
+type Labels = Readonly<Record<string, string>>;
+
+/** Returns the labels for Kueue among an object's labels. */
+export function kueueLabels(labels: Labels = {}): Labels {
+  return Object.fromEntries(Object.entries(labels).filter(([name]) => name.startsWith(PREFIX)));
+}
+
+/** Returns the name of the LocalQueue in an object's labels, or null if there is none. */
+export function queueOf(labels: Labels = {}): string | null {
+  return labels[QUEUE] || null;
 }

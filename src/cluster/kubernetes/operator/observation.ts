@@ -1,38 +1,19 @@
-import type { DeploymentSpec, SimulationSpec } from '../../../simulation/plan/index.ts';
 import type { Job } from '../api/index.ts';
-import type { Acceptance } from './accept/acceptance.ts';
-import type { Happening } from './events.ts';
-import type { Obstacle, Unscheduled } from './pods/index.ts';
+import type { Acceptance } from './accept/accept.ts';
+import type { Obstacle } from './diagnose/obstacle.ts';
+import type { Unscheduled } from './diagnose/unscheduled.ts';
+import type { NewEvent } from './events.ts';
 import type { PlayProgress, RunnerEnding } from './runner-messages.ts';
+import type { ParsedSimulation } from './simulation.ts';
 import type { SimulationStatus } from './status.ts';
-
-/** A parsed Simulation from the API server. */
-export interface SeenSimulation {
-  readonly name: string;
-  readonly namespace: string;
-  readonly uid: string;
-  readonly generation: number;
-  /** ISO 8601. */
-  readonly created: string;
-  /** Whether it is being deleted. */
-  readonly going: boolean;
-  /** Whether its annotation allows it to be played although it is older than the operator. */
-  readonly mayPlay: boolean;
-  /** Its labels for Kueue, which are copied to its Jobs. */
-  readonly kueue: Readonly<Record<string, string>>;
-  /** The parsed spec, or a message that explains why it is invalid. */
-  readonly asked: { readonly spec: SimulationSpec; readonly deployment: DeploymentSpec } | string;
-  /** The valid fields of the status. Others were edited, or written by another version. */
-  readonly status: SimulationStatus;
-}
 
 /** Everything that a decision about a Simulation depends on. */
 export interface Observation {
-  readonly simulation: SeenSimulation;
+  readonly simulation: ParsedSimulation;
   /** The Jobs that it owns. */
   readonly jobs: readonly Job[];
   /** All other Simulations. */
-  readonly others: readonly SeenSimulation[];
+  readonly others: readonly ParsedSimulation[];
   /** The last progress of its runner or workers; null if there is none. */
   readonly progress: PlayProgress | null;
   readonly now: Date;
@@ -45,8 +26,8 @@ export interface Observation {
   readonly storageSecret: string;
   /** Simulations that are older than this are not played. Null: all are played. */
   readonly installedAt: string | null;
-  /** The answers to questions of earlier decisions. */
-  readonly answers: {
+  /** The results of the lookups that earlier decisions needed. */
+  readonly lookups: {
     readonly acceptance?: Acceptance;
     /** Why hosts (or workers) are missing. */
     readonly missing?: string;
@@ -64,7 +45,7 @@ export interface Observation {
 }
 
 /** Something that has to be looked up before a decision. */
-export type Question = 'acceptance' | 'missing' | 'obstacle' | 'unscheduled' | 'ending' | 'crash';
+export type Lookup = 'acceptance' | 'missing' | 'obstacle' | 'unscheduled' | 'ending' | 'crash';
 
 /** The objects of a graph to remove, if they exist. */
 export interface Removal {
@@ -80,14 +61,14 @@ export interface Removal {
 export interface Decision {
   /** The whole new status; null if it stays the same. */
   readonly status: SimulationStatus | null;
-  /** A question to answer before deciding again. All other fields are empty then. */
-  readonly question?: Question;
+  /** What to look up before deciding again. All other fields are empty then. */
+  readonly lookup?: Lookup;
   readonly removals: readonly Removal[];
   /** The index of the graph whose missing objects are created. */
   readonly make?: number;
   /** A Job that may run more pods at once. */
   readonly widen?: { readonly job: Job; readonly parallelism: number };
-  readonly happening?: Happening;
-  /** Milliseconds until the next look if nothing changes. */
+  readonly event?: NewEvent;
+  /** Milliseconds until the next reconciliation if nothing changes. */
   readonly again?: number;
 }

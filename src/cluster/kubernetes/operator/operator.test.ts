@@ -4,10 +4,9 @@ import * as assert from 'uvu/assert';
 import { withCollector } from '../../telemetry/tracing/collector.fixture.ts';
 import { DEPLOYMENT, JOB, LEASE } from '../api/index.ts';
 import { type ClusterFixture, clusterFixture } from './cluster.fixture.ts';
-import { GRAPH, SIMULATION } from './kinds.ts';
 import { namesOf } from './names.ts';
 import { runOperator } from './operator.ts';
-import { seenSimulation } from './seen-simulation.ts';
+import { GRAPH, parseRawSimulation, SIMULATION } from './simulation.ts';
 
 /** Environment variables that runners get in addition to their assignment. */
 const ENVIRONMENT = { OTEL_EXPORTER_OTLP_ENDPOINT: 'http://collector:4318' };
@@ -121,7 +120,7 @@ test('does not play Simulations that are older than the installation', async () 
   installed(cluster, '2026-11-23T07:00:00Z');
   const controller = new AbortController();
   const operated = operate(cluster, controller.signal);
-  const status = () => seenSimulation(cluster.find(SIMULATION, 'a')).status;
+  const status = () => parseRawSimulation(cluster.find(SIMULATION, 'a')).status;
   await until(() => status().state === 'Refused');
   assert.match(status().progress ?? '', /older than the operator/);
   controller.abort();

@@ -1,9 +1,10 @@
 import { openTracing } from '../../telemetry/tracing/index.ts';
 import type { Cluster } from '../api/index.ts';
 import { createRecorder } from './events.ts';
-import { type Led, lead } from './lead/lead.ts';
-import { campaign } from './lead/leader.ts';
-import { createMetrics, serveMetrics, traceStates } from './monitoring/index.ts';
+import { campaign } from './lead/election.ts';
+import { type Leader, lead } from './lead/lead.ts';
+import { createMetrics, serveMetrics } from './monitoring/metrics.ts';
+import { traceStates } from './monitoring/trace-states.ts';
 import { MANAGER } from './names.ts';
 import {
   type Installation,
@@ -44,20 +45,20 @@ export async function runOperator(options: OperatorOptions): Promise<void> {
   notice(
     `plays Simulations in ${namespaces.join(', ')}${labeled}, with the image ${settings.image}`,
   );
-  let led: Led | null = null;
+  let leader: Leader | null = null;
   const metrics = createMetrics({
-    leader: () => led?.figures() ?? null,
+    leader: () => leader?.figures() ?? null,
     requests: cluster.requests,
   });
   const recorder = createRecorder({ cluster, component: MANAGER, instance: identity, notice });
   const ready = () =>
-    led === null || led.synced ? null : 'Simulations and Jobs have not been listed yet';
+    leader === null || leader.synced ? null : 'Simulations and Jobs have not been listed yet';
   const tracing = await openTracing('gossip-operator', notice);
   const trace = tracing && traceStates(tracing);
   const server = await serveMetrics({ port, metrics, ready });
   try {
     const { reconciled } = metrics;
-    const leading = {
+    const dependencies = {
       cluster,
       namespaces,
       namespaceSelector,
@@ -70,9 +71,9 @@ export async function runOperator(options: OperatorOptions): Promise<void> {
     await campaign(
       { cluster, namespace: installation.namespace, name: MANAGER, identity, notice, signal },
       async (leads) => {
-        led = lead(leading, leads);
-        await led.ended;
-        led = null;
+        leader = lead(dependencies, leads);
+        await leader.ended;
+        leader = null;
       },
     );
     await recorder.flush();

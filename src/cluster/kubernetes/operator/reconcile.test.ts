@@ -2,9 +2,9 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { clusterFixture } from './cluster.fixture.ts';
 import { acceptance, simulation, started } from './decide/decide.fixture.ts';
-import { SIMULATION, type Simulation } from './kinds.ts';
 import type { Observation } from './observation.ts';
 import { reconcile } from './reconcile.ts';
+import { type RawSimulation, SIMULATION } from './simulation.ts';
 
 const SETTINGS = {
   image: 'gossip:test',
@@ -35,7 +35,7 @@ function ready() {
     results: SETTINGS.results,
     storageSecret: SETTINGS.storageSecret,
     installedAt: null,
-    answers: { acceptance: acceptance(3) },
+    lookups: { acceptance: acceptance(3) },
   };
   return { cluster, observation };
 }
@@ -58,7 +58,8 @@ test('creates nothing if the status could not be written, because the observatio
 
 test('writes the status before it creates objects', async () => {
   const world = ready();
-  const { resourceVersion = '' } = world.cluster.find<Simulation>(SIMULATION, 'a').metadata ?? {};
+  const { resourceVersion = '' } =
+    world.cluster.find<RawSimulation>(SIMULATION, 'a').metadata ?? {};
   const { written } = await look(world, resourceVersion);
   assert.is.not(written, null);
   const [first, ...rest] = world.cluster.changes;

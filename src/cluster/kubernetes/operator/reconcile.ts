@@ -1,21 +1,20 @@
 import { KubernetesError } from '../api/index.ts';
-import { answer } from './accept/answer.ts';
-import { decide, isAccepted } from './decide/index.ts';
-import { SIMULATION, type Simulation } from './kinds.ts';
-import { make, remove, widen } from './make.ts';
-import { makingOf } from './making-of.ts';
+import { decide } from './decide/decide.ts';
+import { lookUp } from './look-up.ts';
+import { blueprintOf, createObjects, removeObjects, widen } from './objects/create.ts';
 import type { Decision, Observation } from './observation.ts';
-import { seenSimulation } from './seen-simulation.ts';
-import type { Hands } from './settings.ts';
+import type { OperatorContext } from './settings.ts';
+import { parseRawSimulation, type RawSimulation, SIMULATION } from './simulation.ts';
+import { isAccepted } from './status.ts';
 
 /** The outcome of a reconciliation. */
 export interface Reconciled {
   /** The Simulation as it was written; null if nothing was written. */
-  readonly written: Simulation | null;
+  readonly written: RawSimulation | null;
   readonly decision: Decision;
 }
 
-/** The decision to look again soon, because the Simulation has changed meanwhile. */
+/** The decision to reconcile again soon, because the Simulation has changed meanwhile. */
 const STALE: Decision = { status: null, removals: [], again: 500 };
 /** Status codes with which the API server refuses an object permanently. */
 const REFUSALS = [400, 403, 422];
@@ -29,49 +28,53 @@ const REFUSALS = [400, 403, 422];
 export async function reconcile(
   observation: Observation,
   resourceVersion: string,
-  hands: Hands,
-  tell: (happening: NonNullable<Decision['happening']>) => void,
+  context: OperatorContext,
+  tell: (event: NonNullable<Decision['event']>) => void,
 ): Promise<Reconciled> {
-  const { cluster, signal } = hands;
+  const { cluster, signal } = context;
   const { simulation } = observation;
-  let seen = observation;
-  let decision = decide(seen);
-  while (decision.question !== undefined) {
-    const more = await answer(decision.question, seen, hands);
-    seen = { ...seen, answers: { ...seen.answers, ...more } };
-    decision = decide(seen);
+  let observed = observation;
+  let decision = decide(observed);
+  while (decision.lookup !== undefined) {
+    const more = await lookUp(decision.lookup, observed, context);
+    observed = { ...observed, lookups: { ...observed.lookups, ...more } };
+    decision = decide(observed);
   }
-  for (const removal of decision.removals) await remove(cluster, simulation, removal, signal);
-  let written: Simulation | null = null;
+  for (const removal of decision.removals)
+    await removeObjects(cluster, simulation, removal, signal);
+  let written: RawSimulation | null = null;
   if (decision.status !== null) {
     const { name, namespace, uid } = simulation;
     const key = { name, namespace, uid, resourceVersion };
     written = await cluster.patchStatus(SIMULATION, key, decision.status, { signal });
     if (written === null) return { written, decision: STALE };
   }
-  if (decision.happening !== undefined) tell(decision.happening);
+  if (decision.event !== undefined) tell(decision.event);
   if (decision.widen !== undefined) await widen(cluster, decision.widen, signal);
   if (decision.make === undefined) return { written, decision };
-  const after = { ...seen, simulation: written === null ? simulation : seenSimulation(written) };
-  const refusal = await made(after, decision.make, hands);
+  const after = {
+    ...observed,
+    simulation: written === null ? simulation : parseRawSimulation(written),
+  };
+  const refusal = await tryToCreate(after, decision.make, context);
   if (refusal === null) return { written, decision };
   const version = written?.metadata?.resourceVersion ?? resourceVersion;
-  const last = await reconcile({ ...after, answers: { refusal } }, version, hands, tell);
+  const last = await reconcile({ ...after, lookups: { refusal } }, version, context, tell);
   return { written: last.written ?? written, decision: last.decision };
 }
 
 /** Creates the objects that play a graph. Returns the API server's message if it refuses one, or else null. */
-async function made(
+async function tryToCreate(
   { simulation, jobs }: Observation,
   graph: number,
-  { cluster, settings, signal }: Hands,
+  { cluster, settings, signal }: OperatorContext,
 ): Promise<string | null> {
   const { status } = simulation;
   if (!isAccepted(status)) return null;
-  const making = makingOf(simulation, status, graph, settings);
-  if (making === null) return null;
+  const blueprint = blueprintOf(simulation, status, graph, settings);
+  if (blueprint === null) return null;
   try {
-    await make(cluster, making, jobs, signal);
+    await createObjects(cluster, blueprint, jobs, signal);
     return null;
   } catch (error) {
     if (error instanceof KubernetesError && REFUSALS.includes(error.status)) return error.message;

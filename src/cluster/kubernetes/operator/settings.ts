@@ -1,6 +1,6 @@
 import { inputError } from '../../../base/errors/index.ts';
 import { type Cluster, DEPLOYMENT } from '../api/index.ts';
-import type { Making } from './objects/index.ts';
+import type { Blueprint } from './objects/blueprint.ts';
 
 /** The settings of an operator. */
 export interface OperatorSettings {
@@ -8,7 +8,7 @@ export interface OperatorSettings {
   readonly image: string;
   readonly pullPolicy: string | undefined;
   /** Secrets to pull the image with, if a Simulation names none. */
-  readonly pullSecrets?: Making['pullSecrets'];
+  readonly pullSecrets?: Blueprint['pullSecrets'];
   /** Simulations that are older than this are not played. Null: all are played. */
   readonly installedAt: string | null;
   /** Maximum number of Simulations that play at once. */
@@ -26,7 +26,7 @@ export interface OperatorSettings {
 }
 
 /** The cluster and the settings that an operator works with. */
-export interface Hands {
+export interface OperatorContext {
   readonly cluster: Cluster;
   readonly settings: OperatorSettings;
   /** Aborts open requests. */

@@ -113,3 +113,18 @@ export type SimulationStatus = z.infer<typeof simulationStatus>;
 export function holdsPods({ state }: { readonly state?: string }): boolean {
   return state === 'Starting' || state === 'Running';
 }
+
+/** The status of an accepted Simulation. */
+export type AcceptedStatus = SimulationStatus &
+  Required<Pick<SimulationStatus, 'seed' | 'startTime' | 'accepted' | 'graphs'>>;
+
+/** Whether a status has all fields that are needed to play the Simulation. */
+export function isAccepted(status: SimulationStatus): status is AcceptedStatus {
+  const { seed, startTime, accepted = [], graphs } = status;
+  return (
+    seed !== undefined &&
+    startTime !== undefined &&
+    accepted.length > 0 &&
+    graphs?.total === accepted.length
+  );
+}

@@ -4,22 +4,32 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { V1PodSpec } from '@kubernetes/client-node';
 import { unpackSimulation } from '../../../analysis/results/archive/index.ts';
-import { GossipError } from '../../../base/errors/index.ts';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
-import { type Cluster, type Connection, execute, POD } from '../api/index.ts';
-import { fetchPod, PROGRAM, templateOf, troubleOf } from './pod.ts';
+import {
+  type ApiConnection,
+  type Cluster,
+  DEPLOYMENT,
+  execute,
+  JOB,
+  type Json,
+  POD,
+  type Pod,
+} from '../api/index.ts';
+import { LABELS, MANAGER } from '../operator/index.ts';
 
 /** A simulation in the cluster and its results. */
-export interface Source {
+export interface StoredInCluster {
   readonly name: string;
   readonly uid: string;
   /** The place of its results, such as s3://simulations/name-0123abcd. */
   readonly results: string;
 }
 
-export interface Fetching {
-  readonly connection: Pick<Connection, 'kubeConfig' | 'server'>;
+export interface FetchOptions {
+  readonly connection: Pick<ApiConnection, 'kubeConfig' | 'server'>;
   readonly cluster: Cluster;
   readonly namespace: string;
   readonly signal: AbortSignal;
@@ -28,7 +38,7 @@ export interface Fetching {
 
 /** Maximum time until the pod runs, in milliseconds. */
 const DEADLINE = 300_000;
-const LOOK_EVERY = 200;
+const POLL = 200;
 /** Number of download attempts, since connections can break. */
 const ATTEMPTS = 3;
 /** The results come from the user's own cluster, so their size has no limit. */
@@ -40,20 +50,20 @@ const NO_LIMIT = Number.POSITIVE_INFINITY;
  * Simulations.
  */
 export async function fetchResults(
-  sources: readonly Source[],
+  sources: readonly StoredInCluster[],
   storage: Storage,
-  fetching: Fetching,
+  options: FetchOptions,
 ): Promise<void> {
-  const { cluster, namespace, signal } = fetching;
+  const { cluster, namespace, signal } = options;
   const pod = `gossip-fetch-${randomBytes(4).toString('hex')}`;
   const template = await templateOf(sources, cluster, namespace, signal);
   const folder = await mkdtemp(join(tmpdir(), 'gossip-fetch-'));
   try {
     await cluster.create(POD, fetchPod(pod, namespace, sources, template), { signal });
-    await waitUntilRunning(pod, fetching);
+    await waitUntilRunning(pod, options);
     for (const { results } of sources) {
       const file = join(folder, 'results.tar.gz');
-      await download(results, pod, file, fetching);
+      await download(results, pod, file, options);
       await unpackSimulation(file, storage, NO_LIMIT, signal);
     }
   } finally {
@@ -66,7 +76,7 @@ export async function fetchResults(
 
 async function waitUntilRunning(
   name: string,
-  { cluster, namespace, signal }: Fetching,
+  { cluster, namespace, signal }: FetchOptions,
 ): Promise<void> {
   for (const end = performance.now() + DEADLINE; ; ) {
     const pod = await cluster.get(POD, { name, namespace }, { signal });
@@ -79,7 +89,7 @@ async function waitUntilRunning(
         `the pod ${name} in ${namespace}, which downloads the results, does not start: ${trouble ?? `it is ${phase}`}; run the same command to try again`,
       );
     }
-    await sleep(LOOK_EVERY, undefined, { signal }).catch(() => signal.throwIfAborted());
+    await sleep(POLL, undefined, { signal }).catch(() => signal.throwIfAborted());
   }
 }
 
@@ -87,7 +97,7 @@ async function download(
   results: string,
   pod: string,
   file: string,
-  { connection, namespace, signal, notice }: Fetching,
+  { connection, namespace, signal, notice }: FetchOptions,
 ): Promise<void> {
   const command = [...PROGRAM, 'results', 'export', results, '--output', '-'];
   const container = { namespace, pod, container: 'fetch' };
@@ -96,9 +106,132 @@ async function download(
       return await execute(connection, container, command, createWriteStream(file), signal);
     } catch (error) {
       signal.throwIfAborted();
-      const passing = error instanceof GossipError && error.code === 'failed';
-      if (!passing || attempt === ATTEMPTS) throw error;
+      const isTemporary = error instanceof GossipError && error.code === 'failed';
+      if (!isTemporary || attempt === ATTEMPTS) throw error;
       notice(`${error.message}; retrying`);
     }
   }
+}
+
+/** The ENTRYPOINT of the image. */
+const PROGRAM: readonly string[] = ['node', '/gossip/bin/gossip.js'];
+/** The pod waits for requests. It exits after an hour, in case nobody deletes it. */
+const SLEEP = ['node', '-e', 'setTimeout(() => {}, 3_600_000)'];
+const LONGEST_LIFE_SECONDS = 3600;
+/** The Secret with the settings of the storage. */
+const STORAGE_SECRET = 'gossip-storage';
+const USER = 1000;
+
+/** Fields that the pod copies from existing pods: the image, its environment, and where it may be scheduled. */
+type Template = Pick<
+  Json<V1PodSpec>,
+  'nodeSelector' | 'tolerations' | 'priorityClassName' | 'imagePullSecrets'
+> &
+  Pick<Json<V1PodSpec>['containers'][number], 'image' | 'imagePullPolicy' | 'envFrom'>;
+
+/**
+ * Returns the template from a Job of one of these simulations, or else from the operator's Deployment.
+ *
+ * @throws GossipError `input` if there is neither
+ */
+export async function templateOf(
+  simulations: readonly { readonly uid: string }[],
+  cluster: Cluster,
+  namespace: string,
+  signal: AbortSignal,
+): Promise<Template> {
+  const labels = { [LABELS.managedBy]: MANAGER };
+  const jobs = await cluster.list(JOB, namespace, { labels, signal });
+  const uids = simulations.map(({ uid }) => uid);
+  for (const { metadata, spec } of jobs.items) {
+    const owned = metadata?.ownerReferences?.some(({ uid }) => uids.includes(uid)) ?? false;
+    const pod = spec?.template.spec;
+    const container = pod?.containers.find(({ envFrom = [] }) => envFrom.length > 0);
+    if (owned && pod !== undefined && container !== undefined) return taken(pod, container);
+  }
+  const operator = { [LABELS.name]: 'gossip', [LABELS.component]: 'operator' };
+  for (const where of [namespace, null]) {
+    const { items } = await cluster.list(DEPLOYMENT, where, { labels: operator, signal });
+    const pod = items[0]?.spec?.template.spec;
+    if (pod !== undefined) return taken(pod, pod.containers[0]);
+  }
+  throw inputError(
+    `cannot find the gossip image to download the results with: there is neither a Job in ${namespace} nor a Deployment of the operator`,
+  );
+}
+
+function taken(
+  { nodeSelector, tolerations, priorityClassName, imagePullSecrets }: Json<V1PodSpec>,
+  { image, imagePullPolicy, envFrom }: Json<V1PodSpec>['containers'][number],
+): Template {
+  return {
+    ...{ nodeSelector, tolerations, priorityClassName, imagePullSecrets },
+    ...{ image, imagePullPolicy, envFrom },
+  };
+}
+
+/** Returns a pod that waits for requests to pack results. It is deleted with the Simulations. */
+export function fetchPod(
+  name: string,
+  namespace: string,
+  simulations: readonly { readonly name: string; readonly uid: string }[],
+  { image, imagePullPolicy, envFrom, ...where }: Template,
+): Pod {
+  return {
+    metadata: {
+      name,
+      namespace,
+      labels: { [LABELS.name]: 'gossip', [LABELS.component]: 'fetch' },
+      ownerReferences: simulations.map(({ name, uid }) => ({
+        ...{ apiVersion: 'gossip.io/v1', kind: 'Simulation', name, uid },
+      })),
+    },
+    spec: {
+      restartPolicy: 'Never',
+      activeDeadlineSeconds: LONGEST_LIFE_SECONDS,
+      enableServiceLinks: false,
+      automountServiceAccountToken: false,
+      terminationGracePeriodSeconds: 0,
+      securityContext: {
+        runAsNonRoot: true,
+        runAsUser: USER,
+        runAsGroup: USER,
+        seccompProfile: { type: 'RuntimeDefault' },
+      },
+      ...where,
+      containers: [
+        {
+          name: 'fetch',
+          image,
+          imagePullPolicy,
+          command: SLEEP,
+          envFrom: envFrom ?? [{ secretRef: { name: STORAGE_SECRET } }],
+          resources: {
+            requests: { cpu: '100m', memory: '128Mi', 'ephemeral-storage': '16Mi' },
+            limits: { cpu: '1', memory: '1Gi', 'ephemeral-storage': '128Mi' },
+          },
+          securityContext: {
+            allowPrivilegeEscalation: false,
+            readOnlyRootFilesystem: true,
+            capabilities: { drop: ['ALL'] },
+          },
+        },
+      ],
+    },
+  };
+}
+
+/** Returns why a pod does not run, in the words of Kubernetes, or null if its status has no reason. */
+export function troubleOf({ status = {} }: Pod): string | null {
+  const states = status.containerStatuses?.map(({ state }) => state) ?? [];
+  const container = states
+    .map((state) => state?.waiting ?? state?.terminated)
+    .find((state) => state !== undefined);
+  const condition = status.conditions?.find(
+    ({ status, message }) => status === 'False' && message !== undefined,
+  );
+  const { reason, message } = [container, condition, status].find(
+    (said) => said?.message !== undefined || said?.reason !== undefined,
+  ) ?? { reason: undefined, message: undefined };
+  return [reason, message].filter((part) => part !== undefined).join(': ') || null;
 }

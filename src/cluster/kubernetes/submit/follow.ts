@@ -1,14 +1,13 @@
-import { GossipError } from '../../../base/errors/index.ts';
+import { type ErrorCode, GossipError } from '../../../base/errors/index.ts';
 import { countRuns } from '../../../simulation/index.ts';
 import { type Cluster, watchAll } from '../api/index.ts';
 import {
+  parseRawSimulation,
+  type RawSimulation,
   SIMULATION,
-  type Simulation,
   type SimulationStatus,
-  seenSimulation,
 } from '../operator/index.ts';
-import type { Begun } from './begin.ts';
-import { describeChange, type End, endOf, runsDone } from './status.ts';
+import type { Submitted } from './submit.ts';
 
 /**
  * How long to wait for an operator to process a Simulation, in milliseconds: until a warning, and until the command
@@ -17,20 +16,20 @@ import { describeChange, type End, endOf, runsDone } from './status.ts';
 const SILENCE = { told: 5000, longest: 30_000 };
 
 /** Shows the progress of simulations. */
-export interface Progress {
+interface FollowProgress {
   /** Counts one more finished run. */
   step(): void;
   say(line: string): void;
 }
 
 /** A finished simulation. */
-export interface Ended extends Begun, End {
+export interface Ended extends Submitted, End {
   readonly status: SimulationStatus;
 }
 
 /** Follows simulations until all are finished. Adds each to `ended` as soon as it is finished. */
 export async function follow(
-  begun: readonly Begun[],
+  begun: readonly Submitted[],
   cluster: Cluster,
   namespace: string,
   {
@@ -38,7 +37,7 @@ export async function follow(
     signal,
     ended,
     silence = SILENCE,
-  }: { progress: Progress; signal: AbortSignal; ended: Ended[]; silence?: typeof SILENCE },
+  }: { progress: FollowProgress; signal: AbortSignal; ended: Ended[]; silence?: typeof SILENCE },
 ): Promise<void> {
   const { promise: over, resolve, reject } = Promise.withResolvers<void>();
   const stop = new AbortController();
@@ -48,7 +47,7 @@ export async function follow(
   const say = (name: string, line: string) =>
     progress.say(`gossip: ${begun.length === 1 ? '' : `${name}: `}${line}`);
 
-  function end(one: Begun, status: SimulationStatus, { problem }: End): void {
+  function end(one: Submitted, status: SimulationStatus, { problem }: End): void {
     ended.push({ ...one, status, problem });
     states.delete(one.name);
     if (problem !== null) {
@@ -59,17 +58,17 @@ export async function follow(
     if (states.size === 0) resolve();
   }
 
-  function change(name: string, object: Simulation | null): void {
+  function change(name: string, object: RawSimulation | null): void {
     const followed = states.get(name);
     if (followed === undefined) return;
     const { one, status: before } = followed;
-    const seen = object === null ? null : seenSimulation(object);
-    if (seen === null || seen.uid !== one.uid || seen.going) {
+    const parsed = object === null ? null : parseRawSimulation(object);
+    if (parsed === null || parsed.uid !== one.uid || parsed.deleting) {
       const message = `it was deleted from the namespace ${namespace}`;
       end(one, before, { problem: { code: 'failed', message } });
       return;
     }
-    const { status } = seen;
+    const { status } = parsed;
     const { plan } = one.asked;
     const done = runsDone(status, countRuns([plan]));
     for (; followed.runs < done; followed.runs++) progress.step();
@@ -125,4 +124,85 @@ function noOperator(name: string, namespace: string): Error {
 
 function remedy(namespace: string): string {
   return `check that one is installed and runs Simulations of the namespace ${namespace} (see "Several namespaces" in docs/kubernetes.md)`;
+}
+
+/** Final states. */
+const ENDS = ['Complete', 'Failed', 'Refused'];
+/** Reasons that are not reported, since the states before and after already tell the same. */
+const UNREMARKABLE = ['NextGraph'];
+/** Number of reports until all hosts are ready. */
+const STEPS = 4;
+
+/** The result of a Simulation: its problem, or null if it is complete. */
+export interface End {
+  readonly problem: { readonly code: ErrorCode; readonly message: string } | null;
+}
+
+/** Returns the result of a Simulation, or null if it is not finished. */
+export function endOf(status: SimulationStatus): End | null {
+  const { state = '' } = status;
+  if (!ENDS.includes(state)) return null;
+  if (state === 'Complete') return { problem: null };
+  const refused = state === 'Refused';
+  const { reason, message } = conditionOf(status, refused ? 'Accepted' : 'Failed');
+  return {
+    problem: {
+      code: refused || reason === 'InvalidInput' ? 'input' : 'failed',
+      message: `${refused ? 'it is refused' : 'it failed'}: ${message || 'its status has no details'}`,
+    },
+  };
+}
+
+/**
+ * Returns the lines to print after a change of status. Does not report the result and finished runs.
+ *
+ * @param pods the name of the pods: hosts or workers
+ */
+export function describeChange(
+  before: SimulationStatus,
+  now: SimulationStatus,
+  pods: string,
+): string[] {
+  const { state = '' } = now;
+  if (state === '' || ENDS.includes(state)) return [];
+  const lines: string[] = [];
+  const { reason, message } = conditionOf(now, 'Running');
+  const known = conditionOf(before, 'Running');
+  const changed =
+    state !== before.state ||
+    reason !== known.reason ||
+    (state === 'Queued' && message !== known.message);
+  // Prints "hosts are ready" before the line about running.
+  const ready = readyOf(before, now, pods);
+  if (state === 'Running') lines.push(...ready);
+  if (changed && !UNREMARKABLE.includes(reason)) lines.push(sentence(now, message));
+  if (state === 'Starting') lines.push(...ready);
+  return lines;
+}
+
+/** Returns the number of finished runs on all graphs. */
+export function runsDone({ runs, state }: SimulationStatus, total: number): number {
+  return state === 'Complete' ? total : Math.min(total, runs?.done ?? 0);
+}
+
+function sentence({ state, graphs }: SimulationStatus, message: string): string {
+  const words = message || state || '';
+  if (graphs === undefined || graphs.total < 2 || (state !== 'Running' && state !== 'Starting'))
+    return words;
+  return `graph ${Math.min(graphs.done + 1, graphs.total)} of ${graphs.total}: ${words}`;
+}
+
+/** Returns a line if another quarter of the hosts is ready. */
+function readyOf(before: SimulationStatus, now: SimulationStatus, pods: string): string[] {
+  if (now.hosts === undefined) return [];
+  const { ready, total } = now.hosts;
+  const same = before.state === 'Starting' && before.graphs?.done === now.graphs?.done;
+  const last = same ? (before.hosts?.ready ?? 0) : 0;
+  const step = (count: number) => Math.floor((STEPS * count) / Math.max(1, total));
+  if (before.state === 'Running' || step(ready) <= step(last)) return [];
+  return [`${ready} of ${total} ${pods} are ready`];
+}
+
+function conditionOf({ conditions = [] }: SimulationStatus, type: string) {
+  return conditions.find((one) => one.type === type) ?? { reason: '', message: '' };
 }

@@ -3,11 +3,12 @@ import { sourceHash } from '../../../graph/content-hash.ts';
 import { parseGraphResource } from '../../../graph/formats/index.ts';
 import { type GraphSource, useAttributes } from '../../../graph/index.ts';
 import type { Cluster } from '../api/index.ts';
-import { GRAPH, type GraphObject, readGraphs } from '../operator/index.ts';
+import { GRAPH, type RawGraph, readGraphs } from '../operator/index.ts';
+import { asInFile } from '../operator/simulation.ts';
 import { clusterGraphOf } from './resources.ts';
 
 /** Where to create graphs. */
-interface Room {
+interface Destination {
   readonly cluster: Cluster;
   readonly namespace: string;
   readonly signal: AbortSignal;
@@ -19,7 +20,7 @@ const ATTEMPTS = 5;
 const LARGEST = 2 ** 30;
 
 /** A graph for the cluster. */
-export interface LabeledGraph {
+export interface GraphToSubmit {
   readonly source: GraphSource;
   /** The labels by which Simulations select it. */
   readonly labels: Readonly<Record<string, string>>;
@@ -35,8 +36,8 @@ export function labeledGraphs(
     readonly graphs: readonly GraphSource[];
     readonly matchLabels: Readonly<Record<string, string>>;
   }[],
-): LabeledGraph[] {
-  const labeled = new Map<string, LabeledGraph>();
+): GraphToSubmit[] {
+  const labeled = new Map<string, GraphToSubmit>();
   for (const { graphs, matchLabels } of wanted) {
     const { name: _, ...labels } = matchLabels;
     for (const source of graphs) {
@@ -60,10 +61,10 @@ export function labeledGraphs(
  *
  * @throws GossipError `input` if an existing Graph differs, or if the graph is too large for a cluster
  */
-export async function lookFor(
-  { source, labels }: LabeledGraph,
-  { cluster, namespace, signal }: Room,
-): Promise<GraphObject | null> {
+export async function findGraph(
+  { source, labels }: GraphToSubmit,
+  { cluster, namespace, signal }: Destination,
+): Promise<RawGraph | null> {
   const { name, file } = source;
   const found = await cluster.get(GRAPH, { namespace, name }, { signal });
   if (found === null) {
@@ -83,9 +84,9 @@ export async function lookFor(
 }
 
 /** Returns the hash of an existing Graph, or null if it is invalid or too large to generate on this machine. */
-function hashOf({ metadata, spec }: GraphObject): string | null {
+function hashOf(graph: RawGraph): string | null {
   try {
-    const value = { apiVersion: 'gossip.io/v1', kind: 'Graph', metadata, spec };
+    const value = asInFile(GRAPH, graph);
     return sourceHash(parseGraphResource(value, 'Graph', () => undefined, { bytes: LARGEST }));
   } catch (error) {
     if (error instanceof GossipError) return null;
@@ -102,7 +103,7 @@ export async function refuseFurther(
   simulation: string,
   matchLabels: Readonly<Record<string, string>>,
   graphs: readonly GraphSource[],
-  { cluster, namespace }: Room,
+  { cluster, namespace }: Destination,
 ): Promise<void> {
   const selected = await readGraphs(cluster, namespace, matchLabels);
   const names = new Set(graphs.map(({ name }) => name));
@@ -117,11 +118,11 @@ export async function refuseFurther(
 
 /** Creates a Graph, or adds missing labels to an existing one. */
 export async function makeGraph(
-  { source, labels }: LabeledGraph,
-  object: GraphObject | null,
-  room: Room,
+  { source, labels }: GraphToSubmit,
+  object: RawGraph | null,
+  destination: Destination,
 ): Promise<void> {
-  const { cluster, namespace, signal } = room;
+  const { cluster, namespace, signal } = destination;
   let found = object;
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     if (found === null) {
@@ -136,7 +137,7 @@ export async function makeGraph(
       const metadata = { ...found.metadata, labels: { ...own, ...labels } };
       if ((await cluster.update(GRAPH, { ...found, metadata }, { signal })) !== null) return;
     }
-    found = await lookFor({ source, labels }, room);
+    found = await findGraph({ source, labels }, destination);
   }
   throw new GossipError(
     'failed',

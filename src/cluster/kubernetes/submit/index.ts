@@ -1,4 +1,4 @@
-export { type Begun, begin } from './begin.ts';
-export { fetchResults, type Source } from './fetch.ts';
+export { fetchResults, type StoredInCluster } from './fetch.ts';
 export { type Ended, follow } from './follow.ts';
 export { isLeftRunning } from './leave.ts';
+export { type Submitted, submit } from './submit.ts';

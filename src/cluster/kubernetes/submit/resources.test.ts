@@ -9,7 +9,7 @@ import { adjacencyText } from '../../../graph/index.ts';
 import type { GraphSource } from '../../../graph/source.ts';
 import { partsOf, simulationResource, simulationSpec } from '../../../simulation/plan/index.ts';
 import { clusterGraphOf, selectorOf, setLabel, simulationResourceOf } from './resources.ts';
-import { differenceOf } from './same.ts';
+import { differenceOf } from './submit.ts';
 
 type Pair = readonly [string | number, string | number];
 

@@ -17,7 +17,7 @@ import {
   simulationSpec,
 } from '../../../simulation/plan/index.ts';
 import type { Metadata } from '../api/index.ts';
-import type { Simulation } from '../operator/index.ts';
+import type { RawSimulation } from '../operator/index.ts';
 
 const API_VERSION = 'gossip.io/v1';
 /** Maximum size of a Graph, in bytes. etcd accepts 1.5 MiB, and the API server needs a part of that. */
@@ -80,7 +80,7 @@ export function selectorOf(
 }
 
 /** The fields of a Simulation that depend on the cluster. */
-export interface Wanted {
+interface ClusterFields {
   readonly matchLabels: Readonly<Record<string, string>>;
   readonly deployment: DeploymentSpec;
   /** If null and the spec has no seed, the operator draws one. */
@@ -93,8 +93,8 @@ export interface Wanted {
  */
 export function simulationResourceOf(
   { name, spec, labels }: SimulationSource,
-  { matchLabels, deployment, seed }: Wanted,
-): Simulation & { readonly spec: object } {
+  { matchLabels, deployment, seed }: ClusterFields,
+): RawSimulation & { readonly spec: object } {
   if (name.length > LONGEST_NAME) {
     throw inputError(
       `the name ${name} has ${name.length} characters, but Kubernetes allows at most ${LONGEST_NAME}: use a shorter --name`,

@@ -44,14 +44,14 @@ function judge(
   });
 }
 
-async function accepted(...asked: Parameters<typeof judge>) {
-  const acceptance = await judge(...asked);
+async function accepted(...requested: Parameters<typeof judge>) {
+  const acceptance = await judge(...requested);
   if (!acceptance.accepted) throw new Error(acceptance.message);
   return acceptance;
 }
 
-async function refused(...asked: Parameters<typeof judge>) {
-  const acceptance = await judge(...asked);
+async function refused(...requested: Parameters<typeof judge>) {
+  const acceptance = await judge(...requested);
   if (acceptance.accepted) throw new Error('it was accepted');
   return acceptance;
 }

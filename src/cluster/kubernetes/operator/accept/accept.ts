@@ -9,12 +9,25 @@ import {
   withSeed,
 } from '../../../../simulation/plan/index.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
-import { type AcceptedGraph, edgesOf, onHosts, podsOf } from '../objects/index.ts';
-import type { Acceptance } from './acceptance.ts';
+import { type AcceptedGraph, edgesOf, onHosts, podsOf } from '../objects/blueprint.ts';
 import type { SelectedGraphs } from './read-graphs.ts';
 
+/** The result of checking a Simulation: what will be played, or why it is refused. */
+export type Acceptance =
+  | {
+      readonly accepted: true;
+      readonly graphs: readonly AcceptedGraph[];
+      /** Number of runs on all graphs; null if only the runner knows. */
+      readonly runs: number | null;
+      /** Returns the folder of the results for a seed; null if only the runner knows. */
+      readonly folder: ((seed: number) => string) | null;
+      /** A summary of what is played, with warnings. */
+      readonly message: string;
+    }
+  | { readonly accepted: false; readonly reason: string; readonly message: string };
+
 /** A Simulation to check, with its graphs and the limits of the cluster. */
-export interface Request {
+export interface AcceptRequest {
   readonly name: string;
   readonly namespace: string;
   readonly spec: SimulationSpec;
@@ -27,7 +40,7 @@ export interface Request {
  * Checks whether a Simulation can be played. Messages are the same as those of the runner. Never loads custom code: if
  * the Simulation has some, the runner checks the algorithm and the protocol that are unknown here. Never throws a GossipError.
  */
-export async function accept(request: Request): Promise<Acceptance> {
+export async function accept(request: AcceptRequest): Promise<Acceptance> {
   try {
     return await judge(request);
   } catch (error) {
@@ -41,7 +54,7 @@ export function refusal(error: GossipError, reason = 'InvalidSpec'): Acceptance 
   return { accepted: false, reason: error.reason ?? reason, message: error.message };
 }
 
-async function judge(request: Request): Promise<Acceptance> {
+async function judge(request: AcceptRequest): Promise<Acceptance> {
   const { name, namespace, spec, deployment, selected } = request;
   const { graphs, unlisted } = selected;
   const strategies = openStrategies();
@@ -78,7 +91,7 @@ async function judge(request: Request): Promise<Acceptance> {
 function misfits(
   plan: SimulationPlan,
   accepted: readonly AcceptedGraph[],
-  { deployment, limits }: Request,
+  { deployment, limits }: AcceptRequest,
 ): readonly string[] {
   const sizes = sizesOf(plan);
   const graphs = accepted.map((graph) => {

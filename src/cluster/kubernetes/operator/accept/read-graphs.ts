@@ -6,7 +6,7 @@ import {
 } from '../../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
 import type { Cluster } from '../../api/index.ts';
-import { GRAPH, type GraphObject } from '../kinds.ts';
+import { asInFile, GRAPH } from '../simulation.ts';
 
 /** Limits for the Graphs of a Simulation: the operator has little memory, and all names are stored in one Secret. */
 const MOST_GRAPHS = 1000;
@@ -57,7 +57,7 @@ export async function readGraphs(
       );
     }
     const place = `Graph ${name}`;
-    const value = asInFile(resource);
+    const value = asInFile(GRAPH, resource);
     const described = unlistedGraph(value, place, () => undefined);
     if (described === null) graphs.push(parseGraphResource(value, place, () => undefined));
     else unlisted.push(described);
@@ -86,9 +86,4 @@ async function selectedNames(
     if (graph !== null && isMeant) found.add(name);
   }
   return [...found].sort();
-}
-
-/** Returns a Graph in the form that it has in a file. */
-function asInFile({ metadata, spec }: GraphObject): unknown {
-  return { apiVersion: 'gossip.io/v1', kind: 'Graph', metadata, spec };
 }

@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { VALIDATIONS } from '../../../../base/schema/schema.ts';
 import { simulationResource } from '../../../../simulation/plan/index.ts';
-import { definitionFiles } from './index.ts';
+import { definitionFiles } from './definitions.ts';
 import { type Structural, structural } from './structural.ts';
 
 const files = definitionFiles();

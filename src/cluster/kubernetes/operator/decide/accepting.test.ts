@@ -8,20 +8,20 @@ const condition = (all: ReturnType<typeof world>) =>
 
 test('a refused Simulation reports why, and is checked again at growing intervals', () => {
   const all = world(simulation('a'));
-  const { happening } = all.look({ acceptance: NO_GRAPH });
-  assert.equal(happening, { type: 'Warning', reason: 'NoGraph', message: 'matches no Graph' });
+  const { event } = all.reconcile({ acceptance: NO_GRAPH });
+  assert.equal(event, { type: 'Warning', reason: 'NoGraph', message: 'matches no Graph' });
   const { state, progress } = all.get().status;
   assert.equal([state, progress], ['Refused', 'matches no Graph']);
   assert.is(condition(all)?.status, 'False');
   const pauses = [];
   for (const seconds of [0, 2, 8, 50, 1000, -2000]) {
     all.wait(seconds);
-    const { again, happening: told } = all.look({ acceptance: NO_GRAPH });
+    const { again, event: told } = all.reconcile({ acceptance: NO_GRAPH });
     pauses.push(again);
     assert.is(told, undefined);
   }
   assert.equal(pauses, [2000, 2000, 5000, 30_000, 60_000, 2000]);
-  all.look({ acceptance: acceptance(3) });
+  all.reconcile({ acceptance: acceptance(3) });
   assert.is(all.get().status.state, 'Queued');
   assert.is(condition(all)?.status, 'True');
 });
@@ -33,7 +33,7 @@ test('a refused Simulation is Stalled at once, except for a few seconds if its G
   ] as const) {
     const all = world(simulation('a'));
     const isStalled = () => {
-      all.look({ acceptance: { ...NO_GRAPH, reason } });
+      all.reconcile({ acceptance: { ...NO_GRAPH, reason } });
       const { conditions = [] } = all.get().status;
       return conditions.find(({ type }) => type === 'Stalled')?.status === 'True';
     };
@@ -44,16 +44,18 @@ test('a refused Simulation is Stalled at once, except for a few seconds if its G
 });
 
 test('uses the seed of the spec instead of a drawn one', () => {
-  const { asked } = simulation('a');
-  if (typeof asked === 'string') throw new Error(asked);
-  const all = world(simulation('a', {}, { asked: { ...asked, spec: { ...asked.spec, seed: 0 } } }));
-  all.look({ acceptance: acceptance(3) });
+  const { requested } = simulation('a');
+  if (typeof requested === 'string') throw new Error(requested);
+  const all = world(
+    simulation('a', {}, { requested: { ...requested, spec: { ...requested.spec, seed: 0 } } }),
+  );
+  all.reconcile({ acceptance: acceptance(3) });
   assert.is(all.get().status.seed, 0);
 });
 
 test("refuses an invalid spec with the parser's message", () => {
-  const all = world(simulation('a', {}, { asked: 'spec.x: unknown field' }));
-  all.look();
+  const all = world(simulation('a', {}, { requested: 'spec.x: unknown field' }));
+  all.reconcile();
   assert.equal(
     [condition(all)?.reason, all.get().status.progress],
     ['InvalidSpec', 'spec.x: unknown field'],
@@ -75,31 +77,31 @@ for (const [what, installedAt, more, isPlayed] of [
 ] as const) {
   test(what, () => {
     const all = world(simulation('a', {}, more), { installedAt });
-    const { happening } = all.look({ acceptance: acceptance(3) });
+    const { event } = all.reconcile({ acceptance: acceptance(3) });
     assert.is(all.get().status.state, isPlayed ? 'Queued' : 'Refused');
     if (isPlayed) return;
     assert.is(condition(all)?.reason, 'FoundBeforeInstallation');
-    assert.is(happening?.type, 'Normal');
+    assert.is(event?.type, 'Normal');
     all.edit({ mayPlay: true });
-    all.look({ acceptance: acceptance(3) });
+    all.reconcile({ acceptance: acceptance(3) });
     assert.is(all.get().status.state, 'Queued');
   });
 }
 
 test('continues a Simulation that was accepted before the operator was reinstalled', () => {
   const all = world(simulation('a'), { installedAt: installed(-1) });
-  all.look({ acceptance: acceptance(3) });
+  all.reconcile({ acceptance: acceptance(3) });
   const decision = all.decide({ installedAt: installed(100) });
   assert.is(decision.make, 0);
   all.edit({ status: { conditions: all.get().status.conditions } });
-  all.look({ acceptance: acceptance(3) }, { installedAt: installed(100) });
+  all.reconcile({ acceptance: acceptance(3) }, { installedAt: installed(100) });
   assert.is(all.get().status.state, 'Queued', 'also where the rest of its status is lost');
 });
 
 test('continues an older Simulation that has Jobs but has lost its status', () => {
   const all = started([3]);
   all.edit({ status: {} });
-  all.look({ acceptance: acceptance(3) }, { installedAt: installed(100) });
+  all.reconcile({ acceptance: acceptance(3) }, { installedAt: installed(100) });
   assert.is(all.get().status.state, 'Starting');
 });
 

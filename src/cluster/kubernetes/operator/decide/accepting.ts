@@ -1,11 +1,9 @@
-import type { Acceptance } from '../accept/acceptance.ts';
+import type { Acceptance } from '../accept/accept.ts';
 import { beginningOf, graphOf, graphsOf } from '../jobs.ts';
 import type { Decision, Observation } from '../observation.ts';
 import type { SimulationStatus } from '../status.ts';
-import type { Why } from './conditions.ts';
-import { asking, decided, since } from './decision.ts';
-import { allOf } from './removals.ts';
-import { statusIn } from './status-in.ts';
+import { allOf, decided, needsLookup, since } from './decision.ts';
+import { statusIn, type Why } from './next-status.ts';
 
 /**
  * A refused Simulation is checked again after half of the time since it was refused, within these bounds, in milliseconds.
@@ -14,16 +12,16 @@ const SOONEST = 2000;
 const LATEST = 60_000;
 
 /** Decides whether to accept a Simulation that is new, was refused, or has lost its status. */
-export function accepting(seen: Observation): Decision {
-  const { simulation, jobs, answers } = seen;
-  if (jobs.length === 0 && isFromBefore(seen)) {
-    return decided(seen, statusIn(seen, 'Refused', FROM_BEFORE));
+export function accepting(observed: Observation): Decision {
+  const { simulation, jobs, lookups } = observed;
+  if (jobs.length === 0 && isFromBefore(observed)) {
+    return decided(observed, statusIn(observed, 'Refused', FROM_BEFORE));
   }
-  if (typeof simulation.asked === 'string')
-    return refused(seen, { reason: 'InvalidSpec', message: simulation.asked });
-  const { acceptance } = answers;
-  if (acceptance === undefined) return asking('acceptance');
-  return acceptance.accepted ? accepted(seen, acceptance) : refused(seen, acceptance);
+  if (typeof simulation.requested === 'string')
+    return refused(observed, { reason: 'InvalidSpec', message: simulation.requested });
+  const { acceptance } = lookups;
+  if (acceptance === undefined) return needsLookup('acceptance');
+  return acceptance.accepted ? accepted(observed, acceptance) : refused(observed, acceptance);
 }
 
 const FROM_BEFORE: Why = {
@@ -40,25 +38,25 @@ function isFromBefore({ simulation, installedAt }: Observation): boolean {
   return Date.parse(simulation.created) < Date.parse(installedAt);
 }
 
-function refused(seen: Observation, { reason, message }: Why): Decision {
-  const status = statusIn(seen, 'Refused', { reason, message });
-  const { simulation, now } = seen;
+function refused(observed: Observation, { reason, message }: Why): Decision {
+  const status = statusIn(observed, 'Refused', { reason, message });
+  const { simulation, now } = observed;
   const before = simulation.status.conditions?.find(({ type }) => type === 'Accepted');
   const age = before?.status === 'False' ? since(before.lastTransitionTime, now) : 0;
-  return decided(seen, status, {
-    removals: graphsOf(seen.jobs).map(allOf),
+  return decided(observed, status, {
+    removals: graphsOf(observed.jobs).map(allOf),
     again: Math.min(LATEST, Math.max(SOONEST, age / 2)),
   });
 }
 
 /** Accepts a Simulation. Keeps its earlier seed and start time if they are still known. */
-function accepted(seen: Observation, acceptance: Acceptance & { accepted: true }): Decision {
-  const { simulation, jobs, now, drawnSeed, results } = seen;
-  const { status: before, asked } = simulation;
+function accepted(observed: Observation, acceptance: Acceptance & { accepted: true }): Decision {
+  const { simulation, jobs, now, drawnSeed, results } = observed;
+  const { status: before, requested } = simulation;
   const { graphs, runs, folder, message } = acceptance;
-  const said = typeof asked === 'string' ? undefined : asked.spec.seed;
+  const specSeed = typeof requested === 'string' ? undefined : requested.spec.seed;
   const begun = beginningOf(jobs);
-  const seed = begun.seed ?? before.seed ?? said ?? drawnSeed;
+  const seed = begun.seed ?? before.seed ?? specSeed ?? drawnSeed;
   const done = Math.min(
     Math.max(0, before.graphs?.done ?? 0, ...jobs.map(graphOf)),
     graphs.length - 1,
@@ -74,7 +72,13 @@ function accepted(seen: Observation, acceptance: Acceptance & { accepted: true }
   // Jobs that already exist continue.
   const status =
     jobs.length === 0
-      ? statusIn(seen, 'Queued', { reason: 'Queued', message: 'accepted' }, changes, message)
-      : statusIn(seen, 'Starting', { reason: 'Starting', message: 'resuming' }, changes, message);
-  return decided(seen, status, { again: 0 });
+      ? statusIn(observed, 'Queued', { reason: 'Queued', message: 'accepted' }, changes, message)
+      : statusIn(
+          observed,
+          'Starting',
+          { reason: 'Starting', message: 'resuming' },
+          changes,
+          message,
+        );
+  return decided(observed, status, { again: 0 });
 }

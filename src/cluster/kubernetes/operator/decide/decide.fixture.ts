@@ -1,11 +1,11 @@
 import { type DeploymentSpec, simulationSpec } from '../../../../simulation/plan/index.ts';
 import type { Job } from '../../api/index.ts';
-import type { Acceptance } from '../accept/acceptance.ts';
-import { queueOf } from '../kueue.ts';
-import { LABELS, namesOf } from '../names.ts';
-import { SEED_ANNOTATION, START_ANNOTATION } from '../objects/index.ts';
-import type { Decision, Observation, SeenSimulation } from '../observation.ts';
-import { decide } from './index.ts';
+import type { Acceptance } from '../accept/accept.ts';
+import { LABELS, namesOf, queueOf } from '../names.ts';
+import { SEED_ANNOTATION, START_ANNOTATION } from '../objects/blueprint.ts';
+import type { Decision, Observation } from '../observation.ts';
+import type { ParsedSimulation } from '../simulation.ts';
+import { decide } from './decide.ts';
 
 /** The start time of all worlds. */
 export const BEGIN = Date.parse('2026-11-23T06:00:00.000Z');
@@ -14,8 +14,8 @@ export const BEGIN = Date.parse('2026-11-23T06:00:00.000Z');
 export function simulation(
   name: string,
   deployment: DeploymentSpec = {},
-  more: Partial<SeenSimulation> = {},
-): SeenSimulation {
+  more: Partial<ParsedSimulation> = {},
+): ParsedSimulation {
   const spec = simulationSpec.parse({ graphSelector: { matchLabels: { series: 's' } } });
   return {
     name,
@@ -23,10 +23,10 @@ export function simulation(
     uid: `uid-${name}`,
     generation: 1,
     created: new Date(BEGIN).toISOString(),
-    going: false,
+    deleting: false,
     mayPlay: false,
     kueue: {},
-    asked: { spec, deployment },
+    requested: { spec, deployment },
     status: {},
     ...more,
   };
@@ -58,13 +58,13 @@ export const over = (type: 'Complete' | 'Failed'): Job['status'] => ({
  * Creates a cluster that has only Simulations and Jobs, and carries out decisions. `calls` records which objects were
  * removed and created, in order.
  */
-export function world(first: SeenSimulation, settings: Partial<Observation> = {}) {
+export function world(first: ParsedSimulation, settings: Partial<Observation> = {}) {
   const simulations = new Map([[first.name, first]]);
   let jobs: { owner: string; job: Job }[] = [];
   const calls: string[] = [];
   let now = BEGIN;
 
-  function job(owner: SeenSimulation, graph: number, name: string): Job {
+  function job(owner: ParsedSimulation, graph: number, name: string): Job {
     const kueue = name === namesOf(owner, graph).hosts ? owner.kueue : {};
     return {
       ...(queueOf(kueue) !== null && { spec: { suspend: true } as Job['spec'] }),
@@ -80,10 +80,10 @@ export function world(first: SeenSimulation, settings: Partial<Observation> = {}
     };
   }
 
-  function make(owner: SeenSimulation, graph: number): void {
+  function make(owner: ParsedSimulation, graph: number): void {
     const { hosts, runner } = namesOf(owner, graph);
     const isHosted =
-      typeof owner.asked === 'string' || owner.asked.deployment.deployment !== 'memory';
+      typeof owner.requested === 'string' || owner.requested.deployment.deployment !== 'memory';
     for (const name of isHosted ? [hosts, runner] : [hosts]) {
       const there = jobs.find((one) => one.job.metadata?.name === name);
       const one = there ?? { owner: owner.name, job: job(owner, graph, name) };
@@ -102,13 +102,13 @@ export function world(first: SeenSimulation, settings: Partial<Observation> = {}
     wait(seconds: number): void {
       now += seconds * 1000;
     },
-    add(one: SeenSimulation): void {
+    add(one: ParsedSimulation): void {
       simulations.set(one.name, one);
     },
-    get(name = first.name): SeenSimulation {
+    get(name = first.name): ParsedSimulation {
       return simulations.get(name)!;
     },
-    edit(change: Partial<SeenSimulation>, name = first.name): void {
+    edit(change: Partial<ParsedSimulation>, name = first.name): void {
       simulations.set(name, { ...self.get(name), ...change });
     },
     jobs: () => jobs.map(({ job: { metadata } }) => metadata?.name ?? ''),
@@ -116,14 +116,14 @@ export function world(first: SeenSimulation, settings: Partial<Observation> = {}
     setJob(
       kind: 'hosts' | 'runner',
       status: Job['status'],
-      { graph = 0, name = first.name, going = false } = {},
+      { graph = 0, name = first.name, deleting = false } = {},
     ): void {
       const wanted = namesOf(self.get(name), graph)[kind];
       jobs = jobs.map((one) => {
         if (one.job.metadata?.name !== wanted) return one;
         const metadata = {
           ...one.job.metadata,
-          ...(going && { deletionTimestamp: new Date(now).toISOString() }),
+          ...(deleting && { deletionTimestamp: new Date(now).toISOString() }),
         };
         return { ...one, job: { ...one.job, metadata, status } };
       });
@@ -161,22 +161,26 @@ export function world(first: SeenSimulation, settings: Partial<Observation> = {}
         results: 's3://simulations',
         storageSecret: 'gossip-storage',
         installedAt: null,
-        answers: {},
+        lookups: {},
         ...settings,
         ...more,
       });
     },
     /** Decides with the given answers, and carries out the decision. */
-    look(answers: Observation['answers'] = {}, more: Partial<Observation> = {}, name = first.name) {
+    reconcile(
+      lookups: Observation['lookups'] = {},
+      more: Partial<Observation> = {},
+      name = first.name,
+    ) {
       // Every starting Simulation asks for obstacles.
-      const given: Record<string, unknown> = { obstacle: answers.obstacle ?? null };
-      let decision = self.decide({ ...more, answers: given }, name);
-      while (decision.question !== undefined) {
-        const { question } = decision;
-        const known: Observation['answers'] = { unscheduled: ALL_SCHEDULED, ...answers };
-        if (!Object.hasOwn(known, question)) throw new Error(`nobody answers ${question}`);
-        given[question] = known[question];
-        decision = self.decide({ ...more, answers: given }, name);
+      const given: Record<string, unknown> = { obstacle: lookups.obstacle ?? null };
+      let decision = self.decide({ ...more, lookups: given }, name);
+      while (decision.lookup !== undefined) {
+        const { lookup } = decision;
+        const known: Observation['lookups'] = { unscheduled: ALL_SCHEDULED, ...lookups };
+        if (!Object.hasOwn(known, lookup)) throw new Error(`nobody answers ${lookup}`);
+        given[lookup] = known[lookup];
+        decision = self.decide({ ...more, lookups: given }, name);
       }
       const owner = self.get(name);
       for (const { graph, hosts, runner, policy } of decision.removals) {
@@ -193,9 +197,9 @@ export function world(first: SeenSimulation, settings: Partial<Observation> = {}
       return decision;
     },
     /** Looks until nothing changes any more, like an operator after a restart. */
-    settle(answers: Observation['answers'] = {}, name = first.name): void {
+    settle(lookups: Observation['lookups'] = {}, name = first.name): void {
       for (let looks = 0; looks < 10; looks++) {
-        const { status, removals, make: made } = self.look(answers, {}, name);
+        const { status, removals, make: made } = self.reconcile(lookups, {}, name);
         if (status === null && removals.length === 0 && made === undefined) return;
       }
       throw new Error('it never settles');
@@ -211,7 +215,7 @@ export function started(
   settings: Partial<Observation> = {},
 ) {
   const all = world(simulation('a', deployment), settings);
-  all.look({ acceptance: acceptance(...nodes) });
-  all.look();
+  all.reconcile({ acceptance: acceptance(...nodes) });
+  all.reconcile();
   return all;
 }

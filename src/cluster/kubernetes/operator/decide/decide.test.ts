@@ -5,7 +5,7 @@ import { acceptance, BEGIN, over, simulation, started, world } from './decide.fi
 
 test('the status shows each step from accepted to complete', () => {
   const all = world(simulation('a'));
-  const first = all.look({ acceptance: acceptance(3) });
+  const first = all.reconcile({ acceptance: acceptance(3) });
   assert.is(first.make, undefined, 'nothing is made before the status says by what seed');
   const { conditions, ...accepted } = all.get().status;
   assert.equal(accepted, {
@@ -31,18 +31,18 @@ test('the status shows each step from accepted to complete', () => {
       ['Stalled', 'False', 'Queued', ''],
     ],
   );
-  all.look();
+  all.reconcile();
   assert.equal(all.calls, ['make 0']);
   assert.is(all.get().status.progress, 'graph 1/1, hosts 0/3, runs 0/1');
   all.setJob('hosts', { ready: 2 });
-  all.look();
+  all.reconcile();
   assert.is(all.get().status.state, 'Starting');
   assert.equal(all.get().status.hosts, { ready: 2, total: 3 });
   all.setReady();
-  all.look();
+  all.reconcile();
   assert.is(all.get().status.state, 'Running');
   all.setJob('runner', over('Complete'));
-  all.look();
+  all.reconcile();
   const { state, completionTime, progress } = all.get().status;
   assert.equal(
     [state, completionTime, progress],
@@ -57,15 +57,15 @@ test('a second decision changes nothing, in every state', () => {
   const calm = (state: string) => {
     all.settle({ acceptance: acceptance(3), missing: 'x' });
     assert.is(all.get().status.state, state);
-    const { status, removals, make, happening } = all.decide();
-    assert.equal([status, removals, make, happening], [null, [], undefined, undefined], state);
+    const { status, removals, make, event } = all.decide();
+    assert.equal([status, removals, make, event], [null, [], undefined, undefined], state);
   };
   calm('Starting');
   all.setReady();
   calm('Running');
-  all.edit({ asked: { ...spec(all), deployment: { suspend: true } } });
+  all.edit({ requested: { ...spec(all), deployment: { suspend: true } } });
   calm('Suspended');
-  all.edit({ asked: { ...spec(all), deployment: {} } });
+  all.edit({ requested: { ...spec(all), deployment: {} } });
   calm('Starting');
   all.setJob('runner', over('Complete'));
   calm('Complete');
@@ -78,10 +78,10 @@ test('the transition time of a condition changes with its status, not with its m
   const begin = time('Running');
   all.wait(10);
   all.setJob('hosts', { ready: 1 });
-  all.look();
+  all.reconcile();
   assert.is(time('Running'), begin);
   all.setReady();
-  all.look();
+  all.reconcile();
   assert.is(time('Running'), new Date(BEGIN + 10_000).toISOString());
   assert.is(time('Accepted'), begin);
 });
@@ -89,7 +89,7 @@ test('the transition time of a condition changes with its status, not with its m
 test('writes one Event per change of state', () => {
   const all = world(simulation('a'));
   const told = [];
-  const answers = { acceptance: acceptance(3, 3) };
+  const lookups = { acceptance: acceptance(3, 3) };
   for (const change of [
     () => {},
     () => {},
@@ -99,7 +99,7 @@ test('writes one Event per change of state', () => {
     () => all.setJob('runner', over('Complete'), { graph: 1 }),
   ]) {
     change();
-    for (let i = 0; i < 2; i++) told.push(all.look(answers).happening?.reason);
+    for (let i = 0; i < 2; i++) told.push(all.reconcile(lookups).event?.reason);
   }
   assert.equal(
     told.filter((reason) => reason !== undefined),
@@ -109,14 +109,14 @@ test('writes one Event per change of state', () => {
 
 test('plays the graphs of a series one after the other', () => {
   const all = started([3, 5, 2]);
-  const seen = [];
+  const observed = [];
   for (const graph of [0, 1, 2]) {
-    seen.push(all.get().status.hosts?.total, all.get().status.progress);
+    observed.push(all.get().status.hosts?.total, all.get().status.progress);
     all.setJob('runner', over('Complete'), { graph });
-    all.look();
-    all.look();
+    all.reconcile();
+    all.reconcile();
   }
-  assert.equal(seen, [
+  assert.equal(observed, [
     3,
     'graph 1/3, hosts 0/3, runs 0/3',
     5,
@@ -145,11 +145,11 @@ test('with deployment: memory, workers play all graphs at once and start when on
   assert.equal(all.get().status.hosts, { ready: 0, total: 4 });
   assert.is(all.jobs().length, 1);
   all.setJob('hosts', { ready: 1 });
-  all.look();
+  all.reconcile();
   assert.is(all.get().status.state, 'Running');
   // One worker has finished, which means that all runs are finished. The others are terminated.
   all.setJob('hosts', { conditions: [{ type: 'SuccessCriteriaMet', status: 'True' }] });
-  all.look();
+  all.reconcile();
   assert.equal(all.get().status.graphs, { done: 2, total: 2 });
   assert.equal(all.calls, ['make 0', 'remove 0: policy']);
   assert.is(all.jobs().length, 1, 'the workers stay for their logs');
@@ -161,26 +161,26 @@ test('counts the runs on all graphs, and never fewer than before', () => {
   const progress = (runsDone: number, runs = 4) =>
     ({ phase: 'playing', runsDone, runs, folder: 'x-1234' }) as const;
   all.edit({ status: { ...all.get().status, runs: { done: 0, total: 8 }, results: undefined } });
-  all.look({}, { progress: progress(3) });
+  all.reconcile({}, { progress: progress(3) });
   assert.equal(all.get().status.runs, { done: 3, total: 8 });
   assert.is(all.get().status.state, 'Running', 'who plays has its hosts');
   assert.is(all.get().status.results, 's3://simulations/x-1234');
-  all.look({}, { progress: progress(0) });
+  all.reconcile({}, { progress: progress(0) });
   assert.equal(all.get().status.runs, { done: 3, total: 8 });
   all.setJob('runner', over('Complete'));
-  all.look();
+  all.reconcile();
   assert.equal(all.get().status.runs, { done: 4, total: 8 });
-  all.look();
-  all.look({}, { progress: progress(2) });
+  all.reconcile();
+  all.reconcile({}, { progress: progress(2) });
   assert.equal(all.get().status.runs, { done: 6, total: 8 });
 });
 
 test("takes results and runs from the runner's last message if they were unknown", () => {
   const all = world(simulation('a'));
-  all.look({ acceptance: { ...acceptance(3), folder: null, runs: null } as never });
-  all.look();
+  all.reconcile({ acceptance: { ...acceptance(3), folder: null, runs: null } as never });
+  all.reconcile();
   all.setJob('runner', over('Complete'));
-  all.look({ ending: { folder: 'x-0', runs: 12 } });
+  all.reconcile({ ending: { folder: 'x-0', runs: 12 } });
   assert.is(all.get().status.results, 's3://simulations/x-0');
   assert.is(all.get().status.state, 'Complete');
 });
@@ -193,7 +193,7 @@ for (const { ending, reason } of ENDS) {
   test(`a failed runner's message becomes the status: ${reason}`, () => {
     const all = started([3]);
     all.setJob('runner', over('Failed'));
-    all.look({ ending });
+    all.reconcile({ ending });
     const { state, progress, conditions } = all.get().status;
     assert.equal([state, progress], ['Failed', 'the graph was edited']);
     assert.is(conditions?.find(({ type }) => type === 'Failed')?.reason, reason);
@@ -205,9 +205,9 @@ for (const { ending, reason } of ENDS) {
 test('the status mentions a runner that was restarted', () => {
   const all = started([3]);
   all.setReady();
-  all.look();
+  all.reconcile();
   all.setJob('runner', { ready: 1, failed: 2 });
-  all.look();
+  all.reconcile();
   const running = all.get().status.conditions?.find(({ type }) => type === 'Running');
   assert.is(running?.message, 'playing; the runner failed 2 times and was restarted');
 });
@@ -215,23 +215,23 @@ test('the status mentions a runner that was restarted', () => {
 test('explains a runner that failed without a message by the state of its pods', () => {
   const all = started([3]);
   all.setJob('runner', over('Failed'));
-  all.look({ ending: null, crash: '1: OOMKilled' });
+  all.reconcile({ ending: null, crash: '1: OOMKilled' });
   assert.is(all.get().status.progress, 'the runner failed: 1: OOMKilled');
 });
 
 test('fails if the Job of the hosts has failed, and removes the runner', () => {
   const all = started([3]);
   all.setReady();
-  all.look();
+  all.reconcile();
   all.setJob('hosts', over('Failed'));
-  all.look({ missing: '1: OOMKilled' });
+  all.reconcile({ missing: '1: OOMKilled' });
   assert.is(all.get().status.progress, 'hosts failed: 1: OOMKilled');
   assert.equal(all.jobs(), []);
 });
 
 test('leaves a Simulation that is being deleted to the garbage collector', () => {
   const all = started([3]);
-  all.edit({ going: true });
+  all.edit({ deleting: true });
   assert.equal(all.decide(), { status: null, removals: [] });
 });
 
@@ -241,12 +241,12 @@ test('creates a Job without pods again, which ends the Simulation if the namespa
     const startTime = new Date(BEGIN).toISOString();
     all.setJob('hosts', { startTime, active: 3, ready: 3 });
     all.setJob('runner', { startTime, active: 1, ready: 1 });
-    assert.is(all.look().make, undefined);
+    assert.is(all.reconcile().make, undefined);
     all.setJob(kind, { startTime, terminating: 1 });
-    assert.is(all.look().make, undefined, 'they are on their way out');
+    assert.is(all.reconcile().make, undefined, 'they are on their way out');
     all.setJob(kind, { startTime });
-    assert.is(all.look().make, 0);
-    const refused = all.decide({ answers: { refusal: 'the namespace is being terminated' } });
+    assert.is(all.reconcile().make, 0);
+    const refused = all.decide({ lookups: { refusal: 'the namespace is being terminated' } });
     assert.is(refused.status?.state, 'Failed');
     assert.equal(refused.removals, [{ graph: 0, hosts: true, runner: true, policy: true }]);
   }
@@ -256,17 +256,17 @@ test('removes all objects when ttlSecondsAfterFinished has passed, and not befor
   const all = started([3, 3], { ttlSecondsAfterFinished: 60 });
   for (const graph of [0, 1]) {
     all.setJob('runner', over('Complete'), { graph });
-    all.look();
-    all.look();
+    all.reconcile();
+    all.reconcile();
   }
   assert.is(all.get().status.state, 'Complete');
   all.wait(59);
-  assert.is(all.look().again, 1000);
+  assert.is(all.reconcile().again, 1000);
   all.wait(-3600);
-  assert.is(all.look().again, 60_000, 'the clock went back');
+  assert.is(all.reconcile().again, 60_000, 'the clock went back');
   assert.is(all.jobs().length, 2);
   all.wait(3601);
-  all.look();
+  all.reconcile();
   assert.equal(all.jobs(), []);
   assert.equal(all.calls.slice(-2), [
     'remove 0: hosts runner policy',
@@ -276,9 +276,9 @@ test('removes all objects when ttlSecondsAfterFinished has passed, and not befor
 });
 
 function spec(all: ReturnType<typeof world>) {
-  const { asked } = all.get();
-  if (typeof asked === 'string') throw new Error(asked);
-  return asked;
+  const { requested } = all.get();
+  if (typeof requested === 'string') throw new Error(requested);
+  return requested;
 }
 
 test.run();

@@ -1,8 +1,42 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Decision, Observation, Question } from '../observation.ts';
-import type { SimulationStatus } from '../status.ts';
-import { needsAttention } from './conditions.ts';
-import { whyOf } from './status-in.ts';
+import type { DeploymentSpec } from '../../../../simulation/plan/index.ts';
+import { currentJobs, type GraphJobs } from '../jobs.ts';
+import { onHosts, podsOf } from '../objects/blueprint.ts';
+import type { Decision, Lookup, Observation, Removal } from '../observation.ts';
+import type { AcceptedStatus, SimulationStatus } from '../status.ts';
+import { needsAttention, whyOf } from './next-status.ts';
+
+/** An accepted Simulation and its current graph. */
+export interface Play extends GraphJobs {
+  readonly observed: Observation;
+  readonly status: AcceptedStatus;
+  readonly deployment: DeploymentSpec;
+  /** Whether each graph has hosts and a runner. Otherwise workers play all graphs at once. */
+  readonly onHosts: boolean;
+  /** The number of pods in the Job of hosts or workers. */
+  readonly pods: number;
+  /** "hosts" or "workers". */
+  readonly noun: string;
+}
+
+/** Returns an accepted Simulation with the graph to play next. */
+export function playOf(
+  observed: Observation,
+  status: AcceptedStatus,
+  deployment: DeploymentSpec,
+): Play {
+  const hosted = onHosts(deployment);
+  const jobs = currentJobs(observed.simulation, observed.jobs);
+  return {
+    observed,
+    status,
+    deployment,
+    onHosts: hosted,
+    ...jobs,
+    pods: podsOf(deployment, status.accepted[jobs.graph].nodes),
+    noun: hosted ? 'hosts' : 'workers',
+  };
+}
 
 /** States whose Events are warnings. */
 const WARNINGS = ['Refused', 'Failed'];
@@ -30,23 +64,38 @@ export function decided(
     ...rest,
     status: changed ? status : null,
     ...(told && {
-      happening: { type: isWarning ? 'Warning' : 'Normal', reason, message: message || state },
+      event: { type: isWarning ? 'Warning' : 'Normal', reason, message: message || state },
     }),
   };
 }
 
-/** Returns a decision that changes nothing. `again` is the number of milliseconds until the next look. */
+/** Returns a decision that changes nothing. `again` is the number of milliseconds until the next reconciliation. */
 export function waiting(again?: number): Decision {
   return { status: null, removals: [], ...(again !== undefined && { again }) };
 }
 
-/** Returns a decision that needs an answer first. */
-export function asking(question: Question): Decision {
-  return { status: null, removals: [], question };
+/** Returns a decision that needs a lookup first. */
+export function needsLookup(lookup: Lookup): Decision {
+  return { status: null, removals: [], lookup };
 }
 
 /** Returns the milliseconds since a time (ISO 8601); 0 if the time is invalid or in the future. */
 export function since(time: string | undefined, now: Date): number {
   const begin = Date.parse(time ?? '');
   return Number.isNaN(begin) ? 0 : Math.max(0, now.getTime() - begin);
+}
+
+/** Removes all objects of a graph. */
+export function allOf(graph: number): Removal {
+  return { graph, hosts: true, runner: true, policy: true };
+}
+
+/** Removes all objects of a graph, but keeps the Job of the runner or workers if it has ended, for its logs. */
+export function exceptLogs(graph: number, onHosts: boolean, hasEnded: boolean): Removal {
+  return { graph, hosts: onHosts || !hasEnded, runner: !hasEnded, policy: true };
+}
+
+/** Removes the pods; the policy and its Secret stay for the next attempt. */
+export function podsOnly(graph: number): Removal {
+  return { graph, hosts: true, runner: true, policy: false };
 }

@@ -1,46 +1,43 @@
-import { graphOf, graphsOf, hasEnded, isComplete, isFailed, isGoing } from '../jobs.ts';
+import { graphOf, graphsOf, hasEnded, isComplete, isDeleting, isFailed } from '../jobs.ts';
 import { namesOf } from '../names.ts';
-import { onHosts } from '../objects/index.ts';
+import { onHosts } from '../objects/blueprint.ts';
 import type { Decision, Observation } from '../observation.ts';
+import type { Trouble } from '../runner-messages.ts';
 import type { SimulationStatus } from '../status.ts';
-import { NO_STORAGE, type Why } from './conditions.ts';
-import { asking, decided, since } from './decision.ts';
-import type { Play } from './play.ts';
-import { allOf, exceptLogs } from './removals.ts';
-import { statusIn, whyOf } from './status-in.ts';
-import { withStorageSecret } from './storage-settings.ts';
+import { allOf, decided, exceptLogs, needsLookup, type Play, since } from './decision.ts';
+import { NO_STORAGE, statusIn, type Why, whyOf } from './next-status.ts';
 
 /** Decides what to do when the Jobs of a graph have completed or failed. Returns null if they are still running. */
 export function ending(play: Play): Decision | null {
-  const { seen, hosts, player, word } = play;
-  const { ending, missing, crash } = seen.answers;
+  const { observed, hosts, player, noun } = play;
+  const { ending, missing, crash } = observed.lookups;
   if (player !== undefined && isComplete(player)) {
-    if (ending === undefined && play.status.results === undefined) return asking('ending');
+    if (ending === undefined && play.status.results === undefined) return needsLookup('ending');
     return graphDone(play);
   }
   if (player !== undefined && isFailed(player)) {
-    if (ending === undefined) return asking('ending');
+    if (ending === undefined) return needsLookup('ending');
     if (ending === null || !('error' in ending)) {
-      if (crash === undefined) return asking('crash');
-      const who = play.onHosts ? 'the runner' : word;
+      if (crash === undefined) return needsLookup('crash');
+      const who = play.onHosts ? 'the runner' : noun;
       return failed(play, { reason: 'RunnerFailed', message: `${who} failed: ${crash}` });
     }
     const isInput = ending.code === 'input';
-    const message = withStorageSecret({ message: ending.error, reason: ending.reason }, seen);
+    const message = withStorageSecret({ message: ending.error, reason: ending.reason }, observed);
     if (message !== null)
       return failed(play, { reason: isInput ? 'StorageRefused' : NO_STORAGE, message });
     const reason = isInput ? 'InvalidInput' : 'RunFailed';
     return failed(play, { reason, message: ending.error });
   }
   if (hosts !== undefined && isFailed(hosts)) {
-    if (missing === undefined) return asking('missing');
-    return failed(play, { reason: 'HostsFailed', message: `${word} failed: ${missing}` });
+    if (missing === undefined) return needsLookup('missing');
+    return failed(play, { reason: 'HostsFailed', message: `${noun} failed: ${missing}` });
   }
   return null;
 }
 
 function graphDone(play: Play): Decision {
-  const { seen, status, graph } = play;
+  const { observed, status, graph } = play;
   const { graphs, runs } = status;
   const done = play.onHosts ? graph + 1 : graphs.total;
   const played = runs && {
@@ -51,58 +48,89 @@ function graphDone(play: Play): Decision {
     graphs: { done, total: graphs.total },
     runs: played,
     hosts: undefined,
-    results: resultsOf(seen) ?? status.results,
+    results: resultsOf(observed) ?? status.results,
   };
   const removals = [exceptLogs(graph, play.onHosts, true)];
   if (done < graphs.total) {
     const why = { reason: 'NextGraph', message: `graph ${done + 1} of ${graphs.total} is next` };
-    return decided(seen, statusIn(seen, 'Queued', why, changes), { removals, again: 0 });
+    return decided(observed, statusIn(observed, 'Queued', why, changes), { removals, again: 0 });
   }
   const many = graphs.total === 1 ? 'a graph' : `${graphs.total} graphs`;
   const what = played === undefined ? many : `${played.total} runs on ${many}`;
   const where = changes.results === undefined ? '' : `; results in ${changes.results}`;
   const why = { reason: 'Complete', message: `played ${what}${where}` };
-  const completionTime = seen.now.toISOString();
-  const over = statusIn(seen, 'Complete', why, { ...changes, completionTime });
-  return decided(seen, over, { removals, again: 0 });
+  const completionTime = observed.now.toISOString();
+  const over = statusIn(observed, 'Complete', why, { ...changes, completionTime });
+  return decided(observed, over, { removals, again: 0 });
 }
 
 /** Marks a Simulation as Failed. Removes running pods, and keeps finished ones for their logs. */
 export function failed(play: Play, why: Why): Decision {
-  const { seen, player, graph, onHosts } = play;
+  const { observed, player, graph, onHosts } = play;
   const removals = [exceptLogs(graph, onHosts, player !== undefined && hasEnded(player))];
-  const completionTime = seen.now.toISOString();
-  const over = statusIn(seen, 'Failed', why, { completionTime, hosts: undefined });
-  return decided(seen, over, { removals, again: 0 });
+  const completionTime = observed.now.toISOString();
+  const over = statusIn(observed, 'Failed', why, { completionTime, hosts: undefined });
+  return decided(observed, over, { removals, again: 0 });
 }
 
 /** Cleans up after the end of a Simulation: removes running pods at once, and all objects after ttlSecondsAfterFinished. */
-export function afterEnd(seen: Observation): Decision {
-  const { simulation, jobs, now } = seen;
-  const { status, asked } = simulation;
+export function afterEnd(observed: Observation): Decision {
+  const { simulation, jobs, now } = observed;
+  const { status, requested } = simulation;
   const { completionTime = now.toISOString(), state = 'Complete' } = status;
-  const deployment = typeof asked === 'string' ? {} : asked.deployment;
+  const deployment = typeof requested === 'string' ? {} : requested.deployment;
   const { ttlSecondsAfterFinished: ttl } = deployment;
-  const next = statusIn(seen, state, whyOf(status), { completionTime });
+  const next = statusIn(observed, state, whyOf(status), { completionTime });
   const left = ttl === undefined ? undefined : ttl * 1000 - since(completionTime, now);
   if (left !== undefined && left <= 0) {
-    return decided(seen, next, { removals: graphsOf(jobs).map(allOf) });
+    return decided(observed, next, { removals: graphsOf(jobs).map(allOf) });
   }
   const hosted = onHosts(deployment);
   const removals = graphsOf(jobs).flatMap((graph) => {
     const { hosts, runner } = namesOf(simulation, graph);
-    const own = jobs.filter((job) => graphOf(job) === graph && !isGoing(job));
+    const own = jobs.filter((job) => graphOf(job) === graph && !isDeleting(job));
     const player = own.find(({ metadata }) => metadata?.name === (hosted ? runner : hosts));
-    const isKept = player !== undefined && hasEnded(player);
-    return isKept && own.length === 1 ? [] : [exceptLogs(graph, hosted, isKept)];
+    const keepsLogs = player !== undefined && hasEnded(player);
+    return keepsLogs && own.length === 1 ? [] : [exceptLogs(graph, hosted, keepsLogs)];
   });
-  return decided(seen, next, { removals, ...(left !== undefined && { again: left }) });
+  return decided(observed, next, { removals, ...(left !== undefined && { again: left }) });
 }
 
 /** Returns the location of the results, if the runner has reported it. */
-export function resultsOf({ answers, progress, results }: Observation): string | undefined {
-  const said = answers.ending && 'folder' in answers.ending ? answers.ending.folder : null;
-  const folder = said ?? progress?.folder ?? null;
+export function resultsOf({ lookups, progress, results }: Observation): string | undefined {
+  const reported = lookups.ending && 'folder' in lookups.ending ? lookups.ending.folder : null;
+  const folder = reported ?? progress?.folder ?? null;
   if (folder === null || folder === '') return undefined;
   return folder.includes('://') ? folder : `${results}/${folder}`;
+}
+
+/**
+ * How long to wait for a storage that has never answered, in milliseconds. The hosts are occupied meanwhile. Once runs are
+ * stored, the runner decides how long to wait.
+ */
+const STORAGE_GRACE = 60_000;
+const STORAGE_CHECK = 2000;
+
+/** Decides what to do if the runner cannot reach the storage. Returns null if it can, or has not tried yet. */
+export function withoutStorage(play: Play, changes: Partial<SimulationStatus>): Decision | null {
+  const { observed, status } = play;
+  const trouble = observed.progress?.trouble;
+  if (trouble === undefined) return null;
+  const message = withStorageSecret(trouble, observed) ?? trouble.message;
+  const why = { reason: NO_STORAGE, message };
+  const isNew = (status.runs?.done ?? 0) === 0;
+  if (isNew && since(trouble.since, observed.now) >= STORAGE_GRACE) return failed(play, why);
+  const state = status.state ?? 'Starting';
+  return decided(observed, statusIn(observed, state, why, changes), { again: STORAGE_CHECK });
+}
+
+/**
+ * Adds the name of the Secret with the storage's settings to a runner's message about such a setting (MINIO_…). Returns null
+ * if the message is about something else.
+ */
+function withStorageSecret(
+  { message, reason }: Trouble,
+  { storageSecret }: Observation,
+): string | null {
+  return reason === 'StorageSettings' ? `${message} (in the Secret ${storageSecret})` : null;
 }

@@ -3,9 +3,9 @@ import * as assert from 'uvu/assert';
 import { acceptance, BEGIN, over, simulation, started, world } from './decide.fixture.ts';
 
 const suspend = (all: ReturnType<typeof world>, value: boolean) => {
-  const { asked } = all.get();
-  if (typeof asked === 'string') throw new Error(asked);
-  all.edit({ asked: { ...asked, deployment: { suspend: value } } });
+  const { requested } = all.get();
+  if (typeof requested === 'string') throw new Error(requested);
+  all.edit({ requested: { ...requested, deployment: { suspend: value } } });
 };
 
 test('creates the objects if an operator stopped after it had written the status', () => {
@@ -19,16 +19,16 @@ test('creates the objects if an operator stopped after it had written the status
 test('creates hosts or a runner again that were deleted during play', () => {
   const all = started([3]);
   all.setReady();
-  all.look();
+  all.reconcile();
   all.removeJob('hosts');
-  all.look();
+  all.reconcile();
   assert.equal(all.calls, ['make 0', 'make 0']);
   assert.is(all.get().status.state, 'Running');
 });
 
 test('creates no object while one of the same name is being removed', () => {
   const all = started([3]);
-  all.setJob('hosts', {}, { going: true });
+  all.setJob('hosts', {}, { deleting: true });
   all.removeJob('runner');
   assert.is(all.decide().make, undefined);
   all.removeJob('hosts');
@@ -39,7 +39,7 @@ test('completes a Simulation whose last run ended while no operator was running'
   const all = started([3]);
   all.setJob('runner', over('Complete'));
   all.removeJob('hosts');
-  all.look();
+  all.reconcile();
   assert.is(all.get().status.state, 'Complete');
 });
 
@@ -47,7 +47,7 @@ test('removes pods that are left after the end', () => {
   const all = started([3]);
   const { status } = all.get();
   all.edit({ status: { ...status, state: 'Complete' } });
-  all.look();
+  all.reconcile();
   assert.equal(all.jobs(), []);
   all.settle();
 });
@@ -66,12 +66,12 @@ test('removes hosts that are left after the end, and keeps a finished runner for
 test('restores seed, graph and start time of a lost status from the Jobs', () => {
   const all = started([3, 3, 3]);
   all.setJob('runner', over('Complete'));
-  all.look();
-  all.look();
+  all.reconcile();
+  all.reconcile();
   const before = all.get().status;
   all.wait(50);
   all.edit({ status: {} });
-  all.look({ acceptance: acceptance(3, 3, 3) }, { drawnSeed: 99 });
+  all.reconcile({ acceptance: acceptance(3, 3, 3) }, { drawnSeed: 99 });
   const { seed, startTime, graphs, state } = all.get().status;
   assert.equal(
     [seed, startTime, graphs, state],
@@ -83,7 +83,7 @@ test('restores seed, graph and start time of a lost status from the Jobs', () =>
 
 test('keeps the seed of a status that has lost its other fields', () => {
   const all = world(simulation('a', {}, { status: { seed: 5 } }));
-  all.look({ acceptance: acceptance(3) });
+  all.reconcile({ acceptance: acceptance(3) });
   assert.is(all.get().status.seed, 5);
   assert.is(all.get().status.startTime, new Date(BEGIN).toISOString());
 });
@@ -99,21 +99,21 @@ test('a state that was edited back to Queued starts again without a second set o
 test('plays the last graph if the count of graphs was edited to a number beyond it', () => {
   const all = started([3]);
   all.edit({ status: { ...all.get().status, graphs: { done: 9, total: 1 } } });
-  all.look();
+  all.reconcile();
   assert.is(all.get().status.state, 'Starting');
 });
 
 test('a suspended Simulation releases its pods, and starts again when it is resumed', () => {
   const all = started([3]);
   all.setReady();
-  all.look();
+  all.reconcile();
   suspend(all, true);
-  all.look();
+  all.reconcile();
   const { state, hosts, seed } = all.get().status;
   assert.equal([state, hosts, seed], ['Suspended', undefined, 7]);
   assert.equal(all.jobs(), []);
   suspend(all, false);
-  all.look();
+  all.reconcile();
   assert.is(all.get().status.state, 'Starting');
   assert.equal(all.calls, ['make 0', 'remove 0: hosts runner', 'make 0']);
 });
@@ -130,7 +130,7 @@ test('a Simulation that is resumed at once waits until its old pods are gone', (
   suspend(all, true);
   const { status } = all.decide();
   all.edit({ status: status ?? {} });
-  for (const kind of ['hosts', 'runner'] as const) all.setJob(kind, {}, { going: true });
+  for (const kind of ['hosts', 'runner'] as const) all.setJob(kind, {}, { deleting: true });
   suspend(all, false);
   const { make, removals } = all.decide();
   assert.equal([make, removals], [undefined, []], 'what is being removed is not removed again');
@@ -140,7 +140,7 @@ test('a Simulation whose last run ends while it is being suspended is complete',
   const all = started([3]);
   suspend(all, true);
   all.setJob('runner', over('Complete'));
-  all.look();
+  all.reconcile();
   assert.is(all.get().status.state, 'Complete');
 });
 
@@ -153,7 +153,7 @@ test('adds conditions that an earlier operator did not know to an ended Simulati
     const known = status.conditions?.slice(0, 4);
     all.edit({ status: { ...status, conditions: known } });
     all.wait(3600);
-    assert.is(all.look().happening, undefined);
+    assert.is(all.reconcile().event, undefined);
     assert.equal(all.get().status, status);
   }
 });
@@ -175,8 +175,8 @@ test('Jobs of an operator without support for Kueue continue, and the next graph
 
 test('fails a Simulation that another version accepted if this version cannot read its spec', () => {
   const all = started([3]);
-  all.edit({ asked: 'spec.x: unknown field' });
-  all.look();
+  all.edit({ requested: 'spec.x: unknown field' });
+  all.reconcile();
   assert.equal(
     [all.get().status.state, all.get().status.progress],
     ['Failed', 'spec.x: unknown field'],

@@ -3,9 +3,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { JOB, KubernetesError, NETWORK_POLICY, SECRET, SERVICE } from '../../api/index.ts';
 import { type ClusterFixture, clusterFixture } from '../cluster.fixture.ts';
-import { GRAPH, SIMULATION } from '../kinds.ts';
-import { ASKED_ANNOTATION, LABELS, namesOf } from '../names.ts';
-import { seenSimulation } from '../seen-simulation.ts';
+import { LABELS, namesOf, REQUESTED_ANNOTATION } from '../names.ts';
+import { GRAPH, parseRawSimulation, SIMULATION } from '../simulation.ts';
 import { lead } from './lead.ts';
 
 const COMPLETE = { conditions: [{ type: 'Complete', status: 'True' }] };
@@ -31,7 +30,7 @@ function simulation(
 
 const names = (name: string, index = 0) => namesOf({ name, uid: `uid-${name}` }, index);
 const statusOf = (cluster: ClusterFixture, name: string) =>
-  seenSimulation(cluster.find(SIMULATION, name)).status;
+  parseRawSimulation(cluster.find(SIMULATION, name)).status;
 
 /** Waits until a condition holds. Fails the test if it never does. */
 async function until(what: string, holds: () => boolean): Promise<void> {
@@ -310,7 +309,7 @@ test('requests pods again that a quota refused, by a change of their Job', async
       metadata: { ...job.metadata, creationTimestamp },
       status,
     } as object);
-    const asked = () => cluster.find(JOB, hosts).metadata?.annotations?.[ASKED_ANNOTATION];
+    const asked = () => cluster.find(JOB, hosts).metadata?.annotations?.[REQUESTED_ANNOTATION];
     await until('they are asked for', () => asked() !== undefined);
     assert.is(cluster.find(JOB, hosts).spec?.parallelism, 3);
   });

@@ -1,25 +1,28 @@
+import { drawSeed } from '../../../../simulation/plan/index.ts';
 import type { Cluster, Job } from '../../api/index.ts';
-import { firstQueued } from '../decide/index.ts';
-import type { Happening, Recorder } from '../events.ts';
-import { knownSimulations } from '../known-simulations.ts';
-import { createLongestQueued, type LeaderFigures, type StateTrace } from '../monitoring/index.ts';
-import { playedNamespaces } from '../namespaces/index.ts';
-import { ownerOf } from '../owner.ts';
-import { createLosses } from '../pods/index.ts';
-import { createProgressPolls } from '../progress/index.ts';
-import type { OperatorSettings } from '../settings.ts';
+import { firstQueued } from '../decide/queue.ts';
+import { createPodLosses } from '../diagnose/losses.ts';
+import type { EventRecorder, NewEvent } from '../events.ts';
+import { currentJobs, isOwner, ownerOf } from '../jobs.ts';
+import { createLongestQueued, type LeaderFigures } from '../monitoring/metrics.ts';
+import type { StateTrace } from '../monitoring/trace-states.ts';
+import { reconcile } from '../reconcile.ts';
+import type { OperatorContext, OperatorSettings } from '../settings.ts';
+import type { ParsedSimulation } from '../simulation.ts';
 import { holdsPods } from '../status.ts';
-import { look } from './look.ts';
-import { createQueue } from './queue.ts';
+import { type KnownSimulations, knownSimulations } from './known-simulations.ts';
+import { playedNamespaces } from './namespaces.ts';
+import { createProgressPolls, type ProgressPolls } from './progress.ts';
+import { createQueue } from './work-queue.ts';
 
 /** The dependencies of a leader. */
-export interface Leading {
+export interface LeaderDependencies {
   readonly cluster: Cluster;
   readonly namespaces: readonly string[];
   /** A label selector. Simulations in namespaces that match it are played too. */
   readonly namespaceSelector?: string;
   readonly settings: OperatorSettings;
-  readonly recorder: Recorder;
+  readonly recorder: EventRecorder;
   readonly reconciled: (result: 'done' | 'failed', seconds: number) => void;
   readonly notice: (text: string, fields?: Readonly<Record<string, unknown>>) => void;
   /** Records traces, if they are enabled. */
@@ -27,7 +30,7 @@ export interface Leading {
 }
 
 /** A leader at work. */
-export interface Led {
+export interface Leader {
   /** Whether it has listed all Simulations and Jobs. Until then it does nothing. */
   readonly synced: boolean;
   figures(): LeaderFigures;
@@ -36,8 +39,8 @@ export interface Led {
 }
 
 /** Reconciles all Simulations of some namespaces until the signal aborts. */
-export function lead(leading: Leading, signal: AbortSignal): Led {
-  const { cluster, settings, recorder, notice, trace } = leading;
+export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Leader {
+  const { cluster, settings, recorder, notice, trace } = dependencies;
   const queue = createQueue({
     // One at a time: which Simulation may start depends on what was decided for the others.
     workers: 1,
@@ -46,12 +49,12 @@ export function lead(leading: Leading, signal: AbortSignal): Led {
       notice(`${key}: ${(error as Error).message}`, { tryingAgainInSeconds: pause / 1000 }),
   });
   const polls = createProgressPolls(cluster, queue.add, signal);
-  const losses = createLosses(cluster, signal);
+  const losses = createPodLosses(cluster, signal);
   const longestQueued = createLongestQueued();
   const owners = new Map<string, string>();
   const played = playedNamespaces(cluster, {
-    namespaces: leading.namespaces,
-    selector: leading.namespaceSelector,
+    namespaces: dependencies.namespaces,
+    selector: dependencies.namespaceSelector,
     onSimulation(key, simulation) {
       queue.add(key);
       if (simulation !== null) return;
@@ -72,17 +75,17 @@ export function lead(leading: Leading, signal: AbortSignal): Led {
     else owners.set(key, owner);
     queue.add(owner);
     // Nothing depends on this Event, so it is omitted if the pods cannot be read.
-    losses.look(key, job).then(
+    losses.check(key, job).then(
       (loss) => loss && tell(owner, loss),
       () => {},
     );
   }
 
-  function tell(key: string, happening: Happening): void {
+  function tell(key: string, event: NewEvent): void {
     const resource = known.get(key);
     if (resource === null) return;
-    recorder.record(resource, happening);
-    notice(`${key}: ${happening.message}`, { reason: happening.reason });
+    recorder.record(resource, event);
+    notice(`${key}: ${event.message}`, { reason: event.reason });
   }
 
   /** Writes an Event for each playing Simulation, so that its users learn of the change of leader. */
@@ -103,12 +106,12 @@ export function lead(leading: Leading, signal: AbortSignal): Led {
     const begin = performance.now();
     let result: 'done' | 'failed' = 'failed';
     try {
-      const again = await look(key, {
-        hands: { cluster, settings, signal },
+      const again = await reconcileKey(key, {
+        context: { cluster, settings, signal },
         known,
         jobs: played.jobs,
         polls,
-        tell: (happening) => tell(key, happening),
+        tell: (event) => tell(key, event),
         onState(before, after) {
           trace?.changed(before, after);
           wakeNext();
@@ -117,7 +120,7 @@ export function lead(leading: Leading, signal: AbortSignal): Led {
       result = 'done';
       return again;
     } finally {
-      leading.reconciled(result, (performance.now() - begin) / 1000);
+      dependencies.reconciled(result, (performance.now() - begin) / 1000);
     }
   }
 
@@ -142,4 +145,57 @@ export function lead(leading: Leading, signal: AbortSignal): Led {
       podFailures: losses.failures,
     }),
   };
+}
+
+/** The dependencies of reconciling a Simulation. */
+interface ReconcileDependencies {
+  readonly context: OperatorContext;
+  readonly known: KnownSimulations;
+  /** All Jobs of the operator, by `namespace/name`. */
+  readonly jobs: ReadonlyMap<string, Job>;
+  readonly polls: ProgressPolls;
+  /** Writes an Event for the Simulation. */
+  readonly tell: (event: NewEvent) => void;
+  /** Called when the state of the Simulation has changed. */
+  readonly onState: (before: ParsedSimulation, after: ParsedSimulation) => void;
+}
+
+/**
+ * Reconciles the Simulation with the key `namespace/name`. Returns the milliseconds until the next reconciliation if nothing changes,
+ * or undefined if the next change triggers it.
+ */
+async function reconcileKey(
+  key: string,
+  dependencies: ReconcileDependencies,
+): Promise<number | undefined> {
+  const { context, known, polls, tell, onState } = dependencies;
+  const [resource, simulation] = [known.get(key), known.parsed(key)];
+  if (resource === null || simulation === null) {
+    polls.forget(key);
+    return undefined;
+  }
+  const jobs = [...dependencies.jobs.values()].filter((job) => isOwner(simulation, job));
+  const { simulationsAtOnce, results, storageSecret, installedAt } = context.settings;
+  const observation = {
+    simulation,
+    jobs,
+    others: known.all().filter(({ uid }) => uid !== simulation.uid),
+    progress: polls.of(key),
+    now: new Date(),
+    drawnSeed: drawSeed(),
+    simulationsAtOnce,
+    results,
+    storageSecret,
+    installedAt,
+    lookups: {},
+  };
+  const version = resource.metadata?.resourceVersion ?? '';
+  const { written, decision } = await reconcile(observation, version, context, tell);
+  if (written !== null) known.written(key, written);
+  const after = known.parsed(key) ?? simulation;
+  const { player } = currentJobs(after, jobs);
+  if (!holdsPods(after.status)) polls.forget(key);
+  else if (player !== undefined) polls.follow(key, player);
+  if (after.status.state !== simulation.status.state) onState(simulation, after);
+  return decision.again;
 }

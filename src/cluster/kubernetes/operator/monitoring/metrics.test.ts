@@ -1,8 +1,7 @@
 import { createServer } from 'node:net';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createMetrics } from './metrics.ts';
-import { serveMetrics } from './serve-metrics.ts';
+import { createLongestQueued, createMetrics, serveMetrics } from './metrics.ts';
 
 const FIGURES = {
   leader: () => ({
@@ -80,21 +79,21 @@ test('serves /metrics, /healthz and /readyz', async () => {
   let missing: string | null = 'the watch of jobs has not begun';
   const ready = () => missing;
   const server = await serveMetrics({ port: 0, metrics: createMetrics(FIGURES), ready });
-  const asked = async (path: string, method = 'GET') => {
+  const requested = async (path: string, method = 'GET') => {
     const response = await fetch(`http://127.0.0.1:${server.port}${path}`, { method });
     return [response.status, await response.text()] as const;
   };
   try {
-    const [status, text] = await asked('/metrics?x=y');
+    const [status, text] = await requested('/metrics?x=y');
     assert.is(status, 200);
     assert.match(text, /^gossip_simulations\{state="Running"\} 2$/m);
-    assert.equal(await asked('/healthz'), [200, 'ok\n']);
-    assert.equal(await asked('/readyz'), [503, 'the watch of jobs has not begun\n']);
+    assert.equal(await requested('/healthz'), [200, 'ok\n']);
+    assert.equal(await requested('/readyz'), [503, 'the watch of jobs has not begun\n']);
     missing = null;
-    assert.equal(await asked('/readyz'), [200, 'ok\n']);
-    assert.is((await asked('/constructor'))[0], 404);
-    assert.is((await asked('/healthz', 'POST'))[0], 405);
-    assert.equal(await asked('/healthz', 'HEAD'), [200, '']);
+    assert.equal(await requested('/readyz'), [200, 'ok\n']);
+    assert.is((await requested('/constructor'))[0], 404);
+    assert.is((await requested('/healthz', 'POST'))[0], 405);
+    assert.equal(await requested('/healthz', 'HEAD'), [200, '']);
   } finally {
     await server.close();
   }
@@ -111,6 +110,24 @@ test('reports a port that is in use', async () => {
     /cannot listen on 127\.0\.0\.1, port \d+: the port is in use; .*\(--port\)/,
   );
   await new Promise((resolve) => other.close(resolve));
+});
+
+test.run();
+
+test('counts only Simulations that are still queued', () => {
+  let now = 5000;
+  const longest = createLongestQueued(() => now);
+  const all = (...states: string[]) =>
+    states.map((state, index) => ({ uid: `${index}`, status: { state } }));
+  assert.is(longest([]), 0);
+  assert.is(longest(all('Queued', 'Running')), 0);
+  now += 2000;
+  assert.is(longest(all('Queued', 'Queued')), 2);
+  now += 1000;
+  assert.is(longest(all('Running', 'Queued')), 1);
+  assert.is(longest(all('Suspended', 'Suspended')), 0);
+  now += 9000;
+  assert.is(longest(all('Queued', 'Suspended')), 0, 'it was suspended in between');
 });
 
 test.run();

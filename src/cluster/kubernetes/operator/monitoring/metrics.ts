@@ -1,7 +1,9 @@
 import { Histogram } from 'prom-client';
+import { metricsPage, type ServedPages, servePages, textPage } from '../../../http/index.ts';
 import type { Metric } from '../../../telemetry/metrics/index.ts';
 import { createRegistry } from '../../../telemetry/metrics/registry.ts';
 import type { RequestCount } from '../../api/index.ts';
+import type { ParsedSimulation } from '../simulation.ts';
 
 /** Figures that only the leader knows. */
 export interface LeaderFigures {
@@ -111,4 +113,54 @@ function metricsOf(
       read: () => counted('result', passes),
     },
   ];
+}
+
+type Known = Pick<ParsedSimulation, 'uid'> & { readonly status: { readonly state?: string } };
+
+/**
+ * Returns a function that computes the longest time that a Simulation has been queued, in seconds; 0 if none is queued. The
+ * time counts from the first call that finds it queued, because the status does not record when it returned to the queue.
+ *
+ * @param now the time in milliseconds
+ */
+export function createLongestQueued(
+  now = () => performance.now(),
+): (simulations: readonly Known[]) => number {
+  let since = new Map<string, number>();
+  return (simulations) => {
+    const time = now();
+    const queued = simulations.filter(({ status }) => status.state === 'Queued');
+    since = new Map(queued.map(({ uid }) => [uid, since.get(uid) ?? time]));
+    let first = time;
+    for (const begin of since.values()) first = Math.min(first, begin);
+    return (time - first) / 1000;
+  };
+}
+
+export interface ServeMetricsOptions {
+  /** 0 selects a free port. */
+  readonly port: number;
+  /** The address to listen on; by default all addresses of this machine. */
+  readonly host?: string;
+  readonly metrics: Pick<OperatorMetrics, 'text'>;
+  /** Returns null if the operator is ready, or else what it waits for. */
+  readonly ready: () => string | null;
+}
+
+/**
+ * Serves /metrics, /healthz and /readyz. /readyz answers 200, or 503 with the reason.
+ *
+ * @throws GossipError `input` if it cannot listen on the port
+ */
+export function serveMetrics(options: ServeMetricsOptions): Promise<ServedPages> {
+  const { port, host, metrics, ready } = options;
+  const pages = {
+    '/metrics': async () => metricsPage(await metrics.text()),
+    '/healthz': () => textPage('ok\n'),
+    '/readyz': () => {
+      const missing = ready();
+      return missing === null ? textPage('ok\n') : textPage(`${missing}\n`, 503);
+    },
+  };
+  return servePages(pages, { port, host });
 }

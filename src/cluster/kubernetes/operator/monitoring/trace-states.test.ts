@@ -1,14 +1,14 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { SimulationSpan } from '../../../telemetry/tracing/tracing.ts';
-import type { SeenSimulation } from '../observation.ts';
+import type { ParsedSimulation } from '../simulation.ts';
 import { traceStates } from './trace-states.ts';
 
 const CREATED = '2026-01-02T03:04:05.000Z';
 const BEGIN = Date.parse(CREATED);
 
 const seen = (status: object) =>
-  ({ uid: 'u', name: 'a', namespace: 'n', created: CREATED, status }) as SeenSimulation;
+  ({ uid: 'u', name: 'a', namespace: 'n', created: CREATED, status }) as ParsedSimulation;
 
 /** Returns the spans of a Simulation that changes its state every second, as [name, begin, end] since its creation. */
 function spansOf(...statuses: object[]) {

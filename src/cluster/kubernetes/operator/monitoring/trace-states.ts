@@ -1,10 +1,10 @@
 import type { Tracing } from '../../../telemetry/tracing/index.ts';
-import type { SeenSimulation } from '../observation.ts';
+import type { ParsedSimulation } from '../simulation.ts';
 
 /** Records the states of Simulations as spans of a trace. */
 export interface StateTrace {
   /** Records the state that a Simulation has left and, when it has ended, the whole Simulation. */
-  changed(before: SeenSimulation, after: SeenSimulation): void;
+  changed(before: ParsedSimulation, after: ParsedSimulation): void;
   /** Forgets the deleted Simulation with the key `namespace/name`. */
   forget(key: string): void;
 }
@@ -54,7 +54,7 @@ export function traceStates(tracing: Tracing, now = Date.now): StateTrace {
 }
 
 /** Returns when a Simulation entered its state, according to its status. A new leader needs this. */
-function beginOf({ created, status }: SeenSimulation): number {
+function beginOf({ created, status }: ParsedSimulation): number {
   const running = status.conditions?.find(({ type }) => type === 'Running');
   if (status.state === 'Running' && running !== undefined)
     return Date.parse(running.lastTransitionTime);

@@ -1,10 +1,7 @@
 import type { Job } from '../../api/index.ts';
-import { customCodeParts } from './custom-code.ts';
-import { credentialFiles, encryptionFlags, isEncrypted } from './encryption.ts';
-import { hostsAtOnce } from './hosts-at-once.ts';
-import { jobOf, NOT_ITS_FAILURE } from './job.ts';
-import { type Making, namesFor, podsOf, startDeadlineOf } from './making.ts';
-import { podTemplate, resourcesOf } from './pod.ts';
+import { type Blueprint, namesFor, podsOf, startDeadlineOf } from './blueprint.ts';
+import { customCodeParts, IGNORE_DISRUPTIONS, jobOf, podTemplate, resourcesOf } from './pod.ts';
+import { credentialFiles, encryptionFlags, isEncrypted } from './secret.ts';
 
 /** The port for calls from the runner, and the port for exchanges between hosts. */
 export const HOST_PORT = 50051;
@@ -22,22 +19,22 @@ const STARTUP_PERIOD = 1;
  * Returns the Job of the hosts, whose pod k is host k. It has a startup probe but no liveness probe: a busy host must not be
  * killed, and the runner notices a host that does not answer.
  */
-export function hostsJob(making: Making): Job {
-  const names = namesFor(making);
-  const hosts = podsOf(making.deployment, making.graphs[making.graph].nodes);
-  const encrypted = isEncrypted(making);
-  const code = customCodeParts(making.deployment);
-  const credentials = { secretName: names.secret, items: credentialFiles(making, 'host') };
-  return jobOf(making, names.hosts, {
+export function hostsJob(blueprint: Blueprint): Job {
+  const names = namesFor(blueprint);
+  const hosts = podsOf(blueprint.deployment, blueprint.graphs[blueprint.graph].nodes);
+  const encrypted = isEncrypted(blueprint);
+  const code = customCodeParts(blueprint.deployment);
+  const credentials = { secretName: names.secret, items: credentialFiles(blueprint, 'host') };
+  return jobOf(blueprint, names.hosts, {
     completionMode: 'Indexed',
     completions: hosts,
     parallelism: hostsAtOnce(hosts, 0),
     backoffLimitPerIndex: RETRIES,
     // A run needs all hosts.
     maxFailedIndexes: 0,
-    podFailurePolicy: { rules: [...NOT_ITS_FAILURE] },
+    podFailurePolicy: { rules: [...IGNORE_DISRUPTIONS] },
     template: podTemplate(
-      making,
+      blueprint,
       'host',
       {
         args: [
@@ -48,7 +45,7 @@ export function hostsJob(making: Making): Job {
           `${HOST_PORT}`,
           '--peer-port',
           `${PEER_PORT}`,
-          ...encryptionFlags(making, CREDENTIALS),
+          ...encryptionFlags(blueprint, CREDENTIALS),
           ...code.args,
         ],
         env: [
@@ -61,7 +58,7 @@ export function hostsJob(making: Making): Job {
           { name: 'grpc', containerPort: HOST_PORT },
           { name: 'peers', containerPort: PEER_PORT },
         ],
-        resources: resourcesOf(making.resources, making.deployment.pod?.resources),
+        resources: resourcesOf(blueprint.resources, blueprint.deployment.pod?.resources),
         startupProbe: {
           // The kubelet's gRPC probes do not support TLS.
           ...(encrypted
@@ -70,7 +67,7 @@ export function hostsJob(making: Making): Job {
           timeoutSeconds: 5,
           periodSeconds: STARTUP_PERIOD,
           // Probes continue until the start deadline, when the operator removes all pods.
-          failureThreshold: startDeadlineOf(making.deployment),
+          failureThreshold: startDeadlineOf(blueprint.deployment),
         },
         volumeMounts: [
           ...(encrypted ? [{ name: 'credentials', mountPath: CREDENTIALS, readOnly: true }] : []),
@@ -86,4 +83,16 @@ export function hostsJob(making: Making): Job {
       },
     ),
   });
+}
+
+/** Size of a wave of hosts: WAVE, or a SHARE of the ready hosts if that is more, since many hosts mean many machines. */
+const WAVE = 16;
+const SHARE = 1 / 8;
+
+/**
+ * Returns how many hosts may exist while `ready` hosts are ready: these, and one wave that is starting. So a cluster with
+ * too little room is not filled with pods that cannot start.
+ */
+export function hostsAtOnce(hosts: number, ready: number): number {
+  return Math.min(hosts, ready + Math.max(WAVE, Math.floor(ready * SHARE)));
 }

@@ -8,18 +8,12 @@ import {
 import { makeCertificates } from '../../../tls/make-certificates.ts';
 import type { Job } from '../../api/index.ts';
 import { LABELS } from '../names.ts';
-import {
-  assignmentOf,
-  hostsJob,
-  hostsService,
-  type Making,
-  networkPolicy,
-  runnerJob,
-  secretOf,
-  simulationLabel,
-  workersJob,
-} from './index.ts';
+import { type Blueprint, simulationLabel } from './blueprint.ts';
+import { hostsJob } from './hosts-job.ts';
+import { hostsService, networkPolicy } from './network.ts';
 import { resourcesOf } from './pod.ts';
+import { runnerJob, workersJob } from './runner-job.ts';
+import { assignmentOf, secretOf } from './secret.ts';
 
 const certificates = await makeCertificates(new Date(Date.now() + 60_000));
 
@@ -28,7 +22,7 @@ const figures = (memory: string) => ({
   limits: { memory: `1${memory}` },
 });
 
-function making(deployment: DeploymentSpec = {}, more: Partial<Making> = {}): Making {
+function blueprint(deployment: DeploymentSpec = {}, more: Partial<Blueprint> = {}): Blueprint {
   const spec = simulationSpec.parse({ graphSelector: { matchLabels: { series: 's' } } });
   return {
     simulation: { name: 'my.sim', namespace: 'n', uid: '1234-abcd' },
@@ -53,7 +47,7 @@ function making(deployment: DeploymentSpec = {}, more: Partial<Making> = {}): Ma
 
 const podOf = ({ spec }: Job) => spec!.template.spec!;
 const TLS = ['cert', 'key', 'ca'].flatMap((part) => [`--tls-${part}`, `/etc/gossip/${part}.pem`]);
-const ALL = (of: Making) => [hostsJob(of), runnerJob(of), workersJob(of)];
+const ALL = (of: Blueprint) => [hostsJob(of), runnerJob(of), workersJob(of)];
 
 test('every pod meets the restricted Pod Security Standard, whatever spec.pod sets', () => {
   const asked = {
@@ -64,7 +58,7 @@ test('every pod meets the restricted Pod Security Standard, whatever spec.pod se
     tolerations: [{ key: 'k', operator: 'Exists' as const }],
     imagePullSecrets: [{ name: 'pull' }],
   };
-  for (const job of ALL(making({ pod: asked, strategies: 'mine' }))) {
+  for (const job of ALL(blueprint({ pod: asked, strategies: 'mine' }))) {
     const pod = podOf(job);
     assert.equal(pod.securityContext, {
       runAsNonRoot: true,
@@ -96,7 +90,7 @@ test('every pod meets the restricted Pod Security Standard, whatever spec.pod se
 });
 
 test('only runners and workers have an account and the settings of the storage', () => {
-  const [hosts, runner, workers] = ALL(making({ strategies: 'mine' })).map(podOf);
+  const [hosts, runner, workers] = ALL(blueprint({ strategies: 'mine' })).map(podOf);
   assert.is(hosts.automountServiceAccountToken, false);
   assert.is(hosts.serviceAccountName, undefined);
   assert.is(hosts.containers[0].envFrom, undefined);
@@ -118,13 +112,13 @@ test('only runners and workers have an account and the settings of the storage',
     ]);
   }
   assert.equal(
-    podOf(runnerJob(making())).volumes?.map(({ name }) => name),
+    podOf(runnerJob(blueprint())).volumes?.map(({ name }) => name),
     ['assignment', 'tmp'],
   );
 });
 
 test('all pods mount custom code and may run it', () => {
-  for (const job of ALL(making({ strategies: 'mine', protocols: 'ours' }))) {
+  for (const job of ALL(blueprint({ strategies: 'mine', protocols: 'ours' }))) {
     const { volumes, containers } = podOf(job);
     const [{ args, volumeMounts }] = containers;
     assert.equal(volumes?.slice(-2), [
@@ -146,10 +140,10 @@ test('all pods mount custom code and may run it', () => {
 });
 
 test('hosts and their runner each have their own certificate and key only', () => {
-  const secret = secretOf(making(), {}, { token: 't', certificates });
+  const secret = secretOf(blueprint(), {}, { token: 't', certificates });
   for (const [role, job] of Object.entries({
-    host: hostsJob(making()),
-    runner: runnerJob(making()),
+    host: hostsJob(blueprint()),
+    runner: runnerJob(blueprint()),
   })) {
     const { volumes, containers } = podOf(job);
     const { items = [] } = volumes?.find(({ secret }) => secret !== undefined)?.secret ?? {};
@@ -158,7 +152,7 @@ test('hosts and their runner each have their own certificate and key only', () =
     assert.ok(keys.every((key) => secret.stringData?.[key]?.startsWith('-----BEGIN')));
     for (const flag of TLS) assert.ok(containers[0].args?.includes(flag), `${role}: ${flag}`);
   }
-  assert.equal(podOf(hostsJob(making())).containers[0].startupProbe?.httpGet, {
+  assert.equal(podOf(hostsJob(blueprint())).containers[0].startupProbe?.httpGet, {
     path: '/healthz',
     port: 50051,
     scheme: 'HTTPS',
@@ -166,7 +160,7 @@ test('hosts and their runner each have their own certificate and key only', () =
 });
 
 test('with tls: off, pods have no certificates and run with --insecure', () => {
-  const of = making({ tls: false });
+  const of = blueprint({ tls: false });
   for (const job of [hostsJob(of), runnerJob(of)]) {
     assert.ok(podOf(job).containers[0].args?.includes('--insecure'));
     assert.not.match(JSON.stringify(job), /\.pem/);
@@ -175,7 +169,7 @@ test('with tls: off, pods have no certificates and run with --insecure', () => {
 });
 
 test('hosts are an Indexed Job with one pod per nodesPerHost nodes', () => {
-  const { metadata, spec } = hostsJob(making({ nodesPerHost: 4, startDeadlineSeconds: 33 }));
+  const { metadata, spec } = hostsJob(blueprint({ nodesPerHost: 4, startDeadlineSeconds: 33 }));
   assert.equal([spec?.completions, spec?.parallelism, spec?.completionMode], [11, 11, 'Indexed']);
   assert.is(spec?.podReplacementPolicy, 'Failed');
   assert.is(spec?.backoffLimit, undefined);
@@ -187,7 +181,7 @@ test('hosts are an Indexed Job with one pod per nodesPerHost nodes', () => {
   assert.is(container.livenessProbe, undefined, 'a busy host must not be killed');
   assert.is(container.startupProbe?.failureThreshold, 33);
   assert.equal(
-    hostsService(making()).spec?.selector,
+    hostsService(blueprint()).spec?.selector,
     Object.fromEntries(
       Object.entries(spec!.template.metadata!.labels!).filter(([key]) => key !== 'team'),
     ),
@@ -196,7 +190,7 @@ test('hosts are an Indexed Job with one pod per nodesPerHost nodes', () => {
 
 test('labels for Kueue are set on the Job of hosts or workers, not on the runner', () => {
   const queue = { 'kueue.x-k8s.io/queue-name': 'lab', 'kueue.x-k8s.io/priority-class': 'low' };
-  const of = making({ nodesPerHost: 4, parallelism: 3 }, { kueue: queue });
+  const of = blueprint({ nodesPerHost: 4, parallelism: 3 }, { kueue: queue });
   for (const { metadata, spec } of [hostsJob(of), workersJob(of)]) {
     for (const [name, value] of Object.entries(queue)) assert.is(metadata?.labels?.[name], value);
     assert.equal([spec?.suspend, spec?.parallelism], [true, spec?.completions]);
@@ -206,34 +200,34 @@ test('labels for Kueue are set on the Job of hosts or workers, not on the runner
   assert.is(runner.metadata?.labels?.['kueue.x-k8s.io/queue-name'], undefined);
   assert.is(runner.spec?.suspend, undefined);
   const priority = { 'kueue.x-k8s.io/priority-class': 'low' };
-  assert.is(hostsJob(making({}, { kueue: priority })).spec?.suspend, undefined, 'in no queue');
+  assert.is(hostsJob(blueprint({}, { kueue: priority })).spec?.suspend, undefined, 'in no queue');
 });
 
 test('the heap size follows the memory limit of the container', () => {
   const heap = (job: Job) =>
     podOf(job).containers[0].env?.find(({ name }) => name === 'NODE_OPTIONS')?.value;
-  assert.is(heap(hostsJob(making())), '--max-old-space-size=111');
+  assert.is(heap(hostsJob(blueprint())), '--max-old-space-size=111');
   const pod = { resources: { limits: { memory: '2Gi' } } };
-  assert.is(heap(hostsJob(making({ pod }))), '--max-old-space-size=1536');
+  assert.is(heap(hostsJob(blueprint({ pod }))), '--max-old-space-size=1536');
   assert.is(
-    heap(hostsJob(making({ pod: { resources: { requests: { memory: '2Gi' } } } }))),
+    heap(hostsJob(blueprint({ pod: { resources: { requests: { memory: '2Gi' } } } }))),
     undefined,
   );
 });
 
 test('the Jobs of runner and workers fail at once on invalid input', () => {
-  for (const { spec } of [runnerJob(making()), workersJob(making({ parallelism: 3 }))]) {
+  for (const { spec } of [runnerJob(blueprint()), workersJob(blueprint({ parallelism: 3 }))]) {
     const [first] = spec!.podFailurePolicy!.rules;
     assert.is(first.action, 'FailJob');
     assert.equal(first.onExitCodes?.values, [2]);
   }
-  const { spec } = workersJob(making({ deployment: 'memory', parallelism: 3 }));
+  const { spec } = workersJob(blueprint({ deployment: 'memory', parallelism: 3 }));
   assert.is(spec?.completions, 3);
   assert.equal(spec?.successPolicy, { rules: [{ succeededCount: 1 }] });
 });
 
 test('the Simulation owns all objects except the Secret, which the NetworkPolicy owns', () => {
-  const of = making();
+  const of = blueprint();
   for (const { metadata } of [...ALL(of), hostsService(of), networkPolicy(of)]) {
     assert.equal(metadata?.ownerReferences, [
       {
@@ -259,7 +253,7 @@ test('the Simulation owns all objects except the Secret, which the NetworkPolicy
 });
 
 test('the NetworkPolicy isolates hosts, except for their runner and each other, and workers', () => {
-  const { spec } = networkPolicy(making());
+  const { spec } = networkPolicy(blueprint());
   const component = (labels?: Record<string, string>) => labels?.[LABELS.component];
   assert.is(component(spec?.podSelector?.matchLabels), 'host');
   assert.equal(
@@ -277,7 +271,7 @@ test('the NetworkPolicy isolates hosts, except for their runner and each other, 
     spec?.egress?.map(({ to, ports }) => [to?.[0].podSelector?.matchLabels, ports?.[0].port]),
     [[spec?.podSelector?.matchLabels, 50052]],
   );
-  const workers = networkPolicy(making({ deployment: 'memory' })).spec;
+  const workers = networkPolicy(blueprint({ deployment: 'memory' })).spec;
   assert.equal([workers?.policyTypes, workers?.ingress], [['Ingress'], []]);
 });
 
@@ -286,19 +280,19 @@ test('runners can parse the assignment', () => {
     { nodesPerHost: 4 },
     { deployment: 'memory' as const, parallelism: 3 },
   ]) {
-    const assignment = assignmentOf(making(deployment));
+    const assignment = assignmentOf(blueprint(deployment));
     assert.equal(parseAssignment(JSON.stringify(assignment), 'x'), assignment);
     assert.is(assignment.timestamp, '2026-11-23-06-07-08');
     assert.is(assignment.graphs[1].sha256, null);
   }
-  const { play } = assignmentOf(making({ nodesPerHost: 4 }));
+  const { play } = assignmentOf(blueprint({ nodesPerHost: 4 }));
   assert.equal(play, {
     on: 'hosts',
     graph: 1,
     hosts: 11,
     nodesPerHost: 4,
-    job: hostsJob(making()).metadata?.name,
-    service: hostsService(making()).metadata?.name,
+    job: hostsJob(blueprint()).metadata?.name,
+    service: hostsService(blueprint()).metadata?.name,
     startDeadlineSeconds: 600,
   });
 });

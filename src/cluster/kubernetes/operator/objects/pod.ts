@@ -1,8 +1,17 @@
-import type { V1Container, V1EnvVar, V1PodSpec } from '@kubernetes/client-node';
+import type {
+  V1Container,
+  V1EnvVar,
+  V1JobSpec,
+  V1PodFailurePolicyRule,
+  V1PodSpec,
+  V1Volume,
+  V1VolumeMount,
+} from '@kubernetes/client-node';
 import { nodeOptions } from '../../../../simulation/estimate/index.ts';
-import type { Json, Metadata } from '../../api/index.ts';
-import { type Component, podLabels } from './labels.ts';
-import type { Making } from './making.ts';
+import type { DeploymentSpec } from '../../../../simulation/plan/index.ts';
+import type { Job, Json, Metadata } from '../../api/index.ts';
+import { queueOf } from '../names.ts';
+import { type Blueprint, type Component, jobMetadata, podLabels } from './blueprint.ts';
 
 /** The fields of a container that differ between components. */
 export type ContainerParts = Pick<Json<V1Container>, 'args' | 'resources'> &
@@ -24,15 +33,15 @@ const USER = 1000;
  * Simulation's spec.pod take precedence.
  */
 export function podTemplate(
-  making: Making,
+  blueprint: Blueprint,
   component: Component,
   container: ContainerParts,
   more: Partial<Json<V1PodSpec>> = {},
 ): { metadata: Metadata; spec: Json<V1PodSpec> } {
-  const { pod = {} } = making.deployment;
+  const { pod = {} } = blueprint.deployment;
   return {
     metadata: {
-      labels: { ...pod.labels, ...podLabels(making, component) },
+      labels: { ...pod.labels, ...podLabels(blueprint, component) },
       annotations: { ...UNDISTURBED, ...pod.annotations },
     },
     spec: {
@@ -51,14 +60,14 @@ export function podTemplate(
         nodeSelector: pod.nodeSelector,
         tolerations: pod.tolerations,
         priorityClassName: pod.priorityClassName,
-        imagePullSecrets: pod.imagePullSecrets ?? making.pullSecrets,
+        imagePullSecrets: pod.imagePullSecrets ?? blueprint.pullSecrets,
       }),
       ...more,
       containers: [
         {
           name: component,
-          image: making.image,
-          ...given({ imagePullPolicy: making.pullPolicy }),
+          image: blueprint.image,
+          ...given({ imagePullPolicy: blueprint.pullPolicy }),
           terminationMessagePath: '/dev/termination-log',
           // If a process leaves no message, Kubernetes uses the last lines of its log.
           terminationMessagePolicy: 'FallbackToLogsOnError',
@@ -90,7 +99,7 @@ const DISK = { least: '16Mi', most: '128Mi' };
  */
 export function resourcesOf(
   ours: { readonly requests: object; readonly limits: object },
-  theirs: NonNullable<Making['deployment']['pod']>['resources'] = {},
+  theirs: NonNullable<Blueprint['deployment']['pod']>['resources'] = {},
 ): { requests: Record<string, string>; limits: Record<string, string> } {
   const said = { ...theirs.requests, ...theirs.limits };
   const unsaid = (figures: object) =>
@@ -109,4 +118,59 @@ function given<T extends object>(fields: T): Partial<T> {
   return Object.fromEntries(
     Object.entries(fields).filter(([, value]) => value !== undefined),
   ) as Partial<T>;
+}
+
+/** The fields of a spec that name ConfigMaps with custom code. They are also the names of volumes and flags. */
+const FIELDS = ['strategies', 'protocols'] as const;
+
+/** What a pod needs to run the custom code of its Simulation. */
+export interface CustomCodeParts {
+  /** The flags by which its program may run the code. */
+  readonly args: string[];
+  readonly volumeMounts: Json<V1VolumeMount>[];
+  readonly volumes: Json<V1Volume>[];
+}
+
+/** Returns the parts for the custom code of a Simulation; they are empty if it has none. */
+export function customCodeParts(deployment: DeploymentSpec): CustomCodeParts {
+  const named = FIELDS.filter((field) => deployment[field] !== undefined);
+  const pathOf = (field: string) => `/etc/gossip-${field}`;
+  return {
+    args: named.flatMap((field) => [`--${field}`, pathOf(field)]),
+    volumeMounts: named.map((name) => ({ name, mountPath: pathOf(name), readOnly: true })),
+    volumes: named.map((name) => ({ name, configMap: { name: deployment[name] } })),
+  };
+}
+
+/** The exit code after SIGTERM: 128 + 15. */
+export const TERMINATED = 143;
+/** The exit code of a runner with invalid input. */
+const BAD_INPUT = 2;
+
+/** Rules by which disruptions (an eviction, a drained machine, a deleted pod) do not count against the retries of a Job. */
+export const IGNORE_DISRUPTIONS: readonly Json<V1PodFailurePolicyRule>[] = [
+  { action: 'Ignore', onPodConditions: [{ type: 'DisruptionTarget', status: 'True' }] },
+  { action: 'Ignore', onExitCodes: { operator: 'In', values: [TERMINATED] } },
+];
+
+/** The rule by which a Job fails at once on invalid input, because a retry would fail the same way. */
+export const FAIL_ON_BAD_INPUT: Json<V1PodFailurePolicyRule> = {
+  action: 'FailJob',
+  onExitCodes: { operator: 'In', values: [BAD_INPUT] },
+};
+
+/** Returns a Job that the Simulation owns. If the Simulation is in a queue of Kueue, the Job is too. */
+export function jobOf(blueprint: Blueprint, name: string, spec: Json<V1JobSpec>): Job {
+  return {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: jobMetadata(blueprint, name),
+    spec: {
+      // A pod is replaced only after it has ended, so that two pods are never the same host.
+      podReplacementPolicy: 'Failed',
+      ...spec,
+      // Kueue admits as many pods as `parallelism` says: all of them, or none.
+      ...(queueOf(blueprint.kueue) !== null && { suspend: true, parallelism: spec.completions }),
+    },
+  };
 }

@@ -1,27 +1,122 @@
-import type { Job } from '../../api/index.ts';
-import { BAD_INPUT_ENDS_IT, jobOf, NOT_ITS_FAILURE } from './job.ts';
-import { type Making, namesFor } from './making.ts';
-import { playerContainer, playerPod } from './player.ts';
-import { podTemplate, resourcesOf } from './pod.ts';
+import type { V1PodSpec } from '@kubernetes/client-node';
+import type { Job, Json } from '../../api/index.ts';
+import { type Blueprint, namesFor, podsOf } from './blueprint.ts';
+import {
+  type ContainerParts,
+  customCodeParts,
+  FAIL_ON_BAD_INPUT,
+  IGNORE_DISRUPTIONS,
+  jobOf,
+  podTemplate,
+  resourcesOf,
+} from './pod.ts';
+import { credentialFiles, encryptionFlags } from './secret.ts';
 
-/** How often a runner may fail. Each new runner continues where the previous one stopped. */
+/** How often a runner or worker may fail. Each new one continues where the previous one stopped. */
 const RETRIES = 6;
 
 /**
  * Returns the Job of the runner, which controls the hosts of a graph. It is in no queue of Kueue, because it could wait
  * there while its hosts occupy their room.
  */
-export function runnerJob(making: Making): Job {
-  return jobOf({ ...making, kueue: {} }, namesFor(making).runner, {
+export function runnerJob(blueprint: Blueprint): Job {
+  return jobOf({ ...blueprint, kueue: {} }, namesFor(blueprint).runner, {
     completions: 1,
     parallelism: 1,
     backoffLimit: RETRIES,
-    podFailurePolicy: { rules: [BAD_INPUT_ENDS_IT, ...NOT_ITS_FAILURE] },
+    podFailurePolicy: { rules: [FAIL_ON_BAD_INPUT, ...IGNORE_DISRUPTIONS] },
     template: podTemplate(
-      making,
+      blueprint,
       'runner',
-      playerContainer(making, resourcesOf(making.runnerResources)),
-      playerPod(making),
+      playerContainer(blueprint, resourcesOf(blueprint.runnerResources)),
+      playerPod(blueprint),
     ),
   });
+}
+
+/** Returns the Job of the workers (deployment: memory), which share the runs of all graphs. */
+export function workersJob(blueprint: Blueprint): Job {
+  const workers = podsOf(blueprint.deployment, 0);
+  return jobOf(blueprint, namesFor(blueprint).hosts, {
+    completionMode: 'Indexed',
+    completions: workers,
+    parallelism: workers,
+    backoffLimitPerIndex: RETRIES,
+    maxFailedIndexes: 0,
+    // A worker succeeds only when all runs of all workers are finished, so one success is enough. The others may hang.
+    successPolicy: { rules: [{ succeededCount: 1 }] },
+    podFailurePolicy: { rules: [FAIL_ON_BAD_INPUT, ...IGNORE_DISRUPTIONS] },
+    template: podTemplate(
+      blueprint,
+      'worker',
+      playerContainer(
+        blueprint,
+        resourcesOf(blueprint.resources, blueprint.deployment.pod?.resources),
+      ),
+      playerPod(blueprint),
+    ),
+  });
+}
+
+/** The port where a runner or worker reports its progress. */
+export const PROGRESS_PORT = 8080;
+/** The ServiceAccount of runners and workers. It can only `get` Graphs. */
+const ACCOUNT = 'gossip-runner';
+
+const ASSIGNMENT = '/etc/gossip';
+const TERMINATION_LOG = '/dev/termination-log';
+
+/** Returns the container of a runner or worker, which plays an assignment. */
+function playerContainer(
+  blueprint: Blueprint,
+  resources: ContainerParts['resources'],
+): ContainerParts {
+  const { secret } = namesFor(blueprint);
+  const code = customCodeParts(blueprint.deployment);
+  return {
+    args: [
+      'runner',
+      '--assignment',
+      `${ASSIGNMENT}/assignment.json`,
+      ...encryptionFlags(blueprint, ASSIGNMENT),
+      ...code.args,
+    ],
+    env: [
+      { name: 'GOSSIP_TOKEN', valueFrom: { secretKeyRef: { name: secret, key: 'token' } } },
+      { name: 'GOSSIP_TERMINATION_LOG', value: TERMINATION_LOG },
+      // The name is unique, while a pod and its replacement share the host name.
+      { name: 'GOSSIP_POD', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
+      ...Object.entries(blueprint.environment ?? {}).map(([name, value]) => ({ name, value })),
+    ],
+    envFrom: [{ secretRef: { name: blueprint.storageSecret } }],
+    ports: [{ name: 'progress', containerPort: PROGRESS_PORT }],
+    resources,
+    volumeMounts: [
+      { name: 'assignment', mountPath: ASSIGNMENT, readOnly: true },
+      { name: 'tmp', mountPath: '/tmp' },
+      ...code.volumeMounts,
+    ],
+  };
+}
+
+/** Returns the fields of a pod with such a container. */
+function playerPod(blueprint: Blueprint): Partial<Json<V1PodSpec>> {
+  return {
+    serviceAccountName: ACCOUNT,
+    automountServiceAccountToken: true,
+    volumes: [
+      {
+        name: 'assignment',
+        secret: {
+          secretName: namesFor(blueprint).secret,
+          items: [
+            { key: 'assignment.json', path: 'assignment.json' },
+            ...credentialFiles(blueprint, 'runner'),
+          ],
+        },
+      },
+      { name: 'tmp', emptyDir: { sizeLimit: '64Mi' } },
+      ...customCodeParts(blueprint.deployment).volumes,
+    ],
+  };
 }

@@ -1,12 +1,18 @@
-import type { Certificates } from '../../../tls/index.ts';
+import type { V1KeyToPath } from '@kubernetes/client-node';
+import type { Assignment } from '../../../../simulation/plan/index.ts';
+import type { Certificates, Role } from '../../../tls/index.ts';
 import type { NetworkPolicy, Secret } from '../../api/index.ts';
-import { assignmentOf } from './assignment.ts';
-import { credentialData } from './encryption.ts';
-import { labelsOf } from './labels.ts';
-import { type Making, namesFor } from './making.ts';
+import {
+  type Blueprint,
+  labelsOf,
+  namesFor,
+  onHosts,
+  podsOf,
+  startDeadlineOf,
+} from './blueprint.ts';
 
 /** The credentials for connections to hosts. */
-export interface Shown {
+export interface HostCredentials {
   readonly token: string;
   /** Null if connections are not encrypted. */
   readonly certificates: Certificates | null;
@@ -16,16 +22,20 @@ export interface Shown {
  * Returns the Secret with the credentials of the hosts and the assignment of the runner. The NetworkPolicy owns it: the
  * operator is not allowed to delete Secrets, but deleting the policy deletes this one.
  */
-export function secretOf(making: Making, policy: NetworkPolicy, shown: Shown): Secret {
+export function secretOf(
+  blueprint: Blueprint,
+  policy: NetworkPolicy,
+  credentials: HostCredentials,
+): Secret {
   const { name = '', uid = '' } = policy.metadata ?? {};
-  const { token, certificates } = shown;
+  const { token, certificates } = credentials;
   return {
     apiVersion: 'v1',
     kind: 'Secret',
     metadata: {
-      name: namesFor(making).secret,
-      namespace: making.simulation.namespace,
-      labels: labelsOf(making),
+      name: namesFor(blueprint).secret,
+      namespace: blueprint.simulation.namespace,
+      labels: labelsOf(blueprint),
       ownerReferences: [
         { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', name, uid, controller: true },
       ],
@@ -35,7 +45,66 @@ export function secretOf(making: Making, policy: NetworkPolicy, shown: Shown): S
     stringData: {
       token,
       ...(certificates && credentialData(certificates)),
-      'assignment.json': JSON.stringify(assignmentOf(making)),
+      'assignment.json': JSON.stringify(assignmentOf(blueprint)),
     },
   };
+}
+
+/** Returns the assignment for the runner of a graph, or for each of the workers. */
+export function assignmentOf(blueprint: Blueprint): Assignment {
+  const { simulation, spec, deployment, graphs, graph, results } = blueprint;
+  const names = namesFor(blueprint);
+  const play: Assignment['play'] = onHosts(deployment)
+    ? {
+        on: 'hosts',
+        graph,
+        hosts: podsOf(deployment, graphs[graph].nodes),
+        nodesPerHost: deployment.nodesPerHost ?? 1,
+        job: names.hosts,
+        service: names.hosts,
+        startDeadlineSeconds: startDeadlineOf(deployment),
+      }
+    : { on: 'memory', workers: podsOf(deployment, 0) };
+  return {
+    simulation,
+    spec,
+    timestamp: timestampOf(blueprint.startTime),
+    graphs: graphs.map(({ name, sha256 = null }) => ({ name, sha256 })),
+    results,
+    play,
+    strategies: deployment.strategies !== undefined,
+  };
+}
+
+/** Formats a time (ISO 8601) as in manifests, in UTC. */
+function timestampOf(time: string): string {
+  return new Date(time).toISOString().slice(0, 19).replace(/[T:]/g, '-');
+}
+
+const PARTS = ['cert', 'key', 'ca'] as const;
+
+/** Whether hosts and their runner use TLS. */
+export function isEncrypted({ deployment }: Pick<Blueprint, 'deployment'>): boolean {
+  return onHosts(deployment) && deployment.tls !== false;
+}
+
+/** Returns the credentials as entries of a Secret, such as `host-key.pem`. */
+function credentialData(certificates: Certificates): Record<string, string> {
+  const roles = Object.entries(certificates);
+  return Object.fromEntries(
+    roles.flatMap(([role, own]) => PARTS.map((part) => [`${role}-${part}.pem`, own[part]])),
+  );
+}
+
+/** Returns the volume items that give a pod the credentials of its own role only. */
+export function credentialFiles(blueprint: Blueprint, role: Role): V1KeyToPath[] {
+  if (!isEncrypted(blueprint)) return [];
+  return PARTS.map((part) => ({ key: `${role}-${part}.pem`, path: `${part}.pem` }));
+}
+
+/** Returns the flags that name these files in a folder, or `--insecure`. Workers have no hosts and need no flags. */
+export function encryptionFlags(blueprint: Blueprint, folder: string): string[] {
+  if (!onHosts(blueprint.deployment)) return [];
+  if (!isEncrypted(blueprint)) return ['--insecure'];
+  return PARTS.flatMap((part) => [`--tls-${part}`, `${folder}/${part}.pem`]);
 }

@@ -1,0 +1,195 @@
+import { stringify } from 'yaml';
+import { VALIDATIONS } from '../../../../base/schema/index.ts';
+import { graphResource } from '../../../../graph/formats/index.ts';
+import { BUILTIN_PROTOCOLS } from '../../../../model/protocols/index.ts';
+import { simulationResource } from '../../../../simulation/plan/index.ts';
+import { openStrategies } from '../../../../simulation/plugins/index.ts';
+import { simulationStatus, UNSEEN } from '../status.ts';
+import { isUntyped, type Structural, structural } from './structural.ts';
+
+/** What differs between the CustomResourceDefinitions of two kinds. */
+interface KindDefinition {
+  readonly kind: string;
+  readonly plural: string;
+  readonly shortName: string;
+  readonly description: string;
+  readonly spec: Structural;
+  readonly status?: Structural;
+  /** CEL rules for the whole resource. */
+  readonly rules?: readonly object[];
+  readonly columns: readonly PrinterColumn[];
+}
+
+/** A column of `kubectl get`. */
+interface PrinterColumn {
+  readonly name: string;
+  readonly jsonPath: string;
+  readonly type: 'string' | 'integer' | 'date';
+  /** Shown only with `kubectl get --output wide`. */
+  readonly wide?: true;
+  readonly description?: string;
+}
+
+const GROUP = 'gossip.io';
+
+/** Returns the CustomResourceDefinition of a kind in gossip.io/v1. */
+function definitionOf(kind: KindDefinition): object {
+  const { plural, shortName, spec, status, rules = [] } = kind;
+  return {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { name: `${plural}.${GROUP}` },
+    spec: {
+      group: GROUP,
+      scope: 'Namespaced',
+      names: {
+        kind: kind.kind,
+        listKind: `${kind.kind}List`,
+        plural,
+        singular: kind.kind.toLowerCase(),
+        shortNames: [shortName],
+      },
+      versions: [
+        {
+          name: 'v1',
+          served: true,
+          storage: true,
+          ...(status && { subresources: { status: {} } }),
+          additionalPrinterColumns: kind.columns.map(({ wide, ...column }) => ({
+            ...column,
+            ...(wide && { priority: 1 }),
+          })),
+          schema: {
+            openAPIV3Schema: {
+              type: 'object',
+              description: kind.description,
+              required: ['spec'],
+              properties: {
+                apiVersion: { type: 'string' },
+                kind: { type: 'string' },
+                metadata: { type: 'object', properties: { name: { type: 'string' } } },
+                spec: { description: `Specification of the ${kind.kind}.`, ...spec },
+                ...(status && {
+                  status: {
+                    description: `Current state of the ${kind.kind}, as the operator reports it.`,
+                    ...status,
+                  },
+                }),
+              },
+              ...(rules.length > 0 && { 'x-kubernetes-validations': rules }),
+            },
+          },
+        },
+      ],
+    },
+  };
+}
+
+/** The CustomResourceDefinition of Graph. */
+const graphDefinition = definitionOf({
+  kind: 'Graph',
+  plural: 'graphs',
+  shortName: 'g',
+  description: 'A Graph is a network that Simulations run on.',
+  spec: structural(graphResource.shape.spec),
+  columns: [
+    { name: 'Series', jsonPath: '.metadata.labels.series', type: 'string' },
+    { name: 'Type', jsonPath: '.spec.graphType', type: 'string' },
+    { name: 'Object', jsonPath: '.spec.source.object', type: 'string', wide: true },
+    { name: 'Age', jsonPath: '.metadata.creationTimestamp', type: 'date' },
+  ],
+});
+
+/** The fields of a spec that may be changed. All others are immutable. */
+const MUTABLE = ['suspend', 'ttlSecondsAfterFinished'];
+const LONGEST_NAME = 63;
+
+const spec = structural(simulationResource.shape.spec);
+const fields = Object.entries(spec.properties as Record<string, Structural>);
+const immutable = fields.filter(([field]) => !MUTABLE.includes(field)).map(immutabilityRule);
+
+const algorithms = openStrategies().names();
+const protocols = Object.keys(BUILTIN_PROTOCOLS);
+
+/** Lets the API server refuse an unknown algorithm, also in a dry run. */
+const knownAlgorithm = {
+  rule: `has(self.strategies) || !has(self.algorithm) || self.algorithm in ${JSON.stringify(algorithms)}`,
+  message: `unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: ${algorithms.join(', ')}`,
+  fieldPath: '.algorithm',
+};
+
+/** Lets the API server refuse an unknown protocol. */
+const knownProtocol = {
+  rule: `has(self.protocols) || !has(self.protocol) || self.protocol in ${JSON.stringify(protocols)}`,
+  message: `unknown protocol. For a custom one, name its ConfigMap in spec.protocols. Built-in protocols: ${protocols.join(', ')}`,
+  fieldPath: '.protocol',
+};
+
+/** The CustomResourceDefinition of Simulation. */
+const simulationDefinition = definitionOf({
+  kind: 'Simulation',
+  plural: 'simulations',
+  shortName: 'sim',
+  description:
+    'A Simulation runs a gossip protocol on one or more graphs. Deleting it keeps its results.',
+  spec: {
+    ...spec,
+    [VALIDATIONS]: [
+      ...(spec[VALIDATIONS] as object[]),
+      knownAlgorithm,
+      knownProtocol,
+      ...immutable,
+    ],
+  },
+  status: { ...structural(simulationStatus), default: { observedGeneration: UNSEEN } },
+  rules: [
+    {
+      rule: `size(self.metadata.name) <= ${LONGEST_NAME}`,
+      message: `a Simulation's name can have at most ${LONGEST_NAME} characters`,
+      fieldPath: '.metadata.name',
+    },
+  ],
+  columns: [
+    { name: 'State', jsonPath: '.status.state', type: 'string' },
+    { name: 'Progress', jsonPath: '.status.progress', type: 'string' },
+    { name: 'Algorithm', jsonPath: '.spec.algorithm', type: 'string' },
+    { name: 'Age', jsonPath: '.metadata.creationTimestamp', type: 'date' },
+    { name: 'Seed', jsonPath: '.status.seed', type: 'integer', wide: true },
+    { name: 'Results', jsonPath: '.status.results', type: 'string', wide: true },
+    {
+      name: 'Message',
+      jsonPath: '.status.conditions[?(@.type=="Ready")].message',
+      type: 'string',
+      wide: true,
+    },
+  ],
+});
+
+/**
+ * Returns the CEL rule by which the API server refuses a change of a field: it must be absent before and after, or equal.
+ * CEL's checker does not know fields without a type, so these are read through `dyn`. Their comparison is written as a
+ * search in a list of one, since the API server cannot estimate the cost of `==` for them.
+ */
+function immutabilityRule([field, schema]: [string, Structural]) {
+  const object = (name: string) => (isUntyped(schema) ? `dyn(${name})` : name);
+  const [after, before] = [`${object('self')}.${field}`, `${object('oldSelf')}.${field}`];
+  const equal = isUntyped(schema) ? `${after} in [${before}]` : `${after} == ${before}`;
+  return {
+    rule: `has(${after}) == has(${before}) && (!has(${after}) || ${equal})`,
+    message: `spec.${field} cannot be changed: create a Simulation with another name`,
+    reason: 'FieldValueForbidden',
+  };
+}
+
+const HEADER = '# Generated by `npm run crds` from the schemas in src; edit those.\n';
+
+/** Returns the content of the files in deploy/base/crds, by file name. */
+export function definitionFiles(): Map<string, string> {
+  const definitions = { graphs: graphDefinition, simulations: simulationDefinition };
+  return new Map(
+    Object.entries(definitions).map(([name, definition]) => [
+      `${name}.yaml`,
+      HEADER + stringify(definition, { lineWidth: 0, aliasDuplicateObjects: false }),
+    ]),
+  );
+}

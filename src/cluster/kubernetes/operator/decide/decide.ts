@@ -1,0 +1,162 @@
+import { isForRoom } from '../diagnose/obstacle.ts';
+import { hasLostAll, isDeleting, lacksPods, readyOf, startOf } from '../jobs.ts';
+import { startDeadlineOf } from '../objects/blueprint.ts';
+import type { Decision, Observation } from '../observation.ts';
+import { holdsPods, isAccepted, type SimulationStatus } from '../status.ts';
+import { accepting } from './accepting.ts';
+import { decided, needsLookup, type Play, playOf, podsOnly, since, waiting } from './decision.ts';
+import { afterEnd, ending, failed, resultsOf, withoutStorage } from './ending.ts';
+import { isOver, statusIn } from './next-status.ts';
+import { isAdmitted, startPermit, unadmitted } from './queue.ts';
+import {
+  ALONE,
+  BESIDE_OTHERS,
+  cannotStart,
+  findsNoMachine,
+  isHeldUp,
+  LONGEST_WITHOUT_MACHINE,
+  nextCheck,
+  nextWave,
+  noRoom,
+  startReason,
+  tooLate,
+} from './starting.ts';
+
+/**
+ * Milliseconds until the next reconciliation of a Simulation if no change is seen: while its pods are being removed, while it plays,
+ * and while it waits for others.
+ */
+const SOON = 1000;
+const LATER = 10_000;
+const MUCH_LATER = 60_000;
+
+/**
+ * Decides what to do for a Simulation. The decision depends only on the observation: the status, the Jobs and the other
+ * Simulations. So any operator can decide at any time, and deciding twice does no harm.
+ */
+export function decide(observed: Observation): Decision {
+  const { status, requested, deleting } = observed.simulation;
+  // Kubernetes' garbage collector removes the objects that the Simulation owns.
+  if (deleting) return waiting();
+  if (isOver(status)) return afterEnd(observed);
+  if (!isAccepted(status) || status.state === 'Refused') return accepting(observed);
+  if (typeof requested === 'string') {
+    return failed(playOf(observed, status, {}), { reason: 'InvalidSpec', message: requested });
+  }
+  const play = playOf(observed, status, requested.deployment);
+  const ended = ending(play);
+  if (ended !== null) return ended;
+  if (requested.deployment.suspend === true) return suspended(play);
+  const { hosts, player } = play;
+  if ([hosts, player].some((job) => job !== undefined && isDeleting(job))) return waiting(SOON);
+  const waits = unadmitted(play);
+  if (waits !== null) return waits;
+  return holdsPods(status) || isAdmitted(play) ? playing(play) : queued(play);
+}
+
+/** Decides what to do for a queued Simulation. */
+function queued(play: Play): Decision {
+  const { observed, hosts, player, graph, pods } = play;
+  // A queued Simulation has Jobs only if somebody has edited its state.
+  const removals = hosts === undefined && player === undefined ? [] : [podsOnly(graph)];
+  const permit = startPermit(observed);
+  if ('reason' in permit) {
+    const status = statusIn(observed, 'Queued', permit, { hosts: undefined });
+    return decided(observed, status, { removals, again: MUCH_LATER });
+  }
+  if (removals.length > 0) return { ...waiting(SOON), removals };
+  const why = {
+    reason: permit.alone ? ALONE : BESIDE_OTHERS,
+    message: startingWhat(play),
+  };
+  const status = statusIn(observed, 'Starting', why, { hosts: { ready: 0, total: pods } });
+  return decided(observed, status, { make: graph, again: LATER });
+}
+
+/** Decides what to do for a Simulation that its spec suspends. */
+function suspended(play: Play): Decision {
+  const { observed, hosts, player, graph, status } = play;
+  const there = [hosts, player].some((job) => job !== undefined && !isDeleting(job));
+  const why = { reason: 'Suspended', message: 'suspended; finished runs are kept' };
+  return decided(observed, statusIn(observed, 'Suspended', why, { hosts: undefined }), {
+    removals: there || holdsPods(status) ? [podsOnly(graph)] : [],
+  });
+}
+
+/** Decides what to do for a Simulation that has pods, or waits for them to start. */
+function playing(play: Play): Decision {
+  const { observed, status, deployment, hosts, player, graph, pods } = play;
+  const { lookups, now } = observed;
+  if (lookups.refusal !== undefined) {
+    const why = { reason: 'NotMade', message: lookups.refusal };
+    return isForRoom(lookups.refusal) ? noRoom(play, why) : failed(play, why);
+  }
+  const changes: Partial<SimulationStatus> = {
+    hosts: { ready: readyOf(hosts), total: pods },
+    runs: runsOf(play),
+    results: resultsOf(observed) ?? status.results,
+  };
+  const away = withoutStorage(play, changes);
+  if (away !== null) return away;
+  // In a namespace that is being deleted, a Job that has lost its pods would block the deletion forever. The API server
+  // refuses to create its objects again there. This ends the Simulation and removes the Job.
+  const isBare = [hosts, player].some((job) => job === undefined || hasLostAll(job));
+  const make = { ...nextWave(play), ...(isBare && { make: graph }) };
+  if (status.state === 'Running' || hasStarted(play)) {
+    const why = { reason: 'Playing', message: playingHow(play) };
+    return decided(observed, statusIn(observed, 'Running', why, changes), {
+      ...make,
+      again: LATER,
+    });
+  }
+  const left = startDeadlineOf(deployment) * 1000 - since(startOf(hosts), now);
+  const blocked = cannotStart(play, changes, left);
+  if (blocked !== null) return blocked;
+  if (left <= 0) return tooLate(play);
+  if (isHeldUp(play) && lookups.unscheduled === undefined) return needsLookup('unscheduled');
+  if (findsNoMachine(play))
+    return tooLate(play, `found no machine within ${LONGEST_WITHOUT_MACHINE} s`);
+  const isUnmade = isHeldUp(play) && hosts !== undefined && lacksPods(hosts);
+  const waits = isUnmade || Boolean(lookups.unscheduled?.since);
+  if (waits && lookups.missing === undefined) return needsLookup('missing');
+  const message = waits ? `${startingWhat(play)}; ${lookups.missing}` : startingWhat(play);
+  const why = { reason: startReason(play), message };
+  return decided(observed, statusIn(observed, 'Starting', why, changes), {
+    ...make,
+    again: Math.min(left, nextCheck(play, LATER)),
+  });
+}
+
+/** Whether all hosts and the runner are ready, or at least one worker; or whether runs are already being played. */
+function hasStarted({ observed, hosts, player, onHosts, pods }: Play): boolean {
+  if (observed.progress?.phase === 'playing') return true;
+  return readyOf(hosts) >= (onHosts ? pods : 1) && readyOf(player) > 0;
+}
+
+/** Returns the message of a playing Simulation. It mentions pods that have failed and were replaced. */
+function playingHow({ player, onHosts }: Play): string {
+  const failed = player?.status?.failed ?? 0;
+  if (failed === 0) return 'playing';
+  const times = failed === 1 ? 'once' : `${failed} times`;
+  return onHosts
+    ? `playing; the runner failed ${times} and was restarted`
+    : `playing; workers failed ${times} and were restarted`;
+}
+
+function startingWhat({ status, deployment, onHosts, graph, pods, noun }: Play): string {
+  const what = `starting ${pods} ${pods === 1 ? noun.slice(0, -1) : noun}`;
+  const which = onHosts && status.graphs.total > 1 ? ` of graph ${graph + 1}` : '';
+  const how = deployment.tls === false ? '; traffic between them is not encrypted (tls: off)' : '';
+  return `${what}${which}${how}`;
+}
+
+/** Counts the runs on all graphs. The count never falls, although a replaced runner starts to count again. */
+function runsOf({ observed, status, onHosts, graph }: Play): SimulationStatus['runs'] {
+  const { progress } = observed;
+  const { runs, graphs } = status;
+  if (progress === null || progress.runs === 0) return runs;
+  const total = runs?.total ?? progress.runs * (onHosts ? graphs.total : 1);
+  const before = onHosts ? Math.round((total * graph) / graphs.total) : 0;
+  const done = Math.min(total, before + progress.runsDone);
+  return { done: Math.max(done, runs?.done ?? 0), total };
+}

@@ -1,0 +1,59 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { BEGIN, over, started } from './decide.fixture.ts';
+
+const message =
+  'MinIO at nowhere:9000 does not answer (ENOTFOUND); start the server, or set MINIO_ENDPOINT to its address';
+const reported = `${message} (in the Secret gossip-storage)`;
+const progress = {
+  phase: 'measuring',
+  runsDone: 0,
+  runs: 0,
+  folder: null,
+  trouble: { message, reason: 'StorageSettings', since: new Date(BEGIN).toISOString() },
+} as const;
+
+test('reports an unreachable storage at once, and fails after a minute if nothing was stored', () => {
+  const all = started([3]);
+  all.setReady();
+  assert.is(all.reconcile({}, { progress }).event?.type, 'Warning');
+  const { state, conditions } = all.get().status;
+  const ready = conditions?.find(({ type }) => type === 'Ready');
+  assert.equal(
+    [state, ready?.reason, ready?.message],
+    ['Starting', 'StorageUnreachable', reported],
+  );
+  all.wait(59);
+  all.reconcile({}, { progress });
+  assert.is(all.get().status.state, 'Starting');
+  all.wait(1);
+  all.reconcile({}, { progress });
+  assert.is(all.get().status.state, 'Failed');
+  assert.equal(all.jobs(), []);
+});
+
+test('waits for an unreachable storage that already has runs', () => {
+  const all = started([3, 3]);
+  all.setReady();
+  const playing = { phase: 'playing', runsDone: 1, runs: 1, folder: null } as const;
+  all.reconcile({}, { progress: playing });
+  all.wait(100);
+  all.reconcile({}, { progress });
+  assert.is(all.get().status.state, 'Running');
+  all.reconcile({}, { progress: playing });
+  assert.is(all.get().status.progress, 'graph 1/2, hosts 3/3, runs 1/2');
+});
+
+test('fails if the storage refuses the user, and names the Secret with the settings', () => {
+  const all = started([3]);
+  all.setJob('runner', over('Failed'));
+  const error = 'MinIO refuses MINIO_PASSWORD';
+  all.reconcile({ ending: { error, code: 'input', reason: 'StorageSettings' } });
+  const failed = all.get().status.conditions?.find(({ type }) => type === 'Failed');
+  assert.equal(
+    [failed?.reason, failed?.message],
+    ['StorageRefused', `${error} (in the Secret gossip-storage)`],
+  );
+});
+
+test.run();

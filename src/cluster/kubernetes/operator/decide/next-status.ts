@@ -1,0 +1,162 @@
+import { onHosts } from '../objects/blueprint.ts';
+import type { Observation } from '../observation.ts';
+import type { SimulationStatus } from '../status.ts';
+
+type Condition = NonNullable<SimulationStatus['conditions']>[number];
+type State = NonNullable<SimulationStatus['state']>;
+
+/** The reason for a Simulation's state: one word in CamelCase, and an explanation. */
+export interface Why {
+  readonly reason: string;
+  readonly message: string;
+}
+
+/** The reason of a Simulation whose pods cannot start, for another cause than a lack of room. */
+export const CANNOT_START = 'PodsCannotStart';
+/** The reason of a Simulation whose runner cannot reach the storage. */
+export const NO_STORAGE = 'StorageUnreachable';
+/** Reasons that need attention, although the operator keeps trying. */
+const NEEDS_ATTENTION: readonly string[] = [CANNOT_START, NO_STORAGE];
+
+/** States in which the operator is still working on the Simulation. */
+const RECONCILING: readonly State[] = ['Queued', 'Starting', 'Running'];
+/** States in which a Simulation does not proceed without help. */
+const STALLED: readonly State[] = ['Refused', 'Failed'];
+/**
+ * A Graph may be applied shortly after its Simulation. For this many milliseconds, a missing Graph does not make the
+ * Simulation Stalled, so that `kubectl wait` keeps waiting.
+ */
+const GRAPH_COMES = 5000;
+
+/**
+ * Returns the conditions of a Simulation in a state. kstatus, which Flux uses, reads Ready, Reconciling and Stalled of any
+ * resource; the other conditions are specific to Simulations. False conditions have no message, except Running and Ready.
+ *
+ * @param accepted the message of the condition Accepted; undefined keeps the earlier one
+ * @param time the transition time for conditions that have changed, in ISO 8601
+ */
+function conditionsIn(
+  { status: before, generation }: Observation['simulation'],
+  state: State,
+  { reason, message }: Why,
+  accepted: string | undefined,
+  time: string,
+): Condition[] {
+  const found = (type: Condition['type']) =>
+    before.conditions?.find((condition) => condition.type === type);
+  const condition = (type: Condition['type'], holds: boolean, why: Why): Condition => {
+    const status = holds ? 'True' : 'False';
+    const last = found(type);
+    return {
+      type,
+      status,
+      ...why,
+      observedGeneration: generation,
+      lastTransitionTime: last?.status === status ? last.lastTransitionTime : time,
+    };
+  };
+  const why = { reason, message };
+  const ifTrue = (type: Condition['type'], holds: boolean) =>
+    condition(type, holds, { reason, message: holds ? message : '' });
+  const refused = state === 'Refused';
+  const last = found('Accepted');
+  const reported = last?.status === 'True' ? last.message : '';
+  const isAccepted = condition(
+    'Accepted',
+    !refused,
+    refused ? why : { reason: 'Accepted', message: accepted ?? reported },
+  );
+  const age = Date.parse(time) - Date.parse(isAccepted.lastTransitionTime);
+  const mayCome = refused && reason === 'NoGraph' && age < GRAPH_COMES;
+  return [
+    isAccepted,
+    condition('Running', state === 'Running', { reason, message: refused ? '' : message }),
+    ifTrue('Complete', state === 'Complete'),
+    ifTrue('Failed', state === 'Failed'),
+    condition('Ready', state === 'Complete', why),
+    ifTrue('Reconciling', mayCome || RECONCILING.includes(state)),
+    ifTrue('Stalled', !mayCome && STALLED.includes(state)),
+  ];
+}
+
+/** Whether a reason needs attention, although the Simulation has not ended. */
+export function needsAttention({ reason }: Why): boolean {
+  return NEEDS_ATTENTION.includes(reason);
+}
+
+const LONGEST_MESSAGE = 4000;
+const LONGEST_LINE = 120;
+
+/** Whether a Simulation is complete or has failed. */
+export function isOver({ state }: SimulationStatus): boolean {
+  return state === 'Complete' || state === 'Failed';
+}
+
+/** Returns the reason of a condition, or '' if the condition is missing. */
+export function reasonOf({ conditions = [] }: SimulationStatus, type: Condition['type']): string {
+  return conditions.find((condition) => condition.type === type)?.reason ?? '';
+}
+
+/** Returns the reason for a Simulation's state, from its conditions. */
+export function whyOf(status: SimulationStatus): Why {
+  const { state = 'Queued', conditions = [] } = status;
+  const type = state === 'Refused' ? 'Accepted' : 'Running';
+  const { reason, message } = conditions.find((one) => one.type === type) ?? {
+    reason: state,
+    message: '',
+  };
+  return { reason, message };
+}
+
+/**
+ * Returns the status of a Simulation in a state, with its conditions and its progress line.
+ *
+ * @param accepted the message of the condition Accepted; undefined keeps the earlier one
+ */
+export function statusIn(
+  { simulation, now }: Pick<Observation, 'simulation' | 'now'>,
+  state: State,
+  { reason, message }: Why,
+  changes: Partial<SimulationStatus> = {},
+  accepted?: string,
+): SimulationStatus {
+  const words = message.slice(0, LONGEST_MESSAGE);
+  const time = changes.completionTime ?? now.toISOString();
+  const status: SimulationStatus = {
+    ...simulation.status,
+    ...changes,
+    state,
+    observedGeneration: simulation.generation,
+    conditions: conditionsIn(simulation, state, { reason, message: words }, accepted, time),
+  };
+  const { requested } = simulation;
+  const hosted = typeof requested === 'string' || onHosts(requested.deployment);
+  return defined({ ...status, progress: lineOf(status, { reason, message: words }, hosted) });
+}
+
+/**
+ * Returns the line that `kubectl get` shows: the progress, or the problem. Workers play all graphs at once, so the line has
+ * no current graph for them.
+ */
+function lineOf(
+  { state, graphs, hosts, runs }: SimulationStatus,
+  why: Why,
+  hosted: boolean,
+): string {
+  const { message } = why;
+  if (state === 'Refused' || state === 'Failed' || state === 'Queued' || needsAttention(why)) {
+    return message.length > LONGEST_LINE ? `${message.slice(0, LONGEST_LINE - 1)}…` : message;
+  }
+  return [
+    graphs && hosted && `graph ${Math.min(graphs.done + 1, graphs.total)}/${graphs.total}`,
+    hosts && `${hosted ? 'hosts' : 'workers'} ${hosts.ready}/${hosts.total}`,
+    runs && `runs ${runs.done}/${runs.total}`,
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+/** Returns a status without the fields that are undefined. */
+function defined(status: SimulationStatus): SimulationStatus {
+  return Object.fromEntries(Object.entries(status).filter(([, value]) => value !== undefined));
+}

@@ -1,0 +1,145 @@
+import type { Cluster, Event, Job, Pod } from '../../api/index.ts';
+import { isFailed } from '../jobs.ts';
+import { TERMINATED } from '../objects/pod.ts';
+import { parseEnding } from '../runner-messages.ts';
+import { failuresToCreate, fromPods, lastSeen, slotOf, timeOf } from './read.ts';
+
+/** Maximum number of different problems in a message. */
+const MOST_PROBLEMS = 4;
+const LONGEST_PROBLEM = 300;
+
+/** Looks up why pods of a Job are not ready or have failed. See `explain`. */
+export async function explainJob(
+  cluster: Cluster,
+  job: Job,
+  signal?: AbortSignal,
+): Promise<string> {
+  const events = await failuresToCreate(cluster, job, signal);
+  return explain(job, await fromPods(cluster, job, podState, { signal }), events);
+}
+
+/**
+ * Explains why pods of a Job are not ready or have failed, with the most frequent problem first: "163: exceeded quota: small
+ * …; 2: not scheduled: Insufficient cpu". For a failed Job, only failed pods count, because the others were removed with it.
+ *
+ * @param events the Events of the Job, which explain why pods could not be created
+ */
+export function explain(job: Job, pods: readonly PodState[], events: readonly Event[]): string {
+  const problems = new Map<string, number>();
+  const count = (problem: string, times: number) => {
+    const text =
+      problem.length > LONGEST_PROBLEM ? `${problem.slice(0, LONGEST_PROBLEM)}…` : problem;
+    if (times > 0) problems.set(text, (problems.get(text) ?? 0) + times);
+  };
+  const isOver = isFailed(job);
+  const slots = new Map<string, PodState>();
+  for (const pod of [...pods].sort((a, b) => a.created - b.created)) slots.set(pod.slot, pod);
+  for (const { problem, failed } of slots.values()) {
+    if (problem !== null && (!isOver || failed)) count(problem, 1);
+  }
+  if (!isOver) {
+    const last = [...events].sort((a, b) => lastSeen(a) - lastSeen(b)).at(-1);
+    const unmade = (job.spec?.completions ?? 1) - slots.size;
+    if (last !== undefined) count(refusalIn(last.message ?? ''), unmade);
+    // Later waves of hosts wait for earlier ones, whose problem is already in the message.
+    else if (problems.size === 0) count('not created yet', unmade);
+  }
+  const sorted = [...problems].sort(([, a], [, b]) => b - a);
+  const words = sorted.slice(0, MOST_PROBLEMS).map(([problem, times]) => `${times}: ${problem}`);
+  if (sorted.length > MOST_PROBLEMS) words.push('and more');
+  return words.join('; ') || 'the cause is unknown';
+}
+
+/**
+ * Removes the prefix of an Event's message: '(combined from similar events): Error creating: pods "x-0-abcde" is forbidden:
+ * exceeded quota …' becomes 'exceeded quota …'.
+ */
+function refusalIn(message: string): string {
+  return message
+    .replace(/^\(combined from similar events\): /, '')
+    .replace(/^Error creating: /, '')
+    .replace(/^pods "[^"]*" is forbidden: /, '');
+}
+
+/** The state of a pod. It is kept instead of the pod, which is large. */
+export interface PodState {
+  /** The slot in the Job, which a pod and its replacement share. See `slotOf`. */
+  readonly slot: string;
+  /** When the pod was created, in milliseconds. */
+  readonly created: number;
+  /** Whether the pod has failed. */
+  readonly failed: boolean;
+  /** Why the pod is not ready or has failed; null if it is ready or has succeeded. */
+  readonly problem: string | null;
+}
+
+/** Returns the state of a pod. */
+export function podState(pod: Pod): PodState {
+  return {
+    slot: slotOf(pod),
+    created: timeOf(pod.metadata?.creationTimestamp),
+    failed: hasFailed(pod),
+    problem: problemOf(pod),
+  };
+}
+
+/** Whether a container is starting normally, by the reason that the kubelet gives. */
+export function isBeginning(reason: string): boolean {
+  return reason === 'ContainerCreating' || reason === 'PodInitializing';
+}
+
+/** Also checks the exit codes, because the phase of a pod changes some time after its container has exited. */
+function hasFailed({ status = {} }: Pod): boolean {
+  const codes = exitCodesOf(status);
+  return status.phase === 'Failed' || codes.some((code) => code !== 0 && code !== TERMINATED);
+}
+
+function isDone({ status = {} }: Pod): boolean {
+  const codes = exitCodesOf(status);
+  return status.phase === 'Succeeded' || (codes.length > 0 && codes.every((code) => code === 0));
+}
+
+function exitCodesOf({ containerStatuses = [] }: NonNullable<Pod['status']>): number[] {
+  return containerStatuses.flatMap(({ state }) => state?.terminated?.exitCode ?? []);
+}
+
+function problemOf(pod: Pod): string | null {
+  if (isDone(pod)) return null;
+  const { status = {}, metadata } = pod;
+  const { phase, conditions = [], containerStatuses = [], reason, message } = status;
+  // A pod that is being deleted may still be marked as ready.
+  if (conditions.some(({ type, status: holds }) => type === 'Ready' && holds === 'True'))
+    return metadata?.deletionTimestamp === undefined ? null : 'being deleted';
+  for (const { state = {}, lastState = {} } of containerStatuses) {
+    const ended = state.terminated ?? lastState.terminated;
+    if (ended !== undefined) return failureOf(ended.reason, ended.exitCode, ended.message);
+    const { waiting } = state;
+    if (waiting?.reason !== undefined && !isBeginning(waiting.reason))
+      return joined(waiting.reason, waiting.message);
+  }
+  if (reason !== undefined) return joined(reason, message);
+  if (metadata?.deletionTimestamp !== undefined) return 'being deleted';
+  const unscheduled = conditions.find(
+    ({ type, status: holds }) => type === 'PodScheduled' && holds !== 'True',
+  );
+  if (unscheduled !== undefined)
+    return notScheduled(unscheduled.message ?? unscheduled.reason ?? '');
+  return phase === 'Running' ? 'running, but does not answer yet' : 'starting';
+}
+
+function failureOf(reason = 'Error', exitCode: number, message = ''): string {
+  if (reason === 'OOMKilled') return 'OOMKilled: it needed more memory than its limit';
+  const ending = parseEnding(message);
+  const said = ending !== null && 'error' in ending ? ending.error : message;
+  return joined(`${reason} (exit code ${exitCode})`, said.trim().split('\n').at(-1));
+}
+
+/** Keeps only the first sentence of "0/3 nodes are available: 2 Insufficient cpu. preemption: …". */
+function notScheduled(message: string): string {
+  const [first] = message.split(/\. preemption:|\. no new claims/, 1);
+  return `not scheduled: ${first.replace(/\.$/, '')}`;
+}
+
+function joined(reason: string, message = ''): string {
+  return message === '' ? reason : `${reason}: ${message}`;
+}

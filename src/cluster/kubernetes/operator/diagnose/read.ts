@@ -1,0 +1,89 @@
+import { type Cluster, EVENT, type Event, type Job, POD, type Pod } from '../../api/index.ts';
+import { wasSuspended } from '../jobs.ts';
+import { JOB_INDEX, JOB_NAME } from '../names.ts';
+
+/** Maximum number of pods per request. Pods are large, and a Job may have thousands. */
+const PODS_AT_ONCE = 200;
+
+/** Selects which pods of a Job are read; by default all. */
+interface JobPodsOptions {
+  /** Read only this many pods, from index 0 on, if the Job has indexes. */
+  readonly first?: number;
+  /** A field selector, such as status.phase=Pending. */
+  readonly fields?: string;
+  readonly signal?: AbortSignal;
+}
+
+/** Returns a pod's index in an Indexed Job, which its replacement shares, or else its name. */
+export function slotOf({ metadata }: Pod): string {
+  return metadata?.annotations?.[JOB_INDEX] ?? metadata?.name ?? '';
+}
+
+/** Reads the pods of a Job, and keeps only what `of` returns for each. */
+export async function fromPods<T>(
+  cluster: Cluster,
+  job: Job,
+  of: (pod: Pod) => T,
+  { first, fields, signal }: JobPodsOptions = {},
+): Promise<T[]> {
+  const { name, namespace = '', uid } = job.metadata ?? {};
+  const results: T[] = [];
+  for (const indexes of partsOf(job, first)) {
+    const labels = `${JOB_NAME}=${name}${indexes}`;
+    const { items } = await cluster.list(POD, namespace, { labels, fields, signal });
+    for (const pod of items)
+      if (pod.metadata?.ownerReferences?.some((owner) => owner.uid === uid)) results.push(of(pod));
+  }
+  return results;
+}
+
+/** Returns label selectors that split a Job's pods into parts. Each is appended to the selector for the Job's name. */
+function partsOf({ spec }: Job, first?: number): string[] {
+  const { completions = 1, completionMode } = spec ?? {};
+  const wanted = Math.min(first ?? completions, completions);
+  if (completionMode !== 'Indexed' || (wanted === completions && wanted <= PODS_AT_ONCE))
+    return [''];
+  return Array.from({ length: Math.ceil(wanted / PODS_AT_ONCE) }, (_, part) => {
+    const begin = part * PODS_AT_ONCE;
+    const length = Math.min(PODS_AT_ONCE, wanted - begin);
+    return `,${JOB_INDEX} in (${Array.from({ length }, (_, i) => begin + i)})`;
+  });
+}
+
+/** Returns when an Event first occurred, in milliseconds. */
+export function firstSeen({ firstTimestamp, eventTime }: Event): number {
+  return timeOf(firstTimestamp ?? eventTime);
+}
+
+/** Returns when an Event last occurred, in milliseconds. */
+export function lastSeen({ lastTimestamp, eventTime }: Event): number {
+  return timeOf(lastTimestamp ?? eventTime);
+}
+
+/** Returns the Events that explain why pods of a Job could not be created. Those from before it was resumed do not count. */
+export async function failuresToCreate(
+  cluster: Cluster,
+  job: Job,
+  signal?: AbortSignal,
+): Promise<Event[]> {
+  const begin = wasSuspended(job) ? timeOf(job.status?.startTime) : 0;
+  const events = await eventsAbout(cluster, job, 'FailedCreate', signal);
+  return events.filter((event) => lastSeen(event) >= begin);
+}
+
+/** Returns the Events about an object that have the given reason. */
+export async function eventsAbout(
+  cluster: Cluster,
+  { metadata = {} }: Job | Pod,
+  reason: string,
+  signal?: AbortSignal,
+): Promise<Event[]> {
+  const { name = '', namespace = '', uid } = metadata;
+  const fields = `involvedObject.name=${name},involvedObject.uid=${uid},reason=${reason}`;
+  return (await cluster.list(EVENT, namespace, { fields, signal })).items;
+}
+
+/** Converts a time of the API server to milliseconds since 1970; 0 if it is missing. */
+export function timeOf(text: string | undefined): number {
+  return Date.parse(text ?? '') || 0;
+}

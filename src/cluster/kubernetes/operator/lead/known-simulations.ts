@@ -1,0 +1,62 @@
+import { type ParsedSimulation, parseRawSimulation, type RawSimulation } from '../simulation.ts';
+
+/** All Simulations, each in the newest version that was watched or written. */
+export interface KnownSimulations {
+  /** Returns the newest version, or null if the key is unknown. */
+  get(key: string): RawSimulation | null;
+  parsed(key: string): ParsedSimulation | null;
+  all(): ParsedSimulation[];
+  /** Counts the Simulations in each state. */
+  states(): Record<string, number>;
+  /** Adds a version that this process wrote. The watch reports it later. */
+  written(key: string, simulation: RawSimulation): void;
+}
+
+/** Combines the objects of a watch with the versions that this process writes. */
+export function knownSimulations(watched: ReadonlyMap<string, RawSimulation>): KnownSimulations {
+  const written = new Map<string, RawSimulation>();
+  /** The parsed Simulations. Each version is parsed once. */
+  const cache = new WeakMap<RawSimulation, ParsedSimulation>();
+
+  function get(key: string): RawSimulation | null {
+    const cached = watched.get(key);
+    const own = written.get(key);
+    if (cached === undefined || own === undefined || !isNewer(own, cached)) {
+      written.delete(key);
+      return cached ?? null;
+    }
+    return own;
+  }
+
+  function parsed(key: string): ParsedSimulation | null {
+    const simulation = get(key);
+    if (simulation === null) return null;
+    const known = cache.get(simulation) ?? parseRawSimulation(simulation);
+    cache.set(simulation, known);
+    return known;
+  }
+
+  const all = () => [...watched.keys()].map(parsed).filter((one) => one !== null);
+
+  return {
+    get,
+    parsed,
+    all,
+    states() {
+      const counts: Record<string, number> = {};
+      for (const { status } of all()) {
+        const state = status.state ?? 'New';
+        counts[state] = (counts[state] ?? 0) + 1;
+      }
+      return counts;
+    },
+    written: (key, simulation) => void written.set(key, simulation),
+  };
+}
+
+/** Compares the versions of one object, which are growing numbers. */
+function isNewer(one: RawSimulation, other: RawSimulation): boolean {
+  if (one.metadata?.uid !== other.metadata?.uid) return false;
+  const [a = '', b = ''] = [one, other].map(({ metadata }) => metadata?.resourceVersion);
+  return a.length === b.length ? a > b : a.length > b.length;
+}

@@ -1,0 +1,126 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { NAMESPACE } from '../../api/index.ts';
+import { type ClusterFixture, clusterFixture } from '../cluster.fixture.ts';
+import { SIMULATION } from '../simulation.ts';
+import { type PlayedNamespaces, playedNamespaces } from './namespaces.ts';
+
+function label(cluster: ClusterFixture, name: string, value?: string): void {
+  const labels = value === undefined ? undefined : { simulations: value };
+  cluster.put(NAMESPACE, { metadata: { name, labels } });
+}
+
+function simulation(cluster: ClusterFixture, namespace: string, name: string, state = 'Queued') {
+  cluster.put(SIMULATION, { metadata: { namespace, name }, status: { state } } as object);
+}
+
+/** Plays the namespace `own` and labeled ones until the test has ended. */
+async function playing(
+  cluster: ClusterFixture,
+  use: (played: PlayedNamespaces, known: (...keys: string[]) => Promise<void>) => Promise<void>,
+): Promise<string[]> {
+  const controller = new AbortController();
+  const said: string[] = [];
+  const told = new Set<string>();
+  const played = playedNamespaces(cluster, {
+    namespaces: ['own'],
+    selector: 'simulations=true',
+    onSimulation: (key, simulation) => void (simulation ? told.add(key) : told.delete(key)),
+    onJob() {},
+    notice: (text) => said.push(text),
+    signal: controller.signal,
+    pause: 2,
+  });
+  const known = async (...keys: string[]) => {
+    for (let waited = 0; ; waited += 5) {
+      const now = [...played.simulations.keys()].sort();
+      if (`${now}` === `${keys}` && told.size === now.length) return;
+      if (waited > 60_000) throw new Error(`it never came: ${keys}; there are ${now}`);
+      await sleep(5);
+    }
+  };
+  try {
+    await played.synced;
+    await use(played, known);
+  } finally {
+    controller.abort();
+    await played.ended;
+  }
+  return said;
+}
+
+test('labeled namespaces are played while they have the label, given ones always', async () => {
+  const cluster = clusterFixture();
+  for (const name of ['own', 'a', 'b']) simulation(cluster, name, 's');
+  label(cluster, 'own', 'true');
+  label(cluster, 'a', 'true');
+  label(cluster, 'b', 'false');
+  await playing(cluster, async (_, known) => {
+    await known('a/s', 'own/s');
+    label(cluster, 'b', 'true');
+    await known('a/s', 'b/s', 'own/s');
+    for (const name of ['own', 'a']) label(cluster, name);
+    await known('b/s', 'own/s');
+    label(cluster, 'a', 'true');
+    await known('a/s', 'b/s', 'own/s');
+    await cluster.delete(NAMESPACE, { name: 'a' });
+    await known('b/s', 'own/s');
+  });
+});
+
+test('in a namespace that lost its label, playing Simulations end and no others start', async () => {
+  const cluster = clusterFixture();
+  label(cluster, 'a', 'true');
+  simulation(cluster, 'a', 'queued');
+  simulation(cluster, 'a', 'running', 'Running');
+  const said = await playing(cluster, async (played, known) => {
+    await known('a/queued', 'a/running');
+    label(cluster, 'a');
+    await known('a/running');
+    simulation(cluster, 'a', 'later', 'New');
+    await sleep(10);
+    await known('a/running');
+    simulation(cluster, 'a', 'running', 'Complete');
+    await known();
+    // The namespace is left after a moment, unless it gets the label again before.
+    while (played.counts().played > 1) await sleep(5);
+    label(cluster, 'a', 'true');
+    await known('a/later', 'a/queued', 'a/running');
+  });
+  assert.ok(said.includes('left the namespace a'), said.join('\n'));
+});
+
+test('reports a namespace without Roles once, plays the others, and plays it when it has them', async () => {
+  const cluster = clusterFixture();
+  for (const name of ['own', 'a', 'b']) {
+    label(cluster, name, 'true');
+    simulation(cluster, name, 's');
+  }
+  cluster.allow('a', false);
+  const said = await playing(cluster, async (played, known) => {
+    await known('b/s', 'own/s');
+    assert.equal(played.counts(), { played: 2, refused: 1 });
+    await sleep(20);
+    cluster.allow('a', true);
+    await known('a/s', 'b/s', 'own/s');
+    assert.equal(played.counts(), { played: 3, refused: 0 });
+  });
+  const refused = said.filter((text) => /namespace a are not played.*deploy\/namespace/.test(text));
+  assert.is(refused.length, 1, said.join('\n'));
+});
+
+test('without the right to read namespaces, plays the given ones and names deploy/cluster-reader', async () => {
+  const cluster = clusterFixture();
+  label(cluster, 'a', 'true');
+  for (const name of ['own', 'a']) simulation(cluster, name, 's');
+  cluster.allow('', false);
+  const said = await playing(cluster, async (_, known) => {
+    await known('own/s');
+    cluster.allow('', true);
+    await known('a/s', 'own/s');
+  });
+  assert.is(said.filter((text) => text.includes('deploy/cluster-reader')).length, 1);
+});
+
+test.run();

@@ -1,0 +1,319 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { retry } from '../../../../base/runtime/index.ts';
+import {
+  type Cluster,
+  JOB,
+  type Job,
+  KubernetesError,
+  NAMESPACE,
+  type Namespace,
+  watchAll,
+} from '../../api/index.ts';
+import { LABELS, MANAGER } from '../names.ts';
+import { parseRawSimulation, type RawSimulation, SIMULATION } from '../simulation.ts';
+import { holdsPods } from '../status.ts';
+
+export interface PlayedNamespacesOptions extends Omit<PlayedNamespaceOptions, 'onLeft'> {
+  /** Namespaces whose Simulations are always played. */
+  readonly namespaces: readonly string[];
+  /** A label selector. Simulations of matching namespaces are played too. */
+  readonly selector?: string;
+}
+
+/** The namespaces whose Simulations are played, and the Simulations and Jobs in them. */
+export interface PlayedNamespaces {
+  /** The Simulations by `namespace/name`, like the Jobs. */
+  readonly simulations: ReadonlyMap<string, RawSimulation>;
+  readonly jobs: ReadonlyMap<string, Job>;
+  /** Returns the number of namespaces that are played, and of those without the operator's Roles. */
+  counts(): Record<'played' | 'refused', number>;
+  /** Resolves when the state of each namespace is known. */
+  readonly synced: Promise<void>;
+  /** Resolves after the signal has aborted and all work has finished. */
+  readonly ended: Promise<void>;
+}
+
+/** Watches the Simulations and Jobs of the given namespaces, and of those that match the selector. */
+export function playedNamespaces(
+  cluster: Cluster,
+  options: PlayedNamespacesOptions,
+): PlayedNamespaces {
+  const { namespaces, selector, notice, signal, pause } = options;
+  const simulations = new Map<string, RawSimulation>();
+  const jobs = new Map<string, Job>();
+  const entered = new Map<string, PlayedNamespace>();
+  const common = { notice, signal, pause };
+
+  function enter(namespace: string): void {
+    if (entered.has(namespace)) {
+      entered.get(namespace)?.reopen();
+      return;
+    }
+    const one = playedNamespace(cluster, namespace, {
+      onSimulation: mirroredIn(simulations, options.onSimulation),
+      onJob: mirroredIn(jobs, options.onJob),
+      onLeft: () => void entered.delete(namespace),
+      ...common,
+    });
+    entered.set(namespace, one);
+  }
+
+  for (const namespace of namespaces) enter(namespace);
+  const labeled =
+    selector === undefined
+      ? null
+      : labeledNamespaces(cluster, {
+          selector,
+          onLabeled: enter,
+          onUnlabeled(namespace) {
+            if (!namespaces.includes(namespace)) entered.get(namespace)?.close();
+          },
+          ...common,
+        });
+
+  const all = (what: 'settled' | 'ended') =>
+    Promise.all([...entered.values()].map((one) => one[what])).then(() => {});
+  return {
+    simulations,
+    jobs,
+    counts() {
+      const states = [...entered.values()].map(({ state }) => state);
+      const count = (wanted: string) => states.filter((state) => state === wanted).length;
+      return { played: count('played'), refused: count('refused') };
+    },
+    synced: Promise.resolve(labeled?.synced).then(() => all('settled')),
+    ended: Promise.resolve(labeled?.ended).then(() => all('ended')),
+  };
+}
+
+/** Returns a handler that keeps the objects of a watch in a map and passes each change on. */
+function mirroredIn<T>(objects: Map<string, T>, onChange: (key: string, object: T | null) => void) {
+  return (key: string, object: T | null) => {
+    if (object === null) objects.delete(key);
+    else objects.set(key, object);
+    onChange(key, object);
+  };
+}
+
+interface PlayedNamespaceOptions {
+  /** Called for each change, with the key `namespace/name`. Null: the Simulation was deleted, or is no longer played. */
+  readonly onSimulation: (key: string, simulation: RawSimulation | null) => void;
+  readonly onJob: (key: string, job: Job | null) => void;
+  /** Called when the namespace is closed and its last Simulation has ended. It is no longer watched then. */
+  readonly onLeft: () => void;
+  readonly notice: (text: string) => void;
+  readonly signal: AbortSignal;
+  /** Milliseconds between two attempts to read a forbidden namespace, and before an idle one is left. */
+  readonly pause?: number;
+}
+
+/** A namespace whose Simulations are played. */
+interface PlayedNamespace {
+  /** `refused` means that the operator's Roles are missing there; it waits for them. */
+  readonly state: 'unknown' | 'played' | 'refused';
+  /** Resolves when the state is first known, or the signal has aborted. */
+  readonly settled: Promise<void>;
+  /** Starts no further Simulations. Playing ones continue to their end. */
+  close(): void;
+  /** Starts new Simulations again. */
+  reopen(): void;
+  /** Resolves after the signal has aborted and all work has finished. */
+  readonly ended: Promise<void>;
+}
+
+const PAUSE = 5000;
+
+/** Watches the Simulations of a namespace and their Jobs. Calls `onSimulation` only after all Jobs are known. */
+function playedNamespace(
+  cluster: Cluster,
+  namespace: string,
+  options: PlayedNamespaceOptions,
+): PlayedNamespace {
+  const { onSimulation, onLeft, notice, pause = PAUSE } = options;
+  const left = new AbortController();
+  const signal = AbortSignal.any([options.signal, left.signal]);
+  const { promise: settled, resolve: settle } = Promise.withResolvers<void>();
+  const told = new Set<string>();
+  const jobs = new Set<string>();
+  let simulations: ReadonlyMap<string, RawSimulation> = new Map();
+  let state: PlayedNamespace['state'] = 'unknown';
+  let closed = false;
+
+  function tell(key: string, simulation: RawSimulation | null): void {
+    const meant =
+      simulation !== null && (!closed || holdsPods(parseRawSimulation(simulation).status));
+    if (meant) told.add(key);
+    else if (!told.delete(key)) return;
+    onSimulation(key, meant ? simulation : null);
+  }
+
+  function tellAll(): void {
+    for (const [key, simulation] of simulations) tell(key, simulation);
+    void leaveIfIdle();
+  }
+
+  function onJob(key: string, job: Job | null): void {
+    if (job === null) jobs.delete(key);
+    else jobs.add(key);
+    options.onJob(key, job);
+  }
+
+  /** Leaves a closed namespace if nothing plays there. Waits a moment first, because a Simulation may have just started. */
+  async function leaveIfIdle(): Promise<void> {
+    const isIdle = () => closed && told.size === 0 && state !== 'unknown';
+    if (isIdle()) await sleep(pause, undefined, { signal }).catch(() => {});
+    if (!isIdle() || signal.aborted) return;
+    left.abort();
+    for (const key of jobs) onJob(key, null);
+    notice(`left the namespace ${namespace}`);
+    onLeft();
+  }
+
+  /** Reads an object of each kind to check whether this is allowed. The objects need not exist. */
+  function probe(): Promise<unknown> {
+    const key = { namespace, name: MANAGER };
+    return Promise.all([SIMULATION, JOB].map((kind) => cluster.get(kind, key, { signal })));
+  }
+
+  function onRefused(): void {
+    state = 'refused';
+    settle();
+    notice(
+      `Simulations of the namespace ${namespace} are not played: the operator's Roles are missing there; install deploy/namespace; trying again …`,
+    );
+    void leaveIfIdle();
+  }
+
+  async function follow(): Promise<void> {
+    await untilAllowed(probe, { onRefused, notice, signal, pause });
+    const watching = { namespaces: [namespace], notice, signal };
+    const made = watchAll<Job>(cluster, JOB, {
+      ...watching,
+      labels: { [LABELS.managedBy]: MANAGER },
+      onChange: onJob,
+    });
+    const watched = watchAll<RawSimulation>(cluster, SIMULATION, {
+      ...watching,
+      onChange(key, simulation) {
+        if (state !== 'played') return;
+        tell(key, simulation);
+        void leaveIfIdle();
+      },
+    });
+    const ended = Promise.all([made.ended, watched.ended]);
+    try {
+      await Promise.all([made.synced, watched.synced]);
+      notice(`plays Simulations of the namespace ${namespace}`);
+      state = 'played';
+      simulations = watched.objects;
+      tellAll();
+      settle();
+    } finally {
+      await ended;
+    }
+  }
+
+  return {
+    get state() {
+      return state;
+    },
+    settled,
+    close() {
+      closed = true;
+      tellAll();
+    },
+    reopen() {
+      if (!closed) return;
+      closed = false;
+      tellAll();
+    },
+    ended: follow().catch((error) => {
+      settle();
+      if (!signal.aborted) throw error;
+    }),
+  };
+}
+
+interface LabeledNamespacesOptions {
+  /** A label selector in the syntax of kubectl's `-l`. */
+  readonly selector: string;
+  /** Called for each change of a namespace that matches the selector. */
+  readonly onLabeled: (namespace: string) => void;
+  /** Called when a namespace no longer matches, or is being deleted. */
+  readonly onUnlabeled: (namespace: string) => void;
+  readonly notice: (text: string) => void;
+  readonly signal: AbortSignal;
+  /** Milliseconds between two attempts to read namespaces while this is forbidden. */
+  readonly pause?: number;
+}
+
+/** Watches the namespaces that match a label selector until the signal aborts. */
+function labeledNamespaces(
+  cluster: Cluster,
+  options: LabeledNamespacesOptions,
+): { readonly synced: Promise<void>; readonly ended: Promise<void> } {
+  const { selector, onLabeled, onUnlabeled, notice, signal, pause = PAUSE } = options;
+  const { promise: synced, resolve: settle } = Promise.withResolvers<void>();
+
+  function onRefused(): void {
+    settle();
+    notice(
+      `--namespace-selector ${selector}: the operator is not allowed to read namespaces; install deploy/cluster-reader, which has the ClusterRole; trying again …`,
+    );
+  }
+
+  function onChange(key: string, namespace: Namespace | null): void {
+    const name = key.slice('/'.length);
+    if (namespace === null || namespace.metadata?.deletionTimestamp) onUnlabeled(name);
+    else onLabeled(name);
+  }
+
+  async function follow(): Promise<void> {
+    // The namespace `default` exists in every cluster.
+    const probe = () => cluster.get(NAMESPACE, { name: 'default' }, { signal });
+    await untilAllowed(probe, { onRefused, notice, signal, pause });
+    const watching = { namespaces: null, labels: selector, onChange, notice, signal };
+    const { synced, ended } = watchAll<Namespace>(cluster, NAMESPACE, watching);
+    await synced.finally(settle).finally(() => ended);
+  }
+
+  const ended = follow().catch((error) => {
+    settle();
+    if (!signal.aborted) throw error;
+  });
+  return { synced, ended };
+}
+
+interface UntilAllowedOptions {
+  /** Called when the API server first answers that the request is forbidden. */
+  readonly onRefused: () => void;
+  /** Logs the first other error. */
+  readonly notice: (text: string) => void;
+  readonly signal: AbortSignal;
+  /** Milliseconds between two attempts. */
+  readonly pause: number;
+}
+
+/** Repeats a request until the API server allows it. Throws the signal's reason when the signal aborts. */
+async function untilAllowed(
+  ask: () => Promise<unknown>,
+  { onRefused, notice, signal, pause }: UntilAllowedOptions,
+): Promise<void> {
+  let [refused, failed] = [false, false];
+  await retry(ask, {
+    delayOf: () => 0,
+    patience: Number.POSITIVE_INFINITY,
+    firstPause: pause,
+    longestPause: pause,
+    onRetry(error) {
+      if (error instanceof KubernetesError && error.status === 403) {
+        if (!refused) onRefused();
+        refused = true;
+      } else if (!failed) {
+        notice(`${(error as Error).message}; trying again …`);
+        failed = true;
+      }
+    },
+    signal,
+  });
+}

@@ -1,0 +1,67 @@
+import { createServer, type RequestListener } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { askProgress, together } from './progress.ts';
+
+const worker = { phase: 'playing', runsDone: 5, runs: 10, folder: 'x-0123abcd' } as const;
+
+test('adds up the runs that workers have played of their shares', () => {
+  const measuring = { ...worker, phase: 'measuring', runsDone: 0, folder: null } as const;
+  assert.equal(together([measuring, worker, worker]), { ...worker, runsDone: 10, runs: 30 });
+});
+
+test('counts runs that other workers played for one that does not answer', () => {
+  const said = [
+    { ...worker, runsDone: 10, runsKnown: 28 },
+    { ...worker, runsDone: 10, runsKnown: 26 },
+  ];
+  assert.is(together(said).runsDone, 28);
+});
+
+test.run();
+
+const GOOD = { phase: 'playing', hostsReady: 1, hosts: 1, runsDone: 2, runs: 4, folder: null };
+
+async function answered(listener: RequestListener) {
+  const server = createServer(listener);
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const { port } = server.address() as AddressInfo;
+  try {
+    return await askProgress('127.0.0.1', port, 120_000);
+  } finally {
+    server.closeAllConnections();
+    server.close();
+  }
+}
+
+test('returns the progress of a pod', async () => {
+  const paths: (string | undefined)[] = [];
+  const answer = await answered(({ url }, response) => {
+    paths.push(url);
+    response.end(JSON.stringify(GOOD));
+  });
+  assert.equal(answer, { phase: 'playing', runsDone: 2, runs: 4, folder: null });
+  assert.equal(paths, ['/progress']);
+});
+
+test('returns null for an invalid response', async () => {
+  const listeners: RequestListener[] = [
+    (_, response) => response.writeHead(500).end(JSON.stringify(GOOD)),
+    (_, response) => response.end('hello'),
+    (_, response) => response.destroy(),
+    (_, response) => {
+      response.write('{');
+      setTimeout(() => response.destroy(), 5);
+    },
+    (_, response) => response.end(`${' '.repeat(1_000_000)}${JSON.stringify(GOOD)}`),
+  ];
+  for (const [index, listener] of listeners.entries())
+    assert.is(await answered(listener), null, String(index));
+});
+
+test('returns null if nothing listens', async () => {
+  assert.is(await askProgress('127.0.0.1', 1), null);
+});
+
+test.run();

@@ -1,0 +1,61 @@
+import { GossipError } from '../../../base/errors/index.ts';
+import { type Job, KubernetesError, machinesOf, quotasIn } from '../api/index.ts';
+import { type Acceptance, accept, refusal } from './accept/accept.ts';
+import { readGraphs } from './accept/read-graphs.ts';
+import { endingOf } from './diagnose/ending.ts';
+import { explainJob } from './diagnose/explain.ts';
+import { findObstacle } from './diagnose/obstacle.ts';
+import { unscheduledOf } from './diagnose/unscheduled.ts';
+import { currentJobs } from './jobs.ts';
+import type { Lookup, Observation } from './observation.ts';
+import type { OperatorContext } from './settings.ts';
+
+/** Looks up in the cluster what a decision needs. */
+export async function lookUp(
+  lookup: Lookup,
+  observed: Observation,
+  context: OperatorContext,
+): Promise<Observation['lookups']> {
+  const { cluster, signal } = context;
+  const { hosts, player } = currentJobs(observed.simulation, observed.jobs);
+  const explained = async (job: Job | undefined) =>
+    job === undefined ? 'the Job was deleted' : explainJob(cluster, job, signal);
+  switch (lookup) {
+    case 'acceptance':
+      return { acceptance: await acceptance(observed, context) };
+    case 'ending':
+      return { ending: player === undefined ? null : await endingOf(cluster, player, signal) };
+    case 'crash':
+      return { crash: await explained(player) };
+    case 'obstacle':
+      return { obstacle: await findObstacle(cluster, [player, hosts], signal) };
+    case 'missing':
+      return { missing: await explained(hosts) };
+    case 'unscheduled':
+      return { unscheduled: await unscheduledOf(cluster, hosts ?? {}, signal) };
+  }
+}
+
+async function acceptance(
+  { simulation, jobs }: Observation,
+  context: OperatorContext,
+): Promise<Acceptance> {
+  const { name, namespace, requested } = simulation;
+  if (typeof requested === 'string')
+    return { accepted: false, reason: 'InvalidSpec', message: requested };
+  const { cluster, settings, signal } = context;
+  const { matchLabels } = requested.spec.graphSelector;
+  try {
+    const selected = await readGraphs(cluster, namespace, matchLabels, signal);
+    const quotas = await quotasIn(cluster, namespace, { signal });
+    // A Simulation that has pods is not refused because machines were removed.
+    const checksMachines = !settings.autoscaled && jobs.length === 0;
+    const machines = checksMachines ? await machinesOf(cluster, { signal }) : null;
+    const limits = { hosts: settings.mostHosts, quotas, cluster: machines ?? undefined };
+    return await accept({ name, namespace, ...requested, selected, limits });
+  } catch (error) {
+    if (error instanceof KubernetesError || !(error instanceof GossipError)) throw error;
+    // Errors without a reason are about a Graph.
+    return refusal(error, 'InvalidGraph');
+  }
+}

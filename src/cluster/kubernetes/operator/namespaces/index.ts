@@ -1,1 +1,0 @@
-export { playedNamespaces } from './played-namespaces.ts';

@@ -1,0 +1,133 @@
+import { createHash } from 'node:crypto';
+import type { V1PodSpec } from '@kubernetes/client-node';
+import type { PodResources } from '../../../../simulation/estimate/index.ts';
+import type { DeploymentSpec, SimulationSpec } from '../../../../simulation/plan/index.ts';
+import type { Json, Metadata } from '../../api/index.ts';
+import { LABELS, MANAGER, namesOf } from '../names.ts';
+import type { SimulationStatus } from '../status.ts';
+
+/** A graph of a Simulation, as it was when the Simulation was accepted. */
+export type AcceptedGraph = NonNullable<SimulationStatus['accepted']>[number];
+
+/** Assumed number of edges per node for a graph in the storage. */
+const EDGES_A_NODE = 10;
+
+/** Returns the number of edges of a graph. It is an estimate if only the runner reads the graph. */
+export function edgesOf({ nodes, edges = nodes * EDGES_A_NODE }: AcceptedGraph): number {
+  return edges;
+}
+
+/** The input for the objects of one graph of a Simulation. The same input always gives the same objects. */
+export interface Blueprint {
+  readonly simulation: { readonly name: string; readonly namespace: string; readonly uid: string };
+  /** Labels for Kueue. If they name a queue, the Job of hosts or workers is suspended until Kueue admits it. */
+  readonly kueue: Readonly<Record<string, string>>;
+  readonly spec: SimulationSpec & { readonly seed: number };
+  readonly deployment: DeploymentSpec;
+  /** All graphs, in the order of play. */
+  readonly graphs: readonly AcceptedGraph[];
+  /** Index of the current graph; 0 with deployment: memory, because workers play all graphs. */
+  readonly graph: number;
+  /** When the Simulation was accepted (ISO 8601). */
+  readonly startTime: string;
+  /** Resources of each host, or of each worker. */
+  readonly resources: PodResources;
+  readonly runnerResources: PodResources;
+  readonly image: string;
+  readonly pullPolicy: string | undefined;
+  readonly pullSecrets?: Json<V1PodSpec>['imagePullSecrets'];
+  /** Where results go, such as s3://simulations. */
+  readonly results: string;
+  /** The Secret in the Simulation's namespace with the settings of that storage. */
+  readonly storageSecret: string;
+  /** Further environment variables of runners and workers. */
+  readonly environment?: Readonly<Record<string, string>>;
+}
+
+/** The default of startDeadlineSeconds. */
+const START_DEADLINE = 600;
+
+/** Returns the names of the objects. */
+export function namesFor({ simulation, graph }: Blueprint) {
+  return namesOf(simulation, graph);
+}
+
+/** Whether the nodes live on hosts. Otherwise workers play whole runs in memory. */
+export function onHosts({ deployment }: Pick<DeploymentSpec, 'deployment'>): boolean {
+  return deployment !== 'memory';
+}
+
+/** Returns the number of pods in the Job of hosts or workers. */
+export function podsOf(deployment: DeploymentSpec, nodes: number): number {
+  if (!onHosts(deployment)) return deployment.parallelism ?? 1;
+  return Math.ceil(nodes / (deployment.nodesPerHost ?? 1));
+}
+
+/** Returns how long pods may take to start, in seconds. */
+export function startDeadlineOf({ startDeadlineSeconds = START_DEADLINE }: DeploymentSpec): number {
+  return startDeadlineSeconds;
+}
+
+const LONGEST_VALUE = 63;
+const HASH = 8;
+
+/** The component that a pod runs. */
+export type Component = 'host' | 'runner' | 'worker';
+
+/** Annotations of Jobs from which an operator restores the lost status of a Simulation. */
+export const SEED_ANNOTATION = 'gossip.io/seed';
+export const START_ANNOTATION = 'gossip.io/start-time';
+
+/** Returns a Simulation's name as the value of a label. A name that is too long is cut and gets a hash. */
+export function simulationLabel(name: string): string {
+  if (name.length <= LONGEST_VALUE) return name;
+  const hash = createHash('sha256').update(name).digest('hex').slice(0, HASH);
+  return `${name.slice(0, LONGEST_VALUE - HASH - 1).replace(/[.-]+$/, '')}-${hash}`;
+}
+
+/** Returns the labels of all objects for a graph of a Simulation. */
+export function labelsOf({ simulation, graph }: Blueprint): Record<string, string> {
+  return {
+    [LABELS.name]: 'gossip',
+    [LABELS.managedBy]: MANAGER,
+    [LABELS.simulation]: simulationLabel(simulation.name),
+    [LABELS.graph]: String(graph),
+  };
+}
+
+/** Returns the labels by which Services and NetworkPolicies select the pods of a component. */
+export function podLabels(blueprint: Blueprint, component: Component): Record<string, string> {
+  return { ...labelsOf(blueprint), [LABELS.component]: component };
+}
+
+/** Returns the metadata of an object that the Simulation owns. It is deleted with the Simulation. */
+export function ownedMetadata(blueprint: Blueprint, name: string): Metadata {
+  const { simulation } = blueprint;
+  return {
+    name,
+    namespace: simulation.namespace,
+    labels: labelsOf(blueprint),
+    ownerReferences: [
+      {
+        apiVersion: 'gossip.io/v1',
+        kind: 'Simulation',
+        name: simulation.name,
+        uid: simulation.uid,
+        controller: true,
+      },
+    ],
+  };
+}
+
+/** Returns the metadata of a Job, which also has the Simulation's seed and start time. */
+export function jobMetadata(blueprint: Blueprint, name: string): Metadata {
+  const metadata = ownedMetadata(blueprint, name);
+  return {
+    ...metadata,
+    labels: { ...blueprint.kueue, ...metadata.labels },
+    annotations: {
+      [SEED_ANNOTATION]: String(blueprint.spec.seed),
+      [START_ANNOTATION]: blueprint.startTime,
+    },
+  };
+}

@@ -1,0 +1,153 @@
+import { randomBytes } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import {
+  hostResources,
+  runnerResources,
+  workerResources,
+} from '../../../../simulation/estimate/index.ts';
+import { clusterDomain } from '../../../index.ts';
+import type { Certificates } from '../../../tls/index.ts';
+import { type Cluster, JOB, type Job, NETWORK_POLICY, SECRET, SERVICE } from '../../api/index.ts';
+import { namesOf, REQUESTED_ANNOTATION } from '../names.ts';
+import type { Decision, Removal } from '../observation.ts';
+import type { OperatorSettings } from '../settings.ts';
+import type { ParsedSimulation } from '../simulation.ts';
+import type { AcceptedStatus } from '../status.ts';
+import {
+  type AcceptedGraph,
+  type Blueprint,
+  edgesOf,
+  namesFor,
+  onHosts,
+  podsOf,
+} from './blueprint.ts';
+import { hostsJob } from './hosts-job.ts';
+import { hostsService, networkPolicy } from './network.ts';
+import { runnerJob, workersJob } from './runner-job.ts';
+import { isEncrypted, secretOf } from './secret.ts';
+
+/** Collects the input for the objects of a graph. Returns null if the spec is invalid. */
+export function blueprintOf(
+  { name, namespace, uid, kueue, requested }: ParsedSimulation,
+  status: AcceptedStatus,
+  graph: number,
+  settings: OperatorSettings,
+): Blueprint | null {
+  if (typeof requested === 'string') return null;
+  const { spec, deployment } = requested;
+  const { seed, startTime, accepted } = status;
+  const played = onHosts(deployment) ? [accepted[graph]] : accepted;
+  const size = largest(played);
+  const { image, pullPolicy, pullSecrets, results, storageSecret, environment } = settings;
+  return {
+    simulation: { name, namespace, uid },
+    kueue,
+    spec: { ...spec, seed },
+    deployment,
+    graphs: accepted,
+    graph,
+    startTime,
+    resources: onHosts(deployment)
+      ? hostResources(size, deployment.nodesPerHost)
+      : workerResources(size),
+    runnerResources: runnerResources(size, podsOf(deployment, size.nodes)),
+    image,
+    pullPolicy,
+    pullSecrets,
+    results,
+    storageSecret,
+    environment,
+  };
+}
+
+function largest(graphs: readonly AcceptedGraph[]): { nodes: number; edges: number } {
+  let nodes = 0;
+  let edges = 0;
+  for (const graph of graphs) {
+    nodes = Math.max(nodes, graph.nodes);
+    edges = Math.max(edges, edgesOf(graph));
+  }
+  return { nodes, edges };
+}
+
+const TOKEN_BYTES = 32;
+
+/**
+ * Creates the objects that play a graph. Existing Secrets and Jobs are kept, because a Secret and the pods of a Job are
+ * immutable. The runner is created last, so that it finds all others, and only after Kueue has admitted its hosts.
+ */
+export async function createObjects(
+  cluster: Cluster,
+  blueprint: Blueprint,
+  existing: readonly Job[],
+  signal: AbortSignal,
+): Promise<void> {
+  const policy = await cluster.apply(NETWORK_POLICY, networkPolicy(blueprint), { signal });
+  const token = randomBytes(TOKEN_BYTES).toString('base64url');
+  const certificates = isEncrypted(blueprint) ? await certificatesFor(blueprint) : null;
+  await cluster.create(SECRET, secretOf(blueprint, policy, { token, certificates }), { signal });
+  const hosted = onHosts(blueprint.deployment);
+  if (hosted) await cluster.apply(SERVICE, hostsService(blueprint), { signal });
+  for (const job of hosted
+    ? [hostsJob(blueprint), runnerJob(blueprint)]
+    : [workersJob(blueprint)]) {
+    const found = existing.find(({ metadata }) => metadata?.name === job.metadata?.name);
+    // An apply would suspend a Job again that Kueue has just admitted.
+    const { spec } = found ?? (await cluster.create(JOB, job, { signal })) ?? job;
+    if (spec?.suspend) return;
+  }
+}
+
+/** Lets a Job run more pods at once. Does nothing if the Job has changed meanwhile, because this triggers another reconciliation. */
+export async function widen(
+  cluster: Cluster,
+  { job, parallelism }: NonNullable<Decision['widen']>,
+  signal: AbortSignal,
+): Promise<void> {
+  const { name = '', namespace, uid, resourceVersion } = job.metadata ?? {};
+  await cluster.patch(
+    JOB,
+    { name, namespace, uid, resourceVersion },
+    {
+      metadata: { annotations: { [REQUESTED_ANNOTATION]: new Date().toISOString() } },
+      spec: { parallelism },
+    },
+    { signal },
+  );
+}
+
+/** Deletes objects of a graph. A Job exists until its pods are gone, so old and new pods never run at once. */
+export async function removeObjects(
+  cluster: Cluster,
+  simulation: ParsedSimulation,
+  { graph, hosts, runner, policy }: Removal,
+  signal: AbortSignal,
+): Promise<void> {
+  const { namespace } = simulation;
+  const names = namesOf(simulation, graph);
+  if (policy) await cluster.delete(NETWORK_POLICY, { namespace, name: names.hosts }, { signal });
+  if (hosts) await cluster.delete(SERVICE, { namespace, name: names.hosts }, { signal });
+  const jobs = [...(runner ? [names.runner] : []), ...(hosts ? [names.hosts] : [])];
+  for (const name of jobs) {
+    await cluster.delete(JOB, { namespace, name }, { propagation: 'Foreground', signal });
+  }
+}
+
+/**
+ * Validity of certificates, in milliseconds. A Simulation may be suspended for months. Only its own pods trust the
+ * certificates, which are removed when it ends.
+ */
+const LIFETIME = 365 * 86_400_000;
+
+/**
+ * Makes certificates for the hosts of a graph and for their runner. They include the hosts' DNS names, for tools like
+ * grpcurl.
+ */
+async function certificatesFor(blueprint: Blueprint): Promise<Certificates> {
+  const service = `${namesFor(blueprint).hosts}.${blueprint.simulation.namespace}.svc`;
+  const domain = clusterDomain(await readFile('/etc/resolv.conf', 'utf8').catch(() => ''));
+  const names = [`*.${service}`, `*.${service}.${domain}`];
+  // Loaded lazily, because an operator on standby needs no certificates.
+  const { makeCertificates } = await import('../../../tls/make-certificates.ts');
+  return makeCertificates(new Date(Date.now() + LIFETIME), names);
+}

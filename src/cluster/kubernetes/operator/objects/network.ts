@@ -1,0 +1,54 @@
+import type { NetworkPolicy, Service } from '../../api/index.ts';
+import { type Blueprint, namesFor, onHosts, ownedMetadata, podLabels } from './blueprint.ts';
+import { HOST_PORT, PEER_PORT } from './hosts-job.ts';
+
+/**
+ * Returns the headless Service by which the runner finds hosts, at `<job>-<index>.<service>`. These names also resolve
+ * before a host is ready.
+ */
+export function hostsService(blueprint: Blueprint): Service {
+  return {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: ownedMetadata(blueprint, namesFor(blueprint).hosts),
+    spec: {
+      clusterIP: 'None',
+      publishNotReadyAddresses: true,
+      selector: podLabels(blueprint, 'host'),
+      ports: [
+        { name: 'grpc', port: HOST_PORT },
+        { name: 'peers', port: PEER_PORT },
+      ],
+    },
+  };
+}
+
+/**
+ * Returns the NetworkPolicy of a graph. Only the runner and other hosts can connect to hosts, and hosts can connect only to
+ * each other. Nothing can connect to workers. Other policies allow polls of the progress, and connections from runners and
+ * workers. This policy is created first, because it owns the Secret.
+ */
+export function networkPolicy(blueprint: Blueprint): NetworkPolicy {
+  const pods = (component: 'host' | 'runner') => [
+    { podSelector: { matchLabels: podLabels(blueprint, component) } },
+  ];
+  const port = (number: number) => [{ protocol: 'TCP', port: number }];
+  const hosts = onHosts(blueprint.deployment);
+  return {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: ownedMetadata(blueprint, namesFor(blueprint).hosts),
+    spec: {
+      podSelector: { matchLabels: podLabels(blueprint, hosts ? 'host' : 'worker') },
+      policyTypes: hosts ? ['Ingress', 'Egress'] : ['Ingress'],
+      ingress: hosts
+        ? [
+            { from: pods('runner'), ports: port(HOST_PORT) },
+            { from: pods('host'), ports: port(PEER_PORT) },
+          ]
+        : [],
+      // Hosts get IP addresses from the runner, so they need no DNS.
+      ...(hosts && { egress: [{ to: pods('host'), ports: port(PEER_PORT) }] }),
+    },
+  };
+}

@@ -1,1 +1,0 @@
-export { createProgressPolls, type ProgressPolls } from './progress-polls.ts';

@@ -1,0 +1,99 @@
+import { GossipError } from '../../../base/errors/index.ts';
+import { fieldError } from '../../../graph/formats/index.ts';
+import {
+  type DeploymentSpec,
+  partsOf,
+  type SimulationSpec,
+  simulationResource,
+} from '../../../simulation/plan/index.ts';
+import type { Kind, KubernetesObject } from '../api/index.ts';
+import { kueueLabels, PLAY_ANNOTATION } from './names.ts';
+import { type SimulationStatus, simulationStatus } from './status.ts';
+
+/** A Simulation from the API server, not yet parsed. */
+export interface RawSimulation extends KubernetesObject {
+  readonly spec?: unknown;
+  readonly status?: unknown;
+}
+
+/** A Graph from the API server, not yet parsed. */
+export interface RawGraph extends KubernetesObject {
+  readonly spec?: unknown;
+}
+
+export const SIMULATION: Kind<RawSimulation> = {
+  apiVersion: 'gossip.io/v1',
+  kind: 'Simulation',
+  plural: 'simulations',
+  namespaced: true,
+};
+
+export const GRAPH: Kind<RawGraph> = {
+  apiVersion: 'gossip.io/v1',
+  kind: 'Graph',
+  plural: 'graphs',
+  namespaced: true,
+};
+
+/** A parsed Simulation from the API server. */
+export interface ParsedSimulation {
+  readonly name: string;
+  readonly namespace: string;
+  readonly uid: string;
+  readonly generation: number;
+  /** ISO 8601. */
+  readonly created: string;
+  /** Whether it is being deleted. */
+  readonly deleting: boolean;
+  /** Whether its annotation allows it to be played although it is older than the operator. */
+  readonly mayPlay: boolean;
+  /** Its labels for Kueue, which are copied to its Jobs. */
+  readonly kueue: Readonly<Record<string, string>>;
+  /** The parsed spec, or a message that explains why it is invalid. */
+  readonly requested:
+    | { readonly spec: SimulationSpec; readonly deployment: DeploymentSpec }
+    | string;
+  /** The valid fields of the status. Others were edited, or written by another version. */
+  readonly status: SimulationStatus;
+}
+
+/** Parses a Simulation from the API server. Never throws. */
+export function parseRawSimulation(resource: RawSimulation): ParsedSimulation {
+  const { metadata = {}, status } = resource;
+  const { name = '', namespace = '', uid = '', generation = 0, annotations = {} } = metadata;
+  return {
+    name,
+    namespace,
+    uid,
+    generation,
+    created: metadata.creationTimestamp ?? '',
+    deleting: metadata.deletionTimestamp !== undefined,
+    mayPlay: annotations[PLAY_ANNOTATION] === 'true',
+    kueue: kueueLabels(metadata.labels),
+    requested: requestedOf(resource),
+    status: statusOf(status),
+  };
+}
+
+/** Returns the valid fields of a status. Others were edited, or written by another version. */
+function statusOf(status: unknown): SimulationStatus {
+  const fields = typeof status === 'object' && status !== null ? status : {};
+  const known = Object.entries(simulationStatus.shape).flatMap(([name, schema]) => {
+    const { success, data } = schema.safeParse((fields as Record<string, unknown>)[name]);
+    return success && data !== undefined ? [[name, data]] : [];
+  });
+  return Object.fromEntries(known);
+}
+
+function requestedOf(resource: RawSimulation): ParsedSimulation['requested'] {
+  const value = asInFile(SIMULATION, resource);
+  const parsed = simulationResource.safeParse(value);
+  if (parsed.success) return partsOf(parsed.data.spec);
+  const error = fieldError(simulationResource, parsed.error, value, '', () => undefined);
+  return error instanceof GossipError ? error.message : String(error);
+}
+
+/** Returns a Graph or a Simulation in the form that it has in a file. */
+export function asInFile({ apiVersion, kind }: Kind, { metadata, spec }: RawGraph): unknown {
+  return { apiVersion, kind, metadata, spec };
+}

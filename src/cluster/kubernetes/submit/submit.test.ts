@@ -1,0 +1,272 @@
+import { join } from 'node:path';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { graphYaml, inFolder, simulationYaml } from '../../../apps/cli/command.fixture.ts';
+import type { RunFlags } from '../../../apps/cli/flags/run-flags.ts';
+import { askedFor } from '../../../apps/cli/run/asked.ts';
+import { sourceHash } from '../../../graph/content-hash.ts';
+import { parseGraphResource } from '../../../graph/formats/index.ts';
+import { partsOf, simulationResource } from '../../../simulation/plan/index.ts';
+import { CONFIG_MAP } from '../api/index.ts';
+import { type ClusterFixture, clusterFixture } from '../operator/cluster.fixture.ts';
+import { GRAPH, type RawGraph, SIMULATION } from '../operator/simulation.ts';
+import { type Submitted, submit } from './submit.ts';
+
+const FILES = {
+  'ring.txt': '0 1\n1 2\n2 0\n',
+  'path.txt': 'a b\nb c\n',
+  'names.txt': 'd b\nb a\n',
+  'star.yaml': graphYaml('star', ['0 1 2 3', '1', '2', '3']),
+  'sim.yaml': simulationYaml('sim', 'repetitions: 2'),
+  'clubs.json': JSON.stringify({
+    nodes: [0, 1, 2].map((id) => ({ id, club: id % 2 })),
+    links: [0, 1].map((source) => ({ source, target: source + 1 })),
+  }),
+  'two.yaml': ['planted', 'louvain']
+    .map((which) =>
+      simulationYaml(which, `communities: ${which}`).replace('series: tests', 'name: clubs'),
+    )
+    .join('---\n'),
+  'ring.csv': '0,x\n1,y\n2,x\n',
+  'strategies/mine.ts': `export default {
+  summary: 'all alike', measures: [], parameters: {}, weigh: (_, __, out) => { out.fill(1); } };`,
+};
+const FLAGS: RunFlags = { jobs: 1, format: 'table' };
+
+/** Creates the simulations of files and flags in a cluster, and returns the notices. */
+async function bring(
+  cluster: ClusterFixture,
+  folder: string,
+  files: readonly string[],
+  flags: Partial<RunFlags> = {},
+  deployment = {},
+) {
+  const said: string[] = [];
+  const paths = files.map((file) => join(folder, file));
+  const all = await askedFor(paths, { ...FLAGS, ...flags });
+  const begun: Submitted[] = [];
+  const options = {
+    ...{ cluster, namespace: 'n', deployment },
+    strategies: flags.strategies === undefined ? [] : [flags.strategies],
+    protocols: flags.protocols === undefined ? [] : [flags.protocols],
+    signal: new AbortController().signal,
+    notice: (text: string) => void said.push(text),
+  };
+  await submit(all, options, begun);
+  return { all, begun, said };
+}
+
+const inCluster = (use: (cluster: ClusterFixture, folder: string) => Promise<void>) => () =>
+  inFolder(FILES, (folder) => use(clusterFixture(), folder));
+
+/** Returns a field of a Simulation's spec. */
+function field(cluster: ClusterFixture, name: string, field: string): unknown {
+  const { spec = {} } = cluster.find(SIMULATION, name);
+  return (spec as Record<string, unknown>)[field];
+}
+
+async function refused(action: Promise<unknown>): Promise<string> {
+  try {
+    await action;
+  } catch (error) {
+    assert.is((error as Error).name, 'GossipError');
+    return (error as Error).message;
+  }
+  return 'nothing was thrown';
+}
+
+test(
+  'creates Graphs from every format, and a Simulation for each algorithm',
+  inCluster(async (cluster, folder) => {
+    const algorithm = ['default', 'weighted_factor_memory'];
+    const { all } = await bring(cluster, folder, ['path.txt', 'ring.txt', 'star.yaml'], {
+      ...{ algorithm, name: 'three', repetitions: 5 },
+    });
+    assert.equal(cluster.changes, [
+      'create Graph path',
+      'create Graph ring',
+      'create Graph star',
+      'create Simulation three-default',
+      'create Simulation three-weighted-factor-memory',
+    ]);
+    const [{ plan }] = all;
+    for (const { source, sha256 } of plan.graphs) {
+      const graph = cluster.find(GRAPH, source.name);
+      const read = parseGraphResource(graph, 'Graph', () => undefined);
+      assert.is(sourceHash(read), sha256);
+      // Each of the three graphs has the label that selects them. Labels do not change the hash of a graph.
+      const labels = Object.keys(read.labels).filter((label) => label.startsWith('gossip.io/set-'));
+      assert.is(labels.length, 1);
+    }
+    const simulations = plan.graphs.length === 3 && [
+      cluster.find(SIMULATION, 'three-default'),
+      cluster.find(SIMULATION, 'three-weighted-factor-memory'),
+    ];
+    assert.ok(simulations);
+    const specs = simulations.map((one) => partsOf(simulationResource.parse(one).spec).spec);
+    assert.equal(
+      specs.map(({ repetitions }) => repetitions),
+      [5, 5],
+    );
+    // Both have the same seed, so that they can be compared.
+    assert.equal(
+      specs.map(({ seed }) => seed),
+      [plan.seed, plan.seed],
+    );
+  }),
+);
+
+test(
+  'creates Graphs with the communities of a file or of node attributes',
+  inCluster(async (cluster, folder) => {
+    await bring(cluster, folder, ['ring.txt'], { communities: join(folder, 'ring.csv') });
+    const { all } = await bring(cluster, folder, ['clubs.json'], { communities: 'planted' });
+    for (const name of ['ring', 'clubs']) {
+      const read = parseGraphResource(cluster.find(GRAPH, name), 'Graph', () => undefined);
+      assert.is(read.communities, '0,1,0');
+      assert.is(field(cluster, `${name}-default`, 'communities'), 'planted');
+      if (name === 'clubs') assert.is(sourceHash(read), all[0].plan.graphs[0].sha256);
+    }
+    assert.match(
+      await refused(bring(clusterFixture(), folder, ['clubs.json', 'two.yaml'])),
+      /clubs\.json: the Simulations use the graph clubs with different communities/,
+    );
+  }),
+);
+
+test(
+  'creates a graph as it was read, independent of --order-nodes',
+  inCluster(async (cluster, folder) => {
+    await bring(cluster, folder, ['names.txt'], { orderNodes: 'name', name: 'one' });
+    await bring(cluster, folder, ['names.txt'], { name: 'two' });
+    const { nodeLabels } = cluster.find(GRAPH, 'names').spec as { nodeLabels?: unknown };
+    assert.equal(nodeLabels, ['d', 'b', 'a']);
+    assert.equal(
+      ['one-default', 'two-default'].map((name) => field(cluster, name, 'orderNodes')),
+      ['name', undefined],
+    );
+  }),
+);
+
+test(
+  'creates nothing if two simulations have the same name',
+  inCluster(async (cluster, folder) => {
+    const asked = (repetitions: number) =>
+      askedFor([join(folder, 'ring.txt')], { ...FLAGS, repetitions });
+    const options = {
+      ...{
+        cluster,
+        namespace: 'n',
+        deployment: {},
+        strategies: [],
+        protocols: [],
+        notice: () => {},
+      },
+      signal: new AbortController().signal,
+    };
+    const both = [...(await asked(2)), ...(await asked(3))];
+    const message = await refused(submit(both, options, []));
+    assert.match(message, /two simulations have the name ring-default/);
+    assert.throws(() => cluster.find(SIMULATION, 'ring-default'));
+  }),
+);
+
+test(
+  'sets a given seed in the spec, and otherwise lets the operator draw it for a single simulation',
+  inCluster(async (cluster, folder) => {
+    await bring(cluster, folder, ['ring.txt'], {}, { nodesPerHost: 3 });
+    assert.equal(cluster.find(SIMULATION, 'ring-default').spec, {
+      graphSelector: { matchLabels: { name: 'ring' } },
+      repetitions: 30,
+      nodesPerHost: 3,
+    });
+    await bring(cluster, folder, ['ring.txt'], { seed: 4, name: 'other' });
+    assert.is(field(cluster, 'other-default', 'seed'), 4);
+  }),
+);
+
+test(
+  'follows an equal existing Simulation, and rejects a different one',
+  inCluster(async (cluster, folder) => {
+    const algorithm = ['default'];
+    const first = await bring(cluster, folder, ['ring.txt'], { algorithm });
+    const { length } = cluster.changes;
+    const again = await bring(cluster, folder, ['ring.txt'], { algorithm });
+    assert.is(again.begun[0].uid, first.begun[0].uid);
+    assert.equal(again.said, ['ring-default already exists; following it']);
+    const other = bring(cluster, folder, ['ring.txt'], { algorithm, repetitions: 3 });
+    assert.match(
+      await refused(other),
+      /Simulation ring-default, which differs \(spec\.repetitions: existing 30, requested 3\).*--name.*kubectl delete simulation ring-default -n n/,
+    );
+    const seeded = bring(cluster, folder, ['ring.txt', 'star.yaml'], { algorithm, seed: 3 });
+    assert.match(await refused(seeded), /differs \(spec\.graphSelector/);
+    assert.is(cluster.changes.length, length);
+    // Further algorithms use the seed of the existing Simulations.
+    cluster.setStatus(SIMULATION, 'ring-default', { state: 'Running', seed: 99 });
+    await bring(cluster, folder, ['ring.txt'], { algorithm: ['default', 'default_memory'] });
+    assert.is(field(cluster, 'ring-default-memory', 'seed'), 99);
+    // The graph may have changed since the Simulation was accepted.
+    const accepted = [{ name: 'ring', sha256: '0'.repeat(64), nodes: 3 }];
+    cluster.setStatus(SIMULATION, 'ring-default', { state: 'Running', accepted });
+    assert.match(
+      await refused(bring(cluster, folder, ['ring.txt'], { algorithm })),
+      /differs \(its graph ring differs\)/,
+    );
+  }),
+);
+
+test(
+  'reuses an equal existing Graph, and does not change a different one',
+  inCluster(async (cluster, folder) => {
+    await bring(cluster, folder, ['star.yaml', 'ring.txt']);
+    await bring(cluster, folder, ['star.yaml', 'path.txt'], { name: 'more' });
+    const labels = Object.keys(cluster.find(GRAPH, 'star').metadata?.labels ?? {});
+    assert.is(labels.filter((label) => label.startsWith('gossip.io/set-')).length, 2);
+    assert.ok(labels.includes('series'));
+    const metadata = { name: 'ring', namespace: 'n' };
+    cluster.put(GRAPH, { metadata, spec: { adjacencyList: ['0 1', '1'] } } as RawGraph);
+    const { length } = cluster.changes;
+    const other = bring(cluster, folder, ['ring.txt'], { name: 'third' });
+    assert.match(
+      await refused(other),
+      /the namespace n already has a Graph ring, which differs from that of .*ring\.txt: .*kubectl delete graph ring -n n/,
+    );
+    assert.is(cluster.changes.length, length);
+  }),
+);
+
+test(
+  'keeps the selector of a Simulation, and rejects it if it selects further Graphs',
+  inCluster(async (cluster, folder) => {
+    await bring(cluster, folder, ['star.yaml', 'sim.yaml']);
+    assert.equal(cluster.find(SIMULATION, 'sim').spec, {
+      graphSelector: { matchLabels: { series: 'tests' } },
+      repetitions: 2,
+    });
+    const metadata = { name: 'further', namespace: 'n', labels: { series: 'tests' } };
+    cluster.put(GRAPH, { metadata, spec: { adjacencyList: ['0 1', '1'] } } as RawGraph);
+    const flags = { name: 'again' };
+    assert.match(
+      await refused(bring(cluster, folder, ['star.yaml', 'sim.yaml'], flags)),
+      /^again selects Graphs with series=tests, but the namespace n has others with these labels: further;/,
+    );
+  }),
+);
+
+test(
+  'creates a ConfigMap with custom strategies, which is deleted with the Simulation',
+  inCluster(async (cluster, folder) => {
+    const flags = { strategies: join(folder, 'strategies'), algorithm: ['mine', 'default'] };
+    const { begun } = await bring(cluster, folder, ['ring.txt'], flags);
+    const strategies = String(field(cluster, 'ring-mine', 'strategies'));
+    assert.match(strategies, /^ring-mine-strategies-[0-9a-f]{8}$/);
+    const configMap = cluster.find(CONFIG_MAP, strategies);
+    assert.equal(configMap.data, { 'mine.ts': FILES['strategies/mine.ts'] });
+    const [owner] = configMap.metadata?.ownerReferences ?? [];
+    assert.is(owner.uid, begun[0].uid);
+    assert.is(field(cluster, 'ring-default', 'strategies'), undefined);
+  }),
+);
+
+test.run();

@@ -1,0 +1,284 @@
+import { isDeepStrictEqual } from 'node:util';
+import { inputError } from '../../../base/errors/index.ts';
+import {
+  type DeploymentSpec,
+  type PlannedSimulation,
+  partsOf,
+  type SimulationPlan,
+  type SimulationSpec,
+  simulationResource,
+} from '../../../simulation/plan/index.ts';
+import { type Cluster, CONFIG_MAP, KubernetesError } from '../api/index.ts';
+import {
+  type ParsedSimulation,
+  parseRawSimulation,
+  type RawGraph,
+  type RawSimulation,
+  SIMULATION,
+  type SimulationStatus,
+} from '../operator/index.ts';
+import { type CodeField, configMapName, configMapOf, readCodeFiles } from './code-files.ts';
+import {
+  findGraph,
+  type GraphToSubmit,
+  labeledGraphs,
+  makeGraph,
+  refuseFurther,
+} from './graphs.ts';
+import { selectorOf, simulationResourceOf } from './resources.ts';
+
+/** Where and how to create simulations. */
+export interface SubmitOptions {
+  readonly cluster: Cluster;
+  readonly namespace: string;
+  /** Deployment fields from flags, which override those of the Simulations. */
+  readonly deployment: DeploymentSpec;
+  /** Folders with custom strategies. */
+  readonly strategies: readonly string[];
+  /** Folders with custom protocols. */
+  readonly protocols: readonly string[];
+  readonly signal: AbortSignal;
+  readonly notice: (text: string) => void;
+}
+
+/** A simulation in the cluster. */
+export interface Submitted {
+  readonly asked: PlannedSimulation;
+  readonly name: string;
+  readonly uid: string;
+  readonly deployment: DeploymentSpec;
+}
+
+/** How long to retry the first request if the cluster does not answer, in milliseconds. */
+const PATIENCE = 5000;
+
+/**
+ * Creates simulations and their graphs in the cluster, and adds each to `begun`. Reuses an existing Simulation or Graph
+ * with the same name if it is equal, and changes no other objects.
+ *
+ * @throws GossipError before it creates anything, if an existing object conflicts
+ */
+export async function submit(
+  all: readonly PlannedSimulation[],
+  options: SubmitOptions,
+  begun: Submitted[],
+): Promise<void> {
+  const { namespace } = options;
+  refuseDoubles(all);
+  const existing = await simulationsIn(options);
+  const seed = commonSeed(all, existing);
+  const wanted = all.map((asked) => {
+    const { simulation, plan, drawn } = asked;
+    // The graphs as they were read, since the cluster orders their nodes itself.
+    const graphs = plan.graphs.map(({ given }) => given);
+    const matchLabels = selectorOf(simulation, graphs);
+    const deployment = deploymentOf(asked, options);
+    const resource = simulationResourceOf(simulation, {
+      ...{ matchLabels, deployment },
+      seed: drawn ? seed : null,
+    });
+    const found = existing.get(plan.name);
+    if (found !== undefined) refuseOther(found, resource, asked, namespace);
+    return { asked, graphs, matchLabels, deployment, resource, found };
+  });
+  const missing = wanted.filter(({ found }) => found === undefined);
+  const labeled = labeledGraphs(missing);
+  const checked: { readonly graph: GraphToSubmit; readonly object: RawGraph | null }[] = [];
+  for (const graph of labeled) checked.push({ graph, object: await findGraph(graph, options) });
+  for (const { asked, matchLabels, graphs } of missing) {
+    if (Object.keys(asked.simulation.spec.graphSelector.matchLabels).length > 0)
+      await refuseFurther(asked.plan.name, matchLabels, graphs, options);
+  }
+
+  for (const { graph, object } of checked) await makeGraph(graph, object, options);
+  for (const { asked, deployment, resource, found } of wanted) {
+    const { uid } =
+      found === undefined
+        ? await createSimulation(asked, resource, options)
+        : followExisting(found, options);
+    begun.push({ asked, name: asked.plan.name, uid, deployment });
+    if (found !== undefined) continue;
+    // The pods wait for these ConfigMaps, so they can be created after the Simulation that owns them.
+    for (const field of neededCode(asked)) {
+      await makeConfigMap(field, asked.plan.name, uid, options);
+    }
+  }
+}
+
+/**
+ * Rejects simulations with the same name. A study can have one algorithm twice with different parameters. Its results
+ * folders differ by their ids, but a cluster needs unique names.
+ */
+function refuseDoubles(all: readonly PlannedSimulation[]): void {
+  const names = all.map(({ plan }) => plan.name);
+  const double = names.find((name, index) => names.indexOf(name) !== index);
+  if (double === undefined) return;
+  throw inputError(
+    `two simulations have the name ${double}, which must be unique in a cluster: name each algorithm once, with lists of parameters`,
+  );
+}
+
+function followExisting(found: RawSimulation, { notice }: SubmitOptions): ParsedSimulation {
+  const parsed = parseRawSimulation(found);
+  const { name, status } = parsed;
+  notice(
+    status.state === 'Complete'
+      ? `${name} already exists and is complete; use another --name to run it again`
+      : `${name} already exists; following it`,
+  );
+  return parsed;
+}
+
+async function createSimulation(
+  asked: PlannedSimulation,
+  resource: RawSimulation,
+  { cluster, namespace, signal }: SubmitOptions,
+): Promise<ParsedSimulation> {
+  const { name } = asked.plan;
+  const metadata = { ...resource.metadata, namespace };
+  const made =
+    (await cluster.create(SIMULATION, { ...resource, metadata }, { signal })) ??
+    // Another user created it just now, or an earlier attempt succeeded but its response was lost.
+    (await cluster.get(SIMULATION, { name, namespace }, { signal }));
+  if (made === null)
+    throw inputError(`another user created and deleted ${name} at the same time: try again`);
+  refuseOther(made, resource, asked, namespace);
+  return parseRawSimulation(made);
+}
+
+async function makeConfigMap(
+  field: CodeField,
+  name: string,
+  uid: string,
+  { cluster, namespace, signal, ...folders }: SubmitOptions,
+): Promise<void> {
+  const configMap = configMapOf({ name, namespace, uid }, readCodeFiles(field, folders[field]));
+  await cluster.create(CONFIG_MAP, configMap, { signal });
+}
+
+/** Returns the Simulations of the namespace by name. */
+async function simulationsIn({ cluster, namespace, signal }: SubmitOptions) {
+  try {
+    const { items } = await cluster.list(SIMULATION, namespace, { signal, patience: PATIENCE });
+    return new Map(items.map((item) => [item.metadata?.name ?? '', item]));
+  } catch (error) {
+    if (!(error instanceof KubernetesError) || error.status !== 404) throw error;
+    throw inputError(
+      `${cluster.server} does not support Simulations: install gossip in the cluster first (kubectl apply -k deploy/try; see docs/kubernetes.md)`,
+      { cause: error },
+    );
+  }
+}
+
+/**
+ * Returns the common seed of all simulations without a given seed, so that they can be compared. It is the seed of
+ * existing ones, or else the one that was drawn for this command. Returns null for a single simulation, whose seed the
+ * operator draws.
+ */
+function commonSeed(
+  all: readonly PlannedSimulation[],
+  existing: ReadonlyMap<string, RawSimulation>,
+): number | null {
+  const drawn = all.filter((asked) => asked.drawn);
+  if (drawn.length < 2) return null;
+  for (const { plan } of drawn) {
+    const found = existing.get(plan.name);
+    if (found === undefined) continue;
+    const { requested, status } = parseRawSimulation(found);
+    const seed = (typeof requested === 'string' ? undefined : requested.spec.seed) ?? status.seed;
+    if (seed !== undefined) return seed;
+  }
+  return drawn[0].plan.seed;
+}
+
+function deploymentOf(
+  asked: PlannedSimulation,
+  { deployment, ...folders }: SubmitOptions,
+): DeploymentSpec {
+  const { simulation, plan } = asked;
+  return {
+    ...simulation.deployment,
+    ...Object.fromEntries(
+      neededCode(asked).map((field) => [
+        field,
+        configMapName(plan.name, readCodeFiles(field, folders[field])),
+      ]),
+    ),
+    ...deployment,
+  };
+}
+
+/** Returns which custom code of a simulation is not in an existing ConfigMap. */
+function neededCode({ simulation, plan }: PlannedSimulation): CodeField[] {
+  const used = { strategies: plan.algorithm, protocols: plan.protocol };
+  return (['strategies', 'protocols'] as const).filter(
+    (field) => used[field].sha256 !== null && simulation.deployment?.[field] === undefined,
+  );
+}
+
+/** Rejects an existing Simulation that differs from the requested one. Throws GossipError `input`. */
+function refuseOther(
+  found: RawSimulation,
+  wanted: RawSimulation,
+  { plan, drawn }: PlannedSimulation,
+  namespace: string,
+): void {
+  const { requested, name, deleting, status } = parseRawSimulation(found);
+  const place = `the namespace ${namespace} already has a Simulation ${name}`;
+  if (deleting) throw inputError(`${place}, which is being deleted: try again later`);
+  const difference =
+    (typeof requested === 'string' ? requested : differenceOf(requested, wanted, drawn)) ??
+    otherGraph(status.accepted, plan);
+  if (difference === null) return;
+  throw inputError(
+    `${place}, which differs (${difference}) and cannot be changed: use another --name, or delete the existing one (kubectl delete simulation ${name} -n ${namespace})`,
+  );
+}
+
+/**
+ * Names the first graph that differs from the one the operator accepted. Returns null if none does, or if nothing was
+ * accepted yet.
+ */
+function otherGraph(accepted: SimulationStatus['accepted'], { graphs }: SimulationPlan) {
+  const hashOf = (graph: string) => graphs.find(({ source }) => source.name === graph)?.sha256;
+  for (const { name, sha256 } of accepted ?? [])
+    if (sha256 !== undefined && sha256 !== hashOf(name)) return `its graph ${name} differs`;
+  return null;
+}
+
+/** Fields of a spec that users may change later. */
+const MUTABLE = ['suspend', 'ttlSecondsAfterFinished'];
+
+/** The parts of a spec, including defaults. */
+type Parts = { readonly spec: SimulationSpec; readonly deployment: DeploymentSpec };
+
+/**
+ * Returns the first field in which an existing Simulation differs from the requested one, as "spec.x: existing 1,
+ * requested 2", or null if they are equal.
+ *
+ * @param anySeed whether to ignore the seed, because the user did not give one
+ */
+export function differenceOf(
+  existing: Parts,
+  wanted: RawSimulation,
+  anySeed: boolean,
+): string | null {
+  const here = partsOf(simulationResource.parse(wanted).spec);
+  const one: Record<string, unknown> = { ...existing.spec, ...existing.deployment };
+  const other: Record<string, unknown> = { ...here.spec, ...here.deployment };
+  const ignored = anySeed ? [...MUTABLE, 'seed'] : MUTABLE;
+  const names = new Set([...Object.keys(one), ...Object.keys(other)]);
+  for (const name of names) {
+    if (ignored.includes(name)) continue;
+    const texts = [one[name], other[name]].map((value) =>
+      // The id of a node can be a number or a text.
+      name === 'source' && value !== undefined ? String(value) : value,
+    );
+    if (isDeepStrictEqual(texts[0], texts[1])) continue;
+    const [shown, given] = texts.map((value) =>
+      value === undefined ? 'nothing' : JSON.stringify(value),
+    );
+    return `spec.${name}: existing ${shown}, requested ${given}`;
+  }
+  return null;
+}
