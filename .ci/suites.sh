@@ -107,7 +107,7 @@ suite_page() {
 
 suite docs all 4 python 'every command in the README and in docs/ prints what they show'
 suite_docs() {
-  check 'every command in the README and in docs/' node e2e/readme.ts README.md docs/*.md
+  check 'every command in the README and in docs/' node e2e/readme.ts README.md docs/*.md docs/kubernetes/*.md
   check 'docs/studies/karate.md has the current output' node scripts/studies/write.ts --check karate
 }
 

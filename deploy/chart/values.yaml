@@ -1,6 +1,6 @@
 # Helm refuses unknown and invalid values, and names them.
 
-# There is no published image. See docs/kubernetes.md for how to build and push one.
+# There is no published image. See docs/kubernetes/install.md for how to build and push one.
 image: localhost/gossip:dev
 imagePullPolicy: IfNotPresent
 # Secrets with the credentials of the registry, such as [{name: registry}]. The pods of Simulations use them too.

@@ -4,9 +4,12 @@ import * as assert from 'uvu/assert';
 import { documented, exposed } from '../../../cluster/telemetry/metrics/exposed.fixture.ts';
 import { scrapes } from './endpoints.fixture.ts';
 
-const DOCS = readFileSync(new URL('../../../../docs/kubernetes.md', import.meta.url), 'utf8');
+const DOCS = readFileSync(
+  new URL('../../../../docs/kubernetes/operate.md', import.meta.url),
+  'utf8',
+);
 
-test('docs/kubernetes.md lists exactly our metrics, with their labels', async () => {
+test('docs/kubernetes/operate.md lists exactly our metrics, with their labels', async () => {
   for (const [program, scrape] of Object.entries(await scrapes())) {
     const own = [...exposed(scrape)].filter(([name]) => name.startsWith('gossip_'));
     assert.equal(

@@ -129,7 +129,10 @@ test('warns if no operator processes a Simulation, and then fails with advice', 
         (error) => error.message,
       );
       assert.match(said.join(), /no operator has processed it yet; .*the namespace n /);
-      assert.match(message, /^no operator has processed path-default; .*docs\/kubernetes\.md/);
+      assert.match(
+        message,
+        /^no operator has processed path-default; .*docs\/kubernetes\/install\.md/,
+      );
     },
     { told: 1, longest: 50 },
   ));

@@ -123,7 +123,7 @@ function noOperator(name: string, namespace: string): Error {
 }
 
 function remedy(namespace: string): string {
-  return `check that one is installed and runs Simulations of the namespace ${namespace} (see "Several namespaces" in docs/kubernetes.md)`;
+  return `check that one is installed and runs Simulations of the namespace ${namespace} (see "Several namespaces" in docs/kubernetes/install.md)`;
 }
 
 /** Final states. */
