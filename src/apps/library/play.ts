@@ -4,6 +4,7 @@ import type { Measurer } from '../../simulation/index.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { manifestOf } from '../../simulation/plan/manifest-of.ts';
 import { describeRuns } from '../../simulation/record/describe-runs.ts';
+import type { CommonOutcomeCells } from '../../simulation/record/outcomes.ts';
 import { outcomesOf, playedAlgorithm, recordOf } from '../../simulation/record/record-of.ts';
 import { playRun } from '../../simulation/run/players/play-run.ts';
 import { setupBy } from '../../simulation/run/setup-by.ts';
@@ -53,7 +54,7 @@ export async function play(plan: SimulationPlan, settings: PlaySettings): Promis
       const keep = (_round: number, values: Float64Array) => void rounds.push(values.slice());
       const outcome = await playRun(host, setup.run, run, signal, keepRounds ? keep : undefined);
       const record = recordOf({ place, aggregate, seed, played, outcomes }, run, outcome);
-      onRun({ ...rowOfRecord(record), ...described } as Row, rounds);
+      onRun({ ...rowOfRecord(record), ...described } as Row satisfies CommonOutcomeCells, rounds);
     }
   }
 }

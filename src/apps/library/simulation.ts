@@ -44,7 +44,7 @@ export interface Row {
   readonly max_rounds: number;
   readonly measure_decimals: number | null;
   readonly betweenness_sample: number | null;
-  /** Parameters of custom strategies, by name; undefined if the algorithm does not have them. */
+  /** Outcomes that only some simulations have, and parameters of custom strategies, by name; else undefined. */
   readonly [parameter: string]: string | number | boolean | null | undefined;
 }
 

@@ -252,10 +252,15 @@ type ValueOf<Name extends OutcomeName> = Table[Name] extends { isNullable: true 
   ? number | null
   : number;
 
-/** The outcomes in the row of a run. */
-export type OutcomeCells = {
+/** The outcomes in the row of every run. */
+export type CommonOutcomeCells = {
   readonly [Name in Exclude<OutcomeName, OptionalOutcomeName>]: ValueOf<Name>;
-} & { readonly [Name in OptionalOutcomeName]?: ValueOf<Name> };
+};
+
+/** The outcomes in the row of a run. */
+export type OutcomeCells = CommonOutcomeCells & {
+  readonly [Name in OptionalOutcomeName]?: ValueOf<Name>;
+};
 
 /** An outcome with its name. */
 export interface RunOutcome extends OutcomeDeclaration {

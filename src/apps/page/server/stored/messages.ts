@@ -8,6 +8,7 @@ import type {
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { AGGREGATE_CODES, SCHEDULE_CODES } from '../../../../cluster/host/converters/index.ts';
 import type { PartialRunRow } from '../../../../simulation/storage/index.ts';
+import { outcomeFields } from '../../run-outcomes.ts';
 
 /** The only values that the published system supports. */
 const PUBLISHED = { aggregate: 'minimum', schedule: 'ascending' };
@@ -55,31 +56,12 @@ export function fieldsMessage(
 /** Converts a row of runs.csv to its message. */
 export function runMessage(row: PartialRunRow): MessageInitShape<typeof RunSchema> {
   return {
+    ...outcomeFields(row),
     graph: wellFormed(row.graph),
     execution: uint32(row.execution),
     run: uint32(row.run),
-    rounds: uint32(row.num_rounds),
     converged: row.converged,
     value: row.value ?? undefined,
-    exchanges: row.exchanges === null ? undefined : BigInt(row.exchanges),
-    useful: row.useful === null ? undefined : BigInt(row.useful),
-    t50: count(row.t50),
-    t90: count(row.t90),
-    t99: count(row.t99),
-    maxLoad: row.max_load ?? undefined,
-    messages: row.messages === undefined ? undefined : BigInt(row.messages),
-    residue: row.residue,
-    traffic: row.traffic,
-    tLast: count(row.t_last ?? null),
-    time50: row.time50 ?? undefined,
-    time90: row.time90 ?? undefined,
-    time99: row.time99 ?? undefined,
-    time100: row.time100 ?? undefined,
-    lost: row.lost === undefined ? undefined : BigInt(row.lost),
-    reached: row.reached,
-    sumUp: row.sum_up,
-    sumDown: row.sum_down,
-    sumMissing: row.sum_missing,
   };
 }
 
@@ -118,8 +100,4 @@ export function wellFormed(text: string): string {
 /** Clamps a number to the range of uint32 fields. */
 export function uint32(value: number): number {
   return Math.min(2 ** 32 - 1, Math.max(0, value));
-}
-
-function count(value: number | null): number | undefined {
-  return value === null ? undefined : uint32(value);
 }

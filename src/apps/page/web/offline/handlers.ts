@@ -15,7 +15,9 @@ import {
   RunSchema,
   type SimulationService,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { OUTCOMES } from '../../../../simulation/record/outcomes.ts';
 import { createReplay, type OpenedRun, openReplay, runHandlers } from '../../replay/index.ts';
+import { outcomeIn } from '../../run-outcomes.ts';
 import type { Exported } from './exported.ts';
 import { hostOf } from './play.ts';
 
@@ -159,17 +161,12 @@ export function exportedHandlers(
 
 /** Converts a run for comparisons. */
 function comparedRun(told: Run): Sample['runs'][number] {
-  const { run, rounds, converged, value, exchanges, useful, t50, t90, t99, maxLoad } = told;
-  const numberOf = (count: bigint | undefined) => (count === undefined ? null : Number(count));
-  return {
-    ...{ run, num_rounds: rounds, converged, value: value ?? null },
-    ...{ exchanges: numberOf(exchanges), useful: numberOf(useful) },
-    ...{ t50: t50 ?? null, t90: t90 ?? null, t99: t99 ?? null, max_load: maxLoad ?? null },
-    ...(told.messages !== undefined && { messages: Number(told.messages) }),
-    ...{ residue: told.residue, traffic: told.traffic, t_last: told.tLast },
-    time100: told.time100,
-    reached: told.reached,
-  };
+  const outcomes = OUTCOMES.flatMap(({ name, exists }) => {
+    const value = outcomeIn(told, name);
+    return value === null && exists ? [] : [[name, value]];
+  });
+  const { run, converged, value = null } = told;
+  return { run, converged, value, ...Object.fromEntries(outcomes) };
 }
 
 /** Returns a page of items. Its token is the index of the first item. */

@@ -1,4 +1,6 @@
 import type { Run } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { OUTCOMES, type RunOutcome } from '../../../../../simulation/record/outcomes.ts';
+import { outcomeIn } from '../../../run-outcomes.ts';
 import { type SimulationClient, useClient } from '../../calls/client.ts';
 import { useAnswer } from '../../calls/use-request.ts';
 import { CsvButton } from '../../charts/download-button.tsx';
@@ -8,14 +10,23 @@ import { Chunks, Heads, Scroll } from '../../table.tsx';
 import { type RunsPlace, runPages } from './run-pages.ts';
 import { runsCsv } from './runs-csv.ts';
 
-const COLUMNS = ['Run', 'Rounds', 't50', 't90', 't99', 'Exchanges', 'Useful', 'Busiest node'];
-/** Columns that only some simulations have. */
-const FURTHER: readonly (readonly [string, (run: Run) => string | undefined])[] = [
-  ['Messages', ({ messages }) => (messages === undefined ? undefined : count(messages))],
-  ['Lost', ({ lost }) => (lost === undefined ? undefined : count(lost))],
-  ['Reached', ({ reached }) => reached?.toString()],
-  ['Residue', ({ residue }) => residue?.toString()],
-];
+/** The outcomes that the table can have, first those that are counted in rounds. */
+const LISTED = OUTCOMES.filter(({ isDetail }) => !isDetail).sort(
+  (a, b) => Number(b.unit === 'rounds') - Number(a.unit === 'rounds'),
+);
+
+/** Capitalizes a heading, unless it is a symbol such as t50. */
+function headOf({ heading }: RunOutcome): string {
+  return /^[a-z ]+$/.test(heading) ? heading[0].toUpperCase() + heading.slice(1) : heading;
+}
+
+function cellOf(run: Run, { name, type, max }: RunOutcome): string {
+  const value = outcomeIn(run, name);
+  if (value === null) return '–';
+  if (type === 'integer') return count(value);
+  // Shares can be close to 0 or 1, so they keep all their digits.
+  return max === 1 ? String(value) : decimal(value);
+}
 
 /** The runs of one execution on one graph, with links to each run. */
 export function Runs({ folder, graph, execution }: RunsPlace) {
@@ -27,8 +38,10 @@ export function Runs({ folder, graph, execution }: RunsPlace) {
   );
   if (error !== undefined) return <p class="wrong">{error}</p>;
   if (runs === undefined) return <p class="quiet">Loading runs…</p>;
-  const further = FURTHER.filter(([, cell]) => runs.some((run) => cell(run) !== undefined));
-  const columns = [...COLUMNS, ...further.map(([name]) => name)];
+  const outcomes = LISTED.filter(
+    ({ name, exists }) => !exists || runs.some((run) => outcomeIn(run, name) !== null),
+  );
+  const columns = ['Run', ...outcomes.map(headOf)];
   return (
     <section aria-label="Runs">
       <p class="row">
@@ -64,16 +77,9 @@ export function Runs({ folder, graph, execution }: RunsPlace) {
                     {run.run}
                   </a>
                 </td>
-                <td class="number">{count(run.rounds)}</td>
-                <td class="number">{run.t50 ?? '–'}</td>
-                <td class="number">{run.t90 ?? '–'}</td>
-                <td class="number">{run.t99 ?? '–'}</td>
-                <td class="number">{run.exchanges === undefined ? '–' : count(run.exchanges)}</td>
-                <td class="number">{run.useful === undefined ? '–' : count(run.useful)}</td>
-                <td class="number">{decimal(run.maxLoad)}</td>
-                {further.map(([name, cell]) => (
-                  <td key={name} class="number">
-                    {cell(run)}
+                {outcomes.map((outcome) => (
+                  <td key={outcome.name} class="number">
+                    {cellOf(run, outcome)}
                   </td>
                 ))}
                 <td>{run.converged ? 'yes' : <span class="wrong">no</span>}</td>

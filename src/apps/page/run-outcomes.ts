@@ -1,0 +1,35 @@
+/** The outcomes of a run in the message Run, which the server writes and the page reads. */
+import { type MessageInitShape, ScalarType } from '@bufbuild/protobuf';
+import { type Run, RunSchema } from '../../base/gen/gossip/v1/simulation_pb.ts';
+import { OUTCOMES, type OutcomeName } from '../../simulation/record/outcomes.ts';
+
+/** The outcomes that have a field of their own. The others are in the map `outcomes`. */
+const FIELDS = new Map(
+  RunSchema.fields.map((field) => [field.name === 'rounds' ? 'num_rounds' : field.name, field]),
+);
+
+/** Returns the fields of a run's message for the outcomes in its row. */
+export function outcomeFields(
+  row: { readonly [Name in OutcomeName]?: number | null },
+): MessageInitShape<typeof RunSchema> {
+  const outcomes: Record<string, number> = {};
+  const fields: Record<string, number | bigint> = {};
+  for (const { name } of OUTCOMES) {
+    const value = row[name] ?? null;
+    if (value === null) continue;
+    const field = FIELDS.get(name);
+    if (field === undefined) outcomes[name] = value;
+    else if (field.scalar === ScalarType.UINT64) fields[field.localName] = BigInt(value);
+    else if (field.scalar === ScalarType.UINT32)
+      fields[field.localName] = Math.min(value, 2 ** 32 - 1);
+    else fields[field.localName] = value;
+  }
+  return Object.assign(fields, { outcomes });
+}
+
+/** Returns an outcome of a run; null if the run lacks it or never got that far. */
+export function outcomeIn(run: Run, name: OutcomeName): number | null {
+  const field = FIELDS.get(name);
+  const value = field === undefined ? run.outcomes[name] : run[field.localName as keyof Run];
+  return value === undefined ? null : Number(value);
+}
