@@ -54,6 +54,8 @@ export interface OutcomeDeclaration {
    * @param builtIn the simulation's protocol; undefined for a custom one
    */
   exists?(spec: SimulationSpec, builtIn: Protocol | undefined): boolean;
+  /** The same condition in words, as Markdown for the docs. */
+  readonly existsWith?: string;
   /** Computes it, for a run that has it. */
   of(run: Measurements): number | null;
   /** How tables of several runs show it; absent: they do not. */
@@ -83,8 +85,10 @@ const COUNT = { type: 'integer', min: 0, lessIsBetter: true } as const;
 const AMOUNT = { type: 'number', min: 0, lessIsBetter: true, storedDecimals: 4 } as const;
 const SHARE = { ...AMOUNT, unit: 'share of nodes', max: 1 } as const;
 
-const hasInterest = (spec: SimulationSpec) => spec.interest !== undefined;
-const hasFaults = (spec: SimulationSpec) => spec.faults !== undefined;
+const WITH_INTEREST = {
+  exists: (spec: SimulationSpec) => spec.interest !== undefined,
+  existsWith: '`interest`',
+};
 
 const roundUntil = (percent: 50 | 90 | 99) => {
   const name = `t${percent}` as const;
@@ -107,6 +111,7 @@ const timeUntil = (percent: number, index: number) =>
     isNullable: true,
     isDetail: true,
     exists: (spec: SimulationSpec) => spec.schedule === 'asynchronous' && spec.aggregate !== 'mean',
+    existsWith: '`schedule: asynchronous`, except for `mean`',
     of: (run: Measurements) => run.times[index],
   }) as const;
 
@@ -120,11 +125,12 @@ const partOfSum = (part: 'up' | 'down' | 'missing', definition: string) =>
     type: 'number',
     isDetail: true,
     exists: (spec: SimulationSpec, builtIn: Protocol | undefined) =>
-      hasFaults(spec) && spec.aggregate === 'mean' && builtIn?.sum !== undefined,
+      spec.faults !== undefined && spec.aggregate === 'mean' && builtIn?.sum !== undefined,
+    existsWith: '`faults`, `mean` and a built-in protocol that keeps the sum',
     of: (run: Measurements) => run.sums![part],
   }) as const;
 
-/** By the name of the column, in the order of runs.csv. Add a new outcome at the end. */
+/** By the name of the column, in the order of runs.csv. Add a new outcome at the end, and see outcomes.test.ts for the docs. */
 const TABLE = {
   num_rounds: {
     ...COUNT,
@@ -166,6 +172,7 @@ const TABLE = {
     unit: 'messages',
     definition: 'all requests and replies, also those without a value',
     exists: (spec) => (spec.protocol ?? spec.fanOut ?? spec.interest ?? spec.faults) !== undefined,
+    existsWith: '`protocol`, `fanOut`, `interest` or `faults`',
     of: (run) => run.counts.messages,
     summary: {
       kind: 'mean',
@@ -180,7 +187,7 @@ const TABLE = {
     ...SHARE,
     heading: 'residue',
     definition: 'share of nodes that never got the rumor',
-    exists: hasInterest,
+    ...WITH_INTEREST,
     of: (run) => 1 - run.holding / run.nodes,
     summary: { kind: 'interval', decimals: 4 },
   },
@@ -190,7 +197,7 @@ const TABLE = {
     unit: 'messages per node',
     definition: 'messages with the rumor, per node',
     isDetail: true,
-    exists: hasInterest,
+    ...WITH_INTEREST,
     of: (run) => run.counts.rumors / run.nodes,
     summary: { kind: 'mean', decimals: 2 },
   },
@@ -200,7 +207,7 @@ const TABLE = {
     unit: 'rounds',
     definition: 'last round in which a node got the rumor; 0 if none did',
     isDetail: true,
-    exists: hasInterest,
+    ...WITH_INTEREST,
     of: (run) => run.tLast,
     summary: { kind: 'mean', decimals: 1, definition: 'last round in which a node got it' },
   },
@@ -221,7 +228,8 @@ const TABLE = {
     heading: 'lost',
     unit: 'messages',
     definition: 'messages that were lost by simulated faults',
-    exists: hasFaults,
+    exists: (spec) => spec.faults !== undefined,
+    existsWith: '`faults`',
     of: (run) => run.counts.lost,
   },
   reached: {
@@ -230,6 +238,7 @@ const TABLE = {
     definition: 'share of all nodes that hold the final value at the end',
     lessIsBetter: false,
     exists: (spec) => (spec.faults ?? spec.until?.coverage ?? spec.until?.fixed) !== undefined,
+    existsWith: '`faults`, or `until` with `coverage` or `fixed`',
     of: (run) => run.holding / run.nodes,
     summary: { kind: 'mean', decimals: 1, scale: 'percent' },
   },
