@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { kubeConfig } from '../../src/cluster/kubernetes/api/api-server.fixture.ts';
 import { GRAPHS } from '../../src/cluster/kubernetes/assignment/assignment.fixture.ts';
 import { LABELS, namesOf } from '../../src/cluster/kubernetes/operator/names.ts';
-import { spansOf } from '../../src/cluster/telemetry/tracing/collector.fixture.ts';
+import { spansOf } from '../../src/cluster/telemetry/collector.fixture.ts';
 
 /** An API server of a cluster with Graphs and one finished Simulation. It also collects traces. */
 export interface ApiServer {

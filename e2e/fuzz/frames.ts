@@ -2,7 +2,7 @@ import { create, toBinary } from '@bufbuild/protobuf';
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 import fc from 'fast-check';
 import { PeerFrameSchema, PeerRequestSchema } from '../../src/base/gen/gossip/v1/peer_pb.ts';
-import { writeHello } from '../../src/cluster/transport/frame.ts';
+import { writeHello } from '../../src/cluster/transport/frames.ts';
 import { spoiled } from './bytes.ts';
 import { anyMessage } from './messages.ts';
 

@@ -63,7 +63,7 @@ function exportsWith(code: string, target: unknown = './index.ts'): string[] {
 async function routesWith(routes: Site['routes']): Promise<string[]> {
   const pages = { isServing: () => true, metrics: async () => '' };
   const handler = createGate(
-    { judge: () => 'guest' },
+    { judge: () => 'unauthenticated' },
     nodeHandler({ routes, pages, allowOrigins: [] }),
   );
   const server = await serveOnePort(async () => handler, { host: '127.0.0.1', port: 0 }, '--port');

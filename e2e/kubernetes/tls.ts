@@ -8,9 +8,9 @@ import { HOST_PORT, PEER_PORT } from '../../src/cluster/kubernetes/operator/obje
 import {
   documented as documentedMetrics,
   exposed,
-} from '../../src/cluster/telemetry/metrics/exposed.fixture.ts';
+} from '../../src/cluster/telemetry/exposed.fixture.ts';
 import { makeCertificates } from '../../src/cluster/tls/make-certificates.ts';
-import { writeHello, writeRequest } from '../../src/cluster/transport/frame.ts';
+import { writeHello, writeRequest } from '../../src/cluster/transport/frames.ts';
 import { request } from '../../src/cluster/transport/request.fixture.ts';
 import { answersIn, bytesOf } from '../../src/cluster/transport/stranger.fixture.ts';
 import { TOKEN_HEADER } from '../../src/cluster/transport/token.ts';

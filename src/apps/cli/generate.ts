@@ -1,27 +1,42 @@
+import { mkdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { Command } from 'commander';
+import { GossipError, inputError } from '../../base/errors/index.ts';
+import { contentHash } from '../../graph/content-hash.ts';
+import { isGraphFile } from '../../graph/formats/index.ts';
 import {
   CONNECT,
   type Connect,
   FAMILIES,
   type Family,
   familyNamed,
+  makeAgain,
 } from '../../graph/generators/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { WRITERS } from '../../graph/writers/index.ts';
-import { drawSeed } from '../../simulation/plan/index.ts';
+import { drawSeed, isYaml, readResources } from '../../simulation/plan/index.ts';
 import { formatExamples } from './flags/examples.ts';
 import { createChoiceOption, integerFlag } from './flags/flags.ts';
 import { MEASURES_FLAG } from './flags/measure-names.ts';
-import { askMissing, type Given, personAtTerminal } from './generate/ask-missing.ts';
-import { askedGraphs } from './generate/asked-graphs.ts';
-import { checkOrigins } from './generate/check-origins.ts';
-import { type MadeGraph, makeGraphs, type Naming, refuseName } from './generate/made-graphs.ts';
-import { parameterFlags } from './generate/parameter-flags.ts';
-import { type Destination, writeGraphs } from './generate/write-graphs.ts';
+import {
+  askedGraphs,
+  type GraphNaming,
+  type MadeGraph,
+  makeGraphs,
+  refuseName,
+} from './generate/graphs.ts';
+import {
+  askMissing,
+  type GivenParameters,
+  parameterFlags,
+  personAtTerminal,
+} from './generate/parameters.ts';
 import { notice } from './terminal/print.ts';
+import { writeTexts } from './terminal/write-texts.ts';
 
 /** The flags that all families share. The flags of parameters have the parameters' names. */
-interface GenerateFlags extends Destination, Naming {
+interface GenerateFlags extends Destination, GraphNaming {
   readonly seed?: number;
   readonly count?: string;
   readonly near?: string;
@@ -97,7 +112,7 @@ function familyCommand(name: string, family: Family): Command {
         'from --output, or else yaml',
       ),
     )
-    .action(async (flags: GenerateFlags & Given) => {
+    .action(async (flags: GenerateFlags & GivenParameters) => {
       const { seed = drawSeed() % 2 ** 52, connect, near } = flags;
       refuseName('--name', flags.name);
       const given = await askMissing(parameters, flags, personAtTerminal());
@@ -130,5 +145,93 @@ function* counted(
     tally.removedNodes += graph.removedNodes;
     tally.graphs++;
     yield graph.source;
+  }
+}
+
+/** Where and how to write graphs. */
+interface Destination {
+  /** A file if it ends in the extension of a format, or else a folder. Default: standard output. */
+  readonly output: string | undefined;
+  /** A key of WRITERS. Default: from the extension of the file, or else YAML. */
+  readonly format: string | undefined;
+  /** Only YAML supports the following two. */
+  readonly series?: string;
+  readonly values?: boolean;
+}
+
+/** The only format that stores everything about a graph, and several graphs in one file. */
+const WHOLE = 'yaml';
+
+/**
+ * Writes graphs one after the other, each as soon as it is generated.
+ *
+ * @param several whether there is more than one graph
+ * @throws GossipError `input` before the first graph is generated, if the output does not support the graphs
+ */
+async function writeGraphs(
+  graphs: Iterable<GraphSource>,
+  several: boolean,
+  { output, format, ...more }: Destination,
+): Promise<void> {
+  const ending = /\.([a-z]+)(\.gz)?$/.exec(output ?? '');
+  const named = ending !== null && Object.hasOwn(WRITERS, ending[1]) ? ending[1] : null;
+  if (output !== undefined && named === null && (isYaml(output) || isGraphFile(output))) {
+    const endings = Object.keys(WRITERS).map((key) => `.${key}`);
+    throw inputError(
+      `--output ${output}: it must be a folder, or end in one of ${endings.join(', ')}`,
+    );
+  }
+  const chosen = format ?? named ?? WHOLE;
+  if (named !== null && named !== chosen)
+    throw inputError(`--format ${chosen} contradicts --output, which ends in .${named}`);
+  const lost = (['values', 'series'] as const).find((flag) => more[flag]);
+  if (lost !== undefined && chosen !== WHOLE)
+    throw inputError(`--${lost} is not supported by ${chosen} files: use --format yaml`);
+  const isFolder = output !== undefined && named === null;
+  if (several && !isFolder && chosen !== WHOLE)
+    throw inputError(`a ${chosen} file holds only one graph: name a folder with --output`);
+  if (!isFolder) {
+    const write = WRITERS[chosen];
+    const texts = function* () {
+      for (const graph of graphs) yield* write(graph);
+    };
+    return writeTexts(output, Readable.from(texts()));
+  }
+  await mkdir(output, { recursive: true });
+  for (const graph of graphs)
+    await writeTexts(
+      join(output, `${graph.name}.${chosen}`),
+      Readable.from(WRITERS[chosen](graph)),
+    );
+}
+
+/**
+ * Generates the graphs of a file again and prints whether each is equal. Returns the exit code, which is 1 if one
+ * differs.
+ */
+async function checkOrigins(path: string): Promise<number> {
+  const { graphs } = await readResources([path]);
+  if (graphs.length === 0) throw inputError('there is no graph in it', { place: path });
+  let code = 0;
+  for (const source of graphs) {
+    const { isSame, said } = checkOrigin(source);
+    if (!isSame) code = 1;
+    console.log(`${source.name} ${said}`);
+  }
+  return code;
+}
+
+/** Checks a graph against its origin. `said` is the result in words that follow the name of the graph. */
+function checkOrigin({ origin, graph }: GraphSource): { isSame: boolean; said: string } {
+  if (origin === undefined)
+    return { isSame: false, said: 'has no origin, so it cannot be generated again' };
+  try {
+    const made = makeAgain(origin, graph);
+    const isSame = made !== null && Buffer.from(contentHash(made.graph)).equals(contentHash(graph));
+    const said = `${isSame ? 'equals' : 'differs from'} the ${origin.family} graph with seed ${origin.seed}`;
+    return { isSame, said };
+  } catch (error) {
+    if (!(error instanceof GossipError)) throw error;
+    return { isSame: false, said: `cannot be generated again: ${error.words}` };
   }
 }

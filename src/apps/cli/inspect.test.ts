@@ -9,7 +9,7 @@ import {
 import { clientOf, driverOf, settings, withHosts } from '../../cluster/host/server/host.fixture.ts';
 import { timedTest, within } from '../../cluster/transport/within.fixture.ts';
 import { gossip, startGossip } from './command.fixture.ts';
-import { roundText } from './terminal/inspect-text.ts';
+import { roundText } from './inspect.ts';
 
 const TOKEN = 'a secret';
 const NAMES = Array.from({ length: 34 }, (_, node) => `m${node + 1}`);

@@ -1,14 +1,30 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Command } from 'commander';
 import { GossipError, inputError } from '../../base/errors/index.ts';
-import { connectKubernetes, openCluster } from '../../cluster/kubernetes/api/index.ts';
-import { parseRawSimulation, SIMULATION } from '../../cluster/kubernetes/operator/index.ts';
+import {
+  type Cluster,
+  connectKubernetes,
+  KubernetesError,
+  openCluster,
+  POD,
+  type Pod,
+} from '../../cluster/kubernetes/api/index.ts';
+import {
+  graphOf,
+  JOB_INDEX,
+  JOB_NAME,
+  LABELS,
+  MANAGER,
+  namesOf,
+  type ParsedSimulation,
+  parseRawSimulation,
+  SIMULATION,
+} from '../../cluster/kubernetes/operator/index.ts';
+import { onHosts, simulationLabel } from '../../cluster/kubernetes/operator/objects/blueprint.ts';
+import { logsFolder } from '../../simulation/storage/index.ts';
 import { formatExamples } from './flags/examples.ts';
 import { CONTEXT_FLAG } from './flags/on-kubernetes-flags.ts';
-import { followLogs, type Looked } from './logs/follow.ts';
-import { explainMissingLogs } from './logs/missing.ts';
-import { findPods } from './logs/pods.ts';
-import { createLogReader } from './logs/read.ts';
-import { createPrinter, notice } from './terminal/print.ts';
+import { createPrinter, notice, type Printer } from './terminal/print.ts';
 
 interface LogsFlags {
   readonly namespace?: string;
@@ -39,7 +55,7 @@ async function printLogs(name: string, flags: LogsFlags): Promise<number> {
   const connection = await connectKubernetes(process.env, flags.context);
   const cluster = openCluster(connection, { fieldManager: 'gossip-logs' });
   const namespace = flags.namespace ?? cluster.namespace;
-  const look = async (): Promise<Looked> => {
+  const poll = async (): Promise<Snapshot> => {
     const found = await cluster.get(SIMULATION, { name, namespace });
     if (found === null)
       throw inputError(`there is no Simulation ${name} in the namespace ${namespace}`);
@@ -49,7 +65,7 @@ async function printLogs(name: string, flags: LogsFlags): Promise<number> {
   const printer = createPrinter();
   const reader = createLogReader(cluster, printer);
   try {
-    const last = follow ? await followLogs(look, reader, printer.gone) : await look();
+    const last = follow ? await followLogs(poll, reader, printer.gone) : await poll();
     const { simulation, pods } = last;
     if (!follow) for (const pod of pods) await reader.read(pod, { isAlone: pods.length === 1 });
     const missing = explainMissingLogs(simulation, pods, hosts);
@@ -60,4 +76,191 @@ async function printLogs(name: string, flags: LogsFlags): Promise<number> {
     printer.close();
     cluster.close();
   }
+}
+
+/** A pod of a Simulation, with what is needed to read its log. */
+export interface LoggedPod {
+  readonly name: string;
+  readonly namespace: string;
+  readonly container: string;
+  /** The index of its graph in the Simulation. */
+  readonly graph: number;
+  readonly phase: string;
+}
+
+/** Number of pods per request, since their objects are large. */
+const PAGE = 200;
+
+/**
+ * Finds the runner and worker pods of a Simulation, or with `hosts` its host pods. Includes replaced pods. The order is
+ * by graph, index and age.
+ */
+async function findPods(
+  cluster: Cluster,
+  simulation: ParsedSimulation,
+  hosts: boolean,
+): Promise<LoggedPod[]> {
+  const { name, namespace } = simulation;
+  const component = hosts ? 'host' : 'runner,worker';
+  const labels = [
+    `${LABELS.managedBy}=${MANAGER}`,
+    `${LABELS.simulation}=${simulationLabel(name)}`,
+    `${LABELS.component} in (${component})`,
+  ].join(',');
+  const { items } = await cluster.list(POD, namespace, { labels, limit: PAGE });
+  return items
+    .filter((pod) => isOf(simulation, pod))
+    .map((pod) => ({ pod, order: orderOf(pod) }))
+    .sort((a, b) => (a.order < b.order ? -1 : 1))
+    .map(({ pod }) => ({
+      name: pod.metadata?.name ?? '',
+      namespace,
+      container: pod.metadata?.labels?.[LABELS.component] ?? '',
+      graph: graphOf(pod),
+      phase: pod.status?.phase ?? 'Pending',
+    }));
+}
+
+/** Returns whether a pod belongs to this Simulation, and not to an earlier one with the same name. */
+function isOf(simulation: ParsedSimulation, pod: Pod): boolean {
+  const { hosts, runner } = namesOf(simulation, graphOf(pod));
+  return [hosts, runner].includes(pod.metadata?.labels?.[JOB_NAME] ?? '');
+}
+
+function orderOf(pod: Pod): string {
+  const { annotations, creationTimestamp = '', name = '' } = pod.metadata ?? {};
+  const numbers = [graphOf(pod), annotations?.[JOB_INDEX] ?? 0];
+  return [...numbers.map((n) => String(n).padStart(6, '0')), creationTimestamp, name].join(' ');
+}
+
+interface ReadOptions {
+  /** Whether this is the only pod. Otherwise each line begins with the name of its pod. */
+  readonly isAlone: boolean;
+  /** Whether to wait for new lines until the pod ends. */
+  readonly follow?: boolean;
+}
+
+/** Prints logs of pods. */
+export interface LogReader {
+  /** Prints the new lines of a pod's log, or a notice if the log cannot be read. */
+  read(pod: LoggedPod, options: ReadOptions): Promise<void>;
+  hasPrinted(): boolean;
+  /** Whether the last attempt to read some log failed. */
+  hasFailed(): boolean;
+}
+
+/** Statuses that would be the same for every pod: no connection, invalid credentials, missing permission. */
+const HOPELESS = [0, 401, 403];
+/** A line with its time. Messages of the kubelet itself have none. */
+const TIMED = /^(\d{4}-\d\d-\d\dT\S+) (.*)$/s;
+
+/** Creates a reader that prints with this printer, and stops when the output is closed. */
+function createLogReader(cluster: Cluster, { print, gone }: Printer): LogReader {
+  /** The time of each pod's last printed line. Requests have a resolution of one second, so lines can repeat. */
+  const printed = new Map<string, string>();
+  const said = new Set<string>();
+  const failed = new Set<string>();
+
+  return {
+    hasPrinted: () => printed.size > 0,
+    hasFailed: () => failed.size > 0,
+    async read({ name, namespace, container, phase }, { isAlone, follow }) {
+      if (phase === 'Pending') return notice(`${name} has not started yet`);
+      const since = printed.get(name);
+      const begin = isAlone ? '' : `[${name}] `;
+      try {
+        const options = { follow, since, signal: gone };
+        for await (const line of cluster.logs({ name, namespace }, container, options)) {
+          const [, time = '', text = line] = TIMED.exec(line) ?? [];
+          if (time !== '' && time <= (printed.get(name) ?? '')) continue;
+          if (time !== '') printed.set(name, time);
+          await print(`${begin}${text}\n`);
+        }
+        failed.delete(name);
+      } catch (error) {
+        if (gone.aborted) return;
+        if (!(error instanceof KubernetesError) || HOPELESS.includes(error.status)) throw error;
+        if (!said.has(error.message)) notice(error.message);
+        said.add(error.message);
+        failed.add(name);
+      }
+    },
+  };
+}
+
+/** A Simulation and the pods whose logs to print. */
+export interface Snapshot {
+  readonly simulation: ParsedSimulation;
+  readonly pods: readonly LoggedPod[];
+}
+
+const POLL_PAUSE = 1000;
+/** Maximum number of logs to follow, since each takes a connection. */
+const MOST_AT_ONCE = 100;
+const ENDS = ['Complete', 'Failed', 'Refused'];
+
+/**
+ * Prints the logs of all pods, including those that start later, until the Simulation finishes. Returns its last known
+ * state.
+ */
+async function followLogs(
+  poll: () => Promise<Snapshot>,
+  reader: LogReader,
+  gone: AbortSignal,
+): Promise<Snapshot> {
+  const reading = new Set<string>();
+  const read = new Set<string>();
+  const failed = Promise.withResolvers<never>();
+  failed.promise.catch(() => {});
+
+  async function begin(pod: LoggedPod, isAlone: boolean): Promise<void> {
+    reading.add(pod.name);
+    try {
+      await reader.read(pod, { isAlone, follow: true });
+      // The connection may close before the pod ends. Then the next poll continues its log.
+      if (['Succeeded', 'Failed'].includes(pod.phase)) read.add(pod.name);
+    } catch (error) {
+      failed.reject(error);
+    } finally {
+      reading.delete(pod.name);
+    }
+  }
+
+  for (;;) {
+    const snapshot = await Promise.race([poll(), failed.promise]);
+    const { simulation, pods } = snapshot;
+    const open = pods.filter(({ name }) => !read.has(name));
+    if (open.length > MOST_AT_ONCE) {
+      throw inputError(
+        `--follow supports at most ${MOST_AT_ONCE} pods, but there are ${open.length}: run the command without --follow`,
+      );
+    }
+    const isOver = open.length === 0 && ENDS.includes(simulation.status.state ?? '');
+    if (isOver || gone.aborted) return snapshot;
+    for (const pod of open)
+      if (pod.phase !== 'Pending' && !reading.has(pod.name)) void begin(pod, pods.length === 1);
+    const pause = sleep(POLL_PAUSE, undefined, { signal: gone }).catch(() => {});
+    await Promise.race([pause, failed.promise]);
+  }
+}
+
+/** Explains in a sentence why logs are missing, or returns null if none are. */
+function explainMissingLogs(
+  { name, requested, status }: ParsedSimulation,
+  pods: readonly LoggedPod[],
+  hosts: boolean,
+): string | null {
+  const { state = '', progress = '', results, graphs } = status;
+  const hosted = typeof requested === 'string' || onHosts(requested.deployment);
+  if (hosts && !hosted) return `${name} runs on workers, not on hosts: remove --hosts`;
+  if (hosts && pods.length === 0)
+    return `${name} has no hosts at the moment; their logs are deleted with them`;
+  const last = hosted ? (graphs?.done ?? 0) : 0;
+  if (state === 'Failed' && !hosts && !pods.some(({ graph }) => graph === last)) {
+    const place = results === undefined ? '' : `; look for copies in ${logsFolder(results)}`;
+    return `${name} failed, and its last pods were deleted with their logs${place}`;
+  }
+  if (pods.length > 0) return null;
+  if (state === 'Complete') return `${name} is complete; its pods were deleted with their logs`;
+  return `${name} has no pods yet: it is ${state || 'not processed yet'} (${progress}); wait for them with --follow`;
 }

@@ -1,17 +1,56 @@
 import { availableParallelism } from 'node:os';
+import { basename } from 'node:path';
 import { Command, Option } from 'commander';
-import { inputError } from '../../base/errors/index.ts';
+import { writeWhole } from '../../analysis/results/index.ts';
+import { type TypedColumn, writeParquetRows } from '../../analysis/results/parquet.ts';
+import { inputError, visibleLine } from '../../base/errors/index.ts';
+import { type GraphSource, labelOf } from '../../graph/index.ts';
+import {
+  type GraphMeasures,
+  knownMeasures,
+  loadMeasures,
+  type Measures,
+  measureBy,
+  measureNodes,
+  NODE_MEASURES,
+  type NodeMeasureName,
+  roundTo,
+} from '../../graph/measures/index.ts';
+import { WRITERS } from '../../graph/writers/index.ts';
 import { announceBetweenness } from '../../simulation/index.ts';
 import { readResources } from '../../simulation/plan/index.ts';
+import { csvField, pythonFloat } from '../../simulation/storage/index.ts';
 import { formatExamples } from './flags/examples.ts';
 import { createChoiceOption, integerFlag, listFlag } from './flags/flags.ts';
-import { MEASURES_FLAG } from './flags/measure-names.ts';
-import type { MeasureFlags } from './measure/flags.ts';
-import { writeMeasures } from './measure/graphs.ts';
-import { writeNodes } from './measure/nodes.ts';
-import { writePublished } from './measure/published.ts';
+import { MEASURES_FLAG, measureNames } from './flags/measure-names.ts';
 import { notice } from './terminal/print.ts';
-import { OUTPUT_FLAG } from './terminal/write-texts.ts';
+import { plainTable } from './terminal/table.ts';
+import { OUTPUT_FLAG, writeTexts } from './terminal/write-texts.ts';
+
+/** The flags of `gossip measure`. */
+export interface MeasureFlags {
+  readonly only?: readonly string[];
+  /** The folder with custom measures. */
+  readonly measures?: string;
+  readonly nodes?: boolean;
+  readonly published?: boolean;
+  readonly format?: 'table' | 'json' | 'csv';
+  readonly output?: string;
+  readonly seed: number;
+  readonly exact?: boolean;
+  readonly sample?: number;
+  readonly jobs: number;
+}
+
+/** Returns the measures that --only names, or all, in the order of `measures`. Throws as measureNames. */
+function chosenMeasures<Name extends string>(
+  { only }: MeasureFlags,
+  measures: Readonly<Record<Name, unknown>>,
+): readonly Name[] {
+  const known = Object.keys(measures) as Name[];
+  const chosen = only === undefined ? known : measureNames('--only', only, measures);
+  return known.filter((name) => chosen.includes(name));
+}
 
 /** Creates `gossip measure PATH…`, which prints measures of graphs under the names of the published graphProperties. */
 export function measureCommand(): Command {
@@ -74,4 +113,175 @@ export function measureCommand(): Command {
 function needsExactBetweenness({ exact, sample, only }: MeasureFlags): boolean {
   const isWanted = only?.some((name) => /^(stdevB|b)etweenness/.test(name)) ?? true;
   return exact === true && sample === undefined && isWanted;
+}
+
+/** Writes the measures of graphs. */
+async function writeMeasures(graphs: readonly GraphSource[], flags: MeasureFlags): Promise<void> {
+  const { output } = flags;
+  const usual = process.stdout.isTTY && output === undefined ? 'table' : 'json';
+  const texts = FORMATS[flags.format ?? usual];
+  const known = knownMeasures(flags.measures);
+  const measures = await loadMeasures(known, chosenMeasures(flags, known));
+  await writeTexts(output, texts(measured(graphs, flags, measures), measures));
+}
+
+async function* measured(
+  graphs: readonly GraphSource[],
+  flags: MeasureFlags,
+  measures: Measures,
+): AsyncGenerator<MeasuredGraph> {
+  for (const { name, graph } of graphs) {
+    yield { name, measures: await measureBy(graph, flags, measures) };
+  }
+}
+
+/** A graph's name and its measures. */
+interface MeasuredGraph {
+  readonly name: string;
+  readonly measures: GraphMeasures<string>;
+}
+
+type Texts = (graphs: AsyncIterable<MeasuredGraph>, by: Measures) => AsyncGenerator<string>;
+
+/** The output formats for measures of graphs. */
+const FORMATS = { table: tables, json, csv } as const satisfies Record<string, Texts>;
+
+/** Writes one table per graph, with numbers rounded to 5 digits. */
+async function* tables(graphs: AsyncIterable<MeasuredGraph>, by: Measures): AsyncGenerator<string> {
+  let before = '';
+  for await (const { name, measures } of graphs) {
+    const rows = [...measures.findings].map(([measure, { value, error }]) => [
+      measure,
+      value === null ? '-' : String(Number(value.toPrecision(5))),
+      error > 0 ? `± ${Number(error.toPrecision(2))}` : '',
+      visibleLine(by[measure].meaning),
+    ]);
+    const isEstimated = rows.some((row) => row[2] !== '');
+    const head = [visibleLine(name), 'value', 'error', 'meaning'];
+    const shown = [head, ...rows].map((row) => row.filter((_, i) => i !== 2 || isEstimated));
+    const aligns = isEstimated
+      ? (['left', 'right', 'left', 'left'] as const)
+      : (['left', 'right', 'left'] as const);
+    yield `${before}${plainTable(shown[0], shown.slice(1), [...aligns])}\n`;
+    for (const remark of measures.remarks) yield `${remark}\n`;
+    before = '\n';
+  }
+}
+
+/**
+ * Writes a JSON object by graph name, with measures, errors of estimates, and remarks. Custom measures add the SHA-256
+ * of their files.
+ */
+async function* json(graphs: AsyncIterable<MeasuredGraph>, by: Measures): AsyncGenerator<string> {
+  const files = Object.values(by).flatMap(({ file }) => file ?? []);
+  const hashes = Object.fromEntries(files.map(({ path, sha256 }) => [basename(path), sha256]));
+  const results: [string, unknown][] = [];
+  for await (const { name, measures } of graphs) {
+    const findings = [...measures.findings];
+    const errors = findings.filter(([, { error }]) => error > 0);
+    results.push([
+      name,
+      {
+        ...Object.fromEntries(findings.map(([measure, { value }]) => [measure, value])),
+        errors: Object.fromEntries(errors.map(([measure, { error }]) => [measure, error])),
+        remarks: measures.remarks,
+        ...(files.length > 0 && { files: hashes }),
+      },
+    ]);
+  }
+  yield `${JSON.stringify(Object.fromEntries(results), null, 2)}\n`;
+}
+
+/** Writes one CSV line per graph and measure. The error of an exact value is 0. */
+async function* csv(graphs: AsyncIterable<MeasuredGraph>): AsyncGenerator<string> {
+  yield 'graph,measure,value,error\n';
+  for await (const { name, measures } of graphs) {
+    for (const [measure, { value, error }] of measures.findings) {
+      yield `${csvField(name)},${measure},${value ?? ''},${value === null ? '' : error}\n`;
+    }
+  }
+}
+
+/** Writes the graphs as Graph resources with their measures in graphProperties, as the published system does. */
+async function writePublished(graphs: readonly GraphSource[], flags: MeasureFlags): Promise<void> {
+  const known = knownMeasures(flags.measures);
+  const wanted = await loadMeasures(known, chosenMeasures(flags, known));
+  const texts = async function* () {
+    for (const source of graphs) {
+      const measures = await measureBy(source.graph, flags, wanted);
+      for (const remark of measures.remarks) notice(`${source.name}: ${remark}`);
+      yield* WRITERS.yaml({
+        ...source,
+        properties: { ...source.properties, ...propertiesOf(measures, wanted) },
+      });
+    }
+  };
+  await writeTexts(flags.output, texts());
+}
+
+/** Formats measures with 4 decimals, as Python does ("40.0"). Leaves out measures without a value. */
+function propertiesOf(
+  { findings }: GraphMeasures<string>,
+  measures: Measures,
+): Record<string, string> {
+  const properties: Record<string, string> = {};
+  for (const [name, { value }] of findings) {
+    if (value === null) continue;
+    properties[name] = measures[name].isCount ? String(value) : pythonFloat(roundTo(value, 4));
+  }
+  return properties;
+}
+
+type Row = Readonly<Record<string, string | number | null>>;
+
+/**
+ * Writes one row per node, with the name of the graph, the number or label of the node, and its measures. The format is
+ * Parquet if the output ends in .parquet, or else CSV.
+ */
+async function writeNodes(graphs: readonly GraphSource[], flags: MeasureFlags): Promise<void> {
+  const { format = 'csv', output } = flags;
+  if (format !== 'csv') {
+    throw inputError(
+      `--nodes does not support --format ${format}: use csv, or --output nodes.parquet`,
+    );
+  }
+  const only = chosenMeasures(flags, NODE_MEASURES);
+  const columns: readonly TypedColumn[] = [
+    { name: 'graph', type: 'STRING' },
+    { name: 'node', type: 'STRING' },
+    ...only.map((name): TypedColumn => ({ name, type: NODE_MEASURES[name].type })),
+  ];
+  const rows = rowsOf(graphs, flags, only);
+  if (output?.endsWith('.parquet')) {
+    await writeWhole(output, (temporary) => writeParquetRows(temporary, columns, rows));
+  } else await writeTexts(output, nodesCsv(columns, rows));
+}
+
+async function* rowsOf(
+  graphs: readonly GraphSource[],
+  flags: MeasureFlags,
+  only: readonly NodeMeasureName[],
+): AsyncGenerator<Row> {
+  for (const { name, graph } of graphs) {
+    const { columns, remarks } = await measureNodes(graph, flags, only);
+    for (const remark of remarks) notice(`${name}: ${remark}`);
+    for (let node = 0; node < graph.nodeCount; node++) {
+      const row: Record<string, string | number | null> = {
+        graph: name,
+        node: labelOf(graph, node),
+      };
+      for (const [measure, scores] of columns) row[measure] = scores?.[node] ?? null;
+      yield row;
+    }
+  }
+}
+
+async function* nodesCsv(
+  columns: readonly TypedColumn[],
+  rows: AsyncIterable<Row>,
+): AsyncGenerator<string> {
+  yield `${columns.map(({ name }) => name).join()}\n`;
+  for await (const row of rows) {
+    yield `${columns.map(({ name }) => csvField(String(row[name] ?? ''))).join()}\n`;
+  }
 }

@@ -5,7 +5,7 @@ import { inputError } from '../../base/errors/index.ts';
 import { jsonLog } from '../../cluster/http/index.ts';
 import { connectKubernetes, openCluster } from '../../cluster/kubernetes/api/index.ts';
 import { runOperator } from '../../cluster/kubernetes/operator/index.ts';
-import { tracingEnvironment } from '../../cluster/telemetry/tracing/index.ts';
+import { tracingEnvironment } from '../../cluster/telemetry/tracing.ts';
 import { parseS3Address } from '../../simulation/storage/index.ts';
 import { integerFlag, listFlag } from './flags/flags.ts';
 import { onSignals } from './terminal/interruption.ts';

@@ -22,8 +22,7 @@ import { openStorage } from '../../simulation/storage/index.ts';
 import { exportedHandlers } from '../page/web/offline/handlers.ts';
 import { runsCsv } from '../page/web/views/simulations/runs-csv.ts';
 import { gossip, graphYaml, inFolder, KARATE } from './command.fixture.ts';
-import { gather } from './page/gather.ts';
-import { openSource } from './page/source.ts';
+import { gather, openSource } from './page/gather.ts';
 
 const PROTOCOLS = fileURLToPath(new URL('../../../examples/protocols', import.meta.url));
 const SERVER = create(GetServerResponseSchema, { version: '1.2.3', storage: 'exported page' });

@@ -12,8 +12,7 @@ import { DEFAULT_RESULTS } from './flags/default-results.ts';
 import { formatExamples } from './flags/examples.ts';
 import { openNamedCode } from './flags/named-code.ts';
 import { exportedDocument, type PageParts, playgroundDocument } from './page/document.ts';
-import { gather } from './page/gather.ts';
-import { openSource } from './page/source.ts';
+import { gather, openSource } from './page/gather.ts';
 import {
   createNotFoundError,
   notice,

@@ -4,7 +4,7 @@ import { openResults } from '../../analysis/results/index.ts';
 import { inputError } from '../../base/errors/index.ts';
 import type { Identity } from '../../cluster/host/client/index.ts';
 import { isLocal, jsonLog } from '../../cluster/http/index.ts';
-import type { Credentials } from '../../cluster/tls/index.ts';
+import type { Credentials } from '../../cluster/tls/credentials.ts';
 import { formatAddress, parseAddress } from '../../cluster/transport/address.ts';
 import { pageFolder, serveSimulations } from '../page/server/index.ts';
 import type { JobLimits } from '../page/server/jobs/index.ts';

@@ -7,7 +7,7 @@ import { formatExamples } from './flags/examples.ts';
 import { createChoiceOption } from './flags/flags.ts';
 import { refuseElsewhere } from './flags/on-kubernetes-flags.ts';
 import { preparingOptions } from './flags/run-options.ts';
-import { personAtTerminal } from './generate/ask-missing.ts';
+import { personAtTerminal } from './generate/parameters.ts';
 import { whereOptions } from './run.ts';
 import { estimateStudy } from './study/estimate.ts';
 import { initStudy } from './study/init.ts';

@@ -1,5 +1,6 @@
 import type { Http2ServerResponse } from 'node:http2';
-import type { Answer, Asked } from './gate/gate.ts';
+import type { AdmittedHandler } from './gate/gate.ts';
+import type { HttpRequest } from './handler.ts';
 import { healthPage } from './pages.ts';
 
 /** The request of grpc.health.v1.Health/Check for the whole process: an empty message with gRPC's prefix of five bytes. */
@@ -12,7 +13,10 @@ const NOT_SERVING = Buffer.from('00000000020802', 'hex');
  * Answers health checks (gRPC and /healthz) itself, and loads the handler for all other requests when the first one arrives.
  * This speeds up the start of hundreds of hosts, because the first request to each is a health check of the kubelet.
  */
-export function firstHealth(load: () => Promise<Answer>, isServing: () => boolean): Answer {
+export function firstHealth(
+  load: () => Promise<AdmittedHandler>,
+  isServing: () => boolean,
+): AdmittedHandler {
   return async (request, response, message) => {
     if (isProbe(request)) {
       const { status, type, body } = healthPage(isServing());
@@ -28,11 +32,11 @@ export function firstHealth(load: () => Promise<Answer>, isServing: () => boolea
 }
 
 /** Whether this is a request for /healthz from a program. Requests from web pages need further checks. */
-function isProbe({ method, url, headers }: Asked): boolean {
+function isProbe({ method, url, headers }: HttpRequest): boolean {
   return method === 'GET' && url === '/healthz' && headers.origin === undefined;
 }
 
-function isCheck({ httpVersionMajor, url, headers }: Asked): boolean {
+function isCheck({ httpVersionMajor, url, headers }: HttpRequest): boolean {
   return (
     httpVersionMajor === 2 &&
     url === '/grpc.health.v1.Health/Check' &&

@@ -1,13 +1,11 @@
 export { firstHealth } from './first-health.ts';
-export { type Answer, createGate, type GateRules } from './gate/gate.ts';
-export { createNames, isLocal, type NameSettings } from './gate/names.ts';
-export { showsToken } from './gate/token.ts';
-export type { Handler } from './handler.ts';
+export { type AdmittedHandler, createGate, type GateRules, showsToken } from './gate/gate.ts';
+export { createNameCheck, isLocal, type NameSettings } from './gate/names.ts';
+export type { HttpHandler } from './handler.ts';
 export { type Listening, listenOn, resolveHost } from './listen.ts';
-export { atMostOneASecond, jsonLog, type Log } from './log.ts';
-export { createKeptLog } from './log-tail.ts';
+export { atMostOneASecond, createLogTail, jsonLog, type Log } from './log.ts';
 export { type OnePort, serveOnePort } from './one-port.ts';
+export type { Site } from './pages.ts';
 export { metricsPage, textPage } from './pages.ts';
 export { type ServedPages, servePages } from './serve-pages.ts';
 export { silentConnections } from './silent-connections.ts';
-export type { Site } from './site.ts';

@@ -6,7 +6,7 @@ export type Log = (message: string, fields?: Readonly<Record<string, unknown>>) 
 export const jsonLog: Log = (message, fields) => console.error(jsonLine(message, fields));
 
 /** Formats a line of such a log, without the line end. */
-export function jsonLine(...[message, fields = {}]: Parameters<Log>): string {
+function jsonLine(...[message, fields = {}]: Parameters<Log>): string {
   return JSON.stringify({ time: new Date().toISOString(), message, ...fields });
 }
 
@@ -26,5 +26,28 @@ export function atMostOneASecond(log: Log): Log {
     log(message, omitted === 0 ? fields : { ...fields, omitted });
     last = now;
     omitted = 0;
+  };
+}
+
+/** A log on standard error whose last lines can be read again. */
+export interface LogTail {
+  readonly log: Log;
+  text(): string;
+}
+
+/** Creates a log of JSON lines that keeps the last lines, up to a number of bytes in UTF-8. */
+export function createLogTail(mostBytes: number): LogTail {
+  const lines: Buffer[] = [];
+  let bytes = 0;
+  return {
+    log(message, fields) {
+      const line = jsonLine(message, fields);
+      console.error(line);
+      const encoded = Buffer.from(`${line}\n`);
+      lines.push(encoded);
+      bytes += encoded.length;
+      while (bytes > mostBytes) bytes -= lines.shift()!.length;
+    },
+    text: () => Buffer.concat(lines).toString(),
   };
 }

@@ -2,10 +2,8 @@ import http from 'node:http';
 import type { Http2Server, ServerHttp2Session } from 'node:http2';
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Credentials } from '../tls/index.ts';
-import { answering } from './failure.ts';
-import { takeTurns } from './fair-queue.ts';
-import type { Handler } from './handler.ts';
+import type { Credentials } from '../tls/credentials.ts';
+import { catchingErrors, type HttpHandler } from './handler.ts';
 import { type Listening, listenOn } from './listen.ts';
 import { silentConnections } from './silent-connections.ts';
 
@@ -43,7 +41,7 @@ const RESETS = { streamResetBurst: 256, streamResetRate: 128 };
  * @throws GossipError `input` if it cannot listen on the address
  */
 export async function serveOnePort(
-  load: () => Promise<Handler>,
+  load: () => Promise<HttpHandler>,
   address: Listening,
   setting: string,
   credentials?: Credentials,
@@ -60,8 +58,8 @@ export async function serveOnePort(
     const loaded = load();
     // The handler reports this error to callers, so it must not count as unhandled.
     loaded.catch(() => {});
-    const handler = answering(async (...asked) => (await loaded)(...asked));
-    const counted: Handler = (request, response) => {
+    const handler = catchingErrors(async (...call) => (await loaded)(...call));
+    const counted: HttpHandler = (request, response) => {
       const { promise: closed, resolve } = Promise.withResolvers<void>();
       answers.add(closed);
       response.on('close', () => {
@@ -88,7 +86,7 @@ export async function serveOnePort(
     };
   }
 
-  function createHttp2(answer: Handler): Http2Server {
+  function createHttp2(answer: HttpHandler): Http2Server {
     // Loaded lazily, because it takes long and the kubelet's HTTPS probes do not need it.
     const { createServer } = process.getBuiltinModule('node:http2');
     const server = createServer({
@@ -108,11 +106,11 @@ export async function serveOnePort(
   }
 
   let opened: ReturnType<typeof open> | null = null;
-  const inTurn = takeTurns();
+  const enqueue = createFairQueue();
   const silent = silentConnections(SILENCE, async (socket, head) => {
     opened ??= open();
     const serve = await opened;
-    inTurn(socket.remoteAddress ?? '', () => serve(socket, head));
+    enqueue(socket.remoteAddress ?? '', () => serve(socket, head));
   });
   const incoming =
     credentials === undefined
@@ -144,5 +142,35 @@ export async function serveOnePort(
       for (const socket of sockets) socket.destroy();
       await closed;
     },
+  };
+}
+
+/** Schedules work for an address. */
+export type FairQueue = (address: string, work: () => void) => void;
+
+/**
+ * Creates a scheduler that does one task at a time, and handles other events in between. The address with the fewest tasks
+ * is next, with its newest task. So an address with many tasks cannot delay others, which wait for at most one task of each
+ * address.
+ */
+export function createFairQueue(): FairQueue {
+  const waiting = new Map<string, (() => void)[]>();
+
+  function next(): void {
+    let [address, least] = waiting.entries().next().value!;
+    for (const [other, works] of waiting) {
+      if (works.length < least.length) [address, least] = [other, works];
+    }
+    const work = least.pop()!;
+    if (least.length === 0) waiting.delete(address);
+    if (waiting.size > 0) setImmediate(next);
+    work();
+  }
+
+  return (address, work) => {
+    const works = waiting.get(address) ?? [];
+    works.push(work);
+    waiting.set(address, works);
+    if (waiting.size === 1 && works.length === 1) setImmediate(next);
   };
 }

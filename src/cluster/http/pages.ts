@@ -1,3 +1,5 @@
+import type { ConnectRouter } from '@connectrpc/connect';
+
 /** The data for the pages of a service: its health and its metrics. */
 export interface PageSource {
   isServing(): boolean;
@@ -37,4 +39,12 @@ export async function page(path: string, source: PageSource): Promise<Page | nul
     default:
       return null;
   }
+}
+
+/** The services and pages that are served on a port. */
+export interface Site {
+  readonly routes: (router: ConnectRouter) => void;
+  readonly pages: PageSource;
+  /** Origins whose pages may call the services from a browser. */
+  readonly allowOrigins: readonly string[];
 }

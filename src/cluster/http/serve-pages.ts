@@ -1,5 +1,5 @@
 import { createServer } from 'node:http';
-import { answering } from './failure.ts';
+import { catchingErrors } from './handler.ts';
 import { type Listening, listenOn } from './listen.ts';
 import { type Page, textPage } from './pages.ts';
 
@@ -24,7 +24,7 @@ export async function servePages(
     return Object.hasOwn(pages, path) ? pages[path]() : textPage(there, 404);
   };
   const server = createServer(
-    answering(async (request, response) => {
+    catchingErrors(async (request, response) => {
       const [path] = (request.url ?? '').split('?', 1);
       const { status, type, body } = await pageOf(request.method, path);
       response.writeHead(status, { 'Content-Type': type });

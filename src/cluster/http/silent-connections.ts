@@ -37,17 +37,17 @@ export function silentConnections(
 
   return {
     add(socket) {
-      const look = () => {
+      const onReadable = () => {
         const head: Buffer | null = socket.read();
         if (head === null) return;
-        socket.off('readable', look);
+        socket.off('readable', onReadable);
         if (remove(socket)) spoke(socket, head);
       };
       waiting.set(
         socket,
         setTimeout(() => drop(socket), deadline),
       );
-      socket.on('readable', look);
+      socket.on('readable', onReadable);
       socket.on('error', () => drop(socket));
       socket.on('end', () => drop(socket));
       socket.on('close', () => remove(socket));

@@ -16,9 +16,9 @@ import type { HostConfiguration } from '../../model/configuration.ts';
 import { playRun, type RunSettings } from '../../simulation/run/players/play-run.ts';
 import { hostService } from '../host/server/host-service.ts';
 import { createSimulationHost } from '../host/server/simulation-host.ts';
-import { healthService } from '../http/connect/health-service.ts';
+import { healthService } from '../http/connect/standard-services.ts';
 import { createReliable, createTcp, type Transport } from '../transport/index.ts';
-import { allFaults, createFaulty, type Faults } from '../transport/testing/faulty.ts';
+import { allFaults, createFaulty, type TransportFaults } from '../transport/testing/faulty.ts';
 import { createRemoteHosts } from './remote-host.ts';
 import type { RemoteProcess } from './remote-process.ts';
 
@@ -51,7 +51,7 @@ function configuration(more: Partial<HostConfiguration> = {}): HostConfiguration
 }
 
 /** Creates a host in this process that exchanges over TCP with these faults. */
-async function hostWith(faults: Faults, attempts: number) {
+async function hostWith(faults: TransportFaults, attempts: number) {
   const faulty = createFaulty(createTcp(), faults);
   const impatient: Transport = {
     ...faulty,
@@ -87,7 +87,7 @@ async function hostWith(faults: Faults, attempts: number) {
 
 /** Runs a test with three such hosts. */
 async function withHosts(
-  faults: (index: number) => Faults,
+  faults: (index: number) => TransportFaults,
   attempts: (index: number) => number,
   use: (processes: RemoteProcess[]) => Promise<void>,
 ): Promise<void> {

@@ -1,14 +1,13 @@
 import type { Socket } from 'node:net';
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
-import { createFrameDecoder } from './framing.ts';
-import type { Traffic } from './transport.ts';
-import { TransportError } from './transport-error.ts';
+import { createFrameDecoder } from './frames.ts';
+import { type Traffic, TransportError } from './transport.ts';
 
 /** How long a connection stays open for the other side to close it, in milliseconds. */
 const FAREWELL = 1000;
 
 /** One end of a stream of frames over a socket, which may be attached later. */
-export interface Connection {
+export interface FrameConnection {
   /** Buffer for outgoing frames. Call `flush` after appending. */
   readonly frames: BinaryWriter;
   /** Writes the buffer at the end of this turn of the event loop, so that many frames share one write. */
@@ -34,7 +33,7 @@ export interface ConnectionEvents {
 }
 
 /** Creates a connection without a socket. */
-export function createConnection(traffic: Traffic, events: ConnectionEvents): Connection {
+export function createConnection(traffic: Traffic, events: ConnectionEvents): FrameConnection {
   const frames = new BinaryWriter();
   let socket: Socket | null = null;
   let flushing = false;

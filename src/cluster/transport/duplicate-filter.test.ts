@@ -1,25 +1,24 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createLedger } from './duplicate-filter.ts';
+import { createDuplicateFilter } from './duplicate-filter.ts';
 import { request } from './request.fixture.ts';
-import type { ExchangeRequest, Outcome } from './transport.ts';
-import { refused, TransportError } from './transport-error.ts';
+import { type ExchangeRequest, type ExchangeResult, refused, TransportError } from './transport.ts';
 
 /**
- * Returns a ledger in epoch 1 for a graph of 10 nodes, and a partner that replies with the number of applied exchanges.
+ * Returns a duplicate filter in epoch 1 for a graph of 10 nodes, and a partner that replies with the number of applied exchanges.
  */
 function begun() {
-  const ledger = createLedger();
-  ledger.begin(1, 10);
+  const filter = createDuplicateFilter();
+  filter.begin(1, 10);
   let applied = 0;
   const answer = (given: Partial<ExchangeRequest>): unknown =>
-    short(ledger.answer(request(given), () => ({ value: ++applied })));
-  return { ledger, answer };
+    short(filter.answer(request(given), () => ({ value: ++applied })));
+  return { filter, answer };
 }
 
-function short(outcome: Outcome | Promise<Outcome>): unknown {
-  if (outcome instanceof TransportError) return outcome.refusal;
-  return 'value' in outcome ? outcome.value : outcome;
+function short(result: ExchangeResult | Promise<ExchangeResult>): unknown {
+  if (result instanceof TransportError) return result.refusal;
+  return 'value' in result ? result.value : result;
 }
 
 test('a repeated exchange gets the same reply and is not applied again', () => {
@@ -49,9 +48,9 @@ test('orders exchanges by repetition, round and turn', () => {
 });
 
 test('a refused exchange does not replace the last one', () => {
-  const { ledger, answer } = begun();
+  const { filter, answer } = begun();
   assert.is(answer({ round: 1 }), 1);
-  const far = ledger.answer(request({ round: 1000 }), () =>
+  const far = filter.answer(request({ round: 1000 }), () =>
     refused('unknown-node', 'no such round'),
   );
   assert.is(short(far), 'unknown-node');
@@ -60,18 +59,18 @@ test('a refused exchange does not replace the last one', () => {
 });
 
 test('refuses another epoch', () => {
-  const { ledger, answer } = begun();
+  const { filter, answer } = begun();
   assert.is(answer({ epoch: 0 }), 'old-epoch');
   assert.is(answer({ epoch: 2 }), 'not-configured');
   assert.is(answer({}), 1);
-  ledger.begin(2, 10);
+  filter.begin(2, 10);
   assert.is(answer({}), 'old-epoch');
   assert.is(answer({ epoch: 2 }), 2, 'the exchange of the epoch before is forgotten');
 });
 
 test('refuses all exchanges before the first epoch', () => {
-  const outcome = createLedger().answer(request({ epoch: 0 }), () => ({ value: 1 }));
-  assert.is((outcome as TransportError).refusal, 'not-configured');
+  const result = createDuplicateFilter().answer(request({ epoch: 0 }), () => ({ value: 1 }));
+  assert.is((result as TransportError).refusal, 'not-configured');
 });
 
 test('refuses initiators that are not in the graph', () => {
@@ -81,30 +80,30 @@ test('refuses initiators that are not in the graph', () => {
 });
 
 test('applies a refused or failed exchange when it is repeated', async () => {
-  const { ledger, answer } = begun();
+  const { filter, answer } = begun();
   const no = refused('overloaded', 'not now');
   const fail = () => {
     throw new Error('broken');
   };
-  assert.is(short(ledger.answer(request(), () => no)), 'overloaded');
-  assert.throws(() => ledger.answer(request(), fail), 'broken');
-  assert.is(short(await ledger.answer(request(), async () => no)), 'overloaded');
-  await Promise.resolve(ledger.answer(request(), async () => fail())).catch(() => {});
+  assert.is(short(filter.answer(request(), () => no)), 'overloaded');
+  assert.throws(() => filter.answer(request(), fail), 'broken');
+  assert.is(short(await filter.answer(request(), async () => no)), 'overloaded');
+  await Promise.resolve(filter.answer(request(), async () => fail())).catch(() => {});
   assert.is(answer({}), 1);
   assert.is(answer({}), 1);
 });
 
 test('a repeat waits for an exchange that is still being applied', async () => {
-  const { ledger, answer } = begun();
-  let settle: (outcome: Outcome) => void = () => {};
+  const { filter, answer } = begun();
+  let settle: (result: ExchangeResult) => void = () => {};
   let applied = 0;
   const apply = () => {
     applied++;
-    return new Promise<Outcome>((resolve) => {
+    return new Promise<ExchangeResult>((resolve) => {
       settle = resolve;
     });
   };
-  const both = [ledger.answer(request(), apply), ledger.answer(request(), apply)];
+  const both = [filter.answer(request(), apply), filter.answer(request(), apply)];
   settle({ value: 8 });
   assert.equal(await Promise.all(both), [{ value: 8 }, { value: 8 }]);
   assert.is(applied, 1);
@@ -112,13 +111,13 @@ test('a repeat waits for an exchange that is still being applied', async () => {
 });
 
 test('an exchange that finishes late does not overwrite a later one', async () => {
-  const { ledger, answer } = begun();
-  let settle: (outcome: Outcome) => void = () => {};
+  const { filter, answer } = begun();
+  let settle: (result: ExchangeResult) => void = () => {};
   const apply = () =>
-    new Promise<Outcome>((resolve) => {
+    new Promise<ExchangeResult>((resolve) => {
       settle = resolve;
     });
-  const slow = ledger.answer(request(), apply);
+  const slow = filter.answer(request(), apply);
   assert.is(answer({ round: 2 }), 1);
   settle({ value: 8 });
   assert.equal(await slow, { value: 8 });

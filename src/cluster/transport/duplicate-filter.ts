@@ -1,13 +1,19 @@
-import type { ExchangeReply, ExchangeRequest, Handler, Outcome } from './transport.ts';
-import { refused, TransportError } from './transport-error.ts';
+import {
+  type ExchangeHandler,
+  type ExchangeReply,
+  type ExchangeRequest,
+  type ExchangeResult,
+  refused,
+  TransportError,
+} from './transport.ts';
 
 /**
  * Lets a partner apply each exchange exactly once. It stores the last exchange of every initiator with its reply. A
  * node initiates one exchange after the other, so it can only repeat its last one.
  */
-export interface Ledger {
+export interface DuplicateFilter {
   /**
-   * Clears the ledger and accepts only requests of this epoch.
+   * Clears the duplicate filter and accepts only requests of this epoch.
    *
    * @param nodeCount number of nodes in the graph; larger initiators are unknown
    */
@@ -16,7 +22,10 @@ export interface Ledger {
    * Applies a new exchange, answers a repeated one with the stored reply, and refuses older ones. An exchange that
    * `apply` refuses or fails at counts as never sent.
    */
-  answer(request: ExchangeRequest, apply: Handler): Outcome | Promise<Outcome>;
+  answer(
+    request: ExchangeRequest,
+    apply: ExchangeHandler,
+  ): ExchangeResult | Promise<ExchangeResult>;
 }
 
 interface Entry {
@@ -24,11 +33,11 @@ interface Entry {
   round: number;
   turn: number;
   /** null until the exchange is applied. */
-  reply: ExchangeReply | Promise<Outcome> | null;
+  reply: ExchangeReply | Promise<ExchangeResult> | null;
 }
 
-/** Creates a ledger that refuses all requests until `begin`. */
-export function createLedger(): Ledger {
+/** Creates a duplicate filter that refuses all requests until `begin`. */
+export function createDuplicateFilter(): DuplicateFilter {
   const entries = new Map<number, Entry>();
   let epoch = -1;
   let nodes = 0;
@@ -52,21 +61,21 @@ export function createLedger(): Ledger {
   function applyOnce(
     entry: Entry,
     request: ExchangeRequest,
-    apply: Handler,
-  ): Outcome | Promise<Outcome> {
-    const outcome = apply(request);
-    if (outcome instanceof TransportError) return outcome;
-    entry.reply = outcome;
-    if (!('then' in outcome)) return outcome;
+    apply: ExchangeHandler,
+  ): ExchangeResult | Promise<ExchangeResult> {
+    const result = apply(request);
+    if (result instanceof TransportError) return result;
+    entry.reply = result;
+    if (!('then' in result)) return result;
     const settle = (reply: ExchangeReply | null) => {
       // A later exchange of the initiator or a new epoch may have replaced it.
-      if (entry.reply === outcome) entry.reply = reply;
+      if (entry.reply === result) entry.reply = reply;
     };
-    outcome.then(
+    result.then(
       (settled) => settle(settled instanceof TransportError ? null : settled),
       () => settle(null),
     );
-    return outcome;
+    return result;
   }
 
   return {
@@ -93,11 +102,11 @@ export function createLedger(): Ledger {
       if (order === 0 && entry.reply !== null) return entry.reply;
       const { repetition, round, turn, reply } = entry;
       rename(entry, request);
-      const outcome = applyOnce(entry, request, apply);
+      const result = applyOnce(entry, request, apply);
       // A refused exchange counts as never sent, so the one before it is still the last.
-      if (outcome instanceof TransportError)
+      if (result instanceof TransportError)
         Object.assign(entry, { repetition, round, turn, reply });
-      return outcome;
+      return result;
     },
   };
 }

@@ -1,16 +1,16 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createLedger } from './duplicate-filter.ts';
-import { exchange } from './exchange.ts';
+import { createDuplicateFilter } from './duplicate-filter.ts';
 import { createReliable } from './reliable.ts';
 import { request } from './request.fixture.ts';
 import { allFaults, createFaulty } from './testing/faulty.ts';
 import type { CreateTransport } from './transport.conformance.ts';
+import { exchange } from './transport.ts';
 import { within } from './within.fixture.ts';
 
 const NODES = 40;
 
-/** Checks that faults of a transport change no exchange if the partner has a ledger and the initiator retries. */
+/** Checks that faults of a transport change no exchange if the partner has a duplicate filter and the initiator retries. */
 export function exactlyOnceConformance(name: string, open: () => CreateTransport): void {
   const exactlyOnce = suite(`exactly once: ${name}`);
 
@@ -29,11 +29,11 @@ export function exactlyOnceConformance(name: string, open: () => CreateTransport
         longestDelay: 5,
       });
       const initiator = createReliable(inner, { attempts: 100, pause: 1, longestPause: 5 });
-      const ledger = createLedger();
-      ledger.begin(1, NODES);
+      const filter = createDuplicateFilter();
+      filter.begin(1, NODES);
       const applied = new Map<string, number>();
       const peer = await host.listen((request) =>
-        ledger.answer(request, ({ initiator, round, value }) => {
+        filter.answer(request, ({ initiator, round, value }) => {
           const exchange = `${initiator}/${round}`;
           assert.not.ok(applied.has(exchange), `${exchange} is applied again`);
           applied.set(exchange, value);

@@ -1,14 +1,21 @@
 import type { Socket } from 'node:net';
 import type { PeerFrame } from '../../base/gen/gossip/v1/peer_pb.ts';
-import { type Answering, createAnswering } from './answering.ts';
-import { type Connection, createConnection } from './connection.ts';
-import { readFrame, VERSION, writeRefusal } from './frame.ts';
+import { createConnection, type FrameConnection } from './connection.ts';
+import { readFrame, requestOf, VERSION, writeRefusal, writeReply } from './frames.ts';
 import { isToken } from './token.ts';
-import type { Handler, Traffic } from './transport.ts';
-import { garbage, refused, TransportError } from './transport-error.ts';
+import {
+  asRefusal,
+  type ExchangeHandler,
+  type ExchangeRequest,
+  type ExchangeResult,
+  garbage,
+  refused,
+  type Traffic,
+  TransportError,
+} from './transport.ts';
 
 /** Limits for incoming connections. */
-export interface Limits {
+export interface IncomingLimits {
   /** Maximum number of connections after their hello. Further ones are refused as overloaded. */
   readonly connections: number;
   /** Maximum number of connections before their hello. Beyond it, the oldest is closed. */
@@ -19,11 +26,16 @@ export interface Limits {
    * Maximum number of pending requests per connection. Above it the connection is not read until half of them are
    * answered.
    */
-  readonly inHand: number;
+  readonly pending: number;
 }
 
 /** The default limits. */
-export const LIMITS: Limits = { connections: 4096, silent: 256, handshake: 5000, inHand: 4096 };
+export const LIMITS: IncomingLimits = {
+  connections: 4096,
+  silent: 256,
+  handshake: 5000,
+  pending: 4096,
+};
 
 /** The connections that peers have opened. */
 export interface Incoming {
@@ -39,16 +51,16 @@ export interface Incoming {
  * checked.
  */
 export function createIncoming(
-  handler: Handler,
+  handler: ExchangeHandler,
   token: () => string,
-  limits: Limits,
+  limits: IncomingLimits,
   traffic: Traffic,
 ): Incoming {
-  const silent = new Set<Connection>(); // the oldest first
-  const greeted = new Map<Connection, Answering>();
+  const silent = new Set<FrameConnection>(); // the oldest first
+  const greeted = new Map<FrameConnection, Answering>();
   const quiet = new TransportError('closed', 'no hello was received in time', false);
 
-  function greet(connection: Connection, { body }: PeerFrame): Answering | null {
+  function greet(connection: FrameConnection, { body }: PeerFrame): Answering | null {
     if (body.case !== 'hello') throw garbage('expected a hello');
     const { version } = body.value;
     const refusal =
@@ -62,7 +74,7 @@ export function createIncoming(
                 `this host has reached its limit of ${limits.connections} connections`,
               )
             : null;
-    if (refusal === null) return createAnswering(connection, handler, limits.inHand);
+    if (refusal === null) return createAnswering(connection, handler, limits.pending);
     writeRefusal(connection.frames, 0, refusal);
     connection.end();
     return null;
@@ -107,6 +119,94 @@ export function createIncoming(
     },
     drop(error) {
       for (const connection of [...silent, ...greeted.keys()]) connection.fail(error);
+    },
+  };
+}
+
+/** Answers the requests of one connection. */
+export interface Answering {
+  /** @throws TransportError `garbage` if the frame is not a request */
+  answer(frame: PeerFrame): void;
+  /** Must be called with true when the write buffer is full, and with false when it is empty again. */
+  full(full: boolean): void;
+  /** Refuses new requests, and closes the connection once pending ones are answered. */
+  stop(): void;
+}
+
+/**
+ * Creates the handler of a connection's requests.
+ *
+ * @param most maximum number of pending requests. Above it the connection is not read until half of them are answered.
+ */
+function createAnswering(
+  connection: FrameConnection,
+  handler: ExchangeHandler,
+  most: number,
+): Answering {
+  const stopped = refused('stopping', 'this host is stopping');
+  let pending = 0;
+  let full = false;
+  let paused = false;
+  let stopping = false;
+
+  function apply(request: ExchangeRequest): ExchangeResult | Promise<ExchangeResult> {
+    try {
+      return stopping ? stopped : handler(request);
+    } catch (thrown) {
+      return asRefusal(thrown);
+    }
+  }
+
+  function write(id: number, result: ExchangeResult): void {
+    if (result instanceof TransportError) {
+      writeRefusal(connection.frames, id, asRefusal(result));
+    } else writeReply(connection.frames, id, result);
+    connection.flush();
+  }
+
+  function writeLater(id: number, result: ExchangeResult): void {
+    pending--;
+    write(id, result);
+    throttle();
+    if (stopping && pending === 0) leave();
+  }
+
+  /** Pauses a connection that sends requests faster than they are answered, or that does not read the answers. */
+  function throttle(): void {
+    const over = full || pending > (paused ? most / 2 : most);
+    if (over === paused) return;
+    paused = over;
+    connection.pause(paused);
+  }
+
+  function leave(): void {
+    // All received requests have been answered, so requests that the peer still waits for were not applied.
+    writeRefusal(connection.frames, 0, stopped);
+    connection.end();
+  }
+
+  return {
+    answer({ id, body }) {
+      if (body.case !== 'request' || id === 0) throw garbage('expected a request');
+      const result = apply(requestOf(body.value));
+      if (!('then' in result)) {
+        write(id, result);
+        return;
+      }
+      pending++;
+      throttle();
+      result.then(
+        (settled) => writeLater(id, settled),
+        (thrown) => writeLater(id, asRefusal(thrown)),
+      );
+    },
+    full(now) {
+      full = now;
+      throttle();
+    },
+    stop() {
+      stopping = true;
+      if (pending === 0) leave();
     },
   };
 }

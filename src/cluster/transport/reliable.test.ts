@@ -1,14 +1,13 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { createReliable } from './reliable.ts';
-import { ending, outcome } from './request.fixture.ts';
+import { ending, result } from './request.fixture.ts';
 import { createDirect, type DirectNetwork } from './testing/direct.ts';
-import type { Outcome, Transport } from './transport.ts';
-import { refused, type TransportError } from './transport-error.ts';
+import { type ExchangeResult, refused, type Transport, type TransportError } from './transport.ts';
 import { timedTest, within } from './within.fixture.ts';
 
 /** Returns a reliable transport and a peer whose handler gets the number of the attempt, from 1. */
-async function pair(handler: (attempt: number) => Outcome | Promise<Outcome>) {
+async function pair(handler: (attempt: number) => ExchangeResult | Promise<ExchangeResult>) {
   const network: DirectNetwork = new Map();
   let attempts = 0;
   const peer = await createDirect(network, 'b:1').listen(() => handler(++attempts));
@@ -38,7 +37,7 @@ timedTest(
   'the error after the last attempt has the number of attempts and is not retryable',
   async () => {
     const { transport, peer, attempts } = await pair(() => refused('overloaded', 'wait'));
-    const error = (await outcome(transport, peer)) as TransportError;
+    const error = (await result(transport, peer)) as TransportError;
     assert.is(error.refusal, 'overloaded');
     assert.is(error.retryable, false);
     assert.match(error.message, /wait \(tried 3 times\)/);

@@ -1,5 +1,4 @@
-import type { Traffic, Transport } from './transport.ts';
-import { TransportError } from './transport-error.ts';
+import { type Traffic, type Transport, TransportError } from './transport.ts';
 
 /** Settings for retries. */
 export interface Reliability {
@@ -12,8 +11,8 @@ export interface Reliability {
 }
 
 /**
- * Wraps a transport so that it retries exchanges whose failure is retryable. With a ledger at the partner
- * (`ledger.ts`), an exchange is applied once however often it is sent, and always gets the same reply. The deadline
+ * Wraps a transport so that it retries exchanges whose failure is retryable. With a duplicate filter at the partner,
+ * (`filter.ts`), an exchange is applied once however often it is sent, and always gets the same reply. The deadline
  * applies to each attempt.
  */
 export function createReliable(inner: Transport, reliability: Reliability = {}): Transport {
@@ -33,9 +32,9 @@ export function createReliable(inner: Transport, reliability: Reliability = {}):
         inner.send(
           peer,
           request,
-          (outcome) => {
-            if (!(outcome instanceof TransportError) || !outcome.retryable || closed) done(outcome);
-            else if (attempt >= attempts) done(lastError(outcome, attempts));
+          (result) => {
+            if (!(result instanceof TransportError) || !result.retryable || closed) done(result);
+            else if (attempt >= attempts) done(lastError(result, attempts));
             else again();
           },
           deadline,

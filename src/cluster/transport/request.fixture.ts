@@ -1,6 +1,10 @@
-import { exchange } from './exchange.ts';
-import type { ExchangeRequest, Outcome, Transport } from './transport.ts';
-import { TransportError } from './transport-error.ts';
+import {
+  type ExchangeRequest,
+  type ExchangeResult,
+  exchange,
+  type Transport,
+  TransportError,
+} from './transport.ts';
 
 /** For tests: returns a request with some fields replaced. */
 export function request(given: Partial<ExchangeRequest> = {}): ExchangeRequest {
@@ -19,12 +23,12 @@ export function request(given: Partial<ExchangeRequest> = {}): ExchangeRequest {
 }
 
 /** For tests: makes an exchange and returns its outcome, also if it is an error. */
-export function outcome(
+export function result(
   transport: Transport,
   peer: string,
   given: Partial<ExchangeRequest> = {},
   deadline?: number,
-): Promise<Outcome> {
+): Promise<ExchangeResult> {
   return exchange(transport, peer, request(given), { deadline }).catch((error) => {
     if (error instanceof TransportError) return error;
     throw error;
@@ -35,8 +39,8 @@ export function outcome(
  * For tests: makes an exchange and returns the partner's value, or the reason of its failure, with `!` if it is not
  * retryable.
  */
-export async function ending(...args: Parameters<typeof outcome>): Promise<number | string> {
-  const end = await outcome(...args);
+export async function ending(...args: Parameters<typeof result>): Promise<number | string> {
+  const end = await result(...args);
   if (!(end instanceof TransportError)) return end.value;
   return `${end.reason}${end.refusal ? ` ${end.refusal}` : ''}${end.retryable ? '' : '!'}`;
 }

@@ -2,8 +2,7 @@ import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 import { formatAddress, parseAddress } from './address.ts';
-import { readFrame } from './frame.ts';
-import { createFrameDecoder } from './framing.ts';
+import { createFrameDecoder, readFrame } from './frames.ts';
 
 /** For tests: a raw connection to a host. */
 export interface Stranger {

@@ -6,13 +6,12 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { PeerFrameSchema } from '../../base/gen/gossip/v1/peer_pb.ts';
 import { HELD, withHeldTimers } from '../../base/runtime/clocks.fixture.ts';
-import { writeHello, writeReply, writeRequest } from './frame.ts';
+import { writeHello, writeReply, writeRequest } from './frames.ts';
 import { ending, request } from './request.fixture.ts';
 import { answersIn, bytesOf, callAsStranger, listenAsStranger } from './stranger.fixture.ts';
 import { type CreateTcp, tcpTest } from './tcp.fixture.ts';
 import type { TcpSettings } from './tcp.ts';
-import type { Handler } from './transport.ts';
-import { refused } from './transport-error.ts';
+import { type ExchangeHandler, refused } from './transport.ts';
 import { within } from './within.fixture.ts';
 
 const HELLO = bytesOf((frames) => writeHello(frames, ''));
@@ -30,7 +29,7 @@ function hostTest(
   title: string,
   body: (address: string, create: CreateTcp) => Promise<void>,
   settings: TcpSettings = {},
-  handler: Handler = ({ value }) => ({ value }),
+  handler: ExchangeHandler = ({ value }) => ({ value }),
 ): void {
   tcpTest(title, async (create) => {
     const host = create(settings);
@@ -239,7 +238,7 @@ tcpTest(
   'stops reading from a peer with too many pending requests until some are answered',
   async (create) => {
     const answers: (() => void)[] = [];
-    const host = create({ limits: { inHand: 100 } });
+    const host = create({ limits: { pending: 100 } });
     const address = await host.listen(
       ({ value }) => new Promise((resolve) => void answers.push(() => resolve({ value }))),
     );
@@ -260,7 +259,7 @@ tcpTest(
   },
 );
 
-/** Returns the outcome of an exchange with such a server. */
+/** Returns the result of an exchange with such a server. */
 async function endingAt(create: CreateTcp, onSocket: Parameters<typeof listenAsStranger>[0]) {
   const server = await listenAsStranger(onSocket);
   try {

@@ -1,12 +1,12 @@
-import { Server } from 'node:net';
-import type { Credentials } from '../tls/index.ts';
+import { connect, Server, type Socket } from 'node:net';
+import { connect as connectEncrypted, createSecureContext } from 'node:tls';
+import { type Credentials, ROLE_NAMES, showedRole } from '../tls/credentials.ts';
+import { createHandshakes } from '../tls/handshakes.ts';
 import { type Address, parseAddress } from './address.ts';
-import { encrypted, openerFor } from './encryption.ts';
-import { createIncoming, type Incoming, LIMITS, type Limits } from './incoming.ts';
+import { createIncoming, type Incoming, type IncomingLimits, LIMITS } from './incoming.ts';
 import { addressOf, listenForPeers } from './listening.ts';
-import { createPeer, type Peer } from './peer.ts';
-import { DEADLINE, GRACE, noTraffic, type Transport } from './transport.ts';
-import { TransportError } from './transport-error.ts';
+import { createPeer, type Peer } from './outgoing.ts';
+import { DEADLINE, GRACE, noTraffic, type Transport, TransportError } from './transport.ts';
 
 /** Precision of deadlines, in milliseconds. */
 const TICK = 20;
@@ -24,7 +24,7 @@ export interface TcpSettings {
    * long.
    */
   readonly deadline?: number;
-  readonly limits?: Partial<Limits>;
+  readonly limits?: Partial<IncomingLimits>;
 }
 
 /** A transport over TCP. */
@@ -121,4 +121,30 @@ export function createTcp(settings: TcpSettings = {}): TcpTransport {
 function asError(thrown: unknown): TransportError {
   if (thrown instanceof TransportError) return thrown;
   return new TransportError('unreachable', (thrown as Error).message, false);
+}
+
+/**
+ * Returns a function that opens connections to peers. With credentials, it accepts only peers with the certificate of a
+ * host.
+ */
+function openerFor(credentials?: Credentials): (address: Address) => Socket {
+  if (credentials === undefined) return connect;
+  const secureContext = createSecureContext(credentials);
+  return (address) => connectEncrypted({ ...address, secureContext, servername: ROLE_NAMES.host });
+}
+
+/** Wraps incoming connections in TLS. It reads nothing from peers without the certificate of a host. */
+function encrypted(incoming: Incoming, credentials: Credentials): Incoming {
+  const handshakes = createHandshakes(credentials, [], (socket) => {
+    if (showedRole(socket, 'host')) incoming.accept(socket);
+    else socket.destroy();
+  });
+  return {
+    ...incoming,
+    accept: handshakes.add,
+    stop() {
+      handshakes.close();
+      incoming.stop();
+    },
+  };
 }

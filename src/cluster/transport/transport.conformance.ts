@@ -1,9 +1,14 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { exchange } from './exchange.ts';
-import { ending, outcome, request } from './request.fixture.ts';
-import type { ExchangeRequest, Outcome, Transport } from './transport.ts';
-import { type RefusalReason, refused } from './transport-error.ts';
+import { ending, request, result } from './request.fixture.ts';
+import {
+  type ExchangeRequest,
+  type ExchangeResult,
+  exchange,
+  type RefusalReason,
+  refused,
+  type Transport,
+} from './transport.ts';
 import { within } from './within.fixture.ts';
 
 /** A deadline that must not pass, in milliseconds. */
@@ -75,7 +80,7 @@ export function transportConformance(
     const waiting: (() => void)[] = [];
     const peer = await create().listen(
       ({ value }) =>
-        new Promise<Outcome>((resolve) => {
+        new Promise<ExchangeResult>((resolve) => {
           waiting.push(() => resolve({ value: -value }));
           if (waiting.length === count) for (const answer of waiting.reverse()) answer();
         }),
@@ -142,15 +147,15 @@ export function transportConformance(
   });
 
   check('only the unanswered exchange fails at its deadline', async (create) => {
-    const answers: ((outcome: Outcome) => void)[] = [];
+    const answers: ((result: ExchangeResult) => void)[] = [];
     const peer = await create().listen(
       ({ value }) =>
-        new Promise<Outcome>((resolve) => {
+        new Promise<ExchangeResult>((resolve) => {
           if (value > 0) answers.push(resolve);
         }),
     );
     const initiator = create();
-    const long = outcome(initiator, peer, { value: 1 }, LONG);
+    const long = result(initiator, peer, { value: 1 }, LONG);
     await until(() => answers.length === 1);
     assert.is(await ending(initiator, peer, { value: -1, initiator: 1 }, 50), 'timeout');
     answers[0]({ value: 7 });
@@ -158,9 +163,9 @@ export function transportConformance(
   });
 
   check('a late answer is not taken for the answer to another exchange', async (create) => {
-    const answers: ((outcome: Outcome) => void)[] = [];
+    const answers: ((result: ExchangeResult) => void)[] = [];
     const peer = await create().listen(
-      () => new Promise<Outcome>((resolve) => void answers.push(resolve)),
+      () => new Promise<ExchangeResult>((resolve) => void answers.push(resolve)),
     );
     const initiator = create();
     assert.is(await ending(initiator, peer, {}, 50), 'timeout');
@@ -261,12 +266,12 @@ export function transportConformance(
 
   check('a closing host finishes pending exchanges and refuses new ones', async (create) => {
     const host = create();
-    const answers: ((outcome: Outcome) => void)[] = [];
+    const answers: ((result: ExchangeResult) => void)[] = [];
     const peer = await host.listen(
-      () => new Promise<Outcome>((resolve) => void answers.push(resolve)),
+      () => new Promise<ExchangeResult>((resolve) => void answers.push(resolve)),
     );
     const initiator = create();
-    const inHand = ending(initiator, peer);
+    const pending = ending(initiator, peer);
     await until(() => answers.length === 1);
     let closed = false;
     const closing = host.close().then(() => {
@@ -276,14 +281,14 @@ export function transportConformance(
     assert.is(closed, false);
     assert.is(answers.length, 1);
     answers[0]({ value: 3 });
-    assert.is(await inHand, 3);
+    assert.is(await pending, 3);
     await closing;
   });
 
   check('reopens a connection that was dropped', async (create) => {
     let answering = false;
     const peer = await create().listen(({ value }) =>
-      answering ? { value } : new Promise<Outcome>(() => {}),
+      answering ? { value } : new Promise<ExchangeResult>(() => {}),
     );
     const initiator = create();
     initiator.disconnect(peer);

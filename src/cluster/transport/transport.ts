@@ -1,10 +1,10 @@
-import type { TransportError } from './transport-error.ts';
+import { GossipError } from '../../base/errors/index.ts';
 
 /** The initiator's half of an exchange. All fields except `partner` and `value` identify it. */
 export interface ExchangeRequest {
   /** Identifies the configuration of the hosts, an integer 0..2^53-1. A later configuration has a greater epoch. */
   readonly epoch: number;
-  /** The lane of the run, from 0; below 2^32. Parallel runs have different lanes. */
+  /** Which of the concurrent runs it belongs to, from 0; below 2^32. */
   readonly lane: number;
   /** Counted from 1. */
   readonly repetition: number;
@@ -36,17 +36,19 @@ export interface ExchangeReply {
   readonly flags?: number;
 }
 
-/** The outcome of an exchange: the partner's half, or an error. */
-export type Outcome = ExchangeReply | TransportError;
+/** The result of an exchange: the partner's half, or an error. */
+export type ExchangeResult = ExchangeReply | TransportError;
 
-/** Receives the outcome of an exchange. Called once per exchange, and never before `send` has returned. */
-export type Done = (outcome: Outcome) => void;
+/** Receives the result of an exchange. Called once per exchange, and never before `send` has returned. */
+export type Done = (result: ExchangeResult) => void;
 
 /**
  * Applies the partner's half of an exchange. It can return a refusal (`refused(...)`) or throw it. Any other exception
  * reaches the initiator as an unspecified refusal. Answers without a promise are faster.
  */
-export type Handler = (request: ExchangeRequest) => Outcome | Promise<Outcome>;
+export type ExchangeHandler = (
+  request: ExchangeRequest,
+) => ExchangeResult | Promise<ExchangeResult>;
 
 /** Counters of a transport since its creation. */
 export interface Traffic {
@@ -69,7 +71,7 @@ export interface Transport {
    *
    * @throws GossipError `input` if it cannot listen on the address
    */
-  listen(handler: Handler): Promise<string>;
+  listen(handler: ExchangeHandler): Promise<string>;
   /**
    * Starts an exchange. It takes a callback, since a promise for each exchange would cost as much as everything else.
    *
@@ -98,4 +100,103 @@ export const GRACE = 5000;
 /** Returns counters that are all 0. */
 export function noTraffic(): Traffic {
   return { sentBytes: 0, receivedBytes: 0, connections: 0, retries: 0 };
+}
+
+/** Why a peer refuses an exchange, as in proto/gossip/v1/peer.proto; `unspecified` if its handler failed. */
+export type RefusalReason =
+  | 'unspecified'
+  | 'wrong-token'
+  | 'wrong-version'
+  | 'old-epoch'
+  | 'stale'
+  | 'unknown-node'
+  | 'overloaded'
+  | 'not-configured'
+  | 'stopping';
+
+/**
+ * Why an exchange failed.
+ * - `unreachable`: no connection to the peer; nothing was applied
+ * - `timeout`: no answer within the deadline; the partner may have applied its half
+ * - `closed`: the connection was lost or closed by this side; the partner may have applied its half
+ * - `refused`: the peer applied nothing, for a given reason
+ * - `garbage`: the peer sent invalid data
+ * - `canceled`: the caller canceled the exchange; the partner may have applied its half
+ */
+type TransportReason = 'unreachable' | 'timeout' | 'closed' | 'refused' | 'garbage' | 'canceled';
+
+/** The error of all transports. */
+export class TransportError extends GossipError {
+  override readonly reason: TransportReason;
+  /** Whether a retry of the same exchange may succeed. */
+  readonly retryable: boolean;
+  /** Present if the reason is `refused`. */
+  readonly refusal: RefusalReason | undefined;
+
+  constructor(
+    reason: TransportReason,
+    message: string,
+    retryable: boolean,
+    refusal?: RefusalReason,
+  ) {
+    super('failed', message);
+    this.name = 'TransportError';
+    this.reason = reason;
+    this.retryable = retryable;
+    this.refusal = refusal;
+  }
+}
+
+/** Creates a refusal for a handler to return. It is retryable if the reason can pass with time. */
+export function refused(refusal: RefusalReason, message: string): TransportError {
+  const retryable = refusal === 'overloaded' || refusal === 'not-configured';
+  return new TransportError('refused', message, retryable, refusal);
+}
+
+/** Creates an error for invalid data from a peer. */
+export function garbage(message: string): TransportError {
+  return new TransportError('garbage', message, false);
+}
+
+/** Converts an exception of a handler or a library to a refusal that can be sent to a peer. */
+export function asRefusal(thrown: unknown): TransportError {
+  if (thrown instanceof TransportError && thrown.reason === 'refused') return thrown;
+  return refused('unspecified', thrown instanceof Error ? thrown.message : String(thrown));
+}
+
+/** Options of an exchange. */
+interface ExchangeOptions {
+  /** Deadline in milliseconds; by default the transport's. */
+  readonly deadline?: number;
+  /** Stops waiting with `canceled` when it aborts. The partner may still apply its half. */
+  readonly signal?: AbortSignal;
+}
+
+/**
+ * Makes an exchange and returns the partner's half.
+ *
+ * @throws TransportError
+ */
+export function exchange(
+  transport: Transport,
+  peer: string,
+  request: ExchangeRequest,
+  { deadline, signal }: ExchangeOptions = {},
+): Promise<ExchangeReply> {
+  return new Promise((resolve, reject) => {
+    const cancel = () =>
+      reject(new TransportError('canceled', `exchange with ${peer} canceled`, false));
+    if (signal?.aborted) return cancel();
+    signal?.addEventListener('abort', cancel, { once: true });
+    transport.send(
+      peer,
+      request,
+      (result) => {
+        signal?.removeEventListener('abort', cancel);
+        if (result instanceof TransportError) reject(result);
+        else resolve(result);
+      },
+      deadline,
+    );
+  });
 }

@@ -1,7 +1,7 @@
 import { hex, RING, valueColor } from './colors.ts';
 import { holdingText, shortNumber } from './film.ts';
 import { FONT } from './render.ts';
-import type { Box, Scale, Scene } from './scene.ts';
+import type { Box, ColorRange, Scene } from './scene.ts';
 import { xmlText } from './xml.ts';
 
 /** Size of a frame in pixels, with the 4:3 ratio of slides. */
@@ -16,7 +16,7 @@ export const QUIET = '#59636a';
 /** The common parts of all pictures of a run. */
 export interface Drawing {
   readonly scene: Scene;
-  readonly scale: Scale;
+  readonly scale: ColorRange;
   /** The final value of all nodes; null if there is none. */
   readonly final: number | null;
   /** Text with the graph, the algorithm and the run. */
@@ -92,7 +92,12 @@ const BAR = 160;
 const DIGIT = 9.5;
 
 /** Returns the legend of value colors and community outlines; `y` is the baseline of its text. */
-export function legend(x: number, y: number, { low, high }: Scale, { communities }: Scene): string {
+export function legend(
+  x: number,
+  y: number,
+  { low, high }: ColorRange,
+  { communities }: Scene,
+): string {
   const [least, greatest] = [shortNumber(low), shortNumber(high)];
   const bar = x + 50 + DIGIT * least.length;
   let stops = '';

@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { complete, generate, ring, star } from '../../graph/generators/index.ts';
 import { type Graph, graphFromEdges } from '../../graph/index.ts';
-import { bounds, type Layout, layOut } from './layout.ts';
+import { bounds, type GraphLayout, layOut } from './layout.ts';
 
 /** Four complete graphs of ten nodes each, connected as a ring. Nodes 10 i to 10 i + 9 are the i-th graph. */
 function cliques(): { graph: Graph; communities: number[] } {
@@ -22,7 +22,8 @@ function cliques(): { graph: Graph; communities: number[] } {
   return { graph, communities: Array.from({ length: 40 }, (_, node) => Math.floor(node / 10)) };
 }
 
-const distance = ({ x, y }: Layout, a: number, b: number) => Math.hypot(x[a] - x[b], y[a] - y[b]);
+const distance = ({ x, y }: GraphLayout, a: number, b: number) =>
+  Math.hypot(x[a] - x[b], y[a] - y[b]);
 
 test('a layout is reproducible, finite, and wider than high', () => {
   for (const graph of [ring(30), star(30), complete(2), cliques().graph]) {

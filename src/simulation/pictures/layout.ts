@@ -3,7 +3,7 @@ import iterate from 'graphology-layout-forceatlas2/iterate.js';
 import type { Graph } from '../../graph/index.ts';
 
 /** Coordinates of the nodes in arbitrary units; x grows to the right, y downwards. */
-export interface Layout {
+export interface GraphLayout {
   readonly x: Float64Array;
   readonly y: Float64Array;
 }
@@ -28,7 +28,7 @@ export function layOut(
   graph: Graph,
   communities: ArrayLike<number> | null,
   isAiry = false,
-): Layout {
+): GraphLayout {
   const settling = settle(graph, communities, isAiry);
   while (settling.step());
   const { x, y } = settling.layout();
@@ -41,7 +41,7 @@ export interface Settling {
   /** Computes one iteration. Returns false after the last one. */
   step(): boolean;
   /** Returns the current positions. */
-  layout(): Layout;
+  layout(): GraphLayout;
 }
 
 /** Numbers per node and per edge in the arrays of `iterate`. */
@@ -111,7 +111,7 @@ export function settle(
 }
 
 /** Returns the radius with which all nodes together cover about a sixth of a layout. */
-function radiusIn({ x, y }: Layout): number {
+function radiusIn({ x, y }: GraphLayout): number {
   return 0.23 * Math.sqrt((extent(x) * extent(y)) / x.length);
 }
 
@@ -122,7 +122,7 @@ function iterationsOf(nodeCount: number): number {
 }
 
 /** Returns whether a layout is higher than wide. */
-export function isHigh({ x, y }: Layout): boolean {
+export function isHigh({ x, y }: GraphLayout): boolean {
   return extent(y) > extent(x);
 }
 
@@ -137,7 +137,7 @@ function extent(coordinates: Float64Array): number {
 }
 
 /** Places each community in a spiral. The centers are on a circle, with space in proportion to the number of nodes. */
-function startOf(nodeCount: number, communityOf: (node: number) => number): Layout {
+function startOf(nodeCount: number, communityOf: (node: number) => number): GraphLayout {
   const members: number[][] = [];
   for (let node = 0; node < nodeCount; node++) {
     const community = communityOf(node);

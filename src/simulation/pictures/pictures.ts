@@ -6,7 +6,7 @@ import { drawGif } from './gif.ts';
 import { layOut } from './layout.ts';
 import { isDrawn } from './limits.ts';
 import { openRenderer, type Renderer } from './render.ts';
-import { createScene, type Scale, type Scene } from './scene.ts';
+import { type ColorRange, createScene, type Scene } from './scene.ts';
 import { drawSheet } from './sheet.ts';
 
 /** A run to draw. */
@@ -85,7 +85,7 @@ interface Stage {
 /**
  * Returns the range of the start values. Later values are never outside, since exchanges only bring values together.
  */
-function scaleOf([start]: readonly Float64Array[]): Scale {
+function scaleOf([start]: readonly Float64Array[]): ColorRange {
   let low = Infinity;
   let high = -Infinity;
   for (const value of start) {

@@ -1,6 +1,6 @@
 import type { Graph } from '../../graph/index.ts';
 import { communityColors, hex, RING, valueColor } from './colors.ts';
-import { bounds, type Layout } from './layout.ts';
+import { bounds, type GraphLayout } from './layout.ts';
 
 /** A rectangle of a picture, in pixels. */
 export interface Box {
@@ -11,7 +11,7 @@ export interface Box {
 }
 
 /** The range of values for the colors of a picture. */
-export interface Scale {
+export interface ColorRange {
   readonly low: number;
   readonly high: number;
 }
@@ -23,14 +23,14 @@ export interface Scene {
   /** Number of outlined communities; null: communities are not shown. */
   readonly communities: number | null;
   /** Returns the nodes as SVG elements in the colors of their values. Nodes with the value `final` have a ring. */
-  nodes(values: ArrayLike<number>, scale: Scale, final: number | null): string;
+  nodes(values: ArrayLike<number>, scale: ColorRange, final: number | null): string;
 }
 
 /** Draws a graph into a box; `communities` are by node, null: not shown. */
 export function createScene(
   graph: Graph,
   communities: ArrayLike<number> | null,
-  layout: Layout,
+  layout: GraphLayout,
   box: Box,
 ): Scene {
   const { nodeCount } = graph;
@@ -38,14 +38,14 @@ export function createScene(
   const radius = Math.min(9, Math.max(2, room * 0.14));
   const outline = communities === null ? 0 : Math.min(3 * radius, room * 0.55);
   const { x, y } = fit(layout, box, Math.max(radius + 1, outline + 1));
-  const places = Array.from({ length: nodeCount }, (_, node) => `${x[node]} ${y[node]}`);
+  const points = Array.from({ length: nodeCount }, (_, node) => `${x[node]} ${y[node]}`);
   const circles = Array.from(
     { length: nodeCount },
     (_, node) => `<circle cx="${x[node]}" cy="${y[node]}" r="${round(radius)}" fill="`,
   );
   return {
     communities: communities === null ? null : new Set(Array.from(communities)).size,
-    ground: `${communitiesOf(communities, places, outline)}${edgesOf(graph, places)}`,
+    ground: `${communitiesOf(communities, points, outline)}${edgesOf(graph, points)}`,
     nodes(values, { low, high }, final) {
       // The values are halved, so that their difference cannot overflow.
       const width = high / 2 - low / 2;
@@ -64,7 +64,7 @@ export function createScene(
 }
 
 /** Scales a layout to fill a box except for a margin. */
-function fit(layout: Layout, box: Box, margin: number): { x: number[]; y: number[] } {
+function fit(layout: GraphLayout, box: Box, margin: number): { x: number[]; y: number[] } {
   const [left, right] = bounds(layout.x);
   const [top, bottom] = bounds(layout.y);
   const scale = Math.min(
@@ -81,14 +81,14 @@ function fit(layout: Layout, box: Box, margin: number): { x: number[]; y: number
 /** Draws each community as disks around its nodes: large ones in the color of the outline, then smaller pale ones. */
 function communitiesOf(
   communities: ArrayLike<number> | null,
-  places: readonly string[],
+  points: readonly string[],
   radius: number,
 ): string {
   if (communities === null) return '';
   const dots = new Map<number, string>();
-  for (const [node, place] of places.entries()) {
+  for (const [node, point] of points.entries()) {
     const community = communities[node];
-    dots.set(community, `${dots.get(community) ?? ''}M${place}h.01`);
+    dots.set(community, `${dots.get(community) ?? ''}M${point}h.01`);
   }
   let text = '<g fill="none" stroke-linecap="round">';
   for (const [community, path] of [...dots].sort(([a], [b]) => a - b)) {
@@ -100,12 +100,12 @@ function communitiesOf(
 }
 
 /** Draws all edges as one path. With more edges, lines are thinner and paler. */
-function edgesOf(graph: Graph, places: readonly string[]): string {
+function edgesOf(graph: Graph, points: readonly string[]): string {
   const { nodeCount, edgeCount, offsets, neighbors } = graph;
   let path = '';
   for (let node = 0; node < nodeCount; node++) {
     for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
-      if (neighbors[slot] > node) path += `M${places[node]}L${places[neighbors[slot]]}`;
+      if (neighbors[slot] > node) path += `M${points[node]}L${points[neighbors[slot]]}`;
     }
   }
   if (path === '') return '';

@@ -1,7 +1,7 @@
 import { VERSION } from '../../base/runtime/index.ts';
 import { adjacencyText, type GraphSource } from '../../graph/index.ts';
-import type { Pictures } from '../pictures/index.ts';
 import { mostRounds, tooManyRounds } from '../pictures/limits.ts';
+import type { Pictures } from '../pictures/pictures.ts';
 import type { Storage } from '../storage/index.ts';
 import type { KeptRounds } from './history.ts';
 import type { RecordedExecution } from './recorded.ts';
@@ -32,7 +32,7 @@ export async function createDrawer(settings: DrawerSettings): Promise<Drawer | n
   const { name, graph } = source;
   if (mostRounds(graph) === 0) return null;
   // Loaded on demand, since simulations without pictures do not need it.
-  const { createPictures } = await import('../pictures/index.ts');
+  const { createPictures } = await import('../pictures/pictures.ts');
   const pictures: Pictures = createPictures({
     graph,
     adjacencyText: source.adjacencyText ?? adjacencyText(graph),

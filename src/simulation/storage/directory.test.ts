@@ -9,10 +9,10 @@ import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { createDirectoryStorage } from './directory.ts';
+import { temporaryName } from './file-system.ts';
 import { openStorageToWrite } from './open.ts';
 import { storageConformance } from './storage.conformance.ts';
 import type { Storage } from './storage.ts';
-import { temporaryName } from './temporary.ts';
 
 const newFolder = () => mkdtemp(join(tmpdir(), 'gossip-storage-'));
 

@@ -1,17 +1,22 @@
 import { link, lstat, open, readdir, readFile, rename, unlink } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { inputError } from '../../base/errors/index.ts';
-import { codeOf, directoryError } from './directory-errors.ts';
-import { makeFolder } from './make-folder.ts';
+import {
+  directoryError,
+  isTemporary,
+  makeFolder,
+  removeLeftovers,
+  temporaryName,
+} from './file-system.ts';
 import {
   type Content,
+  codeOf,
   compareKeys,
   folderOf,
   keySegments,
   type PutOptions,
   type Storage,
 } from './storage.ts';
-import { isTemporary, removeLeftovers, temporaryName } from './temporary.ts';
 
 /**
  * Creates a storage in a folder. Keys are paths below the folder, which is created at the first write. Objects are
@@ -23,7 +28,7 @@ export function createDirectoryStorage(path: string): Storage {
   /** Folders in which leftover files of killed processes were already removed. */
   const clean = new Set<string>();
 
-  const placeOf = (key: string): string => {
+  const pathOf = (key: string): string => {
     const segments = keySegments(key);
     if (segments.some(isTemporary)) {
       throw inputError(
@@ -35,8 +40,8 @@ export function createDirectoryStorage(path: string): Storage {
 
   return {
     async put(key: string, content: Content, options: PutOptions = {}): Promise<boolean> {
-      const place = placeOf(key);
-      const folder = dirname(place);
+      const file = pathOf(key);
+      const folder = dirname(file);
       const temporary = join(folder, temporaryName());
       try {
         await makeFolder(folder);
@@ -45,31 +50,31 @@ export function createDirectoryStorage(path: string): Storage {
           clean.add(folder);
         }
         await write(temporary, content);
-        if (options.ifAbsent) return await moveIfAbsent(temporary, place);
-        await rename(temporary, place);
+        if (options.ifAbsent) return await moveIfAbsent(temporary, file);
+        await rename(temporary, file);
         return true;
       } catch (error) {
         await unlink(temporary).catch(() => {});
-        throw directoryError(error, 'write', place);
+        throw directoryError(error, 'write', file);
       }
     },
 
     async get(key: string): Promise<Uint8Array | null> {
-      const place = placeOf(key);
+      const file = pathOf(key);
       try {
-        return await readFile(place);
+        return await readFile(file);
       } catch (error) {
         if (['ENOENT', 'ENOTDIR', 'EISDIR', 'ENAMETOOLONG'].includes(codeOf(error))) return null;
-        throw directoryError(error, 'read', place);
+        throw directoryError(error, 'read', file);
       }
     },
 
     async remove(key: string): Promise<void> {
-      const place = placeOf(key);
+      const file = pathOf(key);
       try {
-        if ((await lstat(place)).isFile()) await unlink(place);
+        if ((await lstat(file)).isFile()) await unlink(file);
       } catch (error) {
-        if (!isNowhere(error)) throw directoryError(error, 'remove', place);
+        if (!isMissing(error)) throw directoryError(error, 'remove', file);
       }
     },
 
@@ -104,18 +109,18 @@ async function write(path: string, content: Content): Promise<void> {
 /** Error codes of file systems without hard links. */
 const NO_LINKS = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS'];
 
-/** Moves a file to `place` if nothing exists there. Returns false otherwise. */
-async function moveIfAbsent(temporary: string, place: string): Promise<boolean> {
+/** Moves a file to `file` if nothing exists there. Returns false otherwise. */
+async function moveIfAbsent(temporary: string, file: string): Promise<boolean> {
   try {
     // Unlike a rename, a link never replaces an existing file.
-    await link(temporary, place);
+    await link(temporary, file);
   } catch (error) {
     const code = codeOf(error);
     const noLinks = NO_LINKS.includes(code);
     if (code !== 'EEXIST' && !noLinks) throw error;
-    if (noLinks && !(await isThere(place))) {
+    if (noLinks && !(await exists(file))) {
       // Without links, this can only go wrong if two processes write at the same moment.
-      await rename(temporary, place);
+      await rename(temporary, file);
       return true;
     }
     await unlink(temporary);
@@ -126,13 +131,13 @@ async function moveIfAbsent(temporary: string, place: string): Promise<boolean> 
 }
 
 /** Checks whether an error means that nothing exists at a path. */
-function isNowhere(error: unknown): boolean {
+function isMissing(error: unknown): boolean {
   return ['ENOENT', 'ENOTDIR', 'ENAMETOOLONG'].includes(codeOf(error));
 }
 
-async function isThere(place: string): Promise<boolean> {
+async function exists(file: string): Promise<boolean> {
   try {
-    await lstat(place);
+    await lstat(file);
     return true;
   } catch (error) {
     if (codeOf(error) === 'ENOENT') return false;
@@ -165,7 +170,7 @@ async function namesIn(root: string, folder: string): Promise<string[]> {
       else if (entry.isFile() && !isTemporary(entry.name)) names.push(entry.name);
     }
   } catch (error) {
-    if (!isNowhere(error)) throw directoryError(error, 'read', path);
+    if (!isMissing(error)) throw directoryError(error, 'read', path);
   }
   return names.sort(compareKeys);
 }

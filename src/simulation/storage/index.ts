@@ -1,6 +1,6 @@
 export { csvRecords, firstLines } from './csv-records.ts';
 export { createDirectoryStorage } from './directory.ts';
-export { codeOf, directoryError } from './directory-errors.ts';
+export { directoryError, removeLeftovers, temporaryName } from './file-system.ts';
 export { historyWriter } from './history.ts';
 export {
   averageKey,
@@ -12,6 +12,9 @@ export {
   gifKey,
   graphKey,
   historyKey,
+  leaseKey,
+  leaseOfKey,
+  leasesPrefix,
   logsFolder,
   manifestKey,
   nodesKey,
@@ -24,7 +27,6 @@ export {
   summaryKey,
   timingsCsvKey,
 } from './layout.ts';
-export { leaseKey, leaseOfKey, leasesPrefix } from './lease-key.ts';
 export { delayOf } from './minio-errors.ts';
 export { openStorage, openStorageToWrite } from './open.ts';
 export { parseRunsCsv } from './parse-runs-csv.ts';
@@ -61,6 +63,5 @@ export {
   runsCsvLine,
 } from './runs-csv.ts';
 export { parseS3Address } from './s3-address.ts';
-export { type Content, compareKeys, keySegments, type Storage } from './storage.ts';
+export { type Content, codeOf, compareKeys, keySegments, type Storage } from './storage.ts';
 export { averageObject, type Summary, summaryObject } from './summary-object.ts';
-export { removeLeftovers, temporaryName } from './temporary.ts';

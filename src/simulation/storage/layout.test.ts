@@ -6,6 +6,9 @@ import {
   gexfKey,
   gifKey,
   historyKey,
+  leaseKey,
+  leaseOfKey,
+  leasesPrefix,
   manifestKey,
   nodesKey,
   pngKey,
@@ -63,6 +66,23 @@ test('our own files are outside the folder of the graph', () => {
 test('rejects a graph with the name of one of our own files', () => {
   for (const graph of ['runs.csv', 'manifest.json']) {
     assert.throws(() => runFolder({ ...single, graph }), new RegExp(`named "${graph}"`));
+  }
+});
+
+test.run();
+
+test('reads a lease from its key, and null from other keys', () => {
+  const lease = { workers: 12, worker: 0, stretch: 345, holder: '0123abcd' };
+  const key = leaseKey('sim-0123abcd', lease);
+  assert.equal(leaseOfKey(key), lease);
+  assert.ok(key.startsWith(leasesPrefix('sim-0123abcd')));
+  for (const other of [
+    `${key}-6`,
+    `${key}x`,
+    key.replace('_gossip', 'graph'),
+    'a/_gossip/_lease-1-2',
+  ]) {
+    assert.is(leaseOfKey(other), null, other);
   }
 });
 

@@ -1,9 +1,12 @@
-import { Agent as HttpAgent } from 'node:http';
-import { Agent as HttpsAgent } from 'node:https';
+/** HTTP transport for the `minio` client: node:http with deadlines and support for busy servers. */
+
+/** HTTP transport for the `minio` client: node:http with deadlines and support for busy servers. */
+import http, { type ClientRequest, Agent as HttpAgent, type IncomingMessage } from 'node:http';
+import https, { Agent as HttpsAgent } from 'node:https';
 import { Client } from 'minio';
 import { retry } from '../../base/runtime/index.ts';
 import {
-  codeOf,
+  BusyError,
   delayOf,
   isConnectionError,
   type MinioAction,
@@ -11,7 +14,7 @@ import {
   shortly,
 } from './minio-errors.ts';
 import type { MinioSettings } from './minio-settings.ts';
-import { minioTransport } from './minio-transport.ts';
+import { codeOf } from './storage.ts';
 
 /** Callbacks of a remote storage. */
 export interface StorageListener {
@@ -22,12 +25,12 @@ export interface StorageListener {
 }
 
 /** A connection to a server that has accepted the user. */
-export interface MinioConnection {
+interface MinioConnection {
   readonly client: Client;
   /** Name of the server for messages. */
   readonly server: string;
   /** Calls the client, and retries temporary errors. Throws GossipError, and the signal's reason. */
-  ask<T>(action: MinioAction, place: string, call: () => Promise<T>): Promise<T>;
+  request<T>(action: MinioAction, url: string, call: () => Promise<T>): Promise<T>;
 }
 
 /** Maximum number of concurrent requests; others wait. */
@@ -71,7 +74,7 @@ export async function connectMinio(
     });
   let away = false;
 
-  async function ask<T>(action: MinioAction, place: string, call: () => Promise<T>): Promise<T> {
+  async function request<T>(action: MinioAction, url: string, call: () => Promise<T>): Promise<T> {
     const opening = action === 'open';
     try {
       const answer = await retry(call, {
@@ -90,13 +93,13 @@ export async function connectMinio(
       return answer;
     } catch (error) {
       signal?.throwIfAborted();
-      throw minioError(error, action, place, server);
+      throw minioError(error, action, url, server);
     }
   }
 
   const first = clientWith(undefined, FIRST_SILENCE);
-  const region = await ask('open', `s3://${bucket}`, () => probe(first, bucket));
-  return { client: clientWith(settings.region ?? region, SILENCE), server, ask };
+  const region = await request('open', `s3://${bucket}`, () => probe(first, bucket));
+  return { client: clientWith(settings.region ?? region, SILENCE), server, request };
 }
 
 /** Returns the region of a bucket. Fails if the server does not speak S3. */
@@ -109,4 +112,48 @@ async function probe(client: Client, bucket: string): Promise<string | undefined
   // The region request accepts any HTML page as an answer, but this one does not.
   await client.listObjectsV2Query(bucket, '', '', '', 1, '').catch(ignored);
   return region ?? undefined;
+}
+
+/** Statuses of temporary errors. 501 and 507 (full) are permanent. */
+const BUSY = [408, 429, 500, 502, 503, 504];
+/** Maximum time to connect, in milliseconds. */
+const CONNECTION_DEADLINE = 5000;
+
+type Callback = (response: IncomingMessage) => void;
+
+/**
+ * Creates a replacement of node:http for the `minio` client. If the server is busy, the request fails with a BusyError.
+ * If no data arrives for `silence` milliseconds, it fails with ETIMEDOUT.
+ */
+export function minioTransport(useSsl: boolean, silence: number): Pick<typeof http, 'request'> {
+  const carrier = useSsl ? https : http;
+
+  function request(options: https.RequestOptions, callback: Callback): ClientRequest {
+    const request = carrier.request({ ...options, timeout: silence }, (response) => {
+      const { statusCode = 0, headers } = response;
+      if (!BUSY.includes(statusCode)) return callback(response);
+      // The client would wait for any time that the server asks for, and would not read the body.
+      response.resume();
+      request.emit('error', new BusyError(statusCode, milliseconds(headers['retry-after'])));
+    });
+    request.on('timeout', () => request.destroy(timeout('no answer')));
+    request.once('socket', (socket) => {
+      if (!socket.connecting) return;
+      const give = () => request.destroy(timeout('no connection'));
+      const timer = setTimeout(give, CONNECTION_DEADLINE);
+      for (const event of ['connect', 'close']) socket.once(event, () => clearTimeout(timer));
+    });
+    return request;
+  }
+
+  return { request: request as typeof http.request };
+}
+
+function timeout(what: string): Error {
+  return Object.assign(new Error(`${what} within the time limit`), { code: 'ETIMEDOUT' });
+}
+
+/** Converts a Retry-After header in seconds to milliseconds. A date counts as 0. */
+function milliseconds(text: string | undefined): number {
+  return /^\d{1,9}$/.test(text ?? '') ? Number(text) * 1000 : 0;
 }

@@ -1,5 +1,19 @@
 import { GossipError, inputError } from '../../base/errors/index.ts';
-import { BusyError } from './busy-error.ts';
+import { codeOf } from './storage.ts';
+
+/** An error for a server that is temporarily busy. */
+export class BusyError extends Error {
+  readonly status: number;
+  /** The delay that the server asks for, in milliseconds; 0: none given. */
+  readonly retryAfter: number;
+
+  constructor(status: number, retryAfter: number) {
+    super(`status ${status}`);
+    this.name = 'BusyError';
+    this.status = status;
+    this.retryAfter = retryAfter;
+  }
+}
 
 /** Codes of connection errors that may be temporary. */
 const CONNECTION = [
@@ -16,15 +30,9 @@ const CONNECTION = [
   'ENETDOWN',
 ];
 /** S3 codes of other temporary errors. */
-const PASSING = ['RequestTimeout', 'OperationAborted', 'ConditionalRequestConflict'];
+const TEMPORARY = ['RequestTimeout', 'OperationAborted', 'ConditionalRequestConflict'];
 /** Codes for a missing object. With the last two, the object cannot exist. */
 const ABSENT = ['NoSuchKey', 'NoSuchBucket', 'XMinioInvalidObjectName', 'KeyTooLongError'];
-
-/** Returns the S3 or system code of an error, or '' if it has none. */
-export function codeOf(error: unknown): string {
-  const code = (error as { code?: unknown } | null)?.code;
-  return typeof code === 'string' ? code : '';
-}
 
 /** Checks whether an error means that the object does not exist. */
 export function isAbsent(error: unknown): boolean {
@@ -39,7 +47,7 @@ export function isConnectionError(error: unknown): boolean {
 /** Returns the delay before a retry, in milliseconds (0: none given), or null if the error is permanent. */
 export function delayOf(error: unknown): number | null {
   if (error instanceof BusyError) return error.retryAfter;
-  return isConnectionError(error) || PASSING.includes(codeOf(error)) ? 0 : null;
+  return isConnectionError(error) || TEMPORARY.includes(codeOf(error)) ? 0 : null;
 }
 
 /** Describes a temporary error in a few words. */
@@ -54,12 +62,12 @@ export type MinioAction = 'open' | 'read' | 'write' | 'remove' | 'list';
 export function minioError(
   error: unknown,
   action: MinioAction,
-  place: string,
+  url: string,
   server: string,
 ): GossipError {
   if (error instanceof GossipError) return error;
   const code = codeOf(error);
-  const cannot = `cannot ${action} ${place}`;
+  const cannot = `cannot ${action} ${url}`;
   const input = (why: string, reason?: string) =>
     inputError(`${cannot}: ${why}`, { reason, cause: error });
   /** An error that a changed setting of the storage fixes. */

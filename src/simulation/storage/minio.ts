@@ -2,10 +2,17 @@ import type { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import { connectMinio, type StorageListener } from './minio-connection.ts';
-import { codeOf, isAbsent } from './minio-errors.ts';
+import { isAbsent } from './minio-errors.ts';
 import type { MinioSettings } from './minio-settings.ts';
 import type { S3Address } from './s3-address.ts';
-import { type Content, folderOf, keySegments, type PutOptions, type Storage } from './storage.ts';
+import {
+  type Content,
+  codeOf,
+  folderOf,
+  keySegments,
+  type PutOptions,
+  type Storage,
+} from './storage.ts';
 
 /** Maximum size of one PUT in S3, in bytes. */
 const LARGEST_PUT = 5 * 2 ** 30;
@@ -26,8 +33,8 @@ export async function createMinioStorage(
   settings: MinioSettings,
   listener: StorageListener = {},
 ): Promise<Storage> {
-  const { client, server, ask } = await connectMinio(bucket, settings, listener);
-  const placeOf = (name: string) => `s3://${bucket}/${name}`;
+  const { client, server, request } = await connectMinio(bucket, settings, listener);
+  const urlOf = (name: string) => `s3://${bucket}/${name}`;
 
   const nameOf = (key: string): string => {
     keySegments(key);
@@ -47,7 +54,7 @@ export async function createMinioStorage(
   async function* pages(prefix: string, delimiter: string) {
     let token = '';
     do {
-      const page = await ask('list', placeOf(prefix), () =>
+      const page = await request('list', urlOf(prefix), () =>
         client
           .listObjectsV2Query(bucket, prefix, token, delimiter, PAGE, '')
           .catch((error: unknown) => {
@@ -66,13 +73,13 @@ export async function createMinioStorage(
       const size = sizeOf(content);
       if (size > LARGEST_PUT) {
         throw inputError(
-          `cannot write ${placeOf(name)}: the object has ${size} bytes, but the limit of ${server} is ${LARGEST_PUT}; store less, for example with --history changes`,
+          `cannot write ${urlOf(name)}: the object has ${size} bytes, but the limit of ${server} is ${LARGEST_PUT}; store less, for example with --history changes`,
         );
       }
       const { contentType = 'application/octet-stream', ifAbsent = false } = options;
       const headers = { 'Content-Type': contentType, ...(ifAbsent && { 'If-None-Match': '*' }) };
       const send = () => client.putObject(bucket, name, bodyOf(content), size, headers);
-      return ask('write', placeOf(name), async () => {
+      return request('write', urlOf(name), async () => {
         try {
           await send().catch(async (error) => {
             if (codeOf(error) !== 'NoSuchBucket') throw error;
@@ -89,7 +96,7 @@ export async function createMinioStorage(
 
     async get(key: string): Promise<Uint8Array | null> {
       const name = nameOf(key);
-      return ask('read', placeOf(name), async () => {
+      return request('read', urlOf(name), async () => {
         try {
           return await bytesOf((await client.getObject(bucket, name)) as IncomingMessage);
         } catch (error) {
@@ -101,7 +108,7 @@ export async function createMinioStorage(
 
     async remove(key: string): Promise<void> {
       const name = nameOf(key);
-      await ask('remove', placeOf(name), async () => {
+      await request('remove', urlOf(name), async () => {
         try {
           await client.removeObject(bucket, name);
         } catch (error) {
@@ -126,7 +133,7 @@ export async function createMinioStorage(
       }
     },
 
-    describe: () => placeOf(prefix).replace(/\/$/, ''),
+    describe: () => urlOf(prefix).replace(/\/$/, ''),
   };
 }
 

@@ -1,7 +1,8 @@
 import { resolve } from 'node:path';
 import { createDirectoryStorage } from './directory.ts';
-import { prepareFolder } from './make-folder.ts';
+import { prepareFolder } from './file-system.ts';
 import type { StorageListener } from './minio-connection.ts';
+import { parseS3Address } from './s3-address.ts';
 import type { Storage } from './storage.ts';
 
 /**
@@ -16,7 +17,6 @@ export async function openStorage(
   listener: StorageListener = {},
 ): Promise<Storage> {
   if (isFolder(where)) return createDirectoryStorage(where);
-  const { parseS3Address } = await import('./s3-address.ts');
   const address = parseS3Address(where);
   // Loaded only when needed, so that hosts start fast.
   const { minioSettings } = await import('./minio-settings.ts');

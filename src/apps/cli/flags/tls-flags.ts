@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { inputError } from '../../../base/errors/index.ts';
-import type { Credentials } from '../../../cluster/tls/index.ts';
+import type { Credentials } from '../../../cluster/tls/credentials.ts';
 import { isLoopback } from '../../../cluster/transport/address.ts';
 
 /** The TLS flags of a command, as commander parses them. */
@@ -48,7 +48,7 @@ export async function credentialsOf(flags: TlsFlags): Promise<Required<Credentia
 }
 
 /** A token and the addresses that it is sent to or received at. */
-export interface TokenPath {
+interface TokenPath {
   readonly token: string;
   /** The environment variable with the token, for messages. */
   readonly variable?: string;

@@ -2,8 +2,8 @@ import { hostMetrics } from '../../../cluster/host/server/metrics.ts';
 import { createProgressTracker, runnerMetrics } from '../../../cluster/index.ts';
 import { createMetrics } from '../../../cluster/kubernetes/operator/monitoring/metrics.ts';
 import type { PublishedHost } from '../../../cluster/published/node/host.ts';
-import { nodeMetrics } from '../../../cluster/published/node/metrics.ts';
-import { metricsText } from '../../../cluster/telemetry/metrics/metrics-text.ts';
+import { nodeMetrics } from '../../../cluster/published/node/site.ts';
+import { metricsText } from '../../../cluster/telemetry/metrics.ts';
 import { serverMetrics } from '../../page/server/calls.ts';
 
 /** For tests: returns /metrics of each program, with a sample of every metric. */

@@ -1,11 +1,18 @@
 import { create, toJson } from '@bufbuild/protobuf';
-import { type Client, Code, ConnectError } from '@connectrpc/connect';
+import {
+  type Client,
+  Code,
+  ConnectError,
+  createClient,
+  createRouterTransport,
+  type Interceptor,
+} from '@connectrpc/connect';
 import {
   type DescribedSample,
   describeSample,
   type SampledSimulation,
 } from '../../../analysis/compare/index.ts';
-import { inputError } from '../../../base/errors/index.ts';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
 import {
   ComparedSchema,
   type GetServerResponse,
@@ -16,11 +23,12 @@ import {
   type Run,
   RunPlaceSchema,
   RunSchema,
-  type SimulationService,
+  SimulationService,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { HostConfiguration } from '../../../model/index.ts';
 import { parseManifest } from '../../../simulation/plan/index.ts';
-import type { OpenRun } from '../../page/replay/index.ts';
+import { type OpenRun, runHandlers } from '../../page/replay/index.ts';
+import { openStoredReader, type StoredReaderOptions } from '../../page/server/stored/index.ts';
 import type {
   Exported,
   ExportedContestant,
@@ -31,7 +39,7 @@ import type {
 import { playOf, playProblem } from '../../page/web/offline/play.ts';
 
 /** The service that provides the exported simulations. */
-export interface Source {
+interface ExportSource {
   readonly client: Pick<
     Client<typeof SimulationService>,
     'getSimulation' | 'listRuns' | 'getGraph' | 'getMeasure' | 'measureGraph' | 'compareSimulations'
@@ -53,7 +61,7 @@ const MEASURES = ['degree', 'betweenness', 'eigenvector', 'hubScore'] as const;
  * @throws GossipError `input` if one cannot be exported; ConnectError if its results cannot be read
  */
 export async function gather(
-  { client, openRun }: Source,
+  { client, openRun }: ExportSource,
   server: GetServerResponse,
   folders: readonly string[],
   signal: AbortSignal,
@@ -61,7 +69,7 @@ export async function gather(
   let listed = 0;
   let weighed = 0;
   const graphs: ExportedGraph[] = [];
-  const placeOf = new Map<string, number>();
+  const indexOf = new Map<string, number>();
   const simulations: ExportedSimulation[] = [];
   const contestants: ExportedContestant[] = [];
   for (const folder of folders) {
@@ -137,17 +145,17 @@ export async function gather(
     const { graph: picture } = await client.getGraph({ folder, graph: name });
     const json = toJson(GraphPictureSchema, picture!);
     const key = JSON.stringify([json, host.graphWords]);
-    if (!placeOf.has(key)) {
+    if (!indexOf.has(key)) {
       const measures: Record<string, number[] | string> = {};
       for (const measure of MEASURES) measures[measure] = await measured(folder, name, measure);
-      placeOf.set(key, graphs.length);
+      indexOf.set(key, graphs.length);
       const whole = toJson(
         MeasureGraphResponseSchema,
         await client.measureGraph({ folder, graph: name }),
       );
       graphs.push({ picture: json, words: host.graphWords, measures, whole });
     }
-    return placeOf.get(key)!;
+    return indexOf.get(key)!;
   }
 
   async function measured(folder: string, graph: string, measure: string) {
@@ -203,3 +211,25 @@ function firstRuns(runs: readonly Run[]): Run[] {
     return before?.graph !== graph || before.execution !== execution;
   });
 }
+
+/** Opens the simulations of a storage through the service that the page of a server uses. */
+export function openSource(options: Omit<StoredReaderOptions, 'graphs' | 'ended'>) {
+  const { handlers, openRun } = openStoredReader({ ...options, graphs: new Map(), ended: () => 0 });
+  const transport = createRouterTransport(
+    ({ service }) => {
+      service(SimulationService, { ...handlers, ...runHandlers({ open: openRun }) });
+    },
+    { router: { interceptors: [asConnectErrors] } },
+  );
+  return { client: createClient(SimulationService, transport), openRun };
+}
+
+/** Keeps the messages of GossipErrors, which the service would otherwise replace. */
+const asConnectErrors: Interceptor = (next) => async (request) => {
+  try {
+    return await next(request);
+  } catch (error) {
+    if (!(error instanceof GossipError)) throw error;
+    throw new ConnectError(error.message, Code.InvalidArgument, undefined, undefined, error);
+  }
+};

@@ -12,7 +12,7 @@ import {
 import { openStorageToWrite } from '../../../simulation/storage/index.ts';
 import { DEFAULT_RESULTS } from '../flags/default-results.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
-import { type WatchedRuns, watchRuns } from '../terminal/watched-runs.ts';
+import { type WatchedRuns, watchRuns } from '../terminal/progress.ts';
 import { answerSettings, printAnswer } from './answer.ts';
 import { askedFor } from './asked.ts';
 import { resumePlans } from './resume.ts';

@@ -16,7 +16,7 @@ import {
   playedAtOnce,
 } from '../../../cluster/kubernetes/assignment/assignment.fixture.ts';
 import type { RunnerProgress } from '../../../cluster/kubernetes/assignment/progress.ts';
-import { withCollector } from '../../../cluster/telemetry/tracing/collector.fixture.ts';
+import { withCollector } from '../../../cluster/telemetry/collector.fixture.ts';
 import { freePort } from '../../../cluster/transport/free-port.fixture.ts';
 import { timedTest } from '../../../cluster/transport/within.fixture.ts';
 import {
@@ -27,7 +27,7 @@ import {
   inFolder,
   type Said,
 } from '../command.fixture.ts';
-import { terminationMessage } from './termination.ts';
+import { terminationMessage } from './pod-report.ts';
 
 /** A pod with an assignment, and an API server with the Graphs. */
 interface Pod {

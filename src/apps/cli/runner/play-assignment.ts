@@ -1,7 +1,13 @@
 import { readFile } from 'node:fs/promises';
 import { inputError } from '../../../base/errors/index.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
-import type { Log } from '../../../cluster/http/index.ts';
+import {
+  type Log,
+  metricsPage,
+  type ServedPages,
+  servePages,
+  textPage,
+} from '../../../cluster/http/index.ts';
 import {
   clusterDomain,
   createLookup,
@@ -9,15 +15,16 @@ import {
   type PlayedAssignment,
   type ProgressTracker,
   playAssignment,
+  runnerMetrics,
 } from '../../../cluster/index.ts';
-import { openTracing } from '../../../cluster/telemetry/tracing/index.ts';
+import { metricsText } from '../../../cluster/telemetry/metrics.ts';
+import { openTracing } from '../../../cluster/telemetry/tracing.ts';
 import { type Assignment, parseAssignment } from '../../../simulation/plan/index.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 import { openNamedCode } from '../flags/named-code.ts';
 import { credentialsOf, guardToken, type TlsFlags } from '../flags/tls-flags.ts';
 import { openPatiently } from '../patient-storage.ts';
 import { onSignals } from '../terminal/interruption.ts';
-import { serveRunnerPages } from './pages.ts';
 import { createPodReport } from './pod-report.ts';
 import { traceRunner } from './trace.ts';
 
@@ -144,4 +151,24 @@ function noticeOnce(log: Log): (text: string) => void {
 function workerOf(text = '0'): number {
   if (/^\d{1,9}$/.test(text)) return Number(text);
   throw inputError(`JOB_COMPLETION_INDEX is ${JSON.stringify(text)}: it must be a number from 0`);
+}
+
+/**
+ * Serves /progress (as JSON), /metrics and /healthz of a runner on all addresses of this machine.
+ *
+ * @param port the port; 0 selects a free one
+ * @throws GossipError `input` if the port is not available
+ */
+export function serveRunnerPages(progress: ProgressTracker, port: number): Promise<ServedPages> {
+  const metrics = metricsText(runnerMetrics(progress));
+  const pages = {
+    '/progress': () => ({
+      status: 200,
+      type: 'application/json',
+      body: `${JSON.stringify(progress.now())}\n`,
+    }),
+    '/metrics': async () => metricsPage(await metrics()),
+    '/healthz': () => textPage('serving\n'),
+  };
+  return servePages(pages, { port });
 }

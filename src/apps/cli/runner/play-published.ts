@@ -1,15 +1,13 @@
 import { mean } from '../../../base/statistics/index.ts';
-import {
-  playPublishedNodes,
-  readPublishedEnvironment,
-} from '../../../cluster/published/runner/index.ts';
+import { readPublishedEnvironment } from '../../../cluster/published/runner/environment.ts';
+import { playPublishedNodes } from '../../../cluster/published/runner/run.ts';
 import { timestamp } from '../../../simulation/plan/index.ts';
 import { openStorageToWrite, type RunRow, runsCsv } from '../../../simulation/storage/index.ts';
 import { forReader } from '../terminal/print.ts';
-import { watchRuns } from '../terminal/watched-runs.ts';
+import { watchRuns } from '../terminal/progress.ts';
 
 /** The flags that complement the published environment. */
-export interface PublishedFlags {
+interface PublishedFlags {
   readonly results: string;
   readonly maxRounds: number | null;
   readonly port: number;

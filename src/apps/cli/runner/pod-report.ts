@@ -1,9 +1,10 @@
-import { GossipError } from '../../../base/errors/index.ts';
-import { createKeptLog, type Log } from '../../../cluster/http/index.ts';
+import { writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { type ErrorCode, GossipError } from '../../../base/errors/index.ts';
+import { createLogTail, type Log } from '../../../cluster/http/index.ts';
 import type { PlayedAssignment, ProgressTracker } from '../../../cluster/index.ts';
+import { logsFolder, openStorage } from '../../../simulation/storage/index.ts';
 import { exitCodeOf } from '../terminal/interruption.ts';
-import { storeLog } from './store-log.ts';
-import { leaveMessage } from './termination.ts';
 
 /** Maximum size of a stored log, in bytes. Only the end of a longer log is stored. */
 const MOST_LOG = 2 ** 20;
@@ -24,7 +25,7 @@ export interface PodReport {
 
 /** Creates a report that includes the number of finished runs from `progress`. */
 export function createPodReport(progress: ProgressTracker): PodReport {
-  const { log, text } = createKeptLog(MOST_LOG);
+  const { log, text } = createLogTail(MOST_LOG);
   return {
     log,
     finished(played) {
@@ -58,4 +59,62 @@ export function createPodReport(progress: ProgressTracker): PodReport {
       );
     },
   };
+}
+
+/** The result of a runner: what it has run, or its error. */
+export type Termination =
+  | PlayedAssignment
+  | {
+      readonly error: string;
+      readonly code: ErrorCode;
+      /** The machine-readable reason of the error. */
+      readonly reason?: string;
+    };
+
+/** Maximum size of a termination message on Kubernetes, in bytes. */
+const MOST_BYTES = 4096;
+
+/** Formats a termination as JSON within the limit of Kubernetes. Shortens long errors. */
+export function terminationMessage(termination: Termination): string {
+  const text = JSON.stringify(termination);
+  if (Buffer.byteLength(text) <= MOST_BYTES || !('error' in termination)) return text;
+  const { error, ...rest } = termination;
+  // Characters take different numbers of bytes in JSON, so the text is shortened step by step.
+  const shorter = error.slice(0, Math.floor(0.9 * error.length)).toWellFormed();
+  return terminationMessage({ error: `${shorter.replace(/…$/, '')}…`, ...rest });
+}
+
+/** Writes the termination message to the file that GOSSIP_TERMINATION_LOG names, if it is set. */
+function leaveMessage(termination: Termination): void {
+  const file = process.env.GOSSIP_TERMINATION_LOG;
+  if (file === undefined || file === '') return;
+  try {
+    writeFileSync(file, terminationMessage(termination));
+  } catch (error) {
+    console.error(`gossip: GOSSIP_TERMINATION_LOG: ${(error as Error).message}`);
+  }
+}
+
+/** Timeout in milliseconds. A pod has little time to exit, and the storage may be unreachable. */
+const PATIENCE = 5000;
+
+/**
+ * Stores the log of this pod beside the results, where it remains after the pod is deleted. Replaces an earlier log of
+ * the same pod.
+ *
+ * @param folder the simulation's folder in `results`
+ * @throws the errors of openStorage and Storage.put, and a TimeoutError
+ */
+async function storeLog(results: string, folder: string, text: string): Promise<void> {
+  const signal = AbortSignal.timeout(PATIENCE);
+  const late = new Promise<never>((_, reject) => {
+    signal.addEventListener('abort', () => reject(signal.reason));
+  });
+  const pod = process.env.GOSSIP_POD || hostname();
+  const key = `${logsFolder(folder)}/${pod}.log`;
+  const store = async () => {
+    const storage = await openStorage(results, process.env, { signal });
+    await storage.put(key, text, { contentType: 'text/plain' });
+  };
+  await Promise.race([store(), late]);
 }

@@ -1,5 +1,5 @@
 import type { ProgressTracker } from '../../../cluster/index.ts';
-import type { Tracing } from '../../../cluster/telemetry/tracing/index.ts';
+import type { Tracing } from '../../../cluster/telemetry/tracing.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 
 /** Records the spans of one runner or worker. */

@@ -4,10 +4,8 @@ import { readCommunities } from '../../../graph/communities/index.ts';
 import { familyNamed } from '../../../graph/generators/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { at, readResources, refuseDoubles } from '../../../simulation/plan/index.ts';
-import type { Given } from '../generate/ask-missing.ts';
-import { askedGraphs } from '../generate/asked-graphs.ts';
-import { makeGraphs, refuseName } from '../generate/made-graphs.ts';
-import { parameterFlags } from '../generate/parameter-flags.ts';
+import { askedGraphs, makeGraphs, refuseName } from '../generate/graphs.ts';
+import { type GivenParameters, parameterFlags } from '../generate/parameters.ts';
 import { notice } from '../terminal/print.ts';
 import type { Study } from './read.ts';
 import type { GeneratedGraphs, StudyGraphs } from './spec.ts';
@@ -73,7 +71,9 @@ async function made({ family, ...asked }: GeneratedGraphs): Promise<readonly Gra
       `${family} has no parameter ${wrong[0]}; choose from ${flags.map((one) => one.name).join(', ')}`,
     );
   }
-  const texts: Given = Object.fromEntries(given.map(([field, value]) => [field, String(value)]));
+  const texts: GivenParameters = Object.fromEntries(
+    given.map(([field, value]) => [field, String(value)]),
+  );
   const chosen = await askedGraphs(family, flags, texts, {
     count: `${count}`,
     near,

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { basename, dirname, relative } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { inputError } from '../../../base/errors/index.ts';
-import type { Person } from '../generate/ask-missing.ts';
+import type { Person } from '../generate/parameters.ts';
 
 /** The questions at a terminal. An empty answer selects the default. */
 const QUESTIONS = {

@@ -1,7 +1,8 @@
+import { exitCodeOf, onSignals } from './interruption.ts';
 import { indented } from './print.ts';
 
 /** The progress on standard error while simulations run. */
-export interface Progress {
+export interface TerminalProgress {
   /** Counts one more finished run. */
   step(): void;
   /** Prints a line without breaking the bar. */
@@ -10,10 +11,72 @@ export interface Progress {
 }
 
 /** Creates a progress bar with the remaining time. Without a terminal, it prints only messages. */
-export async function createProgress(total: number): Promise<Progress> {
+export async function createProgress(total: number): Promise<TerminalProgress> {
   if (!process.stderr.isTTY)
     return { step() {}, say: (line) => console.error(indented(line)), stop() {} };
   // Loaded on demand, so that commands in scripts start sooner.
   const { createProgressBar } = await import('./progress-bar.ts');
   return createProgressBar(total);
+}
+
+/** Reports the progress of runs to the terminal. */
+export interface WatchedRuns {
+  /** Aborts when the user interrupts the runs. */
+  readonly signal: AbortSignal;
+  notice(text: string): void;
+  /** Counts one more finished run. */
+  step(): void;
+  /**
+   * Hides the progress after all results are stored. From then on, a signal terminates the process at once, even if the
+   * reader of the output is blocked.
+   */
+  end(): void;
+}
+
+/**
+ * Plays runs and shows their progress. If they stop early, prints how many are stored. Returns the exit code.
+ *
+ * @param total the number of runs
+ * @param results where the results are stored
+ * @param goingOn returns a sentence on how to continue after an interruption
+ */
+export async function watchRuns(
+  total: number,
+  results: string,
+  play: (runs: WatchedRuns) => Promise<void>,
+  goingOn = () => '',
+): Promise<number> {
+  const progress = await createProgress(total);
+  let finished = 0;
+  const stored = () => `${finished} of ${total} runs are finished and stored in ${results}`;
+  const sayInterrupted = () => {
+    progress.stop();
+    console.error(`gossip: interrupted; ${stored()}${goingOn()}`);
+  };
+  const { signal, stop } = onSignals(sayInterrupted);
+  try {
+    await play({
+      signal,
+      notice: (text) => progress.say(`gossip: ${text}`),
+      step() {
+        finished++;
+        progress.step();
+      },
+      end() {
+        stop();
+        progress.stop();
+      },
+    });
+    return 0;
+  } catch (error) {
+    if (signal.aborted) {
+      sayInterrupted();
+      return exitCodeOf(signal);
+    }
+    progress.stop();
+    if (finished > 0) console.error(`gossip: ${stored()}`);
+    throw error;
+  } finally {
+    stop();
+  }
 }

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { Asked } from '../../../cluster/http/gate/gate.ts';
-import type { Refusal } from '../../../cluster/http/gate/refusal.ts';
+import type { Refusal } from '../../../cluster/http/gate/message.ts';
+import type { HttpRequest } from '../../../cluster/http/handler.ts';
 import { isLoopback } from '../../../cluster/transport/address.ts';
 import { type AccessSettings, createAccess } from './access.ts';
 
@@ -23,7 +23,7 @@ function judged(
   headers: Readonly<Record<string, string | undefined>>,
   path: string,
 ) {
-  const who = access(settings).judge({ headers, socket: {} } as Asked, path);
+  const who = access(settings).judge({ headers, socket: {} } as HttpRequest, path);
   return typeof who === 'string' ? who : who.code;
 }
 
@@ -35,7 +35,9 @@ function answers(
   path = '/',
 ): boolean {
   const [first, authority] = [host].flat();
-  return judged(settings, { host: first, ':authority': authority, origin }, path) === 'guest';
+  return (
+    judged(settings, { host: first, ':authority': authority, origin }, path) === 'unauthenticated'
+  );
 }
 
 test('loopback: accepts only its own names and port', () => {
@@ -112,7 +114,7 @@ function starting(settings: Partial<AccessSettings>, shown: string | null): stri
 
 test('starting is allowed on the loopback address, or with the token', () => {
   const proxy = { publicUrls: [new URL('http://gossip.example.org')] };
-  assert.is(starting({}, null), 'guest');
+  assert.is(starting({}, null), 'unauthenticated');
   for (const settings of [{ host: '0.0.0.0' }, { host: '10.1.2.3' }, { host: '::' }, proxy]) {
     assert.is(starting(settings, null), 'permission_denied');
     assert.is(starting(settings, TOKEN), 'permission_denied');
@@ -120,7 +122,7 @@ test('starting is allowed on the loopback address, or with the token', () => {
   }
   for (const settings of [{}, { host: '0.0.0.0' }, proxy]) {
     const guarded = { ...settings, token: TOKEN };
-    assert.is(starting(guarded, TOKEN), 'owner');
+    assert.is(starting(guarded, TOKEN), 'authenticated');
     for (const shown of [null, '', 'f'.repeat(16), `${TOKEN}0`, TOKEN.slice(1)]) {
       assert.is(starting(guarded, shown), 'unauthenticated');
     }
@@ -147,7 +149,7 @@ test('recognizes loopback addresses', () => {
 
 test('errors quote headers only in a short and safe form', () => {
   const headers = { host: `"\n\u001b${'x'.repeat(10_000)}` };
-  const { message } = access().judge({ headers, socket: {} } as Asked, '/') as Refusal;
+  const { message } = access().judge({ headers, socket: {} } as HttpRequest, '/') as Refusal;
   assert.ok(message.length < 500);
   assert.is(message, message.replace(/\p{Cc}/gu, ''));
 });

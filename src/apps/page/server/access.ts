@@ -1,5 +1,5 @@
 import {
-  createNames,
+  createNameCheck,
   type GateRules,
   isLocal,
   type NameSettings,
@@ -34,7 +34,7 @@ export const LARGEST_START = 64 * 2 ** 20;
 export function createAccess(settings: AccessSettings): Access {
   const { token } = settings;
   const local = isLocal(settings);
-  const misnamed = createNames(settings);
+  const misnamed = createNameCheck(settings);
   return {
     mayStart: local || token !== null,
     needsToken: token !== null,
@@ -42,15 +42,15 @@ export function createAccess(settings: AccessSettings): Access {
       const message = misnamed(asked, path);
       if (message !== null) return { code: 'permission_denied', message };
       if (token === null) {
-        if (local || !STARTING.includes(path)) return 'guest';
+        if (local || !STARTING.includes(path)) return 'unauthenticated';
         return {
           code: 'permission_denied',
           message:
             'this server is read-only; gossip serve --allow-start lets callers with a token start simulations',
         };
       }
-      if (showsToken(asked, token)) return 'owner';
-      if (!STARTING.includes(path)) return 'guest';
+      if (showsToken(asked, token)) return 'authenticated';
+      if (!STARTING.includes(path)) return 'unauthenticated';
       return {
         code: 'unauthenticated',
         message: `starting and canceling need the token of this server: send it in the header ${TOKEN_HEADER}`,

@@ -1,7 +1,7 @@
 import { Code, ConnectError, type Interceptor } from '@connectrpc/connect';
 import { GossipError } from '../../../base/errors/index.ts';
 import { atMostOneASecond, type Log } from '../../../cluster/http/index.ts';
-import type { Metric } from '../../../cluster/telemetry/metrics/index.ts';
+import type { Metric } from '../../../cluster/telemetry/metrics.ts';
 
 /** Statistics of calls since the server started. */
 interface CallFigures {

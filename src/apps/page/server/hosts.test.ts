@@ -14,7 +14,7 @@ import {
   type StartedProcesses,
   startProcesses,
 } from '../../../cluster/processes/processes.ts';
-import { freePort } from '../../../cluster/published/node/served-node.fixture.ts';
+import { freePort } from '../../../cluster/transport/free-port.fixture.ts';
 import { timedTest, within } from '../../../cluster/transport/within.fixture.ts';
 import { createHost } from '../../../engine/index.ts';
 import { graphFromEdges } from '../../../graph/csr.ts';

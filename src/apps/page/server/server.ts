@@ -12,14 +12,14 @@ import {
 } from '../../../cluster/http/connect/index.ts';
 import {
   createGate,
-  type Handler,
+  type HttpHandler,
   type Log,
   type OnePort,
   type Site,
   serveOnePort,
 } from '../../../cluster/http/index.ts';
-import { metricsText } from '../../../cluster/telemetry/metrics/index.ts';
-import type { Credentials } from '../../../cluster/tls/index.ts';
+import { metricsText } from '../../../cluster/telemetry/metrics.ts';
+import type { Credentials } from '../../../cluster/tls/credentials.ts';
 import { type Access, createAccess } from './access.ts';
 import { createCalls, serverMetrics } from './calls.ts';
 import {
@@ -125,7 +125,7 @@ export const HEADERS: Readonly<Record<string, string>> = {
 };
 
 /** Serves the page's files and the site on one port. The gate checks each request first. */
-function pageHandler(site: Site, files: StaticFiles, access: Access): Handler {
+function pageHandler(site: Site, files: StaticFiles, access: Access): HttpHandler {
   const call = nodeHandler(site);
   const gate = createGate(access, (request, response, message) => {
     const [path] = (request.url ?? '').split('?', 1);

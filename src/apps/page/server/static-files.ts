@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { GossipError } from '../../../base/errors/index.ts';
-import type { Handler } from '../../../cluster/http/index.ts';
+import type { HttpHandler } from '../../../cluster/http/index.ts';
 
 // Not sirv, which leaks files when clients disconnect and throws for some ranges. Not send, which does not compress.
 
@@ -13,7 +13,7 @@ import type { Handler } from '../../../cluster/http/index.ts';
 export interface StaticFiles {
   has(path: string): boolean;
   /** Responds to a request for an existing path. */
-  answer(path: string, ...[request, response]: Parameters<Handler>): Promise<void>;
+  answer(path: string, ...[request, response]: Parameters<HttpHandler>): Promise<void>;
 }
 
 interface StaticFile {

@@ -1,5 +1,12 @@
-import type { DescMessage, DescMethod, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
-import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
+import {
+  create,
+  type DescMessage,
+  type DescMethod,
+  fromBinary,
+  type MessageInitShape,
+  type MessageShape,
+  toBinary,
+} from '@bufbuild/protobuf';
 import {
   type ChannelCredentials,
   Client,
@@ -9,7 +16,7 @@ import {
   status,
 } from '@grpc/grpc-js';
 import { GossipError } from '../../../base/errors/index.ts';
-import { type Credentials, ROLE_NAMES } from '../../tls/index.ts';
+import { type Credentials, ROLE_NAMES } from '../../tls/credentials.ts';
 
 /** Error fields for a stream that the server closed without an error. */
 const ENDED = { code: status.UNAVAILABLE, details: '', metadata: new Metadata() };
@@ -34,7 +41,7 @@ export interface Stream<M extends DescMethod> {
 }
 
 /** Listeners for a stream. */
-export interface StreamEvents<M extends DescMethod> {
+interface StreamEvents<M extends DescMethod> {
   onAnswer(answer: MessageShape<M['output']>): void;
   /** The stream was closed for this reason. */
   onEnd(error: GossipError): void;

@@ -2,7 +2,7 @@ import type { MessageInitShape, MessageShape } from '@bufbuild/protobuf';
 import { GossipError } from '../../../base/errors/index.ts';
 import { HostService, type PlayRequest } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { Health } from '../../../base/gen/grpc/health/v1/health_pb.ts';
-import type { Credentials } from '../../tls/index.ts';
+import type { Credentials } from '../../tls/credentials.ts';
 import { TOKEN_HEADER } from '../../transport/token.ts';
 import { createCaller, type Stream, type Unary } from './caller.ts';
 

@@ -9,7 +9,7 @@ import {
   type InspectResponse,
   type WatchResponse,
 } from '../../../base/gen/gossip/v1/host_pb.ts';
-import { ROLE_NAMES } from '../../tls/index.ts';
+import { ROLE_NAMES } from '../../tls/credentials.ts';
 import { formatAddress, parseAddress } from '../../transport/address.ts';
 import { TOKEN_HEADER } from '../../transport/token.ts';
 import type { Identity } from './host-client.ts';

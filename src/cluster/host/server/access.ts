@@ -1,5 +1,10 @@
 import { getHeapStatistics } from 'node:v8';
-import { createNames, type GateRules, type NameSettings, showsToken } from '../../http/index.ts';
+import {
+  createNameCheck,
+  type GateRules,
+  type NameSettings,
+  showsToken,
+} from '../../http/index.ts';
 import { TOKEN_HEADER } from '../../transport/token.ts';
 
 const SERVICE = '/gossip.v1.HostService/';
@@ -25,14 +30,15 @@ export interface HostOwner extends NameSettings {
 /** Returns the access rules of a host: only its owner may control it, others may only check its health. */
 export function hostRules(owner: HostOwner): GateRules {
   const { token, certified } = owner;
-  const misnamed = createNames(owner);
+  const misnamed = createNameCheck(owner);
   return {
     certified,
     judge(asked, path) {
       const message = misnamed(asked, path);
       if (message !== null) return { code: 'permission_denied', message };
-      if (token !== '' && showsToken(asked, token)) return 'owner';
-      if (token === '' || !path.startsWith(SERVICE)) return certified ? 'owner' : 'guest';
+      if (token !== '' && showsToken(asked, token)) return 'authenticated';
+      if (token === '' || !path.startsWith(SERVICE))
+        return certified ? 'authenticated' : 'unauthenticated';
       return {
         code: 'unauthenticated',
         message: `this host requires its owner's token: send it in the header ${TOKEN_HEADER}`,

@@ -8,7 +8,7 @@ export async function* answerEach<Request, Response>(
 ): AsyncGenerator<Response> {
   const ready: Response[] = [];
   let failure: { readonly error: unknown } | null = null;
-  let inHand = 1; // the reading of requests itself
+  let pending = 1; // the reading of requests itself
   let wake = () => {};
   const settle = (promise: Promise<unknown>) =>
     promise
@@ -16,12 +16,12 @@ export async function* answerEach<Request, Response>(
         failure ??= { error };
       })
       .finally(() => {
-        inHand--;
+        pending--;
         wake();
       });
   const read = async () => {
     for await (const request of requests) {
-      inHand++;
+      pending++;
       void settle(answer(request).then((response) => ready.push(response)));
     }
   };
@@ -30,7 +30,7 @@ export async function* answerEach<Request, Response>(
     if (failure !== null) throw (failure as { error: unknown }).error;
     const response = ready.shift();
     if (response !== undefined) yield response;
-    else if (inHand === 0) return;
+    else if (pending === 0) return;
     else {
       await new Promise<void>((resolve) => {
         wake = resolve;

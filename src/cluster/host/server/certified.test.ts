@@ -4,7 +4,7 @@ import { createGrpcTransport } from '@connectrpc/connect-node';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { HostService } from '../../../base/gen/gossip/v1/host_pb.ts';
-import type { Credentials } from '../../tls/index.ts';
+import type { Credentials } from '../../tls/credentials.ts';
 import { makeCertificates } from '../../tls/make-certificates.ts';
 import { timedTest } from '../../transport/within.fixture.ts';
 import { driverOf, settings, withHosts } from './host.fixture.ts';

@@ -3,10 +3,10 @@ import type { PlayRequest, ResetRequest } from '../../../base/gen/gossip/v1/host
 import { createShards, type ShardRound, type Shards } from '../../../engine/index.ts';
 import type { Message } from '../../../model/index.ts';
 import {
-  createLedger,
+  createDuplicateFilter,
   type ExchangeReply,
   type ExchangeRequest,
-  type Outcome,
+  type ExchangeResult,
   type RefusalReason,
   refused,
   type Transport,
@@ -33,7 +33,7 @@ export interface Lane {
   /** Like SimulationHost.history, for a node of this process. */
   history(node: number): Float64Array;
   /** Answers an exchange of a peer. */
-  answer(request: ExchangeRequest): Outcome | Promise<Outcome>;
+  answer(request: ExchangeRequest): ExchangeResult | Promise<ExchangeResult>;
   /** Fails the rounds in progress and refuses exchanges of peers that wait for their turn. */
   abandon(reason: RefusalReason, message: string): void;
 }
@@ -61,8 +61,8 @@ export function createLane(index: number, settings: LaneSettings): Lane {
   const { configured, transport, onBegin, onReply } = settings;
   const { graph } = configured;
   const played = createPlayedRounds(configured);
-  const ledger = createLedger();
-  ledger.begin(Number(configured.epoch), graph.nodeCount);
+  const filter = createDuplicateFilter();
+  filter.begin(Number(configured.epoch), graph.nodeCount);
   let repetition = 0;
   /** Number of runs so far, so that late replies of an earlier run are ignored. */
   let run = 0;
@@ -72,7 +72,7 @@ export function createLane(index: number, settings: LaneSettings): Lane {
   /** Exchanges of a run that has begun on other hosts but not here. */
   let early: ((refusal?: TransportError) => void)[] = [];
   /** Exchanges that are waiting for their turn. */
-  const waiting = new Set<(outcome: Outcome) => void>();
+  const waiting = new Set<(outcome: ExchangeResult) => void>();
   const link = linkToPeers(transport, configured, {
     lane: index,
     run: () => run,
@@ -112,7 +112,7 @@ export function createLane(index: number, settings: LaneSettings): Lane {
     for (const answer of begun) answer();
   }
 
-  function apply(first: ExchangeRequest): Outcome | Promise<Outcome> {
+  function apply(first: ExchangeRequest): ExchangeResult | Promise<ExchangeResult> {
     if (first.lane !== index) {
       return refused('unknown-node', `lane ${first.lane} does not exist on this host`);
     }
@@ -182,7 +182,7 @@ export function createLane(index: number, settings: LaneSettings): Lane {
       return joined;
     },
     history: played.valuesOf,
-    answer: (request) => ledger.answer(request, apply),
+    answer: (request) => filter.answer(request, apply),
     abandon(reason, message) {
       end(reason, message);
       for (const answer of early) answer(refused(reason, message));
@@ -196,12 +196,12 @@ export function createLane(index: number, settings: LaneSettings): Lane {
  * it can be refused.
  */
 function answerInTime(
-  waiting: Set<(outcome: Outcome) => void>,
+  waiting: Set<(outcome: ExchangeResult) => void>,
   receive: (reply: (reply: Message) => void) => void,
-): Outcome | Promise<Outcome> {
+): ExchangeResult | Promise<ExchangeResult> {
   // Most exchanges are answered immediately, and a promise for each would cost more than the exchange.
   let answered: ExchangeReply | null = null;
-  let resolve: ((outcome: Outcome) => void) | null = null;
+  let resolve: ((outcome: ExchangeResult) => void) | null = null;
   receive((reply) => {
     answered = exchangedOf(reply);
     resolve?.(answered);

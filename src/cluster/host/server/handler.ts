@@ -5,9 +5,9 @@ import { file_grpc_health_v1_health, Health } from '../../../base/gen/grpc/healt
 import { file_grpc_reflection_v1_reflection } from '../../../base/gen/grpc/reflection/v1/reflection_pb.ts';
 import type { NodeCode } from '../../../model/node/code.ts';
 import { healthService, nodeHandler, reflectionService } from '../../http/connect/index.ts';
-import type { Answer } from '../../http/index.ts';
-import { metricsText } from '../../telemetry/metrics/index.ts';
-import type { Credentials } from '../../tls/index.ts';
+import type { AdmittedHandler } from '../../http/index.ts';
+import { metricsText } from '../../telemetry/metrics.ts';
+import type { Credentials } from '../../tls/credentials.ts';
 import { createReliable, createTcp } from '../../transport/index.ts';
 import { type HostProcess, hostService } from './host-service.ts';
 import { hostMetrics } from './metrics.ts';
@@ -16,7 +16,7 @@ import { createSimulationHost } from './simulation-host.ts';
 /** A host that answers on both of its ports. */
 export interface OpenedHost {
   /** Handles the requests of its runner. */
-  readonly answer: Answer;
+  readonly answer: AdmittedHandler;
   /**
    * Fails the rounds in progress and closes all connections to peers and their port, within a deadline in milliseconds.
    */

@@ -34,7 +34,7 @@ export function joinRound(
   }
   const ledgerOf = (name: 'held' | 'missing') =>
     Float64Array.from(parts.flatMap((part) => [...part[name]]));
-  const ledger = { held: ledgerOf('held'), missing: ledgerOf('missing') };
+  const filter = { held: ledgerOf('held'), missing: ledgerOf('missing') };
   return {
     epoch,
     ranges,
@@ -43,7 +43,7 @@ export function joinRound(
     ...addParts(parts),
     values,
     participations,
-    ...ledger,
+    ...filter,
   };
 }
 

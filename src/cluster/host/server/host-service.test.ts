@@ -10,7 +10,7 @@ import {
   HealthCheckResponse_ServingStatus as Status,
 } from '../../../base/gen/grpc/health/v1/health_pb.ts';
 import { ServerReflection } from '../../../base/gen/grpc/reflection/v1/reflection_pb.ts';
-import { writeHello, writeRequest } from '../../transport/frame.ts';
+import { writeHello, writeRequest } from '../../transport/frames.ts';
 import { request } from '../../transport/request.fixture.ts';
 import { answersIn, bytesOf, callAsStranger } from '../../transport/stranger.fixture.ts';
 import { timedTest, within } from '../../transport/within.fixture.ts';

@@ -1,4 +1,4 @@
-import type { Metric } from '../../telemetry/metrics/index.ts';
+import type { Metric } from '../../telemetry/metrics.ts';
 import type { Transport } from '../../transport/index.ts';
 
 const COUNTERS = {

@@ -4,7 +4,7 @@ import type { Message } from '../../../model/index.ts';
 import {
   type ExchangeReply,
   type ExchangeRequest,
-  type Outcome,
+  type ExchangeResult,
   type Transport,
   TransportError,
 } from '../../transport/index.ts';
@@ -30,7 +30,7 @@ export interface RunInHand {
 const EXCHANGE_DEADLINE = 20_000;
 
 /** Creates a link to the hosts of all nodes by their addresses. */
-export function linkToPeers(transport: Transport, to: Configured, inHand: RunInHand): Link {
+export function linkToPeers(transport: Transport, to: Configured, pending: RunInHand): Link {
   const peerOf = addresses(to);
 
   function send(
@@ -38,10 +38,10 @@ export function linkToPeers(transport: Transport, to: Configured, inHand: RunInH
     request: ExchangeRequest,
     done: (reply: ExchangeReply) => void,
   ): void {
-    const sentIn = inHand.run();
-    const onOutcome = (outcome: Outcome) => {
-      if (inHand.run() !== sentIn) return;
-      if (outcome instanceof TransportError) inHand.fail(unsettled(request, outcome));
+    const sentIn = pending.run();
+    const onOutcome = (outcome: ExchangeResult) => {
+      if (pending.run() !== sentIn) return;
+      if (outcome instanceof TransportError) pending.fail(unsettled(request, outcome));
       else done(outcome);
     };
     transport.send(peer, request, onOutcome, EXCHANGE_DEADLINE);
@@ -50,8 +50,8 @@ export function linkToPeers(transport: Transport, to: Configured, inHand: RunInH
   const nameOf = (meeting: Meeting) => ({
     ...meeting,
     epoch: Number(to.epoch),
-    lane: inHand.lane,
-    repetition: inHand.repetition(),
+    lane: pending.lane,
+    repetition: pending.repetition(),
   });
 
   return {
@@ -59,9 +59,9 @@ export function linkToPeers(transport: Transport, to: Configured, inHand: RunInH
       const sentAt = performance.now();
       const request = { ...nameOf(meeting), ...exchangedOf(message), pickOnly: false };
       send(peerOf(meeting.partner), request, (answer) => {
-        inHand.onReply(sentAt);
-        const reply = readInto(inHand.createMessage(), answer);
-        if (reply instanceof TransportError) inHand.fail(unsettled(request, reply));
+        pending.onReply(sentAt);
+        const reply = readInto(pending.createMessage(), answer);
+        if (reply instanceof TransportError) pending.fail(unsettled(request, reply));
         else onReply(reply);
       });
     },

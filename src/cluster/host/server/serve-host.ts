@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { NodeCode } from '../../../model/node/code.ts';
 import { createGate, firstHealth, type Log, type OnePort, serveOnePort } from '../../http/index.ts';
-import type { Credentials } from '../../tls/index.ts';
+import type { Credentials } from '../../tls/credentials.ts';
 import { addressOf, listenForPeers } from '../../transport/listening.ts';
 import { hostRules } from './access.ts';
 import type { OpenedHost } from './handler.ts';

@@ -11,7 +11,7 @@ import { loadBehavior, type NodeCode } from '../../../model/node/code.ts';
 import { openCode } from '../../../simulation/plugins/index.ts';
 import {
   type ExchangeRequest,
-  type Outcome,
+  type ExchangeResult,
   refused,
   type Transport,
 } from '../../transport/index.ts';
@@ -52,7 +52,7 @@ export interface SimulationHost {
   /** Calls `onRound` after each round of any run. Returns a function that removes the listener. */
   watch(onRound: (round: HostRound) => void): () => void;
   /** Answers an exchange of a peer. */
-  answer(request: ExchangeRequest): Outcome | Promise<Outcome>;
+  answer(request: ExchangeRequest): ExchangeResult | Promise<ExchangeResult>;
   /** Fails the rounds in progress and refuses exchanges of peers that wait for their turn. */
   stop(): void;
 }

@@ -1,10 +1,9 @@
 import { createConnectRouter } from '@connectrpc/connect';
 import { createFetchHandler } from '@connectrpc/connect/protocol';
-import { failure } from '../failure.ts';
 import { GATE_LIMITS } from '../gate/gate.ts';
 import { SMALL } from '../gate/message.ts';
-import { page } from '../pages.ts';
-import type { Site } from '../site.ts';
+import { failure } from '../handler.ts';
+import { page, type Site } from '../pages.ts';
 import { corsHeaders, PREFLIGHT_HEADERS } from './cors.ts';
 import { LIMITS, NOT_FOUND } from './node-handler.ts';
 
@@ -31,7 +30,7 @@ export function fetchHandler(
   /** Answers a call if its message arrives in time. */
   async function answerCall(call: (request: Request) => Promise<Response>, request: Request) {
     if (request.body === null) return call(request);
-    if (waiting >= GATE_LIMITS.guests) return new Response(LATE, { status: 503 });
+    if (waiting >= GATE_LIMITS.unauthenticated) return new Response(LATE, { status: 503 });
     const reader = request.body.getReader();
     let isLate = false;
     const timer = setTimeout(() => {

@@ -1,4 +1,12 @@
-import { type ConnectRouterOptions, createConnectRouter } from '@connectrpc/connect';
+import type { IncomingHttpHeaders } from 'node:http';
+import { type DescMethod, fromBinary } from '@bufbuild/protobuf';
+import {
+  Code,
+  ConnectError,
+  type ConnectRouterOptions,
+  createConnectRouter,
+  type Interceptor,
+} from '@connectrpc/connect';
 import { createAsyncIterable } from '@connectrpc/connect/protocol';
 import {
   compressionBrotli,
@@ -6,19 +14,16 @@ import {
   universalRequestFromNodeRequest,
   universalResponseToNodeResponse,
 } from '@connectrpc/connect-node';
-import type { Answer } from '../gate/gate.ts';
-import { SMALL } from '../gate/message.ts';
-import { refuse } from '../gate/refusal.ts';
-import { page, textPage } from '../pages.ts';
-import type { Site } from '../site.ts';
+import type { AdmittedHandler } from '../gate/gate.ts';
+import { HEAD, refuse, SMALL } from '../gate/message.ts';
+import { page, type Site, textPage } from '../pages.ts';
 import { corsHeaders, PREFLIGHT_HEADERS } from './cors.ts';
-import { isMalformed, refuseMalformed } from './malformed.ts';
 
 /** Limits for requests, which are small. */
 export const LIMITS: ConnectRouterOptions = { readMaxBytes: SMALL };
 
 /** Returns the site as a handler for Node's servers, behind a gate. It supports gRPC, gRPC-web and Connect. */
-export function nodeHandler({ routes, pages, allowOrigins }: Site): Answer {
+export function nodeHandler({ routes, pages, allowOrigins }: Site): AdmittedHandler {
   const router = createConnectRouter({
     ...LIMITS,
     acceptCompression: [compressionGzip, compressionBrotli],
@@ -48,13 +53,13 @@ export function nodeHandler({ routes, pages, allowOrigins }: Site): Answer {
         const said = `the message is not a valid ${call.method.input.typeName}`;
         return refuse(request, response, { code: 'invalid_argument', message: said });
       }
-      const asked = universalRequestFromNodeRequest(request, response, undefined, undefined);
-      const body = message === null ? asked.body : createAsyncIterable([message]);
+      const universal = universalRequestFromNodeRequest(request, response, undefined, undefined);
+      const body = message === null ? universal.body : createAsyncIterable([message]);
       try {
-        await universalResponseToNodeResponse(await call({ ...asked, body }), response);
+        await universalResponseToNodeResponse(await call({ ...universal, body }), response);
       } catch (error) {
         // If the caller has disconnected, there is nobody to answer and nothing to log.
-        if (!asked.signal.aborted) throw error;
+        if (!universal.signal.aborted) throw error;
       }
       return;
     }
@@ -67,3 +72,40 @@ export function nodeHandler({ routes, pages, allowOrigins }: Site): Answer {
 
 /** The response for an unknown path. */
 export const NOT_FOUND = textPage('not found\n', 404);
+
+/** Content types of protobuf messages in frames with a prefix of five bytes. */
+const FRAMED = /^application\/(grpc|grpc-web|connect)(\+proto)?$/;
+/** The flag of an uncompressed frame. */
+const PLAIN = 0;
+
+/**
+ * Whether the bytes are not a valid message for a method. Compressed messages are not checked. Without this check, Connect
+ * would report an internal error of the server.
+ */
+function isMalformed(
+  { input }: DescMethod,
+  { 'content-type': type = '', 'content-encoding': encoding = 'identity' }: IncomingHttpHeaders,
+  bytes: Buffer,
+): boolean {
+  const isFramed = FRAMED.test(type) && bytes.length >= HEAD && bytes[0] === PLAIN;
+  if (!isFramed && !(type === 'application/proto' && encoding === 'identity')) return false;
+  try {
+    fromBinary(input, isFramed ? bytes.subarray(HEAD) : bytes);
+    return false;
+  } catch {
+    return true;
+  }
+}
+
+/** Reports invalid messages of a stream as invalid arguments. */
+const refuseMalformed: Interceptor = (next) => (request) =>
+  next(request.stream ? { ...request, message: wellFormed(request.message) } : request);
+
+async function* wellFormed<T>(messages: AsyncIterable<T>): AsyncGenerator<T> {
+  try {
+    yield* messages;
+  } catch (error) {
+    const { code, rawMessage } = ConnectError.from(error);
+    throw code === Code.Internal ? new ConnectError(rawMessage, Code.InvalidArgument) : error;
+  }
+}

@@ -8,7 +8,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { createHostClient } from '../../host/client/host-client.ts';
 import { clientOf, PROTOCOLS, withHosts } from '../../host/server/host.fixture.ts';
-import type { Credentials } from '../../tls/index.ts';
+import type { Credentials } from '../../tls/credentials.ts';
 import { makeCertificates } from '../../tls/make-certificates.ts';
 import { timedTest } from '../../transport/within.fixture.ts';
 import { serveOnePort } from '../one-port.ts';
@@ -149,12 +149,12 @@ timedTest('closes calls whose message is missing or incomplete', async () => {
   const answered: (string | undefined)[] = [];
   const methods = { '/large': 'large message', '/stream': 'stream' } as const;
   const gate = createGate(
-    { judge: () => 'guest', methods, largest: 1 << 20 },
+    { judge: () => 'unauthenticated', methods, largest: 1 << 20 },
     ({ url }, response) => {
       answered.push(url);
       response.end();
     },
-    { guests: 10, patience: 50 },
+    { unauthenticated: 10, patience: 50 },
   );
   const web = await serveOnePort(async () => gate, { host: '127.0.0.1', port: 0 }, '--port');
   try {
@@ -174,8 +174,8 @@ timedTest('closes calls whose message is missing or incomplete', async () => {
 
 timedTest('a caller without a certificate is a guest, also for health checks', async () => {
   const { host: credentials } = await makeCertificates(new Date(Date.now() + 3_600_000));
-  const gate = createGate({ certified: true, judge: () => 'owner' }, () => {}, {
-    guests: 1,
+  const gate = createGate({ certified: true, judge: () => 'authenticated' }, () => {}, {
+    unauthenticated: 1,
     patience: 120_000,
   });
   const address = { host: '127.0.0.1', port: 0 };

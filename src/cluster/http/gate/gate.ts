@@ -1,15 +1,21 @@
 import type { TLSSocket } from 'node:tls';
-import { showedRole } from '../../tls/index.ts';
-import type { Handler } from '../handler.ts';
-import { firstBytes, largeMessages, type Message, readMessage, SMALL } from './message.ts';
-import { type Refusal, refuse } from './refusal.ts';
-import { createGuests } from './unauthenticated-calls.ts';
+import { showedRole } from '../../tls/credentials.ts';
+import { isToken, TOKEN_HEADER } from '../../transport/token.ts';
+import type { HttpHandler, HttpRequest } from '../handler.ts';
+import {
+  type CallMessage,
+  firstBytes,
+  largeMessages,
+  type Refusal,
+  readMessage,
+  refuse,
+  SMALL,
+} from './message.ts';
 
-/** A request whose message has not been read. */
-export type Asked = Parameters<Handler>[0];
-
-/** Answers an admitted request. See `Message` for `message`. */
-export type Answer = (...asked: [...Parameters<Handler>, message: Message]) => unknown;
+/** Answers an admitted request. See `CallMessage` for `message`. */
+export type AdmittedHandler = (
+  ...call: [...Parameters<HttpHandler>, message: CallMessage]
+) => unknown;
 
 type Methods = Readonly<Record<string, 'large message' | 'stream'>>;
 
@@ -17,8 +23,11 @@ type Methods = Readonly<Record<string, 'large message' | 'stream'>>;
 export interface GateRules {
   /** Whether callers need the certificate of a runner, except for /healthz. */
   readonly certified?: boolean;
-  /** Classifies a caller: the owner, a guest (an unauthenticated caller), or a refusal. */
-  readonly judge: (asked: Asked, path: string) => 'owner' | 'guest' | Refusal;
+  /** Classifies a caller, or refuses it. */
+  readonly judge: (
+    request: HttpRequest,
+    path: string,
+  ) => 'authenticated' | 'unauthenticated' | Refusal;
   /** The methods, by path, whose input is not a single message of at most 64 KiB. */
   readonly methods?: Methods;
   /** Maximum size of a large message, and of all current ones together, in bytes. */
@@ -26,15 +35,15 @@ export interface GateRules {
 }
 
 /** The limits of a gate. */
-export interface GateLimits {
-  /** Maximum number of open calls from guests. */
-  readonly guests: number;
+interface GateLimits {
+  /** Maximum number of open calls from unauthenticated callers. */
+  readonly unauthenticated: number;
   /** How long the next 64 KiB of a message, or its end, may take to arrive, in milliseconds. */
   readonly patience: number;
 }
 
 /** The default limits of servers. */
-export const GATE_LIMITS: GateLimits = { guests: 2048, patience: 10_000 };
+export const GATE_LIMITS: GateLimits = { unauthenticated: 2048, patience: 10_000 };
 const NOTHING = Buffer.alloc(0);
 /** The reflection method, which all servers have. */
 const REFLECTION = '/grpc.reflection.v1.ServerReflection/ServerReflectionInfo';
@@ -49,22 +58,22 @@ const UNCERTIFIED: Refusal = {
  */
 export function createGate(
   rules: GateRules,
-  answer: Answer,
-  { guests: most, patience } = GATE_LIMITS,
-): Handler {
+  answer: AdmittedHandler,
+  { unauthenticated: most, patience } = GATE_LIMITS,
+): HttpHandler {
   const { certified = false, largest = SMALL } = rules;
   const methods: Methods = { [REFLECTION]: 'stream', ...rules.methods };
-  const guests = createGuests(most);
+  const calls = limitUnauthenticatedCalls(most);
   const readLarge = largeMessages(largest, patience);
 
-  function judge(request: Asked, path: string): ReturnType<GateRules['judge']> {
+  function judge(request: HttpRequest, path: string): ReturnType<GateRules['judge']> {
     const isKnown = !certified || showedRole(request.socket as TLSSocket, 'runner');
     if (!isKnown && path !== '/healthz') return UNCERTIFIED;
     const who = rules.judge(request, path);
-    return !isKnown && who === 'owner' ? 'guest' : who;
+    return !isKnown && who === 'authenticated' ? 'unauthenticated' : who;
   }
 
-  function read(request: Asked, path: string, over: Promise<void>) {
+  function read(request: HttpRequest, path: string, over: Promise<void>) {
     if (request.method !== 'POST') return NOTHING;
     if (methods[path] === 'stream') return firstBytes(request, patience);
     return methods[path] === 'large message'
@@ -80,20 +89,86 @@ export function createGate(
       else response.destroy();
     };
     // A refused caller may continue to send, so its call counts until it has ended.
-    const guest =
-      who === 'owner' ? null : guests.enter(request.socket.remoteAddress ?? '', endConnection);
+    const call =
+      who === 'authenticated'
+        ? null
+        : calls.enter(request.socket.remoteAddress ?? '', endConnection);
     let isOver = false;
     const over = new Promise<void>((resolve) => {
       response.on('close', () => {
         isOver = true;
-        guest?.leave();
+        call?.leave();
         resolve();
       });
     });
     const message = typeof who === 'string' ? await read(request, path, over) : who;
     if (isOver) return;
     if (message !== null && 'code' in message) return refuse(request, response, message);
-    guest?.speak();
+    call?.received();
     await answer(request, response, message);
+  };
+}
+
+/** Whether a request has this token. */
+export function showsToken({ headers }: HttpRequest, token: string): boolean {
+  const shown = headers[TOKEN_HEADER];
+  return shown !== undefined && isToken(token, `${shown}`);
+}
+
+/** An open call of an unauthenticated caller. */
+interface UnauthenticatedCall {
+  /** Marks that the message has arrived. Calls without a message are closed before this one. */
+  received(): void;
+  /** Removes the call when it is over. */
+  leave(): void;
+}
+
+/** The open calls of unauthenticated callers. Their number is limited, and no address can use up the limit. */
+export interface UnauthenticatedCalls {
+  /** Adds a call, and may close another one for it. `drop` closes this call if it has to make room later. */
+  enter(address: string, drop: () => void): UnauthenticatedCall;
+}
+
+interface Call {
+  readonly drop: () => void;
+  waits: boolean;
+}
+
+/**
+ * Creates room for `most` calls. When it is full, an address with at least its fair share loses a call: the oldest without a
+ * message, or else the oldest. So a call that sends its message at once is answered, however many others are silent.
+ */
+function limitUnauthenticatedCalls(most: number): UnauthenticatedCalls {
+  const byAddress = new Map<string, Set<Call>>();
+  let count = 0;
+
+  function remove(address: string, call: Call): void {
+    const calls = byAddress.get(address);
+    if (!calls?.delete(call)) return;
+    count--;
+    if (calls.size === 0) byAddress.delete(address);
+  }
+
+  function giveUpOne(): void {
+    const share = count / byAddress.size;
+    const [address, calls] = byAddress.entries().find(([, { size }]) => size >= share)!;
+    const call = calls.values().find(({ waits }) => waits) ?? calls.values().next().value!;
+    remove(address, call);
+    call.drop();
+  }
+
+  return {
+    enter(address, drop) {
+      if (count === most) giveUpOne();
+      const call = { drop, waits: true };
+      byAddress.set(address, (byAddress.get(address) ?? new Set<Call>()).add(call));
+      count++;
+      return {
+        received() {
+          call.waits = false;
+        },
+        leave: () => remove(address, call),
+      };
+    },
   };
 }

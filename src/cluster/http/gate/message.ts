@@ -1,10 +1,7 @@
-import type { Handler } from '../handler.ts';
-import type { Refusal } from './refusal.ts';
-
-type Request = Parameters<Handler>[0];
+import type { HttpHandler, HttpRequest } from '../handler.ts';
 
 /** The complete message of a call. Null for a stream of messages, which is read from the request. */
-export type Message = Buffer | null;
+export type CallMessage = Buffer | null;
 
 /** Maximum size of a small message, and size of the parts of a large one, in bytes. */
 export const SMALL = 1 << 16;
@@ -12,7 +9,7 @@ export const SMALL = 1 << 16;
 export const HEAD = 5;
 
 /** Limits for the message of a call. */
-export interface MessageLimits {
+interface MessageLimits {
   /** Maximum size of the message, in bytes. */
   readonly largest: number;
   /** How long the next 64 KiB of it, or its end, may take to arrive, in milliseconds. */
@@ -31,7 +28,7 @@ const NO_ROOM: Refusal = {
  * @param take reserves room for a number of bytes, and returns whether there was enough
  */
 export function readMessage(
-  request: Request,
+  request: HttpRequest,
   { largest, patience }: MessageLimits,
   take: (bytes: number) => boolean = () => true,
 ): Promise<Buffer | Refusal> {
@@ -71,7 +68,7 @@ export function readMessage(
 export function largeMessages(most: number, patience: number) {
   let taken = 0;
   let last = Promise.resolve();
-  return async (request: Request, over: Promise<void>): Promise<Buffer | Refusal> => {
+  return async (request: HttpRequest, over: Promise<void>): Promise<Buffer | Refusal> => {
     let own = 0;
     void over.then(() => {
       taken -= own;
@@ -90,7 +87,7 @@ export function largeMessages(most: number, patience: number) {
 }
 
 /** Waits for the first bytes of a stream of messages, and leaves them unread. Returns a refusal if none arrive. */
-export function firstBytes(request: Request, patience: number): Promise<Refusal | null> {
+export function firstBytes(request: HttpRequest, patience: number): Promise<Refusal | null> {
   return new Promise((resolve) => {
     const timer = setTimeout(resolve, patience, LATE);
     request.on('close', () => clearTimeout(timer));
@@ -99,4 +96,64 @@ export function firstBytes(request: Request, patience: number): Promise<Refusal 
       resolve(null);
     });
   });
+}
+
+/** The reason why a request is refused: a gRPC code and a message. */
+export interface Refusal {
+  readonly code: keyof typeof CODES;
+  readonly message: string;
+}
+
+/** The numbers of the codes in gRPC and HTTP. */
+const CODES = {
+  invalid_argument: [3, 400],
+  deadline_exceeded: [4, 504],
+  permission_denied: [7, 403],
+  resource_exhausted: [8, 429],
+  unauthenticated: [16, 401],
+} as const;
+
+/** The flag of the last frame in a Connect stream. */
+const END_OF_STREAM = 2;
+
+/**
+ * Answers a request with a refusal, in the protocol of the request. Connect could do this too, but loading and running it
+ * would cost too much for unauthenticated callers.
+ */
+export function refuse(
+  ...[request, response, { code, message }]: [...Parameters<HttpHandler>, Refusal]
+): void {
+  if (response.headersSent) return void response.destroy();
+  const [grpcStatus, httpStatus] = CODES[code];
+  const contentType = request.headers['content-type'] ?? '';
+  const [type, protocol] =
+    /^application\/(grpc|connect|proto|json)[a-z+-]*/.exec(contentType) ?? [];
+  response.statusCode = protocol === 'grpc' || protocol === 'connect' ? 200 : httpStatus;
+  response.setHeader('Content-Type', type ?? 'text/plain; charset=utf-8');
+  switch (protocol) {
+    case 'grpc':
+      response.setHeader('grpc-status', grpcStatus);
+      response.setHeader('grpc-message', encodeURIComponent(message));
+      response.end();
+      break;
+    case 'connect':
+      response.end(endOfStream({ error: { code, message } }));
+      break;
+    case 'proto':
+    case 'json':
+      response.setHeader('Content-Type', 'application/json');
+      response.end(JSON.stringify({ code, message }));
+      break;
+    default:
+      response.end(`${message}\n`);
+  }
+}
+
+/** Returns the last frame of a Connect stream. */
+function endOfStream(end: unknown): Buffer {
+  const text = Buffer.from(JSON.stringify(end));
+  const head = Buffer.alloc(5);
+  head.writeUInt8(END_OF_STREAM);
+  head.writeUInt32BE(text.length, 1);
+  return Buffer.concat([head, text]);
 }

@@ -1,5 +1,5 @@
 import { isLoopback } from '../../transport/address.ts';
-import type { Asked } from './gate.ts';
+import type { HttpRequest } from '../handler.ts';
 
 /** The names by which a server can be called, and the pages that may call it. */
 export interface NameSettings {
@@ -33,7 +33,9 @@ export function isLocal({
  * call its address, which their Origin header reveals, or a name of theirs that resolves to it (DNS rebinding), which the
  * Host header reveals. For other servers, the Host header is checked only if their names are known.
  */
-export function createNames(settings: NameSettings): (asked: Asked, path: string) => string | null {
+export function createNameCheck(
+  settings: NameSettings,
+): (request: HttpRequest, path: string) => string | null {
   const { host, port, publicUrls = [], allowOrigins = [] } = settings;
   const local = isLocal(settings);
   const knowsItsNames = local || publicUrls.length > 0;

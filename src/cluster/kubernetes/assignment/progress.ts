@@ -1,5 +1,5 @@
 import { overlapOf, type Part } from '../../../simulation/plan/index.ts';
-import type { Metric } from '../../telemetry/metrics/index.ts';
+import type { Metric } from '../../telemetry/metrics.ts';
 
 /** The phases of a runner: it measures graphs, waits for its hosts, plays. */
 const PHASES = ['measuring', 'waiting', 'playing'] as const;

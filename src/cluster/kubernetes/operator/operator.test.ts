@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { withCollector } from '../../telemetry/tracing/collector.fixture.ts';
+import { withCollector } from '../../telemetry/collector.fixture.ts';
 import { DEPLOYMENT, JOB, LEASE } from '../api/index.ts';
 import { type ClusterFixture, clusterFixture } from './cluster.fixture.ts';
 import { namesOf } from './names.ts';

@@ -1,4 +1,4 @@
-import { openTracing } from '../../telemetry/tracing/index.ts';
+import { openTracing } from '../../telemetry/tracing.ts';
 import type { Cluster } from '../api/index.ts';
 import { createRecorder } from './events.ts';
 import { campaign } from './lead/election.ts';

@@ -1,9 +1,8 @@
 import { Code, ConnectError } from '@connectrpc/connect';
 import type { Log } from '../../http/index.ts';
 import type { Address } from '../../transport/address.ts';
-import { type Counters, createCounters } from './counters.ts';
 import type { PublishedNode } from './node.ts';
-import { exchangeWith } from './peer.ts';
+import { type Counters, createCounters, exchangeWith } from './peer.ts';
 
 /** A node that carries out the calls of its runner, one after the other. Throws ConnectErrors, which the runner receives. */
 export interface PublishedHost {
@@ -23,7 +22,7 @@ export interface PublishedHost {
 }
 
 /** Maximum number of waiting calls, which is more than any runner sends at once. */
-const MOST_ORDERS = 1000;
+const MOST_CALLS = 1000;
 
 /**
  * Creates a host for a node.
@@ -44,25 +43,25 @@ export function createPublishedHost(
 ): PublishedHost {
   const stopping = new AbortController();
   const counters = createCounters();
-  let orders = 0;
+  let calls = 0;
   let last: Promise<void> = Promise.resolve();
 
   function refuseIfStopping(): void {
     if (stopping.signal.aborted) throw new ConnectError('the node is stopping', Code.Unavailable);
   }
 
-  function inTurn(order: () => Promise<void> | void): Promise<void> {
+  function enqueue(call: () => Promise<void> | void): Promise<void> {
     refuseIfStopping();
-    if (orders === MOST_ORDERS) {
-      throw new ConnectError(`${orders} calls are already waiting`, Code.ResourceExhausted);
+    if (calls === MOST_CALLS) {
+      throw new ConnectError(`${calls} calls are already waiting`, Code.ResourceExhausted);
     }
-    orders++;
+    calls++;
     const done = last
       .then(() => {
         refuseIfStopping();
-        return order();
+        return call();
       })
-      .finally(() => orders--);
+      .finally(() => calls--);
     last = done.catch(() => {});
     return done;
   }
@@ -94,8 +93,8 @@ export function createPublishedHost(
     node,
     counters,
     stopping: stopping.signal,
-    gossip: async () => inTurn(exchange),
-    reset: async () => inTurn(() => node.reset()),
+    gossip: async () => enqueue(exchange),
+    reset: async () => enqueue(() => node.reset()),
     stop() {
       stopping.abort();
       return last;

@@ -9,6 +9,7 @@ import {
   RANDOM_START_MAXIMUM,
   resetChoice,
 } from '../../../model/index.ts';
+import { drawSeed } from '../../../simulation/plan/draw-seed.ts';
 import type { NodeEnvironment } from './environment.ts';
 import { loadWeights } from './weights.ts';
 
@@ -144,9 +145,4 @@ export async function createPublishedNode(
       history = [first];
     },
   };
-}
-
-function drawSeed(): number {
-  const [high, low] = crypto.getRandomValues(new Uint32Array(2));
-  return (high % 2 ** 21) * 2 ** 32 + low;
 }

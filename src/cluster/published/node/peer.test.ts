@@ -5,16 +5,9 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { listenOn } from '../../http/listen.ts';
-import { encodePublishedMessage, parsePublishedMessage } from './message.ts';
-import { exchangeWith } from './peer.ts';
-import {
-  freePort,
-  runnerOf,
-  sendRaw,
-  testInTime,
-  withNode,
-  withPeer,
-} from './served-node.fixture.ts';
+import { freePort } from '../../transport/free-port.fixture.ts';
+import { encodePublishedMessage, exchangeWith, parsePublishedMessage } from './peer.ts';
+import { runnerOf, sendRaw, testInTime, withNode, withPeer } from './served-node.fixture.ts';
 
 test('published message: has the same bytes as in the published system', () => {
   const bytes = Buffer.from('70726f62652d67302d6e353a3530', 'hex');

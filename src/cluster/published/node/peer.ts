@@ -7,8 +7,7 @@ import {
   silentConnections,
 } from '../../http/index.ts';
 import type { Address } from '../../transport/address.ts';
-import type { Counters } from './counters.ts';
-import { encodePublishedMessage, type PublishedMessage, parsePublishedMessage } from './message.ts';
+import { GREATEST_VALUE, LEAST_VALUE } from './environment.ts';
 import type { PublishedNode } from './node.ts';
 
 /*
@@ -26,7 +25,7 @@ export type PublishedReply =
   | { readonly kind: 'lost'; readonly reason: string };
 
 /** A server for exchanges that other nodes initiate. */
-export interface PublishedPeer {
+interface PublishedPeer {
   readonly port: number;
   /** Closes the server at once. Replies that were already given are still sent. */
   close(): Promise<void>;
@@ -115,4 +114,58 @@ export function exchangeWith(
     });
     socket.on('close', () => fail('the connection was closed'));
   });
+}
+
+/** Maximum length of a message that published nodes read, in bytes. */
+const LONGEST_MESSAGE = 1024;
+
+/** The message of a node in an exchange: its name and its value. */
+export interface PublishedMessage {
+  readonly name: string;
+  /** An int32. */
+  readonly value: number;
+}
+
+/** Encodes a message as `name:value` in UTF-8, with a decimal value and no line end. */
+export function encodePublishedMessage({ name, value }: PublishedMessage): Buffer {
+  return Buffer.from(`${name}:${value}`);
+}
+
+const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+
+/** Parses a message. Ignores blanks and line ends around the value. Returns null if the message is invalid. */
+export function parsePublishedMessage(bytes: Uint8Array): PublishedMessage | null {
+  if (bytes.length > LONGEST_MESSAGE) return null;
+  let text: string;
+  try {
+    text = utf8.decode(bytes);
+  } catch {
+    return null;
+  }
+  const match = /^([^:]+):\s*([+-]?\d+)\s*$/.exec(text);
+  if (match === null) return null;
+  const value = Number(match[2]);
+  // Adding 0 converts -0 to 0.
+  return value >= LEAST_VALUE && value <= GREATEST_VALUE
+    ? { name: match[1], value: value + 0 }
+    : null;
+}
+
+/** The number of exchanges since the start of a host, by outcome. */
+export interface Counters {
+  /** Initiated by this node, and complete. */
+  initiated: number;
+  /** Answered as the partner of another node. */
+  answered: number;
+  /** Initiated, but the partner did not read the message, so nothing changed. */
+  unreachable: number;
+  /** Initiated, but it is unknown whether the partner took part. */
+  lost: number;
+  /** Invalid messages from peers. */
+  refused: number;
+}
+
+/** Creates counters, all zero. */
+export function createCounters(): Counters {
+  return { initiated: 0, answered: 0, unreachable: 0, lost: 0, refused: 0 };
 }

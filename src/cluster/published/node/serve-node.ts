@@ -74,7 +74,7 @@ export async function serveNode(
   }
 
   const load = async () => {
-    const { publishedHandler } = await import('./handler.ts');
+    const { publishedHandler } = await import('./site.ts');
     const leave = () => stop().then(stopped.resolve, stopped.reject);
     return publishedHandler(host, leave, options.allowOrigins);
   };

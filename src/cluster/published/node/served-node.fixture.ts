@@ -10,8 +10,6 @@ import { within } from '../../transport/within.fixture.ts';
 import { readNodeEnvironment } from './environment.ts';
 import { type ServedNode, type ServeOptions, serveNode } from './serve-node.ts';
 
-export { freePort } from '../../transport/free-port.fixture.ts';
-
 /** For tests: environment variables like those of the published operator. */
 export const NODE: Readonly<Record<string, string>> = {
   HOSTNAME: 'sim-g0-n5',
@@ -28,15 +26,15 @@ export function testInTime(what: string, body: () => Promise<void>): void {
 }
 
 /** For tests: the log of a node. */
-export type Lines = { message: string; fields: Readonly<Record<string, unknown>> }[];
+export type LoggedLines = { message: string; fields: Readonly<Record<string, unknown>> }[];
 
 /** For tests: serves a node in this process, on free ports of 127.0.0.1, and stops it afterwards. */
 export async function withNode(
   variables: Readonly<Record<string, string>>,
   options: Partial<ServeOptions>,
-  use: (node: ServedNode, url: string, lines: Lines) => Promise<void>,
+  use: (node: ServedNode, url: string, lines: LoggedLines) => Promise<void>,
 ): Promise<void> {
-  const lines: Lines = [];
+  const lines: LoggedLines = [];
   const node = await serveNode(readNodeEnvironment({ ...NODE, ...variables }), {
     port: 0,
     peerPort: 0,

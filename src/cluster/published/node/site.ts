@@ -1,12 +1,11 @@
+import type { ConnectRouter } from '@connectrpc/connect';
 import { file_gossip_gossip, Gossip } from '../../../base/gen/gossip/gossip_pb.ts';
 import { file_grpc_health_v1_health, Health } from '../../../base/gen/grpc/health/v1/health_pb.ts';
 import { file_grpc_reflection_v1_reflection } from '../../../base/gen/grpc/reflection/v1/reflection_pb.ts';
-import { healthService, reflectionService } from '../../http/connect/index.ts';
-import type { Site } from '../../http/index.ts';
-import { metricsText } from '../../telemetry/metrics/index.ts';
-import { gossipService } from './gossip-service.ts';
+import { healthService, nodeHandler, reflectionService } from '../../http/connect/index.ts';
+import { createGate, type HttpHandler, type Site } from '../../http/index.ts';
+import { type Metric, metricsText } from '../../telemetry/metrics.ts';
 import type { PublishedHost } from './host.ts';
-import { nodeMetrics } from './metrics.ts';
 
 /**
  * Returns all services and pages of a host: gossip.Gossip, health, reflection, /healthz and /metrics.
@@ -34,4 +33,73 @@ export function publishedSite(
     },
     allowOrigins,
   };
+}
+
+/** Returns the handler for all requests to a published node. This module is loaded when the first request arrives. */
+export function publishedHandler(
+  host: PublishedHost,
+  stop: () => void,
+  allowOrigins?: readonly string[],
+): HttpHandler {
+  return createGate(
+    { judge: () => 'unauthenticated' },
+    nodeHandler(publishedSite(host, stop, allowOrigins)),
+  );
+}
+
+/**
+ * Adds the published service gossip.Gossip of a node.
+ *
+ * @param stop called for StopApplication; the response does not wait for it
+ */
+function gossipService(router: ConnectRouter, host: PublishedHost, stop: () => void): void {
+  const { node } = host;
+  router.service(Gossip, {
+    async reset() {
+      await host.reset();
+      return {};
+    },
+    async gossip() {
+      await host.gossip();
+      return {};
+    },
+    history() {
+      const valueEntries = node
+        .history()
+        .map((value, participations) => ({ participations, value }));
+      return { valueEntries };
+    },
+    currentValue() {
+      return { value: node.value() };
+    },
+    stopApplication() {
+      stop();
+      return {};
+    },
+  });
+}
+
+/** Returns the metrics of a published node. */
+export function nodeMetrics({ node, counters }: PublishedHost): Metric[] {
+  return [
+    {
+      name: 'gossip_exchanges_total',
+      type: 'counter',
+      help: 'Number of exchanges by outcome: initiated and complete, answered as the partner, unreachable (nothing changed), lost (the partner may have taken part), refused (invalid message).',
+      labels: ['outcome'],
+      read: () => Object.entries(counters).map(([outcome, count]) => [{ outcome }, count]),
+    },
+    {
+      name: 'gossip_value',
+      type: 'gauge',
+      help: 'Current value of the node.',
+      read: () => node.value(),
+    },
+    {
+      name: 'gossip_participations',
+      type: 'gauge',
+      help: 'Number of exchanges of the node in the current run.',
+      read: () => node.history().length - 1,
+    },
+  ];
 }

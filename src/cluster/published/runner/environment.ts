@@ -1,13 +1,174 @@
-import { inputError } from '../../../base/errors/index.ts';
-import { parseGraphResource } from '../../../graph/formats/index.ts';
+import { z } from 'zod';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
+import {
+  integerText,
+  isName,
+  numberList,
+  refuse,
+  required,
+  shown,
+} from '../../../base/schema/index.ts';
+import { nameProblem, parseGraphResource } from '../../../graph/formats/index.ts';
 import { type Graph, type GraphSource, numberOf } from '../../../graph/index.ts';
 import { executions, type Parameters } from '../../../model/strategies/index.ts';
-import { executionFolder, simulationFolder } from '../../../simulation/storage/index.ts';
 import {
-  type PublishedNodeName,
-  type PublishedRunnerVariables,
-  publishedRunnerVariables,
-} from './variables.ts';
+  executionFolder,
+  float,
+  type PythonValue,
+  simulationFolder,
+} from '../../../simulation/storage/index.ts';
+import { formatAddress, parseAddress } from '../../transport/address.ts';
+
+/** A node in NODES. */
+interface PublishedNodeName {
+  readonly name: string;
+  /** The number at the end of its name. */
+  readonly number: number;
+  /** The address for its runner, "host:port"; null for its name and the default port. */
+  readonly address: string | null;
+}
+
+/** Maximum length of a simulation's name. With an id of 100 characters, the name of the folder has at most 255. */
+const LONGEST_NAME = 150;
+
+const sweep = () => numberList('numbers', () => true).describe('one value, or several to sweep');
+const name = (what: string) =>
+  required(what).superRefine((text, context) => {
+    const problem = nameProblem(text);
+    if (problem !== null) context.addIssue(`is ${shown(text)}, which ${problem}`);
+  });
+const truth = (what: string) =>
+  required(what).transform((text, context) =>
+    /^(true|false)$/i.test(text)
+      ? text.toLowerCase() === 'true'
+      : refuse(context, text, 'True or False'),
+  );
+const properties = () =>
+  z
+    .string()
+    .optional()
+    .transform((text, context) => jsonObject(text ?? '', context));
+
+/**
+ * The environment variables of the published runner, and our additions. Optional ones may be empty.
+ */
+const publishedRunnerVariables = z.object({
+  SIMULATION: name("the simulation's name")
+    .refine((text) => text.length <= LONGEST_NAME, {
+      error: `is too long: it must be at most ${LONGEST_NAME} characters, because it is part of file names`,
+    })
+    .describe('prefix of the names of all objects'),
+  SIMULATION_ID: required('the id of the simulation, such as a UUID')
+    .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/, {
+      error: ({ input }) =>
+        `is ${shown(String(input))}: it must be at most 100 letters, digits, ".", "_" and "-"`,
+    })
+    .describe('id in the name of the results folder, after SIMULATION'),
+  SERIES_SIMULATION: truth('True or False').describe('whether the graph is one of a series'),
+  GRAPH_NAME: name("the graph's name"),
+  ALGORITHM: required("an algorithm's name, such as default").regex(/^[\w.-]{1,100}$/, {
+    error: ({ input }) =>
+      `is ${shown(String(input))}: it must be an algorithm's name, such as default`,
+  }),
+  REPETITIONS: required('the number of runs for each combination of parameters').transform(
+    integerText(1, 1_000_000),
+  ),
+  ADJ_LIST: required('the lines of the adjacency list, each with a comma at its end').describe(
+    'adjacency list with each edge once: "0 1 2,1 2,2,"',
+  ),
+  NODES: required('the names of the nodes in the order of play, separated by commas')
+    .transform(nodeNames)
+    .describe(
+      'names that end in -n and a number, optionally with an address: name:port or name=host:port',
+    ),
+  NODE_COMMUNITIES: z
+    .string()
+    .optional()
+    .transform(communities)
+    .describe('community of each node, such as {"0": 1}; absent if none are used'),
+  FACTOR: sweep(),
+  PRIOR_PARTNER_FACTOR: sweep(),
+  WEIGHTING_PARAM_A: sweep(),
+  VISUALIZE: z
+    .string()
+    .optional()
+    .transform((text) => (text ?? 'false').toLowerCase() !== 'false')
+    .describe('write pictures; any text except false means yes'),
+  SIMULATION_PROPERTIES: properties(),
+  GRAPH_PROPERTIES: properties().describe('properties of the graph, including graphType'),
+
+  SEED: z
+    .string()
+    .transform(integerText(0, Number.MAX_SAFE_INTEGER))
+    .optional()
+    .describe('the seed that all nodes have'),
+});
+
+/** The parsed variables. Contradictions between them are not checked yet. */
+type PublishedRunnerVariables = z.output<typeof publishedRunnerVariables>;
+
+function nodeNames(text: string, context: z.RefinementCtx): PublishedNodeName[] {
+  // The list may end with a comma.
+  const nodes = text.replace(/,\s*$/, '').split(',').map(nodeName);
+  const wrong = nodes.indexOf(null);
+  if (wrong !== -1) {
+    context.addIssue(
+      `has ${shown(text.split(',')[wrong])} at place ${wrong + 1}: it must be names that end in -n and a number, such as sim-g0-n5, each alone, as name:port or as name=host:port`,
+    );
+    return z.NEVER;
+  }
+  const named = nodes as PublishedNodeName[];
+  const seen = new Set<number>();
+  const double = named.find(({ number }) => seen.size === seen.add(number).size);
+  if (double === undefined) return named;
+  context.addIssue(`has two nodes of the number ${double.number}: it must name each node once`);
+  return z.NEVER;
+}
+
+function nodeName(text: string): PublishedNodeName | null {
+  const [, name = '', port, elsewhere] = /^([^:=]*)(?::(\d+)|=(.*))?$/.exec(text.trim()) ?? [];
+  const number = Number(/-n(\d+)$/.exec(name)?.[1] ?? Number.NaN);
+  if (!isName(name) || !Number.isSafeInteger(number)) return null;
+  const address = port === undefined ? elsewhere : `${name}:${port}`;
+  if (address === undefined) return { name, number, address: null };
+  try {
+    return { name, number, address: formatAddress(parseAddress(address)) };
+  } catch (error) {
+    if (error instanceof GossipError) return null;
+    throw error;
+  }
+}
+
+/** Returns pairs [number, community] in the order of the text. JSON.parse would sort the numbers. */
+function communities(
+  text: string | undefined,
+  context: z.RefinementCtx,
+): [number, number][] | null {
+  if (text === undefined || text === '') return null;
+  if (!/^\s*\{\s*("\d{1,15}"\s*:\s*\d{1,15}\s*(,\s*(?=")|(?=\})))*\}\s*$/.test(text)) {
+    return refuse(
+      context,
+      text,
+      'a JSON object of nodes and their communities, as {"0": 1, "2": 1}',
+    );
+  }
+  return Array.from(text.matchAll(/"(\d+)"\s*:\s*(\d+)/g), ([, node, community]) => [
+    Number(node),
+    Number(community),
+  ]);
+}
+
+/** Parses a JSON object. Numbers that are written as floats stay floats, as in Python. */
+function jsonObject(text: string, context: z.RefinementCtx): Readonly<Record<string, PythonValue>> {
+  if (text === '') return {};
+  try {
+    const value = JSON.parse(text, (_, value, context?: { source: string }) =>
+      typeof value === 'number' && /[.e]/i.test(context?.source ?? '') ? float(value) : value,
+    );
+    if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value;
+  } catch {}
+  return refuse(context, text, 'a JSON object, such as {"nodeCount": "20"}');
+}
 
 /** The settings of a runner from the published environment variables. */
 export interface PublishedEnvironment {

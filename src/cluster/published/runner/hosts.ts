@@ -1,8 +1,9 @@
 import { GossipError } from '../../../base/errors/index.ts';
+import { Gossip } from '../../../base/gen/gossip/gossip_pb.ts';
 import type { Host } from '../../../engine/index.ts';
 import { type Beginning, countHolding, progressOf } from '../../../model/index.ts';
 import { NO_COUNTS } from '../../../model/node/counters.ts';
-import type { PublishedClient } from './client.ts';
+import { createCaller, type Unary } from '../../host/client/index.ts';
 
 /** All published nodes of a graph. Each is a host, and together they are played like one. */
 export interface PublishedHosts extends Host {
@@ -40,7 +41,7 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
     }
   }
 
-  async function look(): Promise<void> {
+  async function readValues(): Promise<void> {
     values = Float64Array.from(await all((node) => node.currentValue({})), ({ value }) => value);
   }
 
@@ -53,7 +54,7 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
       if (begun) await all((node) => node.reset({}));
       begun = true;
       round = 0;
-      await look();
+      await readValues();
       beginning = {
         values,
         final: values.reduce((least, value) => Math.min(least, value)),
@@ -64,7 +65,7 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
     async play(of) {
       round = of;
       for (const node of nodes) await inRound(() => node.gossip({}));
-      await look();
+      await readValues();
       return {
         ...NO_COUNTS,
         exchanges: nodes.length,
@@ -108,4 +109,40 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
     },
   };
   return hosts;
+}
+
+type Methods = typeof Gossip.method;
+
+/** A client of a node with the service gossip.Gossip. Calls throw GossipError `failed` with the node and its address. */
+export interface PublishedClient {
+  readonly name: string;
+  readonly number: number;
+  readonly reset: Unary<Methods['reset']>;
+  readonly gossip: Unary<Methods['gossip']>;
+  readonly history: Unary<Methods['history']>;
+  readonly currentValue: Unary<Methods['currentValue']>;
+  readonly stopApplication: Unary<Methods['stopApplication']>;
+  /** Cancels current calls, and closes the connection. */
+  close(): void;
+}
+
+/** Creates a client of the node at "host:port". The deadline of each call is in milliseconds. */
+export function createPublishedClient(
+  { name, number }: { name: string; number: number },
+  address: string,
+  deadline: number,
+): PublishedClient {
+  const whom = `node ${number} (${name} at ${address})`;
+  const { unary, close } = createCaller(address, { whom, deadline });
+  const { reset, gossip, history, currentValue, stopApplication } = Gossip.method;
+  return {
+    name,
+    number,
+    reset: unary(reset),
+    gossip: unary(gossip),
+    history: unary(history),
+    currentValue: unary(currentValue),
+    stopApplication: unary(stopApplication),
+    close,
+  };
 }

@@ -4,13 +4,13 @@ import { connectNodeAdapter } from '@connectrpc/connect-node';
 import { Gossip } from '../../../base/gen/gossip/gossip_pb.ts';
 
 /** The calls that the nodes received, in order, such as "gossip 2". */
-export type Calls = string[];
+export type NodeCalls = string[];
 
 /** For tests: nodes on a ring with the published service. Each node exchanges with the next one. */
 export interface Ring {
   /** The nodes for NODES, sorted by number. */
   readonly names: readonly string[];
-  readonly calls: Calls;
+  readonly calls: NodeCalls;
   /** Called before each response. It can throw or wait. */
   before: (call: string) => Promise<void> | void;
 }
@@ -20,7 +20,7 @@ export async function withRing(
   start: readonly number[],
   use: (ring: Ring) => Promise<void>,
 ): Promise<void> {
-  const calls: Calls = [];
+  const calls: NodeCalls = [];
   const histories = start.map((value) => [value]);
   const servers = start.map((_, number) =>
     http2.createServer(connectNodeAdapter({ routes: (router) => route(router, number) })),

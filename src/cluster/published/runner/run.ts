@@ -20,9 +20,8 @@ import {
   type Storage,
 } from '../../../simulation/storage/index.ts';
 import { resolveAll } from '../../host/client/index.ts';
-import { createPublishedClient } from './client.ts';
 import type { PublishedEnvironment } from './environment.ts';
-import { createPublishedHosts } from './hosts.ts';
+import { createPublishedClient, createPublishedHosts } from './hosts.ts';
 
 /** Options for playing published nodes. */
 export interface PublishedRunOptions {

@@ -1,22 +1,24 @@
 import {
+  asRefusal,
   DEADLINE,
   type Done,
+  type ExchangeHandler,
   type ExchangeRequest,
+  type ExchangeResult,
   GRACE,
-  type Handler,
   noTraffic,
-  type Outcome,
+  refused,
   type Transport,
+  TransportError,
 } from '../transport.ts';
-import { asRefusal, refused, TransportError } from '../transport-error.ts';
 
 /** Hosts by address. Hosts with the same map can reach each other. */
 export type DirectNetwork = Map<string, DirectHost>;
 
 /** A listening host. */
-export interface DirectHost {
+interface DirectHost {
   /** Applies an exchange; never throws. */
-  answer(request: ExchangeRequest): Outcome | Promise<Outcome>;
+  answer(request: ExchangeRequest): ExchangeResult | Promise<ExchangeResult>;
 }
 
 /** A pending exchange. */
@@ -29,13 +31,13 @@ interface Flight {
 /** Creates a transport within this process, without sockets or copies. */
 export function createDirect(network: DirectNetwork, address: string): Transport {
   const flights = new Set<Flight>();
-  const inHand = new Set<Promise<Outcome>>();
+  const pending = new Set<Promise<ExchangeResult>>();
   let stopping = false;
 
-  function settle(flight: Flight, outcome: Outcome): void {
+  function settle(flight: Flight, result: ExchangeResult): void {
     if (!flights.delete(flight)) return;
     clearTimeout(flight.timer);
-    flight.done(outcome);
+    flight.done(result);
   }
 
   function begin(flight: Flight, request: ExchangeRequest, deadline: number): void {
@@ -45,9 +47,9 @@ export function createDirect(network: DirectNetwork, address: string): Transport
       settle(flight, new TransportError('unreachable', `no host at ${flight.peer}`, true));
       return;
     }
-    const outcome = host.answer(request);
-    if (!('then' in outcome)) {
-      settle(flight, outcome);
+    const result = host.answer(request);
+    if (!('then' in result)) {
+      settle(flight, result);
       return;
     }
     const late = new TransportError(
@@ -56,7 +58,7 @@ export function createDirect(network: DirectNetwork, address: string): Transport
       true,
     );
     flight.timer = setTimeout(() => settle(flight, late), deadline);
-    outcome.then((settled) => settle(flight, settled));
+    result.then((settled) => settle(flight, settled));
   }
 
   function endFlights(error: TransportError, peer?: string): void {
@@ -68,7 +70,7 @@ export function createDirect(network: DirectNetwork, address: string): Transport
   return {
     traffic: noTraffic(),
     async listen(handler) {
-      const answer = answerBy(handler, inHand);
+      const answer = answerBy(handler, pending);
       const stopped = refused('stopping', 'this host is stopping');
       network.set(address, { answer: (request) => (stopping ? stopped : answer(request)) });
       return address;
@@ -91,7 +93,7 @@ export function createDirect(network: DirectNetwork, address: string): Transport
       const over = new Promise((resolve) => {
         timer = setTimeout(resolve, grace);
       });
-      await Promise.race([Promise.all(inHand), over]);
+      await Promise.race([Promise.all(pending), over]);
       clearTimeout(timer);
       network.delete(address);
     },
@@ -103,15 +105,18 @@ function closedError(): TransportError {
 }
 
 /** Wraps a handler so that it never throws, and keeps track of its promises. */
-function answerBy(handler: Handler, inHand: Set<Promise<Outcome>>): DirectHost['answer'] {
+function answerBy(
+  handler: ExchangeHandler,
+  pending: Set<Promise<ExchangeResult>>,
+): DirectHost['answer'] {
   return (request) => {
     try {
-      const outcome = handler(request);
-      if (!('then' in outcome)) return outcome;
-      const counted: Promise<Outcome> = outcome
+      const result = handler(request);
+      if (!('then' in result)) return result;
+      const counted: Promise<ExchangeResult> = result
         .catch(asRefusal)
-        .finally(() => inHand.delete(counted));
-      inHand.add(counted);
+        .finally(() => pending.delete(counted));
+      pending.add(counted);
       return counted;
     } catch (thrown) {
       return asRefusal(thrown);

@@ -7,7 +7,7 @@ import { createTcp } from '../tcp.ts';
 import { type CreateTransport, transportConformance } from '../transport.conformance.ts';
 import { timedTest } from '../within.fixture.ts';
 import { createDirect, type DirectNetwork } from './direct.ts';
-import { createFaulty, type Faults } from './faulty.ts';
+import { createFaulty, type TransportFaults } from './faulty.ts';
 
 function openDirect(): CreateTransport {
   const network: DirectNetwork = new Map();
@@ -32,7 +32,7 @@ transportConformance('faulty, without faults', () => {
 });
 
 /** Returns the outcomes of consecutive exchanges, and how often the partner applied each. */
-async function play(faults: Faults, count = 60) {
+async function play(faults: TransportFaults, count = 60) {
   const create = openDirect();
   let applied = 0;
   const peer = await create().listen(() => ({ value: ++applied }));

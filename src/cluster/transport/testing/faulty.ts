@@ -1,9 +1,8 @@
 import { deriveKey, seedWords, sequence } from '../../../base/random/index.ts';
-import { DEADLINE, type Done, type Transport } from '../transport.ts';
-import { TransportError } from '../transport-error.ts';
+import { DEADLINE, type Done, type Transport, TransportError } from '../transport.ts';
 
 /** Rates of faults: the share of exchanges, 0..1, that each fault affects; their sum is at most 1. */
-export interface Faults {
+export interface TransportFaults {
   /** The seed of the schedule of faults, an integer 0..2^53-1. */
   readonly seed: number;
   /** Sent late, by up to `longestDelay` milliseconds (default 20). */
@@ -22,7 +21,7 @@ export interface Faults {
 }
 
 /** Returns all faults at the same rate, 0..1/5. */
-export function allFaults(seed: number, rate: number): Faults {
+export function allFaults(seed: number, rate: number): TransportFaults {
   return { seed, delay: rate, dropRequest: rate, dropReply: rate, duplicate: rate, cut: rate };
 }
 
@@ -30,7 +29,7 @@ export function allFaults(seed: number, rate: number): Faults {
  * Wraps a transport so that its own exchanges fail by a schedule. The fault of the n-th exchange depends only on the
  * seed and n. Its answers to others are not affected.
  */
-export function createFaulty(inner: Transport, faults: Faults): Transport {
+export function createFaulty(inner: Transport, faults: TransportFaults): Transport {
   const { delay = 0, dropRequest = 0, dropReply = 0, duplicate = 0, cut = 0 } = faults;
   const draw = sequence(deriveKey(seedWords(faults.seed)));
   const timers = new Map<ReturnType<typeof setTimeout>, () => void>();
@@ -75,9 +74,9 @@ export function createFaulty(inner: Transport, faults: Faults): Transport {
         later(wait, () => send(nothing), nothing);
       } else if (hits(cut)) {
         const error = new TransportError('closed', `${peer}: the connection was cut`, true);
-        send((outcome) => {
+        send((result) => {
           if (amount >= 0.5) inner.disconnect(peer);
-          done(amount >= 0.5 ? error : outcome);
+          done(amount >= 0.5 ? error : result);
         });
         if (amount < 0.5) inner.disconnect(peer);
       } else send(done);

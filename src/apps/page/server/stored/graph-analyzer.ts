@@ -4,7 +4,7 @@ import { workInThread } from '../../../../base/runtime/thread-work.ts';
 import { shareGraph } from '../../../../graph/index.ts';
 import type { GraphMeasures, MeasureName } from '../../../../graph/measures/index.ts';
 import type { Measurer } from '../../../../simulation/index.ts';
-import type { Layout } from '../../../../simulation/pictures/index.ts';
+import type { GraphLayout } from '../../../../simulation/pictures/layout.ts';
 import type { GraphWork, GraphWorkDone } from './graph-work.ts';
 import { tooLarge } from './refusals.ts';
 
@@ -14,7 +14,7 @@ type Measured = Pick<GraphWork, 'graph' | 'name' | 'words'>;
 /** Measures and layouts of graphs, cached for all callers. */
 export interface GraphAnalyzer {
   /** Returns the positions of nodes, which depend only on the graph. */
-  layout(graph: Measured): Promise<Layout>;
+  layout(graph: Measured): Promise<GraphLayout>;
   /** Returns the communities for a seed, by node. */
   communities(graph: Measured, seed: number): Promise<Uint32Array>;
   /** Returns a measure by node. Throws GossipError `input` if it is undefined for the graph or would take too long. */

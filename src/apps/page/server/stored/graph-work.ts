@@ -9,7 +9,7 @@ import {
   measureGraph,
 } from '../../../../graph/measures/index.ts';
 import type { NodeMeasures } from '../../../../model/strategies/index.ts';
-import type { Layout } from '../../../../simulation/pictures/index.ts';
+import type { GraphLayout } from '../../../../simulation/pictures/layout.ts';
 
 /** A slow computation on a graph. */
 export interface GraphWork {
@@ -32,7 +32,7 @@ export interface GraphWork {
 
 /** The result: only the requested field is set. */
 export type GraphWorkDone = Omit<NodeMeasures, 'decimals'> & {
-  readonly layout?: Layout;
+  readonly layout?: GraphLayout;
   readonly measures?: GraphMeasures;
 };
 

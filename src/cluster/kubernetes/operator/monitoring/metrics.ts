@@ -1,7 +1,7 @@
 import { Histogram } from 'prom-client';
 import { metricsPage, type ServedPages, servePages, textPage } from '../../../http/index.ts';
-import type { Metric } from '../../../telemetry/metrics/index.ts';
-import { createRegistry } from '../../../telemetry/metrics/registry.ts';
+import type { Metric } from '../../../telemetry/metrics.ts';
+import { createRegistry } from '../../../telemetry/prometheus.ts';
 import type { RequestCount } from '../../api/index.ts';
 import type { ParsedSimulation } from '../simulation.ts';
 

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { SimulationSpan } from '../../../telemetry/tracing/tracing.ts';
+import type { SimulationSpan } from '../../../telemetry/opentelemetry.ts';
 import type { ParsedSimulation } from '../simulation.ts';
 import { traceStates } from './trace-states.ts';
 

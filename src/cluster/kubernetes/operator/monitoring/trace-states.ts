@@ -1,4 +1,4 @@
-import type { Tracing } from '../../../telemetry/tracing/index.ts';
+import type { Tracing } from '../../../telemetry/tracing.ts';
 import type { ParsedSimulation } from '../simulation.ts';
 
 /** Records the states of Simulations as spans of a trace. */

@@ -6,7 +6,7 @@ import {
   workerResources,
 } from '../../../../simulation/estimate/index.ts';
 import { clusterDomain } from '../../../index.ts';
-import type { Certificates } from '../../../tls/index.ts';
+import type { Certificates } from '../../../tls/credentials.ts';
 import { type Cluster, JOB, type Job, NETWORK_POLICY, SECRET, SERVICE } from '../../api/index.ts';
 import { namesOf, REQUESTED_ANNOTATION } from '../names.ts';
 import type { Decision, Removal } from '../observation.ts';

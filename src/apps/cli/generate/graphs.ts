@@ -1,0 +1,203 @@
+import { availableParallelism } from 'node:os';
+import { inputError } from '../../../base/errors/index.ts';
+import { deriveKey, integer, Purpose, seedWords } from '../../../base/random/index.ts';
+import { nameProblem } from '../../../graph/formats/index.ts';
+import {
+  type Connect,
+  checkParameters,
+  describe,
+  familyNamed,
+  generate,
+  nameOf,
+  type Request,
+} from '../../../graph/generators/index.ts';
+import type { GraphSource, Origin } from '../../../graph/index.ts';
+import {
+  knownMeasures,
+  loadMeasures,
+  type Measures,
+  measureBy,
+} from '../../../graph/measures/index.ts';
+import { measureNames } from '../flags/measure-names.ts';
+import {
+  type GivenParameters,
+  type ParameterFlag,
+  parameterSets,
+  parseCount,
+} from './parameters.ts';
+
+/** The options for generating graphs that do not depend on the family. */
+interface GraphOptions {
+  /** N, MxN, K/N or K/MxN. Default: 1. */
+  readonly count?: string;
+  /** A measure and a value, such as transitivity=0.3. */
+  readonly near?: string;
+  /** The folder with custom measures. */
+  readonly measures?: string;
+  /** The seed of the first graph. Each further graph uses the next seed. */
+  readonly seed: number;
+  readonly connect: Connect;
+}
+
+/**
+ * Returns a request for each graph to generate, and the measure that selected them, if any.
+ *
+ * @throws GossipError `input` if parameters, count or measure are invalid or contradict each other
+ */
+export async function askedGraphs(
+  family: string,
+  flags: readonly ParameterFlag[],
+  given: GivenParameters,
+  { count: written = '1', near, measures, seed, connect }: GraphOptions,
+): Promise<{ readonly requests: readonly Request[]; readonly near: Near | null }> {
+  const count = parseCount(written);
+  const sets = parameterSets(flags, given, count, seed);
+  for (const set of sets) checkParameters(familyNamed(family), set, family);
+  const all = sets.map((parameters, i) => ({ family, parameters, seed: seed + i, connect }));
+  if (count.keep !== null && near === undefined)
+    throw inputError(`--count ${written} requires --near, which selects the graphs to keep`);
+  if (count.keep !== null && count.keep > all.length)
+    throw inputError(
+      `--count ${written} would keep ${count.keep} of only ${all.length} graphs: use a smaller number`,
+    );
+  if (measures !== undefined && near === undefined)
+    throw inputError('--measures requires --near, which selects a measure');
+  if (near === undefined) return { requests: all, near: null };
+  const chosenBy = await parseNear(near, measures);
+  return { requests: await chooseNearest(all, count.keep ?? 1, chosenBy), near: chosenBy };
+}
+
+/** A measure and the value that selected graphs should have. */
+export interface Near {
+  readonly measure: string;
+  readonly value: number;
+  /** The loaded measure, by its name. */
+  readonly by: Measures;
+}
+
+/**
+ * Reads --near: a measure and a value, such as transitivity=0.3.
+ *
+ * @param directory the folder with custom measures
+ */
+async function parseNear(text: string, directory?: string): Promise<Near> {
+  const [name, value, ...more] = text.split('=');
+  const known = knownMeasures(directory);
+  const [measure] = measureNames('--near', [name], known);
+  if (value?.trim() && Number.isFinite(Number(value)) && more.length === 0)
+    return { measure, value: Number(value), by: await loadMeasures(known, [measure]) };
+  throw inputError(`--near ${text}: it must be a measure and a number, such as ${measure}=0.3`);
+}
+
+/**
+ * Returns the requests whose graphs are nearest to the value, in their original order. Of equally near graphs, the
+ * first wins. Graphs without the measure are never selected. Each graph is generated and measured once, and not kept in
+ * memory.
+ *
+ * @throws GossipError `input` if no graph has the measure
+ */
+async function chooseNearest(
+  requests: readonly Request[],
+  count: number,
+  { measure, value, by }: Near,
+): Promise<readonly Request[]> {
+  const found: { readonly request: Request; readonly distance: number }[] = [];
+  for (const request of requests) {
+    const { findings } = await measureBy(
+      generate(request).graph,
+      { seed: 0, jobs: availableParallelism() },
+      by,
+    );
+    const is = findings.get(measure)?.value ?? null;
+    if (is !== null) found.push({ request, distance: Math.abs(is - value) });
+  }
+  if (found.length === 0)
+    throw inputError(`--near ${measure}=${value}: none of the graphs has this measure`);
+  const chosen = new Set(
+    found
+      .toSorted((a, b) => a.distance - b.distance)
+      .slice(0, count)
+      .map(({ request }) => request),
+  );
+  return requests.filter((request) => chosen.has(request));
+}
+
+/** The names, labels and start values of generated graphs. */
+export interface GraphNaming {
+  /** The name of all graphs. Default: a name made from the parameters. */
+  readonly name?: string;
+  readonly series?: string;
+  /** Whether the graphs have start values. */
+  readonly values?: boolean;
+}
+
+/** A generated graph, and the changes that connected it. */
+export interface MadeGraph {
+  readonly source: GraphSource;
+  readonly addedEdges: number;
+  readonly removedNodes: number;
+}
+
+/** Maximum length of a label and of a pod name on Kubernetes. */
+const LONGEST_NAME = 63;
+
+/**
+ * Rejects an invalid name of graphs.
+ *
+ * @param written the flag or field with the name, for messages
+ * @throws GossipError `input`
+ */
+export function refuseName(written: string, name: string | undefined): void {
+  const problem = name === undefined ? null : nameProblem(name);
+  if (problem !== null) throw inputError(`${written} ${JSON.stringify(name)} ${problem}`);
+  if ((name?.length ?? 0) > LONGEST_NAME)
+    throw inputError(`${written} has ${name?.length} characters: use at most ${LONGEST_NAME}`);
+}
+
+/**
+ * Generates graphs one after the other. Graphs with the same name become name, name-1, name-2 and so on, as in the
+ * published system.
+ *
+ * @param near the measure that selected the graphs, which becomes part of their origin
+ */
+export function* makeGraphs(
+  requests: readonly Request[],
+  { name: given, series, values = false }: GraphNaming,
+  near: Near | null,
+): Generator<MadeGraph> {
+  const times = new Map<string, number>();
+  for (const request of requests) {
+    const made = generate(request);
+    const base = shortened(given ?? nameOf(request.family, request.parameters), 0);
+    const before = times.get(base) ?? 0;
+    times.set(base, before + 1);
+    const name = before === 0 ? base : `${shortened(base, `-${before}`.length)}-${before}`;
+    const source = describe({ ...request, ...originOf(near) }, made, {
+      name,
+      labels: series === undefined ? {} : { series },
+      valueList: values ? drawValues(made.graph.nodeCount, request.seed) : null,
+      file: name,
+    });
+    yield { source, addedEdges: made.addedEdges, removedNodes: made.removedNodes };
+  }
+}
+
+function originOf(near: Near | null): Pick<Origin, 'near'> {
+  if (near === null) return {};
+  const { measure, value, by } = near;
+  const { file } = by[measure];
+  return { near: { measure, value, ...(file && { sha256: file.sha256 }) } };
+}
+
+/** Returns the end of a long name, which starts with a letter or digit. `less` is the length to keep free. */
+function shortened(name: string, less: number): string {
+  return name.slice(-(LONGEST_NAME - less)).replace(/^[^a-z0-9]+/, '');
+}
+
+/** Draws start values as the published system does: uniformly from 1 to the number of nodes. */
+function drawValues(nodeCount: number, seed: number): string {
+  const { k0, k1 } = deriveKey([Purpose.start, ...seedWords(seed)]);
+  return Array.from({ length: nodeCount }, (_, node) =>
+    (1 + integer(k0, k1, node, nodeCount)).toString(),
+  ).join();
+}

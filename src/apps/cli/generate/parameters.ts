@@ -1,0 +1,184 @@
+import { createInterface } from 'node:readline/promises';
+import { Option } from 'commander';
+import { inputError } from '../../../base/errors/index.ts';
+import { deriveKey, Purpose, seedWords, unit } from '../../../base/random/index.ts';
+import {
+  type Family,
+  type Parameters,
+  type ParameterType,
+  traitsOf,
+} from '../../../graph/generators/index.ts';
+
+/** A parameter of a family and its command-line option. */
+export interface ParameterFlag {
+  readonly name: string;
+  /** The name in messages, such as --new-edges. */
+  readonly written: string;
+  readonly option: Option;
+  readonly type: ParameterType;
+  /** Whether the family has no default for it. */
+  readonly isNeeded: boolean;
+}
+
+/** The placeholder in help for a value of each type. */
+const VALUES = { boolean: ' [true|false]', text: ' <text>', integer: ' <n>', real: ' <x>' };
+
+/** Returns the flags of a family's parameters. The parameter `newEdges` has the flag --new-edges. */
+export function parameterFlags({ parameters }: Family): ParameterFlag[] {
+  return Object.entries(parameters.shape).map(([name, schema]) => {
+    const { type, description, isNeeded, fallback } = traitsOf(schema);
+    const flag = `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+    const about = fallback === undefined ? description : `${description} (default: ${fallback})`;
+    const option = new Option(flag + VALUES[type], about);
+    return { name, written: flag, type, isNeeded, option };
+  });
+}
+
+/** The given parameters by name: a text, or true for a flag without a value. */
+export type GivenParameters = Readonly<Record<string, string | true | undefined>>;
+
+/** The streams of a user who can answer questions. */
+export interface Person {
+  readonly input: NodeJS.ReadableStream;
+  readonly output: NodeJS.WritableStream;
+}
+
+/** Returns the user at the terminal, or null if there is no terminal. */
+export function personAtTerminal(): Person | null {
+  const { stdin, stderr } = process;
+  return stdin.isTTY && stderr.isTTY ? { input: stdin, output: stderr } : null;
+}
+
+/**
+ * Asks for the missing required parameters of a family.
+ *
+ * @throws GossipError `input` that names the first missing flag, if there is no user to ask
+ */
+export async function askMissing(
+  flags: readonly ParameterFlag[],
+  given: GivenParameters,
+  person: Person | null,
+): Promise<GivenParameters> {
+  const missing = flags.filter(({ name, isNeeded }) => isNeeded && given[name] === undefined);
+  if (missing.length === 0) return given;
+  if (person === null) {
+    const [{ written, option }] = missing;
+    throw inputError(`${written} is missing: ${option.description}`);
+  }
+  const answers: Record<string, string> = {};
+  const terminal = createInterface(person);
+  try {
+    for (const { name, option } of missing) {
+      const answer = await terminal.question(`${name} (${option.description}): `);
+      answers[name] = answer.trim();
+    }
+  } finally {
+    terminal.close();
+  }
+  return { ...given, ...answers };
+}
+
+/** The number of graphs to generate: `graphs` for each of `sets` parameter sets. */
+export interface Count {
+  readonly sets: number | null;
+  readonly graphs: number;
+  /** How many of all graphs to keep; null keeps all. */
+  readonly keep: number | null;
+}
+
+/** The random stream for parameters, which is separate from those of the graphs. */
+const PARAMETERS = 3;
+const MOST_GRAPHS = 100_000;
+
+/** Parses --count: N, MxN, K/N or K/MxN. */
+export function parseCount(text: string): Count {
+  const [, keep, sets, graphs] = /^(?:(\d{1,6})\/)?(?:(\d{1,6})x)?(\d{1,6})$/.exec(text) ?? [];
+  const numberOf = (digits: string | undefined) => (digits === undefined ? null : Number(digits));
+  const count = { sets: numberOf(sets), graphs: Number(graphs), keep: numberOf(keep) };
+  const total = (count.sets ?? 1) * count.graphs;
+  if (total >= 1 && total <= MOST_GRAPHS && count.keep !== 0) return count;
+  throw inputError(
+    `--count ${text}: use N for N graphs, MxN for N graphs of each of M parameter sets, or K/N with --near to generate N and keep the K nearest; at most ${MOST_GRAPHS} graphs in total`,
+  );
+}
+
+/**
+ * Returns the parameters of each graph, in order. A number may be a list (1,2,3), a range that is divided evenly among
+ * the sets (1..10), or a range to draw from (1..10?). If ranges vary, a plain --count is the number of sets.
+ *
+ * @throws GossipError `input` with the flag, if a value is invalid or the length of a list contradicts --count
+ */
+export function parameterSets(
+  flags: readonly ParameterFlag[],
+  given: GivenParameters,
+  count: Count,
+  seed: number,
+): Parameters[] {
+  const sweeps = flags
+    .filter(({ name }) => given[name] !== undefined)
+    .map((flag) => parseSweep(flag, given[flag.name]!));
+  const lists = sweeps.filter(({ values }) => values.length > 1);
+  const varies = lists.length > 0 || sweeps.some(({ range }) => range !== null);
+  const { sets, graphs } =
+    count.sets === null && varies && lists.length === 0 ? { sets: count.graphs, graphs: 1 } : count;
+  const length = sets ?? lists[0]?.values.length ?? 1;
+  const wrong = lists.find(({ values }) => values.length !== length);
+  if (wrong !== undefined) {
+    throw inputError(
+      `${wrong.flag.written} has ${wrong.values.length} values for ${length} parameter sets: the numbers must be equal`,
+    );
+  }
+  const key = deriveKey([Purpose.graph, ...seedWords(seed), PARAMETERS]);
+  return Array.from({ length }, (_, set) =>
+    Object.fromEntries(
+      sweeps.map(({ flag, values, range }, position) => {
+        if (range === null) return [flag.name, values[values.length === 1 ? 0 : set]];
+        const share = range.isDrawn
+          ? unit(key.k0, key.k1, set, position)
+          : length === 1
+            ? 0
+            : set / (length - 1);
+        return [flag.name, between(range, share, flag.type === 'integer')];
+      }),
+    ),
+  ).flatMap((parameters) => Array.from({ length: graphs }, () => parameters));
+}
+
+interface Range {
+  readonly from: number;
+  readonly to: number;
+  readonly isDrawn: boolean;
+}
+
+interface Sweep {
+  readonly flag: ParameterFlag;
+  readonly values: readonly Parameters[string][];
+  readonly range: Range | null;
+}
+
+function parseSweep(flag: ParameterFlag, text: string | true): Sweep {
+  const { type, written } = flag;
+  const wrong = (right: string) => inputError(`${written} ${String(text)}: it must be ${right}`);
+  if (type === 'text') return { flag, values: [String(text)], range: null };
+  if (type === 'boolean') {
+    const value = [true, 'true'].includes(text) ? true : text === 'false' ? false : null;
+    if (value === null) throw wrong('true or false');
+    return { flag, values: [value], range: null };
+  }
+  const range = /^([^.?]+(?:\.\d+)?)\.\.([^?]+)(\?)?$/.exec(String(text));
+  const texts = range === null ? String(text).split(',') : [range[1], range[2]];
+  const values = texts.map(Number);
+  // Number('') is 0, so empty items need their own check.
+  if (values.some((value) => !Number.isFinite(value)) || texts.some((one) => one.trim() === ''))
+    throw wrong('a number, a list such as 1,2,3, a range such as 1..10, or a random value: 1..10?');
+  if (range === null) return { flag, values, range: null };
+  return { flag, values: [], range: { from: values[0], to: values[1], isDrawn: range[3] === '?' } };
+}
+
+/** Interpolates within a range. Rounds to ten digits, so that the result is 1.1 and not 1.1000000000000001. */
+function between({ from, to, isDrawn }: Range, share: number, isInteger: boolean): number {
+  if (!isInteger) return Number((from + (to - from) * share).toPrecision(10));
+  if (!isDrawn) return Math.round(from + (to - from) * share);
+  // This way both ends are as likely as all other values.
+  return Math.min(from, to) + Math.floor((Math.abs(to - from) + 1) * share);
+}

@@ -1,0 +1,115 @@
+import { once } from 'node:events';
+import { createRegistry, type DescFile, toBinary } from '@bufbuild/protobuf';
+import { FileDescriptorProtoSchema } from '@bufbuild/protobuf/wkt';
+import { Code, ConnectError, type ConnectRouter } from '@connectrpc/connect';
+import {
+  Health,
+  HealthCheckResponse_ServingStatus as Status,
+} from '../../../base/gen/grpc/health/v1/health_pb.ts';
+import {
+  ServerReflection,
+  type ServerReflectionRequest,
+} from '../../../base/gen/grpc/reflection/v1/reflection_pb.ts';
+
+/**
+ * Adds the service grpc.health.v1.Health. The process and all of the services are SERVING until `stopping` aborts.
+ *
+ * @param services full names of the services
+ */
+export function healthService(
+  router: ConnectRouter,
+  services: readonly string[],
+  stopping: AbortSignal,
+): void {
+  const isKnown = (service: string) => service === '' || services.includes(service);
+  const now = () => ({ status: stopping.aborted ? Status.NOT_SERVING : Status.SERVING });
+  router.service(Health, {
+    check({ service }) {
+      if (isKnown(service)) return now();
+      throw new ConnectError(`there is no service ${service.slice(0, 200)}`, Code.NotFound);
+    },
+    async *watch({ service }, { signal }) {
+      yield isKnown(service) ? now() : { status: Status.SERVICE_UNKNOWN };
+      if (!stopping.aborted) await once(AbortSignal.any([stopping, signal]), 'abort');
+      if (isKnown(service) && !signal.aborted) yield now();
+    },
+  });
+}
+
+/**
+ * Adds the service grpc.reflection.v1.ServerReflection, so that clients need no proto files. It serves the files and their
+ * imports.
+ *
+ * @param files the files that declare the served services
+ */
+export function reflectionService(router: ConnectRouter, files: readonly DescFile[]): void {
+  const all = withImports(files);
+  const registry = createRegistry(...all);
+  const services = files.flatMap((file) => file.services.map(({ typeName }) => typeName));
+
+  function answer({ messageRequest: { case: kind, value } }: ServerReflectionRequest) {
+    switch (kind) {
+      case 'listServices':
+        return {
+          case: 'listServicesResponse' as const,
+          value: { service: services.map((name) => ({ name })) },
+        };
+      case 'fileByFilename':
+        return fileAnswer(all.find(({ proto }) => proto.name === value));
+      case 'fileContainingSymbol':
+        return fileAnswer(fileOfSymbol(value));
+      case 'allExtensionNumbersOfType':
+        if (registry.getMessage(value) === undefined) return notFound;
+        return {
+          case: 'allExtensionNumbersResponse' as const,
+          value: { baseTypeName: value, extensionNumber: [] },
+        };
+      default:
+        return notFound; // none of our files declares an extension
+    }
+  }
+
+  function fileOfSymbol(symbol: string): DescFile | undefined {
+    const parent = symbol.slice(0, symbol.lastIndexOf('.'));
+    const member = symbol.slice(parent.length + 1);
+    const service = registry.getService(parent)?.methods.find(({ name }) => name === member);
+    const message = registry.getMessage(parent)?.fields.find(({ name }) => name === member);
+    return (registry.get(symbol) ?? service?.parent ?? message?.parent)?.file;
+  }
+
+  router.service(ServerReflection, {
+    async *serverReflectionInfo(requests) {
+      for await (const request of requests) {
+        yield {
+          validHost: request.host,
+          originalRequest: request,
+          messageResponse: answer(request),
+        };
+      }
+    },
+  });
+}
+
+const notFound = {
+  case: 'errorResponse' as const,
+  value: { errorCode: Code.NotFound as number, errorMessage: 'not found' },
+};
+
+function fileAnswer(file: DescFile | undefined) {
+  if (file === undefined) return notFound;
+  return {
+    case: 'fileDescriptorResponse' as const,
+    value: {
+      fileDescriptorProto: withImports([file]).map(({ proto }) =>
+        toBinary(FileDescriptorProtoSchema, proto),
+      ),
+    },
+  };
+}
+
+/** Returns the files and their imports, without duplicates. The files are first. */
+function withImports(files: readonly DescFile[]): DescFile[] {
+  const all = new Set(files);
+  for (const file of all) for (const imported of file.dependencies) all.add(imported);
+  return [...all];
+}

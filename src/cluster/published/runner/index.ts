@@ -1,2 +1,0 @@
-export { readPublishedEnvironment } from './environment.ts';
-export { playPublishedNodes } from './run.ts';

@@ -1,2 +1,0 @@
-export type { Metric } from './metric.ts';
-export { metricsText } from './metrics-text.ts';

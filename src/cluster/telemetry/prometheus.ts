@@ -1,0 +1,50 @@
+import { Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client';
+
+/** The values of a metric's labels, by name. */
+export type Labels = Readonly<Record<string, string | number>>;
+
+/** A metric for Prometheus. It is read only when it is scraped, so it costs nothing otherwise. */
+export interface Metric {
+  /** The name, which begins with `gossip_`. Names of counters end with `_total`. */
+  readonly name: string;
+  readonly type: 'gauge' | 'counter';
+  readonly help: string;
+  /**
+   * The names of the labels. There are none for nodes, graphs or Simulations, because these would give too many time series.
+   */
+  readonly labels?: readonly string[];
+  /** Returns the value or, with labels, a value for each existing combination. */
+  readonly read: () => number | Iterable<readonly [Labels, number]>;
+}
+
+/** Creates a registry with these metrics and those of the process. `labels` are added to all of them. */
+export function createRegistry(metrics: readonly Metric[], labels: Labels = {}): Registry {
+  const registry = new Registry();
+  registry.setDefaultLabels(labels);
+  collectDefaultMetrics({ register: registry });
+  for (const { name, help, type, labels: labelNames = [], read } of metrics) {
+    const samples = () => {
+      const value = read();
+      return typeof value === 'number' ? [[{}, value] as const] : value;
+    };
+    const described = { name, help, labelNames, registers: [registry] };
+    if (type === 'gauge') {
+      new Gauge({
+        ...described,
+        collect() {
+          this.reset();
+          for (const [labels, value] of samples()) this.set(labels, value);
+        },
+      });
+    } else {
+      new Counter({
+        ...described,
+        collect() {
+          this.reset();
+          for (const [labels, value] of samples()) this.inc(labels, value);
+        },
+      });
+    }
+  }
+  return registry;
+}

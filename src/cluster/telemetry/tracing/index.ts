@@ -1,2 +1,0 @@
-export { openTracing, tracingEnvironment } from './open-tracing.ts';
-export type { Tracing } from './tracing.ts';

@@ -1,0 +1,185 @@
+import { create, fromBinary, type MessageInitShape, toBinary } from '@bufbuild/protobuf';
+import type { BinaryWriter } from '@bufbuild/protobuf/wire';
+import {
+  type PeerFrame,
+  PeerFrameSchema,
+  PeerRefusalReason,
+  type PeerReply,
+  type PeerRequest,
+} from '../../base/gen/gossip/v1/peer_pb.ts';
+import {
+  type ExchangeReply,
+  type ExchangeRequest,
+  garbage,
+  type RefusalReason,
+  refused,
+  type TransportError,
+} from './transport.ts';
+
+/** The supported version of proto/gossip/v1/peer.proto. */
+export const VERSION = 1;
+
+/** Maximum length of a refusal's text, in UTF-16 units. It keeps refusals within the limit of frames. */
+const LONGEST_TEXT = 1024;
+
+const REASONS: Record<RefusalReason, PeerRefusalReason> = {
+  unspecified: PeerRefusalReason.UNSPECIFIED,
+  'wrong-token': PeerRefusalReason.WRONG_TOKEN,
+  'wrong-version': PeerRefusalReason.WRONG_VERSION,
+  'old-epoch': PeerRefusalReason.OLD_EPOCH,
+  stale: PeerRefusalReason.STALE,
+  'unknown-node': PeerRefusalReason.UNKNOWN_NODE,
+  overloaded: PeerRefusalReason.OVERLOADED,
+  'not-configured': PeerRefusalReason.NOT_CONFIGURED,
+  stopping: PeerRefusalReason.STOPPING,
+};
+
+const REASON_OF = new Map(
+  Object.entries(REASONS).map(([reason, code]) => [code, reason as RefusalReason]),
+);
+
+/** Appends the frame that opens a connection. */
+export function writeHello(frames: BinaryWriter, token: string): void {
+  write(frames, { body: { case: 'hello', value: { token, version: VERSION } } });
+}
+
+/** Appends a request. */
+export function writeRequest(frames: BinaryWriter, id: number, request: ExchangeRequest): void {
+  const further = [...(request.further ?? [])];
+  const value = { ...request, further, epoch: BigInt(request.epoch) };
+  write(frames, { id, body: { case: 'request', value } });
+}
+
+/** Appends a reply with the partner's half. */
+export function writeReply(frames: BinaryWriter, id: number, reply: ExchangeReply): void {
+  write(frames, {
+    id,
+    body: { case: 'reply', value: { ...reply, further: [...(reply.further ?? [])] } },
+  });
+}
+
+/** Appends a refusal of a request, or of the connection if id is 0. */
+export function writeRefusal(frames: BinaryWriter, id: number, error: TransportError): void {
+  const reason = REASONS[error.refusal ?? 'unspecified'];
+  const text = error.message.slice(0, LONGEST_TEXT).toWellFormed();
+  write(frames, { id, body: { case: 'refusal', value: { reason, text } } });
+}
+
+function write(frames: BinaryWriter, frame: MessageInitShape<typeof PeerFrameSchema>): void {
+  frames.bytes(toBinary(PeerFrameSchema, create(PeerFrameSchema, frame)));
+}
+
+/**
+ * Decodes a frame without its length.
+ *
+ * @throws TransportError `garbage`
+ */
+export function readFrame(bytes: Uint8Array): PeerFrame {
+  try {
+    return fromBinary(PeerFrameSchema, bytes, { readUnknownFields: false });
+  } catch {
+    throw garbage('invalid frame');
+  }
+}
+
+/**
+ * Converts a message to a request for handlers.
+ *
+ * @throws TransportError `garbage`
+ */
+export function requestOf(message: PeerRequest): ExchangeRequest {
+  const { lane, repetition, round, turn, initiator, partner, pickOnly } = message;
+  const epoch = Number(message.epoch);
+  if (!Number.isSafeInteger(epoch)) throw garbage(`epoch ${message.epoch} is greater than 2^53-1`);
+  const named = { epoch, lane, repetition, round, turn, initiator, partner, pickOnly };
+  return { ...named, ...numbersOf(message) };
+}
+
+/** Converts a message to a reply for initiators. */
+export function replyOf(message: PeerReply): ExchangeReply {
+  return numbersOf(message);
+}
+
+/** Returns the numbers and flags of a message. Plain exchanges have only a value. */
+function numbersOf({ value, further, flags }: PeerRequest | PeerReply): ExchangeReply {
+  return { value, ...(further.length > 0 && { further }), ...(flags !== 0 && { flags }) };
+}
+
+/** Converts a refusal to an error for initiators. Unknown reasons of later versions become `unspecified`. */
+export function refusalOf(reason: PeerRefusalReason, text: string): TransportError {
+  return refused(REASON_OF.get(reason) ?? 'unspecified', text);
+}
+
+/**
+ * Maximum length of a frame, in bytes without its length prefix. The longest frames that hosts send, a hello or a
+ * refusal, take a quarter of it.
+ */
+export const LONGEST_FRAME = 16_384;
+
+/** Splits a stream of bytes into frames. */
+export interface FrameDecoder {
+  /**
+   * Takes the next bytes of the stream and passes on each complete frame. A frame may share memory with the chunk, so
+   * copy it to keep it.
+   *
+   * @throws TransportError `garbage` if a length exceeds the limit or is not a varint, before it waits for the frame;
+   * and any exception of `onFrame`. The decoder cannot be used afterwards.
+   */
+  push(chunk: Uint8Array): void;
+}
+
+/**
+ * Creates a decoder of frames, each prefixed by its length in bytes as a varint (protobuf's delimited form). It buffers
+ * at most one incomplete frame.
+ */
+export function createFrameDecoder(
+  onFrame: (frame: Uint8Array) => void,
+  longest = LONGEST_FRAME,
+): FrameDecoder {
+  let length = 0; // of the current frame, as far as its varint was read
+  let shift = 0; // number of bits of that varint that were read
+  let part: Uint8Array | null = null; // the current frame, once its length is known
+  let filled = 0;
+
+  /** Continues to read the varint. Returns the position after it, or -1 if the chunk ends first. */
+  function readLength(chunk: Uint8Array, position: number): number {
+    while (position < chunk.length) {
+      const byte = chunk[position++];
+      length += (byte & 0x7f) * 2 ** shift;
+      shift += 7;
+      if (length > longest) throw garbage(`a frame is longer than ${longest} bytes`);
+      if (byte < 0x80) return position;
+      if (shift === 35) throw garbage('a frame has no valid length');
+    }
+    return -1;
+  }
+
+  return {
+    push(chunk) {
+      let position = 0;
+      if (part !== null) {
+        position = Math.min(length - filled, chunk.length);
+        part.set(chunk.subarray(0, position), filled);
+        filled += position;
+        if (filled < length) return;
+        const frame = part;
+        part = null;
+        length = shift = 0;
+        onFrame(frame);
+      }
+      while (position < chunk.length) {
+        const begin = readLength(chunk, position);
+        if (begin < 0) return;
+        position = begin + length;
+        if (position > chunk.length) {
+          part = new Uint8Array(length);
+          part.set(chunk.subarray(begin));
+          filled = chunk.length - begin;
+          return;
+        }
+        length = shift = 0;
+        onFrame(chunk.subarray(begin, position));
+      }
+    },
+  };
+}

@@ -1,0 +1,206 @@
+import type { Socket } from 'node:net';
+import type { PeerFrame } from '../../base/gen/gossip/v1/peer_pb.ts';
+import type { Address } from './address.ts';
+import { createConnection } from './connection.ts';
+import { readFrame, refusalOf, replyOf, writeHello, writeRequest } from './frames.ts';
+import {
+  type Done,
+  type ExchangeRequest,
+  garbage,
+  type Traffic,
+  TransportError,
+} from './transport.ts';
+
+/** The pause after a link without any answer, in milliseconds. It doubles each time up to the maximum. */
+const FIRST_PAUSE = 10;
+const LONGEST_PAUSE = 1000;
+
+/** A peer with at most one current link, which is opened when needed. */
+export interface Peer {
+  /** @param expires the tick at which the exchange fails with `timeout` */
+  send(request: ExchangeRequest, done: Done, expires: number): void;
+  /** Like Link.expire, for all links. */
+  expire(tick: number, patience: number): boolean;
+  /** Closes the current link, if any. */
+  disconnect(error: TransportError): void;
+  /** Resolves when all sockets are closed. */
+  closed(): Promise<void>;
+}
+
+/** Creates the peer at an address. Its name is looked up each time a link is opened. */
+export function createPeer(name: string, address: Address, settings: LinkSettings): Peer {
+  const open = new Set<PeerLink>(); // the current link, and earlier ones that are not closed yet
+  let link: PeerLink | null = null;
+  let pause = 0;
+  let notBefore = 0;
+
+  function renew(): PeerLink {
+    const wait = notBefore - performance.now();
+    const renewed = openLink(name, address, wait, settings, () => {
+      if (link !== renewed) return; // it was disconnected
+      link = null;
+      // Waits before the next link if this one got no answer.
+      pause = renewed.answered ? 0 : Math.min(LONGEST_PAUSE, Math.max(FIRST_PAUSE, 2 * pause));
+      notBefore = performance.now() + pause;
+    });
+    open.add(renewed);
+    renewed.closed.then(() => open.delete(renewed));
+    link = renewed;
+    return renewed;
+  }
+
+  return {
+    send(request, done, expires) {
+      const current = link ?? renew();
+      current.send(request, done, expires);
+    },
+    expire(tick, patience) {
+      let busy = false;
+      for (const each of open) busy = each.expire(tick, patience) || busy;
+      return busy;
+    },
+    disconnect(error) {
+      const left = link;
+      link = null;
+      left?.fail(error);
+    },
+    async closed() {
+      await Promise.all(Array.from(open, (each) => each.closed));
+    },
+  };
+}
+
+/** A connection to a peer with its pending exchanges. */
+export interface PeerLink {
+  /** Whether the peer has answered any exchange. */
+  readonly answered: boolean;
+  /** @param expires the tick at which the exchange fails with `timeout` */
+  send(request: ExchangeRequest, done: Done, expires: number): void;
+  /**
+   * Fails exchanges that have expired at this tick. Also closes the link if the peer was silent for `patience` ticks.
+   * Returns whether exchanges are still pending.
+   */
+  expire(tick: number, patience: number): boolean;
+  /** Closes the link. Soon after, pending exchanges fail with this error. */
+  fail(error: TransportError): void;
+  /** Resolves when the socket is closed. */
+  readonly closed: Promise<void>;
+}
+
+/** Settings that all links of a transport share. */
+export interface LinkSettings {
+  readonly token: () => string;
+  /** Opens a connection. */
+  readonly open: (address: Address) => Socket;
+  readonly traffic: Traffic;
+  /** The current tick. */
+  readonly now: () => number;
+}
+
+interface Pending {
+  readonly done: Done;
+  readonly expires: number;
+}
+
+/**
+ * Opens a link after `wait` milliseconds and queues earlier requests. `onLost` is called once when the link becomes
+ * unusable, before any exchange fails for that reason.
+ */
+function openLink(
+  name: string,
+  address: Address,
+  wait: number,
+  settings: LinkSettings,
+  onLost: () => void,
+): PeerLink {
+  const { traffic, now } = settings;
+  const pending = new Map<number, Pending>();
+  const { promise: closed, resolve: close } = Promise.withResolvers<void>();
+  let lost = false;
+  let answered = false;
+  let lastId = 0;
+  let nextExpiry = Number.POSITIVE_INFINITY; // no exchange expires before
+  let heard = now();
+
+  const connection = createConnection(traffic, {
+    onFrame: (bytes) => receive(readFrame(bytes)),
+    onClosed({ reason, message, retryable, refusal }) {
+      lose();
+      clearTimeout(timer);
+      const error = new TransportError(reason, `${name}: ${message}`, retryable, refusal);
+      for (const { done } of pending.values()) done(error);
+      pending.clear();
+      close();
+    },
+  });
+
+  function lose(): void {
+    if (lost) return;
+    lost = true;
+    onLost();
+  }
+
+  function attach(): void {
+    traffic.connections++;
+    connection.attach(settings.open(address));
+  }
+
+  function receive({ id, body }: PeerFrame): void {
+    heard = now();
+    const { done } = pending.get(id) ?? {};
+    if (body.case === 'reply') {
+      answered = true;
+      pending.delete(id);
+      done?.(replyOf(body.value));
+    } else if (body.case === 'refusal') {
+      const { message, retryable, refusal } = refusalOf(body.value.reason, body.value.text);
+      const error = new TransportError('refused', `${name}: ${message}`, retryable, refusal);
+      pending.delete(id);
+      if (id === 0) fail(error);
+      else done?.(error);
+    } else throw garbage('expected a reply or a refusal');
+  }
+
+  function fail(error: TransportError): void {
+    lose();
+    connection.fail(error);
+  }
+
+  writeHello(connection.frames, settings.token());
+  const timer = wait > 0 ? setTimeout(attach, wait) : undefined;
+  if (wait <= 0) attach();
+
+  return {
+    get answered() {
+      return answered;
+    },
+    send(request, done, expires) {
+      lastId = lastId === 0xffffffff ? 1 : lastId + 1;
+      writeRequest(connection.frames, lastId, request);
+      connection.flush();
+      pending.set(lastId, { done, expires });
+      if (expires < nextExpiry) nextExpiry = expires;
+    },
+    expire(tick, patience) {
+      if (tick < nextExpiry) return pending.size > 0;
+      nextExpiry = Number.POSITIVE_INFINITY;
+      const expired: Done[] = [];
+      for (const [id, { done, expires }] of pending) {
+        if (expires <= tick) {
+          pending.delete(id);
+          expired.push(done);
+        } else if (expires < nextExpiry) nextExpiry = expires;
+      }
+      if (expired.length > 0) {
+        const error = new TransportError('timeout', `${name}: no answer within the deadline`, true);
+        if (tick - heard >= patience) {
+          fail(new TransportError('closed', 'the peer was silent for too long', true));
+        }
+        for (const done of expired) done(error);
+      }
+      return pending.size > 0;
+    },
+    fail,
+    closed,
+  };
+}

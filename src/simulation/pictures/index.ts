@@ -1,2 +1,0 @@
-export type { Layout } from './layout.ts';
-export { createPictures, type Pictures } from './pictures.ts';

@@ -1,0 +1,175 @@
+/** Names of unfinished files, and the removal of those whose process was killed. */
+
+import { createHash, randomBytes } from 'node:crypto';
+import { lstat, mkdir, readdir, stat, unlink, writeFile } from 'node:fs/promises';
+import { hostname } from 'node:os';
+import { dirname, join } from 'node:path';
+import { GossipError, inputError } from '../../base/errors/index.ts';
+import { codeOf } from './storage.ts';
+
+/**
+ * Creates a folder and its missing parents. Node's own `recursive` option never returns on file systems that always
+ * report ENOENT, such as /proc.
+ *
+ * @param path absolute
+ * @throws GossipError `input` with the part of the path that cannot be created, and the reason
+ */
+export async function makeFolder(path: string): Promise<void> {
+  if (await isFolder(path)) return;
+  if (dirname(path) !== path) await makeFolder(dirname(path));
+  try {
+    await mkdir(path);
+  } catch (error) {
+    // Another process may have created it at the same time.
+    if (codeOf(error) === 'EEXIST' && (await isFolder(path))) return;
+    throw inputError(`cannot create the folder ${path}: ${await reasonOf(error, path)}`, {
+      cause: error,
+    });
+  }
+}
+
+/** Creates a folder if it is missing, and checks that it is writable. Throws GossipError `input` if it is not. */
+export async function prepareFolder(path: string): Promise<void> {
+  await makeFolder(path);
+  const temporary = join(path, temporaryName());
+  try {
+    await writeFile(temporary, '');
+    await unlink(temporary);
+  } catch (error) {
+    throw inputError(`cannot write to the folder ${path}: ${await reasonOf(error, temporary)}`, {
+      cause: error,
+    });
+  }
+}
+
+/** Checks whether a path is a folder or a link to one. */
+async function isFolder(path: string): Promise<boolean> {
+  return stat(path).then(
+    (found) => found.isDirectory(),
+    () => false,
+  );
+}
+
+/** Explains why a folder or file cannot be created at `path`, and how to fix it. */
+async function reasonOf(error: unknown, path: string): Promise<string> {
+  const code = codeOf(error);
+  switch (code) {
+    case 'EEXIST':
+      return (await lstat(path)).isSymbolicLink()
+        ? 'it is a symbolic link, but not to a folder; remove it or choose another folder'
+        : 'a file with this name exists; choose another folder';
+    case 'ENOENT':
+      return `files cannot be created in ${dirname(path)} (${code}); choose another folder`;
+    case 'EACCES':
+    case 'EPERM':
+      return `permission denied (${code}); change the permissions of ${dirname(path)} or choose another folder`;
+    case 'EROFS':
+      return `the file system is read-only (${code}); choose another folder`;
+    case 'ENOSPC':
+    case 'EDQUOT':
+      return `the disk or its quota is full (${code}); free some space or choose another folder`;
+    case 'ENAMETOOLONG':
+      return `the name is too long (${code}); choose a shorter one`;
+    default:
+      return `${(error as Error).message}; choose another folder`;
+  }
+}
+
+/** .gossip-<machine>-<process>-<random>.tmp */
+const PATTERN = /^\.gossip-([0-9a-f]{8})-(\d{1,10})-[0-9a-f]{12}\.tmp$/;
+const machine = createHash('sha256').update(hostname()).digest('hex').slice(0, 8);
+const DAY = 24 * 60 * 60 * 1000;
+
+/** Returns a new name for an unfinished file, short enough for every file system. */
+export function temporaryName(): string {
+  return `.gossip-${machine}-${process.pid}-${randomBytes(6).toString('hex')}.tmp`;
+}
+
+/** Checks whether a file name is that of an unfinished file. */
+export function isTemporary(name: string): boolean {
+  return PATTERN.test(name);
+}
+
+/**
+ * Removes unfinished files of killed processes from a folder: those of processes on this machine that no longer run,
+ * and all that have not changed for a day.
+ */
+export async function removeLeftovers(folder: string): Promise<void> {
+  for (const name of await readdir(folder)) {
+    const match = PATTERN.exec(name);
+    if (match === null) continue;
+    const path = join(folder, name);
+    const abandoned = match[1] === machine && !isRunning(Number(match[2]));
+    // Another process may remove the file at the same time.
+    if (abandoned || (await isOld(path))) await unlink(path).catch(() => {});
+  }
+}
+
+function isRunning(processId: number): boolean {
+  try {
+    process.kill(processId, 0);
+    return true;
+  } catch (error) {
+    // Any other error, such as a missing permission, means that the process exists.
+    return (error as NodeJS.ErrnoException).code !== 'ESRCH';
+  }
+}
+
+async function isOld(path: string): Promise<boolean> {
+  return stat(path).then(
+    ({ mtimeMs }) => Date.now() - mtimeMs > DAY,
+    () => false,
+  );
+}
+
+/** Converts an error of the file system to a GossipError that explains the problem and the fix. */
+export function directoryError(
+  error: unknown,
+  action: 'read' | 'write' | 'remove',
+  path: string,
+): GossipError {
+  if (error instanceof GossipError) return error;
+  const code = codeOf(error);
+  const cannot = `cannot ${action} ${path}`;
+  const cause = { cause: error };
+  switch (code) {
+    // These are `input` errors, because only the user can free some space or choose another folder.
+    case 'ENOSPC':
+    case 'EDQUOT':
+      return inputError(
+        `${cannot}: the disk or its quota is full (${code}); free some space or choose another folder, then start again: finished objects are kept`,
+        cause,
+      );
+    case 'EFBIG':
+      return inputError(
+        `${cannot}: the file is larger than the file system allows (EFBIG); store less, or choose another folder`,
+        cause,
+      );
+    case 'EACCES':
+    case 'EPERM':
+    case 'EROFS':
+      return inputError(
+        `${cannot}: permission denied (${code}); change the folder's permissions or choose another`,
+        cause,
+      );
+    // Node reports ENOENT if mkdir fails on a read-only file system.
+    case 'ENOENT':
+      return inputError(
+        `${cannot}: its folder was removed or cannot be created (ENOENT); choose a folder on a writable file system`,
+        cause,
+      );
+    case 'ENOTDIR':
+    case 'EEXIST':
+      return inputError(
+        `${cannot}: a part of the path is a file (${code}); choose a folder`,
+        cause,
+      );
+    case 'EISDIR':
+    case 'ENOTEMPTY':
+      return inputError(`${cannot}: a folder with this name exists (${code})`, cause);
+    case 'ENAMETOOLONG':
+      return inputError(`${cannot}: the name is too long (${code}); choose a shorter one`, cause);
+    default:
+      return new GossipError('failed', `${cannot}: ${String((error as Error)?.message)}`, cause);
+  }
+}
