@@ -154,7 +154,7 @@ every_test_runs() {
 generated_is_fresh() {
   # Uses another folder, because other checks import the code in src/base/gen at the same time.
   buf generate --output "$work/generated" && node scripts/kernel.ts "$work/generated/src/base/gen" &&
-    diff -r "$work/generated/src/base/gen" src/base/gen
+    diff -r "$work/generated/src/base/gen" src/base/gen && node scripts/options.ts --check
 }
 
 workflows_are_valid() {

@@ -9,9 +9,9 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { hostNames } from '../../src/cluster/kubernetes/assignment/dns.ts';
+import { simulationSpec } from '../../src/model/settings.ts';
 import { runnerResources } from '../../src/simulation/estimate/pods.ts';
 import type { Assignment } from '../../src/simulation/plan/assignment.ts';
-import { simulationSpec } from '../../src/simulation/plan/simulation.ts';
 import { openStorage } from '../../src/simulation/storage/index.ts';
 import {
   circle,

@@ -4,7 +4,9 @@
  * In a round, schedule/ says whose turn it is. That node picks its partners in partners/, by the weights that one of the
  * strategies/ gave its neighbors. What the two say and do is one of the protocols/. faults/ draws which messages are
  * lost and which nodes are down. node/ holds the state of nodes: start values, interest in a rumor, and when a run ends.
- * configuration.ts is all that a host must know to play it.
+ *
+ * settings.ts is the table of all that users can set. configuration.ts is what a host must know to play a simulation,
+ * and setup.ts is the same as data, for threads, other processes and exported pages.
  */
 export type { HostConfiguration } from './configuration.ts';
 export { hasLedger } from './faults/balance.ts';
@@ -31,11 +33,10 @@ export {
   type Progress,
   progressOf,
 } from './node/progress.ts';
-export {
-  type BehaviorOrigin,
-  type BehaviorSettings,
-  type LearningOrigin,
-  MOST_PARTNERS,
+export type {
+  BehaviorOrigin,
+  BehaviorSettings,
+  LearningOrigin,
 } from './node/settings.ts';
 export { RANDOM_START_MAXIMUM, type Start } from './node/start.ts';
 export type { Until } from './node/until.ts';

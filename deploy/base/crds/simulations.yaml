@@ -228,7 +228,7 @@ spec:
                   description: "write pictures of each run: every round as GEXF, all rounds as GIF and PNG (default: false)"
                   type: boolean
                 factor:
-                  description: "weight of the neighbors that favor selects; other neighbors have weight 1; multiple values define a sweep (default: [1.5])"
+                  description: "weight of the neighbors that favor selects; other neighbors have weight 1; multiple values define a sweep (default: 1.5)"
                   minItems: 1
                   maxItems: 1000
                   type: array
@@ -237,7 +237,7 @@ spec:
                     minimum: 0
                     exclusiveMinimum: true
                 priorPartnerFactor:
-                  description: "with memory, the factor that the weight of a previous partner is multiplied by; multiple values define a sweep (default: [0.5])"
+                  description: "with memory, the factor from 0 to 1 that the weight of a previous partner is multiplied by; multiple values define a sweep (default: 0.5)"
                   minItems: 1
                   maxItems: 1000
                   type: array
@@ -246,7 +246,7 @@ spec:
                     minimum: 0
                     maximum: 1
                 weightingParamA:
-                  description: "for strategies that mix weights, the share of the community weights beside the measure; multiple values define a sweep (default: [0.5])"
+                  description: "for strategies that mix weights, the share from 0 to 1 of the community weights beside the measure; multiple values define a sweep (default: 0.5)"
                   minItems: 1
                   maxItems: 1000
                   type: array
@@ -255,7 +255,7 @@ spec:
                     minimum: 0
                     maximum: 1
                 favor:
-                  description: "the neighbors that factor applies to: inside or outside the node's community (default: inside)"
+                  description: "whether factor applies to the neighbors inside or outside the node's community (default: inside)"
                   type: string
                   enum:
                     - inside
@@ -279,7 +279,7 @@ spec:
                     - maximum
                     - mean
                 protocol:
-                  description: "what two nodes tell each other (default: push-pull); gossip protocols lists all protocols"
+                  description: "what two nodes tell each other; gossip protocols lists all protocols (default: push-pull)"
                   type: string
                   maxLength: 1000
                 fanOut:
@@ -325,13 +325,13 @@ spec:
                     - synchronous
                     - asynchronous
                 orderNodes:
-                  description: "the order of nodes with text labels: as in the file, or sorted by name (default: file)"
+                  description: "the order of nodes with text labels, as in the file or sorted by name (default: file)"
                   type: string
                   enum:
                     - file
                     - name
                 start:
-                  description: "start values: the graph's valueList (values), the nodes' numbers, random ones, or one informed node (source)"
+                  description: "what nodes start with: the graph's valueList, their numbers, random values, or a rumor at a source (default: values if the graph has any, or else random)"
                   type: string
                   enum:
                     - values
@@ -350,7 +350,7 @@ spec:
                   minimum: 1
                   maximum: 9007199254740991
                 clock:
-                  description: "with schedule: asynchronous, the clocks of the nodes (default: all have rate 1)"
+                  description: "with schedule: asynchronous, the clocks of the nodes (default: rate 1)"
                   type: object
                   required:
                     - rate
@@ -618,12 +618,12 @@ spec:
                     - louvain
                     - planted
                 seed:
-                  description: "seed of all random numbers (default: a random seed, which the results record)"
+                  description: "seed of all random numbers; the same seed gives the same runs (default: a random seed, which the results record)"
                   type: integer
                   minimum: 0
                   maximum: 9007199254740991
                 maxRounds:
-                  description: "stop a run after this many rounds, even if it has not converged (default: 10,000)"
+                  description: "stop a run after this many rounds, even if it has not converged (default: 10000)"
                   type: integer
                   minimum: 1
                   maximum: 1000000000

@@ -471,7 +471,7 @@ spec:
                   maxLength: 1000
                   type: string
                 clock:
-                  description: "with schedule: asynchronous, the clocks of the nodes (default: all have rate 1)"
+                  description: "with schedule: asynchronous, the clocks of the nodes (default: rate 1)"
                   properties:
                     rate:
                       description: "mean number of turns per round of each node: 1, degree, or the name of a numeric node attribute in the graph's file"
@@ -497,7 +497,7 @@ spec:
                     - memory
                   type: string
                 factor:
-                  description: "weight of the neighbors that favor selects; other neighbors have weight 1; multiple values define a sweep (default: [1.5])"
+                  description: "weight of the neighbors that favor selects; other neighbors have weight 1; multiple values define a sweep (default: 1.5)"
                   items:
                     exclusiveMinimum: true
                     minimum: 0
@@ -727,7 +727,7 @@ spec:
                       type: object
                   type: object
                 favor:
-                  description: "the neighbors that factor applies to: inside or outside the node's community (default: inside)"
+                  description: "whether factor applies to the neighbors inside or outside the node's community (default: inside)"
                   enum:
                     - inside
                     - outside
@@ -770,7 +770,7 @@ spec:
                       type: integer
                   type: object
                 maxRounds:
-                  description: "stop a run after this many rounds, even if it has not converged (default: 10,000)"
+                  description: "stop a run after this many rounds, even if it has not converged (default: 10000)"
                   maximum: 1000000000
                   minimum: 1
                   type: integer
@@ -785,7 +785,7 @@ spec:
                   minimum: 1
                   type: integer
                 orderNodes:
-                  description: "the order of nodes with text labels: as in the file, or sorted by name (default: file)"
+                  description: "the order of nodes with text labels, as in the file or sorted by name (default: file)"
                   enum:
                     - file
                     - name
@@ -930,7 +930,7 @@ spec:
                       type: array
                   type: object
                 priorPartnerFactor:
-                  description: "with memory, the factor that the weight of a previous partner is multiplied by; multiple values define a sweep (default: [0.5])"
+                  description: "with memory, the factor from 0 to 1 that the weight of a previous partner is multiplied by; multiple values define a sweep (default: 0.5)"
                   items:
                     maximum: 1
                     minimum: 0
@@ -939,7 +939,7 @@ spec:
                   minItems: 1
                   type: array
                 protocol:
-                  description: "what two nodes tell each other (default: push-pull); gossip protocols lists all protocols"
+                  description: "what two nodes tell each other; gossip protocols lists all protocols (default: push-pull)"
                   maxLength: 1000
                   type: string
                 protocols:
@@ -971,7 +971,7 @@ spec:
                     - asynchronous
                   type: string
                 seed:
-                  description: "seed of all random numbers (default: a random seed, which the results record)"
+                  description: "seed of all random numbers; the same seed gives the same runs (default: a random seed, which the results record)"
                   maximum: 9007199254740991
                   minimum: 0
                   type: integer
@@ -997,7 +997,7 @@ spec:
                   minimum: 1
                   type: integer
                 start:
-                  description: "start values: the graph's valueList (values), the nodes' numbers, random ones, or one informed node (source)"
+                  description: "what nodes start with: the graph's valueList, their numbers, random values, or a rumor at a source (default: values if the graph has any, or else random)"
                   enum:
                     - values
                     - numbers
@@ -1062,7 +1062,7 @@ spec:
                   description: "write pictures of each run: every round as GEXF, all rounds as GIF and PNG (default: false)"
                   type: boolean
                 weightingParamA:
-                  description: "for strategies that mix weights, the share of the community weights beside the measure; multiple values define a sweep (default: [0.5])"
+                  description: "for strategies that mix weights, the share from 0 to 1 of the community weights beside the measure; multiple values define a sweep (default: 0.5)"
                   items:
                     maximum: 1
                     minimum: 0

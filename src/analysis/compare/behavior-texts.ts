@@ -1,20 +1,15 @@
-import type { SimulationSpec } from '../../simulation/plan/index.ts';
+import { type SimulationSpec, settingsWhere, settingText, wordsOf } from '../../model/settings.ts';
 
-/** What nodes do in an exchange, as texts by readable name. */
+/** The settings that comparisons compare, such as the protocol, as texts by readable name. */
 export type BehaviorTexts = Readonly<Record<string, string>>;
 
-/** Returns what nodes do in an exchange, with the defaults. */
-export function behaviorTexts({
-  protocol = 'push-pull',
-  fanOut = 1,
-  interest,
-}: Pick<SimulationSpec, 'protocol' | 'fanOut' | 'interest'>): BehaviorTexts {
-  return {
-    protocol,
-    'fan-out': `${fanOut}`,
-    interest:
-      interest === undefined ? 'never lost' : `${interest.after} ${interest.by} ${interest.k}`,
-  };
+const COMPARED = settingsWhere(({ role }) => role === 'compared');
+
+/** Returns the compared settings of a spec, with the defaults. */
+export function behaviorTexts(spec: Partial<SimulationSpec>): BehaviorTexts {
+  return Object.fromEntries(
+    COMPARED.map(([name, setting]) => [wordsOf(name, '-'), settingText(setting, spec[name])]),
+  );
 }
 
 /** What nodes do by default. */

@@ -1,7 +1,13 @@
 import { RULES } from '../../base/runtime/index.ts';
 import type { Start } from '../../model/index.ts';
+import {
+  describeFields,
+  type SettingName,
+  settingsWhere,
+  settingText,
+  wordsOf,
+} from '../../model/settings.ts';
 import { type Manifest, rulesOf, type SimulationPlan } from '../../simulation/plan/index.ts';
-import { describeFields } from '../../simulation/plan/model/describe-fields.ts';
 import { describeEnd } from '../../simulation/plan/model/until-of.ts';
 import { beginningOf } from './beginning.ts';
 import type { Conditions } from './conditions.ts';
@@ -39,6 +45,15 @@ export function unknownConditions(graph: string): Conditions {
   };
 }
 
+/** The conditions that `read` has words of its own for, since their meaning depends on other settings. */
+const WORDED: readonly SettingName[] = [
+  ...(['schedule', 'aggregate', 'clock', 'tolerance', 'faults', 'until'] as const),
+  ...(['randomInitialization', 'start', 'source', 'sources', 'redraw'] as const),
+];
+const OTHERS = settingsWhere(({ role }) => role === 'condition').filter(
+  ([name]) => !WORDED.includes(name),
+);
+
 function read({ spec, schedule, seed, rules, graph, start }: Played): Conditions {
   const { aggregate, tolerance, redraw } = spec;
   const { sources = 1, clock } = spec;
@@ -54,6 +69,12 @@ function read({ spec, schedule, seed, rules, graph, start }: Played): Conditions
       start: `${start}${start === 'source' ? ` ${which}` : ''}${isDrawn && redraw === 'run' ? ' each run' : ''}`,
       ...(spec.faults !== undefined && { faults: describeFields(spec.faults) }),
       ...((spec.faults ?? spec.until ?? spec.interest) !== undefined && { end: describeEnd(spec) }),
+      ...Object.fromEntries(
+        OTHERS.filter(([name]) => spec[name] !== undefined).map(([name, setting]) => [
+          wordsOf(name, ' '),
+          settingText(setting, spec[name]),
+        ]),
+      ),
       // Another seed draws other start values, which alone can make runs slower or faster.
       ...(isDrawn && redraw === 'graph' && { 'seed of the start': String(seed) }),
       rules: String(rules),

@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ring } from '../../graph/generators/index.ts';
+import { simulationSpec } from '../../model/settings.ts';
 import { planSimulation } from '../../simulation/plan/plan.ts';
-import { simulationSpec } from '../../simulation/plan/simulation.ts';
 import { openStrategies } from '../../simulation/plugins/index.ts';
 import type { FinishedSimulation } from '../../simulation/run/run.ts';
 import type { RunRow } from '../../simulation/storage/index.ts';

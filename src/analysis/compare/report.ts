@@ -1,7 +1,7 @@
+import { describeFields } from '../../model/settings.ts';
 import type { FinishedSimulation } from '../../simulation/index.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { findsMean } from '../../simulation/plan/model/counted.ts';
-import { describeFields } from '../../simulation/plan/model/describe-fields.ts';
 import { describeEnd } from '../../simulation/plan/model/until-of.ts';
 import type { RunRow } from '../../simulation/storage/index.ts';
 import { baselineRuns, runsOf } from './baseline.ts';

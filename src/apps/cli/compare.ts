@@ -21,7 +21,7 @@ import { DEFAULT_RESULTS } from './flags/default-results.ts';
 import { formatExamples } from './flags/examples.ts';
 import { listFlag } from './flags/flags.ts';
 import type { RunFlags } from './flags/run-flags.ts';
-import { runOptions } from './flags/run-options.ts';
+import { runOptions } from './flags/run-flags.ts';
 import { notice, runStoppable } from './results/place.ts';
 import { play } from './run/play.ts';
 

@@ -6,7 +6,7 @@ import { formatExamples } from './flags/examples.ts';
 import { integerFlag, numberFlag } from './flags/flags.ts';
 import { refuseElsewhere } from './flags/on-kubernetes-flags.ts';
 import type { RunFlags } from './flags/run-flags.ts';
-import { runOptions } from './flags/run-options.ts';
+import { runOptions } from './flags/run-flags.ts';
 import { localWay, needsOfEach, type Planned, waysOf } from './plan/needs.ts';
 import { type RoomFlags, roomOf } from './plan/room.ts';
 import { needsText } from './plan/text.ts';

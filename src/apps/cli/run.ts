@@ -10,7 +10,7 @@ import {
   refuseElsewhere,
 } from './flags/on-kubernetes-flags.ts';
 import type { RunFlags } from './flags/run-flags.ts';
-import { runOptions } from './flags/run-options.ts';
+import { runOptions } from './flags/run-flags.ts';
 import { askedFor } from './run/asked.ts';
 import { play } from './run/play.ts';
 

@@ -6,7 +6,7 @@ import { RESULTS_FLAG } from './flags/default-results.ts';
 import { formatExamples } from './flags/examples.ts';
 import { createChoiceOption } from './flags/flags.ts';
 import { refuseElsewhere } from './flags/on-kubernetes-flags.ts';
-import { preparingOptions } from './flags/run-options.ts';
+import { preparingOptions } from './flags/run-flags.ts';
 import { personAtTerminal } from './generate/parameters.ts';
 import { whereOptions } from './run.ts';
 import { estimateStudy } from './study/estimate.ts';

@@ -1,14 +1,12 @@
 import { z } from 'zod';
 import { inputError, nearest } from '../../base/errors/index.ts';
 import { nameProblem } from '../../graph/formats/name.ts';
+import { namesWhere } from '../../model/settings.ts';
 
-/** Options that are fields of a Simulation's spec, whose schema checks them. Those in SWEPT are always lists there. */
-export const SWEPT = ['factor', 'priorPartnerFactor', 'weightingParamA'] as const;
-export const FIELDS = [
-  ...['repetitions', 'seed', 'favor', 'aggregate', 'tolerance', 'schedule', 'orderNodes', 'start'],
-  ...['protocol', 'fanOut', 'interest', 'sources', 'clock', 'faults', 'until'],
-  ...['source', 'redraw', 'communities', 'maxRounds', 'measureDecimals'],
-] as const;
+/** The options that are fields of a Simulation's spec as they are, or as lists. Its schema checks them. */
+export const FIELDS = namesWhere(({ isInLibrary }) => isInLibrary !== false).filter(
+  (name) => name !== 'algorithm' && name !== 'parameters',
+);
 
 const isSignal = (value: unknown) => typeof Object(value).throwIfAborted === 'function';
 const isByName = (value: unknown) => value === Object(value) && !Array.isArray(value);
@@ -32,7 +30,7 @@ const others = z.object(
 
 /** Throws GossipError `input` if an option does not exist, or if one that is no field of a Simulation is invalid. */
 export function checkOptions(options: object): void {
-  const known: string[] = [...SWEPT, ...FIELDS, ...Object.keys(others.shape)];
+  const known: string[] = [...FIELDS, ...Object.keys(others.shape)];
   const unknown = Object.keys(Object(options)).find((name) => !known.includes(name));
   if (unknown !== undefined) {
     const near = nearest(unknown, known);

@@ -1,8 +1,9 @@
 import { labelOf } from '../../graph/index.ts';
+import { SWEEPS } from '../../model/settings.ts';
 import type { Overrides } from '../../simulation/plan/index.ts';
 import { planResources } from '../../simulation/plan/plan-resources.ts';
 import { plainSimulation } from '../../simulation/plan/simulation.ts';
-import { checkOptions, FIELDS, refuseName, SWEPT } from './check-options.ts';
+import { checkOptions, FIELDS, refuseName } from './check-options.ts';
 import { createMeasurer } from './measurer.ts';
 import type { SimulateOptions } from './options.ts';
 import { type PlaySettings, play } from './play.ts';
@@ -55,20 +56,15 @@ export async function simulateWith(
 }
 
 function overridesOf(options: SimulateOptions, algorithms: readonly string[]): Overrides {
-  const given: Readonly<Record<string, unknown>> = {
-    ...options,
-    ...Object.fromEntries(SWEPT.map((name) => [name, listOf(options[name])])),
-  };
-  const isGiven = (name: string) => given[name] !== undefined;
-  const fields = [...SWEPT, ...FIELDS].filter(isGiven).map((name) => [name, given[name]]);
+  const given: Readonly<Record<string, unknown>> = { ...options };
+  const fields = FIELDS.filter((name) => given[name] !== undefined).map((name) => [
+    name,
+    SWEEPS.includes(name) ? [given[name]].flat() : given[name],
+  ]);
   return {
     algorithms,
     fields: Object.fromEntries(fields),
     parameters: options.parameters ?? {},
     written: (field) => field,
   };
-}
-
-function listOf(value: number | readonly number[] | undefined) {
-  return value === undefined ? value : [value].flat();
 }

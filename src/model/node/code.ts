@@ -1,16 +1,7 @@
-import type { BehaviorOrigin, BehaviorSettings } from '../index.ts';
 import type { Protocol } from '../protocols/index.ts';
 import type { Strategy } from '../strategies/index.ts';
 import { createLearnerOf } from '../strategies/learner.ts';
-
-/** What identifies a piece of code that nodes run. */
-export interface CodeOrigin {
-  readonly name: string;
-  /** Path of a custom file on the machine that planned the simulation; null for built-in code. */
-  readonly file: string | null;
-  /** SHA-256 of that file, in hex; null for built-in code. */
-  readonly sha256: string | null;
-}
+import type { BehaviorOrigin, BehaviorSettings, CodeOrigin } from './settings.ts';
 
 /**
  * Loads the code that nodes run. Each place where nodes live has one: createCodeOfPlan for the thread that planned the
@@ -28,13 +19,13 @@ export async function loadBehavior(
   origin: BehaviorOrigin,
   code: NodeCode,
 ): Promise<BehaviorSettings> {
-  const { fanOut, interest, learning } = origin;
+  const { learning, ...settings } = origin;
   const protocol = await code.loadProtocol(origin.protocol);
   const createLearner =
     learning === undefined
       ? null
       : createLearnerOf(await code.loadStrategy(learning.strategy), learning);
-  return { origin, protocol, fanOut, interest, createLearner };
+  return { ...settings, origin, protocol, createLearner };
 }
 
 /** Returns the code that a plan has already loaded. */

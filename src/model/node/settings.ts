@@ -1,16 +1,20 @@
 import type { Graph } from '../../graph/index.ts';
 import type { Learner } from '../partners/learner.ts';
 import { type Protocol, PUSH_PULL } from '../protocols/index.ts';
-import type { Interest } from './interest.ts';
+import { type NodeSettings, nodeSettingsOf } from '../settings.ts';
+
+/** What identifies a piece of code that nodes run. */
+export interface CodeOrigin {
+  readonly name: string;
+  /** Path of a custom file on the machine that planned the simulation; null for built-in code. */
+  readonly file: string | null;
+  /** SHA-256 of that file, in hex; null for built-in code. */
+  readonly sha256: string | null;
+}
 
 /** A strategy that learns from exchanges, as data that can be sent to threads and hosts. */
 export interface LearningOrigin {
-  readonly strategy: {
-    readonly name: string;
-    /** Path and SHA-256 of a custom strategy's file; null for a built-in one. */
-    readonly file: string | null;
-    readonly sha256: string | null;
-  };
+  readonly strategy: CodeOrigin;
   readonly parameters: Readonly<Record<string, number | string>>;
   /**
    * The measures of neighbors that it reads, by name, each with an entry per slot (position in the graph's `neighbors`).
@@ -22,32 +26,18 @@ export interface LearningOrigin {
   readonly numbers: Float64Array | null;
 }
 
-/** Maximum number of partners per turn. */
-export const MOST_PARTNERS = 1000;
-
 /** What nodes do beyond the plain exchange, as data that can be sent to threads and hosts. */
-export interface BehaviorOrigin {
-  readonly protocol: {
-    readonly name: string;
-    /** Path and SHA-256 of a custom protocol's file; null for a built-in one. */
-    readonly file: string | null;
-    readonly sha256: string | null;
-  };
-  readonly fanOut: number;
-  readonly interest: Interest | null;
+export interface BehaviorOrigin extends NodeSettings {
+  readonly protocol: CodeOrigin;
   /** Absent if weights do not depend on exchanges. */
   readonly learning?: LearningOrigin;
 }
 
-/** What nodes do beyond the plain exchange: push-pull with one partner per turn, for which engine/ has fast loops. */
-export interface BehaviorSettings {
-  /** The data from which the following was loaded. */
+/** What nodes do beyond the plain exchange, which is push-pull with the defaults of all settings of nodes. */
+export interface BehaviorSettings extends NodeSettings {
+  /** The data from which the code was loaded. */
   readonly origin: BehaviorOrigin;
   readonly protocol: Protocol;
-  /** Number of partners per turn, from 1 to MOST_PARTNERS. */
-  readonly fanOut: number;
-  /** When nodes that spread a rumor lose interest; null: never. */
-  readonly interest: Interest | null;
   /** Creates the state of a strategy that learns from exchanges; null if weights do not depend on them. */
   readonly createLearner: ((graph: Graph) => Learner) | null;
 }
@@ -62,13 +52,8 @@ export function hasReplies({
 
 /** The plain exchange. */
 export const PLAIN: BehaviorSettings = {
-  origin: {
-    protocol: { name: 'push-pull', file: null, sha256: null },
-    fanOut: 1,
-    interest: null,
-  },
+  ...nodeSettingsOf({}),
+  origin: { protocol: { name: 'push-pull', file: null, sha256: null }, ...nodeSettingsOf({}) },
   protocol: PUSH_PULL,
-  fanOut: 1,
-  interest: null,
   createLearner: null,
 };

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { inputError } from '../../base/errors/index.ts';
-import { simulationSpec } from './simulation.ts';
+import { simulationSpec } from '../../model/settings.ts';
 
 const name = z.string().min(1).max(253);
 

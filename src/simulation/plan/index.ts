@@ -1,3 +1,4 @@
+export { type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 export { type Assignment, parseAssignment } from './assignment.ts';
 export { at } from './at.ts';
 export { alignPart, blockSizeOf } from './block-size.ts';
@@ -50,8 +51,6 @@ export {
   partsOf,
   plainSimulation,
   type SimulationSource,
-  type SimulationSpec,
   simulationResource,
-  simulationSpec,
 } from './simulation.ts';
 export { timestamp } from './timestamp.ts';

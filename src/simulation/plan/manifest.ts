@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import { listOf } from '../../base/schema/index.ts';
 import { originSpec } from '../../graph/formats/index.ts';
+import { simulationSpec } from '../../model/settings.ts';
 import { namesOf } from '../../model/strategies/index.ts';
-import { simulationSpec } from './simulation.ts';
 
 /** Maximum size of a manifest, in bytes. The communities of ten million nodes fit. */
 export const LARGEST_MANIFEST = 64 * 2 ** 20;

@@ -1,9 +1,9 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { simulationSpec } from '../../model/settings.ts';
 import { openStrategies } from '../plugins/index.ts';
 import { planSimulation } from './plan.ts';
 import { parseResources } from './resources.ts';
-import { simulationSpec } from './simulation.ts';
 
 const strategies = openStrategies();
 

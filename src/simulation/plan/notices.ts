@@ -1,7 +1,7 @@
 import type { GraphSource } from '../../graph/index.ts';
 import type { Start } from '../../model/index.ts';
+import { type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
-import { type SimulationSpec, simulationSpec } from './simulation.ts';
 
 /** The parts of a plan that its notices depend on. */
 interface Planned {

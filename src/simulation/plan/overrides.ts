@@ -1,5 +1,6 @@
 import { inputError } from '../../base/errors/index.ts';
-import { type SimulationSource, type SimulationSpec, simulationSpec } from './simulation.ts';
+import { type SimulationSpec, simulationSpec } from '../../model/settings.ts';
+import type { SimulationSource } from './simulation.ts';
 
 /** Values that override the fields of Simulations, such as flags. */
 export interface Overrides {

@@ -1,10 +1,10 @@
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { simulationSpec } from '../../model/settings.ts';
 import { openStrategies } from '../plugins/index.ts';
 import { planSimulation } from './plan.ts';
 import { readResources } from './resources.ts';
-import { simulationSpec } from './simulation.ts';
 
 const KARATE = fileURLToPath(new URL('../../../examples/karate.yaml', import.meta.url));
 

@@ -11,6 +11,13 @@ import type {
   Until,
 } from '../../model/index.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
+import {
+  SETTINGS,
+  type SimulationSpec,
+  SWEEPS,
+  simulationSpec,
+  withoutDefaults,
+} from '../../model/settings.ts';
 import type { LoadedStrategy, Parameters, Strategies } from '../../model/strategies/index.ts';
 import { executions, typedParameters } from '../../model/strategies/parameters.ts';
 import { leftOut } from '../pictures/limits.ts';
@@ -27,7 +34,7 @@ import { faultsOf, isWithoutEffect } from './model/faults-of.ts';
 import { ratesOf } from './model/rates.ts';
 import { untilOf } from './model/until-of.ts';
 import { noticesOf } from './notices.ts';
-import { type SimulationSource, type SimulationSpec, simulationSpec } from './simulation.ts';
+import type { SimulationSource } from './simulation.ts';
 import { simulationId } from './simulation-id.ts';
 
 /** A simulation that is ready to play: one algorithm on one or more graphs, with all defaults resolved. */
@@ -76,7 +83,6 @@ export interface PlannedGraph {
   readonly communities: Uint32Array | null;
 }
 
-const DEFAULT_PROTOCOL = 'push-pull';
 const DEFAULT_MAX_ROUNDS = 10_000;
 /** Maximum number of nodes for which measures are rounded by default, as in the published runs. */
 const LARGEST_ROUNDED = 1000;
@@ -120,7 +126,7 @@ export async function planOn(
   );
   const protocol = await at(
     place,
-    () => strategies.protocols.load(simulation.spec.protocol ?? DEFAULT_PROTOCOL),
+    () => strategies.protocols.load(simulation.spec.protocol ?? SETTINGS.protocol.default),
     () => 'spec.protocol',
   );
   const learns = algorithm.strategy.learning !== undefined;
@@ -170,18 +176,12 @@ export async function planOn(
   if (spec.visualize) warnings.push(...planned.flatMap(({ source }) => unpictured(source)));
   // Parsing again puts the fields into the order of the schema, which the manifest keeps.
   const full = simulationSpec.parse({
-    ...spec,
+    ...withoutDefaults(spec),
     graphSelector: { matchLabels: byName(spec.graphSelector.matchLabels) },
     parameters: byName(spec.parameters),
     simulationProperties: byName(spec.simulationProperties),
     // The id of a node can be written as a number or as text.
     source: spec.source === undefined ? undefined : String(spec.source),
-    // Earlier manifests have no field for the default, and ids must stay the same.
-    communities: spec.communities === 'louvain' ? undefined : spec.communities,
-    protocol: spec.protocol === DEFAULT_PROTOCOL ? undefined : spec.protocol,
-    fanOut: spec.fanOut === 1 ? undefined : spec.fanOut,
-    sources: spec.sources === 1 ? undefined : spec.sources,
-    clock: spec.clock?.rate === 1 ? undefined : spec.clock,
     faults: isWithoutEffect(spec.faults) ? undefined : spec.faults,
     until: until === null ? undefined : spec.until,
     seed,
@@ -194,8 +194,8 @@ export async function planOn(
     folder: simulationFolder(simulation.name, id),
     spec: full,
     seed,
-    aggregate: spec.aggregate as Aggregate,
-    schedule: spec.schedule as Schedule,
+    aggregate: spec.aggregate,
+    schedule: spec.schedule,
     maxRounds: full.maxRounds ?? DEFAULT_MAX_ROUNDS,
     algorithm,
     protocol,
@@ -232,9 +232,7 @@ function parameterField(name: string | null): string | null {
 /** Returns the lists of values whose combinations are the executions. */
 function listsOf(spec: SimulationSpec): Record<string, readonly unknown[]> {
   const lists: Record<string, readonly unknown[]> = {};
-  for (const name of ['factor', 'priorPartnerFactor', 'weightingParamA'] as const) {
-    if (spec[name] !== undefined) lists[name] = spec[name];
-  }
+  for (const name of SWEEPS) if (spec[name] !== undefined) lists[name] = [spec[name]].flat();
   if (spec.favor !== undefined) lists.favor = [spec.favor];
   for (const [name, value] of Object.entries(spec.parameters)) lists[name] = [value].flat();
   return lists;

@@ -2,8 +2,8 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { createSha256 } from '../../base/runtime/sha256.ts';
 import { byName } from '../../base/schema/index.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
+import { namesWhere, type SimulationSpec } from '../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
-import type { SimulationSpec } from './simulation.ts';
 
 /** The code that a simulation runs. */
 interface Code {
@@ -32,17 +32,9 @@ export function simulationId(
 }
 
 /** Fields that are redundant, because the graphs and executions contain them. */
-const SAID = [
-  'graphSelector',
-  'orderNodes',
-  'factor',
-  'priorPartnerFactor',
-  'weightingParamA',
-  'favor',
-  'parameters',
-];
+const REDUNDANT = ['graphSelector', ...namesWhere(({ isInId }) => isInId === false)];
 
 /** Returns the fields of a spec that results depend on, except those that the graphs and executions contain. */
 export function decisive(spec: SimulationSpec): Partial<SimulationSpec> {
-  return Object.fromEntries(Object.entries(spec).filter(([field]) => !SAID.includes(field)));
+  return Object.fromEntries(Object.entries(spec).filter(([field]) => !REDUNDANT.includes(field)));
 }

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { simulationSpec } from '../../model/settings.ts';
 import type { Manifest } from '../plan/manifest.ts';
-import { simulationSpec } from '../plan/simulation.ts';
 import { describeRuns, mergeColumns } from './describe-runs.ts';
 
 function manifest(spec: object, executions: Manifest['executions']): Manifest {

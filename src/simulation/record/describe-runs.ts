@@ -1,5 +1,5 @@
+import { isInteger, settingsWhere, settingText, wordsOf } from '../../model/settings.ts';
 import type { Manifest } from '../plan/index.ts';
-import { describeFields } from '../plan/model/describe-fields.ts';
 import { type Cell, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { outcomesOf } from './record-of.ts';
 
@@ -61,7 +61,7 @@ export function describeRuns(manifest: Manifest): RunsDescription {
   const settings = settingsOf(spec);
   const taken: readonly string[] = [
     ...[...RUN_COLUMNS, ...Object.keys(FIXED)],
-    ...[...counted.map(({ name }) => name), ...Object.keys(settings)],
+    ...[...counted.map(({ name }) => name), ...settings.map(({ name }) => name)],
   ];
   const columnOf = (parameter: string) =>
     taken.includes(parameter) ? `parameter_${parameter}` : parameter;
@@ -76,12 +76,7 @@ export function describeRuns(manifest: Manifest): RunsDescription {
     columns: [
       ...counted,
       ...Object.entries(FIXED).map(([name, type]) => ({ name, type })),
-      ...Object.entries(settings).map(
-        ([name, value]): Column => ({
-          name,
-          type: typeof value === 'number' ? 'integer' : 'text',
-        }),
-      ),
+      ...settings.map(({ name, type }) => ({ name, type })),
       ...own.map(
         (name): Column => ({
           name: columnOf(name),
@@ -97,7 +92,7 @@ export function describeRuns(manifest: Manifest): RunsDescription {
       const parameters = executions[execution - 1] ?? {};
       const cells = {
         ...fixedCells(manifest, graph, parameters.favor ?? null),
-        ...settings,
+        ...Object.fromEntries(settings.map(({ name, cell }) => [name, cell])),
         ...Object.fromEntries(own.map((name) => [columnOf(name), parameters[name] ?? null])),
         ...properties,
       };
@@ -107,20 +102,18 @@ export function describeRuns(manifest: Manifest): RunsDescription {
   };
 }
 
-/** Returns the cells for settings that only some simulations have. */
-function settingsOf(spec: Manifest['spec']): Cells {
-  const { protocol, fanOut, interest, sources, clock, faults, until } = spec;
-  return {
-    ...(protocol !== undefined && { protocol }),
-    ...(fanOut !== undefined && { fan_out: fanOut }),
-    ...(interest !== undefined && {
-      interest: `${interest.after} ${interest.by} ${interest.k}`,
-    }),
-    ...(sources !== undefined && { sources }),
-    ...(clock !== undefined && { clock_rate: String(clock.rate) }),
-    ...(faults !== undefined && { faults: describeFields(faults) }),
-    ...(until !== undefined && { until: describeFields(until) }),
-  };
+/** Returns the columns and cells of the settings that a simulation has, and that no fixed column has. */
+function settingsOf(spec: Manifest['spec']): (Column & { readonly cell: Cell })[] {
+  const fixed: readonly string[] = [...RUN_COLUMNS, ...Object.keys(FIXED)];
+  const own = settingsWhere(({ role, column }) => role !== 'parameter' && column !== null);
+  return own.flatMap(([field, setting]): (Column & { readonly cell: Cell })[] => {
+    const name = setting.column ?? wordsOf(field, '_');
+    const value = spec[field];
+    if (value === undefined || fixed.includes(name)) return [];
+    if (typeof value !== 'number')
+      return [{ name, type: 'text', cell: settingText(setting, value) }];
+    return [{ name, type: isInteger(setting) ? 'integer' : 'number', cell: value }];
+  });
 }
 
 /** Checks whether a custom strategy has a text value for a parameter whose column is numeric. */

@@ -4,7 +4,7 @@
  */
 import type { Counts } from '../../model/node/counters.ts';
 import type { Protocol } from '../../model/protocols/index.ts';
-import type { SimulationSpec } from '../plan/simulation.ts';
+import type { SimulationSpec } from '../../model/settings.ts';
 
 /** What is measured in every run. Outcomes are computed from it. */
 export interface Measurements {
@@ -52,8 +52,9 @@ export interface OutcomeDeclaration {
    * lack its column.
    *
    * @param builtIn the simulation's protocol; undefined for a custom one
+   * @param isPlain whether the protocol and all settings of nodes have their defaults
    */
-  exists?(spec: SimulationSpec, builtIn: Protocol | undefined): boolean;
+  exists?(spec: SimulationSpec, builtIn: Protocol | undefined, isPlain: boolean): boolean;
   /** The same condition in words, as Markdown for the docs. */
   readonly existsWith?: string;
   /** Computes it, for a run that has it. */
@@ -171,7 +172,7 @@ const TABLE = {
     heading: 'messages',
     unit: 'messages',
     definition: 'all requests and replies, also those without a value',
-    exists: (spec) => (spec.protocol ?? spec.fanOut ?? spec.interest ?? spec.faults) !== undefined,
+    exists: (spec, _, isPlain) => !isPlain || spec.faults !== undefined,
     existsWith: '`protocol`, `fanOut`, `interest` or `faults`',
     of: (run) => run.counts.messages,
     summary: {

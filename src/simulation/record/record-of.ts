@@ -1,7 +1,8 @@
 import type { Aggregate } from '../../model/index.ts';
 import { BUILTIN_PROTOCOLS, type Protocol } from '../../model/protocols/index.ts';
+import type { SimulationSpec } from '../../model/settings.ts';
+import { isBeyondPlain } from '../../model/settings.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
-import type { SimulationSpec } from '../plan/simulation.ts';
 import type { RunResult } from '../run/players/tally.ts';
 import type { RunPlace, RunRecord, Summary } from '../storage/index.ts';
 import { OUTCOMES, type RunOutcome } from './outcomes.ts';
@@ -27,7 +28,7 @@ export type PlayedAlgorithm = Pick<
 export function outcomesOf(spec: SimulationSpec): RunOutcome[] {
   const builtIn: Readonly<Record<string, Protocol>> = BUILTIN_PROTOCOLS;
   const protocol = builtIn[spec.protocol ?? 'push-pull'];
-  return OUTCOMES.filter(({ exists }) => exists?.(spec, protocol) ?? true);
+  return OUTCOMES.filter(({ exists }) => exists?.(spec, protocol, !isBeyondPlain(spec)) ?? true);
 }
 
 /** Returns the record of a run. */

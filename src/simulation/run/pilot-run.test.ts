@@ -1,10 +1,10 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { type GraphSource, graphFromEdges } from '../../graph/index.ts';
+import { simulationSpec } from '../../model/settings.ts';
 import { modelRounds } from '../estimate/rounds.ts';
 import { sizesOf } from '../estimate/sizes.ts';
 import { planSimulation, type SimulationPlan } from '../plan/plan.ts';
-import { simulationSpec } from '../plan/simulation.ts';
 import { openStrategies } from '../plugins/index.ts';
 import { createMeasurer } from './measures.ts';
 import { tryRounds } from './pilot-run.ts';

@@ -1,35 +1,16 @@
+import { availableParallelism } from 'node:os';
+import type { Command } from 'commander';
 import { inputError } from '../../../base/errors/index.ts';
 import { nameProblem } from '../../../graph/formats/index.ts';
+import { wordsOf } from '../../../model/settings.ts';
 import type { HistoryKind, Overrides } from '../../../simulation/plan/index.ts';
-import { type FaultFlags, faultsOfFlags } from './fault-flags.ts';
+import { PROTOCOLS_FLAG, STRATEGIES_FLAG } from './code-folders.ts';
+import { RESULTS_FLAG } from './default-results.ts';
+import { createChoiceOption, integerFlag, listFlag } from './flags.ts';
+import { fieldsOf, SETTING_FLAGS, type SettingFlags, settingOptions } from './setting-flags.ts';
 
 /** The flags of `gossip run` and `gossip runner` for simulations and results, as commander parses them. */
-export interface RunFlags extends FaultFlags {
-  readonly algorithm?: readonly string[];
-  readonly repetitions?: number;
-  readonly factor?: number[];
-  readonly favor?: string;
-  readonly priorPartnerFactor?: number[];
-  readonly weightingParamA?: number[];
-  readonly parameter?: Record<string, (number | string)[]>;
-  readonly aggregate?: string;
-  readonly protocol?: string;
-  readonly fanOut?: number;
-  readonly interest?: { readonly after: string; readonly by: string; readonly k: number };
-  readonly sources?: number;
-  readonly schedule?: string;
-  readonly clock?: { readonly rate: string | number };
-  readonly orderNodes?: string;
-  readonly start?: string;
-  readonly source?: string;
-  readonly redraw?: string;
-  readonly communities?: string;
-  readonly randomInitialization?: boolean;
-  readonly visualize?: boolean;
-  readonly tolerance?: number;
-  readonly maxRounds?: number;
-  readonly measureDecimals?: number;
-  readonly seed?: number;
+export interface RunFlags extends SettingFlags {
   readonly name?: string;
   readonly strategies?: string;
   readonly protocols?: string;
@@ -45,33 +26,45 @@ export interface RunFlags extends FaultFlags {
   readonly withMeasures?: readonly string[];
 }
 
-/** Flags that have the name of a field in a Simulation's spec. */
-const FIELDS = [
-  'repetitions',
-  'factor',
-  'favor',
-  'priorPartnerFactor',
-  'weightingParamA',
-  'protocol',
-  'fanOut',
-  'interest',
-  'aggregate',
-  'schedule',
-  'clock',
-  'orderNodes',
-  'start',
-  'source',
-  'sources',
-  'until',
-  'redraw',
-  'communities',
-  'randomInitialization',
-  'visualize',
-  'tolerance',
-  'maxRounds',
-  'measureDecimals',
-  'seed',
-] as const;
+/** Adds the options of RunFlags: the simulation, its preparation, and its results. */
+export function runOptions(
+  command: Command,
+  formats: readonly string[] = ['table', 'json', 'csv'],
+): Command {
+  command.optionsGroup('Simulation (flags override the fields of Simulation resources):');
+  settingOptions(command)
+    .option('--name <name>', 'name of the simulation (default: from the first path)')
+    .option('--from <manifest>', 'repeat the simulation of this manifest.json')
+    .optionsGroup('Preparation:');
+  return preparingOptions(command)
+    .optionsGroup('Results:')
+    .option(...RESULTS_FLAG)
+    .option('--resume', 'continue an interrupted simulation with its seed')
+    .addOption(
+      createChoiceOption(
+        '--history <kind>',
+        'details to store of each run',
+        ['rounds', 'changes', 'summaries', 'none'],
+        'rounds, or none above 10000 nodes',
+      ),
+    )
+    .addOption(createChoiceOption('--format <format>', 'output format', formats).default('table'))
+    .option(
+      '--baseline <a>',
+      'algorithm that speed-ups are relative to (default: the one named default, or else the first)',
+    )
+    .option('--with-measures <a,b,…>', 'also print these measures of the graphs', listFlag);
+}
+
+/** Adds the options for custom code, betweenness and threads. */
+export function preparingOptions(command: Command): Command {
+  return command
+    .option(...STRATEGIES_FLAG)
+    .option(...PROTOCOLS_FLAG)
+    .option('--exact', 'compute exact betweenness, even if it takes over 10 minutes')
+    .option('--sample <k>', 'estimate betweenness from k nodes', integerFlag(1, 2 ** 32))
+    .option('--jobs <n>', 'number of worker threads', integerFlag(1, 1024), availableParallelism());
+}
 
 /**
  * Returns what the flags override in Simulations.
@@ -79,16 +72,10 @@ const FIELDS = [
  * @throws GossipError `input` for an invalid --name
  */
 export function overridesOf(flags: RunFlags): Overrides {
-  const faults = faultsOfFlags(flags);
   return {
     name: nameOf(flags),
     algorithms: flags.algorithm,
-    fields: {
-      ...Object.fromEntries(
-        FIELDS.filter((field) => flags[field] !== undefined).map((field) => [field, flags[field]]),
-      ),
-      ...(faults !== undefined && { faults }),
-    },
+    fields: fieldsOf(flags),
     parameters: flags.parameter ?? {},
     written: (field) => (field === 'parameters' ? '--parameter' : written(field)),
   };
@@ -96,16 +83,13 @@ export function overridesOf(flags: RunFlags): Overrides {
 
 /** Returns the given flags that define a simulation, as written on the command line ("--max-rounds"). */
 export function simulationFlags(flags: RunFlags): string[] {
-  const names = [
-    ...[...FIELDS, 'loss', 'crash', 'partition'],
-    ...['algorithm', 'parameter', 'name', 'sample', 'history'],
-  ] as (keyof RunFlags)[];
+  const names = [...SETTING_FLAGS, 'name', 'sample', 'history'] as (keyof RunFlags)[];
   return names.filter((name) => flags[name] !== undefined).map(written);
 }
 
 /** Returns a flag as written on the command line. */
 function written(name: string): string {
-  return `--${name.replace('faults.', '').replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+  return `--${wordsOf(name.replace('faults.', ''), '-')}`;
 }
 
 function nameOf({ name }: RunFlags): string | undefined {

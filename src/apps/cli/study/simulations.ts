@@ -1,16 +1,16 @@
 import { inputError } from '../../../base/errors/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
+import { describeFields } from '../../../model/settings.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
 import {
   type PlannedSimulation,
   planResources,
   simulationSpec,
 } from '../../../simulation/plan/index.ts';
-import { describeFields } from '../../../simulation/plan/model/describe-fields.ts';
 import { notice } from '../terminal/print.ts';
 import { groupsOf } from './groups.ts';
 import type { Study } from './read.ts';
-import type { StudySpec } from './spec.ts';
+import { LISTED, SINGLE, type StudySpec } from './spec.ts';
 
 const DEFAULT_REPETITIONS = 30;
 /** A fixed seed, so that a study file alone determines the results. */
@@ -18,17 +18,6 @@ const DEFAULT_SEED = 1;
 
 /** Maximum number of simulations, since planning each takes time. */
 const MOST = 10_000;
-
-/** Fields that may have several values. All algorithms run with each combination. */
-const CONDITIONS = [
-  ...(['schedule', 'aggregate', 'start', 'source', 'redraw', 'communities', 'seed'] as const),
-  ...(['protocol', 'fanOut', 'interest', 'sources', 'clock', 'faults'] as const),
-];
-/** Fields that have the same value in all simulations. */
-const COMMON = [
-  ...(['randomInitialization', 'tolerance', 'maxRounds'] as const),
-  ...(['measureDecimals', 'orderNodes', 'simulationProperties'] as const),
-];
 
 /**
  * Plans the simulations of a study. They have the same ids and folders as if gossip run --name ran each of the
@@ -44,15 +33,15 @@ export async function simulationsOf(
   const planned = new Map<string, PlannedSimulation>();
   const repetitions = spec.until?.atMost ?? spec.repetitions ?? DEFAULT_REPETITIONS;
   const groups = await groupsOf(spec, file, strategies);
-  const common = Object.fromEntries(COMMON.map((field) => [field, spec[field]]));
+  const common = Object.fromEntries(SINGLE.map((field) => [field, spec[field]]));
   const said = new Set<string>();
-  const combinations = CONDITIONS.reduce((all, field) => all * (spec[field]?.length ?? 1), 1);
+  const combinations = LISTED.reduce((all, field) => all * (spec[field]?.length ?? 1), 1);
   if (combinations * spec.algorithm.length > MOST) {
     const place = { file, field: 'algorithm' };
     throw inputError(`the study has more than ${MOST} simulations: use fewer values`, { place });
   }
   for (const conditions of conditionsOf(spec)) {
-    const several = CONDITIONS.filter((field) => (spec[field]?.length ?? 0) > 1);
+    const several = LISTED.filter((field) => (spec[field]?.length ?? 0) > 1);
     const words = several.flatMap((field) => nameWords(field, conditions[field]));
     for (const { algorithms, fields, parameters } of groups) {
       const given = Object.entries({ ...common, ...conditions, ...fields, repetitions });
@@ -88,7 +77,7 @@ const PLAIN = simulationSpec.parse({ graphSelector: { matchLabels: {} } });
 /** Returns all combinations of values. */
 function conditionsOf(spec: StudySpec): Record<string, unknown>[] {
   let all: Record<string, unknown>[] = [{ seed: DEFAULT_SEED }];
-  for (const field of CONDITIONS) {
+  for (const field of LISTED) {
     const values: readonly unknown[] = spec[field] ?? [];
     if (values.length === 0) continue;
     all = all.flatMap((some) => {

@@ -1,7 +1,15 @@
 import { z } from 'zod';
 import { CONNECT, generateSpec } from '../../../graph/generators/index.ts';
 import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
-import { simulationSpec } from '../../../simulation/plan/index.ts';
+import {
+  type NamesWith,
+  namesWhere,
+  SETTINGS,
+  type SettingName,
+  type SettingValue,
+  simulationSpec,
+  valuesOf,
+} from '../../../model/settings.ts';
 import { TABLE_FILE } from '../compare/written.ts';
 import { oneOrMore } from './one-or-more.ts';
 
@@ -90,6 +98,32 @@ const until = z
   });
 export type Until = z.output<typeof until>;
 
+/** The order of these settings is in the names of stored simulations. All others follow in the order of the table. */
+const FIRST = [
+  'schedule',
+  'aggregate',
+  'start',
+  'source',
+  'redraw',
+  'communities',
+  'seed',
+] as const;
+/** The settings that may have several values. All algorithms run with each combination. */
+export const LISTED = [
+  ...new Set([...FIRST, ...namesWhere(({ role, inStudy }) => role !== 'parameter' && !inStudy)]),
+] as Exclude<SettingName, NamesWith<{ role: 'parameter' } | { inStudy: string }>>[];
+/** The settings that have the same value in all simulations. */
+export const SINGLE = namesWhere(({ inStudy }) => inStudy === 'one') as NamesWith<{
+  inStudy: 'one';
+}>[];
+
+const lists = Object.fromEntries(
+  LISTED.map((name) => [name, oneOrMore(valuesOf(SETTINGS[name])).optional()]),
+) as { [Name in (typeof LISTED)[number]]: z.ZodOptional<z.ZodType<readonly SettingValue<Name>[]>> };
+const singles = Object.fromEntries(
+  SINGLE.map((name) => [name, valuesOf(SETTINGS[name]).optional()]),
+) as { [Name in (typeof SINGLE)[number]]: z.ZodOptional<z.ZodType<SettingValue<Name>>> };
+
 /** The fields of a study file: algorithms, graphs and conditions. They have the names of Simulation fields. */
 export const studySpec = z
   .strictObject({
@@ -98,29 +132,10 @@ export const studySpec = z
     algorithm: oneOrMore(algorithm, 'algorithm'),
     ...parameterFields,
     baseline: text.optional(),
-    repetitions: z.int().min(1).max(1_000_000).optional(),
     until: until.optional(),
-    // Conditions. All algorithms run with each combination.
-    schedule: oneOrMore(shape.schedule).optional(),
-    aggregate: oneOrMore(shape.aggregate).optional(),
-    start: oneOrMore(shape.start.unwrap()).optional(),
-    source: oneOrMore(shape.source.unwrap()).optional(),
-    redraw: oneOrMore(shape.redraw).optional(),
-    communities: oneOrMore(shape.communities.unwrap()).optional(),
+    ...lists,
     seed: oneOrMore(seed).optional(),
-    protocol: oneOrMore(shape.protocol.unwrap()).optional(),
-    fanOut: oneOrMore(shape.fanOut.unwrap()).optional(),
-    interest: oneOrMore(shape.interest.unwrap()).optional(),
-    sources: oneOrMore(shape.sources.unwrap()).optional(),
-    clock: oneOrMore(shape.clock.unwrap()).optional(),
-    faults: oneOrMore(shape.faults.unwrap()).optional(),
-    // Fields with one value for all simulations.
-    randomInitialization: shape.randomInitialization,
-    tolerance: shape.tolerance.unwrap().optional(),
-    maxRounds: shape.maxRounds,
-    measureDecimals: shape.measureDecimals,
-    orderNodes: shape.orderNodes,
-    simulationProperties: shape.simulationProperties.unwrap().optional(),
+    ...singles,
     measures: oneOrMore(z.enum(MEASURE_NAMES, 'it must be a measure of gossip measure')).optional(),
     report: text.optional().describe('file for an HTML report with figures, tables and methods'),
     figures: text.optional().describe('folder for the figures, as SVG and PDF'),

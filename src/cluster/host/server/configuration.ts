@@ -6,7 +6,6 @@ import {
   type BehaviorOrigin,
   type BehaviorSettings,
   type Interest,
-  MOST_PARTNERS,
   mostTicks,
 } from '../../../model/index.ts';
 import { parseAddress } from '../../transport/address.ts';
@@ -150,8 +149,8 @@ export function parseBehavior(
 ): BehaviorOrigin {
   const { protocol, protocolSha256, fanOut, interest, learning } = behavior;
   if (protocol === '') throw inputError('behavior.protocol must be the name of a protocol');
-  if (fanOut < 1 || fanOut > MOST_PARTNERS) {
-    throw inputError(`behavior.fan_out must be 1..${MOST_PARTNERS}`);
+  if (fanOut < 1 || fanOut > 1000) {
+    throw inputError(`behavior.fan_out must be 1..${1000}`);
   }
   if (interest !== undefined && interest.k < 1) {
     throw inputError('behavior.interest.k must be 1 or greater');

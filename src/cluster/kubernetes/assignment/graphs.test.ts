@@ -1,9 +1,9 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parseGraphResource } from '../../../graph/formats/index.ts';
+import { simulationSpec } from '../../../model/settings.ts';
 import type { Assignment } from '../../../simulation/plan/assignment.ts';
 import { planOn } from '../../../simulation/plan/plan.ts';
-import { simulationSpec } from '../../../simulation/plan/simulation.ts';
 import { openStrategies } from '../../../simulation/plugins/index.ts';
 import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
 import { readAssignedGraphs } from './graphs.ts';

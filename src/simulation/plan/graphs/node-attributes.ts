@@ -1,6 +1,6 @@
 import type { GraphSource } from '../../../graph/index.ts';
+import type { SimulationSpec } from '../../../model/settings.ts';
 import type { Strategy } from '../../../model/strategies/index.ts';
-import type { SimulationSpec } from '../simulation.ts';
 import { graphError } from './graph-error.ts';
 
 /** A numeric node attribute that a Simulation uses, and the field that names it. */

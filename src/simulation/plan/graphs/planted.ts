@@ -3,7 +3,7 @@ import {
   withAttributes,
 } from '../../../graph/communities/from-attributes.ts';
 import type { GraphSource } from '../../../graph/index.ts';
-import type { SimulationSpec } from '../simulation.ts';
+import type { SimulationSpec } from '../../../model/settings.ts';
 import { graphError } from './graph-error.ts';
 import { nodeTexts } from './node-texts.ts';
 import { oncePerSource } from './per-source.ts';

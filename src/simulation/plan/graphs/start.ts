@@ -1,7 +1,7 @@
 import { inputError } from '../../../base/errors/index.ts';
 import { type GraphSource, labelOf } from '../../../graph/index.ts';
 import type { Start } from '../../../model/index.ts';
-import type { SimulationSpec } from '../simulation.ts';
+import type { SimulationSpec } from '../../../model/settings.ts';
 import { graphError } from './graph-error.ts';
 import { nodeTexts } from './node-texts.ts';
 import { oncePerSource } from './per-source.ts';

@@ -1,7 +1,12 @@
 import { inputError } from '../../../base/errors/index.ts';
 import type { BehaviorOrigin } from '../../../model/index.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
-import type { SimulationSpec } from '../simulation.ts';
+import {
+  isBeyondPlain,
+  nodeSettingsOf,
+  type SimulationSpec,
+  withoutDefaults,
+} from '../../../model/settings.ts';
 
 /**
  * Returns what nodes do beyond the plain exchange; null: nothing. What a strategy needs to learn depends on the graph and
@@ -15,7 +20,9 @@ export function behaviorOf(
   { name, protocol, file, sha256 }: LoadedProtocol,
   learns: boolean,
 ): BehaviorOrigin | null {
-  const { aggregate, schedule, fanOut = 1, interest = null, start, clock, sources } = spec;
+  const { aggregate, schedule, start, clock, sources } = spec;
+  const settings = nodeSettingsOf(spec);
+  const { fanOut, interest } = settings;
   const { aggregates, supports } = protocol;
   const refuse = (field: string, problem: string, fix: string) => {
     throw inputError(`${problem}: ${fix}`, { field: `spec.${field}` });
@@ -75,8 +82,6 @@ export function behaviorOf(
       );
     }
   }
-  const isPlain = name === 'push-pull' && fanOut === 1 && interest === null && !learns;
-  return isPlain
-    ? null
-    : { protocol: { name, file: sha256 === null ? null : file, sha256 }, fanOut, interest };
+  if (!learns && !isBeyondPlain(withoutDefaults(spec))) return null;
+  return { protocol: { name, file: sha256 === null ? null : file, sha256 }, ...settings };
 }

@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ring } from '../../../graph/generators/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
-import { faultSpec } from './fault-spec.ts';
+import { faultSpec } from '../../../model/faults/fault-spec.ts';
 import { faultsOf } from './faults-of.ts';
 
 const source = { name: 'ring', graph: ring(10) } as GraphSource;

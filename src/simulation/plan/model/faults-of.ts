@@ -1,5 +1,6 @@
 import { gamma, log } from '../../../base/random/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
+import type { FaultSpec, LengthsSpec } from '../../../model/faults/fault-spec.ts';
 import type {
   Duration,
   FaultSettings,
@@ -7,7 +8,6 @@ import type {
   Partition,
   Selection,
 } from '../../../model/index.ts';
-import type { FaultSpec, LengthsSpec } from './fault-spec.ts';
 import { refusal, selectionOf } from './selection-of.ts';
 
 const FOREVER: Duration = { kind: 'fixed', rounds: Infinity };

@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ring } from '../../../graph/generators/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
-import type { SimulationSpec } from '../simulation.ts';
+import type { SimulationSpec } from '../../../model/settings.ts';
 import { ratesOf } from './rates.ts';
 
 const source = { graph: ring(4), name: 'ring', file: 'ring.yaml' } as GraphSource;

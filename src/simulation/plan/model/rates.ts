@@ -1,7 +1,7 @@
 import { degreeOf, type GraphSource, labelOf } from '../../../graph/index.ts';
 import { mostTicks } from '../../../model/index.ts';
+import type { SimulationSpec } from '../../../model/settings.ts';
 import { graphError } from '../graphs/graph-error.ts';
-import type { SimulationSpec } from '../simulation.ts';
 
 /**
  * Returns the mean number of turns per round of each node; null: all 1.

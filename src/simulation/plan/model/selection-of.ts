@@ -1,7 +1,7 @@
 import { type GossipError, inputError } from '../../../base/errors/index.ts';
 import { type GraphSource, labelOf } from '../../../graph/index.ts';
+import type { SelectionSpec } from '../../../model/faults/fault-spec.ts';
 import type { Selection } from '../../../model/index.ts';
-import type { SelectionSpec } from './fault-spec.ts';
 
 /** Returns the error for a field of the spec, such as faults.crash. */
 export function refusal(field: string, problem: string): GossipError {

@@ -1,5 +1,5 @@
 import type { Until } from '../../../model/index.ts';
-import type { SimulationSpec } from '../simulation.ts';
+import type { SimulationSpec } from '../../../model/settings.ts';
 import { refusal } from './selection-of.ts';
 
 /**

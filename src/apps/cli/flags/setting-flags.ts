@@ -1,0 +1,175 @@
+/** The flags that set the fields of a Simulation. They follow from the table of settings. */
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { z } from 'zod';
+import {
+  helpOf,
+  SETTINGS,
+  type Setting,
+  type SettingName,
+  type SimulationSpec,
+  settingsWhere,
+  valuesOf,
+  wordsOf,
+} from '../../../model/settings.ts';
+import { valueOfText } from '../../../model/strategies/parameters.ts';
+import { integerFlag, listFlag, numberFlag, numbersFlag, wordFlag } from './flags.ts';
+
+/** These flags, as commander parses them. The schema of the spec checks their values later. */
+export interface SettingFlags extends Partial<Omit<SimulationSpec, 'algorithm' | 'communities'>> {
+  readonly algorithm?: readonly string[];
+  readonly parameter?: Record<string, (number | string)[]>;
+  readonly communities?: string;
+}
+
+/** A flag with its value, its help and its parser. */
+type Flag = readonly [flag: string, help: string, parse: (text: string, before: never) => unknown];
+
+/** The settings whose flags have a syntax of their own, since their values are not one word or number. */
+const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
+  algorithm: [['--algorithm <a,b,…>', helpOf(SETTINGS.algorithm), listFlag]],
+  parameters: [['--parameter <name=x,…>', 'parameter of a custom strategy', parameterFlag]],
+  interest: [
+    [
+      '--interest <after,by,k>',
+      'nodes lose interest in a rumor after feedback or blind, by counter or coin: feedback,counter,2 (default: never)',
+      interestFlag,
+    ],
+  ],
+  clock: [
+    [
+      '--clock <rate>',
+      'with --schedule asynchronous, turns per round of each node: 1, degree or a node attribute (default: 1)',
+      (text) => ({ rate: text === '1' ? 1 : text }),
+    ],
+  ],
+  // A Simulation resource can describe more faults.
+  faults: [
+    ['--loss <p>', 'lose each message with this probability (default: 0)', numberFlag],
+    [
+      '--crash <nodes@round>',
+      'stop nodes for good from this round on: a share such as 0.1@5, or a number such as 3@5',
+      crashFlag,
+    ],
+    [
+      '--partition <nodes@from-until>',
+      'cut off a share or a number of nodes in these rounds: 0.5@5-25 cuts off half, and reconnects them in round 25',
+      partitionFlag,
+    ],
+  ],
+  until: [
+    [
+      '--until <rule>',
+      'when runs end: all (all nodes agree, also those that are down), rounds=3 (nodes agree 3 rounds in a row), coverage=0.99 (this share holds the final value), or fixed=50 (after 50 rounds) (default: all nodes that are up agree)',
+      untilFlag,
+    ],
+  ],
+  communities: [
+    [
+      '--communities <which>',
+      'louvain: detect communities; planted: use those of the graph; or a file with the community of each node (default: louvain)',
+      String,
+    ],
+  ],
+};
+
+const WITH_FLAGS = settingsWhere(({ flag }) => flag !== null);
+
+/** The names of all these flags, as commander has them. */
+export const SETTING_FLAGS = WITH_FLAGS.flatMap(([name]) => namesOf(name));
+
+/** Adds the options of SettingFlags. */
+export function settingOptions(command: Command): Command {
+  for (const [name, setting] of WITH_FLAGS) {
+    for (const [flag, help, parse] of SYNTAX[name] ?? [flagOf(name, setting)]) {
+      command.addOption(new Option(flag, help).argParser(parse as (text: string) => unknown));
+    }
+  }
+  return command;
+}
+
+/** Returns the fields of a spec that the flags set, except for the algorithms and their custom parameters. */
+export function fieldsOf(flags: SettingFlags): Record<string, unknown> {
+  const given = (names: readonly string[]) =>
+    Object.entries(flags).filter(([name, value]) => names.includes(name) && value !== undefined);
+  const faults = given(namesOf('faults'));
+  const fields = given(WITH_FLAGS.map(([name]) => name)).filter(([name]) => name !== 'algorithm');
+  return {
+    ...Object.fromEntries(fields),
+    ...(faults.length > 0 && { faults: Object.fromEntries(faults) }),
+  };
+}
+
+function namesOf(setting: SettingName): string[] {
+  return SYNTAX[setting]?.map(([flag]) => new Option(flag).attributeName()) ?? [setting];
+}
+
+/** Returns the flag that follows from the schema of a setting. */
+function flagOf(name: string, setting: Setting): Flag {
+  const values = valuesOf(setting);
+  const named = `--${wordsOf(name, '-')}`;
+  const flag = (value: string) => `${named} <${setting.flag ?? value}>`;
+  const help = helpOf(setting).replace(/^with (\w+): /, 'with --$1 ');
+  if (values instanceof z.ZodEnum) {
+    const words = values.options.map(String);
+    return [
+      flag(name[0]),
+      help.replace(/\(default: /, `(${words.join(', ')}; default: `),
+      wordFlag(words),
+    ];
+  }
+  if (values instanceof z.ZodBoolean) {
+    return [`${named} [boolean]`, help, (text) => wordFlag(['true', 'false'])(text) === 'true'];
+  }
+  if (values instanceof z.ZodArray) return [flag('x,…'), help, numbersFlag];
+  if (!(values instanceof z.ZodNumber)) return [flag('name'), help, String];
+  if (!values.isInt) return [flag('x'), help, numberFlag];
+  return [flag('n'), help, integerFlag(values.minValue!, values.maxValue!)];
+}
+
+/** Parses a flag name=value[,value…] into a record of lists. A repeated flag adds to them. */
+function parameterFlag(
+  text: string,
+  before: Record<string, (number | string)[]> = {},
+): Record<string, (number | string)[]> {
+  const [name, values, ...others] = text.split('=');
+  if (!name || !values || others.length > 0) {
+    throw new InvalidArgumentError('It must be name=value or name=value,value.');
+  }
+  const more = values.split(',').map((item) => valueOfText(item.trim()));
+  return { ...before, [name]: [...(Object.hasOwn(before, name) ? before[name] : []), ...more] };
+}
+
+/** Parses a flag after,by,k. The schema of the spec checks the words. */
+function interestFlag(text: string): { after: string; by: string; k: number } {
+  const [after, by, k, ...others] = text.split(',').map((part) => part.trim());
+  if (!k || others.length > 0) {
+    throw new InvalidArgumentError('It must have three parts, such as feedback,counter,2.');
+  }
+  return { after, by, k: Number(k) };
+}
+
+function crashFlag(text: string): Record<string, number> {
+  const [, nodes, at] = /^([\d.]+)@(\d+)$/.exec(text.trim()) ?? [];
+  if (at === undefined) throw new InvalidArgumentError('It must be nodes@round, such as 0.1@5.');
+  return { ...selected(nodes), at: Number(at) };
+}
+
+function partitionFlag(text: string): Record<string, number> {
+  const [, nodes, from, until] = /^([\d.]+)@(\d+)-(\d+)$/.exec(text.trim()) ?? [];
+  if (until === undefined) {
+    throw new InvalidArgumentError('It must be nodes@from-until, such as 0.5@5-25.');
+  }
+  return { ...selected(nodes), from: Number(from), until: Number(until) };
+}
+
+/** A number with a point is a share, one without is a count. */
+function selected(text: string): Record<string, number> {
+  return text.includes('.') ? { share: numberFlag(text) } : { count: Number(text) };
+}
+
+function untilFlag(text: string): Record<string, number | string> {
+  if (text === 'all' || text === 'up') return { among: text };
+  const [, name, value] = /^(rounds|coverage|fixed)=([\d.]+)$/.exec(text.trim()) ?? [];
+  if (value !== undefined) return { [name]: numberFlag(value) };
+  throw new InvalidArgumentError('It must be all, rounds=3, coverage=0.99 or fixed=50.');
+}

@@ -1,0 +1,149 @@
+// Generated from src/model/settings.ts by `npm run generate`. Do not edit.
+
+/** The options of `simulate` that are settings of a Simulation. */
+export interface SettingOptions {
+  /** number of runs per graph and combination of parameters (default: 30, but 1 in a Simulation resource) */
+  readonly repetitions?: number;
+  /** weight of the neighbors that favor selects; other neighbors have weight 1; multiple values define a sweep (default: 1.5) */
+  readonly factor?: number | readonly (number)[];
+  /** with memory, the factor from 0 to 1 that the weight of a previous partner is multiplied by; multiple values define a sweep (default: 0.5) */
+  readonly priorPartnerFactor?: number | readonly (number)[];
+  /** for strategies that mix weights, the share from 0 to 1 of the community weights beside the measure; multiple values define a sweep (default: 0.5) */
+  readonly weightingParamA?: number | readonly (number)[];
+  /** whether factor applies to the neighbors inside or outside the node's community (default: inside) */
+  readonly favor?: "inside" | "outside";
+  /** how the two nodes of an exchange combine their values (default: minimum) */
+  readonly aggregate?: "minimum" | "maximum" | "mean";
+  /** what two nodes tell each other; gossip protocols lists all protocols (default: push-pull) */
+  readonly protocol?: string;
+  /** number of partners that a node chooses per turn (default: 1) */
+  readonly fanOut?: number;
+  /** when nodes that spread a rumor lose interest in it (default: never) */
+  readonly interest?: {
+    /** exchanges that count: those with a node that knew the rumor (feedback), or all (blind) (default: feedback) */
+    readonly after?: "feedback" | "blind";
+    /** lose interest after k such exchanges, or with probability 1 / k after each (default: counter) */
+    readonly by?: "counter" | "coin";
+    /** see by (default: 1) */
+    readonly k?: number;
+  };
+  /** with aggregate: mean, a run has converged when max - min has fallen to this share of its start (default: 0.001) */
+  readonly tolerance?: number;
+  /** the order in which nodes start their exchanges in a round (default: ascending) */
+  readonly schedule?: "ascending" | "shuffled" | "random" | "synchronous" | "asynchronous";
+  /** the order of nodes with text labels, as in the file or sorted by name (default: file) */
+  readonly orderNodes?: "file" | "name";
+  /** what nodes start with: the graph's valueList, their numbers, random values, or a rumor at a source (default: values if the graph has any, or else random) */
+  readonly start?: "values" | "numbers" | "random" | "source";
+  /** with start: source, the informed node: its id, random or max-degree (default: random) */
+  readonly source?: number | string;
+  /** with start: source, the number of informed nodes, all random (default: 1) */
+  readonly sources?: number;
+  /** with schedule: asynchronous, the clocks of the nodes (default: rate 1) */
+  readonly clock?: {
+    /** mean number of turns per round of each node: 1, degree, or the name of a numeric node attribute in the graph's file */
+    readonly rate: 1 | string;
+  };
+  /** simulated faults (default: none) */
+  readonly faults?: {
+    /** probability that a message is lost; requests and replies are lost independently */
+    readonly loss?: number;
+    /** nodes that stop */
+    readonly crash?: {
+      /** share of the nodes that it affects, above 0 to 1; each run draws them */
+      readonly share?: number;
+      /** number of nodes that it affects; each run draws them */
+      readonly count?: number;
+      /** ids of the nodes that it affects */
+      readonly nodes?: readonly (number | string)[];
+      /** the round from which on the nodes are down */
+      readonly at?: number;
+      /** probability per round that a node crashes, instead of at */
+      readonly rate?: number;
+      /** mean number of rounds until a node is up again (default: never) */
+      readonly recover?: number;
+      /** nodes come back with their start value, instead of their last state (default: false) */
+      readonly amnesia?: boolean;
+    };
+    /** nodes that leave and come back, again and again (default: all nodes) */
+    readonly churn?: {
+      /** share of the nodes that it affects, above 0 to 1; each run draws them */
+      readonly share?: number;
+      /** number of nodes that it affects; each run draws them */
+      readonly count?: number;
+      /** ids of the nodes that it affects */
+      readonly nodes?: readonly (number | string)[];
+      /** how long a node is up each time */
+      readonly session: {
+        /** mean length, in rounds */
+        readonly mean: number;
+        /** distribution of the lengths (default: exponential) */
+        readonly distribution?: "exponential" | "weibull" | "pareto";
+        /** shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1) */
+        readonly shape?: number;
+      };
+      /** how long it is down each time */
+      readonly pause: {
+        /** mean length, in rounds */
+        readonly mean: number;
+        /** distribution of the lengths (default: exponential) */
+        readonly distribution?: "exponential" | "weibull" | "pareto";
+        /** shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1) */
+        readonly shape?: number;
+      };
+      /** nodes come back with their start value, instead of their last state (default: false) */
+      readonly amnesia?: boolean;
+    };
+    /** a split of the network into the chosen nodes and the others */
+    readonly partition?: {
+      /** share of the nodes that it affects, above 0 to 1; each run draws them */
+      readonly share?: number;
+      /** number of nodes that it affects; each run draws them */
+      readonly count?: number;
+      /** ids of the nodes that it affects */
+      readonly nodes?: readonly (number | string)[];
+      /** the community that is cut off; requires communities: planted */
+      readonly community?: number | string;
+      /** the first round in which links between the two sides fail */
+      readonly from: number;
+      /** the first round in which they work again */
+      readonly until: number;
+      /** lose only messages from the chosen nodes to the others (default: false) */
+      readonly oneWay?: boolean;
+    };
+    /** nodes that are down for a while and keep their state */
+    readonly pause?: {
+      /** share of the nodes that it affects, above 0 to 1; each run draws them */
+      readonly share?: number;
+      /** number of nodes that it affects; each run draws them */
+      readonly count?: number;
+      /** ids of the nodes that it affects */
+      readonly nodes?: readonly (number | string)[];
+      /** the first round in which the nodes are down */
+      readonly from: number;
+      /** the first round in which they are up again */
+      readonly until: number;
+    };
+  };
+  /** when a run ends (default: when all nodes that are up agree) */
+  readonly until?: {
+    /** nodes that must agree: those that are up, or all (default: up) */
+    readonly among?: "up" | "all";
+    /** number of rounds in a row after which they must agree (default: 1) */
+    readonly rounds?: number;
+    /** end when this share of all nodes holds the final value */
+    readonly coverage?: number;
+    /** end after this number of rounds */
+    readonly fixed?: number;
+  };
+  /** draw start values once per graph, or anew for each run (default: graph) */
+  readonly redraw?: "graph" | "run";
+  /** louvain finds the communities, planted uses the graph's own (default: louvain) */
+  readonly communities?: "louvain" | "planted";
+  /** seed of all random numbers; the same seed gives the same runs (default: a random seed, which the results record) */
+  readonly seed?: number;
+  /** stop a run after this many rounds, even if it has not converged (default: 10000) */
+  readonly maxRounds?: number;
+  /** decimals that measures are rounded to (default: 4 up to 1,000 nodes, full precision above) */
+  readonly measureDecimals?: number;
+}

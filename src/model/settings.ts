@@ -1,0 +1,388 @@
+/**
+ * The table of settings: the fields of a Simulation's spec. The schema of YAML files, the CRD, flags, the fields of
+ * studies, the library's options, the page's form, columns and the conditions of comparisons all follow from it.
+ */
+import { z } from 'zod';
+import { mapOf } from '../base/schema/index.ts';
+import { NODE_ORDERS } from '../graph/index.ts';
+import { faultSpec, untilSpec } from './faults/fault-spec.ts';
+import { AGGREGATES } from './node/aggregate.ts';
+import { SCHEDULES } from './schedule/schedule.ts';
+
+/** All that is known of a setting. Only `schema`, `help` and `role` are needed for it to work everywhere. */
+export interface Setting {
+  /** Its values. It may be absent. A `.default()` would be part of every id, so new settings have `default` instead. */
+  readonly schema: z.ZodType;
+  readonly help: string;
+  /**
+   * What it means for comparisons.
+   * - `condition`: runs that differ in it are not compared.
+   * - `compared`: runs that differ in it are rows of one table.
+   * - `parameter`: it chooses the strategy or its parameters, which rows name anyway.
+   * - `other`: it is none of these.
+   */
+  readonly role: 'condition' | 'compared' | 'parameter' | 'other';
+  /** The value that means the same as none. Ids, manifests and rows leave it out. */
+  readonly default?: unknown;
+  /** The default in words, if it is not one value. */
+  readonly defaultText?: string;
+  /** Whether nodes receive it in their behavior. Unless it has its default, they then play in the general loop. */
+  readonly isOfNodes?: true;
+  /** False if the graphs or the executions in an id already contain it. */
+  readonly isInId?: false;
+  /** The name of its flag's value in the help; null: it has no flag. The flag is its name with hyphens. */
+  readonly flag?: string | null;
+  /** Its column in simulations that set it; null: none. Default: its name with underscores. */
+  readonly column?: string | null;
+  /** Returns a value as text for columns and comparisons. Default: its fields with their names. */
+  text?(value: never): string;
+  /** How many values a study may give it. Default: a list, whose values are all played. */
+  readonly inStudy?: 'one' | 'none';
+  /** False if `simulate` has no such option. */
+  readonly isInLibrary?: false;
+}
+
+const text = z.string().max(1000);
+const list = <T extends z.ZodType>(item: T) => z.array(item).min(1).max(1000);
+const numberOrText = z.union([z.number(), text]);
+/** Maximum length of a label's key: a prefix, a slash and a name. */
+const LONGEST_KEY = 317;
+
+const interest = z.strictObject({
+  after: z
+    .enum(['feedback', 'blind'])
+    .default('feedback')
+    .describe(
+      'exchanges that count: those with a node that knew the rumor (feedback), or all (blind)',
+    ),
+  by: z
+    .enum(['counter', 'coin'])
+    .default('counter')
+    .describe('lose interest after k such exchanges, or with probability 1 / k after each'),
+  k: z.int().min(1).max(1_000_000).default(1).describe('see by'),
+});
+
+const clock = z.strictObject({
+  rate: z
+    .union([z.literal(1), text], 'it must be 1, degree, or the name of a node attribute')
+    .describe(
+      "mean number of turns per round of each node: 1, degree, or the name of a numeric node attribute in the graph's file",
+    ),
+});
+
+/** All settings. Manifests have them in this order, so it must not change; new ones can go anywhere. */
+export const SETTINGS = {
+  algorithm: {
+    schema: text.default('default'),
+    help: "the strategy that chooses a node's partner; gossip strategies lists them",
+    role: 'parameter',
+  },
+  repetitions: {
+    schema: z.int().min(1).max(1_000_000).default(1),
+    help: 'number of runs per graph and combination of parameters',
+    defaultText: '30, but 1 in a Simulation resource',
+    role: 'other',
+    column: null,
+    inStudy: 'one',
+  },
+  randomInitialization: {
+    schema: z.boolean(),
+    help: 'draw start values from 0 to 100',
+    defaultText: 'true if the graph has no valueList',
+    role: 'condition',
+    column: null,
+    inStudy: 'one',
+    isInLibrary: false,
+  },
+  visualize: {
+    schema: z.boolean().default(false),
+    help: 'write pictures of each run: every round as GEXF, all rounds as GIF and PNG',
+    role: 'other',
+    column: null,
+    inStudy: 'none',
+    isInLibrary: false,
+  },
+  factor: {
+    schema: list(z.number().gt(0)),
+    help: 'weight of the neighbors that favor selects; other neighbors have weight 1; multiple values define a sweep',
+    defaultText: '1.5',
+    role: 'parameter',
+    isInId: false,
+  },
+  priorPartnerFactor: {
+    schema: list(z.number().min(0).max(1)),
+    help: 'with memory, the factor from 0 to 1 that the weight of a previous partner is multiplied by; multiple values define a sweep',
+    defaultText: '0.5',
+    role: 'parameter',
+    isInId: false,
+  },
+  weightingParamA: {
+    schema: list(z.number().min(0).max(1)),
+    help: 'for strategies that mix weights, the share from 0 to 1 of the community weights beside the measure; multiple values define a sweep',
+    defaultText: '0.5',
+    role: 'parameter',
+    isInId: false,
+  },
+  favor: {
+    schema: z.enum(['inside', 'outside']),
+    help: "whether factor applies to the neighbors inside or outside the node's community",
+    defaultText: 'inside',
+    role: 'parameter',
+    isInId: false,
+    flag: 'side',
+  },
+  parameters: {
+    schema: mapOf(1000, z.union([z.number(), text, list(numberOrText)]), 100).default({}),
+    help: 'parameters of a custom strategy, by name: a value, or a list of values to sweep',
+    role: 'parameter',
+    isInId: false,
+  },
+  aggregate: {
+    schema: z.enum(AGGREGATES).default('minimum'),
+    help: 'how the two nodes of an exchange combine their values',
+    role: 'condition',
+  },
+  protocol: {
+    schema: text,
+    help: 'what two nodes tell each other; gossip protocols lists all protocols',
+    default: 'push-pull',
+    role: 'compared',
+  },
+  fanOut: {
+    schema: z.int().min(1).max(1000),
+    help: 'number of partners that a node chooses per turn',
+    default: 1,
+    role: 'compared',
+    isOfNodes: true,
+    flag: 'k',
+  },
+  interest: {
+    schema: interest,
+    help: 'when nodes that spread a rumor lose interest in it',
+    defaultText: 'never',
+    role: 'compared',
+    isOfNodes: true,
+    text: (rule?: z.output<typeof interest>) =>
+      rule === undefined ? 'never lost' : `${rule.after} ${rule.by} ${rule.k}`,
+  },
+  tolerance: {
+    schema: z.number().gt(0).lt(1).default(0.001),
+    help: 'with aggregate: mean, a run has converged when max - min has fallen to this share of its start',
+    role: 'condition',
+    inStudy: 'one',
+  },
+  schedule: {
+    schema: z.enum(SCHEDULES).default('ascending'),
+    help: 'the order in which nodes start their exchanges in a round',
+    role: 'condition',
+  },
+  orderNodes: {
+    schema: z.enum(NODE_ORDERS),
+    help: 'the order of nodes with text labels, as in the file or sorted by name',
+    defaultText: 'file',
+    role: 'other',
+    isInId: false,
+    flag: 'by',
+    column: null,
+    inStudy: 'one',
+  },
+  start: {
+    schema: z.enum(['values', 'numbers', 'random', 'source']),
+    help: "what nodes start with: the graph's valueList, their numbers, random values, or a rumor at a source",
+    defaultText: 'values if the graph has any, or else random',
+    role: 'condition',
+  },
+  source: {
+    schema: z.union([z.int().min(0), text]),
+    help: 'with start: source, the informed node: its id, random or max-degree',
+    defaultText: 'random',
+    role: 'condition',
+    flag: 'id',
+  },
+  sources: {
+    schema: z.int().min(1),
+    help: 'with start: source, the number of informed nodes, all random',
+    default: 1,
+    role: 'condition',
+  },
+  clock: {
+    schema: clock,
+    help: 'with schedule: asynchronous, the clocks of the nodes',
+    default: { rate: 1 },
+    role: 'condition',
+    column: 'clock_rate',
+    text: ({ rate }: z.output<typeof clock>) => String(rate),
+  },
+  faults: { schema: faultSpec, help: 'simulated faults', defaultText: 'none', role: 'condition' },
+  until: {
+    schema: untilSpec,
+    help: 'when a run ends',
+    defaultText: 'when all nodes that are up agree',
+    role: 'condition',
+    // The field of this name in a study says when it has enough runs.
+    inStudy: 'none',
+  },
+  redraw: {
+    schema: z.enum(['graph', 'run']).default('graph'),
+    help: 'draw start values once per graph, or anew for each run',
+    role: 'condition',
+    flag: 'when',
+  },
+  communities: {
+    schema: z.enum(['louvain', 'planted'], 'it must be louvain or planted'),
+    help: "louvain finds the communities, planted uses the graph's own",
+    default: 'louvain',
+    role: 'other',
+    column: null,
+  },
+  seed: {
+    schema: z.int().min(0).max(Number.MAX_SAFE_INTEGER),
+    help: 'seed of all random numbers; the same seed gives the same runs',
+    defaultText: 'a random seed, which the results record',
+    role: 'other',
+  },
+  maxRounds: {
+    schema: z.int().min(1).max(1_000_000_000),
+    help: 'stop a run after this many rounds, even if it has not converged',
+    defaultText: '10000',
+    role: 'other',
+    inStudy: 'one',
+  },
+  measureDecimals: {
+    schema: z.int().min(1).max(15),
+    help: 'decimals that measures are rounded to',
+    defaultText: '4 up to 1,000 nodes, full precision above',
+    role: 'other',
+    inStudy: 'one',
+  },
+  simulationProperties: {
+    schema: mapOf(1000, text, 1000).default({}),
+    help: 'further properties of the simulation, copied into its results',
+    role: 'other',
+    flag: null,
+    column: null,
+    inStudy: 'one',
+    isInLibrary: false,
+  },
+} as const satisfies Readonly<Record<string, Setting>>;
+
+type Table = typeof SETTINGS;
+/** The name of a setting. */
+export type SettingName = keyof Table;
+
+/** The names of the settings whose declaration has these fields. */
+export type NamesWith<Fields> = {
+  [Name in SettingName]: Table[Name] extends Fields ? Name : never;
+}[SettingName];
+/** A value of a setting. */
+export type SettingValue<Name extends SettingName> = z.output<Table[Name]['schema']>;
+
+/** Returns the settings that pass a test, with their names, in the order of the table. */
+export function settingsWhere(test: (setting: Setting) => unknown): [SettingName, Setting][] {
+  return (Object.entries(SETTINGS) as [SettingName, Setting][]).filter(([, one]) => test(one));
+}
+
+/** Returns the names of the settings that pass a test, in the order of the table. */
+export function namesWhere(test: (setting: Setting) => unknown): SettingName[] {
+  return settingsWhere(test).map(([name]) => name);
+}
+
+/** The settings whose values are lists of a strategy's parameter. Each value is played. */
+export const SWEEPS = namesWhere(
+  ({ role, schema }) => role === 'parameter' && schema instanceof z.ZodArray,
+);
+
+/** Returns the schema of a setting's values, without a default. */
+export function valuesOf({ schema }: Setting): z.ZodType {
+  return schema instanceof z.ZodDefault ? (schema.unwrap() as z.ZodType) : schema;
+}
+
+/** Checks whether all values of a setting are integers. */
+export function isInteger(setting: Setting): boolean {
+  const values = valuesOf(setting);
+  return values instanceof z.ZodNumber && values.isInt;
+}
+
+/** Returns the help of a setting with its default. */
+export function helpOf({ help, schema, defaultText, default: value }: Setting): string {
+  const shown = defaultText ?? describeValue(value ?? schema.safeParse(undefined).data ?? 'none');
+  return `${help} (default: ${shown || 'none'})`;
+}
+
+/** Returns a value of a setting as text; that of its default if it is absent. */
+export function settingText(setting: Setting, value: unknown = setting.default): string {
+  return setting.text?.(value as never) ?? describeValue(value ?? 'none');
+}
+
+/** Returns the words of a setting's name, joined by a separator: "fan-out". */
+export function wordsOf(name: string, separator: string): string {
+  return name.replace(/[A-Z]/g, (letter) => separator + letter.toLowerCase());
+}
+
+/** Returns the fields of a spec as text, such as "loss 0.05, crash (share 0.1, at 5)". Leaves out false and absent ones. */
+export function describeFields(fields: object): string {
+  return Object.entries(fields)
+    .filter(([, value]) => value !== undefined && value !== false)
+    .map(([name, value]) => {
+      const isGroup = typeof value === 'object' && !Array.isArray(value);
+      return `${name} ${isGroup ? `(${describeFields(value)})` : [value].flat().join(' ')}`;
+    })
+    .join(', ');
+}
+
+function describeValue(value: unknown): string {
+  return typeof value === 'object' ? describeFields(value!) : String(value);
+}
+
+type Field<Schema extends z.ZodType> = Schema extends z.ZodDefault ? Schema : z.ZodOptional<Schema>;
+
+/** The spec of a Simulation (gossip.io/v1), as in YAML files: its graphs and all settings. */
+export const simulationSpec = z.strictObject({
+  graphSelector: z
+    .strictObject({
+      matchLabels: mapOf(LONGEST_KEY, text, 100).describe('the labels that a Graph must have'),
+    })
+    .describe(
+      'which Graphs to play on: name: X selects the Graph X, series: X every Graph with this label',
+    ),
+  ...(Object.fromEntries(
+    settingsWhere(() => true).map(([name, setting]) => {
+      const { schema, help } = setting;
+      if (schema instanceof z.ZodDefault) return [name, schema.describe(help)];
+      return [name, schema.optional().describe(helpOf(setting))];
+    }),
+  ) as { -readonly [Name in SettingName]: Field<Table[Name]['schema']> }),
+});
+
+/** The parsed spec of a Simulation. Only defaults that are part of ids are filled in. */
+export type SimulationSpec = z.infer<typeof simulationSpec>;
+
+/** The settings that nodes receive. An absent one has its default, or else null. */
+export type NodeSettings = {
+  readonly [Name in NamesWith<{ isOfNodes: true }>]:
+    | SettingValue<Name>
+    | (Table[Name] extends { default: unknown } ? never : null);
+};
+
+/** Returns the settings of a spec that nodes receive. */
+export function nodeSettingsOf(spec: Partial<SimulationSpec>): NodeSettings {
+  const settings = settingsWhere(({ isOfNodes }) => isOfNodes);
+  return Object.fromEntries(
+    settings.map(([name, setting]) => [name, spec[name] ?? setting.default ?? null]),
+  ) as NodeSettings;
+}
+
+/** Returns a spec without the settings that have their `default`. */
+export function withoutDefaults(spec: SimulationSpec): SimulationSpec {
+  const shorter: Record<string, unknown> = { ...spec };
+  for (const [name, setting] of settingsWhere((one) => one.default !== undefined)) {
+    if (JSON.stringify(spec[name]) === JSON.stringify(setting.default)) delete shorter[name];
+  }
+  return shorter as SimulationSpec;
+}
+
+/** Checks whether a spec without defaults has a protocol or a setting of nodes that goes beyond the plain exchange. */
+export function isBeyondPlain(spec: Partial<SimulationSpec>): boolean {
+  const names = ['protocol' as const, ...namesWhere(({ isOfNodes }) => isOfNodes)];
+  return names.some((name) => spec[name] !== undefined);
+}
