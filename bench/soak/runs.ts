@@ -3,9 +3,9 @@ import { contentHash, wordsOfHash } from '../../src/graph/content-hash.ts';
 import type { HostConfiguration } from '../../src/model/index.ts';
 import {
   createPlayer,
-  type KeptSetup,
-  keepRounds,
   type Player,
+  type RecordingSetup,
+  recordRounds,
 } from '../../src/simulation/index.ts';
 import { benchGraph } from '../workload.ts';
 
@@ -33,8 +33,8 @@ export interface Runs {
 
 /** Number of runs that this player has played, with their histories. */
 export function createRuns(player: Player): Runs {
-  const memory = keepRounds(createPlayer());
-  const elsewhere = keepRounds(player);
+  const memory = recordRounds(createPlayer());
+  const elsewhere = recordRounds(player);
   const setups = SETTINGS.map(setupOf);
   let count = 0;
   return {
@@ -54,7 +54,7 @@ export function createRuns(player: Player): Runs {
   };
 }
 
-function setupOf(settings: Partial<HostConfiguration>): KeptSetup {
+function setupOf(settings: Partial<HostConfiguration>): RecordingSetup {
   const graph = benchGraph(NODES);
   const host: HostConfiguration = {
     graph,

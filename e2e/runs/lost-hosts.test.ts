@@ -10,18 +10,18 @@ import { type Processes, startProcesses } from '../../src/cluster/processes/proc
 import { within } from '../../src/cluster/transport/within.fixture.ts';
 import { contentHash } from '../../src/graph/content-hash.ts';
 import { ring } from '../../src/graph/generators/index.ts';
-import type { KeptRun } from '../../src/simulation/record/history.ts';
+import type { RecordedRun } from '../../src/simulation/record/history.ts';
 import { createPlayer } from '../../src/simulation/run/players/player.ts';
 import {
-  type KeepingPlayer,
-  type KeptSetup,
-  keepRounds,
+  type RecordingPlayer,
+  type RecordingSetup,
+  recordRounds,
 } from '../../src/simulation/run/players/recording-player.ts';
 
 const NODES = 300;
 const graph = ring(NODES);
 /** A rumor moves two nodes per round around a ring, so there is time to disturb a run. */
-const SETUP: KeptSetup = {
+const SETUP: RecordingSetup = {
   host: {
     graph,
     graphWords: [...contentHash(graph)].slice(0, 4),
@@ -39,14 +39,14 @@ const SETUP: KeptSetup = {
 };
 
 /** The stored objects must be those of the last attempt of a run. */
-const playerOf = (settings: ProcessSettings) => keepRounds(createProcessPlayer(settings));
+const playerOf = (settings: ProcessSettings) => recordRounds(createProcessPlayer(settings));
 
 /** Plays on two processes. The second one gets this signal during a run, the given number of times. */
 async function disturbed<T>(
   signal: NodeJS.Signals,
   times: number,
   more: Partial<ProcessSettings>,
-  play: (player: KeepingPlayer) => Promise<T>,
+  play: (player: RecordingPlayer) => Promise<T>,
 ) {
   const notices: string[] = [];
   const all: Processes[] = [];
@@ -77,16 +77,16 @@ async function disturb({ remotes, pids }: Processes, signal: NodeJS.Signals): Pr
   process.kill(pids[1], signal);
 }
 
-const playOne = (player: KeepingPlayer) => player.play(SETUP, 1).catch((error: Error) => error);
+const playOne = (player: RecordingPlayer) => player.play(SETUP, 1).catch((error: Error) => error);
 
-function undisturbed(): Promise<KeptRun> {
-  return keepRounds(createPlayer()).play(SETUP, 1);
+function undisturbed(): Promise<RecordedRun> {
+  return recordRounds(createPlayer()).play(SETUP, 1);
 }
 
 test('a run whose host is killed is repeated on new processes, with the same results', async () => {
   const { outcome, notices, all } = await disturbed('SIGKILL', 1, { retries: 2 }, playOne);
   assert.not.instance(outcome, Error, String(outcome));
-  const { timing, ...rest } = outcome as KeptRun;
+  const { timing, ...rest } = outcome as RecordedRun;
   const expected = await undisturbed();
   assert.ok(expected.rounds > 100, String(expected.rounds));
   assert.equal(rest, expected);
@@ -104,16 +104,16 @@ test('a host that is killed in a run with simulated faults is no simulated fault
   const outage = { first: pause, down: pause, up: pause, forgets: false };
   const nodes = { kind: 'random', count: 30 } as const;
   const faults = { loss: 0.1, outages: [{ ...outage, nodes }], partitions: [] };
-  const faulty: KeptSetup = { host: { ...SETUP.host, faults }, run: SETUP.run };
-  const play = (player: KeepingPlayer) => player.play(faulty, 1);
+  const faulty: RecordingSetup = { host: { ...SETUP.host, faults }, run: SETUP.run };
+  const play = (player: RecordingPlayer) => player.play(faulty, 1);
   const { outcome } = await disturbed('SIGKILL', 1, { retries: 2 }, play);
   const { timing, ...rest } = outcome;
-  assert.equal(rest, await keepRounds(createPlayer()).play(faulty, 1));
+  assert.equal(rest, await recordRounds(createPlayer()).play(faulty, 1));
   assert.is(timing!.replays, 1);
 });
 
 test('concurrent runs of two setups whose host is killed have the same results, with one message', async () => {
-  const other: KeptSetup = {
+  const other: RecordingSetup = {
     host: { ...SETUP.host, schedule: 'ascending', start: { kind: 'numbers' } },
     run: SETUP.run,
   };
@@ -125,7 +125,7 @@ test('concurrent runs of two setups whose host is killed have the same results, 
     (player) => Promise.all(asked.map((setup, i) => player.play(setup, i + 1))),
   );
   for (const [index, { timing, ...rest }] of outcome.entries()) {
-    assert.equal(rest, await keepRounds(createPlayer()).play(asked[index], index + 1));
+    assert.equal(rest, await recordRounds(createPlayer()).play(asked[index], index + 1));
     assert.is(timing?.runsAtOnce, 2);
   }
   assert.is(all.length, 2);

@@ -4,8 +4,7 @@ import { createHost, createLanes, loadRoundsKernel } from '../../src/engine/inde
 import { generate } from '../../src/graph/generators/index.ts';
 import { BASE, randomWeights } from '../../src/model/configuration.fixture.ts';
 import type { HostConfiguration } from '../../src/model/index.ts';
-import { playLanes } from '../../src/simulation/run/players/play-lanes.ts';
-import { type OnRound, playRun } from '../../src/simulation/run/players/play-run.ts';
+import { type OnRound, playLanes, playRun } from '../../src/simulation/run/players/play-run.ts';
 
 /** Limits nodes times repetitions, since large cases take long in JavaScript. */
 const MOST_NODES = 40_000;

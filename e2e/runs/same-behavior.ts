@@ -9,8 +9,8 @@ import { generate } from '../../src/graph/generators/index.ts';
 import {
   createMeasurer,
   createPlayer,
-  type KeptRun,
-  keepRounds,
+  type RecordedRun,
+  recordRounds,
   setupOf,
 } from '../../src/simulation/index.ts';
 import { readResources } from '../../src/simulation/plan/index.ts';
@@ -34,11 +34,11 @@ const graphs = count === 0 ? [karate] : [karate, largerGraph()];
 const { chosen, covering } = await combinations([karate], count);
 console.log(`${chosen.length} combinations; the first ${covering} cover all pairs of values`);
 
-const memory = keepRounds(createPlayer());
-const naive = keepRounds(createNaivePlayer());
+const memory = recordRounds(createPlayer());
+const naive = recordRounds(createNaivePlayer());
 const hostArguments = ['--strategies', CODE.strategies, '--protocols', CODE.protocols];
 // All combinations are played on the same processes, which are configured again for each of them.
-const processes = keepRounds(
+const processes = recordRounds(
   createProcessPlayer({
     ...{ nodesPerHost: NODES_PER_HOST, processes: PROCESSES, retries: 0, runsAtOnce: 1, notice },
     start: (count, signal) =>
@@ -86,7 +86,7 @@ for (const { seconds, what } of times.sort((a, b) => b.seconds - a.seconds).slic
 }
 process.exitCode = different === 0 ? 0 : 1;
 
-function isSameBesidesSums(a: KeptRun, b: KeptRun): boolean {
+function isSameBesidesSums(a: RecordedRun, b: RecordedRun): boolean {
   const [one, other] = [a, b].map((run) => ({ ...run, sums: null }));
   return isDeepStrictEqual(one, other);
 }

@@ -7,24 +7,27 @@
  * and a row, and writes them to storage/: a folder or S3. pictures/ draws the rounds of a run.
  */
 export { type Column, describeRuns, mergeColumns } from './record/describe-runs.ts';
-export { createRoundsKeeper, type KeptRun } from './record/history.ts';
+export { createRoundsRecorder, type RecordedRun } from './record/history.ts';
 export { createDrawer, type Drawer } from './record/pictures.ts';
-export { createRecorder } from './record/record.ts';
 export { playedAlgorithm, recordOf } from './record/record-of.ts';
-export { type RecordedExecution, recordedExecution } from './record/recorded.ts';
+export { type RecordedExecution, recordedExecution } from './record/recorded-execution.ts';
+export { createRecorder, readRow } from './record/recorder.ts';
 export { runsCsvOf } from './record/rows.ts';
 export { graphText, readCode } from './record/sources.ts';
-export { readRow } from './record/stored-runs.ts';
 export { announceBetweenness, createMeasurer, type Measurer } from './run/measures.ts';
 export { tryRounds } from './run/pilot-run.ts';
-export { playRows } from './run/play-rows.ts';
 export { type OnRound, playRun } from './run/players/play-run.ts';
 export { createPlayer, type Player, type RunSetup } from './run/players/player.ts';
-export { type KeepingPlayer, type KeptSetup, keepRounds } from './run/players/recording-player.ts';
+export {
+  type RecordingPlayer,
+  type RecordingSetup,
+  recordRounds,
+} from './run/players/recording-player.ts';
 export {
   countRuns,
   type FinishedSimulation,
   type PlayedSimulation,
+  playRows,
   runSimulations,
 } from './run/run.ts';
 export { setupOf } from './run/run-setup.ts';

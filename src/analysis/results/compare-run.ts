@@ -2,8 +2,8 @@ import {
   createRecorder,
   describeRuns,
   drawerOf,
-  type KeptRun,
   type RecordedExecution,
+  type RecordedRun,
   recordOf,
 } from '../../simulation/index.ts';
 import type { Manifest, SimulationPlan } from '../../simulation/plan/index.ts';
@@ -28,7 +28,7 @@ export type CompareRun = (
   /** The graph's index in the plan. */
   graph: number,
   recorded: RecordedExecution,
-  outcome: KeptRun,
+  outcome: RecordedRun,
 ) => Promise<Difference | null>;
 
 interface Comparison {

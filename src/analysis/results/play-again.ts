@@ -4,11 +4,11 @@ import type { Strategies } from '../../model/strategies/index.ts';
 import {
   createMeasurer,
   createPlayer,
-  type KeepingPlayer,
-  type KeptSetup,
-  keepRounds,
+  type RecordingPlayer,
+  type RecordingSetup,
   recordedExecution,
   recordOf,
+  recordRounds,
   setupOf,
 } from '../../simulation/index.ts';
 import {
@@ -50,7 +50,7 @@ export async function* playAgain(
 ): AsyncGenerator<Difference | null> {
   let compare: Compare | null = null;
   let folder: string | null = null;
-  const player = keepRounds(createPlayer());
+  const player = recordRounds(createPlayer());
   const close = () => void player.close();
   options.signal.addEventListener('abort', close);
   try {
@@ -79,7 +79,7 @@ type Compare = (run: StoredRun) => Promise<Difference | null>;
 async function comparer(
   storage: Storage,
   folder: string,
-  play: KeepingPlayer['play'],
+  play: RecordingPlayer['play'],
   { paths, strategies, jobs, signal, notice }: PlayAgainOptions,
 ): Promise<Compare> {
   const key = manifestKey(folder);
@@ -96,7 +96,7 @@ async function comparer(
   const measurer = createMeasurer({
     ...{ jobs, signal, notice, exact: true, anew: true, sample: sampleOf(manifest) },
   });
-  const setups = new Map<string, Promise<KeptSetup>>();
+  const setups = new Map<string, Promise<RecordingSetup>>();
   const compareRun = runsPerBlockOf(manifest) === null ? compareObjects : compareLines;
   const compare = compareRun(storage, { plan, manifest, signal, notice });
   const compareRow = await createCompareRow(storage, manifest, folder);

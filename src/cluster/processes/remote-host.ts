@@ -3,7 +3,7 @@ import { create, type MessageInitShape, toBinary } from '@bufbuild/protobuf';
 import { ConfigureRequestSchema } from '../../base/gen/gossip/v1/host_pb.ts';
 import type { NodeRange } from '../../engine/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
-import { createBackground } from '../../simulation/run/players/background.ts';
+import { createBackground } from '../../simulation/run/background.ts';
 import { configureRequest } from './configure-request.ts';
 import type { RemoteProcess } from './remote-process.ts';
 import { createRemoteRun, nameRounds, type RemoteRun, type RunsSettings } from './remote-run.ts';

@@ -2,63 +2,97 @@ import type { HistoryKind } from '../plan/index.ts';
 import type { OnRound } from '../run/players/play-run.ts';
 import type { RunResult } from '../run/players/tally.ts';
 import { historyWriter } from '../storage/index.ts';
-import { changesWriter } from './changes.ts';
 
-/** Which data to keep of the rounds of runs. */
-export interface WantedRounds {
+/** What to record of the rounds of runs. */
+export interface RoundsToRecord {
   readonly history: HistoryKind;
-  /** Keep values for pictures of runs with up to this many rounds; by default of none. */
-  readonly keptRounds?: number;
+  /** Record values for pictures of runs with up to this many rounds; by default of none. */
+  readonly pictureRounds?: number;
   /** The nodes' numbers for histories; null: their indices. */
   readonly numbers: Float64Array | null;
 }
 
-/** The data kept of the rounds of a run. */
-export interface KeptRounds {
-  /** The text of the history, in pieces; null if none is kept. */
+/** What is recorded of the rounds of a run. */
+export interface RecordedRounds {
+  /** The text of the history, in pieces; null if none is recorded. */
   readonly history: Uint8Array[] | null;
-  /** All values after each round, from round 0; null if they are not kept. */
+  /** All values after each round, from round 0; null if they are not recorded. */
   readonly valuesByRound: Float64Array[] | null;
 }
 
-/** The outcome of a run with its kept rounds. */
-export interface KeptRun extends RunResult, KeptRounds {}
+/** The result of a run with its recorded rounds. */
+export interface RecordedRun extends RunResult, RecordedRounds {}
 
-/** Keeps the rounds of one run. */
-export interface RoundsKeeper {
-  /** Listener for the rounds; absent if nothing is kept. */
+/** Records the rounds of one run. */
+export interface RoundsRecorder {
+  /** Listener for the rounds; absent if nothing is recorded. */
   readonly onRound?: OnRound;
-  /** Returns the data kept so far. */
-  kept(): KeptRounds;
+  /** Returns what is recorded so far. */
+  recorded(): RecordedRounds;
 }
 
-/** Creates a keeper for one run. */
-export function createRoundsKeeper(wanted: WantedRounds): RoundsKeeper {
-  const { history, keptRounds = 0, numbers } = wanted;
+/** Creates a recorder for the rounds of one run. */
+export function createRoundsRecorder(wanted: RoundsToRecord): RoundsRecorder {
+  const { history, pictureRounds = 0, numbers } = wanted;
   const hasHistory = history === 'rounds' || history === 'changes';
-  if (!hasHistory && keptRounds === 0)
-    return { kept: () => ({ history: null, valuesByRound: null }) };
-  let writer: ReturnType<typeof changesWriter> | null = null;
+  if (!hasHistory && pictureRounds === 0)
+    return { recorded: () => ({ history: null, valuesByRound: null }) };
+  let writer: ChangesWriter | null = null;
   let valuesByRound: Float64Array[] | null = null;
 
   function begin(nodeCount: number): void {
     const names = numbers ?? new Float64Array(nodeCount).map((_, node) => node);
     if (hasHistory) writer = history === 'rounds' ? historyWriter(names) : changesWriter(names);
-    valuesByRound = keptRounds > 0 ? [] : null;
+    valuesByRound = pictureRounds > 0 ? [] : null;
   }
 
   return {
     onRound(round, values) {
       if (round === 0) begin(values.length);
-      if (round > keptRounds) valuesByRound = null;
+      if (round > pictureRounds) valuesByRound = null;
       writer?.add(values);
       valuesByRound?.push(values.slice());
     },
-    kept: () => ({ history: writer?.pieces() ?? null, valuesByRound }),
+    recorded: () => ({ history: writer?.pieces() ?? null, valuesByRound }),
   };
 }
 
-/** Returns the arrays that hold the kept data. */
-export function piecesOf({ history, valuesByRound }: KeptRounds): (Uint8Array | Float64Array)[] {
+/** Returns the arrays that hold the recorded rounds. */
+export function piecesOf({
+  history,
+  valuesByRound,
+}: RecordedRounds): (Uint8Array | Float64Array)[] {
   return [...(history ?? []), ...(valuesByRound ?? [])];
+}
+
+/** Collects the changes of each round of a run as the text of `<simulation>_changes.jsonl`. */
+interface ChangesWriter {
+  /** Adds the values after a round, one per node. The first call takes the start values, which are all written. */
+  add(values: Float64Array): void;
+  /** Returns the text so far as UTF-8, in pieces. */
+  pieces(): Uint8Array[];
+}
+
+/** Creates a writer of one JSON object per line: {"round_num": 3, "nodes": [numbers], "values": [their new values]}. */
+function changesWriter(numbers: Float64Array): ChangesWriter {
+  const encoder = new TextEncoder();
+  const pieces: Uint8Array[] = [];
+  let before: Float64Array | null = null;
+  let round = 0;
+  return {
+    add(values) {
+      const nodes: number[] = [];
+      const changed: number[] = [];
+      for (let node = 0; node < values.length; node++) {
+        if (before !== null && values[node] === before[node]) continue;
+        nodes.push(numbers[node]);
+        changed.push(values[node]);
+      }
+      before ??= new Float64Array(values.length);
+      before.set(values);
+      const line = JSON.stringify({ round_num: round++, nodes, values: changed });
+      pieces.push(encoder.encode(`${line}\n`));
+    },
+    pieces: () => pieces,
+  };
 }

@@ -3,12 +3,12 @@ import { adjacencyText, type GraphSource } from '../../graph/index.ts';
 import { mostRounds, tooManyRounds } from '../pictures/limits.ts';
 import type { Pictures } from '../pictures/pictures.ts';
 import type { Storage } from '../storage/index.ts';
-import type { KeptRounds } from './history.ts';
-import type { RecordedExecution } from './recorded.ts';
+import type { RecordedRounds } from './history.ts';
+import type { RecordedExecution } from './recorded-execution.ts';
 
 /** Draws runs on one graph and stores the pictures. */
 export interface Drawer {
-  draw(recorded: RecordedExecution, run: number, kept: KeptRounds): Promise<void>;
+  draw(recorded: RecordedExecution, run: number, rounds: RecordedRounds): Promise<void>;
 }
 
 /** Settings of a drawer. */
@@ -44,7 +44,7 @@ export async function createDrawer(settings: DrawerSettings): Promise<Drawer | n
   async function drawOne(
     recorded: RecordedExecution,
     run: number,
-    { valuesByRound: values }: KeptRounds,
+    { valuesByRound: values }: RecordedRounds,
   ): Promise<void> {
     if (values === null) return notice(tooManyRounds(name, graph));
     const pictured = {

@@ -8,9 +8,9 @@ import { playAssignment } from '../../cluster/kubernetes/assignment/play-assignm
 import { parseManifest } from '../plan/manifest.ts';
 import { planOn } from '../plan/plan.ts';
 import { createDirectoryStorage, manifestKey, type RunRow, runKey } from '../storage/index.ts';
-import { runPlaceAt } from './recorded.ts';
+import { runPlaceAt } from './recorded-execution.ts';
+import { readStoredRows } from './recorder.ts';
 import { complete, spread } from './rows.ts';
-import { readKept } from './stored-runs.ts';
 
 test('looks up all rows, first those that are far apart', () => {
   fc.assert(
@@ -56,7 +56,7 @@ test('a worker that is not the last one stops looking early', () =>
     };
     const rows: RunRow[] = [];
     for (let place = 100; place < 200; place++) {
-      rows[place] = (await readKept(storage, runPlaceAt(plan, place), null))[0];
+      rows[place] = (await readStoredRows(storage, runPlaceAt(plan, place), null))[0];
     }
     await complete(plan, manifest, { first: 100, end: 200 }, rows, { ...storage, get });
     assert.ok(looked > 0 && looked <= 2 * 16, String(looked));

@@ -12,9 +12,8 @@ import {
 } from '../plan/index.ts';
 import { type RunRow, runsCsv, runsCsvKey, type Storage } from '../storage/index.ts';
 import { type Cells, describeRuns, mergeColumns, type RunsDescription } from './describe-runs.ts';
-import { createRecorder } from './record.ts';
-import { recordedExecution, runPlaceAt } from './recorded.ts';
-import { readKept } from './stored-runs.ts';
+import { recordedExecution, runPlaceAt } from './recorded-execution.ts';
+import { createRecorder, readStoredRows } from './recorder.ts';
 
 /** Number of rows that are looked up at a time. */
 const LOOKUPS = 16;
@@ -112,7 +111,7 @@ async function findRows(
     }
   }
   async function find(run: number) {
-    const found = await readKept(storage, runPlaceAt(plan, run), size);
+    const found = await readStoredRows(storage, runPlaceAt(plan, run), size);
     if (found.length === 0) all = false;
     for (const row of found) rows[placeOfRun(plan, row)] = row;
   }

@@ -9,7 +9,7 @@ import type { PlannedGraph } from '../plan/index.ts';
 import { definedScores, estimateNotice, measureNodes } from './node-measures.ts';
 
 /** How measures are computed, and where notices go. */
-export interface MeasureOptions {
+export interface MeasurerOptions {
   /** Worker threads. */
   readonly jobs: number;
   /** Compute exact betweenness even if it takes long. */
@@ -44,7 +44,7 @@ const LONGEST_SECONDS = 600;
 const NOTABLE_SECONDS = 5;
 
 /** Creates a measurer that caches its results while the graphs are in use. */
-export function createMeasurer(options: MeasureOptions): Measurer {
+export function createMeasurer(options: MeasurerOptions): Measurer {
   const known = new WeakMap<Graph, Map<string, Promise<Uint32Array | Float64Array>>>();
 
   function once<T extends Uint32Array | Float64Array>(
@@ -92,7 +92,7 @@ export function createMeasurer(options: MeasureOptions): Measurer {
  */
 export function announceBetweenness(
   { graph, name }: MeasurableGraph['source'],
-  { jobs, exact, anew, notice }: Pick<MeasureOptions, 'jobs' | 'exact' | 'anew' | 'notice'>,
+  { jobs, exact, anew, notice }: Pick<MeasurerOptions, 'jobs' | 'exact' | 'anew' | 'notice'>,
   estimate = estimateBetweennessSeconds,
 ): void {
   const seconds = estimate(graph, jobs, anew);
@@ -109,7 +109,7 @@ async function betweennessOf(
   source: MeasurableGraph['source'],
   kept: ReturnType<typeof keepMeasures>,
   key: Key,
-  options: MeasureOptions,
+  options: MeasurerOptions,
 ): Promise<Float64Array> {
   const { jobs, sample, signal, notice } = options;
   if (sample !== null) {

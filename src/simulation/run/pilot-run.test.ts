@@ -62,7 +62,7 @@ test('tries some of the executions', async () => {
   assert.is(tried, 9);
 });
 
-test('counts runs that do not finish in the trial', async () => {
+test('counts runs that do not finish in pilot runs', async () => {
   const plan = await planOf([path(100_000)], { repetitions: 1 });
   const { byGraph, tried, unfinished } = await tryRounds(plan, measurer);
   assert.equal([tried, unfinished], [1, 1]);
@@ -77,7 +77,7 @@ test('a run that reaches maxRounds counts as finished', async () => {
   assert.equal([byGraph, unfinished], [[7], 0]);
 });
 
-test('nodes pick uniformly in the trial if measuring takes long', async () => {
+test('nodes pick uniformly in pilot runs if measuring takes long', async () => {
   const measured: string[] = [];
   const watched = {
     ...measurer,

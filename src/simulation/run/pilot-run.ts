@@ -12,16 +12,16 @@ import type { Measurer } from './measures.ts';
 import { playRun } from './players/play-run.ts';
 import { setupOf } from './run-setup.ts';
 
-/** Maximum number of exchanges in all trial runs: they take a second or less. */
+/** Maximum number of exchanges in all pilot runs: they take a second or less. */
 const MOST_EXCHANGES = 20_000_000;
 /**
- * Maximum number of trial runs per execution, of executions per graph, and of graphs. The others are assumed to be
+ * Maximum number of pilot runs per execution, of executions per graph, and of graphs. The others are assumed to be
  * similar.
  */
 const RUNS = 3;
 const EXECUTIONS = 3;
 const GRAPHS = 8;
-/** If measuring takes longer, in seconds, nodes pick uniformly in the trial. */
+/** If measuring takes longer, in seconds, nodes pick uniformly in the pilot runs. */
 const LONGEST_MEASURING = 1;
 
 /**

@@ -3,7 +3,7 @@ import type { RunPlace, RunRow, Storage } from '../storage/index.ts';
 import type { Measurer } from './measures.ts';
 import type { OnRound } from './players/play-run.ts';
 import type { Player } from './players/player.ts';
-import type { KeptSetup } from './players/recording-player.ts';
+import type { RecordingSetup } from './players/recording-player.ts';
 
 /** Hosts in other processes, which play the runs instead of this one. */
 export interface RemoteHosts {
@@ -39,5 +39,5 @@ export interface RunOptions {
   /** Called when all graphs are measured. */
   readonly onMeasured?: () => void;
   /** Returns a listener for the rounds of a run that begins. Not called for runs in worker threads. */
-  readonly watch?: (setup: KeptSetup, place: RunPlace) => OnRound;
+  readonly watch?: (setup: RecordingSetup, place: RunPlace) => OnRound;
 }

@@ -1,6 +1,6 @@
 import { withDefaultSignals } from '../../base/runtime/index.ts';
 import type { Manifest, SimulationPlan } from '../plan/index.ts';
-import type { KeptSetup } from './players/recording-player.ts';
+import type { RecordingSetup } from './players/recording-player.ts';
 import type { RunOptions } from './run-options.ts';
 import { setupBy } from './setup-by.ts';
 
@@ -14,6 +14,6 @@ export function setupOf(
   execution: number,
   options: Pick<RunOptions, 'measurer' | 'notice'>,
   share: boolean,
-): Promise<KeptSetup> {
+): Promise<RecordingSetup> {
   return setupBy(plan, manifest, graph, execution, options, share, withDefaultSignals);
 }

@@ -14,14 +14,17 @@ import {
   sizeOfPart,
   wholeOf,
 } from '../plan/index.ts';
-import { type KeptRounds, type KeptRun, piecesOf } from '../record/history.ts';
+import { piecesOf, type RecordedRounds, type RecordedRun } from '../record/history.ts';
+import { recordOf } from '../record/record-of.ts';
+import { recordedExecution } from '../record/recorded-execution.ts';
 import { createTimings } from '../record/timings.ts';
-import type { RunRow } from '../storage/index.ts';
-import { createBackground } from './players/background.ts';
+import { type RunRow, rowOfRecord } from '../storage/index.ts';
+import { createBackground } from './background.ts';
 import { createPlayer } from './players/player.ts';
-import { type KeepingPlayer, keepRounds } from './players/recording-player.ts';
+import { type RecordingPlayer, recordRounds } from './players/recording-player.ts';
 import { createThreadPlayer } from './players/thread-player.ts';
 import type { RunOptions } from './run-options.ts';
+import { setupOf } from './run-setup.ts';
 import { tasksOf } from './tasks.ts';
 
 /**
@@ -65,7 +68,7 @@ export async function runSimulations(
   const tasks = tasksOf(finished, options, useThreads ? threads : 1);
   const timings = createTimings(options.storage);
   const writing = createBackground(RUNS_WRITTEN, BYTES_WRITTEN);
-  const players: KeepingPlayer[] = [];
+  const players: RecordingPlayer[] = [];
   const close = () => Promise.all(players.map((player) => player.close()));
   const abort = () => void close();
   options.signal.addEventListener('abort', abort);
@@ -78,16 +81,16 @@ export async function runSimulations(
         for await (const task of takeFrom(tasks)) {
           options.signal.throwIfAborted();
           const { setup, place, repetitions, recorder } = task;
-          const store = async (repetition: number, outcome: KeptRun) => {
-            const kept = await recorder.record(repetition, outcome);
-            const { timing } = outcome;
+          const store = async (repetition: number, result: RecordedRun) => {
+            const stored = await recorder.record(repetition, result);
+            const { timing } = result;
             if (timing !== undefined) await timings.add({ ...place, run: repetition }, timing);
-            for (const row of kept) await task.done(row);
+            for (const row of stored) await task.done(row);
           };
           await player.playAll(
             setup,
             repetitions,
-            (run, outcome) => writing.start(sizeOf(outcome), () => store(run, outcome)),
+            (run, result) => writing.start(sizeOf(result), () => store(run, result)),
             (run) => options.watch?.(setup, { ...place, run }),
           );
         }
@@ -110,18 +113,18 @@ export async function runSimulations(
 }
 
 /** Returns the memory that a run's history and picture values take, in bytes. */
-function sizeOf(kept: KeptRounds): number {
-  return piecesOf(kept).reduce((sum, { byteLength }) => sum + byteLength, 0);
+function sizeOf(rounds: RecordedRounds): number {
+  return piecesOf(rounds).reduce((sum, { byteLength }) => sum + byteLength, 0);
 }
 
 /** Returns the player once for each run that it can play at a time. */
-function loopsOf(player: KeepingPlayer): KeepingPlayer[] {
+function loopsOf(player: RecordingPlayer): RecordingPlayer[] {
   return Array.from({ length: player.atOnce }, () => player);
 }
 
-async function playerOf({ processes }: RunOptions, useThreads: boolean): Promise<KeepingPlayer> {
-  if (processes !== null) return keepRounds(await processes.createPlayer());
-  return useThreads ? createThreadPlayer() : keepRounds(createPlayer());
+async function playerOf({ processes }: RunOptions, useThreads: boolean): Promise<RecordingPlayer> {
+  if (processes !== null) return recordRounds(await processes.createPlayer());
+  return useThreads ? createThreadPlayer() : recordRounds(createPlayer());
 }
 
 /**
@@ -177,4 +180,64 @@ function work(plans: readonly SimulationPlan[], partOf: (plan: SimulationPlan) =
     (sum, plan) => plan.graphs.reduce((nodes, _, index) => nodes + ofGraph(plan, index), sum),
     0,
   );
+}
+
+/**
+ * Plays some repetitions (from 1) of every execution on every graph in memory. Returns the rows that runSimulations
+ * would record, but stores nothing. The manifests lack communities and samples.
+ */
+export async function playRows(
+  plans: readonly SimulationPlan[],
+  repetitions: Part,
+  options: Pick<RunOptions, 'measurer' | 'jobs' | 'notice'>,
+): Promise<PlayedSimulation[]> {
+  const count = sizeOfPart(repetitions);
+  const nodes = plans
+    .flatMap(({ graphs, executions }) =>
+      graphs.map(({ source }) => source.graph.nodeCount * executions.length),
+    )
+    .reduce((sum, more) => sum + more, 0);
+  const threads = Math.min(options.jobs, count);
+  const useThreads = threads > 1 && nodes * count > FEW_EXCHANGES;
+  const players = useThreads
+    ? Array.from({ length: threads }, createThreadPlayer)
+    : [recordRounds(createPlayer())];
+  try {
+    const played: PlayedSimulation[] = [];
+    for (const plan of plans) {
+      played.push(await playPlan(plan, repetitions, players, options, useThreads));
+    }
+    return played;
+  } finally {
+    await Promise.all(players.map((player) => player.close()));
+  }
+}
+
+async function playPlan(
+  plan: SimulationPlan,
+  { first, end }: Part,
+  players: readonly RecordingPlayer[],
+  options: Pick<RunOptions, 'measurer' | 'notice'>,
+  share: boolean,
+): Promise<PlayedSimulation> {
+  const measured = plan.graphs.map(() => ({ communities: null, betweennessSample: null }));
+  const manifest = manifestOf(plan, measured, 'none', '');
+  const rows: RunRow[] = [];
+  for (const graph of plan.graphs.keys()) {
+    for (const execution of plan.executions.keys()) {
+      const setup = await setupOf(plan, manifest, graph, execution, options, share);
+      const recorded = recordedExecution(plan, manifest, graph, execution + 1);
+      const from = rows.length;
+      await Promise.all(
+        players.map(async (player, index) => {
+          const runs: number[] = [];
+          for (let run = first + index; run < end; run += players.length) runs.push(run);
+          await player.playAll(setup, runs, async (run, result) => {
+            rows[from + run - first] = rowOfRecord(recordOf(recorded, run, result));
+          });
+        }),
+      );
+    }
+  }
+  return { plan, manifest, rows };
 }

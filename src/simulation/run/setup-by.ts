@@ -5,7 +5,7 @@ import { EQUAL, weigh } from '../../model/strategies/weights.ts';
 import { mostRounds } from '../pictures/limits.ts';
 import { at } from '../plan/at.ts';
 import type { Manifest, SimulationPlan } from '../plan/index.ts';
-import type { KeptSetup } from './players/recording-player.ts';
+import type { RecordingSetup } from './players/recording-player.ts';
 import type { RunOptions } from './run-options.ts';
 
 /** Runs work that may keep the thread busy for long, such as the code of a strategy. */
@@ -25,7 +25,7 @@ export async function setupBy(
   options: Pick<RunOptions, 'measurer' | 'notice'>,
   share: boolean,
   doWork: DoWork,
-): Promise<KeptSetup> {
+): Promise<RecordingSetup> {
   const planned = plan.graphs[graphIndex];
   const { source, words, start, rates, attributes, faults } = planned;
   const { algorithm, aggregate, schedule, seed, spec, maxRounds } = plan;
@@ -70,7 +70,7 @@ export async function setupBy(
       maxRounds,
       history: manifest.history,
       aggregate,
-      keptRounds: spec.visualize ? mostRounds(graph) : 0,
+      pictureRounds: spec.visualize ? mostRounds(graph) : 0,
       numbers: graph.numbers,
     },
   };

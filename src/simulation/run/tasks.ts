@@ -13,14 +13,18 @@ import {
   sizeOfPart,
   wholeOf,
 } from '../plan/index.ts';
-import { createBlockRecorder, createBlocks } from '../record/blocks.ts';
 import { createDrawer, type Drawer } from '../record/pictures.ts';
-import { createRecorder, type Recorder } from '../record/record.ts';
-import { type RecordedExecution, recordedExecution } from '../record/recorded.ts';
+import { type RecordedExecution, recordedExecution } from '../record/recorded-execution.ts';
+import {
+  createBlockRecorder,
+  createBlocks,
+  createRecorder,
+  type Recorder,
+} from '../record/recorder.ts';
 import { complete, writeAverage } from '../record/rows.ts';
 import { recordCode, recordGraph } from '../record/sources.ts';
 import type { RunRow, Storage } from '../storage/index.ts';
-import type { KeptSetup } from './players/recording-player.ts';
+import type { RecordingSetup } from './players/recording-player.ts';
 import type { RunOptions } from './run-options.ts';
 import { setupOf } from './run-setup.ts';
 import { runsPerTask } from './runs-per-task.ts';
@@ -30,7 +34,7 @@ const LOOKUPS = 16;
 
 /** Runs of one execution to play together, and where their results go. */
 export interface Task {
-  readonly setup: KeptSetup;
+  readonly setup: RecordingSetup;
   readonly repetitions: readonly number[];
   readonly recorder: Recorder;
   readonly place: RecordedExecution['place'];
@@ -50,7 +54,7 @@ interface Playing {
   /** Caches the recorder factory of the last graph. */
   readonly recorders: Cache<RecorderOf>;
   /** Caches the setup of the last execution. */
-  readonly setups: Cache<KeptSetup>;
+  readonly setups: Cache<RecordingSetup>;
   done(row: RunRow, played: boolean): Promise<void>;
 }
 
@@ -79,7 +83,7 @@ export async function* tasksOf(
       ...{ plan, manifest, done: counter({ plan, manifest, part, rows }, options) },
       isBegun: manifest !== wanted || partsOf !== undefined,
       recorders: lastOf<RecorderOf>(),
-      setups: lastOf<KeptSetup>(),
+      setups: lastOf<RecordingSetup>(),
     };
     for await (const one of partsOf?.(plan, size) ?? [part]) {
       yield* tasksOfPart(playing, one, options, threads);
@@ -140,11 +144,11 @@ async function* tasksOfPart(
       const recorder = recorderOf(recorded);
       const { place } = recorded;
       const repetitions = { first: runs.first - whole.first + 1, end: runs.end - whole.first + 1 };
-      const taskOf = (setup: KeptSetup, some: readonly number[]): Task => {
+      const taskOf = (setup: RecordingSetup, some: readonly number[]): Task => {
         return { setup, repetitions: some, recorder, place, done: (row) => done(row, true) };
       };
       let missing: number[] = [];
-      let setup: KeptSetup | null = null;
+      let setup: RecordingSetup | null = null;
       for await (const [repetition, before] of runsOf(recorder, repetitions, isBegun)) {
         if (before !== null) {
           await done(before, false);

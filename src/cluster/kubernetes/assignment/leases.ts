@@ -27,8 +27,8 @@ import {
   sizeOfPart,
   wholeOf,
 } from '../../../simulation/plan/index.ts';
-import { runPlaceAt } from '../../../simulation/record/recorded.ts';
-import { readKept } from '../../../simulation/record/stored-runs.ts';
+import { runPlaceAt } from '../../../simulation/record/recorded-execution.ts';
+import { readStoredRows } from '../../../simulation/record/recorder.ts';
 import {
   leaseKey,
   leaseOfKey,
@@ -144,7 +144,7 @@ export function createLeases(options: LeaseOptions): Leases {
         const check = async (stretch: number) => {
           const part = partOf(stretch);
           const run = runPlaceAt(plan, part.end - 1);
-          if ((await readKept(storage, run, size)).length === 0) return;
+          if ((await readStoredRows(storage, run, size)).length === 0) return;
           left.delete(stretch);
           found.push(part);
           onFound(part);

@@ -4,7 +4,7 @@ import type { Parameters } from '../../../model/strategies/index.ts';
 import {
   createDrawer,
   createRecorder,
-  createRoundsKeeper,
+  createRoundsRecorder,
   type Drawer,
   playedAlgorithm,
   playRun,
@@ -77,7 +77,7 @@ export async function playPublishedNodes(
       maxRounds: maxRounds ?? DEFAULT_MAX_ROUNDS,
       history: 'rounds',
       aggregate: 'minimum',
-      keptRounds: variables.VISUALIZE ? mostRounds(graph) : 0,
+      pictureRounds: variables.VISUALIZE ? mostRounds(graph) : 0,
       numbers: Float64Array.from(nodes, ({ number }) => number),
     } as const;
     const drawer = variables.VISUALIZE ? await drawerOf(environment, options) : null;
@@ -91,10 +91,10 @@ export async function playPublishedNodes(
       );
       const recorder = createRecorder(storage, recorded, drawer);
       for (let repetition = 1; repetition <= variables.REPETITIONS; repetition++) {
-        const keeper = createRoundsKeeper(settings);
-        const outcome = await playRun(hosts, settings, repetition, signal, keeper.onRound);
+        const rounds = createRoundsRecorder(settings);
+        const outcome = await playRun(hosts, settings, repetition, signal, rounds.onRound);
         signal.throwIfAborted();
-        const { history, valuesByRound } = keeper.kept();
+        const { history, valuesByRound } = rounds.recorded();
         const [row] = await recorder.record(repetition, {
           ...outcome,
           counts: { ...outcome.counts, useful: hosts.useful },

@@ -10,9 +10,9 @@ import {
 } from '../../../apps/cli/command.fixture.ts';
 import { generate, ring } from '../../../graph/generators/index.ts';
 import { shareGraph } from '../../../graph/share.ts';
-import type { KeptRun } from '../../record/history.ts';
+import type { RecordedRun } from '../../record/history.ts';
 import { createPlayer } from './player.ts';
-import { type KeptSetup, keepRounds } from './recording-player.ts';
+import { type RecordingSetup, recordRounds } from './recording-player.ts';
 import { createThreadPlayer } from './thread-player.ts';
 
 /** Number of simulations to try; `.ci/run long-fuzz` tries more. */
@@ -81,11 +81,11 @@ test('results in lanes have the same bytes as those of the loops in JavaScript',
 });
 
 test('a worker thread plays the same runs in lanes, with every kind of start value', async () => {
-  const here = keepRounds(createPlayer());
+  const here = recordRounds(createPlayer());
   const there = createThreadPlayer();
   const repetitions = Array.from({ length: 40 }, (_, i) => 3 + i);
   for (const kind of ['random', 'numbers'] as const) {
-    const setup: KeptSetup = {
+    const setup: RecordingSetup = {
       host: {
         graph: shareGraph(ring(300)),
         ...{ graphWords: [1, 2], seed: 5, weights: null, memory: 'none', priorPartnerFactor: 1 },
@@ -94,11 +94,15 @@ test('a worker thread plays the same runs in lanes, with every kind of start val
       },
       run: { maxRounds: 1000, history: 'changes', aggregate: 'maximum', numbers: null },
     };
-    const expected = new Map<number, KeptRun>();
+    const expected = new Map<number, RecordedRun>();
     for (const run of repetitions) expected.set(run, await here.play(setup, run));
     for (const player of [here, there]) {
-      const found = new Map<number, KeptRun>();
-      await player.playAll(setup, repetitions, async (run, kept) => void found.set(run, kept));
+      const found = new Map<number, RecordedRun>();
+      await player.playAll(
+        setup,
+        repetitions,
+        async (run, recorded) => void found.set(run, recorded),
+      );
       assert.equal(new Map([...found].sort(([a], [b]) => a - b)), expected);
     }
   }

@@ -1,8 +1,8 @@
-import type { Host } from '../../../engine/index.ts';
+import { nextTurn } from '../../../base/runtime/next-turn.ts';
+import type { Host, Lanes } from '../../../engine/index.ts';
 import { type Aggregate, type Damage, finalValue, spread } from '../../../model/index.ts';
 import { addCounts, NO_COUNTS } from '../../../model/node/counters.ts';
-import { isPauseDue, pause } from './pause.ts';
-import { createTally, type RunResult } from './tally.ts';
+import { createTally, type RunResult, type RunTally } from './tally.ts';
 
 /** Settings that all runs of an execution share, in addition to the host's configuration. */
 export interface RunSettings {
@@ -48,7 +48,7 @@ export async function playRun(
     }
     const over = progress.converged || round === settings.maxRounds;
     onRound?.(round, await host.values(), over);
-    if (isPauseDue()) await pause(signal);
+    if (isYieldDue()) await yieldNow(signal);
   } while (!progress.converged && tally.rounds < settings.maxRounds);
   const damage = await host.damage?.();
   values = await host.values();
@@ -76,4 +76,96 @@ function valuesUp(values: Float64Array, { isDown }: Damage): Float64Array {
 
 function shortSpread(values: Float64Array): number {
   return Number(spread(values).toPrecision(4));
+}
+
+/** Takes the result of a repetition. The player waits for it. */
+export type OnResult<Result> = (repetition: number, result: Result) => Promise<void>;
+/** Returns the listener for the rounds of a repetition that begins. */
+export type ListenTo = (repetition: number) => OnRound | undefined;
+
+/** A run in a lane. */
+interface LaneRun {
+  readonly repetition: number;
+  readonly tally: RunTally;
+  readonly onRound: OnRound | undefined;
+  /** Exchanges so far that changed a value. */
+  useful: number;
+}
+
+/**
+ * Plays repetitions in lanes, as playRun does on a host. When a run ends, its lane gets the next repetition.
+ *
+ * @throws the signal's reason if it aborts
+ */
+export async function playLanes(
+  lanes: Lanes,
+  { maxRounds }: Pick<RunSettings, 'maxRounds'>,
+  repetitions: readonly number[],
+  done: OnResult<RunResult>,
+  listenTo?: ListenTo,
+  signal?: AbortSignal,
+): Promise<void> {
+  const { nodeCount } = lanes;
+  const waiting = [...repetitions].reverse();
+
+  function begin(lane: number): LaneRun | null {
+    const repetition = waiting.pop();
+    if (repetition === undefined) return null;
+    const holding = lanes.begin(lane, repetition);
+    const onRound = listenTo?.(repetition);
+    onRound?.(0, lanes.valuesOf(lane), false);
+    return { repetition, onRound, useful: 0, tally: createTally(nodeCount, holding, holding) };
+  }
+
+  const runs = Array.from({ length: lanes.count }, (_, lane) => begin(lane));
+  while (runs.some((run) => run !== null)) {
+    const rounds = lanes.play();
+    const over: number[] = [];
+    for (let lane = 0; lane < runs.length; lane++) {
+      const run = runs[lane];
+      if (run === null) continue;
+      const holding = rounds.holding[lane];
+      run.useful += rounds.useful[lane];
+      run.tally.add(holding, holding);
+      const isOver = holding === nodeCount || run.tally.rounds === maxRounds;
+      run.onRound?.(run.tally.rounds, lanes.valuesOf(lane), isOver);
+      if (isOver) over.push(lane);
+    }
+    const busiest = over.length > 0 ? lanes.busiest(over) : [];
+    for (const [index, lane] of over.entries()) {
+      const { repetition, tally, useful } = runs[lane]!;
+      const converged = rounds.holding[lane] === nodeCount;
+      const value = converged ? lanes.finalOf(lane) : null;
+      const exchanges = tally.rounds * lanes.exchanges;
+      const counts = { ...NO_COUNTS, exchanges, useful, messages: 2 * exchanges };
+      const result = tally.end({ converged, value, counts, busiest: busiest[index] });
+      lanes.end(lane);
+      runs[lane] = begin(lane);
+      await done(repetition, result);
+    }
+    if (isYieldDue()) await yieldNow(signal);
+  }
+}
+
+/** Longest time for which runs block the event loop, in milliseconds. */
+const LONGEST_BLOCK = 50;
+/**
+ * When the event loop last ran. Shared by all runs in this thread, since many short runs block it like a long one does.
+ */
+let lastYield = 0;
+
+/** Whether runs have blocked the event loop for so long that they should call `yieldNow`. */
+function isYieldDue(): boolean {
+  return performance.now() - lastYield > LONGEST_BLOCK;
+}
+
+/**
+ * Lets the event loop run.
+ *
+ * @throws the signal's reason if it aborts
+ */
+async function yieldNow(signal?: AbortSignal): Promise<void> {
+  await nextTurn();
+  signal?.throwIfAborted();
+  lastYield = performance.now();
 }

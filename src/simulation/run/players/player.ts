@@ -8,8 +8,14 @@ import {
   type RoundsKernel,
 } from '../../../engine/index.ts';
 import type { HostConfiguration } from '../../../model/index.ts';
-import { type ListenTo, type OnOutcome, playLanes } from './play-lanes.ts';
-import { type OnRound, playRun, type RunSettings } from './play-run.ts';
+import {
+  type ListenTo,
+  type OnResult,
+  type OnRound,
+  playLanes,
+  playRun,
+  type RunSettings,
+} from './play-run.ts';
 import type { RunResult } from './tally.ts';
 
 /** The setup that all runs of an execution on a graph share. */
@@ -29,7 +35,7 @@ export interface Player {
   playAll?(
     setup: RunSetup,
     repetitions: readonly number[],
-    done: OnOutcome<RunResult>,
+    done: OnResult<RunResult>,
     listenTo?: ListenTo,
   ): Promise<void>;
   /** Stops immediately, together with the runs in progress. */

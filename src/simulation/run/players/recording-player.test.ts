@@ -5,10 +5,10 @@ import { graphFromEdges } from '../../../graph/index.ts';
 import { shareGraph } from '../../../graph/share.ts';
 import type { HistoryKind } from '../../plan/history.ts';
 import { createPlayer } from './player.ts';
-import { type KeptSetup, keepRounds } from './recording-player.ts';
+import { type RecordingSetup, recordRounds } from './recording-player.ts';
 import { createThreadPlayer } from './thread-player.ts';
 
-function setup(history: HistoryKind, maxRounds = 1000): KeptSetup {
+function setup(history: HistoryKind, maxRounds = 1000): RecordingSetup {
   return {
     host: {
       graph: shareGraph(ring(50)),
@@ -23,12 +23,12 @@ function setup(history: HistoryKind, maxRounds = 1000): KeptSetup {
       redraw: 'run',
       tolerance: 0.001,
     },
-    run: { maxRounds, history, aggregate: 'minimum', keptRounds: 100, numbers: null },
+    run: { maxRounds, history, aggregate: 'minimum', pictureRounds: 100, numbers: null },
   };
 }
 
 test('a worker thread plays the same runs as this thread, with every kind of history', async () => {
-  const here = keepRounds(createPlayer());
+  const here = recordRounds(createPlayer());
   const there = createThreadPlayer();
   for (const kind of ['rounds', 'changes', 'none'] as const) {
     const what = setup(kind);
@@ -44,21 +44,24 @@ test('a worker thread plays the same runs as this thread, with every kind of his
 });
 
 test('keeps the values of runs up to the requested length, and only on request', async () => {
-  const player = keepRounds(createPlayer());
+  const player = recordRounds(createPlayer());
   const what = setup('rounds');
-  const kept = await player.play(what, 1);
-  const history = JSON.parse(Buffer.concat(kept.history!).toString());
-  for (const [round, values] of kept.valuesByRound!.entries()) {
+  const recorded = await player.play(what, 1);
+  const history = JSON.parse(Buffer.concat(recorded.history!).toString());
+  for (const [round, values] of recorded.valuesByRound!.entries()) {
     assert.equal([...values], Object.values(history[round].nodes));
   }
-  for (const keptRounds of [kept.rounds, kept.rounds - 1, 0]) {
-    const { valuesByRound } = await player.play({ ...what, run: { ...what.run, keptRounds } }, 1);
-    assert.is(valuesByRound === null, keptRounds < kept.rounds);
+  for (const pictureRounds of [recorded.rounds, recorded.rounds - 1, 0]) {
+    const { valuesByRound } = await player.play(
+      { ...what, run: { ...what.run, pictureRounds } },
+      1,
+    );
+    assert.is(valuesByRound === null, pictureRounds < recorded.rounds);
   }
 });
 
 test('many short runs do not block the event loop', async () => {
-  const player = keepRounds(createPlayer());
+  const player = recordRounds(createPlayer());
   const what = setup('none', 5);
   const { now } = performance;
   // A clock by which no run takes long, even on a busy machine.
@@ -77,17 +80,17 @@ test('many short runs do not block the event loop', async () => {
 });
 
 test('a listener gets every round and does not change the run', async () => {
-  const player = keepRounds(createPlayer());
-  const what = { ...setup('none'), run: { ...setup('none').run, keptRounds: 0 } };
+  const player = recordRounds(createPlayer());
+  const what = { ...setup('none'), run: { ...setup('none').run, pictureRounds: 0 } };
   const expected = await player.play(what, 1);
   const told: number[][] = [];
   const ends: boolean[] = [];
-  const outcome = await player.play(what, 1, (round, values, over) => {
+  const result = await player.play(what, 1, (round, values, over) => {
     assert.is(round, told.length);
     told.push([...values]);
     ends.push(over);
   });
-  assert.equal(outcome, expected);
+  assert.equal(result, expected);
   const { valuesByRound } = await player.play(setup('none'), 1);
   assert.equal(
     told,
@@ -104,24 +107,24 @@ test('closing a player ends an endless run', async () => {
   const endless = setup('none', 1_000_000_000);
   // Two pairs: the value of one never reaches the other.
   const graph = shareGraph(graphFromEdges(4, Uint32Array.of(0, 2), Uint32Array.of(1, 3)));
-  const parts: KeptSetup = {
+  const parts: RecordingSetup = {
     host: { ...endless.host, graph, start: { kind: 'numbers' } },
     run: endless.run,
   };
   for (const player of [createPlayer(), createThreadPlayer()]) {
-    const outcome = player.play(parts, 1).then(
+    const result = player.play(parts, 1).then(
       () => 'played',
       () => 'refused',
     );
     setTimeout(() => player.close(), 20);
-    assert.is(await outcome, 'refused');
+    assert.is(await result, 'refused');
   }
 });
 
 test('rejects with the error of a worker thread', async () => {
   const player = createThreadPlayer();
   const broken = { host: { ...setup('none').host, graph: null }, run: setup('none').run };
-  const error = await player.play(broken as unknown as KeptSetup, 1).then(
+  const error = await player.play(broken as unknown as RecordingSetup, 1).then(
     () => null,
     (reason: Error) => reason,
   );

@@ -1,54 +1,53 @@
 import {
-  createRoundsKeeper,
-  type KeptRun,
-  type RoundsKeeper,
-  type WantedRounds,
+  createRoundsRecorder,
+  type RecordedRun,
+  type RoundsRecorder,
+  type RoundsToRecord,
 } from '../../record/history.ts';
-import type { ListenTo, OnOutcome } from './play-lanes.ts';
-import type { OnRound, RunSettings } from './play-run.ts';
+import type { ListenTo, OnResult, OnRound, RunSettings } from './play-run.ts';
 import { type Player, playEach, type RunSetup } from './player.ts';
 
-/** The setup of runs, and which of their rounds to keep. */
-export interface KeptSetup extends RunSetup {
-  readonly run: RunSettings & WantedRounds;
+/** The setup of runs, and which of their rounds to record. */
+export interface RecordingSetup extends RunSetup {
+  readonly run: RunSettings & RoundsToRecord;
 }
 
-/** A player that also keeps the rounds that are to be recorded. */
-export interface KeepingPlayer extends Pick<Player, 'atOnce' | 'close'> {
-  play(setup: KeptSetup, repetition: number, onRound?: OnRound): Promise<KeptRun>;
+/** A player that also records the rounds of its runs. */
+export interface RecordingPlayer extends Pick<Player, 'atOnce' | 'close'> {
+  play(setup: RecordingSetup, repetition: number, onRound?: OnRound): Promise<RecordedRun>;
   /** Plays several repetitions, which may end in any order. */
   playAll(
-    setup: KeptSetup,
+    setup: RecordingSetup,
     repetitions: readonly number[],
-    done: OnOutcome<KeptRun>,
+    done: OnResult<RecordedRun>,
     listenTo?: ListenTo,
   ): Promise<void>;
 }
 
-/** Wraps a player so that it keeps the rounds of its runs. */
-export function keepRounds(player: Player): KeepingPlayer {
+/** Wraps a player so that it records the rounds of its runs. */
+export function recordRounds(player: Player): RecordingPlayer {
   const { playAll = playEach(player.play) } = player;
   return {
     atOnce: player.atOnce,
     async play(setup, repetition, onRound) {
-      const keeper = createRoundsKeeper(setup.run);
-      const outcome = await player.play(setup, repetition, both(keeper.onRound, onRound));
-      return { ...outcome, ...keeper.kept() };
+      const recorder = createRoundsRecorder(setup.run);
+      const result = await player.play(setup, repetition, both(recorder.onRound, onRound));
+      return { ...result, ...recorder.recorded() };
     },
     playAll(setup, repetitions, done, listenTo) {
-      const keepers = new Map<number, RoundsKeeper>();
+      const recorders = new Map<number, RoundsRecorder>();
       return playAll(
         setup,
         repetitions,
-        async (repetition, outcome) => {
-          const kept = keepers.get(repetition)!.kept();
-          keepers.delete(repetition);
-          await done(repetition, { ...outcome, ...kept });
+        async (repetition, result) => {
+          const rounds = recorders.get(repetition)!.recorded();
+          recorders.delete(repetition);
+          await done(repetition, { ...result, ...rounds });
         },
         (repetition) => {
-          const keeper = createRoundsKeeper(setup.run);
-          keepers.set(repetition, keeper);
-          return both(keeper.onRound, listenTo?.(repetition));
+          const recorder = createRoundsRecorder(setup.run);
+          recorders.set(repetition, recorder);
+          return both(recorder.onRound, listenTo?.(repetition));
         },
       );
     },

@@ -1,31 +1,31 @@
 import { startThread } from '../../../base/runtime/index.ts';
 import type { BehaviorOrigin } from '../../../model/index.ts';
-import type { KeptRun } from '../../record/history.ts';
-import type { KeepingPlayer, KeptSetup } from './recording-player.ts';
+import type { RecordedRun } from '../../record/history.ts';
+import type { RecordingPlayer, RecordingSetup } from './recording-player.ts';
 
 /** A request to the thread: the setup, or null if it has not changed, and the repetitions to play. */
 export interface ThreadRequest {
   /** Functions cannot be sent, so the thread loads the behavior itself. */
-  readonly setup: (KeptSetup & { readonly behavior: BehaviorOrigin | null }) | null;
+  readonly setup: (RecordingSetup & { readonly behavior: BehaviorOrigin | null }) | null;
   readonly repetitions: readonly number[];
 }
 
-/** The answers of the thread: the outcome of each repetition, then `over`, or the error that ended them. */
+/** The answers of the thread: the result of each repetition, then `over`, or the error that ended them. */
 export type ThreadReply =
-  | { readonly repetition: number; readonly outcome: KeptRun }
+  | { readonly repetition: number; readonly result: RecordedRun }
   | { readonly over: true }
   | { readonly error: unknown };
 
 /** The request in progress. */
 interface Waiting {
-  onOutcome(repetition: number, outcome: KeptRun): void;
+  onResult(repetition: number, result: RecordedRun): void;
   resolve(): void;
   reject(error: unknown): void;
 }
 
 /** Creates a player that runs in its own worker thread. Graphs and weights in shared memory are not copied. */
-export function createThreadPlayer(): KeepingPlayer {
-  let sent: KeptSetup | null = null;
+export function createThreadPlayer(): RecordingPlayer {
+  let sent: RecordingSetup | null = null;
   let broken: unknown = null;
   let waiting: Waiting | null = null;
   const fail = (error: unknown) => {
@@ -36,13 +36,13 @@ export function createThreadPlayer(): KeepingPlayer {
   worker.on('message', (reply: ThreadReply) => {
     if ('error' in reply) waiting?.reject(reply.error);
     else if ('over' in reply) waiting?.resolve();
-    else waiting?.onOutcome(reply.repetition, reply.outcome);
+    else waiting?.onResult(reply.repetition, reply.result);
   });
 
   function playAll(
-    setup: KeptSetup,
+    setup: RecordingSetup,
     repetitions: readonly number[],
-    done: (repetition: number, outcome: KeptRun) => Promise<void>,
+    done: (repetition: number, result: RecordedRun) => Promise<void>,
   ): Promise<void> {
     return new Promise((resolve, reject) => {
       if (broken !== null) return reject(broken);
@@ -50,8 +50,8 @@ export function createThreadPlayer(): KeepingPlayer {
       waiting = {
         reject,
         resolve: () => void allDone.then(resolve),
-        onOutcome(repetition, outcome) {
-          allDone = allDone.then(() => done(repetition, outcome));
+        onResult(repetition, result) {
+          allDone = allDone.then(() => done(repetition, result));
           allDone.catch(reject);
         },
       };
@@ -69,9 +69,9 @@ export function createThreadPlayer(): KeepingPlayer {
     atOnce: 1,
     playAll,
     async play(setup, repetition) {
-      const outcomes: KeptRun[] = [];
-      await playAll(setup, [repetition], async (_, outcome) => void outcomes.push(outcome));
-      return outcomes[0];
+      const results: RecordedRun[] = [];
+      await playAll(setup, [repetition], async (_, result) => void results.push(result));
+      return results[0];
     },
     async close() {
       await worker.terminate();

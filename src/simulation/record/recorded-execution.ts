@@ -12,7 +12,7 @@ import { outcomesOf, playedAlgorithm, type RowsOrigin } from './record-of.ts';
 export interface RecordedExecution extends RowsOrigin {
   readonly place: Omit<RunPlace, 'run'>;
   readonly history: HistoryKind;
-  /** Whether the curves of runs are kept with their rows. */
+  /** Whether the curves of runs are stored with their rows. */
   readonly hasCurves: boolean;
   /** Returns what the summaries of runs contain. It takes a pass over the graph, which runs in blocks do not need. */
   summarize(): Omit<Summary, 'rounds'>;

@@ -1,0 +1,165 @@
+import { mean } from '../../base/statistics/index.ts';
+import {
+  averageKey,
+  averageObject,
+  blockKey,
+  blockObject,
+  blockOfPlace,
+  changesKey,
+  historyKey,
+  parseBlock,
+  parseRunObject,
+  type RunBlock,
+  type RunPlace,
+  type RunRecord,
+  type RunRow,
+  recordLine,
+  rowOfRecord,
+  runKey,
+  runObject,
+  type Storage,
+  summaryKey,
+  summaryObject,
+} from '../storage/index.ts';
+import type { RecordedRun } from './history.ts';
+import type { Drawer } from './pictures.ts';
+import { recordOf } from './record-of.ts';
+import type { RecordedExecution } from './recorded-execution.ts';
+
+const JSON_TYPE = { contentType: 'application/json' };
+
+/** Stores the runs of one execution on one graph. */
+export interface Recorder {
+  /** Returns the row of a run that is already stored, or null. */
+  finished(repetition: number): Promise<RunRow | null>;
+  /** Records a run. Returns the rows that are now stored: none while a block is incomplete. */
+  record(repetition: number, result: RecordedRun): Promise<readonly RunRow[]>;
+  /** Writes the average over all repetitions if there are several. */
+  average(rows: readonly RunRow[]): Promise<void>;
+}
+
+/**
+ * Creates a recorder that writes separate objects for each run, the row last. It also draws the runs if a drawer is
+ * given.
+ */
+export function createRecorder(
+  storage: Storage,
+  recorded: RecordedExecution,
+  drawer: Drawer | null = null,
+): Recorder {
+  const { history, hasCurves } = recorded;
+  const summary = recorded.summarize();
+  const place = (run: number): RunPlace => ({ ...recorded.place, run });
+
+  return {
+    finished: async (repetition) =>
+      (await readStoredRows(storage, place(repetition), null))[0] ?? null,
+    async record(run, result) {
+      const at = place(run);
+      const summaryText = summaryObject({ ...summary, rounds: result.rounds });
+      const puts: Promise<unknown>[] = [storage.put(summaryKey(at), summaryText, JSON_TYPE)];
+      if (result.history !== null) {
+        const key = history === 'rounds' ? historyKey(at) : changesKey(at);
+        puts.push(storage.put(key, result.history, JSON_TYPE));
+      }
+      if (drawer !== null) puts.push(drawer.draw(recorded, run, result));
+      await Promise.all(puts);
+      const record = recordOf(recorded, run, result);
+      const row = rowOfRecord(record);
+      await storage.put(runKey(at), hasCurves ? recordLine(record) : runObject(row), JSON_TYPE);
+      return [row];
+    },
+    async average(rows) {
+      if (recorded.place.repetitions === 1) return;
+      const rounds = mean(rows.map((row) => row.num_rounds));
+      await storage.put(averageKey(place(1)), averageObject({ ...summary, rounds }), JSON_TYPE);
+    },
+  };
+}
+
+/** State that the recorders of a graph share: blocks that are being filled, and blocks that were read recently. */
+export interface Blocks {
+  readonly size: number;
+  /** By the position of their first run. */
+  readonly begun: Map<number, RunRecord[]>;
+  readonly read: Map<string, Promise<readonly RunRow[]>>;
+}
+
+/** Maximum number of blocks in the read cache. Runs are looked up in order, some of them at once. */
+const MOST_READ = 32;
+
+/** Creates the state for blocks of `size` runs each. */
+export function createBlocks(size: number): Blocks {
+  return { size, begun: new Map(), read: new Map() };
+}
+
+/** Creates a recorder that stores runs in blocks. It writes a block after its last run, and writes no averages. */
+export function createBlockRecorder(
+  storage: Storage,
+  recorded: RecordedExecution,
+  { size, begun, read }: Blocks,
+): Recorder {
+  const placeOf = (run: number): RunPlace => ({ ...recorded.place, run });
+
+  return {
+    async finished(run) {
+      const place = placeOf(run);
+      const key = blockKey(blockOfRun(place, size));
+      const rows = read.get(key) ?? readStoredRows(storage, place, size);
+      read.set(key, rows);
+      const [oldest] = read.keys();
+      if (read.size > MOST_READ) read.delete(oldest);
+      const isIt = (row: RunRow) => row.execution === place.execution && row.run === run;
+      return (await rows).find(isIt) ?? null;
+    },
+    async record(run, result) {
+      const block = blockOfRun(placeOf(run), size);
+      const records = begun.get(block.first) ?? [];
+      begun.set(block.first, records);
+      records.push(recordOf(recorded, run, result));
+      if (records.length <= block.last - block.first) return [];
+      begun.delete(block.first);
+      // Threads do not finish their runs in order.
+      records.sort((a, b) => a.execution - b.execution || a.run - b.run);
+      await storage.put(blockKey(block), blockObject(records), { contentType: 'application/json' });
+      return records.map(rowOfRecord);
+    },
+    async average() {},
+  };
+}
+
+/** Returns the block of a run in a simulation that stores `size` runs per block. */
+function blockOfRun(place: RunPlace, size: number): RunBlock {
+  const { execution, executions, run, repetitions } = place;
+  return blockOfPlace(place, (execution - 1) * repetitions + run, size, executions * repetitions);
+}
+
+/**
+ * Reads the rows of the object that stores a run; empty if the object does not exist.
+ *
+ * @param size number of runs per object; null: each run has its own object
+ * @throws GossipError `input` if the object is invalid
+ */
+export async function readStoredRows(
+  storage: Storage,
+  place: RunPlace,
+  size: number | null,
+): Promise<readonly RunRow[]> {
+  const block = size === null ? null : blockOfRun(place, size);
+  const key = block === null ? runKey(place) : blockKey(block);
+  const bytes = await storage.get(key);
+  if (bytes === null) return [];
+  const where = `${storage.describe()}/${key}`;
+  if (block === null) return [parseRunObject(bytes, where, place)];
+  return parseBlock(bytes, block, place.repetitions, where).map(rowOfRecord);
+}
+
+/** Reads the row of a run; null if it is not stored. Throws like readStoredRows. */
+export async function readRow(
+  storage: Storage,
+  place: RunPlace,
+  size: number | null,
+): Promise<RunRow | null> {
+  const rows = await readStoredRows(storage, place, size);
+  return rows.find((row) => row.execution === place.execution && row.run === place.run) ?? null;
+}
