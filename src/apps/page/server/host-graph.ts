@@ -7,7 +7,7 @@ import {
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { contentHash, wordsOfHash } from '../../../graph/content-hash.ts';
 import { type Graph, graphFromEdges } from '../../../graph/index.ts';
-import { edgesOf } from './stored/get-graph.ts';
+import { edgesOf } from '../replay/edges.ts';
 import type { WorkOnGraph } from './stored/graph-analyzer.ts';
 
 /** The graph whose nodes several hosts hold. */
@@ -23,13 +23,13 @@ export interface HostsGraph {
  * @throws GossipError `input` if no host has some of the nodes, `failed` if the hosts contradict each other
  */
 export function graphOfHosts(
-  told: readonly { readonly nodes: readonly InspectedNode[] }[],
+  hosts: readonly { readonly nodes: readonly InspectedNode[] }[],
   nodeCount: number,
 ): HostsGraph {
   const names = new Array<string | undefined>(nodeCount).fill(undefined);
   const sources: number[] = [];
   const targets: number[] = [];
-  for (const { node, name, neighbors } of told.flatMap(({ nodes }) => nodes)) {
+  for (const { node, name, neighbors } of hosts.flatMap(({ nodes }) => nodes)) {
     if (node >= nodeCount) throw doNotFit();
     names[node] = name;
     for (const neighbor of neighbors) {

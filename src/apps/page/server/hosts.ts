@@ -14,7 +14,7 @@ import { createHistoryEncoder, type HistoryEncoder } from '../replay/index.ts';
 import { drawHosts } from './host-graph.ts';
 import type { WholeRound } from './host-rounds.ts';
 import { createGraphWorker } from './stored/graph-analyzer.ts';
-import { createWatchedHosts, type HostsNews } from './watched-hosts.ts';
+import { createWatchedHosts, type HostsEvent } from './watched-hosts.ts';
 
 type Message = MessageInitShape<typeof WatchHostsResponseSchema>;
 
@@ -50,20 +50,20 @@ export function hosts({
         );
       }
       const write = createWriter();
-      for await (const news of slowReader(watched.watch, dropRound, signal)) yield write(news);
+      for await (const event of slowReader(watched.watch, dropRound, signal)) yield write(event);
     },
   };
 }
 
 /** Drops the oldest round if too many wait. Graphs and problems are never dropped. */
-function dropRound(waiting: HostsNews[]): void {
+function dropRound(waiting: HostsEvent[]): void {
   if (waiting.length <= MOST_WAITING) return;
-  const oldest = waiting.findIndex((news) => 'round' in news);
+  const oldest = waiting.findIndex((event) => 'round' in event);
   if (oldest >= 0) waiting.splice(oldest, 1);
 }
 
-/** Converts news to messages for one watcher. Each message contains all current problems. */
-function createWriter(): (news: HostsNews) => Message {
+/** Converts events to messages for one watcher. Each message contains all current problems. */
+function createWriter(): (event: HostsEvent) => Message {
   let problems: string[] = [];
   let aggregate: Aggregate = Aggregate.UNSPECIFIED;
   let run: { encoder: HistoryEncoder; repetition: number } | null = null;
@@ -85,16 +85,16 @@ function createWriter(): (news: HostsNews) => Message {
     return encoder.add(whole.round, whole.values) ?? encoder.flush() ?? undefined;
   }
 
-  return function write(news) {
-    if ('problems' in news) {
-      problems = [...news.problems];
+  return function write(event) {
+    if ('problems' in event) {
+      problems = [...event.problems];
       return { problems };
     }
-    if ('picture' in news) {
-      aggregate = news.aggregate;
+    if ('picture' in event) {
+      aggregate = event.aggregate;
       run = null;
-      return { problems, graph: news.picture };
+      return { problems, graph: event.picture };
     }
-    return { problems, part: partOf(news.round) };
+    return { problems, part: partOf(event.round) };
   };
 }

@@ -51,7 +51,7 @@ export function withFiles(use: (url: string, folder: string) => Promise<void>): 
 }
 
 /** An HTTP response. */
-export interface Answer {
+export interface HttpResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly body: Buffer;
@@ -62,7 +62,7 @@ export function ask(
   url: string,
   path: string,
   { method = 'GET', headers = {}, body = '' }: Partial<Asking> = {},
-): Promise<Answer> {
+): Promise<HttpResponse> {
   const { hostname, port } = new URL(url);
   return new Promise((resolve, reject) => {
     const call = request({ hostname, port, path, method, headers }, (response) => {

@@ -7,18 +7,18 @@ import { withPage } from './page.fixture.ts';
 import { type Server, type ServerOptions, serveSimulations } from './server.ts';
 
 /** The log and notices of a test server. */
-export type Lines = { readonly message: string; readonly fields: unknown }[];
+export type LogLines = { readonly message: string; readonly fields: unknown }[];
 
 /** For tests: starts a server with an empty results folder on a free port of 127.0.0.1, and stops it afterwards. */
 export function withServer(
   options: Partial<ServerOptions>,
-  use: (url: string, server: Server, lines: Lines) => Promise<void>,
+  use: (url: string, server: Server, lines: LogLines) => Promise<void>,
 ): Promise<void> {
   return within(
     'a server',
     withPage(async (page) => {
       const results = await mkdtemp(join(tmpdir(), 'gossip-served-'));
-      const lines: Lines = [];
+      const lines: LogLines = [];
       const server = await serveSimulations({
         storage: createDirectoryStorage(results),
         limits: { nodes: 0, runs: 0, atOnce: 1, waiting: 0 },

@@ -6,8 +6,8 @@ import { followHost, type HostNodes } from './follow-host.ts';
 import { graphOfHosts, type HostsGraph } from './host-graph.ts';
 import { createRoundJoiner, type RoundJoiner, type WholeRound } from './host-rounds.ts';
 
-/** News for watchers: first the current state, then changes. */
-export type HostsNews =
+/** Events for watchers: first the current state, then changes. */
+export type HostsEvent =
   | { readonly picture: GraphPicture; readonly aggregate: Aggregate }
   | { readonly round: WholeRound }
   /** All current problems. */
@@ -15,8 +15,8 @@ export type HostsNews =
 
 /** Hosts that are followed while at least one watcher exists, over one connection to each. */
 export interface WatchedHosts {
-  /** Sends news to a watcher. Returns a function that removes the watcher. */
-  watch(tell: (news: HostsNews) => void): () => void;
+  /** Sends events to a watcher. Returns a function that removes the watcher. */
+  watch(emit: (event: HostsEvent) => void): () => void;
 }
 
 /** The options for watching hosts. */
@@ -34,17 +34,17 @@ const MOST_EARLY = 16;
 
 /** Creates the shared state of all watchers. */
 export function createWatchedHosts(options: WatchedHostsOptions): WatchedHosts {
-  const watchers = new Set<(news: HostsNews) => void>();
+  const watchers = new Set<(event: HostsEvent) => void>();
   let following: ReturnType<typeof followAll> | null = null;
   return {
-    watch(tell) {
-      watchers.add(tell);
-      following ??= followAll(options, (news) => {
-        for (const watcher of watchers) watcher(news);
+    watch(emit) {
+      watchers.add(emit);
+      following ??= followAll(options, (event) => {
+        for (const watcher of watchers) watcher(event);
       });
-      for (const news of following.known()) tell(news);
+      for (const event of following.known()) emit(event);
       return () => {
-        watchers.delete(tell);
+        watchers.delete(emit);
         if (watchers.size > 0) return;
         following?.end();
         following = null;
@@ -56,7 +56,7 @@ export function createWatchedHosts(options: WatchedHostsOptions): WatchedHosts {
 /** Follows all hosts until `end` is called. */
 function followAll(
   { addresses, identity, draw }: WatchedHostsOptions,
-  tell: (news: HostsNews) => void,
+  emit: (event: HostsEvent) => void,
 ) {
   const ending = new AbortController();
   const held = new Map<string, HostNodes>();
@@ -67,7 +67,7 @@ function followAll(
   function simulationOf(epoch: bigint) {
     return {
       epoch,
-      drawn: null as Extract<HostsNews, { picture: unknown }> | null,
+      drawn: null as Extract<HostsEvent, { picture: unknown }> | null,
       joiner: null as RoundJoiner | null,
       last: null as WholeRound | null,
       /** The reason why there is no graph. */
@@ -92,21 +92,21 @@ function followAll(
     return `the host at ${address} has nodes of another simulation`;
   }
 
-  function tellProblems(): void {
+  function emitProblems(): void {
     const reported = addresses.every((address) => held.has(address) || unreachable.has(address));
     const now = addresses.map(problemOf).filter((problem) => problem !== null);
     // Missing nodes are reported only after all hosts have responded, since another host may have them.
     if (reported && simulation.incomplete !== null) now.push(simulation.incomplete);
     if (now.join('\n') === problems.join('\n')) return;
     problems = now;
-    tell({ problems });
+    emit({ problems });
   }
 
   function join(round: WatchResponse): void {
     const whole = simulation.joiner?.add(round) ?? null;
     if (whole === null) return;
     simulation.last = whole;
-    tell({ round: whole });
+    emit({ round: whole });
   }
 
   async function drawGraph(): Promise<void> {
@@ -123,7 +123,7 @@ function followAll(
       if (of !== simulation || ending.signal.aborted) return;
       of.drawn = { picture, aggregate: aggregate! };
       of.joiner = createRoundJoiner(nodeCount);
-      tell(of.drawn);
+      emit(of.drawn);
       const waiting = [...early.values()].flat();
       // The next simulation may have begun while this graph was drawn.
       const isLater = ({ epoch }: WatchResponse) => epoch > of.epoch;
@@ -135,7 +135,7 @@ function followAll(
     } finally {
       of.isDrawing = false;
     }
-    tellProblems();
+    emitProblems();
   }
 
   for (const address of addresses) {
@@ -150,7 +150,7 @@ function followAll(
           const epoch = newestEpoch();
           if (isBack || epoch !== simulation.epoch) simulation = simulationOf(epoch);
           void drawGraph();
-          tellProblems();
+          emitProblems();
         },
         onRound(round) {
           if (round.epoch === simulation.epoch && simulation.joiner !== null) join(round);
@@ -159,7 +159,7 @@ function followAll(
         onProblem(text) {
           if (text === null) unreachable.delete(address);
           else unreachable.set(address, text);
-          tellProblems();
+          emitProblems();
         },
       },
       ending.signal,
@@ -167,7 +167,7 @@ function followAll(
   }
 
   return {
-    known(): HostsNews[] {
+    known(): HostsEvent[] {
       const { drawn, last } = simulation;
       return [
         { problems },

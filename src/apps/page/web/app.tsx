@@ -8,10 +8,10 @@ import {
   useRef,
   useState,
 } from 'preact/hooks';
-import { ClientProvider, type SimulationClient, useClient } from './calls/client.ts';
+import { ClientProvider, type SimulationClient } from './calls/client.ts';
 import { ConnectionProvider, createConnection } from './calls/connection.ts';
 import { ServerProvider } from './calls/server.ts';
-import { errorText, useAnswer } from './calls/use-request.ts';
+import { errorText, useCall } from './calls/use-request.ts';
 import { type PageView, placeLink, usePlace, type ViewName } from './place.ts';
 import { Banner } from './shell/banner.tsx';
 import { DropTarget } from './shell/drop-target.tsx';
@@ -51,8 +51,7 @@ export function App({ client }: { client: SimulationClient }) {
 
 function Page() {
   const { view, params } = usePlace();
-  const client = useClient();
-  const server = useAnswer((signal) => client.getServer({}, { signal }), [client]);
+  const server = useCall('getServer', {});
   const [isHelpOpen, setHelpOpen] = useState(false);
   // Runs before the effects of the view, which may set a more specific title.
   useLayoutEffect(() => showTitle(TITLES[view]), [view]);

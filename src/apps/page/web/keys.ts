@@ -1,4 +1,4 @@
-import { useEffect } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 
 /** A group of keyboard shortcuts, for the dialog that "?" opens. */
 export interface KeyGroup {
@@ -30,4 +30,15 @@ export function isTaken(event: KeyboardEvent): boolean {
   const { target } = event;
   if (!(target instanceof Element)) return false;
   return target.closest('input, select, textarea, dialog, [contenteditable]') !== null;
+}
+
+/** Calls the handler of the latest render for each key press on the page. */
+export function useKeyDown(handler: (event: KeyboardEvent) => void): void {
+  const latest = useRef(handler);
+  latest.current = handler;
+  useLayoutEffect(() => {
+    const pressed = (event: KeyboardEvent) => latest.current(event);
+    addEventListener('keydown', pressed);
+    return () => removeEventListener('keydown', pressed);
+  }, []);
 }

@@ -30,8 +30,8 @@ export function Heads({
 }) {
   return (
     <>
-      {names.map((name) => (
-        <th key={name} scope="col" class={isNumber ? 'number' : undefined}>
+      {names.map((name, index) => (
+        <th key={index} scope="col" class={isNumber ? 'number' : undefined}>
           {name}
         </th>
       ))}
@@ -46,7 +46,7 @@ const ROW_HEIGHT = 37;
 const MARGIN = '800px';
 
 /** The body of a long table. Only rows in or near the visible area are rendered. */
-export function Chunks<T>({
+export function VirtualRows<T>({
   rows,
   columns,
   pinned = -1,

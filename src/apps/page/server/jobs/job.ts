@@ -11,7 +11,7 @@ import type { RunRow } from '../../../../simulation/storage/index.ts';
 import { runMessage } from '../stored/messages.ts';
 import { createLiveRun, NOTHING_READ } from './live-run.ts';
 import { createNotifier, type Notifier } from './notifier.ts';
-import { failureOf, type JobEnding, type PlayMessage, type PlayRequest } from './play.ts';
+import { failureOf, type JobEnding, type PlayEvent, type PlayRequest } from './play.ts';
 import type { PreparedGraph, PreparedSimulation } from './prepare.ts';
 import { FOLLOWERS, UNTAKEN } from './rounds-shown.ts';
 
@@ -87,17 +87,17 @@ export function createJob(
     changed();
   }
 
-  function take(news: PlayMessage): void {
-    switch (news.kind) {
+  function take(event: PlayEvent): void {
+    switch (event.kind) {
       case 'notice':
-        notice(`${folder}: ${news.text}`);
+        notice(`${folder}: ${event.text}`);
         break;
       case 'run':
-        live.begin({ ...news, place: create(RunPlaceSchema, news.place) });
+        live.begin({ ...event, place: create(RunPlaceSchema, event.place) });
         break;
       case 'round':
         Atomics.sub(counters, UNTAKEN, 1);
-        live.add(news.round, news.values);
+        live.add(event.round, event.values);
         notifier.notify();
         break;
       case 'measured':
@@ -105,7 +105,7 @@ export function createJob(
         changed();
         break;
       case 'rows':
-        recent.add(news.rows);
+        recent.add(event.rows);
         changed();
     }
   }
@@ -182,8 +182,8 @@ interface Playing {
 /** Time after which a canceled thread is terminated, in milliseconds. */
 const CANCEL_TIMEOUT = 5000;
 
-/** Plays a simulation in a thread; `onNews` receives all messages but the last. */
-function startPlaying(request: PlayRequest, onNews: (news: PlayMessage) => void): Playing {
+/** Plays a simulation in a thread; `onEvent` receives all messages but the last. */
+function startPlaying(request: PlayRequest, onEvent: (event: PlayEvent) => void): Playing {
   const { promise, resolve } = Promise.withResolvers<JobEnding>();
   let timer: NodeJS.Timeout | undefined;
   const thread = startThread('src/apps/page/server/jobs/play.worker', request, (error) =>
@@ -199,9 +199,9 @@ function startPlaying(request: PlayRequest, onNews: (news: PlayMessage) => void)
     void thread.terminate().then(() => resolve(found));
   }
 
-  thread.on('message', (news: PlayMessage) => {
-    if (news.kind === 'over') end(news);
-    else onNews(news);
+  thread.on('message', (event: PlayEvent) => {
+    if (event.kind === 'over') end(event);
+    else onEvent(event);
   });
   return {
     ended: promise,

@@ -38,7 +38,7 @@ export function createLiveRun(): LiveRun {
   let bytes = 0;
   let whole: { readonly part: HistoryPart; readonly after: number } | null = null;
 
-  function keep(part: HistoryPart | null): void {
+  function buffer(part: HistoryPart | null): void {
     if (part === null) return;
     const size = part.rounds.reduce((sum, round) => sum + bytesOf(round), 0);
     parts.push({ part, bytes: size });
@@ -74,8 +74,8 @@ export function createLiveRun(): LiveRun {
     add(round, values) {
       if (encoder === null) return;
       newest = { round, values };
-      keep(encoder.add(round, values));
-      keep(encoder.flush());
+      buffer(encoder.add(round, values));
+      buffer(encoder.flush());
     },
     read(cursor) {
       const end = dropped + parts.length;

@@ -8,7 +8,7 @@ import {
 } from '../../../../simulation/plan/index.ts';
 import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
 import { openStorageToWrite, type RunRow } from '../../../../simulation/storage/index.ts';
-import { createRoundsShown, type ShownNews } from './rounds-shown.ts';
+import { createRoundsShown, type ShownEvent } from './rounds-shown.ts';
 
 /** The input of a thread that plays a simulation. */
 export interface PlayRequest {
@@ -30,8 +30,8 @@ export interface PlayRequest {
 }
 
 /** The messages of the thread. */
-export type PlayMessage =
-  | ShownNews
+export type PlayEvent =
+  | ShownEvent
   | { readonly kind: 'measured' }
   | { readonly kind: 'notice'; readonly text: string }
   /** Finished runs. */
@@ -50,7 +50,7 @@ export interface JobEnding {
   readonly cpuSeconds: number;
 }
 
-type Post = (news: PlayMessage, transfer?: ArrayBuffer[]) => void;
+type Post = (event: PlayEvent, transfer?: ArrayBuffer[]) => void;
 
 /** Interval at which rows are sent together, in milliseconds. */
 const ROWS_WAIT = 200;

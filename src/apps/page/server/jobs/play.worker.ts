@@ -7,6 +7,6 @@ const canceled = new AbortController();
 port.on('message', () => canceled.abort(new Error('canceled')));
 await play(
   workerData as PlayRequest,
-  (news, transfer) => port.postMessage(news, transfer ?? []),
+  (event, transfer) => port.postMessage(event, transfer ?? []),
   canceled.signal,
 );

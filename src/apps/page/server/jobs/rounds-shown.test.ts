@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { ring } from '../../../../graph/generators/index.ts';
 import { beginningOf } from '../../../../model/node/progress.ts';
 import type { RunSetup } from '../../../../simulation/index.ts';
-import { createRoundsShown, FOLLOWERS, type ShownNews, UNTAKEN } from './rounds-shown.ts';
+import { createRoundsShown, FOLLOWERS, type ShownEvent, UNTAKEN } from './rounds-shown.ts';
 
 const SETUP: RunSetup = {
   host: {
@@ -34,7 +34,7 @@ const place = (run: number) => ({
 /** A thread with a manual clock. */
 function thread() {
   const counters = new Int32Array(2);
-  const posted: ShownNews[] = [];
+  const posted: ShownEvent[] = [];
   const clock = { now: 1000 };
   const watch = createRoundsShown(
     counters,

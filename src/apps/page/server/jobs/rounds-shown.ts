@@ -8,7 +8,7 @@ export const FOLLOWERS = 0;
 export const UNTAKEN = 1;
 
 /** The messages about the run that is shown live. */
-export type ShownNews =
+export type ShownEvent =
   | {
       readonly kind: 'run';
       readonly place: Pick<RunPlace, 'folder' | 'graph' | 'execution' | 'run'>;
@@ -31,7 +31,7 @@ const MOST_UNTAKEN = 2;
  */
 export function createRoundsShown(
   counters: Int32Array,
-  post: (news: ShownNews, transfer: ArrayBuffer[]) => void,
+  post: (event: ShownEvent, transfer: ArrayBuffer[]) => void,
   now = () => performance.now(),
 ): (setup: RunSetup, place: RunPlace) => OnRound {
   const pause = 1000 / RATE;

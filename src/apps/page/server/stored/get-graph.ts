@@ -18,6 +18,7 @@ import {
   type MeasureName,
 } from '../../../../graph/measures/index.ts';
 import { sampleOf } from '../../../../simulation/plan/index.ts';
+import { edgesOf } from '../../replay/edges.ts';
 import { type FindSimulation, shown } from './find.ts';
 import type { GraphAnalyzer } from './graph-analyzer.ts';
 import { wellFormed } from './messages.ts';
@@ -100,20 +101,6 @@ export function measuredOf({ source, words }: StoredGraph) {
 
 function degreesOf(graph: Graph): number[] {
   return Array.from({ length: graph.nodeCount }, (_, node) => degreeOf(graph, node));
-}
-
-/** Returns the ends of each edge, for GraphPicture. */
-export function edgesOf({ nodeCount, offsets, neighbors }: Graph) {
-  const sources: number[] = [];
-  const targets: number[] = [];
-  for (let node = 0; node < nodeCount; node++) {
-    for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
-      if (neighbors[slot] < node) continue;
-      sources.push(node);
-      targets.push(neighbors[slot]);
-    }
-  }
-  return { sources, targets };
 }
 
 const MEASURE_NAMES = Object.keys(MEASURES) as MeasureName[];

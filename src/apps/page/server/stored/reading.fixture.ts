@@ -47,7 +47,7 @@ export async function inResults<T>(
 }
 
 /** The options of a test simulation. */
-export interface Asked {
+export interface StoredSetup {
   readonly spec?: object;
   readonly graphs?: readonly GraphSource[];
   readonly history?: HistoryKind;
@@ -59,7 +59,7 @@ export interface Asked {
 export async function playInto(
   storage: Storage,
   algorithm: string,
-  { spec, graphs, history, strategies = openStrategies(), seed = 7 }: Asked = {},
+  { spec, graphs, history, strategies = openStrategies(), seed = 7 }: StoredSetup = {},
 ): Promise<FinishedSimulation> {
   const simulation = {
     name: `club-${algorithm.replaceAll('_', '-')}`,

@@ -1,5 +1,6 @@
-import { Code, ConnectError } from '@connectrpc/connect';
+import { type CallOptions, Code, ConnectError } from '@connectrpc/connect';
 import { useEffect, useState } from 'preact/hooks';
+import { type SimulationClient, useClient } from './client.ts';
 import { useConnection, whileShown } from './connection.ts';
 import { retrying } from './retrying.ts';
 
@@ -25,9 +26,6 @@ export const PENDING: RequestState<never> = {
 /**
  * Sends a request, and repeats it when one of `about` changes or after an outage. `about` works like the dependencies
  * of an effect, so use strings and numbers instead of objects. Retries while the server is unreachable.
- *
- * @example
- * const { value, error } = useAnswer((signal) => client.getSimulation({ folder }, { signal }), [client, folder]);
  */
 export function useAnswer<T>(
   ask: (signal: AbortSignal) => Promise<T>,
@@ -52,6 +50,31 @@ export function useAnswer<T>(
     return () => ending.abort();
   }, [version, ...about]);
   return known;
+}
+
+/** The methods of the client that have one response. */
+type UnaryMethod = {
+  [Name in keyof SimulationClient]: ReturnType<SimulationClient[Name]> extends Promise<unknown>
+    ? Name
+    : never;
+}[keyof SimulationClient];
+
+/**
+ * Calls a method of the server, and again when the content of the request changes. A request of null calls nothing.
+ *
+ * @example
+ * const { value, error } = useCall('getSimulation', { folder });
+ */
+export function useCall<Name extends UnaryMethod>(
+  method: Name,
+  request: Parameters<SimulationClient[Name]>[0] | null,
+): RequestState<Awaited<ReturnType<SimulationClient[Name]>>> {
+  const client = useClient();
+  const call = client[method] as (request: unknown, options: CallOptions) => Promise<never>;
+  return useAnswer(
+    async (signal) => (request === null ? undefined : call(request, { signal })),
+    [client, method, JSON.stringify(request)],
+  ) as RequestState<never>;
 }
 
 /**

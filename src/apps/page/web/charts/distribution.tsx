@@ -12,7 +12,7 @@ import {
 import { ChartFrame } from './frame.tsx';
 import { PAGE_PALETTE, type SvgShape } from './svg.ts';
 
-export interface DistributionProps {
+interface DistributionProps {
   title: string;
   rows: readonly DistributionRow[];
   /** The number of the run to highlight. */
@@ -57,7 +57,7 @@ export function Distribution({ title, rows, marked = null, onPick, fileName }: D
           palette,
         })
       }
-      table={() => <DistributionTable rows={rows} />}
+      table={() => distributionTable(rows)}
     >
       <div class="distribution" ref={box}>
         {/* biome-ignore lint/a11y/useKeyWithClickEvents: views offer the same by keyboard. */}
@@ -79,33 +79,4 @@ export function Distribution({ title, rows, marked = null, onPick, fileName }: D
 function drawn({ tag, attributes, text }: SvgShape, index: number) {
   const content = tag === 'text' || text === undefined ? text : h('title', {}, text);
   return h(tag, { key: index, ...attributes }, content);
-}
-
-function DistributionTable({ rows }: { rows: readonly DistributionRow[] }) {
-  const [columns, ...records] = distributionTable(rows);
-  return (
-    <table>
-      <thead>
-        <tr>
-          {columns.map((column) => (
-            <th scope="col" class={column === columns[0] ? undefined : 'number'} key={column}>
-              {column}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {records.map(([name, ...cells], index) => (
-          <tr key={index}>
-            <th scope="row">{name}</th>
-            {cells.map((cell, column) => (
-              <td class="number" key={column}>
-                {cell}
-              </td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  );
 }

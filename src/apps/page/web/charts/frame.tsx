@@ -1,24 +1,25 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { Scroll } from '../table.tsx';
+import { Heads, Scroll } from '../table.tsx';
 import { resolvePalette } from './colors.ts';
 import { downloadCsv, fileName } from './download.ts';
 import { type ChartPalette, downloadPng, downloadSvg, type Picture } from './svg.ts';
 
-export interface ChartFrameProps {
+interface ChartFrameProps {
   title: string;
   /** The title that downloaded files are named after. */
   fileName: string;
   csv: () => string;
   /** Draws the chart for a file, in the light theme. */
   picture: (palette: ChartPalette, scheme: 'light') => Picture;
-  /** Renders the data as a table, when the user opens it. */
-  table: () => ComponentChildren;
+  /** Returns the records of the table, when the user opens it; the first contains the column names. */
+  table: () => string[][];
   children: ComponentChildren;
 }
 
 /** The frame of a chart: title, download buttons and a table of the data. */
 export function ChartFrame(props: ChartFrameProps) {
+  const { title } = props;
   const [isOpen, setOpen] = useState(false);
   const name = fileName(props.fileName);
   const drawn = () => {
@@ -28,36 +29,60 @@ export function ChartFrame(props: ChartFrameProps) {
   return (
     <figure class="chart">
       <figcaption>
-        <b>{props.title}</b>
+        <b>{title}</b>
         <span class="downloads">
-          <button
-            type="button"
-            aria-label={`Download ${props.title} as CSV`}
-            onClick={() => downloadCsv(name, props.csv())}
-          >
-            CSV
-          </button>
-          <button
-            type="button"
-            aria-label={`Download ${props.title} as SVG`}
-            onClick={() => downloadSvg(...drawn())}
-          >
-            SVG
-          </button>
-          <button
-            type="button"
-            aria-label={`Download ${props.title} as PNG`}
-            onClick={() => void downloadPng(...drawn())}
-          >
-            PNG
-          </button>
+          <FormatButton what={title} format="CSV" save={() => downloadCsv(name, props.csv())} />
+          <FormatButton what={title} format="SVG" save={() => downloadSvg(...drawn())} />
+          <FormatButton what={title} format="PNG" save={() => downloadPng(...drawn())} />
         </span>
       </figcaption>
       {props.children}
       <details onToggle={(event) => setOpen(event.currentTarget.open)}>
         <summary>Data</summary>
-        {isOpen && <Scroll label={`Data: ${props.title}`}>{props.table()}</Scroll>}
+        {isOpen && (
+          <Scroll label={`Data: ${title}`}>
+            <DataTable records={props.table()} />
+          </Scroll>
+        )}
       </details>
     </figure>
+  );
+}
+
+function DataTable({ records: [[first, ...columns], ...records] }: { records: string[][] }) {
+  const isByRound = first === 'round';
+  return (
+    <table>
+      <thead>
+        <tr>
+          <Heads names={[first]} isNumber={isByRound} />
+          <Heads names={columns} isNumber />
+        </tr>
+      </thead>
+      <tbody>
+        {records.map(([name, ...cells], index) => (
+          <tr key={index}>
+            <th scope="row" class={isByRound ? 'number' : undefined}>
+              {name}
+            </th>
+            {cells.map((cell, column) => (
+              <td class="number" key={column}>
+                {cell}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** A button that downloads something in a format. */
+export function FormatButton(props: { what: string; format: string; save: () => unknown }) {
+  const { what, format, save } = props;
+  return (
+    <button type="button" aria-label={`Download ${what} as ${format}`} onClick={save}>
+      {format}
+    </button>
   );
 }

@@ -1,20 +1,21 @@
-import 'uplot/dist/uPlot.min.css';
-import './charts.css';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { resolveColor, resolvePalette, useTheme } from './colors.ts';
-import { ChartFrame } from './frame.tsx';
 import {
   type Line,
   lastRound,
   linesCsv,
   linesPicture,
+  linesTable,
   roundAfterKey,
   shorten,
   valueAt,
 } from './lines.ts';
+import 'uplot/dist/uPlot.min.css';
+import './charts.css';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { resolveColor, resolvePalette, useTheme } from './colors.ts';
+import { ChartFrame } from './frame.tsx';
 import { createPlot, type Plot } from './plot.ts';
 
-export interface LineChartProps {
+interface LineChartProps {
   /** The figure that the lines show, such as "Distinct values". */
   title: string;
   /** Up to about a dozen lines. Redrawn when an array of `values` changes, but not for a new array of lines. */
@@ -90,7 +91,7 @@ export function LineChart(props: LineChartProps) {
       picture={(palette, scheme) =>
         linesPicture({ title, lines: resolved(lines, scheme), logarithmic, palette })
       }
-      table={() => <LineTable lines={lines} />}
+      table={() => linesTable(lines)}
     >
       <div class="plot" ref={box} {...part} />
       <ul class="legend">
@@ -106,39 +107,6 @@ export function LineChart(props: LineChartProps) {
         ))}
       </ul>
     </ChartFrame>
-  );
-}
-
-function LineTable({ lines }: { lines: readonly Line[] }) {
-  return (
-    <table>
-      <thead>
-        <tr>
-          <th scope="col" class="number">
-            round
-          </th>
-          {lines.map(({ label }, index) => (
-            <th scope="col" class="number" key={index}>
-              {shorten(label)}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {Array.from({ length: lastRound(lines) + 1 }, (_, round) => (
-          <tr key={round}>
-            <th scope="row" class="number">
-              {round}
-            </th>
-            {lines.map((line, index) => (
-              <td class="number" key={index}>
-                {valueAt(line, round)}
-              </td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
-    </table>
   );
 }
 

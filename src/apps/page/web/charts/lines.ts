@@ -14,7 +14,7 @@ export interface Line {
   readonly dashed?: boolean;
 }
 
-export interface LinesPicture {
+interface LinesPicture {
   readonly title: string;
   readonly lines: readonly Line[];
   readonly logarithmic: boolean;
@@ -50,6 +50,15 @@ export function roundAfterKey(key: string, round: number, last: number): number 
   };
   const step = Object.hasOwn(steps, key) ? steps[key] : null;
   return step === null ? null : Math.min(last, Math.max(0, round + step));
+}
+
+/** Returns the records of the lines' table; the first contains the column names. */
+export function linesTable(lines: readonly Line[]): string[][] {
+  const rounds = Array.from({ length: lastRound(lines) + 1 }, (_, round) => [
+    `${round}`,
+    ...lines.map((line) => valueAt(line, round)),
+  ]);
+  return [['round', ...lines.map(({ label }) => shorten(label))], ...rounds];
 }
 
 /** Returns the lines as CSV: one record per round, one column per line. */

@@ -1,8 +1,7 @@
+import { useCall } from '../calls/use-request.ts';
 import './measures.css';
 import { useState } from 'preact/hooks';
 import type { GraphMeasure } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { useClient } from '../calls/client.ts';
-import { useAnswer } from '../calls/use-request.ts';
 import { Scroll } from '../table.tsx';
 import { MAIN_MEASURES, measureText } from './words.ts';
 
@@ -48,14 +47,7 @@ export default function GraphMeasures({ folder, graph, isTime = true }: GraphMea
 
 /** Requests measures of a graph. An empty list requests all, and null none. */
 export function useMeasures(folder: string, graph: string, measures: readonly string[] | null) {
-  const client = useClient();
-  return useAnswer(
-    (signal) =>
-      measures === null
-        ? Promise.resolve(null)
-        : client.measureGraph({ folder, graph, measures: [...measures] }, { signal }),
-    [client, folder, graph, measures?.join(' ')],
-  );
+  return useCall('measureGraph', measures && { folder, graph, measures: [...measures] });
 }
 
 function Measure({ term, measure }: { term: string; measure: GraphMeasure | undefined }) {

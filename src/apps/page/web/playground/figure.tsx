@@ -3,7 +3,7 @@ import { emptyHistory, type HistoryPlace, useHistories } from '../calls/history.
 import { createCameraLink } from '../graph/camera.ts';
 import { usePicture } from '../graph/layout/use-picture.ts';
 import { useRunKeys } from '../views/run/playback/run-keys.ts';
-import type { Position } from '../views/run/run-params.ts';
+import { START } from '../views/run/playback/stepping.ts';
 import { Stage } from '../views/run/stage/stage.tsx';
 import { type PairedRun, usePair } from '../views/run/stage/use-pair.ts';
 import { Timeline } from '../views/run/timeline/timeline.tsx';
@@ -11,9 +11,8 @@ import type { Game, PlayedSide } from './game.ts';
 
 const NOTHING = () => {};
 const EMPTY = emptyHistory();
-const START: Position = { round: 0, exchange: null };
 
-export interface FigureProps {
+interface FigureProps {
   readonly game: Game;
   /** Whether the areas of communities are shown. */
   readonly communities?: boolean;

@@ -4,10 +4,9 @@ import '../views/run/run.css';
 import './playground.css';
 import { createRouterTransport } from '@connectrpc/connect';
 import { render } from 'preact';
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { ClientProvider, createSimulationClient } from '../calls/client.ts';
-import { ConnectionProvider, createConnection } from '../calls/connection.ts';
 import LayoutWorker from '../graph/layout/layout.worker.ts?worker&inline';
 import { setLayoutWorker } from '../graph/layout/start-worker.ts';
 import { Mark } from '../shell/header.tsx';
@@ -61,23 +60,15 @@ function Playground() {
   );
 }
 
-function App() {
-  const client = useMemo(() => {
-    const handlers = gameHandlers();
-    return createSimulationClient(
-      createRouterTransport(({ service }) => service(SimulationService, handlers)),
-    );
-  }, []);
-  const connection = useMemo(() => createConnection(client), [client]);
-  return (
-    <ClientProvider value={client}>
-      <ConnectionProvider value={connection}>
-        <Playground />
-      </ConnectionProvider>
-    </ClientProvider>
-  );
-}
+const client = createSimulationClient(
+  createRouterTransport(({ service }) => service(SimulationService, gameHandlers())),
+);
 
 showStoredTheme();
 setLayoutWorker(() => new LayoutWorker());
-render(<App />, document.getElementById('app')!);
+render(
+  <ClientProvider value={client}>
+    <Playground />
+  </ClientProvider>,
+  document.getElementById('app')!,
+);

@@ -1,10 +1,11 @@
 import { inputError } from '../../../../base/errors/index.ts';
 import { keyOf, Purpose, sequence } from '../../../../base/random/index.ts';
 import { describe, generate } from '../../../../graph/generators/index.ts';
-import { type Graph, labelOf } from '../../../../graph/index.ts';
+import { labelOf } from '../../../../graph/index.ts';
 import { communities } from '../../../../graph/measures/louvain.ts';
 import type { HostConfiguration } from '../../../../model/index.ts';
 import { simulateWith } from '../../../library/simulate-with.ts';
+import { edgesOf } from '../../replay/edges.ts';
 import { type Game, type GameChoices, MOST_NODES, type PlayedSide } from './game.ts';
 
 /**
@@ -33,27 +34,13 @@ export async function playChoices({ graph: chosenGraph, sides }: GameChoices): P
     seed = rows[0].seed;
     played.push({ label, rows, ...setup! });
   }
+  const names = Array.from({ length: graph.nodeCount }, (_, node) => labelOf(graph, node));
   const { graphWords } = played[0].host;
   const found = communities(graph, sequence(keyOf({ seed, graphWords }, Purpose.community)));
   return {
     key: JSON.stringify({ chosenGraph, sides }),
     graphKey: JSON.stringify(chosenGraph),
-    graph: { ...edgesOf(graph), communities: Array.from(found) },
+    graph: { names, ...edgesOf(graph), communities: Array.from(found) },
     sides: played,
   };
-}
-
-function edgesOf(graph: Graph) {
-  const { nodeCount, offsets, neighbors } = graph;
-  const names = Array.from({ length: nodeCount }, (_, node) => labelOf(graph, node));
-  const sources: number[] = [];
-  const targets: number[] = [];
-  for (let node = 0; node < nodeCount; node++) {
-    for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
-      if (neighbors[slot] < node) continue;
-      sources.push(node);
-      targets.push(neighbors[slot]);
-    }
-  }
-  return { names, sources, targets };
 }

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { isTaken, type KeyGroup, keyGroups } from '../keys.ts';
+import { isTaken, type KeyGroup, keyGroups, useKeyDown } from '../keys.ts';
 
 const EVERYWHERE: KeyGroup = {
   title: 'Everywhere',
@@ -19,13 +19,9 @@ export function KeyboardHelp({
   onOpen: (isOpen: boolean) => void;
 }) {
   const dialog = useRef<HTMLDialogElement>(null);
-  useEffect(() => {
-    const pressed = (event: KeyboardEvent) => {
-      if (event.key === '?' && !isTaken(event)) onOpen(true);
-    };
-    addEventListener('keydown', pressed);
-    return () => removeEventListener('keydown', pressed);
-  }, [onOpen]);
+  useKeyDown((event) => {
+    if (event.key === '?' && !isTaken(event)) onOpen(true);
+  });
   useEffect(() => {
     if (isOpen) dialog.current?.showModal();
     else dialog.current?.close();

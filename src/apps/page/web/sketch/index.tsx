@@ -41,12 +41,12 @@ export function Sketch({
 }
 
 function colorsNow(isPlain: boolean): SketchColors {
-  const [line, told, ground, unheard, news] = [
+  const [line, heard, ground, unheard, news] = [
     'var(--edge)',
     'var(--heard)',
     'var(--ground)',
     isPlain ? 'var(--quiet)' : 'var(--unheard)',
     'var(--news)',
   ].map((color) => resolveColor(color));
-  return { line, told, ground, states: [unheard, told, news] };
+  return { line, heard, ground, states: [unheard, heard, news] };
 }

@@ -10,7 +10,7 @@ export const NEWS = 2;
 export interface SketchColors {
   readonly line: string;
   /** Edges between nodes that heard the rumor. */
-  readonly told: string;
+  readonly heard: string;
   readonly ground: string;
   readonly states: readonly [unheard: string, heard: string, news: string];
 }
@@ -35,16 +35,16 @@ export function drawSketch(
   const mean = Math.max(1, (2 * sources.length) / Math.max(1, nodes));
 
   context.clearRect(0, 0, width, height);
-  const isTold = (edge: number) =>
+  const isHeard = (edge: number) =>
     states[sources[edge]] !== UNHEARD && states[targets[edge]] !== UNHEARD;
-  for (const told of [false, true]) {
+  for (const heard of [false, true]) {
     context.beginPath();
     for (let edge = 0; edge < sources.length; edge++) {
-      if (isTold(edge) !== told) continue;
+      if (isHeard(edge) !== heard) continue;
       context.moveTo(...place(sources[edge]));
       context.lineTo(...place(targets[edge]));
     }
-    context.strokeStyle = told ? colors.told : colors.line;
+    context.strokeStyle = heard ? colors.heard : colors.line;
     // Many edges would otherwise hide the nodes.
     context.globalAlpha = sources.length < 500 ? 0.5 : 0.25;
     context.lineWidth = Math.min(1, Math.max(0.35, size / 4));

@@ -4,13 +4,12 @@ import {
   type GraphPicture,
   GraphPictureSchema,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { useClient } from '../../calls/client.ts';
-import { useAnswer } from '../../calls/use-request.ts';
+import { useCall } from '../../calls/use-request.ts';
 import type { LayoutRequest, LayoutStep } from './layout.worker.ts';
 import { createLayoutWorker } from './start-worker.ts';
 
 /** A graph that can be drawn while its layout settles. */
-export interface SettlingPicture {
+interface SettlingPicture {
   /** The graph with its first positions; undefined until they are known. */
   readonly picture: GraphPicture | undefined;
   /** The latest positions; null: those of the picture are final. */
@@ -20,17 +19,12 @@ export interface SettlingPicture {
 
 /** Requests a graph, and lays it out in a worker if the answer has no positions. Empty names request nothing. */
 export function usePicture(folder: string, graph: string): SettlingPicture {
-  const client = useClient();
-  const { value, error } = useAnswer(
-    (signal) => {
-      if (folder === '' || graph === '') return Promise.resolve(undefined);
-      const withoutLayout = createLayoutWorker !== null;
-      return client
-        .getGraph({ folder, graph, withoutLayout }, { signal })
-        .then((answer) => answer.graph);
-    },
-    [client, folder, graph],
+  const withoutLayout = createLayoutWorker !== null;
+  const { value: response, error } = useCall(
+    'getGraph',
+    folder === '' || graph === '' ? null : { folder, graph, withoutLayout },
   );
+  const value = response?.graph;
   const [settled, setSettled] = useState<Omit<SettlingPicture, 'error'> & { of: unknown }>();
   useEffect(() => {
     if (value === undefined || value.x.length === value.names.length) return;

@@ -2,7 +2,7 @@ import { useMemo, useState } from 'preact/hooks';
 import { useClient } from '../../calls/client.ts';
 import { useSimulations } from '../../calls/simulations.ts';
 import { useAnswer } from '../../calls/use-request.ts';
-import { counted, decimal, moment } from '../../format.ts';
+import { counted, decimal, timestampText } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { choiceParam } from '../simulations/contestants.ts';
 import { differences } from '../simulations/differences.ts';
@@ -75,7 +75,7 @@ export function Add({ list, graph, onAdd }: AddProps) {
                   {algorithm}
                 </button>
                 <Name text={name} /> <Name text={apart.get(simulation) ?? ''} />
-                <span class="quiet moment">{moment(timestamp)}</span>
+                <span class="quiet moment">{timestampText(timestamp)}</span>
               </div>
               {opened === folder && <Executions {...{ folder, list, onAdd }} graph={only} />}
             </li>

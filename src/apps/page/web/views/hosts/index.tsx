@@ -17,7 +17,7 @@ import { ValueLegend } from '../../graph/legend.tsx';
 import { paintOf } from '../../graph/paint.ts';
 import { Name } from '../../name.tsx';
 import { goTo, linkWith, type PageView } from '../../place.ts';
-import { Chunks, Heads, Scroll } from '../../table.tsx';
+import { Heads, Scroll, VirtualRows } from '../../table.tsx';
 import { type HostsState, nothingWatched, roundText, withMessage } from './watched.ts';
 
 /** Watches the configured hosts while a runner plays on them. The URL's `node` selects a node. */
@@ -187,7 +187,7 @@ function NodeTable({ picture, values, selected, onSelect }: NodeTableProps) {
             <Heads names={['Value', 'Neighbors']} isNumber />
           </tr>
         </thead>
-        <Chunks
+        <VirtualRows
           rows={picture.names}
           columns={3}
           pinned={selected ?? undefined}

@@ -1,8 +1,7 @@
+import { useCall } from '../../calls/use-request.ts';
 import './run.css';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
-import { useClient } from '../../calls/client.ts';
 import { useHistory } from '../../calls/history.ts';
-import { useAnswer } from '../../calls/use-request.ts';
 import { usePicture } from '../../graph/layout/use-picture.ts';
 import { type PageView, placeLink } from '../../place.ts';
 import { useTitle } from '../../title.ts';
@@ -21,13 +20,9 @@ const FEW_NODES = 1000;
 
 /** A stored run. */
 function StoredRun({ params }: { params: URLSearchParams }) {
-  const client = useClient();
   const named = runParamsOf(params);
   const { folder, execution } = named;
-  const about = useAnswer(
-    (signal) => client.getSimulation({ folder }, { signal }),
-    [client, folder],
-  );
+  const about = useCall('getSimulation', { folder });
   const graph = named.graph || (about.value?.graphs[0]?.name ?? '');
   const run = { ...named, graph };
   const { picture, places, error: problem } = usePicture(folder, graph);

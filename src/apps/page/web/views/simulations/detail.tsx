@@ -1,6 +1,5 @@
 import { lazy, Suspense } from 'preact/compat';
-import { useClient } from '../../calls/client.ts';
-import { useAnswer } from '../../calls/use-request.ts';
+import { useCall } from '../../calls/use-request.ts';
 import { download } from '../../charts/download.ts';
 import { count, decimal } from '../../format.ts';
 import { Name } from '../../name.tsx';
@@ -26,9 +25,7 @@ export function Detail({
   chosen: readonly string[];
   onChoose: (choice: string, isChosen: boolean) => void;
 }) {
-  const client = useClient();
-  const ask = (signal: AbortSignal) => client.getSimulation({ folder }, { signal });
-  const { value, error } = useAnswer(ask, [client, folder]);
+  const { value, error } = useCall('getSimulation', { folder });
   if (error !== undefined) return <p class="wrong">{error}</p>;
   if (value === undefined) return <p class="quiet">Loading…</p>;
   const { simulation, manifest, graphs, executions, summaries } = value;

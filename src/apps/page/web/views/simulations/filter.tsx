@@ -1,5 +1,5 @@
-import { useEffect, useRef } from 'preact/hooks';
-import { isTaken, useKeyHelp } from '../../keys.ts';
+import { useRef } from 'preact/hooks';
+import { isTaken, useKeyDown, useKeyHelp } from '../../keys.ts';
 import { useInUrl } from '../../place.ts';
 import { chosenIn, type Facet, withChosen } from './rows.ts';
 
@@ -21,15 +21,11 @@ export function Filter({
   }));
   const input = useRef<HTMLInputElement>(null);
   useKeyHelp(KEYS);
-  useEffect(() => {
-    const pressed = (event: KeyboardEvent) => {
-      if (event.key !== '/' || isTaken(event)) return;
-      event.preventDefault();
-      input.current?.focus();
-    };
-    addEventListener('keydown', pressed);
-    return () => removeEventListener('keydown', pressed);
-  }, []);
+  useKeyDown((event) => {
+    if (event.key !== '/' || isTaken(event)) return;
+    event.preventDefault();
+    input.current?.focus();
+  });
   return (
     <search class="row filter">
       <label class="row grow">

@@ -4,7 +4,7 @@ import type {
   Simulation,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { type SimulationClient, useClient } from '../../calls/client.ts';
-import { count, moment } from '../../format.ts';
+import { count, timestampText } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { goTo, linkWith, placeLink } from '../../place.ts';
 import { roundsText, speedUpText } from './words.ts';
@@ -88,7 +88,7 @@ export function Row({
         {runs !== undefined && runs !== finished && <span class="quiet"> of {count(runs)}</span>}
       </td>
       <td class="number of-seed">{seed === undefined ? '–' : `${seed}`}</td>
-      <td class="date of-began">{moment(timestamp)}</td>
+      <td class="date of-began">{timestampText(timestamp)}</td>
     </tr>
   );
 }

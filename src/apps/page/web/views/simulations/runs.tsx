@@ -6,7 +6,7 @@ import { useAnswer } from '../../calls/use-request.ts';
 import { CsvButton } from '../../charts/download-button.tsx';
 import { count, counted, decimal } from '../../format.ts';
 import { placeLink } from '../../place.ts';
-import { Chunks, Heads, Scroll } from '../../table.tsx';
+import { Heads, Scroll, VirtualRows } from '../../table.tsx';
 import { type RunsPlace, runPages } from './run-pages.ts';
 import { runsCsv } from './runs-csv.ts';
 
@@ -65,7 +65,7 @@ export function Runs({ folder, graph, execution }: RunsPlace) {
               <Heads names={['Converged']} />
             </tr>
           </thead>
-          <Chunks
+          <VirtualRows
             rows={runs}
             columns={columns.length + 1}
             row={(run, index) => (

@@ -1,7 +1,7 @@
 import { Fragment } from 'preact';
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { goTo, linkWith } from '../../place.ts';
-import { Chunks, Scroll } from '../../table.tsx';
+import { Scroll, VirtualRows } from '../../table.tsx';
 import { Detail } from './detail.tsx';
 import { Row } from './row.tsx';
 import { parseSort, type Sort, type SortColumn, sortBy, sorted, sortParam } from './rows.ts';
@@ -69,7 +69,7 @@ export function SimulationTable({
             {AFTER.map(head)}
           </tr>
         </thead>
-        <Chunks
+        <VirtualRows
           rows={rows}
           columns={COLUMNS}
           pinned={rows.findIndex(({ folder }) => folder === open)}

@@ -5,7 +5,7 @@ import {
   wordOf,
 } from '../../../../../../cluster/host/converters/index.ts';
 import { useServer } from '../../../calls/server.ts';
-import { count, moment } from '../../../format.ts';
+import { count, timestampText } from '../../../format.ts';
 import { goTo, linkWith, placeLink } from '../../../place.ts';
 import type { RunParams } from '../run-params.ts';
 import { commandOf } from '../words.ts';
@@ -39,7 +39,7 @@ export function AboutRun({ about, run, params }: AboutRunProps) {
           term="seed"
           text={simulation?.seed === undefined ? 'unknown' : `${simulation.seed}`}
         />
-        <Fact term="started" text={moment(simulation?.timestamp ?? '')} />
+        <Fact term="started" text={timestampText(simulation?.timestamp ?? '')} />
       </dl>
       <div class="row">
         {graphs.length > 1 && (

@@ -1,8 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { GetNodeResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { useClient } from '../../../calls/client.ts';
 import type { HistoryPlace, KnownHistory } from '../../../calls/history.ts';
-import { useAnswer } from '../../../calls/use-request.ts';
+import { useCall } from '../../../calls/use-request.ts';
 import { formatNumber } from '../../../charts/axis.ts';
 import { LineChart } from '../../../charts/line-chart.tsx';
 import { count, counted } from '../../../format.ts';
@@ -36,14 +35,13 @@ const PAUSE = 200;
 /** The history of a node: its values, its neighbors and exchanges, and how it selected its last partner. */
 export function NodePanel(props: NodePanelProps) {
   const { node, name, value, known, found, onSelect, onRound } = props;
-  const client = useClient();
   const { folder, graph, execution, run } = props.place;
   const round = useSettled(props.round, PAUSE);
-  const { value: history, error } = useAnswer(
-    (signal) =>
-      client.getNode({ place: { folder, graph, execution, run }, node, round }, { signal }),
-    [client, folder, graph, execution, run, node, round],
-  );
+  const { value: history, error } = useCall('getNode', {
+    place: { folder, graph, execution, run },
+    node,
+    round,
+  });
   // The previous details stay visible until the next ones arrive.
   const [shown, setShown] = useState(history);
   useEffect(() => {

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { resolvePalette } from '../../../charts/colors.ts';
 import { csv, downloadCsv, fileName } from '../../../charts/download.ts';
+import { FormatButton } from '../../../charts/frame.tsx';
 import { downloadPng, downloadSvg } from '../../../charts/svg.ts';
 import { copyText } from '../../../copy.ts';
 import { themeNow } from '../../../graph/colors.ts';
@@ -59,27 +60,9 @@ export function Downloads({ name, moment, values }: DownloadsProps) {
   };
   return (
     <span class="row tight downloads">
-      <button
-        type="button"
-        aria-label="Download the graph as PNG"
-        onClick={() => void downloadPng(file, ...picture())}
-      >
-        PNG
-      </button>
-      <button
-        type="button"
-        aria-label="Download the graph as SVG"
-        onClick={() => downloadSvg(file, ...picture())}
-      >
-        SVG
-      </button>
-      <button
-        type="button"
-        aria-label="Download the values as CSV"
-        onClick={() => downloadCsv(file, csv(values()))}
-      >
-        CSV
-      </button>
+      <FormatButton what="the graph" format="PNG" save={() => downloadPng(file, ...picture())} />
+      <FormatButton what="the graph" format="SVG" save={() => downloadSvg(file, ...picture())} />
+      <FormatButton what="the values" format="CSV" save={() => downloadCsv(file, csv(values()))} />
     </span>
   );
 }

@@ -1,11 +1,10 @@
 import { useState } from 'preact/hooks';
 import type { Affected } from '../../../../replay/index.ts';
-import { useClient } from '../../../calls/client.ts';
 import type { HistoryPlace } from '../../../calls/history.ts';
-import { useAnswer } from '../../../calls/use-request.ts';
+import { useCall } from '../../../calls/use-request.ts';
 import { formatNumber } from '../../../charts/axis.ts';
 import { Name } from '../../../name.tsx';
-import { Chunks, Heads, Scroll } from '../../../table.tsx';
+import { Heads, Scroll, VirtualRows } from '../../../table.tsx';
 import type { Position } from '../run-params.ts';
 import { useSettled } from '../use-settled.ts';
 import { describeFaults } from '../words.ts';
@@ -36,13 +35,9 @@ export function ValueTable(props: ValueTableProps) {
 
 /** Requests the exact values of a round after it has been selected for a moment. */
 function ExactRows(props: ValueTableProps & { place: HistoryPlace }) {
-  const client = useClient();
   const { folder, graph, execution, run } = props.place;
   const round = useSettled(props.position.round, 200);
-  const { value } = useAnswer(
-    (signal) => client.getValues({ place: { folder, graph, execution, run }, round }, { signal }),
-    [client, folder, graph, execution, run, round],
-  );
+  const { value } = useCall('getValues', { place: { folder, graph, execution, run }, round });
   const isExact =
     value !== undefined && round === props.position.round && props.position.exchange === null;
   return (
@@ -64,7 +59,7 @@ function Rows({ names, values, held, affected, onSelect }: ValueTableProps) {
             <Heads names={['Final']} />
           </tr>
         </thead>
-        <Chunks
+        <VirtualRows
           rows={names}
           columns={3}
           row={(name, node) => (

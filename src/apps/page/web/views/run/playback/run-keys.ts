@@ -1,6 +1,5 @@
-import { useLayoutEffect, useRef } from 'preact/hooks';
 import { CAMERA_KEYS } from '../../../graph/camera.ts';
-import { isTaken, useKeyHelp } from '../../../keys.ts';
+import { isTaken, useKeyDown, useKeyHelp } from '../../../keys.ts';
 import { START, stepRound } from './stepping.ts';
 import type { Moments } from './use-moments.ts';
 
@@ -72,19 +71,13 @@ export function useRunKeys(
     search,
     'leave-node': leave,
   };
-  const latest = useRef(actions);
-  latest.current = actions;
-  useLayoutEffect(() => {
-    const pressed = (event: KeyboardEvent) => {
-      const action = actionOf(event);
-      if (action === null || (isTaken(event) && !isTimeline(event.target))) return;
-      if (event.key === ' ' && isPressed(event.target)) return;
-      event.preventDefault();
-      latest.current[action]();
-    };
-    addEventListener('keydown', pressed);
-    return () => removeEventListener('keydown', pressed);
-  }, []);
+  useKeyDown((event) => {
+    const action = actionOf(event);
+    if (action === null || (isTaken(event) && !isTimeline(event.target))) return;
+    if (event.key === ' ' && isPressed(event.target)) return;
+    event.preventDefault();
+    actions[action]();
+  });
 }
 
 /** Returns whether the focus is on the timeline, whose arrow keys move by rounds too. */

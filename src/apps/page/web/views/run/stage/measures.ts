@@ -1,7 +1,6 @@
 import { useMemo } from 'preact/hooks';
 import type { GraphPicture } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { useClient } from '../../../calls/client.ts';
-import { useAnswer } from '../../../calls/use-request.ts';
+import { useCall } from '../../../calls/use-request.ts';
 import { degreesOf } from '../../../graph/geometry.ts';
 
 /** The measures that node sizes can show, with their labels. */
@@ -25,45 +24,26 @@ export interface Sized {
   readonly problem: string | undefined;
 }
 
-const NOTHING = Promise.resolve(null);
-
 /** Returns the measure that node sizes show, by node. Degrees are computed here, other measures by the server. */
 export function useSizes(
   folder: string,
-  picture: GraphPicture | undefined,
+  picture: GraphPicture,
   measure: SizeMeasure | null,
 ): Sized {
-  const client = useClient();
-  const name = picture?.name ?? '';
-  const asked = measure === null || measure === 'degree' || name === '' ? '' : measure;
-  const { value, error } = useAnswer(
-    (signal) =>
-      asked === ''
-        ? NOTHING
-        : client.getMeasure({ folder, graph: name, measure: asked }, { signal }),
-    [client, folder, name, asked],
+  const isDegree = measure === 'degree';
+  const { value, error } = useCall(
+    'getMeasure',
+    measure === null || isDegree ? null : { folder, graph: picture.name, measure },
   );
   const degrees = useMemo(
-    () =>
-      measure === 'degree' && picture !== undefined ? degreesOf(picture.x.length, picture) : null,
-    [picture, measure],
+    () => (isDegree ? degreesOf(picture.x.length, picture) : null),
+    [picture, isDegree],
   );
-  return { sizes: degrees ?? (asked === '' ? null : (value?.values ?? null)), problem: error };
+  return { sizes: degrees ?? value?.values ?? null, problem: error };
 }
 
 /** Returns the community of each node for the seed of a simulation; null if they are hidden or not loaded yet. */
-export function useCommunities(
-  folder: string,
-  { name }: GraphPicture,
-  isShown: boolean,
-): readonly number[] | null {
-  const client = useClient();
-  const { value } = useAnswer(
-    (signal) =>
-      isShown
-        ? client.getMeasure({ folder, graph: name, measure: 'community' }, { signal })
-        : Promise.resolve(null),
-    [client, folder, name, isShown],
-  );
-  return value?.values ?? null;
+export function useCommunities(folder: string, { name }: GraphPicture, isShown: boolean) {
+  const request = isShown ? { folder, graph: name, measure: 'community' } : null;
+  return useCall('getMeasure', request).value?.values ?? null;
 }

@@ -3,9 +3,8 @@ import {
   type Schedule as ScheduleCode,
 } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
 import type { Simulation } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { useClient } from '../../../calls/client.ts';
 import { type HistoryPlace, type KnownHistory, useHistory } from '../../../calls/history.ts';
-import { useAnswer } from '../../../calls/use-request.ts';
+import { useCall } from '../../../calls/use-request.ts';
 import { useExchangesNear } from '../playback/exchanges.ts';
 import { lastRoundOf, type Moments, useMoments } from '../playback/use-moments.ts';
 import type { Position } from '../run-params.ts';
@@ -77,17 +76,10 @@ interface Beside {
 
 /** Loads the run beside another. An empty folder loads nothing. */
 export function useBeside(folder: string, { graph, run, exact }: HistoryPlace): Beside {
-  const client = useClient();
-  const { value, error } = useAnswer(
-    (signal) =>
-      folder === ''
-        ? Promise.resolve(undefined)
-        : client.getSimulation({ folder }, { signal }).then((about) => about.simulation),
-    [client, folder],
-  );
+  const { value, error } = useCall('getSimulation', folder === '' ? null : { folder });
   const place = { folder, graph, execution: 1, run, exact };
   const known = useHistory(folder === '' ? null : place);
-  return { simulation: value, place, known, error: error ?? known.error };
+  return { simulation: value?.simulation, place, known, error: error ?? known.error };
 }
 
 /** Returns whether all exchanges of a round take effect at its end. */
