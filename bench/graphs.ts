@@ -1,13 +1,13 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { median } from '../src/base/statistics/index.ts';
-import { generate, type Parameters } from '../src/graph/generators/index.ts';
+import { type FamilyParameters, generate } from '../src/graph/generators/index.ts';
 import { betweenness, measureGraph } from '../src/graph/measures/index.ts';
 
 /** How often each library runs a task, alternately with ours. */
 const TIMES = 3;
 
-const draw = (family: string, parameters: Parameters) =>
+const draw = (family: string, parameters: FamilyParameters) =>
   generate({ family, parameters, seed: 1, connect: 'none' }).graph;
 
 const sparse = draw('erdos-renyi', { nodeCount: 10_000, numEdges: 40_000 });

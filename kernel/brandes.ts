@@ -1,6 +1,6 @@
 /**
  * Computes the same as src/graph/measures/betweenness/brandes.ts, to the last bit. `npm run kernel` compiles this
- * AssemblyScript to src/base/gen/kernel.ts. Variables are the addresses of the areas that fast-brandes.ts describes.
+ * AssemblyScript to src/base/gen/kernel.ts. Variables are the addresses of the areas that createFastBrandes describes.
  * A node is the address of its marks.
  *
  * Sources go one by one. A node adds up its dependency in the order of the search, which is another for each source, so

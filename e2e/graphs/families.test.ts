@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { normalQuantile } from '../../src/base/statistics/index.ts';
-import type { Parameters } from '../../src/graph/generators/index.ts';
+import type { FamilyParameters } from '../../src/graph/generators/index.ts';
 import { python } from '../../testing/python.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 import { drawNumbers, NAMES, type Numbers } from './families/draw-numbers.ts';
@@ -16,7 +16,7 @@ import { rankDistance } from './families/rank-distance.ts';
 
 interface Case {
   family: string;
-  parameters: Parameters;
+  parameters: FamilyParameters;
   numbers: Numbers;
 }
 

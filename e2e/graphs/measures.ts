@@ -3,16 +3,16 @@
 // with 1 if anything differs.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { generate, type Parameters } from '../../src/graph/generators/index.ts';
+import { type FamilyParameters, generate } from '../../src/graph/generators/index.ts';
 import { type Graph, type GraphSource, numberOf } from '../../src/graph/index.ts';
 import { measureGraph, measureNodes } from '../../src/graph/measures/index.ts';
-import { edgesOf } from '../../src/graph/writers/edges.ts';
+import { edgesOf } from '../../src/graph/writers.ts';
 import { readResources } from '../../src/simulation/plan/index.ts';
 import { python } from '../../testing/python.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 
 /** Small graphs of all kinds, for which networkx computes every measure. */
-const MADE: readonly [family: string, parameters: Parameters][] = [
+const MADE: readonly [family: string, parameters: FamilyParameters][] = [
   ['complete', { nodeCount: 9 }],
   ['erdos-renyi', { nodeCount: 60, numEdges: 70 }],
   ['erdos-renyi', { nodeCount: 60, numEdges: 240 }],

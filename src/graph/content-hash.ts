@@ -3,7 +3,7 @@ import { createSha256, type Sha256 } from '../base/runtime/sha256.ts';
 import { adjacencyText as canonicalText } from './adjacency-text.ts';
 import type { Graph } from './graph.ts';
 import type { GraphSource } from './source.ts';
-import { usedTexts } from './used-attributes.ts';
+import { usedTexts } from './source.ts';
 
 /** Versions of the two hashes. Each increases whenever the meaning of the hashed bytes changes. */
 const version = 1;

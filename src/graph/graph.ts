@@ -30,3 +30,46 @@ export function labelOf(graph: Graph, node: number): string {
 export function degreeOf(graph: Graph, node: number): number {
   return graph.offsets[node + 1] - graph.offsets[node];
 }
+
+/**
+ * Returns, for each entry e of graph.neighbors (the edge from i to j), the index of the opposite entry (from j to i).
+ * Takes O(m): rows are ascending and visited in ascending order, so the opposite entries of each row are found in its
+ * order.
+ */
+export function reverseEdges(graph: Graph): Uint32Array {
+  const { nodeCount, offsets, neighbors } = graph;
+  const reverse = new Uint32Array(neighbors.length);
+  const next = offsets.slice();
+  for (let node = 0; node < nodeCount; node++) {
+    const end = offsets[node + 1];
+    for (let edge = offsets[node]; edge < end; edge++) reverse[edge] = next[neighbors[edge]]++;
+  }
+  return reverse;
+}
+
+const shared = new WeakMap<Graph, Graph>();
+
+/** Copies a graph to shared memory, so that worker threads need no copies. Each graph is copied only once. */
+export function shareGraph(graph: Graph): Graph {
+  let copy = shared.get(graph);
+  if (copy === undefined) {
+    copy = {
+      ...graph,
+      offsets: inSharedMemory(graph.offsets),
+      neighbors: inSharedMemory(graph.neighbors),
+      numbers: graph.numbers === null ? null : inSharedMemory(graph.numbers),
+    };
+    shared.set(graph, copy);
+  }
+  return copy;
+}
+
+/** Returns an array in shared memory: a copy, unless it is there already. */
+export function inSharedMemory<T extends Uint32Array | Float64Array>(array: T): T {
+  if (array.buffer instanceof SharedArrayBuffer) return array;
+  const copy = new (array.constructor as new (buffer: SharedArrayBuffer) => T)(
+    new SharedArrayBuffer(array.byteLength),
+  );
+  copy.set(array as never);
+  return copy;
+}

@@ -1,18 +1,16 @@
 /**
  * Undirected graphs in typed arrays (compressed sparse rows), which is what the engine's loops read.
  *
- * formats/ reads files and generators/ makes graphs of a family; both end in builder.ts. writers/ writes graphs, and
+ * formats/ reads files and generators/ makes graphs of a family; both end in builder.ts. writers.ts writes graphs, and
  * communities/ reads the communities of nodes. measures/ computes what strategies and reports need to know of a graph.
  * content-hash.ts identifies a graph by its edges and labels; the hash enters every draw.
  */
 export { adjacencyLines, adjacencyText } from './adjacency-text.ts';
 export { components } from './components.ts';
 export { graphFromEdges } from './csr.ts';
-export { degreeOf, type Graph, labelOf, numberOf } from './graph.ts';
+export { degreeOf, type Graph, labelOf, numberOf, reverseEdges, shareGraph } from './graph.ts';
 export { NODE_ORDERS, orderNodes } from './order-nodes.ts';
 export { createPairList } from './pair-list.ts';
-export { reverseEdges } from './reverse.ts';
 export { firstAbove } from './search.ts';
-export { shareGraph } from './share.ts';
 export type { GraphSource, Origin } from './source.ts';
-export { useAttributes } from './used-attributes.ts';
+export { useAttributes } from './source.ts';

@@ -1,7 +1,7 @@
 import { mean, standardDeviation } from '../../../src/base/statistics/index.ts';
-import { generate, type Parameters } from '../../../src/graph/generators/index.ts';
+import { type FamilyParameters, generate } from '../../../src/graph/generators/index.ts';
 import { degreeOf, type Graph } from '../../../src/graph/index.ts';
-import { distancesFrom } from '../../../src/graph/measures/distances/distances.ts';
+import { distancesFrom } from '../../../src/graph/measures/distances.ts';
 import { allNodes } from '../../../src/graph/measures/pivots.ts';
 import { transitivity } from '../../../src/graph/measures/triangles.ts';
 
@@ -18,7 +18,7 @@ type Name = (typeof NAMES)[number];
 export type Numbers = Readonly<Record<Name, readonly number[]>>;
 
 /** Measures the graphs of the seeds 1 to count. */
-export function drawNumbers(family: string, parameters: Parameters, count: number): Numbers {
+export function drawNumbers(family: string, parameters: FamilyParameters, count: number): Numbers {
   const rows = Array.from({ length: count }, (_, i) =>
     measure(generate({ family, parameters, seed: i + 1, connect: 'none' }).graph),
   );

@@ -14,7 +14,7 @@ import {
   makeAgain,
 } from '../../graph/generators/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import { WRITERS } from '../../graph/writers/index.ts';
+import { WRITERS } from '../../graph/writers.ts';
 import { drawSeed, isYaml, readResources } from '../../simulation/plan/index.ts';
 import { formatExamples } from './flags/examples.ts';
 import { createChoiceOption, integerFlag } from './flags/flags.ts';

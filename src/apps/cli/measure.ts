@@ -16,7 +16,7 @@ import {
   type NodeMeasureName,
   roundTo,
 } from '../../graph/measures/index.ts';
-import { WRITERS } from '../../graph/writers/index.ts';
+import { WRITERS } from '../../graph/writers.ts';
 import { announceBetweenness } from '../../simulation/index.ts';
 import { readResources } from '../../simulation/plan/index.ts';
 import { csvField, pythonFloat } from '../../simulation/storage/index.ts';

@@ -119,7 +119,7 @@ export function protocolsCommand(done: (code: number) => void): Command {
     },
     check: async (file) =>
       (await checkProtocolFile(file)).map(
-        ({ check, message, trial }) => `${check}: ${message} (${trial})`,
+        ({ check, message, testCase }) => `${check}: ${message} (${testCase})`,
       ),
   });
 }

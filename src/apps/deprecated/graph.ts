@@ -43,6 +43,8 @@ export {
   labelOf,
   /** @deprecated Use `graph.numbers?.[node] ?? node`. */
   numberOf,
+  reverseEdges,
+  shareGraph,
 } from '../../graph/graph.ts';
 export {
   /** @deprecated Use `gossip run --order-nodes`. */
@@ -58,16 +60,8 @@ export {
 } from '../../graph/pair-list.ts';
 export {
   /** @deprecated Internal to gossip; there is no replacement. */
-  reverseEdges,
-} from '../../graph/reverse.ts';
-export {
-  /** @deprecated Internal to gossip; there is no replacement. */
   firstAbove,
 } from '../../graph/search.ts';
-export {
-  /** @deprecated Internal to gossip; there is no replacement. */
-  shareGraph,
-} from '../../graph/share.ts';
 export type {
   /** @deprecated Use `GraphSource` of `gossip`. */
   GraphSource,

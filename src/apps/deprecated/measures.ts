@@ -10,6 +10,8 @@ export {
   /** @deprecated Use `gossip measure`. */
   betweenness,
   /** @deprecated Use `gossip measure`. */
+  cachedMeasures as keepMeasures,
+  /** @deprecated Use `gossip measure`. */
   communities,
   /** @deprecated Use `gossip measure`. */
   eigenvector,
@@ -21,8 +23,6 @@ export {
   type GraphMeasures,
   /** @deprecated Use `gossip measure`. */
   hubScore,
-  /** @deprecated Use `gossip measure`. */
-  keepMeasures,
   /** @deprecated Use `gossip measure`. */
   knownMeasures,
   /** @deprecated Use `gossip measure`. */

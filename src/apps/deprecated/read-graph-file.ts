@@ -1,7 +1,10 @@
 import { buffer } from 'node:stream/consumers';
 import { readGraphChunks } from '../../graph/formats/index.ts';
-import { readChunks } from '../../graph/formats/read-chunks.ts';
+import { chunksOf, readChunks } from '../../graph/formats/read-chunks.ts';
 import type { GraphSource } from '../../graph/index.ts';
+
+/** A name without .gz for chunksOf, because the bytes here are uncompressed already. */
+const UNPACKED = '';
 
 /**
  * Reads a graph from a file in any format except YAML. Unlike `readGraph`, it accepts an edge list whose lines differ in
@@ -19,14 +22,14 @@ export async function readGraphFile(
   // Chunks can be read only once.
   const given = chunks && (await buffer(chunks));
   try {
-    return await readGraphChunks(path, given ? inOneChunk(given) : readChunks(path));
+    return await readGraphChunks(path, given ? chunksOf(UNPACKED, given) : readChunks(path));
   } catch (error) {
     try {
       const text = new TextDecoder('utf-8', { fatal: true }).decode(
         given ?? (await buffer(readChunks(path))),
       );
       const lines = text.split('\n').map((line) => endsOf(line, ending).join('\t'));
-      return await readGraphChunks(path, inOneChunk(Buffer.from(lines.join('\n'))));
+      return await readGraphChunks(path, chunksOf(UNPACKED, Buffer.from(lines.join('\n'))));
     } catch {
       // The first error is about the file as it is written.
       throw error;
@@ -44,8 +47,4 @@ function endsOf(line: string, ending: string): string[] {
     .filter((cell) => cell !== '');
   const comment = cells.findIndex((cell) => /^[#%]/.test(cell));
   return cells.slice(0, comment === -1 ? 2 : Math.min(comment, 2));
-}
-
-async function* inOneChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
-  yield bytes;
 }

@@ -1,5 +1,4 @@
-import { type Place, placeText } from './place.ts';
-import { visible } from './visible.ts';
+import { visible } from './quote.ts';
 
 /**
  * The kind of an error: `input` means invalid input (exit code 2), `failed` that a run or a write did not finish (exit
@@ -8,7 +7,7 @@ import { visible } from './visible.ts';
 export type ErrorCode = 'input' | 'failed';
 
 /** Additional data of an error. */
-export interface GossipErrorOptions extends ErrorOptions {
+interface GossipErrorOptions extends ErrorOptions {
   /** The invalid place, which is put in front of the message. A text is the name of a file or another source. */
   readonly place?: Place | string;
   /** The problem as one word for programs, such as NoGraph. */
@@ -48,4 +47,27 @@ export class GossipError extends Error {
 /** Creates an error for invalid input, such as a file, a field or a flag. */
 export function inputError(words: string, options?: GossipErrorOptions): GossipError {
   return new GossipError('input', words, options);
+}
+
+/** A place in the input. */
+export interface Place {
+  /** Path or name of the file or another source. */
+  readonly file: string;
+  /** Line and column start at 1. */
+  readonly line?: number;
+  readonly column?: number;
+  /** Path of a field, such as spec.factor[1]. */
+  readonly field?: string;
+}
+
+/** Returns a place as text for messages: "graphs.yaml, line 12: spec.factor[1]". A text is returned unchanged. */
+export function placeText(place: Place | string): string {
+  if (typeof place === 'string') return place;
+  const { file, line, column, field } = place;
+  const inFile = [
+    file,
+    ...(line === undefined ? [] : [`line ${line}`]),
+    ...(column === undefined ? [] : [`column ${column}`]),
+  ].join(', ');
+  return [inFile, field ?? ''].filter((part) => part !== '').join(': ');
 }

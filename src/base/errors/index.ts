@@ -1,5 +1,3 @@
-export { type ErrorCode, GossipError, inputError } from './errors.ts';
+export { type ErrorCode, GossipError, inputError, type Place, placeText } from './errors.ts';
 export { nearest } from './nearest.ts';
-export { type Place, placeText } from './place.ts';
-export { shellWord } from './shell-word.ts';
-export { visible, visibleLine } from './visible.ts';
+export { excerpt, shellWord, visible, visibleLine } from './quote.ts';

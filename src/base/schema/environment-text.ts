@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { excerpt } from '../errors/index.ts';
 
 /*
  * Schemas for environment variables. The name of the variable is put in front of their messages.
@@ -6,7 +7,7 @@ import { z } from 'zod';
 
 /** Quotes and shortens untrusted text for a message. */
 export function shown(text: string): string {
-  return JSON.stringify(text.length > 60 ? `${text.slice(0, 60)}…` : text);
+  return JSON.stringify(excerpt(text));
 }
 
 /** Returns a schema for a required text. */

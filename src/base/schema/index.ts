@@ -1,4 +1,3 @@
-export { byName } from './by-name.ts';
 export {
   integerText,
   isName,
@@ -9,4 +8,4 @@ export {
   shown,
 } from './environment-text.ts';
 export { quantityOf } from './quantity.ts';
-export { listOf, mapOf, type Rule, VALIDATIONS, withRules } from './schema.ts';
+export { byName, listOf, mapOf, type Rule, VALIDATIONS, withRules } from './schema.ts';

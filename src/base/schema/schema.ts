@@ -68,3 +68,8 @@ export function withRules<S extends z.ZodType>(schema: S, rules: readonly Rule<z
     }));
   return ruled.meta({ ...meta, [VALIDATIONS]: [...(before as object[]), ...validations] });
 }
+
+/** Sorts entries by name (UTF-16 code units), like the Kubernetes API server does with maps. */
+export function byName<T>(record: Readonly<Record<string, T>>): Record<string, T> {
+  return Object.fromEntries(Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1)));
+}

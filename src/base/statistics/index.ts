@@ -4,11 +4,11 @@ export {
   pairedMeans,
   ratioInterval,
   ratioProbability,
+  runsNeeded,
+  sameRatioProbability,
   separateMeans,
   type TwoMeans,
 } from './ratio-test.ts';
-export { runsNeeded } from './runs-needed.ts';
-export { sameRatioProbability } from './same-ratio.ts';
 export { studentProbability, studentQuantile } from './student.ts';
 export {
   FEWEST_FOR_INTERVAL,

@@ -1,4 +1,5 @@
-import { studentProbability } from './student.ts';
+import { normalQuantile } from './normal.ts';
+import { incompleteBeta, studentProbability, studentQuantile } from './student.ts';
 import { type Interval, mean } from './summary.ts';
 
 /** With more degrees of freedom, Student's distribution equals the normal distribution to all relevant digits. */
@@ -111,4 +112,103 @@ function covarianceOfMeans(one: ArrayLike<number>, other: ArrayLike<number>): nu
   let sum = 0;
   for (let i = 0; i < one.length; i++) sum += (one[i] - center) * (other[i] - otherCenter);
   return sum / (one.length - 1) / one.length;
+}
+
+/** Minimum variance of a logarithm. Groups of identical pairs have a variance of 0 and would get infinite weight. */
+const LEAST_VARIANCE = 1e-12;
+
+/**
+ * Computes the p-value of these ratios if all groups (such as graphs) had the same ratio. The standard errors of their
+ * logarithms come from the delta method. They are compared by Welch's analysis of variance (B. L. Welch, On the
+ * comparison of several mean values, Biometrika 38, 1951). It corresponds to Cochran's Q, but is made for variances
+ * estimated from few values, where Q finds differences that do not exist. With 5 pairs in each of 20 groups, Welch's
+ * test also finds too many: 20 % at a level of 10 %. Returns null if there are fewer than two groups, or if a ratio is
+ * 0 or not finite.
+ */
+export function sameRatioProbability(groups: readonly TwoMeans[]): number | null {
+  const logs = groups.map(({ numerator, denominator }) => Math.log(numerator / denominator));
+  if (groups.length < 2 || !logs.every(Number.isFinite)) return null;
+  const variances = groups.map((means) => Math.max(LEAST_VARIANCE, varianceOfLog(means)));
+  return welch(
+    logs,
+    variances,
+    groups.map(({ freedoms }) => Math.min(...freedoms)),
+  );
+}
+
+/** Computes the variance of the logarithm of a ratio of means. */
+function varianceOfLog({ numerator, denominator, variances }: TwoMeans): number {
+  const [above, below, both] = variances;
+  return above / numerator ** 2 + below / denominator ** 2 - (2 * both) / (numerator * denominator);
+}
+
+/**
+ * Computes the p-value of these means if the true means were equal.
+ *
+ * @param variances the variances of the means
+ */
+function welch(
+  means: readonly number[],
+  variances: readonly number[],
+  freedoms: readonly number[],
+): number {
+  const groups = means.length;
+  const total = variances.reduce((sum, variance) => sum + 1 / variance, 0);
+  const center = means.reduce((sum, value, i) => sum + value / variances[i], 0) / total;
+  const between = means.reduce((sum, value, i) => sum + (value - center) ** 2 / variances[i], 0);
+  const uneven = freedoms.reduce(
+    (sum, freedom, i) => sum + (1 - 1 / (variances[i] * total)) ** 2 / freedom,
+    0,
+  );
+  const above = groups - 1;
+  const below = (groups ** 2 - 1) / (3 * uneven);
+  const f = between / above / (1 + (2 * (groups - 2) * uneven) / (groups ** 2 - 1));
+  // The tail of the F distribution.
+  const scale = below + above * f;
+  return incompleteBeta(below / scale, (above * f) / scale, below / 2, above / 2);
+}
+
+/** Maximum number of runs to report. Larger estimates are not reliable. */
+const MOST = 1e7;
+
+/**
+ * Estimates how many runs each of two samples needs to detect a difference of their means in nine of ten studies. This
+ * is the least n with n >= ((t(1 - level/2) + t(power)) * spread / difference)^2, where t has the degrees of freedom of
+ * n runs. A few runs often underestimate the spread, so its upper 80 % limit is used (M. Kieser and G. Wassmer, On the
+ * use of the upper confidence limit for the variance from a pilot sample for sample size determination, Biometrical
+ * Journal 38, 1996). Returns null if there is no spread, or if more than ten million runs would be needed.
+ *
+ * @param difference the difference as a share of the denominator's mean: 0.05 is 5 %
+ * @param level the level of the two-sided test, as in ratioInterval
+ */
+export function runsNeeded(
+  { denominator, variances, freedoms, isPaired }: TwoMeans,
+  difference: number,
+  level: number,
+  power = 0.9,
+): number | null {
+  const [above, below, both] = variances;
+  const [one, other] = freedoms.map((freedom) => freedom + 1);
+  const perRun = above * one + below * other - 2 * both * one;
+  const least = leastShare(isPaired ? one - 1 : one + other - 2);
+  const effect = perRun / least / (difference * denominator) ** 2;
+  if (!(effect > 1e-12)) return null;
+  let runs = 2;
+  // The right side decreases as n grows, so the loop stops at the least n.
+  for (let tries = 0; tries < 100; tries++) {
+    const freedom = isPaired ? runs - 1 : 2 * (runs - 1);
+    const t = studentQuantile(1 - level / 2, freedom) + studentQuantile(power, freedom);
+    const next = Math.ceil(t ** 2 * effect);
+    if (next > MOST && runs > 1000) return null;
+    if (next <= runs) return runs;
+    runs = Math.min(next, runs * 2);
+  }
+  return runs;
+}
+
+/** Returns the 20 % quantile of a sample variance with these degrees of freedom, as a share of the true variance. */
+function leastShare(freedom: number): number {
+  // The quantile is approximated by Wilson and Hilferty (1931).
+  const part = 2 / (9 * freedom);
+  return (1 - part + normalQuantile(0.2) * Math.sqrt(part)) ** 3;
 }

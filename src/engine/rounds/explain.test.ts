@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { deriveKey, sequence } from '../../base/random/index.ts';
 import { graphFromEdges } from '../../graph/csr.ts';
 import type { Graph } from '../../graph/graph.ts';
-import { reverseEdges } from '../../graph/reverse.ts';
+import { reverseEdges } from '../../graph/graph.ts';
 import type { ChoiceSettings } from '../../model/configuration.ts';
 import { createChoice, pickAll } from '../../model/partners/choice.ts';
 import { remember } from '../../model/partners/memory.ts';

@@ -1,2 +1,2 @@
-export { withAttributes } from './from-attributes.ts';
+export { withAttributes } from './attributes.ts';
 export { readCommunities } from './read-communities.ts';

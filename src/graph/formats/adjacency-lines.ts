@@ -1,4 +1,4 @@
-import { inputError } from '../../base/errors/index.ts';
+import { excerpt, inputError } from '../../base/errors/index.ts';
 import { createGraphBuilder, integerOf } from '../builder.ts';
 import type { Graph } from '../graph.ts';
 import { type Locate, placeOf } from './field-error.ts';
@@ -63,8 +63,4 @@ export function parseAdjacency(
   });
   const built = builder.build();
   return { graph: built.graph, warnings: droppedWarning(`${file}: graph ${name}`, built) };
-}
-
-function excerpt(text: string): string {
-  return text.length > 60 ? `${text.slice(0, 60)}…` : text;
 }

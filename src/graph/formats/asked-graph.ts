@@ -3,10 +3,10 @@ import { GossipError, inputError, type Place } from '../../base/errors/index.ts'
 import {
   describe,
   familyNamed,
+  type GraphNaming,
+  type GraphRequest,
   generate,
   type generateSpec,
-  type Naming,
-  type Request,
   requestFrom,
   type Size,
   sizeOf,
@@ -29,7 +29,7 @@ export interface Room {
  */
 export function makeAsked(
   asked: Asked,
-  described: Naming,
+  described: GraphNaming,
   locate: Locate,
   room: Room,
 ): GraphSource {
@@ -57,7 +57,7 @@ export function sizeOfAsked(asked: Asked, file: string, locate: Locate): Size {
  *
  * @throws GossipError with the field
  */
-function checkRequest(asked: Asked, file: string, locate: Locate): Request {
+function checkRequest(asked: Asked, file: string, locate: Locate): GraphRequest {
   const request = requestFrom(asked);
   const { parameters } = familyNamed(request.family);
   const schema = z.object({ spec: z.object({ generate: parameters }) });

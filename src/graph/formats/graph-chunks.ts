@@ -1,6 +1,6 @@
 import { inputError } from '../../base/errors/index.ts';
 import type { GraphSource } from '../source.ts';
-import { readGml } from './gml/gml.ts';
+import { readGml } from './gml.ts';
 import { readAdjacencyList } from './lists/adjacency-list.ts';
 import { readEdgeList } from './lists/edge-list.ts';
 import { readMatrixMarket } from './matrix-market.ts';

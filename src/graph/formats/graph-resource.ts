@@ -7,8 +7,8 @@ import { parseAdjacency, withoutComma } from './adjacency-lines.ts';
 import { makeAsked, type Room, sizeOfAsked } from './asked-graph.ts';
 import { fieldError, type Locate, placeOf } from './field-error.ts';
 import { GRAPH_FILE_ENDINGS } from './graph-chunks.ts';
+import { withLabels } from './label.ts';
 import { nameProblem } from './name.ts';
-import { withLabels } from './node-labels.ts';
 import { withAttributeTexts } from './numeric-attributes.ts';
 import { originSpec } from './origin.ts';
 

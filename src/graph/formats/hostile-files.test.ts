@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
-import { alikeWarning } from './alike-labels.ts';
+import { alikeWarning } from './file-source.ts';
 import { readGraphFile } from './graph-file.ts';
 import { hostileFile } from './hostile-files.fixture.ts';
 import { chunksOf } from './read-chunks.ts';

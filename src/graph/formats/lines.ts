@@ -1,5 +1,5 @@
 import { inputError } from '../../base/errors/index.ts';
-import { joinBytes } from './join-bytes.ts';
+import { joinBytes } from './read-text.ts';
 
 /** Receives one line: bytes[start..end), without its line ending. The bytes are valid only during the call. */
 export type OnLine = (bytes: Uint8Array, start: number, end: number, line: number) => void;

@@ -1,7 +1,6 @@
 import { inputError, type Place, placeText } from '../../base/errors/index.ts';
 import { createGraphBuilder } from '../builder.ts';
-import { createNodeAttributes } from '../communities/attributes.ts';
-import { mayBeCommunity } from '../communities/names.ts';
+import { createNodeAttributes, mayBeCommunity } from '../communities/attributes.ts';
 import type { PairList } from '../pair-list.ts';
 import type { GraphSource } from '../source.ts';
 import { countUnused, fileSource, type Unused } from './file-source.ts';

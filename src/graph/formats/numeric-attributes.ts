@@ -1,6 +1,6 @@
 import { type Graph, labelOf } from '../graph.ts';
 import type { GraphSource, NumericAttributes } from '../source.ts';
-import { useAttributes } from '../used-attributes.ts';
+import { useAttributes } from '../source.ts';
 
 /** Collects the node attributes in a file whose values are numbers. */
 export interface NumericCollector {

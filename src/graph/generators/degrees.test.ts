@@ -3,12 +3,11 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { deriveKey, sequence } from '../../base/random/index.ts';
 import { checkSimple, rows } from './check-simple.fixture.ts';
-import { generate, type Parameters } from './generate.ts';
-import { graphOfDegrees } from './graph-of-degrees.ts';
+import { type FamilyParameters, generate } from './generate.ts';
+import { graphOfDegrees, realizeDegrees } from './graph-of-degrees.ts';
 import { powerLawDegrees } from './power-law.ts';
-import { realizeDegrees } from './realize-degrees.ts';
 
-const make = (family: string, parameters: Parameters, seed = 1) =>
+const make = (family: string, parameters: FamilyParameters, seed = 1) =>
   generate({ family, parameters, seed, connect: 'none' }).graph;
 
 test('finds a random graph for the degrees of any graph', () => {

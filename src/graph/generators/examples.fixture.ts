@@ -1,7 +1,7 @@
-import type { Parameters } from './generate.ts';
+import type { FamilyParameters } from './generate.ts';
 
 /** Example parameters for each family, and the first 16 hex digits of the hash of the graph with seed 1. */
-export const EXAMPLES: readonly (readonly [string, Parameters, string])[] = [
+export const EXAMPLES: readonly (readonly [string, FamilyParameters, string])[] = [
   ['barabasi-albert', { nodeCount: 500, newEdges: 3 }, 'cb0894e9fd733607'],
   ['barabasi-albert', { nodeCount: 500, newEdges: 1.4 }, 'fef59986a62e4453'],
   [

@@ -1,6 +1,9 @@
 import type { z } from 'zod';
+import { inputError } from '../../base/errors/index.ts';
 import type { Key } from '../../base/random/index.ts';
+import { createEdgeList, type EdgeList } from '../edge-list.ts';
 import type { Graph } from '../graph.ts';
+import { MOST_EDGES } from './parameters.ts';
 
 /** A graph made by a family. */
 export interface Made {
@@ -46,4 +49,40 @@ export interface Family<P extends z.ZodObject = z.ZodObject> {
 /** Infers the types of a family's parameters from their schema. */
 export function createFamily<P extends z.ZodObject>(family: Family<P>): Family<P> {
   return family;
+}
+
+/**
+ * Creates an empty list with room for a random number of edges.
+ *
+ * @param expected the mean of that number
+ * @throws GossipError `input` if a graph cannot have this many edges
+ */
+export function expectEdges(expected: number): EdgeList {
+  return createEdgeList(mostEdges(expected));
+}
+
+/**
+ * Returns a number of edges that a random graph is very unlikely to exceed, given the expected number.
+ *
+ * @throws GossipError if a graph cannot have this many edges
+ */
+export function mostEdges(expected: number): number {
+  const most = expected + 6 * Math.sqrt(expected);
+  if (most <= MOST_EDGES) return most;
+  throw inputError(
+    `about ${Math.round(expected)} edges are too many: a graph has at most ${MOST_EDGES}`,
+  );
+}
+
+/**
+ * Checks a number of nodes.
+ *
+ * @throws GossipError if nodeCount is not an integer from minimum to maximum (default: 2^32 - 2)
+ */
+export function requireNodeCount(nodeCount: number, minimum: number, maximum = 2 ** 32 - 2): void {
+  if (!Number.isInteger(nodeCount) || nodeCount < minimum || nodeCount > maximum) {
+    throw inputError(
+      `this graph cannot have ${nodeCount} nodes: use an integer from ${minimum} to ${maximum}`,
+    );
+  }
 }

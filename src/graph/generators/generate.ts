@@ -1,20 +1,23 @@
 import { inputError, nearest } from '../../base/errors/index.ts';
 import { deriveKey, Purpose, seedWords } from '../../base/random/index.ts';
+import { byName } from '../../base/schema/index.ts';
 import { fieldError } from '../formats/field-error.ts';
+import type { Graph } from '../graph.ts';
+import type { GraphSource, Origin } from '../source.ts';
 import { type Connect, type Connected, connect } from './connect.ts';
 import { FAMILIES } from './families/index.ts';
 import type { Family, Size } from './family.ts';
 import { MOST_NODES } from './parameters.ts';
 
 /** Values of parameters, by name. */
-export type Parameters = Readonly<Record<string, number | string | boolean>>;
+export type FamilyParameters = Readonly<Record<string, number | string | boolean>>;
 
 /** A request for a graph. The same request gives the same graph on every engine. */
-export interface Request {
+export interface GraphRequest {
   /** A name in FAMILIES. */
   readonly family: string;
   /** Values by name. Missing parameters have the family's defaults. */
-  readonly parameters: Parameters;
+  readonly parameters: FamilyParameters;
   /** An integer from 0 to 2^53 - 1. */
   readonly seed: number;
   readonly connect: Connect;
@@ -29,7 +32,7 @@ const CONNECT = 2;
  *
  * @throws GossipError `input`, with the parameter as its field, if there is no such graph
  */
-export function generate({ family, parameters, seed, connect: how }: Request): Connected {
+export function generate({ family, parameters, seed, connect: how }: GraphRequest): Connected {
   const maker = familyNamed(family);
   const checked = checkParameters(maker, parameters, family);
   checkedSize(maker, checked);
@@ -43,13 +46,13 @@ export function generate({ family, parameters, seed, connect: how }: Request): C
  *
  * @throws GossipError as `generate` does, if parameters are invalid
  */
-export function sizeOf({ family, parameters }: Request): Size {
+export function sizeOf({ family, parameters }: GraphRequest): Size {
   const maker = familyNamed(family);
   return checkedSize(maker, checkParameters(maker, parameters, family));
 }
 
 /** Returns the size of a graph and checks that its nodes can be indexed by 32 bits. */
-function checkedSize(maker: Family, parameters: Parameters): Size {
+function checkedSize(maker: Family, parameters: FamilyParameters): Size {
   const size = maker.sizeOf(parameters);
   if (size.nodes <= MOST_NODES) return size;
   throw inputError(`${size.nodes} nodes are too many: a graph has at most ${MOST_NODES}`);
@@ -78,9 +81,9 @@ export function checkParameters(
   family: Family,
   given: Readonly<Record<string, unknown>>,
   place: string,
-): Parameters {
+): FamilyParameters {
   const { success, data, error } = family.parameters.safeParse(given);
-  if (success) return data as Parameters;
+  if (success) return data as FamilyParameters;
   throw fieldError(family.parameters, error, given, place, () => undefined);
 }
 
@@ -98,4 +101,62 @@ export function nameOf(family: string, given: Readonly<Record<string, unknown>>)
     .replace(/[^a-z0-9.]+/g, '-')
     .replace(/-*\.[.-]*/g, '.')
     .replace(/[.-]+$/, '');
+}
+
+/** The version of the generators. It increases whenever a request gives another graph than before. */
+const GENERATOR = 1;
+
+/** The name, labels and start values of a graph. Communities given here replace the planted ones. */
+export type GraphNaming = Pick<
+  GraphSource,
+  'name' | 'labels' | 'valueList' | 'communities' | 'file'
+>;
+
+/**
+ * Describes a generated graph as a source. Its properties are the family's parameters, with the actual numbers of nodes
+ * and edges.
+ */
+export function describe(
+  { family, parameters: given, seed, connect, near }: GraphRequest & Pick<Origin, 'near'>,
+  { graph, communities }: Connected,
+  naming: GraphNaming,
+): GraphSource {
+  const parameters = byName(checkParameters(familyNamed(family), given, family));
+  // In published graphs, these fields hold the actual counts, which may have changed when the graph was connected.
+  const counted = { nodeCount: graph.nodeCount, numEdges: graph.edgeCount };
+  const properties = Object.fromEntries(
+    Object.entries({ ...parameters, ...counted }).filter(([name]) => name in parameters),
+  );
+  return {
+    ...(communities !== undefined && { communities: communities.join() }),
+    ...naming,
+    graph,
+    graphType: family,
+    properties,
+    origin: {
+      ...{ family, parameters, seed, connect, generator: GENERATOR },
+      ...(near !== undefined && { near }),
+    },
+    adjacencyText: null,
+    warnings: [],
+  };
+}
+
+/**
+ * Generates the graph of an origin again. Returns null if the result would have another number of nodes than the given
+ * graph: the origin in an untrusted file may be wrong, and huge.
+ *
+ * @throws GossipError `input` if another version of the generators made the graph, or its parameters are invalid
+ */
+export function makeAgain(
+  { generator, ...request }: Origin,
+  { nodeCount }: Graph,
+): Connected | null {
+  if (generator !== GENERATOR) {
+    throw inputError(
+      `version ${generator} of the generators made this graph, but this is version ${GENERATOR}`,
+    );
+  }
+  const isPossible = request.connect === 'largest' || sizeOf(request).nodes === nodeCount;
+  return isPossible ? generate(request) : null;
 }

@@ -3,9 +3,8 @@ import * as assert from 'uvu/assert';
 import { deriveKey, unit } from '../../base/random/index.ts';
 import type { Graph } from '../graph.ts';
 import { rows } from './check-simple.fixture.ts';
-import hyperbolic from './families/hyperbolic.ts';
+import hyperbolic, { drawDisk, joinDisk } from './families/hyperbolic.ts';
 import randomGeometric from './families/random-geometric.ts';
-import { drawDisk, joinDisk } from './hyperbolic-disk.ts';
 
 /** Compares a graph with all pairs of points. */
 function checkPairs(graph: Graph, isEdge: (a: number, b: number) => boolean): void {

@@ -1,10 +1,9 @@
 import { inputError } from '../../base/errors/index.ts';
 import type { Graph } from '../graph.ts';
+import { firstAbove, firstFrom } from '../search.ts';
 import { complementOf } from './complement.ts';
 import type { Size } from './family.ts';
 import { MOST_EDGES } from './parameters.ts';
-import { realizeDegrees } from './realize-degrees.ts';
-import { createSwitcher } from './switcher.ts';
 
 /**
  * Maximum number of tries to match stubs. Most graphs need one; tiny graphs, and degrees that few graphs have, need
@@ -93,4 +92,128 @@ function shuffledStubs(offsets: Uint32Array, draw: () => number): Uint32Array {
     ends[j] = end;
   }
   return ends;
+}
+
+/**
+ * Builds a simple graph with these degrees without random choices. Returns the neighbors of all nodes, ascending, or
+ * null if there is no such graph. In each step, the node that misses most neighbors is joined with the nodes that miss
+ * most of the others (V. Havel, 1955; S. L. Hakimi, 1962).
+ *
+ * @param offsets node i has offsets[i + 1] - offsets[i] neighbors; the sum must be even
+ */
+export function realizeDegrees(offsets: Uint32Array): Uint32Array | null {
+  const nodeCount = offsets.length - 1;
+  const missing = Uint32Array.from({ length: nodeCount }, (_, i) => offsets[i + 1] - offsets[i]);
+  // The order stays valid, because among nodes that miss equally many neighbors the last ones are joined.
+  const order = Uint32Array.from(missing.keys()).sort((a, b) => missing[b] - missing[a]);
+  const filled = offsets.slice();
+  const neighbors = new Uint32Array(offsets[nodeCount]);
+  // behind[count] is the number of nodes that miss at least `count` neighbors: in that order, the place after the last
+  // of them.
+  const behind = new Uint32Array(nodeCount + 1);
+  for (const count of missing) behind[Math.min(count, nodeCount)]++;
+  for (let count = nodeCount; count > 0; count--) behind[count - 1] += behind[count];
+  const join = (node: number, other: number) => {
+    neighbors[filled[node]++] = other;
+    neighbors[filled[other]++] = node;
+    behind[missing[other]--]--;
+  };
+
+  for (let place = 0; place < nodeCount; place++) {
+    const node = order[place];
+    const last = place + missing[node];
+    if (last === place) break;
+    if (last >= nodeCount || missing[order[last]] === 0) return null;
+    const least = missing[order[last]];
+    let chosen = place + 1;
+    for (; missing[order[chosen]] > least; chosen++) join(node, order[chosen]);
+    const end = behind[least];
+    for (let left = last - chosen; left >= 0; left--) join(node, order[end - 1 - left]);
+  }
+  for (let node = 0; node < nodeCount; node++)
+    neighbors.subarray(offsets[node], offsets[node + 1]).sort();
+  return neighbors;
+}
+
+/** Maximum number of random edges to try for each edge that must be replaced. */
+const MOST_SWITCH_TRIES = 1000;
+
+/** Changes which nodes are joined, but keeps every node's degree. */
+interface Switcher {
+  /** Makes the graph simple by switching each loop and duplicate edge. Returns false if no suitable edge was found. */
+  switchDoubles(): boolean;
+  /**
+   * Tries `times` switches of random edges in a simple graph. Switches that would create loops or duplicates are
+   * skipped.
+   */
+  shuffle(times: number): void;
+}
+
+/**
+ * Creates a Switcher. A switch takes an edge (u, v) and a random edge (x, y), and replaces them with (u, x) and (v, y).
+ *
+ * @param neighbors the neighbors of node i are at offsets[i]..offsets[i + 1], ascending; a loop occurs twice there
+ */
+function createSwitcher(
+  offsets: Uint32Array,
+  neighbors: Uint32Array,
+  draw: () => number,
+): Switcher {
+  const isThere = (node: number, neighbor: number, times = 1) => {
+    const last = firstFrom(neighbors, neighbor, offsets[node], offsets[node + 1]) + times - 1;
+    return last < offsets[node + 1] && neighbors[last] === neighbor;
+  };
+  const replace = (node: number, old: number, by: number) => {
+    let at = firstFrom(neighbors, old, offsets[node], offsets[node + 1]);
+    for (; at + 1 < offsets[node + 1] && neighbors[at + 1] < by; at++)
+      neighbors[at] = neighbors[at + 1];
+    for (; at > offsets[node] && neighbors[at - 1] > by; at--) neighbors[at] = neighbors[at - 1];
+    neighbors[at] = by;
+  };
+  const drawSlot = () => Math.floor(draw() * neighbors.length);
+  const nodeOf = (slot: number) => firstAbove(offsets, slot, 0, offsets.length) - 1;
+  const trySwitch = (u: number, v: number): boolean => {
+    const slot = drawSlot();
+    const x = nodeOf(slot);
+    const y = neighbors[slot];
+    if (x === y || x === u || x === v || y === u || y === v) return false;
+    if (isThere(u, x) || isThere(v, y)) return false;
+    replace(u, v, x);
+    replace(v, u, y);
+    replace(x, y, u);
+    replace(y, x, v);
+    return true;
+  };
+
+  return {
+    switchDoubles() {
+      for (const [u, v] of surplusEdges(offsets, neighbors)) {
+        // An earlier switch may have removed one copy of this edge already.
+        for (let tries = 0; isThere(u, v, 2) && !trySwitch(u, v); tries++)
+          if (tries === MOST_SWITCH_TRIES) return false;
+      }
+      return true;
+    },
+    shuffle(times) {
+      for (let i = 0; i < times; i++) {
+        const slot = drawSlot();
+        trySwitch(nodeOf(slot), neighbors[slot]);
+      }
+    },
+  };
+}
+
+function surplusEdges(offsets: Uint32Array, neighbors: Uint32Array): [number, number][] {
+  const surplus: [number, number][] = [];
+  for (let node = 0; node + 1 < offsets.length; node++) {
+    for (let i = offsets[node], times = 0; i < offsets[node + 1]; i++) {
+      const neighbor = neighbors[i];
+      times = i > offsets[node] && neighbor === neighbors[i - 1] ? times + 1 : 1;
+      // A loop occurs twice in its node's row.
+      if (neighbor === node ? times % 2 === 0 : neighbor > node && times > 1) {
+        surplus.push([node, neighbor]);
+      }
+    }
+  }
+  return surplus;
 }

@@ -6,10 +6,10 @@ import { rows } from './check-simple.fixture.ts';
 import barabasiAlbert from './families/barabasi-albert.ts';
 import holmeKim from './families/holme-kim.ts';
 import scaleFree from './families/scale-free.ts';
-import { generate, type Parameters } from './generate.ts';
-import { createGrowingNeighbors } from './growing-neighbors.ts';
+import { type FamilyParameters, generate } from './generate.ts';
+import { createGrowingNeighbors } from './growth.ts';
 
-const make = (family: string, parameters: Parameters) =>
+const make = (family: string, parameters: FamilyParameters) =>
   generate({ family, parameters, seed: 1, connect: 'none' }).graph;
 
 /** Returns the number of neighbors that each node had when it was added. */

@@ -1,5 +1,4 @@
 export { CONNECT, type Connect } from './connect.ts';
-export { describe, makeAgain, type Naming } from './described.ts';
 export { complete } from './families/complete.ts';
 export { FAMILIES } from './families/index.ts';
 export { randomRegular } from './families/random-regular.ts';
@@ -8,11 +7,14 @@ export { star } from './families/star.ts';
 export type { Family, Size } from './family.ts';
 export {
   checkParameters,
+  describe,
+  type FamilyParameters,
   familyNamed,
+  type GraphNaming,
+  type GraphRequest,
   generate,
+  makeAgain,
   nameOf,
-  type Parameters,
-  type Request,
   sizeOf,
 } from './generate.ts';
 export { MOST_EDGES, type ParameterType, traitsOf } from './parameters.ts';

@@ -3,8 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { deriveKey } from '../../base/random/index.ts';
 import { checkSimple, rows as rowsOf } from './check-simple.fixture.ts';
-import { matchStubs } from './match-stubs.ts';
-import { createRows, graphFromRows } from './neighbor-rows.ts';
+import { createRows, graphFromRows, matchStubs } from './match-stubs.ts';
 
 /** Makes a graph with these degrees, except for edges that cannot be placed. */
 function matched(degrees: number[], seed: number, apart: Uint32Array | null = null) {

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { roundTo } from '../measures/round.ts';
 
 /** Maximum number of edges of a graph: edge ends are indexed by 32 bits. */
 export const MOST_EDGES = 2 ** 31 - 1;
@@ -52,7 +53,7 @@ export function probability(description: string) {
 export type ParameterType = 'integer' | 'real' | 'boolean' | 'text';
 
 /** What the help shows about a parameter. */
-export interface Traits {
+interface Traits {
   readonly type: ParameterType;
   readonly description: string;
   readonly isNeeded: boolean;
@@ -84,4 +85,10 @@ interface Described {
     readonly innerType?: z.ZodType;
     readonly defaultValue?: unknown;
   };
+}
+
+/** Formats a real parameter as in the published system's names: with 1 to 4 decimals, such as 1.0. */
+export function realText(value: number): string {
+  const rounded = roundTo(value, 4);
+  return Number.isInteger(rounded) ? `${rounded}.0` : `${rounded}`;
 }

@@ -2,9 +2,9 @@ import * as fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { checkSimple, rows } from './check-simple.fixture.ts';
-import { generate, type Parameters } from './generate.ts';
+import { type FamilyParameters, generate } from './generate.ts';
 
-const make = (family: string, parameters: Parameters, seed = 1) =>
+const make = (family: string, parameters: FamilyParameters, seed = 1) =>
   generate({ family, parameters, seed, connect: 'none' }).graph;
 
 test('moves edges without losing any, and keeps the ring if shortcuts are added', () => {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { FAMILIES } from './families/index.ts';
-import type { Parameters, Request } from './generate.ts';
+import type { FamilyParameters, GraphRequest } from './generate.ts';
 import { LONGEST_TEXT, type ParameterType, traitsOf } from './parameters.ts';
 
 const names = Object.keys(FAMILIES) as [string, ...string[]];
@@ -44,7 +44,7 @@ export const generateSpec = z.strictObject({
 });
 
 /** Converts `spec.generate` into a request. */
-export function requestFrom(spec: z.output<typeof generateSpec>): Request {
+export function requestFrom(spec: z.output<typeof generateSpec>): GraphRequest {
   const { family, seed, connect, ...given } = spec;
-  return { family, seed, connect, parameters: given as Parameters };
+  return { family, seed, connect, parameters: given as FamilyParameters };
 }

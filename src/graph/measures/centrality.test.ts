@@ -9,8 +9,8 @@ import { ring } from '../generators/families/ring.ts';
 import { star } from '../generators/families/star.ts';
 import type { Graph } from '../graph.ts';
 import { eigenvector } from './eigenvector.ts';
+import type { Scores } from './finding.ts';
 import { hubScore } from './hub-score.ts';
-import type { Scores } from './scores.ts';
 
 function fromPairs(nodeCount: number, pairs: [number, number][]): Graph {
   return graphFromEdges(

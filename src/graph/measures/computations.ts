@@ -3,18 +3,17 @@ import { components } from '../components.ts';
 import { contentHash, wordsOfHash } from '../content-hash.ts';
 import { degreeOf, type Graph } from '../graph.ts';
 import type { SumOptions } from './betweenness/betweenness-sum.ts';
-import { keepMeasures } from './cache/cache.ts';
-import { neighborDegrees } from './degrees/neighbor-degrees.ts';
-import { powerLaw } from './degrees/power-law.ts';
-import { richClub } from './degrees/rich-club.ts';
-import { diameter } from './distances/diameter.ts';
+import { cachedMeasures } from './cache/cache.ts';
+import { neighborDegrees, richClub } from './degrees.ts';
+import { diameter } from './distances.ts';
+import type { Scores } from './finding.ts';
 import { hubScore } from './hub-score.ts';
 import { pageRank } from './page-rank.ts';
-import type { Scores } from './scores.ts';
+import { powerLaw } from './power-law.ts';
 import { clustering, trianglesOf } from './triangles.ts';
 
 /** How to measure a graph. */
-export interface MeasureOptions extends SumOptions {
+export interface GraphMeasureOptions extends SumOptions {
   /** Seed for the Louvain partition and for samples. A run with this seed uses the same partition. */
   readonly seed: number;
   /** Compute slow measures exactly, too. */
@@ -40,7 +39,7 @@ const MOST_PIVOTS = 1000;
 export type Computations = ReturnType<typeof createComputations>;
 
 /** Prepares the computations for a graph. Nothing is computed until it is used. */
-export function createComputations(graph: Graph, options: MeasureOptions) {
+export function createComputations(graph: Graph, options: GraphMeasureOptions) {
   const { nodeCount, neighbors } = graph;
   const affordable = Math.floor(EXACT_WORK / (nodeCount + neighbors.length));
   const isSmall = nodeCount <= affordable;
@@ -51,7 +50,7 @@ export function createComputations(graph: Graph, options: MeasureOptions) {
   const graphWords = once(() => options.words ?? wordsOfHash(contentHash(graph)));
   const keyFor = (purpose: number) =>
     keyOf({ seed: options.seed, graphWords: graphWords() }, purpose);
-  const kept = keepMeasures(graph);
+  const cached = cachedMeasures(graph);
   const sample = once(() => ({ count: pivots, key: keyFor(Purpose.pivot) }));
 
   const partCount = once(() => components(graph).count);
@@ -63,8 +62,8 @@ export function createComputations(graph: Graph, options: MeasureOptions) {
           scores: null,
           reason: `distances are infinite, because the graph has ${partCount()} disconnected parts`,
         };
-  const distances = once(() => kept.distances(sample()));
-  const leading = once(() => kept.eigenvector());
+  const distances = once(() => cached.distances(sample()));
+  const leading = once(() => cached.eigenvector());
   const triangles = once(() => trianglesOf(graph));
 
   return {
@@ -102,11 +101,11 @@ export function createComputations(graph: Graph, options: MeasureOptions) {
       return sums.map((sum, i) => (sum - reached[i]) / pairs);
     }),
     diameter: once(() => diameter(graph, isExact ? nodeCount : pivots)),
-    betweenness: once(() => kept.betweenness({ ...options, sample: sample() })),
+    betweenness: once(() => cached.betweenness({ ...options, sample: sample() })),
     eigenvector: leading,
     hubScores: once(() => hubScore(graph, leading())),
     pageRank: once(() => pageRank(graph)),
-    communities: once(() => options.communities ?? kept.communities(keyFor(Purpose.community))),
+    communities: once(() => options.communities ?? cached.communities(keyFor(Purpose.community))),
   };
 }
 

@@ -1,6 +1,6 @@
 import type { Graph } from '../graph.ts';
+import type { Scores } from './finding.ts';
 import { dot, lanczos, multiply, normalize } from './lanczos.ts';
-import type { Scores } from './scores.ts';
 
 /** Maximum error of the scores, relative to their Euclidean norm, which is 1. */
 const TOLERANCE = 1e-6;

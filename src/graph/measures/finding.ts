@@ -1,5 +1,9 @@
 import { mean, standardDeviation, studentQuantile } from '../../base/statistics/index.ts';
-import type { Scores } from './scores.ts';
+
+/** A number for each node, or a message that explains why there is none. */
+export type Scores =
+  | { readonly scores: Float64Array; readonly reason: null }
+  | { readonly scores: null; readonly reason: string };
 
 /** The result of one measure of a graph. */
 export interface Finding {

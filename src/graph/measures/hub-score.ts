@@ -1,6 +1,6 @@
 import type { Graph } from '../graph.ts';
 import { eigenvector } from './eigenvector.ts';
-import type { Scores } from './scores.ts';
+import type { Scores } from './finding.ts';
 
 /**
  * Computes HITS hub scores (J. Kleinberg: Authoritative sources in a hyperlinked environment, 1999); their sum is 1. On

@@ -1,7 +1,7 @@
+import type { UndirectedGraph } from 'graphology';
 import louvainModule from 'graphology-communities-louvain';
 import { inputError } from '../../base/errors/index.ts';
 import type { Graph } from '../graph.ts';
-import { asGraphology } from './as-graphology.ts';
 
 // The types of this CommonJS package declare a default export. Node returns the module itself, and so do bundlers.
 type Louvain = typeof louvainModule extends { default: infer Default }
@@ -59,4 +59,38 @@ export function communitySizes(communities: Uint32Array): Float64Array {
   const sizes: number[] = [];
   for (const community of communities) sizes[community] = (sizes[community] ?? 0) + 1;
   return Float64Array.from(sizes);
+}
+
+/**
+ * Shows a graph to graphology's Louvain, with the nodes 0..nodeCount-1 and their edges in ascending order. A copy in
+ * graphology would take longer than the search, and an object for each edge. The view has only what Louvain reads, so any
+ * other use of it throws.
+ */
+export function asGraphology({ nodeCount, edgeCount, offsets, neighbors }: Graph): UndirectedGraph {
+  const view = {
+    type: 'undirected',
+    multi: false,
+    order: nodeCount,
+    size: edgeCount,
+    selfLoopCount: 0,
+    undirectedDegreeWithoutSelfLoops: (node: number) => offsets[node + 1] - offsets[node],
+    forEachNode(visit: (node: number) => void) {
+      for (let node = 0; node < nodeCount; node++) visit(node);
+    },
+    forEachEdge(visit: (key: null, attributes: null, source: number, target: number) => void) {
+      for (let node = 0; node < nodeCount; node++) {
+        for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
+          if (node < neighbors[slot]) visit(null, null, node, neighbors[slot]);
+        }
+      }
+    },
+    // graphology recognizes its graphs by these two.
+    addUndirectedEdgeWithKey: refuseChange,
+    dropNode: refuseChange,
+  };
+  return view as unknown as UndirectedGraph;
+}
+
+function refuseChange(): never {
+  throw new TypeError('this view of a graph cannot be changed');
 }

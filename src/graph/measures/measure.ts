@@ -1,5 +1,5 @@
 import type { Graph } from '../graph.ts';
-import { createComputations, type MeasureOptions } from './computations.ts';
+import { createComputations, type GraphMeasureOptions } from './computations.ts';
 import type { Finding } from './finding.ts';
 import { MEASURES, type Measure, type MeasureName } from './table.ts';
 
@@ -18,7 +18,7 @@ export interface GraphMeasures<Name extends string = MeasureName> {
  */
 export function measureGraph(
   graph: Graph,
-  options: MeasureOptions,
+  options: GraphMeasureOptions,
   only: readonly MeasureName[] = Object.keys(MEASURES) as MeasureName[],
 ): Promise<GraphMeasures> {
   const wanted = Object.entries(MEASURES).filter(([name]) => only.includes(name as MeasureName));
@@ -32,7 +32,7 @@ export function measureGraph(
  */
 export async function measureBy<Name extends string>(
   graph: Graph,
-  options: MeasureOptions,
+  options: GraphMeasureOptions,
   measures: Readonly<Record<Name, Measure>>,
 ): Promise<GraphMeasures<Name>> {
   const computations = createComputations(graph, options);

@@ -11,9 +11,8 @@ import { erdosRenyi } from '../generators/families/erdos-renyi.ts';
 import { ring } from '../generators/families/ring.ts';
 import { star } from '../generators/families/star.ts';
 import type { Graph } from '../graph.ts';
-import { asGraphology } from './as-graphology.ts';
 import { communityProbabilities } from './community-probability.ts';
-import { communities, communitySizes, louvain, modularity } from './louvain.ts';
+import { asGraphology, communities, communitySizes, louvain, modularity } from './louvain.ts';
 import { roundTo } from './round.ts';
 import { clustering, transitivity, trianglesOf } from './triangles.ts';
 

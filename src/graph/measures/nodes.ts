@@ -1,6 +1,6 @@
 import type { Graph } from '../graph.ts';
-import { type Computations, createComputations, type MeasureOptions } from './computations.ts';
-import { coreNumbers } from './degrees/core-numbers.ts';
+import { type Computations, createComputations, type GraphMeasureOptions } from './computations.ts';
+import { coreNumbers } from './degrees.ts';
 
 /** One number per node, or none, with a remark for users. */
 interface NodeScores {
@@ -37,7 +37,7 @@ export const NODE_MEASURES = {
 export type NodeMeasureName = keyof typeof NODE_MEASURES;
 
 /** Measures of every node of a graph. */
-export interface NodeMeasures {
+export interface NodeMeasureColumns {
   /** One number per node for each measure; null if the measure has no values. */
   readonly columns: ReadonlyMap<NodeMeasureName, ArrayLike<number> | null>;
   /** Why values are missing or estimated, one sentence each. */
@@ -52,9 +52,9 @@ export interface NodeMeasures {
  */
 export async function measureNodes(
   graph: Graph,
-  options: MeasureOptions,
+  options: GraphMeasureOptions,
   only: readonly NodeMeasureName[] = Object.keys(NODE_MEASURES) as NodeMeasureName[],
-): Promise<NodeMeasures> {
+): Promise<NodeMeasureColumns> {
   const computations = createComputations(graph, options);
   const columns = new Map<NodeMeasureName, ArrayLike<number> | null>();
   const remarks = new Set<string>();

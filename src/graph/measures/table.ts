@@ -1,10 +1,10 @@
 import { undirectedDensity } from 'graphology-metrics/graph/density.js';
 import type { Computations } from './computations.ts';
-import { findEdgeConnectivity, findNodeConnectivity } from './connectivity/index.ts';
-import { assortativity } from './degrees/assortativity.ts';
+import { findEdgeConnectivity, findNodeConnectivity } from './connectivity/connectivity.ts';
+import { assortativity } from './degrees.ts';
+import type { Scores } from './finding.ts';
 import { deviationOf, exactly, type Finding, meanOf, missing } from './finding.ts';
 import { communitySizes, modularity } from './louvain.ts';
-import type { Scores } from './scores.ts';
 import { transitivity } from './triangles.ts';
 
 /** A measure of a whole graph. */

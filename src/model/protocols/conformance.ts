@@ -1,13 +1,13 @@
+import type { CallRule } from './conformance-play.ts';
+import { type ProtocolCase, playCase, type Variant } from './conformance-play.ts';
 import type { Aggregate, Protocol } from './protocol.ts';
-import { playTrial, type Trial, type Variant } from './trial.ts';
-import type { Rule } from './trial-nodes.ts';
 
 /** A rule that a protocol breaks. */
 export interface ProtocolFinding {
   /** The broken rule. */
-  readonly check: Rule | 'deterministic' | 'agreement' | 'mean kept';
-  /** Describes the first trial that breaks the rule. */
-  readonly trial: string;
+  readonly check: CallRule | 'deterministic' | 'agreement' | 'mean kept';
+  /** Describes the first case that breaks the rule. */
+  readonly testCase: string;
   /** Describes what is wrong and what is expected. */
   readonly message: string;
 }
@@ -18,7 +18,7 @@ const STARTS = {
   'one informed node': [1, 0, 0, 0, 0, 0, 0, 0],
 } as const;
 
-/** Each trial is played twice. */
+/** Each case is played twice. */
 const VARIANTS: readonly Variant[] = [
   { filler: 12345.678, isReversed: false },
   { filler: -54321.5, isReversed: true },
@@ -34,15 +34,15 @@ const EXACT = 1e-6;
 
 /**
  * Lets eight nodes, which all know each other, use a protocol with each aggregate and in each way that it supports. Each
- * trial runs twice. No findings mean that the protocol keeps the contract of Protocol, as far as these trials show. The
+ * case runs twice. No findings mean that the protocol keeps the contract of Protocol, as far as these cases show. The
  * protocol's shape is not checked here: loadPluginFile does that.
  *
- * @returns the first trial that breaks each rule
+ * @returns the first case that breaks each rule
  */
 export function checkProtocol(protocol: Protocol): ProtocolFinding[] {
   const findings = new Map<ProtocolFinding['check'], ProtocolFinding>();
-  for (const trial of trialsOf(protocol)) {
-    const [first, second] = VARIANTS.map((variant) => playTrial(protocol, trial, variant));
+  for (const testCase of casesOf(protocol)) {
+    const [first, second] = VARIANTS.map((variant) => playCase(protocol, testCase, variant));
     const problems = new Map<ProtocolFinding['check'], string>([
       ...second.problems,
       ...first.problems,
@@ -51,21 +51,21 @@ export function checkProtocol(protocol: Protocol): ProtocolFinding[] {
       first.useful === second.useful &&
       first.values.every((value, node) => Object.is(value, second.values[node]));
     if (problems.size === 0 && !isSame) {
-      if (trial.isSynchronous) problems.set('synchronous rounds', ORDERED);
+      if (testCase.isSynchronous) problems.set('synchronous rounds', ORDERED);
       else problems.set('deterministic', CHANGING);
     }
     // Other problems explain a wrong result.
-    if (problems.size === 0) checkValues(protocol, trial, first.values, problems);
+    if (problems.size === 0) checkValues(protocol, testCase, first.values, problems);
     for (const [check, message] of problems) {
-      if (!findings.has(check)) findings.set(check, { check, trial: trial.name, message });
+      if (!findings.has(check)) findings.set(check, { check, testCase: testCase.name, message });
     }
   }
   return [...findings.values()];
 }
 
-function trialsOf({ aggregates, supports }: Protocol): Trial[] {
+function casesOf({ aggregates, supports }: Protocol): ProtocolCase[] {
   const plain = { isSynchronous: false, fanOut: 1, isQuiet: false };
-  const ways: Readonly<Record<string, Omit<Trial, 'name' | 'aggregate' | 'start'>>> = {
+  const ways: Readonly<Record<string, Omit<ProtocolCase, 'name' | 'aggregate' | 'start'>>> = {
     'one after the other': plain,
     ...(supports.synchronous && { synchronous: { ...plain, isSynchronous: true } }),
     ...(supports.fanOut && { 'three partners per turn': { ...plain, fanOut: 3 } }),
@@ -84,10 +84,10 @@ function trialsOf({ aggregates, supports }: Protocol): Trial[] {
   );
 }
 
-/** Checks the values after a trial: all nodes agree on the aggregate. */
+/** Checks the values after a case: all nodes agree on the aggregate. */
 function checkValues(
   { keepsMean = false }: Protocol,
-  { aggregate, start }: Trial,
+  { aggregate, start }: ProtocolCase,
   values: Float64Array,
   problems: Map<ProtocolFinding['check'], string>,
 ): void {

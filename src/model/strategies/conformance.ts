@@ -1,6 +1,6 @@
-import { BEYOND, learnInTrial } from './learned-trial.ts';
+import { casesOf, type StrategyCase } from './conformance-cases.ts';
+import { BEYOND, learnInCase } from './conformance-learning.ts';
 import { MEASURES, type Measure, type Strategy, type View } from './strategy.ts';
-import { type Trial, trialsOf } from './trials.ts';
 
 /** A rule that a strategy breaks. */
 export interface StrategyFinding {
@@ -48,30 +48,30 @@ interface Outcome {
  * @returns the first case that breaks each rule
  */
 export function checkStrategy(strategy: Strategy): StrategyFinding[] {
-  const trials = trialsOf(strategy);
-  const first = trials.map((trial) => attempt(strategy, trial, FIRST));
-  const second = trials
+  const cases = casesOf(strategy);
+  const first = cases.map((testCase) => attempt(strategy, testCase, FIRST));
+  const second = cases
     .toReversed()
-    .map((trial) => attempt(strategy, trial, SECOND))
+    .map((testCase) => attempt(strategy, testCase, SECOND))
     .reverse();
 
   const findings = new Map<Check, StrategyFinding>();
-  trials.forEach((trial, t) => {
+  cases.forEach((testCase, t) => {
     const problems = [
       ...first[t].problems,
       ...second[t].problems,
-      ...compare(trial.node.degree, first[t], second[t]),
+      ...compare(testCase.node.degree, first[t], second[t]),
     ];
     for (const [check, message] of problems) {
-      if (!findings.has(check)) findings.set(check, { check, view: trial.name, message });
+      if (!findings.has(check)) findings.set(check, { check, view: testCase.name, message });
     }
   });
   return [...findings.values()];
 }
 
 /** Calls weigh once, on new arrays. */
-function attempt(strategy: Strategy, trial: Trial, fill: Fill): Outcome {
-  const { node, parameters, exchanges } = trial;
+function attempt(strategy: Strategy, testCase: StrategyCase, fill: Fill): Outcome {
+  const { node, parameters, exchanges } = testCase;
   const problems = new Map<Check, string>();
   const given: Partial<Record<Measure, Float64Array>> = {};
   for (const measure of strategy.measures) {
@@ -95,7 +95,7 @@ function attempt(strategy: Strategy, trial: Trial, fill: Fill): Outcome {
   const report = (check: Check, message: string) => void problems.set(check, message);
   const learned =
     learning &&
-    learnInTrial({ ...strategy, learning }, parameters, seen, exchanges, fill.beyond, report);
+    learnInCase({ ...strategy, learning }, parameters, seen, exchanges, fill.beyond, report);
   const kept = () => [...(learned?.node.kept ?? []), ...(learned?.node.keptForNeighbors ?? [])];
   const keptBefore = kept();
   const out = new Float64Array(node.degree + BEYOND).fill(fill.out);

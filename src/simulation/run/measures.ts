@@ -2,7 +2,11 @@ import { inputError } from '../../base/errors/index.ts';
 import type { Key } from '../../base/random/index.ts';
 import { withDefaultSignals } from '../../base/runtime/index.ts';
 import type { Graph, GraphSource } from '../../graph/index.ts';
-import { estimateBetweennessSeconds, hubScore, keepMeasures } from '../../graph/measures/index.ts';
+import {
+  cachedMeasures,
+  estimateBetweennessSeconds,
+  hubScore,
+} from '../../graph/measures/index.ts';
 import type { Measure } from '../../model/strategies/index.ts';
 import type { NodeMeasures } from '../../model/strategies/view.ts';
 import type { PlannedGraph } from '../plan/index.ts';
@@ -62,7 +66,7 @@ export function createMeasurer(options: MeasurerOptions): Measurer {
     async measure(planned, measures, seed) {
       const { source } = planned;
       const { graph, name } = source;
-      const kept = keepMeasures(graph, options);
+      const kept = cachedMeasures(graph, options);
       const busy = <T extends Uint32Array | Float64Array>(what: string, compute: () => T) =>
         once(graph, what, () => withDefaultSignals(compute));
       return measureNodes(planned, measures, seed, {
@@ -107,7 +111,7 @@ export function announceBetweenness(
 
 async function betweennessOf(
   source: MeasurableGraph['source'],
-  kept: ReturnType<typeof keepMeasures>,
+  kept: ReturnType<typeof cachedMeasures>,
   key: Key,
   options: MeasurerOptions,
 ): Promise<Float64Array> {

@@ -7,9 +7,9 @@ import {
   checkParameters,
   describe,
   familyNamed,
+  type GraphRequest,
   generate,
   nameOf,
-  type Request,
 } from '../../../graph/generators/index.ts';
 import type { GraphSource, Origin } from '../../../graph/index.ts';
 import {
@@ -49,7 +49,7 @@ export async function askedGraphs(
   flags: readonly ParameterFlag[],
   given: GivenParameters,
   { count: written = '1', near, measures, seed, connect }: GraphOptions,
-): Promise<{ readonly requests: readonly Request[]; readonly near: Near | null }> {
+): Promise<{ readonly requests: readonly GraphRequest[]; readonly near: Near | null }> {
   const count = parseCount(written);
   const sets = parameterSets(flags, given, count, seed);
   for (const set of sets) checkParameters(familyNamed(family), set, family);
@@ -97,11 +97,11 @@ async function parseNear(text: string, directory?: string): Promise<Near> {
  * @throws GossipError `input` if no graph has the measure
  */
 async function chooseNearest(
-  requests: readonly Request[],
+  requests: readonly GraphRequest[],
   count: number,
   { measure, value, by }: Near,
-): Promise<readonly Request[]> {
-  const found: { readonly request: Request; readonly distance: number }[] = [];
+): Promise<readonly GraphRequest[]> {
+  const found: { readonly request: GraphRequest; readonly distance: number }[] = [];
   for (const request of requests) {
     const { findings } = await measureBy(
       generate(request).graph,
@@ -161,7 +161,7 @@ export function refuseName(written: string, name: string | undefined): void {
  * @param near the measure that selected the graphs, which becomes part of their origin
  */
 export function* makeGraphs(
-  requests: readonly Request[],
+  requests: readonly GraphRequest[],
   { name: given, series, values = false }: GraphNaming,
   near: Near | null,
 ): Generator<MadeGraph> {

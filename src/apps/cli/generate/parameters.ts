@@ -4,7 +4,7 @@ import { inputError } from '../../../base/errors/index.ts';
 import { deriveKey, Purpose, seedWords, unit } from '../../../base/random/index.ts';
 import {
   type Family,
-  type Parameters,
+  type FamilyParameters,
   type ParameterType,
   traitsOf,
 } from '../../../graph/generators/index.ts';
@@ -113,7 +113,7 @@ export function parameterSets(
   given: GivenParameters,
   count: Count,
   seed: number,
-): Parameters[] {
+): FamilyParameters[] {
   const sweeps = flags
     .filter(({ name }) => given[name] !== undefined)
     .map((flag) => parseSweep(flag, given[flag.name]!));
@@ -152,7 +152,7 @@ interface Range {
 
 interface Sweep {
   readonly flag: ParameterFlag;
-  readonly values: readonly Parameters[string][];
+  readonly values: readonly FamilyParameters[string][];
   readonly range: Range | null;
 }
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { byName } from '../../../base/schema/by-name.ts';
+import { byName } from '../../../base/schema/schema.ts';
 import { createGraphBuilder } from '../../../graph/builder.ts';
 import { contentHash, sourceHash } from '../../../graph/content-hash.ts';
 import { parseGraphResource } from '../../../graph/formats/index.ts';

@@ -1,15 +1,21 @@
-import type { Label } from '../../builder.ts';
+import { type GossipError, inputError } from '../../../base/errors/index.ts';
+import { createGraphBuilder, type Label } from '../../builder.ts';
 import type { GraphSource } from '../../source.ts';
-import { decode, readLabel } from '../label.ts';
+import { fileSource } from '../file-source.ts';
+import { checkLabel, decode, readLabel } from '../label.ts';
 import { forEachLineOf, lineBlocks, type OnLine } from '../lines.ts';
-import { type AdjacencyRows, createAdjacencyRows, findSecondRow } from './adjacency-rows.ts';
-import { adjacencyCells, findAdjacencySeparator } from './adjacency-separator.ts';
-import { createCellBounds, splitCells } from './cell-bounds.ts';
-import type { Separator } from './cells.ts';
-import { emptyError, openText } from './open-text.ts';
+import { emptyError, openText } from '../read-text.ts';
+import { createCellBounds, type Separator, split, splitCells } from './cells.ts';
+import { createComments } from './comments.ts';
 import { refuseOtherAdjacency, refuseOtherFormat } from './other-formats.ts';
 import { createSample } from './sample.ts';
-import { refuseTab } from './separator.ts';
+import {
+  cutsBrackets,
+  type FoundSeparator,
+  nameOf,
+  refuseTab,
+  refuseTwoSeparators,
+} from './separator.ts';
 
 const tab = 9;
 const hash = 35;
@@ -78,4 +84,131 @@ function plainReader(file: string, separator: Separator, rows: AdjacencyRows): O
     }
     rows.add(labels);
   };
+}
+
+/** Collects the nodes of an adjacency list row by row. */
+interface AdjacencyRows {
+  /** Adds a node and its edges to the nodes after it. */
+  add(labels: readonly Label[]): void;
+  /** Adds a row of cells, unless it is a comment. */
+  addCells(cells: readonly string[], line: number): void;
+  /** Creates the error for a row with an empty cell between others. */
+  missingError(line: number): GossipError;
+  /** Builds the graph. Its warnings include `notices`. */
+  finish(notices: readonly string[]): GraphSource;
+}
+
+const integer = /^\d+$/;
+const ifEdges = 'if lines are edges with weights, rename the file to .edgelist';
+
+/** Warns if several of the first rows begin with the same node, as in edge lists and METIS files. */
+function findSecondRow(file: string, rows: readonly (readonly string[])[]): string[] {
+  const nodes = new Set<string>();
+  const second = rows.find(([node]) => nodes.size === nodes.add(node).size);
+  if (second === undefined || rows.every((row) => row.length === 2)) return [];
+  const node = JSON.stringify(second[0]);
+  return [
+    `${file}: several lines begin with ${node}, but each node should have one line; ${ifEdges}.`,
+  ];
+}
+
+/** Creates a collector for the rows of an adjacency list. */
+function createAdjacencyRows(file: string, separator: Separator): AdjacencyRows {
+  const builder = createGraphBuilder();
+  const comments = createComments(file, { separator, width: -1, ends: [0, 0], integers: false });
+  /** Texts that have their own row. */
+  const own = new Set<string>();
+  let count = 0;
+
+  const rows: AdjacencyRows = {
+    add(labels) {
+      count++;
+      const [node] = labels;
+      if (typeof node === 'string') own.add(node);
+      builder.addNode(node);
+      for (let i = 1; i < labels.length; i++) builder.addEdge(node, labels[i]);
+    },
+    addCells(all, line) {
+      const cells = comments.strip(all, line);
+      if (cells === null) return;
+      if (cells.includes('')) throw rows.missingError(line);
+      rows.add(cells.map((cell) => checkLabel(cell, { file, line })));
+    },
+    missingError(line) {
+      return inputError('a label is missing between separators', { place: { file, line } });
+    },
+    finish(notices) {
+      const source = fileSource(file, builder.build(), new Map());
+      // networkx writes a row for each node, so a neighbor without one may be half of a label.
+      const half = source.graph.labels?.find((label) => !integer.test(label) && !own.has(label));
+      const doubt = [];
+      if (half !== undefined) {
+        doubt.push(
+          `${file}: ${JSON.stringify(half)} has no line. If labels contain blanks, separate them with tabs.`,
+        );
+      } else if (source.graph.nodeCount > count) {
+        doubt.push(`${file}: some nodes have no line; ${ifEdges}.`);
+      }
+      const warnings = [...notices, ...doubt, ...comments.warnings(), ...source.warnings];
+      return { ...source, warnings };
+    },
+  };
+  return rows;
+}
+
+const all: readonly Separator[] = ['\t', ';', ',', ' '];
+
+/**
+ * Finds the separator of an adjacency list from its first lines. If there are several candidates, it prefers those that
+ * give every neighbor its own line, as networkx writes them; of these, it takes the one that gives most cells.
+ *
+ * @throws GossipError if labels are integers and two separators occur between them
+ */
+function findAdjacencySeparator(file: string, lines: readonly string[]): FoundSeparator {
+  const present = all.filter((separator) =>
+    lines.some((line) => adjacencyCells(line, separator).length > 1),
+  );
+  const closed = present
+    .filter((one) => hasLineForEach(lines, one))
+    .sort((a, b) => (countCells(lines, b) > countCells(lines, a) ? 1 : -1));
+  const cutting = present.filter((one) => lines.some((line) => cutsBrackets(line, one)));
+  const [separator = ' ', ...others] =
+    [closed, cutting, present].find((some) => some.length > 0) ?? [];
+  const cells = lines.flatMap((line) => adjacencyCells(line, separator));
+  refuseTwoSeparators(file, cells, separator);
+  const notice = `${file}: labels are separated by ${nameOf(separator)}, so the first node is ${JSON.stringify(cells[0])}.`;
+  return { separator, notice: others.length > 0 || isUneven(lines, separator) ? notice : null };
+}
+
+/**
+ * Splits a line into labels. Lines of Graph resources end in a comma, such as "4 2 6,"; their labels are all numbers.
+ */
+function adjacencyCells(line: string, separator: Separator): string[] {
+  const cells = split(line.replace(/(?<=\d),$/, ''), separator);
+  while (cells.length > 1 && cells.at(-1) === '') cells.pop();
+  return cells;
+}
+
+/** Counts the cells that a separator gives. Tabs count as infinitely many, because labels hardly ever contain them. */
+function countCells(lines: readonly string[], separator: Separator): number {
+  if (separator === '\t') return Number.POSITIVE_INFINITY;
+  return lines.reduce((sum, line) => sum + adjacencyCells(line, separator).length, 0);
+}
+
+/**
+ * Checks whether blanks follow only some of the separators. The blank may then be part of a label, as in "Doe, Ann".
+ */
+function isUneven(lines: readonly string[], separator: Separator): boolean {
+  const after = lines.flatMap((line) => line.split(separator).slice(1));
+  return (
+    separator !== ' ' &&
+    after.some((rest) => rest.startsWith(' ')) &&
+    after.some((rest) => rest !== '' && !rest.startsWith(' '))
+  );
+}
+
+function hasLineForEach(lines: readonly string[], separator: Separator): boolean {
+  const rows = lines.map((line) => adjacencyCells(line, separator));
+  const nodes = new Set(rows.map(([node]) => node));
+  return rows.every((row) => row.every((cell) => nodes.has(cell)));
 }

@@ -1,4 +1,4 @@
-import { inputError } from '../../../base/errors/index.ts';
+import { excerpt, inputError } from '../../../base/errors/index.ts';
 import type { Separator } from './cells.ts';
 
 /** Distinguishes comments from labels that begin with # or %, and counts the comments. */
@@ -87,8 +87,4 @@ export function createComments(file: string, form: EdgeForm): Comments {
       return [`${file}: skipped ${comments} among the edges (${first}).`];
     },
   };
-}
-
-function excerpt(text: string): string {
-  return text.length > 60 ? `${text.slice(0, 60)}…` : text;
 }

@@ -1,5 +1,5 @@
 import type { Graph } from '../../graph.ts';
-import type { Layout } from './layout.ts';
+import type { EdgeListLayout } from './layout.ts';
 
 const integer = /^\d+$/;
 
@@ -8,7 +8,12 @@ const integer = /^\d+$/;
  *
  * @param edges number of edges that were read
  */
-export function findDoubts(file: string, layout: Layout, graph: Graph, edges: number): string[] {
+export function findDoubts(
+  file: string,
+  layout: EdgeListLayout,
+  graph: Graph,
+  edges: number,
+): string[] {
   const { names, ends, first, firstLine } = layout;
   const [a, b] = ends.map((end) => (names ?? first)[end]);
   const quoted = `"${a}" and "${b}"`;

@@ -1,15 +1,13 @@
 import { inputError } from '../../../base/errors/index.ts';
 import { cellsOf, isData, type Separator } from './cells.ts';
-import { namedEnds } from './column-names.ts';
-import { type Columns, findColumns } from './columns.ts';
+import { type Columns, findColumns, namedEnds } from './columns.ts';
 import type { EdgeForm } from './comments.ts';
 import { refuseBits, refuseOtherEdges } from './other-formats.ts';
-import { createSample, type Sample, type SampleLine } from './sample.ts';
+import { createSample, type SampleLine, type TextSample } from './sample.ts';
 import { findSeparator } from './separator.ts';
-import { findZeroWeights } from './zero-weights.ts';
 
 /** The layout of the lines in an edge list. */
-export interface Layout extends EdgeForm {
+export interface EdgeListLayout extends EdgeForm {
   /** The first line with an edge, or with a comment among the edges. */
   readonly firstLine: number;
   /** The column names; null if no line has them. */
@@ -27,7 +25,7 @@ export interface Layout extends EdgeForm {
  *
  * @throws GossipError if the layout is ambiguous
  */
-export function findLayout(file: string, start: string): Layout | null {
+export function findLayout(file: string, start: string): EdgeListLayout | null {
   const sample = createSample(start);
   // If all lines are like "#ann,#bob", they are edges, not comments.
   const data = sample.data.length > 0 ? sample.data : sample.comments.filter(isHashed);
@@ -91,7 +89,7 @@ export function findLayout(file: string, start: string): Layout | null {
  * are none.
  */
 function namesAbove(
-  { comments, cells }: Sample,
+  { comments, cells }: TextSample,
   separator: Separator,
   rows: readonly (readonly string[])[],
 ): (Columns & { line: number }) | null {
@@ -123,4 +121,24 @@ function hasRowNames([first, ...others]: readonly (readonly string[])[]): boolea
 /** Checks whether a line may be an edge whose first label begins with # or %. */
 function isHashed({ text }: SampleLine): boolean {
   return /^[#%][^\s#%]/.test(text);
+}
+
+const weight = /^(w|weight|freq|frequency|count|value|strength)$/i;
+const number = /^-?\d+([.,]\d+)?$/;
+const zero = /^0+([.,]0+)?$/;
+
+/**
+ * Warns if some edges have the weight 0. This happens when a matrix is converted to a table, and pairs without an edge
+ * become rows. If there are no column names, the third of three columns is taken as the weight. Returns null if there
+ * is nothing to warn about.
+ */
+function findZeroWeights(rows: readonly (readonly string[])[], { names }: Columns): string | null {
+  const column = names === null ? 2 : names.findIndex((name) => weight.test(name));
+  if (column < 0 || (names === null && rows[0]?.length !== 3)) return null;
+  const cells = rows.map((row) => row[column]);
+  const zeros = cells.filter((cell) => zero.test(cell)).length;
+  if (zeros === 0 || zeros === cells.length || !cells.every((cell) => number.test(cell))) {
+    return null;
+  }
+  return `${names === null ? 'column 3' : `"${names[column]}"`} is 0 for some edges. If this means that there is no edge, remove these lines.`;
 }

@@ -7,7 +7,7 @@ export interface SampleLine {
 }
 
 /** The first lines of a text, which determine its layout. */
-export interface Sample {
+export interface TextSample {
   /** Lines that have more than separators and do not begin with # or %. */
   readonly data: readonly SampleLine[];
   /** Lines that begin with # or % before the first line of `data`. */
@@ -24,7 +24,7 @@ const standIn = /\ue000(\d+)\ue000/g;
 const lineEnd = /\r\n|\r|\n/;
 
 /** Takes the first thousand lines of a text. */
-export function createSample(start: string): Sample {
+export function createSample(start: string): TextSample {
   const quoted: string[] = [];
   const text = start.replace(quotedCell, (cell) => `\ue000${quoted.push(cell) - 1}\ue000`);
   const lines: SampleLine[] = [];

@@ -1,13 +1,12 @@
 import { type GossipError, inputError } from '../../../base/errors/index.ts';
 import { createGraphBuilder } from '../../builder.ts';
-import { createNodeAttributes } from '../../communities/attributes.ts';
-import { mayBeCommunity } from '../../communities/names.ts';
+import { createNodeAttributes, mayBeCommunity } from '../../communities/attributes.ts';
 import type { GraphSource } from '../../source.ts';
 import { fileSource } from '../file-source.ts';
 import { checkLabel } from '../label.ts';
 import { createNumericAttributes } from '../numeric-attributes.ts';
 import type { XmlFormat } from './format.ts';
-import { readXmlPlaces } from './places.ts';
+import { readXmlPlaces } from './format.ts';
 import { createXmlUnused } from './unused.ts';
 import type { XmlElement } from './xml.ts';
 

@@ -1,6 +1,5 @@
 import { countUnused, type Unused } from '../file-source.ts';
-import type { XmlFormat } from './format.ts';
-import type { OnElement } from './places.ts';
+import type { OnElement, XmlFormat } from './format.ts';
 import type { XmlElement } from './xml.ts';
 
 /** Counts content of a GEXF or GraphML file that simulations do not use, by names that users know. */

@@ -1,6 +1,6 @@
 import { SaxesParser } from 'saxes';
 import { inputError } from '../../../base/errors/index.ts';
-import { joinBytes } from '../join-bytes.ts';
+import { joinBytes } from '../read-text.ts';
 import { decodeXml } from './text.ts';
 
 const mostBytes = 32 << 20;

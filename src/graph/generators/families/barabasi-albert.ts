@@ -1,10 +1,8 @@
 import { z } from 'zod';
 import { sequence } from '../../../base/random/index.ts';
-import { expectEdges } from '../expect-edges.ts';
-import { createFamily } from '../family.ts';
-import { drawCount, newEdges, requireNodesFor } from '../new-edges.ts';
-import { nodeCount } from '../parameters.ts';
-import { realText } from '../real-text.ts';
+import { createFamily, expectEdges } from '../family.ts';
+import { drawCount, newEdges, requireNodesFor } from '../growth.ts';
+import { nodeCount, realText } from '../parameters.ts';
 
 /**
  * Preferential attachment (A.-L. Barabási, R. Albert: Emergence of scaling in random networks, Science 286, 1999). The

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { log, sequence } from '../../../base/random/index.ts';
-import { expectEdges } from '../expect-edges.ts';
-import { createFamily } from '../family.ts';
+import { createFamily, expectEdges } from '../family.ts';
 import { nodeCount } from '../parameters.ts';
 import { powerLaw, powerLawDegrees } from '../power-law.ts';
 

@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import type { Graph } from '../../graph.ts';
-import { createFamily } from '../family.ts';
+import { createFamily, requireNodeCount } from '../family.ts';
 import { nodeCount } from '../parameters.ts';
-import { requireNodeCount } from './node-count.ts';
 
 /**
  * Creates the complete graph, in which every node is a neighbor of every other node.

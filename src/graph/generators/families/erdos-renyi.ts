@@ -1,10 +1,10 @@
 import { z } from 'zod';
+import { inputError } from '../../../base/errors/index.ts';
 import { type Key, log, unit } from '../../../base/random/index.ts';
-import type { EdgeList } from '../../edge-list.ts';
+import { createEdgeList, type EdgeList } from '../../edge-list.ts';
 import type { Graph } from '../../graph.ts';
-import { drawPairs } from '../draw-pairs.ts';
-import { expectEdges } from '../expect-edges.ts';
-import { createFamily } from '../family.ts';
+import { complementOf } from '../complement.ts';
+import { createFamily, expectEdges } from '../family.ts';
 import { integer, MOST_EDGES, nodeCount, probability } from '../parameters.ts';
 
 /** The random graphs of Erdős, Rényi and Gilbert: G(n, p), or G(n, m) if the number of edges is given. */
@@ -74,4 +74,29 @@ export function joinWithEach(
 export function passScale(probability: number): number {
   // For small probabilities, 1 - probability would lose digits; below 1e-16 it would lose all of them.
   return 1 / (probability < 1e-5 ? -probability * (1 + probability / 2) : log(1 - probability));
+}
+
+/**
+ * Draws a G(n, m) graph: all graphs with this number of edges are equally likely. Pairs are drawn until there are
+ * enough different ones. For more than half of all pairs, the pairs without an edge are drawn instead.
+ *
+ * @throws GossipError if the number of edges exceeds the number of pairs
+ */
+function drawPairs(nodeCount: number, numEdges: number, { k0, k1 }: Key): Graph {
+  const pairs = (nodeCount * (nodeCount - 1)) / 2;
+  if (numEdges > pairs)
+    throw inputError(`${nodeCount} nodes have at most ${pairs} edges, not ${numEdges}`);
+  const drawn = Math.min(numEdges, pairs - numEdges);
+  const edges = createEdgeList(drawn);
+  let graph = edges.toGraph(nodeCount);
+  for (let draw = 0; graph.edgeCount < drawn; graph = edges.toGraph(nodeCount)) {
+    for (let missing = drawn - graph.edgeCount; missing > 0; draw++) {
+      const source = Math.floor(unit(k0, k1, draw, 0) * nodeCount);
+      const target = Math.floor(unit(k0, k1, draw, 1) * nodeCount);
+      if (source === target) continue;
+      edges.add(source, target);
+      missing--;
+    }
+  }
+  return drawn === numEdges ? graph : complementOf(graph);
 }

@@ -1,11 +1,8 @@
 import { z } from 'zod';
 import { sequence } from '../../../base/random/index.ts';
-import { expectEdges } from '../expect-edges.ts';
-import { createFamily } from '../family.ts';
-import { createGrowingNeighbors } from '../growing-neighbors.ts';
-import { drawCount, newEdges, requireNodesFor } from '../new-edges.ts';
-import { nodeCount, probability } from '../parameters.ts';
-import { realText } from '../real-text.ts';
+import { createFamily, expectEdges } from '../family.ts';
+import { createGrowingNeighbors, drawCount, newEdges, requireNodesFor } from '../growth.ts';
+import { nodeCount, probability, realText } from '../parameters.ts';
 
 /**
  * Preferential attachment with triangles (P. Holme, B. J. Kim: Growing scale-free networks with tunable clustering,

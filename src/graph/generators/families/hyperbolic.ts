@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import { inputError } from '../../../base/errors/index.ts';
-import { exp, log } from '../../../base/random/index.ts';
-import { createFamily } from '../family.ts';
-import { drawDisk, joinDisk } from '../hyperbolic-disk.ts';
+import { exp, type Key, log, pow, unit } from '../../../base/random/index.ts';
+import type { EdgeList } from '../../edge-list.ts';
+import { createFamily, expectEdges } from '../family.ts';
+import { groupBy } from '../group-by.ts';
 import { nodeCount, real } from '../parameters.ts';
 
 /**
@@ -47,4 +48,98 @@ function diskRadius(nodeCount: number, averageDegree: number, growth: number): n
     }
   }
   return radius;
+}
+
+/** Points in a disk of the hyperbolic plane. */
+interface Disk {
+  /** e to the power of each point's distance from the center. */
+  readonly powers: Float64Array;
+  /** The direction of each point from the center, as [x, y, x, y, …] of length 1. */
+  readonly directions: Float64Array;
+}
+
+const cosh = (x: number) => (exp(x) + exp(-x)) / 2;
+
+/** Draws random points. Their density at the distance r from the center is proportional to sinh(growth * r). */
+export function drawDisk(nodeCount: number, radius: number, growth: number, { k0, k1 }: Key): Disk {
+  const powers = new Float64Array(nodeCount);
+  const directions = new Float64Array(2 * nodeCount);
+  const outmost = cosh(growth * radius) - 1;
+  for (let node = 0; node < nodeCount; node++) {
+    const c = 1 + outmost * unit(k0, k1, node, 0);
+    powers[node] = pow(c + Math.sqrt(c * c - 1), 1 / growth);
+    // A random point in the unit disk gives a uniform direction. Cosines would differ between engines.
+    for (let attempt = 1, square = 0; square === 0 || square > 1; attempt += 2) {
+      const x = 2 * unit(k0, k1, node, attempt) - 1;
+      const y = 2 * unit(k0, k1, node, attempt + 1) - 1;
+      square = x * x + y * y;
+      directions[2 * node] = x / Math.sqrt(square);
+      directions[2 * node + 1] = y / Math.sqrt(square);
+    }
+  }
+  return { powers, directions };
+}
+
+/**
+ * Joins points whose distance is at most the radius. The disk is divided into rings, and the rings into cells of about
+ * one point. A point is compared only with cells of its own and outer rings that can be near enough, so there are few
+ * more comparisons than neighbors (M. von Looz, H. Meyerhenke, R. Prutkin: Generating random hyperbolic graphs in
+ * subquadratic time, 2015).
+ */
+export function joinDisk(disk: Disk, radius: number, averageDegree: number): EdgeList {
+  const { powers, directions } = disk;
+  const edges = expectEdges((powers.length * averageDegree) / 2);
+  const { ringOf, angleOf, ringStarts, starts, members } = cutDisk(disk, radius);
+  const limit = 2 * cosh(radius);
+  for (let node = 0; node < powers.length; node++) {
+    const power = powers[node];
+    /** Returns the maximum squared distance between the directions of the node and of a near point. */
+    const reach = (other: number) =>
+      (4 * (limit - power / other - other / power)) / ((power - 1 / power) * (other - 1 / other));
+    for (let ring = ringOf[node]; ring + 1 < ringStarts.length; ring++) {
+      const cells = ringStarts[ring + 1] - ringStarts[ring];
+      // Points further out are near only at smaller angles. An arc is at most pi / 2 times as long as its chord.
+      const widest = (Math.PI / 8) * Math.sqrt(reach(Math.max(power, exp(ring))));
+      let first = Math.floor((angleOf[node] - widest) * cells);
+      let last = Math.floor((angleOf[node] + widest) * cells);
+      if (!(last - first < cells)) [first, last] = [0, cells - 1];
+      for (let cell = first; cell <= last; cell++) {
+        const place = ringStarts[ring] + ((cell + cells) % cells);
+        for (let i = starts[place]; i < starts[place + 1]; i++) {
+          const other = members[i];
+          if (powers[other] < power || (powers[other] === power && other <= node)) continue;
+          const dx = directions[2 * other] - directions[2 * node];
+          const dy = directions[2 * other + 1] - directions[2 * node + 1];
+          if (dx * dx + dy * dy <= reach(powers[other])) edges.add(node, other);
+        }
+      }
+    }
+  }
+  return edges;
+}
+
+/** Divides a disk into rings of width 1, and each ring into as many cells as it has points. */
+function cutDisk({ powers, directions }: Disk, radius: number) {
+  const nodeCount = powers.length;
+  const rings = Math.ceil(radius);
+  const ringOf = Uint8Array.from(powers, (power) => Math.min(rings - 1, Math.floor(log(power))));
+  const angleOf = Float64Array.from(powers, (_, node) =>
+    turnOf(directions[2 * node], directions[2 * node + 1]),
+  );
+  const ringStarts = groupBy(nodeCount, rings, (node) => ringOf[node]).starts;
+  const cellOf = (node: number) => {
+    const first = ringStarts[ringOf[node]];
+    const cells = ringStarts[ringOf[node] + 1] - first;
+    return first + (Math.floor(angleOf[node] * cells) % cells);
+  };
+  return { ringOf, angleOf, ringStarts, ...groupBy(nodeCount, nodeCount, cellOf) };
+}
+
+/**
+ * Maps a direction to its position on the circle, from 0 to 1. Two positions differ by less than a quarter of the arc
+ * between the directions. Needs no arc tangent.
+ */
+function turnOf(x: number, y: number): number {
+  if (y >= 0) return (x >= 0 ? y / (x + y) : 1 - x / (y - x)) / 4;
+  return (x < 0 ? 2 + y / (x + y) : 3 + x / (x - y)) / 4;
 }

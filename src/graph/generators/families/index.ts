@@ -1,7 +1,12 @@
 import type { Family } from '../family.ts';
 import barabasiAlbert from './barabasi-albert.ts';
 import chungLu from './chung-lu.ts';
-import { COMMUNITY_FAMILIES } from './communities/index.ts';
+import farz from './communities/farz.ts';
+import fixedPopularity from './communities/fixed-popularity.ts';
+import lfr from './communities/lfr.ts';
+import randomModular from './communities/random-modular.ts';
+import simplePopularity from './communities/simple-popularity.ts';
+import stochasticBlock from './communities/stochastic-block.ts';
 import complete from './complete.ts';
 import configuration from './configuration.ts';
 import erdosRenyi from './erdos-renyi.ts';
@@ -38,6 +43,11 @@ export const FAMILIES: Readonly<Record<string, Family>> = {
   'scale-free': scaleFree,
   star,
   tree,
-  ...COMMUNITY_FAMILIES,
+  farz,
+  'fixed-popularity': fixedPopularity,
+  lfr,
+  'random-modular': randomModular,
+  'simple-popularity': simplePopularity,
+  'stochastic-block': stochasticBlock,
   'watts-strogatz': wattsStrogatz,
 };

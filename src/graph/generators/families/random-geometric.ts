@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { type Key, unit } from '../../../base/random/index.ts';
 import type { EdgeList } from '../../edge-list.ts';
-import { expectEdges } from '../expect-edges.ts';
-import { createFamily } from '../family.ts';
+import { createFamily, expectEdges } from '../family.ts';
 import { groupBy } from '../group-by.ts';
 import { nodeCount, real } from '../parameters.ts';
 

@@ -2,10 +2,9 @@ import { z } from 'zod';
 import { inputError } from '../../../base/errors/index.ts';
 import { sequence } from '../../../base/random/index.ts';
 import type { Graph } from '../../graph.ts';
-import { createFamily } from '../family.ts';
+import { createFamily, requireNodeCount } from '../family.ts';
 import { graphOfDegrees, sizeOfDegrees } from '../graph-of-degrees.ts';
 import { integer, nodeCount } from '../parameters.ts';
-import { requireNodeCount } from './node-count.ts';
 
 /**
  * Creates a random simple graph in which every node has the same degree. With degree 3 or more it is connected with

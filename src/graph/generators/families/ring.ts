@@ -1,9 +1,8 @@
 import { z } from 'zod';
 import { graphFromEdges } from '../../csr.ts';
 import type { Graph } from '../../graph.ts';
-import { createFamily } from '../family.ts';
+import { createFamily, requireNodeCount } from '../family.ts';
 import { MOST_EDGES, nodeCount } from '../parameters.ts';
-import { requireNodeCount } from './node-count.ts';
 
 /**
  * Creates the ring (cycle): node i is joined with i - 1 and i + 1, and the last node with the first.

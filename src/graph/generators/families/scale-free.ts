@@ -1,10 +1,8 @@
 import { z } from 'zod';
 import { deriveKey, type Key, sequence } from '../../../base/random/index.ts';
 import { createEdgeList, type EdgeList } from '../../edge-list.ts';
-import { expectEdges } from '../expect-edges.ts';
-import { createFamily } from '../family.ts';
-import { nodeCount, probability, real } from '../parameters.ts';
-import { realText } from '../real-text.ts';
+import { createFamily, expectEdges } from '../family.ts';
+import { nodeCount, probability, real, realText } from '../parameters.ts';
 
 /** Added to each node's in-degree when the target of an edge is drawn, so that nodes without incoming edges can be drawn. */
 const DELTA_IN = 0.2;

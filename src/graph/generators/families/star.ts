@@ -1,9 +1,8 @@
 import { z } from 'zod';
 import { graphFromEdges } from '../../csr.ts';
 import type { Graph } from '../../graph.ts';
-import { createFamily } from '../family.ts';
+import { createFamily, requireNodeCount } from '../family.ts';
 import { MOST_EDGES, nodeCount } from '../parameters.ts';
-import { requireNodeCount } from './node-count.ts';
 
 /**
  * Creates the star: node 0 is the center and the only neighbor of every other node. nodeCount includes the center.

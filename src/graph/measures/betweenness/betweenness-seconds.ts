@@ -1,7 +1,7 @@
 import type { Graph } from '../../graph.ts';
-import { keepMeasures } from '../cache/cache.ts';
+import { cachedMeasures } from '../cache/cache.ts';
 import { isLarge } from './betweenness-sum.ts';
-import { createFastBrandes } from './fast-brandes.ts';
+import { createFastBrandes } from './brandes.ts';
 
 /**
  * Estimates how many seconds exact betweenness will take on this machine, by measuring a few sources spread over the
@@ -11,7 +11,7 @@ import { createFastBrandes } from './fast-brandes.ts';
  */
 export function estimateBetweennessSeconds(graph: Graph, jobs: number, anew = false): number {
   const { nodeCount } = graph;
-  if (nodeCount < 3 || keepMeasures(graph, { anew }).knowsBetweenness()) return 0;
+  if (nodeCount < 3 || cachedMeasures(graph, { anew }).knowsBetweenness()) return 0;
   const sumSources = createFastBrandes(graph.offsets, graph.neighbors);
   // The engine compiles the loops during their first run, so the first source is not counted unless it took long.
   let seconds = secondsOf(() => sumSources([0]));

@@ -1,7 +1,8 @@
 import type { Worker } from 'node:worker_threads';
 import { startThread } from '../../../base/runtime/index.ts';
-import { type BetweennessWork, chunkCount } from './betweenness-chunk.ts';
+import { inSharedMemory } from '../../graph.ts';
 import type { SumInThreads } from './betweenness-sum.ts';
+import { type BetweennessWork, chunkCount } from './betweenness-sum.ts';
 
 /** Sums in worker threads of the program. Throws the signal's reason if it aborts. */
 export const sumInThreads: SumInThreads = async (given, threads, add, signal) => {
@@ -34,11 +35,4 @@ function shared(work: BetweennessWork): BetweennessWork {
     neighbors: inSharedMemory(work.neighbors),
     sources: inSharedMemory(work.sources),
   };
-}
-
-function inSharedMemory(array: Uint32Array): Uint32Array {
-  if (array.buffer instanceof SharedArrayBuffer) return array;
-  const copy = new Uint32Array(new SharedArrayBuffer(array.byteLength));
-  copy.set(array);
-  return copy;
 }

@@ -1,6 +1,6 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import { type BetweennessWork, sumChunk } from './betweenness-chunk.ts';
-import { createFastBrandes } from './fast-brandes.ts';
+import { type BetweennessWork, sumChunk } from './betweenness-sum.ts';
+import { createFastBrandes } from './brandes.ts';
 
 const work = workerData as BetweennessWork;
 const sumSources = createFastBrandes(work.offsets, work.neighbors);

@@ -9,13 +9,13 @@ import * as assert from 'uvu/assert';
 import { deriveKey } from '../../../base/random/index.ts';
 import { erdosRenyi } from '../../generators/families/erdos-renyi.ts';
 import { ALGORITHMS } from './algorithms.ts';
-import { keepMeasures } from './cache.ts';
+import { cachedMeasures } from './cache.ts';
 
 const graph = erdosRenyi(60, 0.1, deriveKey([1]));
 const all = { small: 0, notable: 0 };
 
 /** Computes everything that can be cached for a graph. */
-async function measure(of: ReturnType<typeof keepMeasures>) {
+async function measure(of: ReturnType<typeof cachedMeasures>) {
   const sample = { count: 20, key: deriveKey([2]) };
   return [
     await of.betweenness({}),
@@ -31,7 +31,7 @@ async function measure(of: ReturnType<typeof keepMeasures>) {
 
 /** Runs a test with a cache folder. */
 async function inCache(use: (folder: string) => Promise<void>): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), 'gossip-kept-'));
+  const folder = mkdtempSync(join(tmpdir(), 'gossip-cache-'));
   const before = process.env.GOSSIP_CACHE;
   process.env.GOSSIP_CACHE = folder;
   try {
@@ -45,29 +45,29 @@ async function inCache(use: (folder: string) => Promise<void>): Promise<void> {
 
 test('returns cached results that equal computed ones to the bit, for any labels', () =>
   inCache(async (folder) => {
-    const computed = await measure(keepMeasures(graph, { ...all, anew: true }));
+    const computed = await measure(cachedMeasures(graph, { ...all, anew: true }));
     assert.is(readdirSync(folder).length, 0);
-    assert.not(keepMeasures(graph, all).knowsBetweenness());
-    assert.equal(await measure(keepMeasures(graph, all)), computed);
+    assert.not(cachedMeasures(graph, all).knowsBetweenness());
+    assert.equal(await measure(cachedMeasures(graph, all)), computed);
     assert.is(readdirSync(folder).length, computed.length);
-    assert.ok(keepMeasures(graph, all).knowsBetweenness());
+    assert.ok(cachedMeasures(graph, all).knowsBetweenness());
     const labels = Array.from({ length: 60 }, (_, node) => `node ${node}`);
-    const renamed = keepMeasures({ ...graph, labels }, { ...all, notable: Infinity });
+    const renamed = cachedMeasures({ ...graph, labels }, { ...all, notable: Infinity });
     assert.ok(renamed.knowsBetweenness());
     assert.equal(await measure(renamed), computed);
-    const other = keepMeasures(erdosRenyi(60, 0.1, deriveKey([9])), all);
+    const other = cachedMeasures(erdosRenyi(60, 0.1, deriveKey([9])), all);
     assert.not(other.knowsBetweenness());
   }));
 
 test('does not cache small graphs and quick results', () =>
   inCache(async (folder) => {
-    await measure(keepMeasures(graph));
-    await measure(keepMeasures(graph, { ...all, notable: Infinity }));
+    await measure(cachedMeasures(graph));
+    await measure(cachedMeasures(graph, { ...all, notable: Infinity }));
     assert.is(readdirSync(folder).length, 0);
   }));
 
 test('does not use the cached results of other algorithm versions', async () => {
-  // The code that kept.ts calls, including libraries, without types, comments and names.
+  // The code that cache.ts calls, including libraries, without types, comments and names.
   const { outputFiles } = await build({
     absWorkingDir: fileURLToPath(new URL('../../../..', import.meta.url)),
     entryPoints: ['src/graph/measures/cache/cache.ts'],

@@ -5,21 +5,21 @@ import type { Graph } from '../../graph.ts';
 import { type Betweenness, betweenness } from '../betweenness/betweenness.ts';
 import type { SumOptions } from '../betweenness/betweenness-sum.ts';
 import { sumInThreads } from '../betweenness/betweenness-threads.ts';
-import { type Distances, distancesFrom } from '../distances/distances.ts';
+import { type Distances, distancesFrom } from '../distances.ts';
 import { eigenvector } from '../eigenvector.ts';
+import type { Scores } from '../finding.ts';
 import { communities } from '../louvain.ts';
 import { allNodes, drawPivots } from '../pivots.ts';
-import type { Scores } from '../scores.ts';
 import { ALGORITHMS } from './algorithms.ts';
 
 /** The sample of nodes for an estimate: their number, and the key that draws them. */
-export interface Sample {
+export interface PivotSample {
   readonly count: number;
   readonly key: Key;
 }
 
 /** Options of the cache. */
-export interface KeepOptions {
+export interface MeasureCacheOptions {
   /** Ignore the cache: compute everything, and store nothing. */
   readonly anew?: boolean;
   /**
@@ -37,9 +37,9 @@ const MOST_BYTES = 2 ** 28;
  * Provides the node measures that may take long. Results that took long are stored in the folder GOSSIP_CACHE, and
  * later processes read them from there. If the variable is missing or empty, nothing is stored.
  */
-export function keepMeasures(
+export function cachedMeasures(
   graph: Graph,
-  { anew = false, small = 10_000, notable = 100 }: KeepOptions = {},
+  { anew = false, small = 10_000, notable = 100 }: MeasureCacheOptions = {},
 ) {
   const { nodeCount, neighbors } = graph;
   const folder = process.env.GOSSIP_CACHE;
@@ -49,9 +49,9 @@ export function keepMeasures(
       : null;
   let edges: string | undefined;
 
-  /** Looks up a result by its name. `keep` stores a new result if the time since the look-up is long enough. */
-  function look<T>(name: string): { known: T | undefined; keep: (computed: T) => T } {
-    if (cache === null) return { known: undefined, keep: (computed) => computed };
+  /** Looks up a result by its name. `store` stores a new result if the time since the look-up is long enough. */
+  function look<T>(name: string): { known: T | undefined; store: (computed: T) => T } {
+    if (cache === null) return { known: undefined, store: (computed) => computed };
     // Results are stored by node index, so labels do not matter.
     edges ??= Buffer.from(contentHash({ ...graph, numbers: null, labels: null })).toString('hex');
     // Arrays are stored in this machine's byte order, and machines with other processors may share the folder.
@@ -60,7 +60,7 @@ export function keepMeasures(
     const begin = performance.now();
     return {
       known,
-      keep(computed) {
+      store(computed) {
         if (performance.now() - begin >= notable) cache.write(key, computed);
         return computed;
       },
@@ -68,9 +68,9 @@ export function keepMeasures(
   }
 
   /** Returns undefined if the sample contains all nodes. */
-  const partOf = (sample?: Sample) =>
+  const partOf = (sample?: PivotSample) =>
     sample !== undefined && sample.count < nodeCount ? sample : undefined;
-  const nameOf = (part?: Sample) =>
+  const nameOf = (part?: PivotSample) =>
     part === undefined ? 'exact' : `from ${part.count} ${textOf(part.key)}`;
 
   return {
@@ -78,34 +78,34 @@ export function keepMeasures(
     knowsBetweenness: () => look('betweenness exact').known !== undefined,
 
     /** Computes betweenness, exactly unless a sample is given. */
-    async betweenness({ sample, ...options }: SumOptions & { sample?: Sample }) {
+    async betweenness({ sample, ...options }: SumOptions & { sample?: PivotSample }) {
       const part = partOf(sample);
-      const { known, keep } = look<Betweenness>(`betweenness ${nameOf(part)}`);
+      const { known, store } = look<Betweenness>(`betweenness ${nameOf(part)}`);
       const pivots = part && { count: part.count, draw: sequence(part.key) };
-      return known ?? keep(await betweenness(graph, { ...options, sample: pivots }, sumInThreads));
+      return known ?? store(await betweenness(graph, { ...options, sample: pivots }, sumInThreads));
     },
 
     /** Computes distances from all nodes or from a sample. */
-    distances(sample: Sample): Distances {
+    distances(sample: PivotSample): Distances {
       const part = partOf(sample);
-      const { known, keep } = look<Distances>(`distances ${nameOf(part)}`);
+      const { known, store } = look<Distances>(`distances ${nameOf(part)}`);
       if (known !== undefined) return known;
       const sources =
         part === undefined
           ? allNodes(nodeCount)
           : drawPivots(nodeCount, part.count, sequence(part.key));
-      return keep(distancesFrom(graph, sources));
+      return store(distancesFrom(graph, sources));
     },
 
     /** Finds communities with the random numbers of this key. */
     communities(key: Key): Uint32Array {
-      const { known, keep } = look<Uint32Array>(`communities ${textOf(key)}`);
-      return known ?? keep(communities(graph, sequence(key)));
+      const { known, store } = look<Uint32Array>(`communities ${textOf(key)}`);
+      return known ?? store(communities(graph, sequence(key)));
     },
 
     eigenvector(): Scores {
-      const { known, keep } = look<Scores>('eigenvector');
-      return known ?? keep(eigenvector(graph));
+      const { known, store } = look<Scores>('eigenvector');
+      return known ?? store(eigenvector(graph));
     },
   };
 }

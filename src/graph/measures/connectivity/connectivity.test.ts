@@ -5,8 +5,7 @@ import { components } from '../../components.ts';
 import { graphFromEdges } from '../../csr.ts';
 import { generate } from '../../generators/index.ts';
 import type { Graph } from '../../graph.ts';
-import { edgeConnectivity } from './edge-connectivity.ts';
-import { nodeConnectivity } from './node-connectivity.ts';
+import { edgeConnectivity, nodeConnectivity } from './connectivity.ts';
 
 function isConnected(graph: Graph): boolean {
   return components(graph).count === 1;

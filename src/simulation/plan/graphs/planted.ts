@@ -1,7 +1,4 @@
-import {
-  type WithCommunities,
-  withAttributes,
-} from '../../../graph/communities/from-attributes.ts';
+import { type WithCommunities, withAttributes } from '../../../graph/communities/attributes.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { graphError } from './graph-error.ts';

@@ -9,7 +9,7 @@ import {
   timeless,
 } from '../../../apps/cli/command.fixture.ts';
 import { generate, ring } from '../../../graph/generators/index.ts';
-import { shareGraph } from '../../../graph/share.ts';
+import { shareGraph } from '../../../graph/graph.ts';
 import type { RecordedRun } from '../../record/history.ts';
 import { createPlayer } from './player.ts';
 import { type RecordingSetup, recordRounds } from './recording-player.ts';

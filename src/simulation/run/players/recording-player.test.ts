@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ring } from '../../../graph/generators/index.ts';
+import { shareGraph } from '../../../graph/graph.ts';
 import { graphFromEdges } from '../../../graph/index.ts';
-import { shareGraph } from '../../../graph/share.ts';
 import type { HistoryKind } from '../../plan/history.ts';
 import { createPlayer } from './player.ts';
 import { type RecordingSetup, recordRounds } from './recording-player.ts';

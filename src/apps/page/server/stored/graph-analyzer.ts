@@ -1,6 +1,6 @@
 import pLimit from 'p-limit';
 import { createCache } from '../../../../base/runtime/cache.ts';
-import { workInThread } from '../../../../base/runtime/thread-work.ts';
+import { workInThread } from '../../../../base/runtime/threads.ts';
 import { shareGraph } from '../../../../graph/index.ts';
 import type { GraphMeasures, MeasureName } from '../../../../graph/measures/index.ts';
 import type { Measurer } from '../../../../simulation/index.ts';

@@ -2,9 +2,9 @@ import { inputError } from '../../../../base/errors/index.ts';
 import { keyOf, Purpose } from '../../../../base/random/index.ts';
 import type { Graph } from '../../../../graph/index.ts';
 import {
+  cachedMeasures,
   estimateBetweennessSeconds,
   type GraphMeasures,
-  keepMeasures,
   type MeasureName,
   measureGraph,
 } from '../../../../graph/measures/index.ts';
@@ -57,7 +57,7 @@ export async function doGraphWork(
   if (wanted === 'layout') {
     const key = keyOf({ seed: 0, graphWords: words }, Purpose.community);
     const { layOut } = await import('../../../../simulation/pictures/layout.ts');
-    return { layout: layOut(graph, keepMeasures(graph).communities(key), true) };
+    return { layout: layOut(graph, cachedMeasures(graph).communities(key), true) };
   }
   if (wanted === 'measures') {
     const isLarge = graph.nodeCount + graph.neighbors.length > LARGE;

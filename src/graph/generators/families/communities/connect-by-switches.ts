@@ -8,8 +8,8 @@ import {
   hasEdge,
   type NeighborRows,
   removeEdge,
-} from '../../neighbor-rows.ts';
-import type { Layout } from './sizes.ts';
+} from '../../match-stubs.ts';
+import type { CommunityLayout } from './sizes.ts';
 
 /** Rounds of switches, and tries per part in each round. */
 const ROUNDS = 10;
@@ -25,7 +25,7 @@ const TRIES = 50;
 export function connectBySwitches(
   within: NeighborRows,
   between: NeighborRows,
-  layout: Layout,
+  layout: CommunityLayout,
   { k0, k1 }: Key,
 ): Graph {
   let draws = 0;
@@ -61,7 +61,7 @@ function switchIn(
   isWithin: boolean,
   a: number,
   partOf: Uint32Array,
-  { communities, starts }: Layout,
+  { communities, starts }: CommunityLayout,
   draw: (range: number) => number,
 ): boolean {
   const { offsets, lengths, neighbors } = rows;

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { inputError } from '../../../../base/errors/index.ts';
-import { sequence } from '../../../../base/random/index.ts';
-import { createFamily } from '../../family.ts';
+import { pow, sequence } from '../../../../base/random/index.ts';
+import { firstAbove } from '../../../search.ts';
+import { createFamily, expectEdges, type Made } from '../../family.ts';
 import { integer, nodeCount, probability, real } from '../../parameters.ts';
-import { growFarz } from './grow-farz.ts';
 import { requireNodes } from './sizes.ts';
 
 /**
@@ -63,3 +63,142 @@ export default createFamily({
     return growFarz(parameters, sequence(key));
   },
 });
+
+/** Parameters of the FARZ family; see farz.ts. */
+interface FarzParameters {
+  readonly nodeCount: number;
+  readonly m: number;
+  readonly communityCount: number;
+  readonly beta: number;
+  readonly alpha: number;
+  readonly gamma: number;
+  readonly phi: number;
+  readonly epsilon: number;
+  readonly b: number;
+  readonly program?: boolean;
+}
+
+/**
+ * Adds nodes one by one. Each new node adds m edges: one is its own, and the others start at random existing nodes. An
+ * edge is skipped if all candidates are neighbors already. Each edge checks all nodes of a community.
+ *
+ * @param draw returns numbers in [0, 1)
+ */
+function growFarz(parameters: FarzParameters, draw: () => number): Made {
+  const { nodeCount: n, communityCount: k, m, beta, phi, b } = parameters;
+  const edges = expectEdges(n * m);
+  const communities = new Uint32Array(n);
+  const members: number[][] = Array.from({ length: k }, () => []);
+  const neighbors: number[][] = Array.from({ length: n }, () => []);
+  const create = parameters.program ? createProgramChooser : createChooser;
+  const chooseFrom = create(parameters, neighbors, draw);
+
+  function join(node: number, other: number): void {
+    edges.add(node, other);
+    neighbors[node].push(other);
+    neighbors[other].push(node);
+  }
+
+  function addEdgeOf(node: number): void {
+    let community = communities[node];
+    if (draw() >= beta) {
+      if (k === 1) return;
+      community = (community + 1 + Math.floor(draw() * (k - 1))) % k;
+    }
+    const other = chooseFrom(node, members[community]);
+    if (other === null) return;
+    join(node, other);
+    if (b === 0) return;
+    for (const third of [...neighbors[other]])
+      if (third !== node && draw() < b && !neighbors[node].includes(third)) join(node, third);
+  }
+
+  for (let node = 0; node < n; node++) {
+    // A community is chosen in proportion to its size plus phi: that of a random node, or any.
+    const place = draw() * (node + k * phi);
+    communities[node] = place < node ? communities[Math.floor(place)] : Math.floor(draw() * k);
+    members[communities[node]].push(node);
+    addEdgeOf(node);
+    for (let edge = 1; edge < m; edge++) addEdgeOf(Math.floor(draw() * (node + 1)));
+  }
+  return { graph: edges.toGraph(n), communities };
+}
+
+/**
+ * Creates a function that chooses the other node of an edge. Node j is chosen for node i in proportion to (common
+ * neighbors + epsilon)^alpha and to (|degree of i - degree of j| + 1)^-gamma. Returns null if all candidates are
+ * neighbors already.
+ */
+function createChooser(
+  { nodeCount: n, alpha, gamma, epsilon }: FarzParameters,
+  neighbors: readonly (readonly number[])[],
+  draw: () => number,
+) {
+  return createWeightedChooser(
+    neighbors,
+    draw,
+    Float64Array.from({ length: n }, (_, i) => pow(i + epsilon, alpha)),
+    Float64Array.from({ length: n }, (_, i) => pow(i + 1, -gamma)),
+  );
+}
+
+/**
+ * Creates the same function as the program of FARZ's authors has it: only candidates with common neighbors are chosen,
+ * and degrees are compared by the square of their difference. If there are none, or with probability epsilon, any
+ * candidate is chosen, except that the first one stands for no edge.
+ */
+function createProgramChooser(
+  { nodeCount: n, alpha, gamma, epsilon }: FarzParameters,
+  neighbors: readonly (readonly number[])[],
+  draw: () => number,
+) {
+  const choose = createWeightedChooser(
+    neighbors,
+    draw,
+    Float64Array.from({ length: n }, (_, i) => (i === 0 ? 0 : pow(i, alpha))),
+    Float64Array.from({ length: n }, (_, i) => pow(i * i + 1, -gamma)),
+  );
+  return (node: number, candidates: readonly number[]): number | null => {
+    const chosen = draw() < epsilon ? null : choose(node, candidates);
+    if (chosen !== null) return chosen;
+    const others = candidates.filter((one) => one !== node && !neighbors[node].includes(one));
+    const place = Math.floor(draw() * others.length);
+    return place === 0 ? null : others[place];
+  };
+}
+
+/** Creates a function that chooses by weights for common neighbors and for differences of degree. */
+function createWeightedChooser(
+  neighbors: readonly (readonly number[])[],
+  draw: () => number,
+  ofCommon: Float64Array,
+  ofDifference: Float64Array,
+) {
+  const n = ofCommon.length;
+  /** Number of neighbors that each node has in common with the edge's first node; all 0 between calls. */
+  const common = new Uint32Array(n);
+  const sums = new Float64Array(n);
+
+  return (node: number, candidates: readonly number[]): number | null => {
+    const own = neighbors[node];
+    for (const neighbor of own) for (const next of neighbors[neighbor]) common[next]++;
+    // Excludes the node itself and its neighbors.
+    common[node] = n;
+    for (const neighbor of own) common[neighbor] = n;
+    let sum = 0;
+    for (let i = 0; i < candidates.length; i++) {
+      const shared = common[candidates[i]];
+      if (shared < n) {
+        const difference = Math.abs(own.length - neighbors[candidates[i]].length);
+        sum += ofCommon[shared] * ofDifference[difference];
+      }
+      sums[i] = sum;
+    }
+    common[node] = 0;
+    for (const neighbor of own) {
+      common[neighbor] = 0;
+      for (const next of neighbors[neighbor]) common[next] = 0;
+    }
+    return sum === 0 ? null : candidates[firstAbove(sums, draw() * sum, 0, candidates.length - 1)];
+  };
+}

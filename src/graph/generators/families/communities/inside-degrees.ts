@@ -1,4 +1,4 @@
-import type { Layout } from './sizes.ts';
+import type { CommunityLayout } from './sizes.ts';
 
 /**
  * Returns how many neighbors each node has in its own community. The sum is `ends`, and each node gets the same share
@@ -9,7 +9,7 @@ import type { Layout } from './sizes.ts';
  */
 export function insideDegrees(
   degrees: Uint32Array,
-  layout: Layout,
+  layout: CommunityLayout,
   ends: number,
   uniform: number,
 ): Uint32Array | null {
@@ -28,7 +28,7 @@ export function insideDegrees(
 }
 
 /** Returns the maximum number of neighbors that each node can have in its own community. */
-function mostInside(degrees: Uint32Array, { communities, starts }: Layout): Uint32Array {
+function mostInside(degrees: Uint32Array, { communities, starts }: CommunityLayout): Uint32Array {
   return degrees.map((degree, node) =>
     Math.min(degree, starts[communities[node] + 1] - starts[communities[node]] - 1),
   );
@@ -58,7 +58,7 @@ function shareOf(degrees: Uint32Array, most: Uint32Array, ends: number): number 
  *
  * @param inside changed in place
  */
-export function makeEven(inside: Uint32Array, degrees: Uint32Array, layout: Layout): void {
+export function makeEven(inside: Uint32Array, degrees: Uint32Array, layout: CommunityLayout): void {
   const { starts } = layout;
   const most = mostInside(degrees, layout);
   let added = 0;

@@ -1,9 +1,10 @@
+import { inputError } from '../../../../base/errors/index.ts';
 import { deriveKey, type Key } from '../../../../base/random/index.ts';
 import type { Graph } from '../../../graph.ts';
-import { matchStubs } from '../../match-stubs.ts';
-import { createRows, type NeighborRows } from '../../neighbor-rows.ts';
+import type { Made } from '../../family.ts';
+import { createRows, matchStubs, type NeighborRows } from '../../match-stubs.ts';
 import { connectBySwitches } from './connect-by-switches.ts';
-import type { Layout } from './sizes.ts';
+import type { CommunityLayout } from './sizes.ts';
 
 /** Streams of draws under the key. Community i uses the stream INSIDE, i. */
 const BETWEEN = 1;
@@ -22,7 +23,7 @@ const SWITCHES = 3;
 export function joinCommunities(
   degrees: Uint32Array,
   inside: Uint32Array,
-  layout: Layout,
+  layout: CommunityLayout,
   key: Key,
 ): { readonly graph: Graph; readonly endsInside: number } | null {
   const { communities, starts } = layout;
@@ -38,7 +39,7 @@ export function joinCommunities(
 }
 
 /** Checks whether one community has more edge ends than all others together. Some of them could not be placed then. */
-function hasMajority({ offsets }: NeighborRows, { starts }: Layout): boolean {
+function hasMajority({ offsets }: NeighborRows, { starts }: CommunityLayout): boolean {
   const ends = offsets[offsets.length - 1];
   for (let i = 0; i + 1 < starts.length; i++)
     if (2 * (offsets[starts[i + 1]] - offsets[starts[i]]) > ends) return true;
@@ -48,4 +49,22 @@ function hasMajority({ offsets }: NeighborRows, { starts }: Layout): boolean {
 /** Returns the sum of the values. */
 export function sumOf(values: Uint32Array): number {
   return values.reduce((sum, value) => sum + value, 0);
+}
+
+const TRIES = 10;
+
+/**
+ * Tries to make a graph up to ten times, each time with another key.
+ *
+ * @param tryToMake returns a graph, or a message with the problem and the fix
+ * @throws GossipError with the last message if all tries fail
+ */
+export function makeInTries(key: Key, tryToMake: (key: Key) => Made | string): Made {
+  let problem = '';
+  for (let attempt = 0; attempt < TRIES; attempt++) {
+    const made = tryToMake(deriveKey([attempt], key));
+    if (typeof made !== 'string') return made;
+    problem = made;
+  }
+  throw inputError(`no graph was found in ${TRIES} tries: ${problem}`);
 }

@@ -1,16 +1,17 @@
 import { z } from 'zod';
 import { inputError } from '../../../../base/errors/index.ts';
-import { deriveKey, type Key, unit } from '../../../../base/random/index.ts';
-import { type Distribution, powerLawOfMean, valueAt } from '../../distribution.ts';
-import { mostEdges } from '../../expect-edges.ts';
-import { createFamily, type Made } from '../../family.ts';
+import {
+  deriveKey,
+  integer as drawInteger,
+  type Key,
+  unit,
+} from '../../../../base/random/index.ts';
+import { type Distribution, powerLawBetween, powerLawOfMean, valueAt } from '../../distribution.ts';
+import { createFamily, type Made, mostEdges } from '../../family.ts';
 import { integer, nodeCount, probability, real } from '../../parameters.ts';
 import { makeEven } from './inside-degrees.ts';
-import { joinCommunities } from './join-communities.ts';
-import { powerLawSizes } from './lfr-sizes.ts';
-import { makeInTries } from './make-in-tries.ts';
-import { placeNodes } from './place-nodes.ts';
-import { layOut } from './sizes.ts';
+import { joinCommunities, makeInTries } from './join-communities.ts';
+import { type CommunityLayout, layOut } from './sizes.ts';
 
 /** Streams of draws under the key of a try. */
 const DEGREES = 1;
@@ -112,4 +113,92 @@ function checkedDegrees(parameters: Parameters): Distribution {
       ? 'averageDegree is above maximumDegree: lower averageDegree'
       : `degrees from 1 to ${maximumDegree} have an average above ${averageDegree}: raise averageDegree or degreeExponent, or lower maximumDegree`,
   );
+}
+
+/**
+ * Draws community sizes from a power law until they hold all nodes. Surplus nodes are removed from the communities in
+ * turn, one from each. If that would make communities too small, there is one community less, and the others take its
+ * nodes.
+ *
+ * @throws GossipError if no communities within the bounds have this number of nodes
+ */
+function powerLawSizes(
+  nodeCount: number,
+  least: number,
+  most: number,
+  exponent: number,
+  { k0, k1 }: Key,
+): Uint32Array {
+  if (Math.ceil(nodeCount / most) * least > nodeCount) {
+    throw inputError(
+      `${nodeCount} nodes cannot be divided into communities of ${least} to ${most} nodes: lower minimumCommunitySize or raise maximumCommunitySize`,
+      { field: 'minimumCommunitySize' },
+    );
+  }
+  const distribution = powerLawBetween(least, Math.min(most, nodeCount), exponent);
+  const sizes: number[] = [];
+  let sum = 0;
+  while (sum < nodeCount) {
+    sizes.push(valueAt(distribution, unit(k0, k1, sizes.length, 0)));
+    sum += sizes[sizes.length - 1];
+  }
+  if (sizes.length * least > nodeCount) sum -= sizes.pop()!;
+  for (let i = 0; sum !== nodeCount; i = (i + 1) % sizes.length) {
+    if (sum > nodeCount && sizes[i] > least) {
+      sizes[i]--;
+      sum--;
+    } else if (sum < nodeCount && sizes[i] < most) {
+      sizes[i]++;
+      sum++;
+    }
+  }
+  return Uint32Array.from(sizes);
+}
+
+/**
+ * Assigns nodes to communities that have more nodes than the node has neighbors there. All valid assignments are
+ * equally likely.
+ *
+ * @param inside the number of neighbors that each node has in its community
+ * @returns the node for each place, with the communities' places one after the other; null if there is no valid
+ * assignment
+ */
+function placeNodes(
+  inside: Uint32Array,
+  { starts }: CommunityLayout,
+  { k0, k1 }: Key,
+): Uint32Array | null {
+  const sizeOf = (community: number) => starts[community + 1] - starts[community];
+  const bySize = Uint32Array.from({ length: starts.length - 1 }, (_, i) => i).sort(
+    (a, b) => sizeOf(b) - sizeOf(a) || a - b,
+  );
+  const nodeAt = new Uint32Array(inside.length);
+  /** Free places in communities that are large enough. */
+  const free = new Uint32Array(inside.length);
+  let count = 0;
+  let opened = 0;
+  for (const node of descending(inside)) {
+    for (; opened < bySize.length && sizeOf(bySize[opened]) > inside[node]; opened++) {
+      const community = bySize[opened];
+      for (let place = starts[community]; place < starts[community + 1]; place++)
+        free[count++] = place;
+    }
+    if (count === 0) return null;
+    const drawn = drawInteger(k0, k1, node, count);
+    nodeAt[free[drawn]] = node;
+    free[drawn] = free[--count];
+  }
+  return nodeAt;
+}
+
+/** Returns the indices of the values, in descending order of the values. */
+function descending(values: Uint32Array): Uint32Array {
+  const most = values.reduce((greatest, value) => Math.max(greatest, value), 0);
+  /** The place of the next index for each value. */
+  const next = new Uint32Array(most + 2);
+  for (const value of values) next[most - value + 1]++;
+  for (let i = 1; i < next.length; i++) next[i] += next[i - 1];
+  const order = new Uint32Array(values.length);
+  for (let i = 0; i < values.length; i++) order[next[most - values[i]]++] = i;
+  return order;
 }

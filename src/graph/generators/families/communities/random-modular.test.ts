@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { deriveKey } from '../../../../base/random/index.ts';
 import { components } from '../../../components.ts';
 import { checkSimple } from '../../check-simple.fixture.ts';
-import { DISTRIBUTIONS } from './named-distributions.ts';
+import { DISTRIBUTIONS } from '../../distribution.ts';
 import { planted } from './planted.fixture.ts';
 import randomModular from './random-modular.ts';
 

@@ -1,15 +1,18 @@
 import { z } from 'zod';
 import { inputError } from '../../../../base/errors/index.ts';
 import { deriveKey, type Key, unit } from '../../../../base/random/index.ts';
-import { type Distribution, drawEvenly, valueAt } from '../../distribution.ts';
-import { mostEdges } from '../../expect-edges.ts';
-import { createFamily, type Made } from '../../family.ts';
+import {
+  DISTRIBUTIONS,
+  type Distribution,
+  distributionOfMean,
+  drawEvenly,
+  valueAt,
+} from '../../distribution.ts';
+import { createFamily, type Made, mostEdges } from '../../family.ts';
 import { integer, nodeCount, real } from '../../parameters.ts';
 import { insideDegrees } from './inside-degrees.ts';
-import { joinCommunities, sumOf } from './join-communities.ts';
-import { makeInTries } from './make-in-tries.ts';
-import { DISTRIBUTIONS, distributionOfMean } from './named-distributions.ts';
-import { equalSizes, type Layout, layOut } from './sizes.ts';
+import { joinCommunities, makeInTries, sumOf } from './join-communities.ts';
+import { type CommunityLayout, equalSizes, layOut } from './sizes.ts';
 
 /** Maximum number of corrections. The result can miss the target because communities have no room for some edges. */
 const ROUNDS = 5;
@@ -98,7 +101,7 @@ function tryToMake(
 }
 
 /** Returns the share of edges that would be within communities by chance. Newman's modularity subtracts this term. */
-function expectedShare(degrees: Uint32Array, { starts }: Layout): number {
+function expectedShare(degrees: Uint32Array, { starts }: CommunityLayout): number {
   const ends = sumOf(degrees);
   let share = 0;
   for (let i = 0; i + 1 < starts.length; i++)

@@ -1,9 +1,7 @@
 import { z } from 'zod';
 import { deriveKey } from '../../../../base/random/index.ts';
-import { expectEdges } from '../../expect-edges.ts';
-import { createFamily } from '../../family.ts';
-import { integer, nodeCount, probability } from '../../parameters.ts';
-import { realText } from '../../real-text.ts';
+import { createFamily, expectEdges } from '../../family.ts';
+import { integer, nodeCount, probability, realText } from '../../parameters.ts';
 import { joinWithEach } from '../erdos-renyi.ts';
 import { equalSizes, layOut, randomSizes } from './sizes.ts';
 

@@ -2,14 +2,14 @@ import { inputError } from '../../../../base/errors/index.ts';
 import { integer, type Key } from '../../../../base/random/index.ts';
 
 /** Nodes ordered by community: the first nodes belong to community 0. */
-export interface Layout {
+export interface CommunityLayout {
   readonly communities: Uint32Array;
   /** The first node of each community, then the number of nodes. */
   readonly starts: Uint32Array;
 }
 
 /** Assigns nodes to communities of these sizes. */
-export function layOut(sizes: ArrayLike<number>): Layout {
+export function layOut(sizes: ArrayLike<number>): CommunityLayout {
   const starts = new Uint32Array(sizes.length + 1);
   for (let i = 0; i < sizes.length; i++) starts[i + 1] = starts[i] + sizes[i];
   const communities = new Uint32Array(starts[sizes.length]);

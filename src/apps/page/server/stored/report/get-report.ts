@@ -8,7 +8,7 @@ import type {
   GetReportRequest,
   GetReportResponseSchema,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { workInThread } from '../../../../../base/runtime/thread-work.ts';
+import { workInThread } from '../../../../../base/runtime/threads.ts';
 import type { RunCurve, Storage } from '../../../../../simulation/storage/index.ts';
 import { yielding } from '../../../replay/index.ts';
 import type { EnterContestants, Entered } from '../compare.ts';

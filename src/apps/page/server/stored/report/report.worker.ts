@@ -4,7 +4,7 @@ import {
   pageFigures,
   reportText,
 } from '../../../../../analysis/report/index.ts';
-import { answerWork } from '../../../../../base/runtime/thread-work.ts';
+import { answerWork } from '../../../../../base/runtime/threads.ts';
 import type { ReportWork, ReportWorkDone } from './get-report.ts';
 
 await answerWork(async (): Promise<ReportWorkDone> => {

@@ -1,0 +1,27 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { visible, visibleLine } from './quote.ts';
+
+test('escapes control characters, direction marks and invisible characters', () => {
+  assert.is(
+    visible('\u001b]0;a\u0007\u009b2J\r\0\u007f'),
+    '\\u001b]0;a\\u0007\\u009b2J\\u000d\\u0000\\u007f',
+  );
+  assert.is(visible('a\u202eb\u2066c\u200bd\u2028'), 'a\\u202eb\\u2066c\\u200bd\\u2028');
+  assert.is(visible('\ud800 \u{e0041}'), '\\ud800 \\udb40\\udc41');
+  assert.is(visibleLine('a\nb\t'), 'a\\nb\t');
+});
+
+test('keeps words of any language and emoji', () => {
+  const words = 'é e\u0301 שלום عربي می‌خواهم हिन्दी 漢字 👩‍👩‍👧 ❤️\n\t~';
+  assert.is(visible(words), words);
+});
+
+test('escaped JSON has the same values', () => {
+  const value = { '\\\u202e': ['\u009b', '\u{e0041}', 'a\\\u2066'] };
+  const shown = visible(JSON.stringify(value));
+  assert.equal(JSON.parse(shown), value);
+  assert.match(shown, /^[ -~]*$/);
+});
+
+test.run();

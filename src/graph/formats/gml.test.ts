@@ -1,0 +1,130 @@
+import fc from 'fast-check';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { adjacencyText } from '../adjacency-text.ts';
+import { readGml } from './gml.ts';
+import { messageOf, withFile } from './temporary-file.fixture.ts';
+
+const read = (content: string) => withFile('g.gml', content, readGml);
+const refused = (content: string) => messageOf(read(content));
+
+test('reads labels as written by networkx, and lists unused attributes', async () => {
+  const { graph, warnings } = await read(`Creator "someone [ on ] a day"
+graph
+[
+  # a comment ]
+  multigraph 1
+  node [ id 7 label "Z&#252;rich &#38; &quot;co&quot; &eacute;" ]
+  node [ id 8 label "007" pos 1 pos 2 graphics [ x 1 y 2 ] ]
+  edge [ source 8 target 7 weight 1.5 ]
+  edge [ source 7 target 8 ]
+]`);
+  assert.equal(graph.labels, ['Zürich & "co" &eacute;', '007']);
+  assert.is(graph.edgeCount, 1);
+  assert.match(
+    warnings.join('\n'),
+    /ignored weights and attributes: node pos \(1\), node graphics \(1\), edge weight \(1\)\.\n.* 1 duplicate edge/,
+  );
+});
+
+test('reads names as labels, as written by igraph', async () => {
+  const { graph, warnings } = await read(
+    'graph [ node [ id 0 name "ann" ] node [ id 1 name "bob" ] edge [ source 0 target 1 ] ]',
+  );
+  assert.equal(graph.labels, ['ann', 'bob']);
+  assert.equal(warnings, []);
+});
+
+test('uses ids if labels are missing or not unique', async () => {
+  const edge = 'edge [ source 5 target 10 ]';
+  const numbered = await read(`graph [ node [ id 10 ] node [ id 5 ] ${edge} ]`);
+  assert.is(adjacencyText(numbered.graph), '5 10,10');
+  assert.equal(numbered.warnings, []);
+  for (const label of ['label "a"', '']) {
+    const { graph, warnings } = await read(
+      `graph [ node [ id 10 label "a" ]\nnode [ id 5 ${label} ] ${edge} ]`,
+    );
+    assert.equal([...graph.numbers!], [5, 10]);
+    assert.match(
+      warnings[0],
+      /g\.gml, line 2: .*label.*\. Nodes are named by their ids instead\.$/,
+    );
+  }
+});
+
+test('warns about nodes outside the graph', async () => {
+  const { graph, warnings } = await read(
+    'graph [ name "a" node 3 node [ id 1 ] group [ node [ id 2 ] ] ]',
+  );
+  assert.is(graph.nodeCount, 1);
+  assert.match(
+    warnings[0],
+    /ignored weights and attributes: graph node \(1\), graph group \(1\)\.$/,
+  );
+});
+
+test('rejects directed graphs and invalid files with their line', async () => {
+  const nodes = 'node [ id 1 ]\nnode [ id 2 ]';
+  assert.match(await refused(`graph [\ndirected 1\n${nodes} ]`), /line 2: the graph is directed/);
+  for (const [content, message] of [
+    [
+      `graph [ ${nodes} edge [ source 1 target 3 ] ]`,
+      /line 2: the target of this edge is "3", but no node/,
+    ],
+    [
+      `graph [ ${nodes} edge [ source 1 ] ]`,
+      /line 2: the target of this edge is null, but no node/,
+    ],
+    [`graph [ ${nodes} edge [ source 1 target 1 target 2 ] ]`, /the target of this edge is null/],
+    [`directed 1\ngraph [ ${nodes} ]`, /line 1: the graph is directed/],
+    [`graph [ ${nodes}\nnode [ id 1 ] ]`, /line 3: duplicate node id "1"/],
+    [`graph [ ${nodes}\nnode [ label "a" ] ]`, /line 3: this node has no id/],
+    [`graph [ ${nodes}`, /line 2: invalid GML: the file ends too early/],
+    [`graph [ ${nodes} ] ]`, /line 2: invalid GML: \] is unexpected/],
+    ['graph [ node [ id "1 ] ]', /line 1: invalid GML: a quoted string has no closing/],
+    ['<?xml version="1.0"?>', /line 1: invalid GML: found "<\?xml" instead of a key/],
+    ['graph [ ] graph [ ]', /one "graph \[ … \]", but this one has 2/],
+    ['graph [ ]', /the graph is empty/],
+  ] as const) {
+    assert.match(await refused(content), message);
+  }
+});
+
+test('reads deeply nested lists', async () => {
+  const depth = 100_000;
+  const deep = `a ${'[ a '.repeat(depth)} 1 ${']'.repeat(depth)}`;
+  const { graph } = await read(`graph [ node [ id 1 ${deep} ] ]`);
+  assert.is(graph.nodeCount, 1);
+});
+
+test('reads or rejects any text', () =>
+  fc.assert(
+    fc.asyncProperty(
+      fc.array(
+        fc.constantFrom(
+          'graph',
+          'node',
+          'edge',
+          'id',
+          'source',
+          'target',
+          'label',
+          '[',
+          ']',
+          '1',
+          '"a',
+          '"',
+          '#',
+          '\n',
+          '&#0;',
+          '__proto__',
+        ),
+      ),
+      async (words) => {
+        await read(words.join(' ')).catch((error) => assert.is(error.name, 'GossipError', error));
+      },
+    ),
+    { seed: 1 },
+  ));
+
+test.run();

@@ -1,0 +1,104 @@
+import { inputError } from '../../base/errors/index.ts';
+import { real } from './parameters.ts';
+
+/** Creates the parameter for the number of edges that each new node adds to a growing graph. */
+export function newEdges() {
+  return real(1, 1_000_000, 'edges per new node; 1.4 means 1 edge, or 2 with probability 0.4');
+}
+
+/**
+ * Draws the number of edges of one new node: newEdges rounded down, or up with the fraction's probability (N. Moshiri:
+ * The dual-Barabási-Albert model, 2018).
+ */
+export function drawCount(newEdges: number, draw: () => number): number {
+  const whole = Math.floor(newEdges);
+  return draw() < newEdges - whole ? whole + 1 : whole;
+}
+
+/**
+ * Checks that there are enough nodes for one with all its new edges.
+ *
+ * @throws GossipError if there are too few
+ */
+export function requireNodesFor(newEdges: number, nodeCount: number): void {
+  if (Math.ceil(newEdges) >= nodeCount) {
+    throw inputError(
+      `${nodeCount} nodes are too few for newEdges ${newEdges}: use at least ${Math.ceil(newEdges) + 1} nodes, or fewer new edges`,
+    );
+  }
+}
+
+/** The neighbors of each node in a growing graph, and a mark for each node, initially 0. */
+interface GrowingNeighbors {
+  mark(node: number, mark: number): void;
+  isMarked(node: number, mark: number): boolean;
+  /** Adds a new edge. It must not exist yet. */
+  join(one: number, other: number): void;
+  /** Draws a neighbor without this mark uniformly. Returns -1 if all neighbors have the mark. */
+  draw(node: number, mark: number, draw: () => number): number;
+}
+
+/**
+ * The layout of a node's record: its mark, its degree, the start of its row of neighbors, and that row while it is
+ * short.
+ */
+const SIZE = 16;
+const DEGREE = 1;
+const START = 2;
+const ROW = 3;
+const SHORT = SIZE - ROW;
+
+/**
+ * Creates the neighbors of a growing graph. The data of a node with few neighbors fits in 64 bytes, because memory
+ * access takes most of the time. A full row moves to the end of the array and gets about twice the room.
+ *
+ * @param expected approximate number of edges
+ */
+export function createGrowingNeighbors(nodeCount: number, expected: number): GrowingNeighbors {
+  let used = nodeCount * SIZE;
+  let all = new Uint32Array(used + Math.ceil(expected));
+  for (let node = 0; node < nodeCount; node++) all[node * SIZE + START] = node * SIZE + ROW;
+
+  /** Moves a row with `length` neighbors to a place with room for `room`. */
+  const move = (node: number, length: number, room: number) => {
+    if (used + room > all.length) {
+      if (used + room >= 2 ** 32) throw inputError('too many nodes and edges for this family');
+      const larger = new Uint32Array(Math.min(2 ** 32, Math.ceil(1.5 * (used + room))));
+      larger.set(all);
+      all = larger;
+    }
+    const start = all[node * SIZE + START];
+    all.copyWithin(used, start, start + length);
+    all[node * SIZE + START] = used;
+    used += room;
+  };
+  const add = (node: number, neighbor: number) => {
+    const degree = all[node * SIZE + DEGREE]++;
+    if (degree === SHORT) move(node, degree, 2 * SIZE);
+    else if (degree > SIZE && (degree & (degree - 1)) === 0) move(node, degree, 2 * degree);
+    all[all[node * SIZE + START] + degree] = neighbor;
+  };
+
+  return {
+    mark(node, mark) {
+      all[node * SIZE] = mark;
+    },
+    isMarked: (node, mark) => all[node * SIZE] === mark,
+    join(one, other) {
+      add(one, other);
+      add(other, one);
+    },
+    draw(node, mark, draw) {
+      const start = all[node * SIZE + START];
+      // Marked neighbors move to the end of the row, so they are not drawn again.
+      for (let end = start + all[node * SIZE + DEGREE]; end > start; ) {
+        const slot = start + Math.floor(draw() * (end - start));
+        const neighbor = all[slot];
+        if (all[neighbor * SIZE] !== mark) return neighbor;
+        all[slot] = all[--end];
+        all[end] = neighbor;
+      }
+      return -1;
+    },
+  };
+}

@@ -1,0 +1,145 @@
+import { degreeOf, type Graph, reverseEdges } from '../../graph.ts';
+import type { Computations } from '../computations.ts';
+import { exactly, type Finding, missing } from '../finding.ts';
+import { createPathCounter, type Network } from './flow.ts';
+
+/** Maximum number of path searches without --exact. They take seconds. */
+const MOST_SEARCHES = 3e5;
+
+/** Finds the node connectivity if that is fast or requested. */
+export function findNodeConnectivity(of: Computations): Finding {
+  const { nodeCount } = of.graph;
+  // One search per path to each node, and between each pair of neighbors of one node.
+  return find(of, nodeConnectivity, (degree) => degree * (nodeCount + degree ** 2 / 2));
+}
+
+/** Finds the edge connectivity if that is fast or requested. */
+export function findEdgeConnectivity(of: Computations): Finding {
+  // One search per path to each node of a dominating set. High degrees mean more paths, but a smaller set.
+  return find(of, edgeConnectivity, () => of.graph.nodeCount);
+}
+
+/**
+ * Finds a connectivity.
+ *
+ * @param searches returns the maximum number of searches, given the minimum degree
+ */
+function find(
+  of: Computations,
+  connectivity: (graph: Graph) => number,
+  searches: (degree: number) => number,
+): Finding {
+  const { graph, isAsked, isExact } = of;
+  if (of.partCount() > 1) return exactly(0);
+  const { degree } = leastDegreeNode(graph);
+  const isQuick = isExact && searches(degree) <= MOST_SEARCHES;
+  if (isAsked || isQuick || degree <= 1) return exactly(connectivity(graph));
+  return missing(
+    'connectivity was not computed, because it takes long on this graph; gossip measure --exact computes it',
+  );
+}
+
+/**
+ * Returns the minimum number of nodes whose removal disconnects a connected graph, or leaves one node. There are two
+ * cases: the removed nodes include a given node of minimum degree and separate two of its neighbors, or they separate
+ * it from a node that is not its neighbor (A. H. Esfahanian, S. L. Hakimi: On computing the connectivities of graphs
+ * and digraphs, 1984).
+ */
+export function nodeConnectivity(graph: Graph): number {
+  const { nodeCount, offsets, neighbors } = graph;
+  const { node: center, degree } = leastDegreeNode(graph);
+  let least = degree;
+  if (least <= 1) return least;
+  const countPaths = createPathCounter(splitNodes(graph));
+  const isNeighbor = new Uint8Array(nodeCount);
+  const part = (from: number, candidates: Iterable<number>) => {
+    const row = neighbors.subarray(offsets[from], offsets[from + 1]);
+    for (const node of row) isNeighbor[node] = 1;
+    for (const node of candidates) {
+      if (node === from || isNeighbor[node] === 1) continue;
+      // The path begins at the exit of `from` and ends at the entry of the other node.
+      least = Math.min(least, countPaths(2 * from + 1, 2 * node, least));
+    }
+    for (const node of row) isNeighbor[node] = 0;
+  };
+  part(center, new Uint32Array(nodeCount).keys());
+  const around = neighbors.subarray(offsets[center], offsets[center + 1]);
+  around.forEach((node, index) => {
+    part(node, around.subarray(index + 1));
+  });
+  return least;
+}
+
+/** Splits node i into an arc from its entry 2i to its exit 2i + 1, so that only one path can pass through it. */
+function splitNodes(graph: Graph): Network {
+  const { nodeCount, offsets, neighbors } = graph;
+  const edgeTwins = reverseEdges(graph);
+  const length = 2 * (nodeCount + neighbors.length);
+  const rows = new Uint32Array(2 * nodeCount + 1);
+  const targets = new Uint32Array(length);
+  const twins = new Uint32Array(length);
+  const capacities = new Uint8Array(length);
+  for (let node = 0; node < nodeCount; node++) {
+    rows[2 * node] = 2 * (offsets[node] + node);
+    rows[2 * node + 1] = rows[2 * node] + 1 + offsets[node + 1] - offsets[node];
+  }
+  rows[2 * nodeCount] = length;
+  const join = (from: number, arc: number, to: number, back: number) => {
+    targets[arc] = to;
+    targets[back] = from;
+    twins[arc] = back;
+    twins[back] = arc;
+    capacities[arc] = 1;
+  };
+  for (let node = 0; node < nodeCount; node++) {
+    const leaves = 2 * node + 1;
+    join(2 * node, rows[2 * node], leaves, rows[leaves]);
+    for (let i = offsets[node]; i < offsets[node + 1]; i++) {
+      const enters = 2 * neighbors[i];
+      const back = rows[enters] + 1 + edgeTwins[i] - offsets[neighbors[i]];
+      join(leaves, rows[leaves] + 1 + i - offsets[node], enters, back);
+    }
+  }
+  return { offsets: rows, targets, twins, capacities };
+}
+
+/**
+ * Returns the minimum number of edges whose removal disconnects a connected graph. If it is below the minimum degree,
+ * each side has a node whose neighbors are all on the same side. So every dominating set has a node on each side, and
+ * flows from one of its nodes to the others are enough (A. H. Esfahanian: Connectivity algorithms, 2013).
+ */
+export function edgeConnectivity(graph: Graph): number {
+  const { offsets, neighbors } = graph;
+  let least = leastDegreeNode(graph).degree;
+  if (least <= 1) return least;
+  const countPaths = createPathCounter({
+    offsets,
+    targets: neighbors,
+    twins: reverseEdges(graph),
+    capacities: new Uint8Array(neighbors.length).fill(1),
+  });
+  const [first, ...others] = dominatingSet(graph);
+  for (const node of others) least = Math.min(least, countPaths(first, node, least));
+  return least;
+}
+
+/** Returns a set of nodes such that every other node has a neighbor in it. */
+function dominatingSet({ nodeCount, offsets, neighbors }: Graph): number[] {
+  const isCovered = new Uint8Array(nodeCount);
+  const chosen: number[] = [];
+  for (let node = 0; node < nodeCount; node++) {
+    if (isCovered[node] === 1) continue;
+    chosen.push(node);
+    for (let i = offsets[node]; i < offsets[node + 1]; i++) isCovered[neighbors[i]] = 1;
+  }
+  return chosen;
+}
+
+/** Returns the first node of minimum degree. No connectivity exceeds that degree. */
+function leastDegreeNode(graph: Graph): { readonly node: number; readonly degree: number } {
+  let node = 0;
+  for (let other = 1; other < graph.nodeCount; other++) {
+    if (degreeOf(graph, other) < degreeOf(graph, node)) node = other;
+  }
+  return { node, degree: degreeOf(graph, node) };
+}

@@ -1,0 +1,124 @@
+import type { Graph } from '../graph.ts';
+
+/** The results of breadth-first searches from several nodes. The arrays are parallel. */
+export interface Distances {
+  /** The start nodes. */
+  readonly sources: Uint32Array;
+  /** Number of other nodes that each start node reaches. */
+  readonly reached: Uint32Array;
+  /** Sum of the distances to these nodes, in edges. */
+  readonly sums: Float64Array;
+  /** Maximum distance to these nodes. */
+  readonly eccentricities: Float64Array;
+}
+
+/** Searches from each of these nodes. Takes O(n + m) per node. */
+export function distancesFrom(graph: Graph, sources: Uint32Array): Distances {
+  const reached = new Uint32Array(sources.length);
+  const sums = new Float64Array(sources.length);
+  const eccentricities = new Float64Array(sources.length);
+  const search = createSearch(graph);
+  for (let i = 0; i < sources.length; i++) {
+    const { levels, order } = search(sources[i]);
+    reached[i] = order.length - 1;
+    eccentricities[i] = levels.length - 1;
+    for (let depth = 1, start = 1; depth < levels.length; start = levels[depth++]) {
+      sums[i] += depth * (levels[depth] - start);
+    }
+  }
+  return { sources, reached, sums, eccentricities };
+}
+
+/** The nodes that a search reaches, nearest first. Valid until the next search. */
+interface Reached {
+  readonly order: Uint32Array;
+  /**
+   * Number of nodes that are at most 0, 1, 2, … edges away. The nodes at distance d are order[levels[d -
+   * 1]..levels[d]).
+   */
+  readonly levels: readonly number[];
+}
+
+/** Creates a breadth-first search over a graph. Its working arrays are reused for all start nodes. */
+function createSearch({ nodeCount, offsets, neighbors }: Graph) {
+  const order = new Uint32Array(nodeCount);
+  const seenBy = new Uint32Array(nodeCount);
+  let searches = 0;
+  return (source: number): Reached => {
+    const search = ++searches;
+    const levels = [1];
+    let length = 1;
+    order[0] = source;
+    seenBy[source] = search;
+    for (let head = 0, end = 1; head < length; end = length) {
+      for (; head < end; head++) {
+        const node = order[head];
+        for (let i = offsets[node], last = offsets[node + 1]; i < last; i++) {
+          const neighbor = neighbors[i];
+          if (seenBy[neighbor] === search) continue;
+          seenBy[neighbor] = search;
+          order[length++] = neighbor;
+        }
+      }
+      if (length > end) levels.push(length);
+    }
+    return { order: order.subarray(0, length), levels };
+  };
+}
+
+/** Bounds of a graph's diameter. If they are equal, the diameter is known. */
+interface DiameterBounds {
+  readonly low: number;
+  readonly high: number;
+}
+
+/**
+ * Finds the diameter of a connected graph. Each search bounds the eccentricities of all nodes by the triangle
+ * inequality, and the next search starts at a node with an extreme bound. Most graphs need few searches (F. W. Takes,
+ * W. A. Kosters: Determining the diameter of small world networks, 2011).
+ *
+ * @param most maximum number of searches; each takes O(n + m)
+ */
+export function diameter(graph: Graph, most: number): DiameterBounds {
+  const { nodeCount } = graph;
+  const search = createSearch(graph);
+  const low = new Uint32Array(nodeCount);
+  const high = new Uint32Array(nodeCount).fill(nodeCount - 1);
+  let bounds: DiameterBounds = { low: 0, high: nodeCount - 1 };
+  for (let searches = 0; searches < most && bounds.low < bounds.high; searches++) {
+    // Alternates between the node that may be the most distant and the node that may be the most central.
+    const { order, levels } = search(searches % 2 === 0 ? farthest(low, high) : central(low, high));
+    const eccentricity = levels.length - 1;
+    for (let depth = 0, i = 0; depth < levels.length; depth++) {
+      for (; i < levels[depth]; i++) {
+        const node = order[i];
+        low[node] = Math.max(low[node], depth, eccentricity - depth);
+        high[node] = Math.min(high[node], eccentricity + depth);
+      }
+    }
+    bounds = { low: largest(low), high: largest(high) };
+  }
+  return bounds;
+}
+
+function farthest(low: Uint32Array, high: Uint32Array): number {
+  let best = -1;
+  for (let node = 0; node < high.length; node++) {
+    if (low[node] < high[node] && (best < 0 || high[node] > high[best])) best = node;
+  }
+  return best;
+}
+
+function central(low: Uint32Array, high: Uint32Array): number {
+  let best = -1;
+  for (let node = 0; node < low.length; node++) {
+    if (low[node] < high[node] && (best < 0 || low[node] < low[best])) best = node;
+  }
+  return best;
+}
+
+function largest(values: Uint32Array): number {
+  let result = 0;
+  for (const value of values) result = Math.max(result, value);
+  return result;
+}

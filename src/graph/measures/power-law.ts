@@ -1,0 +1,62 @@
+import { log, pow } from '../../base/random/index.ts';
+import { degreeOf, type Graph } from '../graph.ts';
+
+/** A power law x^-exponent that describes the degrees from a lower bound on. */
+export interface PowerLawFit {
+  readonly exponent: number;
+  readonly from: number;
+}
+
+/**
+ * Fits a continuous power law to the degrees. For each lower bound, it takes the exponent with the maximum likelihood.
+ * Of these fits, it returns the one with the smallest Kolmogorov-Smirnov distance (A. Clauset, C. R. Shalizi, M. E. J.
+ * Newman: Power-law distributions in empirical data, 2009). Returns null if all degrees above 0 are equal.
+ *
+ * The results equal those of the Python package powerlaw up to version 1.5, which measured the published graphs.
+ * Version 2.0 compares equal degrees one by one and gives other results.
+ */
+export function powerLaw(graph: Graph): PowerLawFit | null {
+  const counts = new Map<number, number>();
+  for (let node = 0; node < graph.nodeCount; node++) {
+    const degree = degreeOf(graph, node);
+    if (degree > 0) counts.set(degree, (counts.get(degree) ?? 0) + 1);
+  }
+  const values = [...counts].sort(([a], [b]) => a - b);
+  let best: PowerLawFit | null = null;
+  let least = Number.POSITIVE_INFINITY;
+  for (let first = 0; first < values.length - 1; first++) {
+    const tail = values.slice(first);
+    const fit = { exponent: exponentOf(tail), from: tail[0][0] };
+    const distance = distanceOf(tail, fit);
+    if (distance < least) {
+      best = fit;
+      least = distance;
+    }
+  }
+  return best;
+}
+
+/** The different degrees in ascending order, each with its number of nodes. */
+type Counts = readonly (readonly [degree: number, count: number])[];
+
+function exponentOf(tail: Counts): number {
+  let nodes = 0;
+  let logarithms = 0;
+  for (const [degree, count] of tail) {
+    nodes += count;
+    logarithms += count * log(degree / tail[0][0]);
+  }
+  return 1 + nodes / logarithms;
+}
+
+function distanceOf(tail: Counts, { exponent, from }: PowerLawFit): number {
+  const nodes = tail.reduce((sum, [, count]) => sum + count, 0);
+  let below = 0;
+  let distance = 0;
+  for (const [degree, count] of tail) {
+    const expected = 1 - pow(degree / from, 1 - exponent);
+    distance = Math.max(distance, Math.abs(expected - below / nodes));
+    below += count;
+  }
+  return distance;
+}

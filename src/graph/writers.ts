@@ -1,0 +1,136 @@
+import { stringify } from 'yaml';
+import { inputError } from '../base/errors/index.ts';
+import { adjacencyLine } from './adjacency-text.ts';
+import { besideList } from './formats/graph-resource-of.ts';
+import { degreeOf, type Graph, numberOf } from './graph.ts';
+import type { GraphSource } from './source.ts';
+
+/**
+ * Writes a graph in one format, in pieces, because a graph may be larger than a string. Nodes are written by their
+ * numbers. Communities are written as an attribute if the format has attributes.
+ */
+type Writer = (source: GraphSource) => Iterable<string>;
+
+/** The writers by file extension, without the dot. */
+export const WRITERS: Readonly<Record<string, Writer>> = {
+  yaml: writeResource,
+  edgelist: writeEdgeList,
+  adjlist: writeAdjacencyList,
+  gexf: writeGexf,
+  graphml: writeGraphml,
+  json: writeNodeLink,
+};
+
+/** Writes a Graph resource as one YAML document. */
+function* writeResource(source: GraphSource): Generator<string> {
+  const { name, labels, graph } = source;
+  const metadata = { name, ...(Object.keys(labels).length > 0 && { labels }) };
+  const resource = {
+    apiVersion: 'gossip.io/v1',
+    kind: 'Graph',
+    metadata,
+    spec: besideList(source),
+  };
+  yield `---\n${stringify(resource, { lineWidth: 0 })}  adjacencyList:\n`;
+  for (let node = 0; node < graph.nodeCount; node++) yield `  - "${adjacencyLine(graph, node)},"\n`;
+}
+
+/**
+ * Writes an edge list: one line per edge, with its two nodes separated by a blank.
+ *
+ * @throws GossipError `input` if a node has no neighbor, because an edge list cannot contain it
+ */
+function* writeEdgeList({ graph }: GraphSource): Generator<string> {
+  for (let node = 0; node < graph.nodeCount; node++) {
+    if (degreeOf(graph, node) > 0) continue;
+    throw inputError(
+      `node ${numberOf(graph, node)} has no neighbor, so it cannot be in an edge list: use .adjlist or .yaml`,
+    );
+  }
+  for (const [source, target] of edgesOf(graph)) yield `${source} ${target}\n`;
+}
+
+/**
+ * Writes networkx's adjacency list: one line per node, with its number and those of its neighbors with higher numbers,
+ * separated by blanks.
+ */
+function* writeAdjacencyList({ graph }: GraphSource): Generator<string> {
+  for (let node = 0; node < graph.nodeCount; node++) yield `${adjacencyLine(graph, node)}\n`;
+}
+
+/** Writes GEXF 1.2 for networkx and Gephi. A node's community is its attribute `community`. */
+function* writeGexf({ graph, communities }: GraphSource): Generator<string> {
+  const planted = communities?.split(',');
+  yield `<?xml version="1.0" encoding="UTF-8"?>
+<gexf xmlns="http://www.gexf.net/1.2draft" version="1.2">
+  <graph defaultedgetype="undirected" mode="static">
+`;
+  if (planted !== undefined) {
+    yield `    <attributes class="node" mode="static">
+      <attribute id="0" title="community" type="long" />
+    </attributes>
+`;
+  }
+  yield '    <nodes>\n';
+  for (let node = 0; node < graph.nodeCount; node++) {
+    const tag = `<node id="${numberOf(graph, node)}" label="${numberOf(graph, node)}"`;
+    yield planted === undefined
+      ? `      ${tag} />\n`
+      : `      ${tag}><attvalues><attvalue for="0" value="${planted[node]}" /></attvalues></node>\n`;
+  }
+  yield '    </nodes>\n    <edges>\n';
+  let id = 0;
+  for (const [source, target] of edgesOf(graph))
+    yield `      <edge id="${id++}" source="${source}" target="${target}" />\n`;
+  yield '    </edges>\n  </graph>\n</gexf>\n';
+}
+
+/** Writes GraphML for networkx, igraph and Gephi. A node's community is its data `community`. */
+function* writeGraphml({ graph, communities }: GraphSource): Generator<string> {
+  const planted = communities?.split(',');
+  yield `<?xml version="1.0" encoding="UTF-8"?>
+<graphml xmlns="http://graphml.graphdrawing.org/xmlns">
+`;
+  if (planted !== undefined)
+    yield '  <key id="community" for="node" attr.name="community" attr.type="long" />\n';
+  yield '  <graph edgedefault="undirected">\n';
+  for (let node = 0; node < graph.nodeCount; node++) {
+    const tag = `<node id="${numberOf(graph, node)}"`;
+    yield planted === undefined
+      ? `    ${tag} />\n`
+      : `    ${tag}><data key="community">${planted[node]}</data></node>\n`;
+  }
+  for (const [source, target] of edgesOf(graph))
+    yield `    <edge source="${source}" target="${target}" />\n`;
+  yield '  </graph>\n</graphml>\n';
+}
+
+/**
+ * Writes the node-link JSON of networkx 3.6 and later, which names the edges `edges`. A node's community is its
+ * attribute `community`.
+ */
+function* writeNodeLink({ graph, communities }: GraphSource): Generator<string> {
+  const planted = communities?.split(',');
+  yield '{\n"directed": false,\n"multigraph": false,\n"graph": {},\n"nodes": [';
+  for (let node = 0; node < graph.nodeCount; node++) {
+    const community = planted === undefined ? '' : `, "community": ${planted[node]}`;
+    yield `${node === 0 ? '' : ','}\n{"id": ${numberOf(graph, node)}${community}}`;
+  }
+  yield '\n],\n"edges": [';
+  let separator = '';
+  for (const [source, target] of edgesOf(graph)) {
+    yield `${separator}\n{"source": ${source}, "target": ${target}}`;
+    separator = ',';
+  }
+  yield '\n]\n}\n';
+}
+
+/** Returns each edge once, as the numbers of its nodes. */
+export function* edgesOf(graph: Graph): Generator<[source: number, target: number]> {
+  const { nodeCount, offsets, neighbors } = graph;
+  for (let node = 0; node < nodeCount; node++) {
+    for (let edge = offsets[node]; edge < offsets[node + 1]; edge++) {
+      if (neighbors[edge] > node) yield [numberOf(graph, node), numberOf(graph, neighbors[edge])];
+    }
+  }
+}

@@ -1,0 +1,136 @@
+import { deriveKey, sequence } from '../../base/random/index.ts';
+import { zodOfParameter } from './parameters.ts';
+import {
+  MEASURES,
+  type Measure,
+  type ParameterSchema,
+  type Parameters,
+  type Strategy,
+} from './strategy.ts';
+
+/** One node and one set of parameters to weigh it with. */
+export interface StrategyCase {
+  /** Describes the node and the parameters. */
+  readonly name: string;
+  readonly node: ExampleNode;
+  readonly parameters: Parameters;
+  /** Number of exchanges before the node is weighed; 0 unless the strategy learns. */
+  readonly exchanges: number;
+}
+
+/** Exchanges of strategies that learn. */
+const EXCHANGES = [0, 6];
+
+/** Returns every example node with the default parameters, and with each parameter in turn at each of its extremes. */
+export function casesOf(strategy: Strategy): StrategyCase[] {
+  const defaults = Object.fromEntries(
+    Object.entries(strategy.parameters).map(([name, schema]) => [name, schema.default]),
+  );
+  const changes = Object.entries(strategy.parameters).flatMap(([name, schema]) =>
+    extremes(schema).map((value) => ({ [name]: value })),
+  );
+  return exampleNodes().flatMap((node) =>
+    [{}, ...changes].flatMap((change) => {
+      const parameters = { ...defaults, ...change };
+      const words = Object.entries(parameters).map(([name, value]) => `${name} ${value}`);
+      const counts = strategy.learning === undefined ? [0] : EXCHANGES;
+      return counts.map((exchanges) => {
+        const after = exchanges === 0 ? [] : [`after ${exchanges} exchanges`];
+        return { name: [node.name, ...words, ...after].join(', '), node, parameters, exchanges };
+      });
+    }),
+  );
+}
+
+/**
+ * Returns a number parameter's bounds and the values just within them (a million if it has no bound), or all words of a
+ * word parameter.
+ */
+function extremes(schema: ParameterSchema): (number | string)[] {
+  if (schema.type === 'string') return [...schema.enum];
+  const low = schema.exclusiveMinimum ?? schema.minimum ?? -1e6;
+  const high = schema.maximum ?? 1e6;
+  const valid = zodOfParameter(schema);
+  const candidates = [low, low + step(low), high - step(high), high];
+  return candidates.filter((value) => valid.safeParse(value).success);
+}
+
+function step(bound: number): number {
+  return 1e-9 * Math.max(1, Math.abs(bound));
+}
+
+/** A node to test strategies on. Each array has one entry per neighbor. */
+interface ExampleNode {
+  readonly name: string;
+  readonly degree: number;
+  readonly measures: Readonly<Record<Measure, Float64Array>>;
+}
+
+/** The measures of one neighbor of a node in community 0, within the ranges that Measure defines. */
+type Neighbor = Record<Measure, number>;
+
+/** Returns nodes with random neighbors, then nodes with extreme ones. Every call returns the same nodes. */
+function exampleNodes(): ExampleNode[] {
+  const random = sequence(deriveKey([1]));
+  return [
+    ...[1, 2, 3, 17, 300].map((degree) =>
+      node(`${degree} random neighbor${degree === 1 ? '' : 's'}`, degree, () => neighbor(random)),
+    ),
+    node("17 neighbors, all in the node's community", 17, () =>
+      neighbor(random, { community: 0, sameCommunity: 1 }),
+    ),
+    node('17 neighbors, all in one other community', 17, () =>
+      neighbor(random, { community: 3, sameCommunity: 0 }),
+    ),
+    node('3 neighbors whose measures are 0 or as low as possible', 3, () => ({
+      degree: 1,
+      sameCommunity: 0,
+      community: 1,
+      communityProbability: 1,
+      betweenness: 0,
+      eigenvector: 0,
+      hubScore: 0,
+    })),
+    node('3 neighbors with 10,000,000 neighbors each', 3, (k) => ({
+      degree: 1e7,
+      sameCommunity: k === 0 ? 1 : 0,
+      community: k * 50_000,
+      communityProbability: 1e-7,
+      betweenness: 1,
+      eigenvector: 1,
+      hubScore: 1,
+    })),
+  ];
+}
+
+function node(name: string, degree: number, make: (k: number) => Neighbor): ExampleNode {
+  const neighbors = Array.from({ length: degree }, (_, k) => make(k));
+  const columns = MEASURES.map((measure) => [
+    measure,
+    Float64Array.from(neighbors, (one) => one[measure]),
+  ]);
+  return { name, degree, measures: Object.fromEntries(columns) };
+}
+
+/**
+ * Returns a random neighbor. Some measures are rounded to 4 decimals, as published ones are, so that a few of them are
+ * 0.
+ */
+function neighbor(random: () => number, fixed: Partial<Neighbor> = {}): Neighbor {
+  const community = Math.floor(random() * 4);
+  const degree = 1 + Math.floor(1 / (random() + 0.001));
+  return {
+    degree,
+    community,
+    sameCommunity: community === 0 ? 1 : 0,
+    communityProbability: (1 + Math.floor(random() * degree)) / degree,
+    betweenness: rounded(random() ** 8),
+    eigenvector: random(),
+    hubScore: rounded(random() / 1000),
+    ...fixed,
+  };
+}
+
+function rounded(value: number): number {
+  return Math.round(value * 1e4) / 1e4;
+}

@@ -1,0 +1,124 @@
+import type { LearningNode, Parameters, Strategy, View } from './strategy.ts';
+
+/** Number of array entries beyond those of a node. A strategy must not read or write them. */
+export const BEYOND = 8;
+
+/** A broken rule, and what is wrong. */
+type Report = (
+  check: 'runs' | 'numbers finite' | 'writes within its arrays' | 'view unchanged',
+  message: string,
+) => void;
+
+/** What a node has learned in a case: its state, and all numbers that the strategy wrote. */
+export interface Learned {
+  readonly node: LearningNode;
+  readonly numbers: readonly number[];
+}
+
+/** The value of two nodes that exchange, by round. */
+const VALUES = [3, -2.5, 0, 1e6, 7, 7];
+
+/**
+ * Lets a node make exchanges with its neighbors, which behave as it does.
+ *
+ * @param view the view of the node, without its state
+ * @param beyond the value of array entries that the strategy must not read
+ * @param report called for each broken rule
+ */
+export function learnInCase(
+  strategy: Strategy & Required<Pick<Strategy, 'learning'>>,
+  parameters: Parameters,
+  view: Omit<View, 'node'>,
+  exchanges: number,
+  beyond: number,
+  report: Report,
+): Learned {
+  const { numbers, begin, tell, hear } = strategy.learning;
+  const { degree } = view;
+  const sizes = {
+    neighbors: degree,
+    lastMet: degree,
+    kept: numbers.node,
+    keptForNeighbors: degree * numbers.neighbor,
+  };
+  const written: number[] = [];
+  const create = (number: number) => ({
+    ...{ number, value: VALUES[0], round: 0 },
+    neighbors: padded(sizes.neighbors, beyond, (k) => 2 * k + 1),
+    lastMet: padded(sizes.lastMet, beyond, () => 0),
+    kept: padded(sizes.kept, beyond, () => 0),
+    keptForNeighbors: padded(sizes.keptForNeighbors, beyond, () => 0),
+  });
+  const self = create(degree);
+  const other = create(2 * degree + 1);
+
+  /** Calls a function of the strategy, and checks what it wrote. */
+  function call(name: string, node: typeof self, told: Float64Array, use: (view: View) => void) {
+    const before = { ...node, neighbors: node.neighbors.slice(), lastMet: node.lastMet.slice() };
+    const keptBefore = [...node.kept, ...node.keptForNeighbors];
+    try {
+      use(Object.freeze({ ...view, node: Object.freeze({ ...node }) }));
+    } catch (thrown) {
+      report('runs', `${name} throws "${thrown}"; it must accept every valid view`);
+    }
+    const isSame = (a: ArrayLike<number>, b: ArrayLike<number>) =>
+      Array.from(a).every((value, i) => Object.is(value, b[i]));
+    if (!isSame(node.neighbors, before.neighbors) || !isSame(node.lastMet, before.lastMet)) {
+      report('view unchanged', `${name} changes neighbors or lastMet; it must only read them`);
+    }
+    if (name === 'tell' && !isSame(keptBefore, [...node.kept, ...node.keptForNeighbors])) {
+      report('view unchanged', 'tell changes the kept numbers; only begin and hear may do that');
+    }
+    const arrays = { kept: node.kept, keptForNeighbors: node.keptForNeighbors, told };
+    const counts = { ...sizes, told: numbers.told };
+    for (const [array, values] of Object.entries(arrays)) {
+      const count = counts[array as keyof typeof arrays];
+      const own = [...values.subarray(0, count)];
+      written.push(...own);
+      const wrong = own.findIndex((value) => !Number.isFinite(value));
+      if (wrong !== -1) {
+        report(
+          'numbers finite',
+          `${name} makes ${array}[${wrong}] ${own[wrong]}; it must be a finite number`,
+        );
+      }
+      if (!values.subarray(count).every((value) => Object.is(value, beyond))) {
+        report(
+          'writes within its arrays',
+          `${name} writes beyond the ${count} entries of ${array}; learning.numbers must cover what it keeps and tells`,
+        );
+      }
+    }
+  }
+
+  const tellBy = (node: typeof self) => {
+    const told = padded(numbers.told, beyond, () => 0);
+    if (tell) call('tell', node, told, (seen) => tell(seen, parameters, told));
+    return told;
+  };
+  const nothing = padded(numbers.told, beyond, () => 0);
+  for (const node of [self, other]) {
+    if (begin) call('begin', node, nothing, (seen) => begin(seen, parameters));
+  }
+  for (let exchange = 0; exchange < exchanges; exchange++) {
+    const round = 1 + (exchange >> 1);
+    const neighbor = (3 * exchange) % degree;
+    for (const node of [self, other]) {
+      node.round = round;
+      node.value = VALUES[(exchange + +(node === other)) % VALUES.length];
+    }
+    const told = [tellBy(self), tellBy(other)];
+    for (const [index, node] of [other, self].entries()) {
+      if (hear) {
+        call('hear', node, told[index], (seen) => hear(seen, parameters, neighbor, told[index]));
+      }
+      node.lastMet[neighbor] = round;
+    }
+  }
+  self.round++;
+  return { node: self, numbers: written };
+}
+
+function padded(count: number, beyond: number, value: (index: number) => number): Float64Array {
+  return new Float64Array(count + BEYOND).map((_, i) => (i < count ? value(i) : beyond));
+}
