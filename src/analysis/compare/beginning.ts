@@ -2,7 +2,7 @@ import type { Start } from '../../model/index.ts';
 import type { SimulationSpec } from '../../simulation/plan/index.ts';
 
 /** How the runs of a simulation start on one graph, in words. */
-export interface Beginning {
+export interface StartTexts {
   /** "random", "source" …; "random each run" if each run draws new values. */
   readonly start: string;
   /** The population that intervals apply to: "further runs on the same graph with the same start values". */
@@ -12,7 +12,7 @@ export interface Beginning {
 const RUNS = 'further runs on the same graph';
 
 /** Describes how runs start. `redraw: run` only affects random starts, not a named source. */
-export function beginningOf(start: Start, redraw: SimulationSpec['redraw']): Beginning {
+export function beginningOf(start: Start, redraw: SimulationSpec['redraw']): StartTexts {
   const isAgain = redraw === 'run';
   if (start.kind === 'source') {
     const { count = 1 } = start;

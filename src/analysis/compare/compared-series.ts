@@ -5,18 +5,16 @@ import {
   meanProbability,
   sameRatioProbability,
 } from '../../base/statistics/index.ts';
-import type { ComparedGraph, ComparedRow } from './compared-graph.ts';
-import { levelOf } from './pairs.ts';
-import { type Ranks, ranksOf } from './ranks.ts';
-import { ratioOverGraphs } from './ratio-over-graphs.ts';
+import { levelOf, type Ranks, ranksOf, ratioOverGraphs } from './contrast.ts';
+import type { GroupMember, SampleGroup } from './groups.ts';
+import type { Sample } from './samples.ts';
 
 /** The results of one algorithm with its parameters over several graphs, which are a sample of similar graphs. */
-export interface SeriesRow
-  extends Pick<ComparedRow, 'algorithm' | 'parameters' | 'behavior' | 'knows'> {
+export interface SeriesRow extends Pick<Sample, 'algorithm' | 'parameters' | 'behavior' | 'knows'> {
   /** Null with fewer than 5 graphs. */
   readonly ranks: Ranks | null;
   readonly isBaseline: boolean;
-  /** Geometric mean over graphs of: mean rounds of the baseline / mean rounds of this. */
+  /** Geometric mean over graphs of the ratios to the baseline; above 1, this is better. */
   readonly ratio: number;
   /** Student's t interval over the log ratios, adjusted for all rows; null with fewer than 5 graphs. */
   readonly interval: Interval | null;
@@ -31,7 +29,7 @@ export interface SeriesRow
 export interface ComparedSeries {
   /** Indices of the graphs in the comparison. */
   readonly graphs: readonly number[];
-  /** Ordered from fastest to slowest. Only algorithms whose runs converged on every graph are included. */
+  /** From best to worst. Only algorithms with a mean on every graph are included. */
   readonly rows: readonly SeriesRow[];
   readonly comparisons: number;
 }
@@ -42,62 +40,69 @@ export interface ComparedSeries {
  */
 export const DIFFERENCE_LEVEL = 0.1;
 
-/** Compares the algorithms that have runs on all of these graphs; null if there are fewer than two. */
+/** Compares the algorithms that have runs in all groups with these indices; null if there are fewer than two. */
 export function compareOverGraphs(
-  tables: readonly ComparedGraph[],
+  groups: readonly SampleGroup[],
   graphs: readonly number[],
 ): ComparedSeries | null {
-  const found = Map.groupBy(
-    graphs.flatMap((graph) => distinct(tables[graph].rows)),
-    nameOf,
-  );
-  const candidates = [...found.values()]
-    .filter((rows) => rows.length === graphs.length && rows.every(isCompared))
-    .map((rows) => ({ rows, logs: rows.map(({ meanRounds }) => Math.log(meanRounds!)) }))
+  const some = graphs.map((graph) => groups[graph]);
+  const sign = some[0].outcome.lessIsBetter ? 1 : -1;
+  const candidates = [...Map.groupBy(some.flatMap(distinct), nameOf).values()]
+    .filter(
+      (members) => members.length === graphs.length && members.every(({ contrast }) => contrast),
+    )
+    .map((members) => ({ members, logs: members.map((member) => sign * Math.log(member.mean!)) }))
     .sort((a, b) => mean(a.logs) - mean(b.logs));
-  const comparisons = found.size - 1;
-  if (
-    candidates.length < 2 ||
-    !candidates.some(({ rows }) => rows.every((row) => row.isBaseline))
-  ) {
+  if (candidates.length < 2 || !candidates.some(({ members }) => members.every(isOwnBaseline)))
     return null;
-  }
-  const level = levelOf(comparisons);
+  const comparisons = comparisonsOver(some);
   const ranks = ranksOf(candidates.length, (one, other) => {
     const logs = candidates[one].logs.map((log, graph) => log - candidates[other].logs[graph]);
-    return (meanProbability(logs) ?? 1) < level;
+    return (meanProbability(logs) ?? 1) < levelOf(comparisons);
   });
-  const rows = candidates.map(({ rows }, index): SeriesRow => {
-    const { algorithm, parameters, behavior, knows } = rows[0];
-    const isBaseline = rows.every((row) => row.isBaseline);
-    const ratios = rows.map(({ contrast }) => contrast?.ratio ?? 1);
+  const rows = candidates.map(({ members }, index): SeriesRow => {
+    const { algorithm, parameters, behavior, knows } = members[0].sample;
+    const isBaseline = members.every(isOwnBaseline);
+    const contrasts = members.map((member) => (isOwnBaseline(member) ? null : member.contrast));
+    const ratios = contrasts.map((contrast) => contrast?.ratio ?? 1);
+    const means = contrasts.flatMap((contrast) => contrast?.means ?? []);
+    const probability = means.length < members.length ? null : sameRatioProbability(means);
     return {
       ...{ algorithm, parameters, behavior, knows, isBaseline },
       ranks: graphs.length < FEWEST_FOR_INTERVAL ? null : ranks[index],
       ...ratioOverGraphs(ratios, comparisons),
       range: { low: Math.min(...ratios), high: Math.max(...ratios) },
-      isHeterogeneous: isBaseline ? null : differ(rows),
+      isHeterogeneous: probability === null ? null : probability < DIFFERENCE_LEVEL,
     };
   });
   return { graphs, rows, comparisons };
 }
 
-function differ(rows: readonly ComparedRow[]): boolean | null {
-  const means = rows.flatMap(({ contrast }) => contrast?.means ?? []);
-  const probability = means.length < rows.length ? null : sameRatioProbability(means);
-  return probability === null ? null : probability < DIFFERENCE_LEVEL;
+/** Returns the indices of the groups, by the conditions other than the graph. */
+export function seriesOf(groups: readonly SampleGroup[]): number[][] {
+  return [
+    ...Map.groupBy(groups.keys(), (index) =>
+      JSON.stringify(groups[index].conditions.fields),
+    ).values(),
+  ];
 }
 
-function isCompared({ meanRounds, isBaseline, contrast }: ComparedRow): boolean {
-  return meanRounds !== null && (isBaseline || contrast !== null);
+/** Counts the comparisons that results over the groups of a series are adjusted for. */
+export function comparisonsOver(groups: readonly SampleGroup[]): number {
+  return new Set(groups.flatMap(({ members }) => members.map(nameOf))).size - 1;
 }
 
-/** Keeps one row per name: the baseline, or else the first seed. */
-function distinct(rows: readonly ComparedRow[]): ComparedRow[] {
-  const names = Map.groupBy(rows, nameOf);
-  return [...names.values()].map((some) => some.find(({ isBaseline }) => isBaseline) ?? some[0]);
+function isOwnBaseline({ sample, baseline }: GroupMember): boolean {
+  return sample === baseline;
 }
 
-function nameOf({ algorithm, parameters, behavior }: ComparedRow): string {
+/** Returns one member per name: the baseline, or else the seed with the best mean. */
+function distinct({ members }: SampleGroup): GroupMember[] {
+  return [...Map.groupBy(members, nameOf).values()].map(
+    (some) => some.find(isOwnBaseline) ?? some[0],
+  );
+}
+
+function nameOf({ sample: { algorithm, parameters, behavior } }: GroupMember): string {
   return `${algorithm} ${parameters} ${JSON.stringify(behavior)}`;
 }

@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { OUTCOME } from '../../simulation/record/outcomes.ts';
 import { behaviorTexts } from './behavior-texts.ts';
 import { compare } from './comparison.ts';
 import { sampleOf } from './sample.fixture.ts';
@@ -141,7 +142,10 @@ test('answers and tables over several graphs name the conditions in which they d
 
 test('rejects missing runs, an unknown baseline and too many samples', () => {
   assert.throws(() => compare([]), /no finished runs/);
-  assert.throws(() => compare(THREE, 'none'), /--baseline none: .* choose one of default, fast/);
+  assert.throws(
+    () => compare(THREE, { baseline: 'none' }),
+    /--baseline none: .* choose one of default, fast/,
+  );
   const many = Array.from({ length: 12_000 }, () => THREE[0]);
   assert.throws(() => compare(many), /ring: too many to compare/);
 });
@@ -167,7 +171,7 @@ test('names protocols if they differ, and compares them with the plain exchange'
   );
   assert.is(compare([push]).baseline, 'default');
   assert.match(captionOf(compare([push]))[0], 'Conditions: protocol push; schedule ascending.');
-  const chosen = compare([push, sampleOf('default', FAST, { folder: 'b' })], 'default', push);
+  const chosen = compare([push, sampleOf('default', FAST, { folder: 'b' })], { preferred: push });
   assert.is(chosen.baseline, 'default (push)');
 });
 
@@ -235,6 +239,88 @@ test('states the effect of faults only if nothing else differs and all nodes are
   ]) {
     assert.not.match(other, 'times as many');
   }
+});
+
+/** Returns a sample whose runs took SLOW rounds and have these values of one more outcome. */
+function withOutcome(algorithm: string, name: string, values: readonly number[], graph = 'ring') {
+  const sample = sampleOf(algorithm, SLOW, { graph });
+  return { ...sample, runs: sample.runs.map((run, index) => ({ ...run, [name]: values[index] })) };
+}
+
+test('compares another outcome as it compares rounds, whether less or more is better', () => {
+  const byRounds = compare(THREE).graphs[0];
+  const verdicts = ({ rows, fastest }: typeof byRounds) => [
+    fastest,
+    rows.map(({ algorithm, ranks, contrast }) => [algorithm, ranks, contrast]),
+  ];
+  const lists = Object.entries({ default: SLOW, fast: FAST, alike: ALIKE });
+  const loads = lists.map(([algorithm, values]) => withOutcome(algorithm, 'max_load', values));
+  assert.equal(
+    verdicts(compare(loads, { outcome: OUTCOME.max_load }).graphs[0]),
+    verdicts(byRounds),
+  );
+
+  // Powers of 2 scale without rounding. The sums are 164 and 83.
+  const reaching = (algorithm: string, values: readonly number[]) =>
+    withOutcome(
+      algorithm,
+      'reached',
+      values.map((value) => value / 32),
+    );
+  const [{ rows, fastest }] = compare([reaching('default', FAST), reaching('far', SLOW)], {
+    outcome: OUTCOME.reached,
+  }).graphs;
+  assert.equal([rows[0].algorithm, rows[0].ranks, fastest], ['far', { first: 1, last: 1 }, [0]]);
+  const { ratio, interval, superiority, isSame } = rows[0].contrast!;
+  assert.equal([ratio, superiority, isSame], [164 / 83, 1, false]);
+  const two = compare(THREE.slice(0, 2)).graphs[0];
+  assert.equal(interval, two.rows[0].contrast!.interval);
+});
+
+test('over several graphs, the best is first also if more is better', () => {
+  const samples = [2, 4, 8, 16, 32].flatMap((factor) => [
+    withOutcome(
+      'default',
+      'reached',
+      SLOW.map((value) => value / 1024),
+      `g${factor}`,
+    ),
+    withOutcome(
+      'far',
+      'reached',
+      SLOW.map((value) => (factor * value) / 1024),
+      `g${factor}`,
+    ),
+  ]);
+  const [best] = compare(samples, { outcome: OUTCOME.reached }).series[0].rows;
+  assert.equal(
+    [best.algorithm, best.ranks, best.range],
+    ['far', { first: 1, last: 1 }, { low: 2, high: 32 }],
+  );
+  assert.is(best.ratio.toFixed(9), '8.000000000');
+});
+
+test('rumors can be ranked by their residue, but no runs by an outcome that they lack or that has no better side', () => {
+  const rumors = [
+    withOutcome(
+      'default',
+      'residue',
+      SLOW.map((n) => n / 32),
+    ),
+    withOutcome(
+      'far',
+      'residue',
+      FAST.map((n) => n / 32),
+    ),
+  ];
+  const [best] = compare(rumors, { outcome: OUTCOME.residue }).graphs[0].rows;
+  assert.equal([best.algorithm, best.contrast!.ratio], ['far', 164 / 83]);
+  const [{ rows }] = compare(THREE, { outcome: OUTCOME.residue }).graphs;
+  assert.ok(rows.every(({ ranks, contrast }) => ranks === null && contrast === null));
+  assert.throws(
+    () => compare(THREE, { outcome: OUTCOME.useful }),
+    /neither less nor more is better/,
+  );
 });
 
 test.run();

@@ -1,11 +1,12 @@
 import { inputError } from '../../base/errors/index.ts';
+import { OUTCOME } from '../../simulation/record/outcomes.ts';
 import { type ComparedGraph, compareOnGraph } from './compared-graph.ts';
-import { type ComparedSeries, compareOverGraphs } from './compared-series.ts';
+import { type ComparedSeries, compareOverGraphs, seriesOf } from './compared-series.ts';
 import { conditionsKey } from './conditions.ts';
-import { baselineOf } from './default-baseline.ts';
-import { findSlowdowns, type Slowdown } from './faults/slowdowns.ts';
-import type { Sample } from './sample.ts';
-import { baselineName } from './texts/behavior-names.ts';
+import { baselineOf, type ComparedBy, groupSamples } from './groups.ts';
+import type { Sample } from './samples.ts';
+import { findSlowdowns, type Slowdown } from './slowdowns.ts';
+import { baselineName } from './texts/names.ts';
 
 /** Maximum of samples² × runs per graph. It takes a few seconds to compare. */
 const MOST_WORK = 1e9;
@@ -27,31 +28,25 @@ export interface Comparison {
 /**
  * Compares samples. Only samples of the same graph and the same conditions are compared with each other.
  *
- * @param baseline the algorithm that the others are compared with (default: `default`, or else the first)
- * @param preferred the sample of this algorithm to use as the baseline (default: one with the plain exchange)
+ * @param by the default baseline is `default`, or else the first algorithm; the default outcome is the rounds
  * @throws GossipError `input` if there is no sample, none of the baseline, or too many
  */
-export function compare(
-  samples: readonly Sample[],
-  baseline?: string,
-  preferred: Sample | null = null,
-): Comparison {
+export function compare(samples: readonly Sample[], by: Partial<ComparedBy> = {}): Comparison {
   if (samples.length === 0) throw inputError('there are no finished runs to compare');
+  const { outcome = OUTCOME.num_rounds, preferred } = by;
   const algorithms = samples.map(({ algorithm: name }) => ({ algorithm: { name } }));
-  const chosen = baselineOf(algorithms, baseline);
-  const groups = [...Map.groupBy(samples, ({ conditions }) => conditionsKey(conditions)).values()];
-  for (const group of groups) refuseMany(group);
-  const graphs = groups.map((group) => compareOnGraph(group, chosen, preferred));
-  const places = graphs.map((_, index) => index);
-  const kinds = Map.groupBy(places, (index) => JSON.stringify(graphs[index].conditions.fields));
-  const series = [...kinds.values()]
-    .filter((some) => some.length > 1)
-    .flatMap((some) => compareOverGraphs(graphs, some) ?? []);
-  const slowdowns = findSlowdowns(groups);
+  const baseline = baselineOf(algorithms, by.baseline);
+  const tables = [...Map.groupBy(samples, ({ conditions }) => conditionsKey(conditions)).values()];
+  tables.forEach(refuseMany);
+  const groups = groupSamples(samples, { outcome, baseline, preferred });
+  const graphs = groups.map(compareOnGraph);
+  const slowdowns = findSlowdowns(tables, outcome);
   return {
-    baseline: baselineName(graphs, chosen),
+    baseline: baselineName(graphs, baseline),
     graphs,
-    series,
+    series: seriesOf(groups).flatMap(
+      (some) => (some.length > 1 && compareOverGraphs(groups, some)) || [],
+    ),
     ...(slowdowns.length > 0 && { slowdowns }),
   };
 }

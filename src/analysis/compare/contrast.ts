@@ -1,24 +1,29 @@
 import {
   FEWEST_FOR_INTERVAL,
   type Interval,
+  mean,
+  meanInterval,
+  meanProbability,
   pairedMeans,
+  ratioInterval,
+  ratioProbability,
   separateMeans,
   superiority,
   type TwoMeans,
 } from '../../base/statistics/index.ts';
-import { testOf } from './pairs.ts';
-import type { ComparedRun, Sample } from './sample.ts';
-import { roundsOf } from './summarize.ts';
+import type { RunOutcome } from '../../simulation/record/outcomes.ts';
+import type { ComparedRun, Sample } from './samples.ts';
+import { outcomeIn } from './summarize.ts';
 
-/** The difference in rounds between two samples. P-value and interval are adjusted for all comparisons of the table. */
+/** The difference in an outcome between two samples. P-value and interval are adjusted for all comparisons of the table. */
 export interface Contrast {
-  /** Mean rounds of the baseline / mean rounds of this sample: above 1, this sample is faster. */
+  /** Mean of the baseline / mean of this sample, or the inverse if more is better: above 1, this sample is better. */
   readonly ratio: number;
   /** 95 % confidence interval of the ratio. It contains 1 exactly if the p-value is at least 0.05. */
   readonly interval: Interval | null;
   /** P-value of the difference of means, times the number of comparisons (Bonferroni), at most 1. */
   readonly probability: number | null;
-  /** Probability that a run of this sample takes fewer rounds than a run of the baseline; ties count half. */
+  /** Probability that a run of this sample is better than a run of the baseline; ties count half. */
   readonly superiority: number;
   /** Number of pairs of runs with the same random draws; null: fewer than 5, so Welch's t-test compares the samples. */
   readonly pairs: number | null;
@@ -28,50 +33,157 @@ export interface Contrast {
   readonly isSame: boolean;
 }
 
-/** Returns the means of two samples for a test; null if a run did not converge or there are fewer than 5 runs. */
-export function meansOf(baseline: Sample, sample: Sample): TwoMeans | null {
+/** Returns the means of two samples for a test; null if a run lacks the outcome or there are fewer than 5 runs. */
+export function meansOf(baseline: Sample, sample: Sample, outcome: RunOutcome): TwoMeans | null {
   const pairs = pairsOf(baseline, sample);
-  const [one, other] = (pairs ?? [baseline.runs, sample.runs]).map((runs) => runs.map(roundsOf));
-  if (Math.min(one.length, other.length) < FEWEST_FOR_INTERVAL) return null;
-  if (![...one, ...other].every(Number.isFinite)) return null;
-  return pairs === null ? separateMeans(one, other) : pairedMeans(one, other);
+  const values = valuesOf(pairs ?? [baseline.runs, sample.runs], outcome);
+  if (values === null || values.some(({ length }) => length < FEWEST_FOR_INTERVAL)) return null;
+  return pairs === null ? separateMeans(...values) : pairedMeans(...values);
 }
 
 /**
- * Compares a sample with the baseline; null if a run did not converge.
+ * Compares a sample with the baseline; null if a run lacks the outcome, as rounds do if it did not converge.
  *
  * @param comparisons the number of comparisons in the table, for the adjustment
  */
-export function contrastOf(baseline: Sample, sample: Sample, comparisons: number): Contrast | null {
-  const [one, other] = [baseline, sample].map(({ runs }) => runs.map(roundsOf));
-  if (![...one, ...other].every(Number.isFinite)) return null;
+export function contrastOf(
+  baseline: Sample,
+  sample: Sample,
+  outcome: RunOutcome,
+  comparisons: number,
+): Contrast | null {
+  const values = valuesOf([baseline.runs, sample.runs], outcome);
+  if (values === null) return null;
   const pairs = pairsOf(baseline, sample);
-  const means = meansOf(baseline, sample);
-  const { numerator, denominator } = means ?? separateMeans(one, other);
+  const means = meansOf(baseline, sample, outcome);
+  const { numerator, denominator } = means ?? separateMeans(...values);
   const test = means && testOf(means, comparisons);
   return {
     ratio: numerator / denominator,
     interval: test?.interval ?? null,
     probability: test?.probability ?? null,
-    superiority: superiority(other, one),
+    superiority: superiority(values[1], values[0]),
     pairs: pairs === null ? null : pairs[0].length,
     means,
-    isSame: pairs?.[0].every((run, i) => isSameRun(run, pairs[1][i])) ?? false,
+    isSame: pairs?.[0].every((run, i) => isSameRun(run, pairs[1][i], outcome)) ?? false,
   };
+}
+
+type TwoRunLists = readonly [baseline: readonly ComparedRun[], sample: readonly ComparedRun[]];
+
+/**
+ * Returns the values above and below the line of a ratio that exceeds 1 if the sample is better than the baseline; null
+ * if a run has no value.
+ */
+function valuesOf(lists: TwoRunLists, outcome: RunOutcome): [number[], number[]] | null {
+  const [baseline, sample] = lists.map((runs) =>
+    runs.map((run) => outcomeIn(run, outcome) ?? Number.NaN),
+  );
+  if (baseline.some(Number.isNaN) || sample.some(Number.isNaN)) return null;
+  return outcome.lessIsBetter ? [baseline, sample] : [sample, baseline];
 }
 
 /**
  * Pairs runs with the same number, which use the same random draws; null if seeds differ or fewer than 5 runs match.
  */
-function pairsOf(one: Sample, other: Sample): [ComparedRun[], ComparedRun[]] | null {
+function pairsOf(one: Sample, other: Sample): TwoRunLists | null {
   if (one.seed === null || one.seed !== other.seed) return null;
   const others = new Map(other.runs.map((run) => [run.run, run]));
   const both = one.runs.filter(({ run }) => others.has(run));
   return both.length < FEWEST_FOR_INTERVAL ? null : [both, both.map(({ run }) => others.get(run)!)];
 }
 
-const TOLD = ['num_rounds', 'value', 'exchanges', 'useful', 't50', 't90', 'max_load'] as const;
+/** Runs that agree in these fields almost certainly had the same exchanges. */
+const FINGERPRINT = [
+  'num_rounds',
+  'value',
+  'exchanges',
+  'useful',
+  't50',
+  't90',
+  'max_load',
+] as const;
 
-function isSameRun(one: ComparedRun, other: ComparedRun): boolean {
-  return TOLD.every((field) => one[field] === other[field]);
+function isSameRun(one: ComparedRun, other: ComparedRun, { name }: RunOutcome): boolean {
+  return one[name] === other[name] && FINGERPRINT.every((field) => one[field] === other[field]);
+}
+
+/**
+ * Returns the confidence interval of a ratio of means and the p-value of the ratio 1, both adjusted for the number of
+ * comparisons (Bonferroni). In 95 % of studies, all intervals contain the true ratios. An interval contains 1 exactly
+ * if its p-value is at least 0.05. Null if runs have no variation, or too much for an interval.
+ */
+function testOf(
+  means: TwoMeans,
+  comparisons: number,
+): { readonly interval: Interval; readonly probability: number } | null {
+  const probability = ratioProbability(means);
+  const interval = ratioInterval(means, levelOf(comparisons));
+  if (probability === null || interval === null) return null;
+  return { interval, probability: Math.min(1, comparisons * probability) };
+}
+
+/** Returns the significance level of each comparison (Bonferroni). */
+export function levelOf(comparisons: number): number {
+  return 0.05 / Math.max(1, comparisons);
+}
+
+/** An estimate for all similar graphs from the ratios of a sample of graphs. */
+interface RatioOverGraphs {
+  /** Geometric mean of the ratios. */
+  readonly ratio: number;
+  /**
+   * Student's t interval over the logarithms, one per graph; null with fewer than 5 graphs or if all ratios are equal.
+   */
+  readonly interval: Interval | null;
+  /** P-value of the ratio 1, by the same test as the interval. */
+  readonly probability: number | null;
+}
+
+/** Returns the mean ratio over graphs, with interval and p-value adjusted for the number of comparisons. */
+export function ratioOverGraphs(ratios: readonly number[], comparisons: number): RatioOverGraphs {
+  const logs = ratios.map(Math.log);
+  const ratio = Math.exp(mean(logs));
+  const probability = meanProbability(logs);
+  const interval = meanInterval(logs, 1 - levelOf(comparisons));
+  if (probability === null || interval === null)
+    return { ratio, interval: null, probability: null };
+  return {
+    ratio,
+    interval: { low: Math.exp(interval.low), high: Math.exp(interval.high) },
+    probability: Math.min(1, comparisons * probability),
+  };
+}
+
+/** The 95 % confidence set of a true rank; 1 is the best. */
+export interface Ranks {
+  readonly first: number;
+  readonly last: number;
+}
+
+/**
+ * Returns the possible ranks of each item: after all that are significantly better, before all that are significantly
+ * worse. Each is a 95 % confidence set if `isBetter` tests at the level 0.05 / (count - 1) (M. Mogstad, J. Romano,
+ * A. Shaikh and D. Wilhelm, Inference for ranks, Review of Economic Studies 91, 2024).
+ *
+ * @param isBetter whether `one` is significantly better than `other`; `one` always has the better mean
+ */
+export function ranksOf(count: number, isBetter: (one: number, other: number) => boolean): Ranks[] {
+  const ranks = Array.from({ length: count }, () => ({ first: 1, last: count }));
+  for (let one = 0; one < count; one++) {
+    for (let other = one + 1; other < count; other++) {
+      if (!isBetter(one, other)) continue;
+      ranks[one].last--;
+      ranks[other].first++;
+    }
+  }
+  return ranks;
+}
+
+/** Returns the items, given from the best mean to the worst, for which no other item is significantly better. */
+export function leadersOf(
+  some: readonly number[],
+  isBetter: (one: number, other: number) => boolean,
+): number[] {
+  return some.filter((other) => !some.some((one) => one < other && isBetter(one, other)));
 }

@@ -1,14 +1,28 @@
+/**
+ * One comparison behind `gossip run`, `compare`, `study` and the page.
+ *
+ * samples.ts collects the runs of one algorithm with one set of parameters on one graph. groups.ts groups samples by
+ * their conditions and chooses the baseline of each group. contrast.ts pairs the runs of a sample with those of its
+ * baseline, and tests the difference in one outcome.
+ *
+ * The rest are views of these groups. summary-rows.ts has the rows of `gossip run`. comparison.ts adds ranks on each graph
+ * and over series of graphs; texts/ turns it into sentences and tables, and message.ts into a response for the page.
+ */
 export { isPlain, PLAIN_TEXTS } from './behavior-texts.ts';
 export type { ComparedGraph, ComparedRow } from './compared-graph.ts';
 export type { ComparedSeries } from './compared-series.ts';
 export { type Comparison, compare } from './comparison.ts';
-export { baselineOf } from './default-baseline.ts';
+export { baselineOf } from './groups.ts';
 export { comparisonMessage } from './message.ts';
-export { parametersText } from './parameters-text.ts';
-export { report } from './report.ts';
-export type { ReportRow } from './report-row.ts';
-export type { DescribedSample, Sample } from './sample.ts';
-export { describeSample, type SampledSimulation, samplesOf } from './samples-of.ts';
+export {
+  type DescribedSample,
+  describeSample,
+  parametersText,
+  type Sample,
+  type SampledSimulation,
+  samplesOf,
+  samplesPlayed,
+} from './samples.ts';
 export {
   type RunsSummary,
   roundsOf,
@@ -16,4 +30,6 @@ export {
   summarize,
   summarizedRun,
 } from './summarize.ts';
-export { endText } from './texts/behavior-names.ts';
+export { type SummaryRow, summaryRows } from './summary-rows.ts';
+export { differingBehavior, endText } from './texts/names.ts';
+export { type OutcomeColumn, outcomeColumns } from './texts/outcome-columns.ts';

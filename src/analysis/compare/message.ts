@@ -1,12 +1,12 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { SpeedUpSchema } from '../../base/gen/gossip/v1/simulation_pb.ts';
 import type { ComparedRow } from './compared-graph.ts';
-import { hasRumors } from './compared-reach.ts';
 import { compare } from './comparison.ts';
 import { type Conditions, conditionsKey } from './conditions.ts';
 import type { Contrast } from './contrast.ts';
-import { defaultBaseline } from './default-baseline.ts';
-import type { DescribedSample, Sample } from './sample.ts';
+import { defaultBaseline } from './groups.ts';
+import type { DescribedSample, Sample } from './samples.ts';
+import { hasRumors } from './summarize.ts';
 import { answerOf } from './texts/answer.ts';
 import { captionOf, problemsOf } from './texts/notes.ts';
 
@@ -27,7 +27,10 @@ export function comparisonMessage(samples: readonly Sample[], asked: number) {
   // If several samples have the baseline's algorithm, the first one is the baseline.
   const ordered =
     asked === 0 ? samples : [chosen, ...samples.filter((sample) => sample !== chosen)];
-  const comparison = compare(ordered, chosen.algorithm, asked === 0 ? null : chosen);
+  const comparison = compare(ordered, {
+    baseline: chosen.algorithm,
+    preferred: asked === 0 ? undefined : chosen,
+  });
   const rows = comparison.graphs.flatMap((graph) =>
     graph.rows.map((row) => ({
       row,

@@ -1,4 +1,3 @@
-import { RULES } from '../../base/runtime/index.ts';
 import type { Start } from '../../model/index.ts';
 import {
   describeFields,
@@ -7,7 +6,7 @@ import {
   settingText,
   wordsOf,
 } from '../../model/settings.ts';
-import { type Manifest, rulesOf, type SimulationPlan } from '../../simulation/plan/index.ts';
+import { type Manifest, rulesOf } from '../../simulation/plan/index.ts';
 import { describeEnd } from '../../simulation/plan/model/until-of.ts';
 import { beginningOf } from './beginning.ts';
 import type { Conditions } from './conditions.ts';
@@ -27,14 +26,6 @@ export function conditionsOf(manifest: Manifest, index: number): Conditions {
   const guess = randomInitialization === false ? 'numbers' : 'random';
   const kind = 'start' in graph ? graph.start : ((start as Start['kind'] | undefined) ?? guess);
   return read({ ...manifest, rules: rulesOf(manifest), graph, start: kind });
-}
-
-/** Returns the conditions of a planned simulation's runs on one of its graphs. */
-export function conditionsOfPlan(plan: SimulationPlan, index: number): Conditions {
-  const { source, sha256, start } = plan.graphs[index];
-  const { nodeCount: nodes, edgeCount: edges } = source.graph;
-  const graph = { name: source.name, sha256, nodes, edges };
-  return read({ ...plan, rules: RULES, graph, start: start.kind });
 }
 
 /** Returns the conditions of runs without a manifest, such as those of the published system. */

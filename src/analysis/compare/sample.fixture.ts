@@ -1,5 +1,5 @@
 import { PLAIN_TEXTS } from './behavior-texts.ts';
-import type { Sample } from './sample.ts';
+import type { Sample } from './samples.ts';
 
 /** For tests: returns a sample whose runs took these rounds; 0 means that a run did not converge. */
 export function sampleOf(

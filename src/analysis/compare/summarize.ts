@@ -1,23 +1,31 @@
 import { type Interval, mean, meanInterval, median } from '../../base/statistics/index.ts';
+import {
+  OUTCOME,
+  OUTCOMES,
+  type OutcomeName,
+  type RunOutcome,
+} from '../../simulation/record/outcomes.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 
 /** The fields of a run that a summary needs. */
-export type SummarizedRun = Pick<
-  PartialRunRow,
-  | 'num_rounds'
-  | 'converged'
-  | 't99'
-  | 'max_load'
-  | 'exchanges'
-  | 'messages'
-  | 'residue'
-  | 'traffic'
-  | 't_last'
-  | 'time100'
-  | 'reached'
->;
+export type SummarizedRun = Pick<PartialRunRow, 'num_rounds' | 'converged' | 'exchanges'> &
+  Partial<Pick<PartialRunRow, OutcomeName>>;
 
-/** Summary statistics of several runs. */
+/** The outcomes that summaries have, in the order of their table. */
+export const SUMMARIZED = OUTCOMES.filter(({ summary }) => summary !== undefined);
+
+/** The summary of one outcome over several runs, in its unit. */
+export interface OutcomeMean {
+  /** Null if a run has no value. */
+  readonly mean: number | null;
+  /** 95 % confidence interval (Student's t), within the outcome's bounds; null with fewer than 5 runs, or none is declared. */
+  readonly interval: Interval | null;
+}
+
+/**
+ * Summary statistics of several runs, as JSON output has them. Some outcomes have keys of their own, and all others are
+ * in `outcomes`. `outcomeMean` reads both kinds.
+ */
 export interface RunsSummary {
   readonly runs: number;
   /** Number of runs that converged. */
@@ -42,10 +50,14 @@ export interface RunsSummary {
   readonly time?: number | null;
   /** With simulated faults or an earlier end, mean share of all nodes that hold the final value at the end. */
   readonly reached?: number;
+  /** The further outcomes that all runs have; absent: none. */
+  readonly outcomes?: Means;
 }
 
+type Means = Partial<Record<OutcomeName, OutcomeMean>>;
+
 /** Means over runs with a rumor in which nodes lose interest. */
-export interface RumorSummary {
+interface RumorSummary {
   /** Share of the nodes that never got the rumor. */
   readonly residue: number;
   /** 95 % confidence interval of the residue (Student's t), within 0 and 1; null with fewer than 5 runs. */
@@ -58,65 +70,131 @@ export interface RumorSummary {
 
 /** Summarizes at least one run. */
 export function summarize(runs: readonly SummarizedRun[]): RunsSummary {
-  const rounds = runs.map(roundsOf);
-  const all = rounds.every(Number.isFinite);
-  const middle = median(rounds);
-  const t99 = runs.map((run) => run.t99 ?? Number.POSITIVE_INFINITY);
-  const loads = runs.flatMap((run) => run.max_load ?? []);
-  const messages = runs.flatMap((run) => messagesOf(run) ?? []);
-  const reached = runs.flatMap((run) => run.reached ?? []);
-  const times = runs.flatMap(({ time100 }) => (time100 === undefined ? [] : [time100]));
+  const means: Means = {};
+  for (const outcome of SUMMARIZED) {
+    const values = runs.map((run) => outcomeIn(run, outcome));
+    if (!values.includes(undefined)) means[outcome.name] = meanOver(values, outcome);
+  }
+  const {
+    num_rounds,
+    t99,
+    max_load,
+    messages,
+    residue,
+    traffic,
+    t_last,
+    reached,
+    time100,
+    ...outcomes
+  } = means;
+  const middle = median(runs.map(roundsOf));
   return {
     runs: runs.length,
     converged: runs.filter((run) => run.converged).length,
-    meanRounds: all ? mean(rounds) : null,
-    interval: all ? meanInterval(rounds) : null,
+    meanRounds: num_rounds!.mean,
+    interval: num_rounds!.interval,
     medianRounds: Number.isFinite(middle) ? middle : null,
     lowerBound: mean(runs.map((run) => run.num_rounds)),
-    t99: t99.every(Number.isFinite) ? mean(t99) : null,
-    maxLoad: loads.length === runs.length ? mean(loads) : null,
-    messages: messages.length === runs.length ? mean(messages) : null,
-    ...rumorOf(runs),
-    ...(reached.length === runs.length && { reached: mean(reached) }),
-    ...(times.length === runs.length && {
-      time: times.includes(null) ? null : mean(times.map(Number)),
+    t99: t99?.mean ?? null,
+    maxLoad: max_load?.mean ?? null,
+    messages: messages?.mean ?? null,
+    ...(residue && {
+      rumor: {
+        residue: residue.mean!,
+        interval: residue.interval,
+        traffic: traffic?.mean ?? 0,
+        tLast: t_last?.mean ?? 0,
+      },
     }),
+    ...(reached && { reached: reached.mean! }),
+    ...(time100 && { time: time100.mean }),
+    ...(Object.keys(outcomes).length > 0 && { outcomes }),
   };
 }
 
-/** Returns the messages of a run. Without the column, each exchange had a request and a reply. */
-function messagesOf({ messages, exchanges }: SummarizedRun): number | null {
-  return messages ?? (exchanges === null ? null : 2 * exchanges);
+/** Reads the mean of an outcome from a summary. */
+export function outcomeMean(
+  summary: Omit<RunsSummary, 'lowerBound'>,
+  { name }: RunOutcome,
+): OutcomeMean {
+  const { meanRounds, interval, t99, maxLoad, messages, rumor, reached, time, outcomes } = summary;
+  const own: Partial<Record<OutcomeName, [mean?: number | null, interval?: Interval | null]>> = {
+    num_rounds: [meanRounds, interval],
+    t99: [t99],
+    max_load: [maxLoad],
+    messages: [messages],
+    residue: [rumor?.residue, rumor?.interval],
+    traffic: [rumor?.traffic],
+    t_last: [rumor?.tLast],
+    reached: [reached],
+    time100: [time],
+  };
+  return outcomes?.[name] ?? { mean: own[name]?.[0] ?? null, interval: own[name]?.[1] ?? null };
 }
 
-function rumorOf(runs: readonly SummarizedRun[]): { readonly rumor?: RumorSummary } {
-  const residues = runs.flatMap(({ residue }) => residue ?? []);
-  if (residues.length < runs.length) return {};
-  const interval = meanInterval(residues);
+/** Returns an outcome of a run; null: the run did not get that far, or it is unknown; undefined: it has no such outcome. */
+export function outcomeIn(
+  run: SummarizedRun,
+  { name, summary }: RunOutcome,
+): number | null | undefined {
+  if (summary?.kind === 'censored' && !run.converged) return null;
+  return run[name] === undefined ? summary?.implied?.(run) : run[name];
+}
+
+function meanOver(
+  values: readonly (number | null | undefined)[],
+  outcome: RunOutcome,
+): OutcomeMean {
+  const { summary, min = -Infinity, max = Infinity } = outcome;
+  if (!values.every((value) => typeof value === 'number')) return { mean: null, interval: null };
+  const interval = summary?.kind === 'mean' ? null : meanInterval(values);
   return {
-    rumor: {
-      residue: mean(residues),
-      interval: interval && {
-        low: Math.max(0, interval.low),
-        high: Math.min(1, interval.high),
-      },
-      traffic: mean(runs.map(({ traffic }) => traffic ?? 0)),
-      tLast: mean(runs.map(({ t_last }) => t_last ?? 0)),
-    },
+    mean: mean(values),
+    interval:
+      interval === null || summary?.kind === 'censored'
+        ? interval
+        : { low: Math.max(min, interval.low), high: Math.min(max, interval.high) },
   };
 }
 
 /** Returns only the fields of a run that a summary needs, to save memory. */
 export function summarizedRun(run: SummarizedRun): SummarizedRun {
-  const { num_rounds, converged, t99, max_load, exchanges } = run;
-  const { messages, residue, traffic, t_last, time100, reached } = run;
-  return {
-    ...{ num_rounds, converged, t99, max_load, exchanges },
-    ...{ messages, residue, traffic, t_last, time100, reached },
-  };
+  const { num_rounds, converged, exchanges } = run;
+  const outcomes: Record<string, number | null | undefined> = {};
+  for (const { name } of SUMMARIZED) outcomes[name] = run[name];
+  return { num_rounds, converged, exchanges, ...outcomes };
 }
 
 /** Returns a run's rounds, or Infinity if it did not converge. */
-export function roundsOf(run: Pick<SummarizedRun, 'num_rounds' | 'converged'>): number {
-  return run.converged ? run.num_rounds : Number.POSITIVE_INFINITY;
+export function roundsOf(run: SummarizedRun): number {
+  return outcomeIn(run, OUTCOME.num_rounds) ?? Number.POSITIVE_INFINITY;
+}
+
+/** Checks whether nodes lose interest in some runs of a table, so that its rows are compared by what they reach. */
+export function hasRumors({
+  rows,
+}: {
+  readonly rows: readonly Pick<RunsSummary, 'rumor'>[];
+}): boolean {
+  return rows.some(({ rumor }) => rumor !== undefined);
+}
+
+/**
+ * Returns the mean share of nodes that never got the value: 0 if all runs ended with all nodes agreeing; null: unknown.
+ */
+export function residueOf({
+  rumor,
+  runs,
+  converged,
+  reached,
+}: Pick<RunsSummary, 'rumor' | 'runs' | 'converged' | 'reached'>): number | null {
+  if (rumor !== undefined) return rumor.residue;
+  // With faults, runs can converge although some nodes never got the value.
+  return reached === undefined ? (converged === runs ? 0 : null) : 1 - reached;
+}
+
+/** Orders rows by the share of nodes that they reach, and then by their messages. */
+export function byReach(one: RunsSummary, other: RunsSummary): number {
+  const missed = (row: RunsSummary) => residueOf(row) ?? 1;
+  return missed(one) - missed(other) || (one.messages ?? 0) - (other.messages ?? 0);
 }

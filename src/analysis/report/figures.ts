@@ -1,8 +1,8 @@
 import { parseHTML } from 'linkedom';
 import { visibleLine } from '../../base/errors/index.ts';
 import { isPlain } from '../compare/behavior-texts.ts';
-import { hasRumors } from '../compare/compared-reach.ts';
 import type { ComparedSeries, Comparison } from '../compare/index.ts';
+import { hasRumors } from '../compare/summarize.ts';
 import { createNames, type Named } from '../compare/texts/names.ts';
 import { type Figure, svgText } from './charts/canvas.ts';
 import { costsOf, drawCosts } from './charts/costs.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossip, inFolder, KARATE } from './command.fixture.ts';
-import { comparisonText } from './compare/text.ts';
+import { comparisonText } from './compare/print.ts';
 
 const PLAYED = ['--seed', '1', '--algorithm', 'default,default_memory,betweenness_weighted'];
 

@@ -1,13 +1,8 @@
 import { Command } from 'commander';
-import { compare } from '../../analysis/compare/index.ts';
+import { compare, samplesPlayed } from '../../analysis/compare/index.ts';
 import { inputError } from '../../base/errors/index.ts';
 import { openStorage } from '../../simulation/storage/index.ts';
-import {
-  COMPARISON_FORMATS,
-  type ComparisonFormat,
-  printComparison,
-  samplesPlayed,
-} from './compare/print.ts';
+import { COMPARISON_FORMATS, type ComparisonFormat, printComparison } from './compare/print.ts';
 import { readSamples, resultsIn } from './compare/stored.ts';
 import {
   checkWritten,
@@ -79,8 +74,8 @@ export function compareCommand(done: (code: number) => void): Command {
           );
         }
         const { samples, failed } = await readSamples(results, flags, signal);
-        const comparison = compare(samples, flags.baseline);
-        await printComparison(comparison, flags.format);
+        const comparison = compare(samples, { baseline: flags.baseline });
+        printComparison(comparison, flags.format);
         await writeAsked(
           comparison,
           flags,
@@ -113,8 +108,8 @@ function playAndCompare(
     { ...flags, format: 'table' },
     () => null,
     async (simulations, { baseline }) => {
-      const comparison = compare(samplesPlayed(simulations), baseline);
-      await printComparison(comparison, flags.format);
+      const comparison = compare(simulations.flatMap(samplesPlayed), { baseline });
+      printComparison(comparison, flags.format);
       const storage = await openStorage(flags.results ?? DEFAULT_RESULTS, process.env, { notice });
       await writeAsked(comparison, flags, [storage], drawnSeed(simulations, flags));
     },

@@ -1,12 +1,13 @@
 import { FEWEST_FOR_INTERVAL } from '../../../base/statistics/index.ts';
+import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
-import { hasRumors } from '../compared-reach.ts';
 import type { ComparedSeries } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
-import type { Slowdown } from '../faults/slowdowns.ts';
+import type { Slowdown } from '../slowdowns.ts';
+import { hasRumors, residueOf } from '../summarize.ts';
 import { createNames, listText, type Names } from './names.ts';
 import { aboutRuns, withInterval } from './numbers.ts';
-import { reachText } from './reach.ts';
+import { columnOf } from './outcome-columns.ts';
 
 /** With more graphs than this, sentences only cover all graphs together. Each graph still has its table. */
 const MOST_GRAPHS = 3;
@@ -119,6 +120,29 @@ function alone(row: ComparedRow, place: string, names: Names): string {
   return meanRounds === null
     ? `On ${place}, ${runs - converged} of ${runs} runs of ${name} did not converge.`
     : `On ${place}, ${name} takes ${withInterval(meanRounds, interval)} rounds.`;
+}
+
+/** States which row of a table reaches most nodes, and which sends the fewest messages. */
+function reachText({ rows, conditions }: ComparedGraph, place: string, names: Names): string {
+  const [first] = rows;
+  const described = (row: ComparedRow) =>
+    `${reachedText(row)} with ${columnOf(OUTCOME.messages).cell(row, conditions.nodes)} messages per node`;
+  const most = `On ${place}, ${names.rowName(first)} reaches ${described(first)}`;
+  if (rows.length === 1) return `${most}.`;
+  const cheapest = rows.reduce((best, row) =>
+    (row.messages ?? Infinity) < (best.messages ?? Infinity) ? row : best,
+  );
+  if (cheapest === first) return `${most}. No other reaches more, or sends fewer messages.`;
+  return `${most}. The fewest messages are sent by ${names.rowName(cheapest)}: it reaches ${described(cheapest)}.`;
+}
+
+function reachedText(row: ComparedRow): string {
+  const residue = residueOf(row);
+  if (residue === null) return 'an unknown share of the nodes';
+  if (residue === 0) return 'all nodes';
+  return residue < 0.001
+    ? 'over 99.9 % of the nodes'
+    : `${(100 * (1 - residue)).toFixed(1)} % of the nodes`;
 }
 
 function overGraphs(series: ComparedSeries, baseline: string, names: Names): string {

@@ -1,11 +1,9 @@
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
-import { hasRumors } from '../compared-reach.ts';
 import { DIFFERENCE_LEVEL } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
-import { endText } from './behavior-names.ts';
-import type { Detail } from './columns.ts';
-import { createNames, listText, type Names } from './names.ts';
-import { reachCaption } from './reach.ts';
+import { hasRumors } from '../summarize.ts';
+import { createNames, endText, listText, type Names } from './names.ts';
+import { type Detail, outcomesOf } from './tables.ts';
 
 /**
  * Returns limitations of a comparison: missing runs, runs that did not converge, unpaired runs, graphs with the same
@@ -118,7 +116,17 @@ export function captionOf(comparison: Comparison, detail: Detail = 3): string[] 
   texts.push(
     `rounds: mean number of rounds ${graphs.some(hasRumors) ? `until ${endText(rows)}` : endOf(graphs)}.${detail < 3 || graphs.every(hasRumors) ? '' : ' SD: standard deviation of the rounds.'}`,
   );
-  texts.push(...reachCaption(graphs));
+  const outcomes = graphs.map(outcomesOf);
+  const rumor = outcomes.find((one) => one.rumor.length > 0)?.rumor;
+  if (rumor !== undefined) texts.push(rumor.map(({ caption }) => caption).join(' '));
+  const others = new Map(
+    outcomes.flatMap((one) => one.others).map((one) => [one.outcome.name, one.caption]),
+  );
+  // The order does not depend on which table has which column.
+  const { reached, messages, ...further } = Object.fromEntries(others);
+  texts.push(
+    ...[reached, messages, ...Object.values(further)].filter((text) => text !== undefined),
+  );
   if (rows.some(({ ranks }) => ranks !== null)) {
     texts.push('rank: 95 % confidence set of the true rank; 1 is the fastest.');
   }
@@ -135,7 +143,7 @@ export function captionOf(comparison: Comparison, detail: Detail = 3): string[] 
   }
   if (!graphs.every(hasRumors))
     texts.push(
-      `must know: what a node must know to choose its partners.${detail < 3 ? '' : ' busiest node: its exchanges per round.'}`,
+      `must know: what a node must know to choose its partners.${detail < 3 ? '' : ` ${outcomes[0].load.caption}`}`,
     );
   if (series.length > 0) {
     texts.push(

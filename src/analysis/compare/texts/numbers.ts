@@ -1,13 +1,17 @@
 import type { Interval } from '../../../base/statistics/index.ts';
-import type { Ranks } from '../ranks.ts';
+import type { Ranks } from '../contrast.ts';
 
 /** Text in place of a speed-up if all runs are identical to those of the baseline. */
 export const SAME_RUNS = 'identical runs';
 
 /** Returns "5.40 (5.20 to 5.61)", or only the number if there is no interval. */
-export function withInterval(value: number, interval: Interval | null): string {
-  if (interval === null) return value.toFixed(2);
-  return `${value.toFixed(2)} (${interval.low.toFixed(2)} to ${interval.high.toFixed(2)})`;
+export function withInterval(
+  value: number,
+  interval: Interval | null,
+  format = (number: number) => number.toFixed(2),
+): string {
+  if (interval === null) return format(value);
+  return `${format(value)} (${format(interval.low)} to ${format(interval.high)})`;
 }
 
 /** Returns "2" or "1 to 3". */

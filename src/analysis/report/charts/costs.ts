@@ -1,6 +1,6 @@
 import { axisX, axisY, dot, gridX, gridY, ruleX, text } from '@observablehq/plot';
-import { residueOf } from '../../compare/compared-reach.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
+import { residueOf } from '../../compare/summarize.ts';
 import { type Canvas, drawPlot, textWidth, widthOf, wrapName } from './canvas.ts';
 
 /** A row of the comparison as a point: its messages per node, and its rounds or the share of nodes that it reaches. */

@@ -1,37 +1,96 @@
-import { type Comparison, type Sample, samplesOf } from '../../../analysis/compare/index.ts';
-import { knowledge } from '../../../model/strategies/index.ts';
-import type { PlayedSimulation } from '../../../simulation/index.ts';
+import type { Comparison } from '../../../analysis/compare/index.ts';
+import {
+  answerOf,
+  captionOf,
+  csvOf,
+  type Detail,
+  latexOf,
+  markdownOf,
+  problemsOf,
+  type TextTable,
+  tablesOf,
+} from '../../../analysis/compare/texts/index.ts';
 import { forReader } from '../terminal/print.ts';
-import { comparisonText } from './text.ts';
+import { fits, plainTable } from '../terminal/table.ts';
+import { wrap } from '../terminal/wrap.ts';
 
 /** The output formats of a comparison. */
 export const COMPARISON_FORMATS = ['table', 'markdown', 'latex', 'csv', 'json'] as const;
 export type ComparisonFormat = (typeof COMPARISON_FORMATS)[number];
 
-/** Returns the samples of simulations that this command ran. */
-export function samplesPlayed(simulations: readonly PlayedSimulation[]): Sample[] {
-  return simulations.flatMap(({ plan, manifest, rows }) => {
-    const { name, strategy } = plan.algorithm;
-    const simulation = { folder: plan.folder, algorithm: name, manifest };
-    return samplesOf(simulation, knowledge(strategy), rows);
-  });
-}
-
 /** Prints a comparison. */
-export async function printComparison(
-  comparison: Comparison,
-  format: ComparisonFormat,
-): Promise<void> {
+export function printComparison(comparison: Comparison, format: ComparisonFormat): void {
   if (format === 'table') {
     console.log(comparisonText(comparison, process.stdout.columns));
     return;
   }
-  const texts = await import('../../../analysis/compare/texts/index.ts');
   const textOf = {
-    markdown: texts.markdownOf,
-    latex: texts.latexOf,
-    csv: texts.csvOf,
+    markdown: markdownOf,
+    latex: latexOf,
+    csv: csvOf,
     json: (value: Comparison) => `${JSON.stringify(value, null, 2)}\n`,
   }[format];
   process.stdout.write(forReader(textOf(comparison)));
+}
+
+/** Longer names are broken into several lines in narrow tables. */
+const LONG_NAME = 22;
+/** The layouts from the widest to the narrowest. */
+const LAYOUTS: readonly [detail: Detail, isNarrow: boolean][] = [
+  [3, false],
+  [3, true],
+  [2, true],
+  [1, true],
+];
+
+/**
+ * Formats a comparison for a terminal: the answer, one table per graph, and notes on the numbers.
+ *
+ * @param width the maximum length of a line in characters; wider tables are broken into more lines and fewer columns
+ */
+export function comparisonText(comparison: Comparison, width = Number.POSITIVE_INFINITY): string {
+  const layoutOf = ([detail, isNarrow]: (typeof LAYOUTS)[number]) => {
+    const tables = tablesOf(comparison, detail);
+    return { detail, tables: (isNarrow ? tables.map(narrow) : tables).map(textOf) };
+  };
+  const { detail, tables } = layoutOf(
+    LAYOUTS.find((layout) => layoutOf(layout).tables.every((table) => fits(table, width))) ??
+      LAYOUTS[3],
+  );
+  const lines = (sentences: readonly string[]) =>
+    sentences.map((sentence) => wrap(sentence, width)).join('\n');
+  return [
+    lines(answerOf(comparison)),
+    ...tables,
+    lines([...problemsOf(comparison), ...captionOf(comparison, detail)]),
+  ].join('\n\n');
+}
+
+function textOf({ title, head, rows, isNumber }: TextTable): string {
+  const alignment = isNumber.map((number) => (number ? 'right' : 'left'));
+  return `${title}\n\n${plainTable(head, rows, alignment)}`;
+}
+
+/** Returns a narrower table, with intervals and parameters on separate lines. */
+function narrow(table: TextTable): TextTable {
+  const cell = (text: string, column: number) =>
+    table.head[column] === 'algorithm'
+      ? nameLines(text)
+      : text.replace(/ (?=\(|graph$|neighbors$)/g, '\n');
+  return {
+    ...table,
+    head: table.head.map((text) => text.replace(/ (?=\(|over|node$|know$|differ$)/g, '\n')),
+    rows: table.rows.map((cells) => cells.map(cell)),
+  };
+}
+
+/** Breaks a long algorithm name after a _, and puts each parameter on its own line. */
+function nameLines(name: string): string {
+  const [algorithm, ...parameters] = name.split(/ \(|, |\)$/).filter((part) => part !== '');
+  const lines = [''];
+  for (const word of algorithm.split(/(?<=_)/)) {
+    if (lines.at(-1)!.length + word.length > LONG_NAME) lines.push('');
+    lines[lines.length - 1] += word;
+  }
+  return [...lines, ...parameters].join('\n  ');
 }

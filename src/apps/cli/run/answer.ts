@@ -1,4 +1,4 @@
-import { baselineOf, report } from '../../../analysis/compare/index.ts';
+import { baselineOf, summaryRows } from '../../../analysis/compare/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
 import { type PlayedSimulation, runsCsvOf } from '../../../simulation/index.ts';
@@ -6,9 +6,8 @@ import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { measureNames } from '../flags/measure-names.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { forReader, notice } from '../terminal/print.ts';
-import { measureGraphs, valuesOf } from './measured-graphs.ts';
-import { errorsText } from './report-measures.ts';
-import { reportTable } from './report-table.ts';
+import { errorsText, measureGraphs, valuesOf } from './measured-graphs.ts';
+import { summaryTable } from './summary-table.ts';
 
 /** How to print the results of a command. */
 export interface AnswerSettings extends Pick<RunFlags, 'format' | 'jobs'> {
@@ -61,7 +60,7 @@ export async function printAnswer(
     );
     return;
   }
-  const rows = report(simulations, baseline);
+  const rows = summaryRows(simulations, baseline);
   if (format === 'json') {
     const names = simulations.map(({ plan }) => ({
       name: plan.name,
@@ -73,5 +72,5 @@ export async function printAnswer(
     console.log(JSON.stringify({ simulations: names, baseline, rows: described }, null, 2));
     return;
   }
-  console.log(reportTable(rows, baseline, process.stdout.columns, measured));
+  console.log(summaryTable(rows, baseline, process.stdout.columns, measured));
 }

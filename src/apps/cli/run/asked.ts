@@ -1,6 +1,9 @@
+import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { inputError } from '../../../base/errors/index.ts';
+import { readCommunities } from '../../../graph/communities/index.ts';
 import { nameFromFile } from '../../../graph/formats/index.ts';
+import type { GraphSource } from '../../../graph/index.ts';
 import {
   type PlannedSimulation,
   plainSimulation,
@@ -11,7 +14,6 @@ import {
 import { openNamedCode } from '../flags/named-code.ts';
 import { overridesOf, type RunFlags } from '../flags/run-flags.ts';
 import { notice } from '../terminal/print.ts';
-import { communitiesOf } from './communities.ts';
 
 /**
  * Plans the Simulations of the files. If the files have none, plans one simulation on all graphs, as defined by the
@@ -61,4 +63,35 @@ export async function askedFor(
 /** Returns a Simulation on all graphs. Flags override its other fields. */
 function simulationOf([first]: readonly string[], { name }: RunFlags): SimulationSource {
   return plainSimulation(name ?? nameFromFile(basename(resolve(first))), 'the command line');
+}
+
+/** Values of --communities that are not files. */
+const WORDS = ['louvain', 'planted'];
+
+/**
+ * Reads the file that --communities names.
+ *
+ * @returns a function that adds the communities to a graph, and throws GossipError `input` if the graph has other
+ * nodes. undefined if the flag names no file
+ * @throws GossipError `input` if the file is missing or invalid
+ */
+async function communitiesOf({
+  communities,
+}: RunFlags): Promise<((graph: GraphSource) => GraphSource) | undefined> {
+  if (communities === undefined || WORDS.includes(communities)) return undefined;
+  if (!existsSync(communities)) {
+    throw inputError(
+      `--communities ${communities}: there is no such file; use louvain, planted, or a file with the community of each node`,
+    );
+  }
+  const give = await readCommunities(communities);
+  const known = new Map<GraphSource, GraphSource>();
+  return (graph) => {
+    const before = known.get(graph);
+    if (before !== undefined) return before;
+    const { source, notices } = give(graph);
+    notices.forEach(notice);
+    known.set(graph, source);
+    return source;
+  };
 }

@@ -2,7 +2,9 @@ import { inputError } from '../../../base/errors/index.ts';
 import type { ProcessSettings } from '../../../cluster/index.ts';
 import { onProcesses } from '../../../cluster/processes/on-processes.ts';
 import { countRuns, createMeasurer, runSimulations } from '../../../simulation/index.ts';
+import { gexfBytes } from '../../../simulation/pictures/limits.ts';
 import {
+  historyOf,
   type Manifest,
   type PlannedSimulation,
   type SimulationPlan,
@@ -16,7 +18,6 @@ import { type WatchedRuns, watchRuns } from '../terminal/progress.ts';
 import { answerSettings, printAnswer } from './answer.ts';
 import { askedFor } from './asked.ts';
 import { resumePlans } from './resume.ts';
-import { warnOfSize } from './warn-of-size.ts';
 
 /** Returns the settings for other processes that run these plans, or null to run them in memory. */
 export type ProcessesOf = (
@@ -135,4 +136,35 @@ function goingOn(plans: readonly SimulationPlan[]): string {
   const seeds = new Set(plans.map(({ seed }) => seed));
   if (seeds.size === 1) return `To continue, run the same command with --seed ${plans[0].seed}.`;
   return 'To continue, use gossip run --from MANIFEST.json with the same --results for each simulation.';
+}
+
+const LARGE_OUTPUT = 1e9;
+/** Assumptions for the size of histories: bytes per value, and rounds per run. */
+const BYTES_A_VALUE = 17;
+const ROUNDS_A_RUN = 30;
+
+/** Prints the estimated size of histories and GEXF files if it is large. */
+function warnOfSize(
+  plans: readonly SimulationPlan[],
+  flags: RunFlags,
+  notice: (text: string) => void,
+): void {
+  let histories = 0;
+  let gexf = 0;
+  for (const plan of plans) {
+    for (const { source } of plan.graphs) {
+      const rounds = ROUNDS_A_RUN * plan.executions.length * plan.spec.repetitions;
+      if (historyOf(plan, flags.history ?? null) === 'rounds')
+        histories += source.graph.nodeCount * BYTES_A_VALUE * rounds;
+      if (plan.spec.visualize) gexf += gexfBytes(source.graph) * rounds;
+    }
+  }
+  const say = (what: string, bytes: number, less: string) => {
+    if (bytes < LARGE_OUTPUT) return;
+    notice(
+      `the ${what} will take about ${(bytes / 1e9).toFixed(1)} GB, assuming ${ROUNDS_A_RUN} rounds per run; ${less}`,
+    );
+  };
+  say('histories', histories, 'use --history changes or none to store less');
+  say('GEXF files', gexf, 'use --visualize false to write none');
 }

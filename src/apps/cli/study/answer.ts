@@ -1,9 +1,8 @@
-import { type Comparison, compare } from '../../../analysis/compare/index.ts';
+import { type Comparison, compare, samplesPlayed } from '../../../analysis/compare/index.ts';
 import type { MeasureName } from '../../../graph/measures/index.ts';
 import type { PlayedSimulation } from '../../../simulation/index.ts';
-import { type ComparisonFormat, printComparison, samplesPlayed } from '../compare/print.ts';
-import { measureGraphs } from '../run/measured-graphs.ts';
-import { measureMeanings, measureTables } from '../run/report-measures.ts';
+import { type ComparisonFormat, printComparison } from '../compare/print.ts';
+import { measureGraphs, measureMeanings, measureTables } from '../run/measured-graphs.ts';
 import { notice } from '../terminal/print.ts';
 
 /** The settings of a study for its results. */
@@ -20,8 +19,8 @@ export async function printStudy(
   { baseline, measures }: Asked,
   { format, jobs }: { readonly format: ComparisonFormat; readonly jobs: number },
 ): Promise<Comparison> {
-  const comparison = compare(samplesPlayed(simulations), baseline);
-  await printComparison(comparison, format);
+  const comparison = compare(simulations.flatMap(samplesPlayed), { baseline });
+  printComparison(comparison, format);
   if (measures.length === 0) return comparison;
   if (format === 'table') {
     const plans = simulations.map(({ plan }) => plan);

@@ -1,7 +1,11 @@
-import { baselineOf, type Comparison, compare } from '../../../analysis/compare/index.ts';
+import {
+  baselineOf,
+  type Comparison,
+  compare,
+  samplesPlayed,
+} from '../../../analysis/compare/index.ts';
 import { type Measurer, type PlayedSimulation, playRows } from '../../../simulation/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import { samplesPlayed } from '../compare/print.ts';
 import type { Until } from './spec.ts';
 import { exactness, nextRepetitions } from './until.ts';
 
@@ -31,7 +35,10 @@ export async function enoughRepetitions(
     const more = await playRows(plans, { first: count + 1, end: next + 1 }, options);
     played = more.map((one, i) => ({ ...one, rows: [...(played[i]?.rows ?? []), ...one.rows] }));
     count = next;
-    const known = exactness(compare(samplesPlayed(played), compared), until.confidence);
+    const known = exactness(
+      compare(played.flatMap(samplesPlayed), { baseline: compared }),
+      until.confidence,
+    );
     next = nextRepetitions(count, known, until);
     if (next === null) return count;
   }

@@ -1,7 +1,12 @@
 import { Code } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { compare, report, type Sample, samplesOf } from '../../../../analysis/compare/index.ts';
+import {
+  compare,
+  type Sample,
+  samplesOf,
+  summaryRows,
+} from '../../../../analysis/compare/index.ts';
 import { answerOf, problemsOf } from '../../../../analysis/compare/texts/index.ts';
 import { findSimulations, readRows } from '../../../../analysis/results/index.ts';
 import {
@@ -22,7 +27,7 @@ test('speed-ups are those of gossip run', () =>
       await playInto(storage, 'weighted_factor_memory', { spec: { factor: [1.5, 9] } }),
       await playInto(storage, 'default_complex_memory'),
     ];
-    const rows = report(finished);
+    const rows = summaryRows(finished);
     const contestants = finished.flatMap(({ plan: { folder, executions } }) =>
       executions.map((_, index) => ({ folder, graph: 'karate', execution: index + 1 })),
     );

@@ -1,7 +1,7 @@
 import { Code } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { type ReportRow, report } from '../../../../analysis/compare/index.ts';
+import { type SummaryRow, summaryRows } from '../../../../analysis/compare/index.ts';
 import {
   memoryStorage,
   ownObjects,
@@ -16,7 +16,7 @@ import { inResults, playInto, reader, refused } from './reading.fixture.ts';
 const PUBLISHED = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';
 
 /** Converts a report's statistics of one graph to the message of the service. */
-function told(row: ReportRow, graph: string, execution: number) {
+function told(row: SummaryRow, graph: string, execution: number) {
   const { interval } = row;
   return {
     ...{ graph, execution, runs: row.runs, converged: row.converged },
@@ -68,7 +68,7 @@ test('returns the same simulation, runs and statistics as gossip run', () =>
       got.executions.map(({ execution, parameters }) => `${execution} ${parameters}`),
       [1, 2].map((n) => `${n} factor=${n * 1.5} priorPartnerFactor=0.5 favor=outside`),
     );
-    const expected = report([finished]).map((row, index) => told(row, 'karate', index + 1));
+    const expected = summaryRows([finished]).map((row, index) => told(row, 'karate', index + 1));
     const summaries = got.summaries.map(({ cells: _, ...summary }) => plain(summary));
     assert.equal(summaries, expected.map(plain));
     assert.ok(got.summaries[0].interval!.low < got.summaries[0].mean!);

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
-import { measureTables } from './report-measures.ts';
-import { reportTable } from './report-table.ts';
+import { measureTables } from './measured-graphs.ts';
+import { summaryTable } from './summary-table.ts';
 
 const ring = (count: number) =>
   Array.from({ length: count }, (_, node) => `${node} ${(node + 1) % count}\n`).join('');
@@ -78,7 +78,7 @@ test('prints measures in separate tables if the columns do not fit', () =>
       ]),
     );
     const measured = { measures: ['density', 'averagePathLength'] as const, findings };
-    const narrow = reportTable(rows, baseline, 72, measured);
+    const narrow = summaryTable(rows, baseline, 72, measured);
     assert.match(narrow, /\n\ngraph +density +average\n/);
     assert.match(narrow, /^b +0\.25 +4\.5679 ± 0\.012$/m);
     assert.ok(narrow.split('\n').every(({ length }) => length <= 72));

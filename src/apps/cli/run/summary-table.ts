@@ -1,17 +1,23 @@
-import { isPlain, PLAIN_TEXTS, type ReportRow } from '../../../analysis/compare/index.ts';
+import {
+  type OutcomeColumn,
+  outcomeColumns,
+  PLAIN_TEXTS,
+  type SummaryRow,
+} from '../../../analysis/compare/index.ts';
+import { withInterval } from '../../../analysis/compare/texts/numbers.ts';
 import type { Interval } from '../../../base/statistics/index.ts';
 import { fits, plainTable } from '../terminal/table.ts';
 import { wrap } from '../terminal/wrap.ts';
 import type { MeasuredGraphs } from './measured-graphs.ts';
-import { captionOf, hasT99, isReachShown } from './report-caption.ts';
-import { measureColumns, measureLine, measureMeanings, measureTables } from './report-measures.ts';
+import { measureColumns, measureLine, measureMeanings, measureTables } from './measured-graphs.ts';
+import { captionOf } from './summary-caption.ts';
 
 interface Column {
   readonly head: string;
   /** The head for narrow tables, on several lines. */
   readonly narrowHead?: string;
   readonly isNumber?: boolean;
-  readonly cell: (row: ReportRow) => string;
+  readonly cell: (row: SummaryRow) => string;
   /** The default. If all rows have it, it is not mentioned. */
   readonly usual?: string;
 }
@@ -26,7 +32,7 @@ const IDENTITY: readonly Column[] = [
   },
   ...Object.entries(PLAIN_TEXTS).map(([head, usual]) => ({
     ...{ head, usual },
-    cell: ({ behavior }: ReportRow) => behavior[head],
+    cell: ({ behavior }: SummaryRow) => behavior[head],
   })),
   { head: 'schedule', cell: ({ schedule }) => schedule },
   { head: 'clock rate', cell: ({ clock }) => clock, usual: '1' },
@@ -39,15 +45,15 @@ const IDENTITY: readonly Column[] = [
 const SIMULATION: Column = { head: 'simulation', cell: ({ simulation }) => simulation };
 
 /**
- * Formats a report as a table with a caption that explains its numbers.
+ * Formats the rows of `gossip run` as a table with a caption that explains its numbers.
  *
  * @param baseline the algorithm that the others are compared with
  * @param width the width of the terminal in characters; a wider table is broken into more lines and fewer columns
  * @param measured the measures of the graphs: a sentence for one graph, columns for several, or a separate table if the
  * columns do not fit
  */
-export function reportTable(
-  rows: readonly ReportRow[],
+export function summaryTable(
+  rows: readonly SummaryRow[],
   baseline: string,
   width = Number.POSITIVE_INFINITY,
   measured: MeasuredGraphs = { measures: [], findings: new Map() },
@@ -69,7 +75,7 @@ export function reportTable(
 }
 
 /** Returns the wide table if it fits, or else the narrowest one. */
-function fitted(rows: readonly ReportRow[], numbers: readonly Column[], width: number) {
+function fitted(rows: readonly SummaryRow[], numbers: readonly Column[], width: number) {
   const wide = tableOf(rows, ['graph', 'algorithm', 'schedule', 'runs'], numbers);
   return fits(wide.table, width) ? wide : tableOf(rows, ['algorithm'], numbers.map(narrow));
 }
@@ -78,7 +84,7 @@ function fitted(rows: readonly ReportRow[], numbers: readonly Column[], width: n
  * Returns the table, and a sentence with the values that all rows share. These have no column unless `always` names it.
  */
 function tableOf(
-  rows: readonly ReportRow[],
+  rows: readonly SummaryRow[],
   always: readonly string[],
   numbers: readonly Column[],
 ): { readonly table: string; readonly shared: readonly string[] } {
@@ -101,42 +107,24 @@ function tableOf(
   };
 }
 
-function numbersOf(rows: readonly ReportRow[], baseline: string): Column[] {
+function numbersOf(rows: readonly SummaryRow[], baseline: string): Column[] {
   const hasIntervals = rows.some(({ interval }) => interval !== null);
-  const columns: Omit<Column, 'isNumber'>[] = [
+  const { time100, messages, max_load, ...others } = outcomeColumns(rows);
+  const columns: Column[] = [
     { head: hasIntervals ? 'rounds (95 % CI)' : 'rounds', cell: roundsText },
-    ...(rows.some(({ time }) => typeof time === 'number')
-      ? [{ head: 'time', cell: ({ time }: ReportRow) => numberText(time ?? null, null, 2) }]
-      : []),
-    ...(rows.every((row) => !hasT99(row))
-      ? []
-      : [{ head: 't99', cell: ({ t99, ranges }: ReportRow) => numberText(t99, ranges?.t99, 1) }]),
-    ...(rows.some(({ rumor }) => rumor !== undefined) ? RUMOR : []),
-    ...(rows.some(isReachShown) ? [REACHED] : []),
+    ...[time100, ...Object.values(others)].flatMap(meanColumn),
     ...(rows.some(({ size }) => size !== undefined) ? [SIZE] : []),
-    ...(!rows.every(({ behavior }) => isPlain(behavior)) ? [MESSAGES] : []),
-    {
-      head: 'busiest node',
-      cell: ({ maxLoad, ranges }) => numberText(maxLoad, ranges?.maxLoad, 1),
-    },
-    { head: `speed-up over ${baseline}`, cell: speedUpText },
+    ...[messages, max_load].flatMap(meanColumn),
+    ...(rows.every(({ isBaseline }) => isBaseline)
+      ? []
+      : [{ head: `speed-up over ${baseline}`, cell: speedUpText }]),
   ];
-  // The last column is the speed-up, which a baseline alone does not have.
-  const count = rows.every(({ isBaseline }) => isBaseline) ? -1 : columns.length;
-  return columns.slice(0, count).map((column) => ({ ...column, isNumber: true }));
+  return columns.map((column) => ({ ...column, isNumber: true }));
 }
 
-/** Columns for rumors in which nodes lose interest. */
-const RUMOR: readonly Column[] = [
-  { head: 'residue', cell: ({ rumor }) => numberText(rumor?.residue ?? null, null, 4) },
-  { head: 'traffic', cell: ({ rumor }) => numberText(rumor?.traffic ?? null, null, 2) },
-  { head: 't_last', cell: ({ rumor }) => numberText(rumor?.tLast ?? null, null, 1) },
-];
-
-const REACHED: Column = {
-  head: 'reached',
-  cell: ({ reached }) => (reached === undefined ? '-' : `${(100 * reached).toFixed(1)} %`),
-};
+function meanColumn(column: OutcomeColumn | undefined): Column[] {
+  return column ? [{ head: column.head, cell: (row) => column.cell(row, row.nodes) }] : [];
+}
 
 const SIZE: Column = {
   head: 'size (single nodes)',
@@ -147,16 +135,10 @@ const SIZE: Column = {
   },
 };
 
-const MESSAGES: Column = {
-  head: 'messages per node',
-  cell: ({ messages, nodes }) =>
-    numberText(messages === null || nodes === null ? null : messages / nodes, null, 1),
-};
-
-function roundsText(row: ReportRow): string {
+function roundsText(row: SummaryRow): string {
   const { runs, converged, meanRounds, medianRounds, lowerBound, interval, ranges } = row;
   if (converged === runs) {
-    return numberText(meanRounds, ranges?.meanRounds, 2) + intervalText(interval);
+    return numberText(meanRounds, interval, ranges?.meanRounds);
   }
   const missing = `${runs - converged} of ${runs} not converged`;
   if (lowerBound === null) return missing;
@@ -164,25 +146,19 @@ function roundsText(row: ReportRow): string {
   return `${middle}\n${missing}\nmean at least ${lowerBound.toFixed(1)}`;
 }
 
-function speedUpText({ isBaseline, speedUp, ranges }: ReportRow): string {
+function speedUpText({ isBaseline, speedUp, ranges }: SummaryRow): string {
   if (isBaseline) return '1';
-  return (
-    numberText(speedUp?.ratio ?? null, ranges?.speedUp, 2) + intervalText(speedUp?.interval ?? null)
-  );
+  return numberText(speedUp?.ratio ?? null, speedUp?.interval ?? null, ranges?.speedUp);
 }
 
-/** Formats a number, or else the range of the values of several graphs. */
+/** Formats a number with its interval, or else the range of the values of several graphs. */
 function numberText(
   value: number | null,
-  range: Interval | null | undefined,
-  decimals: number,
+  interval: Interval | null,
+  range?: Interval | null,
 ): string {
-  if (value !== null) return value.toFixed(decimals);
-  return range ? `${range.low.toFixed(decimals)} to ${range.high.toFixed(decimals)}` : '-';
-}
-
-function intervalText(interval: Interval | null): string {
-  return interval === null ? '' : ` (${interval.low.toFixed(2)} to ${interval.high.toFixed(2)})`;
+  if (value !== null) return withInterval(value, interval);
+  return range ? `${range.low.toFixed(2)} to ${range.high.toFixed(2)}` : '-';
 }
 
 /** Returns a narrower column, with intervals and errors on separate lines below their numbers. */

@@ -4,7 +4,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { SCHEDULES } from '../../../model/schedule/schedule.ts';
 import { gossip, graphYaml, inFolder, KARATE, simulationYaml } from '../command.fixture.ts';
-import { reportTable } from './report-table.ts';
+import { summaryTable } from './summary-table.ts';
 
 async function said(results: string, ...args: string[]): Promise<string> {
   const { code, stdout, stderr } = await gossip(
@@ -80,10 +80,10 @@ test('fits a narrow terminal, with shared values below the table', () =>
     const args = [KARATE, '--repetitions', '5', '--algorithm', algorithms];
     const { rows, baseline } = JSON.parse(await said(folder, ...args, '--format', 'json'));
     const widest = (text: string) => Math.max(...text.split('\n').map(({ length }) => length));
-    const wide = reportTable(rows, baseline);
+    const wide = summaryTable(rows, baseline);
     assert.ok(widest(wide) > 100);
-    assert.is(reportTable(rows, baseline, widest(wide)), wide);
-    const narrow = reportTable(rows, baseline, 80);
+    assert.is(summaryTable(rows, baseline, widest(wide)), wide);
+    const narrow = summaryTable(rows, baseline, 80);
     assert.ok(widest(narrow) <= 80, narrow);
     assert.match(
       narrow,

@@ -13,7 +13,11 @@ const FILES = {
   'fifth.txt': ring(12),
   'large.txt': ring(200),
   'square.yaml': graphYaml('square', ['0 1 3', '1 2', '2 3', '3']),
-  'drawn.yaml': simulationYaml('drawn', 'repetitions: 5\n  redraw: run'),
+  'drawn.yaml': simulationYaml('drawn', 'repetitions: 5\n  redraw: run\n  seed: 9'),
+  'reseeded.yaml': simulationYaml(
+    'reseeded',
+    'repetitions: 5\n  redraw: run\n  algorithm: default_memory\n  seed: 2',
+  ),
   'rumor.yaml': simulationYaml('rumor', 'repetitions: 5\n  start: source'),
   'tired.yaml': simulationYaml(
     'tired',
@@ -28,6 +32,7 @@ const SENTENCES = {
   t99: 't99: first round',
   tolerance: 'within the tolerance',
   speedUp: 'speed-up: mean rounds of default / mean rounds of the algorithm',
+  unpaired: 'Runs with another seed than default are not paired',
   together: 'adjusted for multiple comparisons',
   noSpeedUp: 'No speed-up (-)',
   one: 'The interval applies to further runs',
@@ -147,7 +152,15 @@ const CASES: readonly (readonly [args: readonly string[], sentences: readonly Se
   ],
   [
     ['square.yaml', 'rumor.yaml', 'tired.yaml'],
-    ['t99', 'noSpeedUp', 'several', 'sameNode', 'eachEnd', 'residue', 'messages'],
+    ['t99', 'several', 'sameNode', 'eachEnd', 'residue', 'messages'],
+  ],
+  [
+    ['square.yaml', 'tired.yaml', ...TWO],
+    ['noSpeedUp', 'several', 'sameNode', 'noSpreader', 'residue', 'messages'],
+  ],
+  [
+    ['square.yaml', 'drawn.yaml', 'reseeded.yaml'],
+    ['t99', 'speedUp', 'unpaired', 'several', 'newValues'],
   ],
   [
     [KARATE, '--schedule', 'asynchronous', '--start', 'source', '--sources', '3'],
@@ -180,8 +193,10 @@ for (const [args, sentences] of CASES) {
       const repetitions = args.some((arg) => /repetitions|yaml/.test(arg))
         ? []
         : ['--repetitions', '5'];
+      // The flag would override the seed in the file.
+      const seed = args.includes('reseeded.yaml') ? [] : ['--seed', '9'];
       const { code, stdout, stderr } = await gossip(
-        ...['run', ...paths, ...repetitions, '--seed', '9', '--results', join(folder, 'results')],
+        ...['run', ...paths, ...repetitions, ...seed, '--results', join(folder, 'results')],
       );
       assert.is(code, 0, stderr);
       const caption = stdout.slice(stdout.indexOf('\n\n'));

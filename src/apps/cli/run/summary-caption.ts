@@ -1,4 +1,9 @@
-import { endText, isPlain, PLAIN_TEXTS, type ReportRow } from '../../../analysis/compare/index.ts';
+import {
+  differingBehavior,
+  endText,
+  outcomeColumns,
+  type SummaryRow,
+} from '../../../analysis/compare/index.ts';
 import { findsMean } from '../../../simulation/plan/model/counted.ts';
 
 /**
@@ -9,8 +14,8 @@ const MANY_NODES = 200;
 /** The names of random starts in rows. */
 const DRAWN_STARTS = ['random', 'random each run'];
 
-/** Returns sentences that explain the numbers of a report. Each applies to something that the table contains. */
-export function captionOf(rows: readonly ReportRow[], baseline: string): string[] {
+/** Returns sentences that explain the numbers of `gossip run`. Each applies to something that the table contains. */
+export function captionOf(rows: readonly SummaryRow[], baseline: string): string[] {
   const graphs = rows.filter(({ population }) => population === 'runs');
   const series = rows.filter(({ population }) => population === 'graphs');
   const compared = rows.filter(({ isBaseline }) => !isBaseline);
@@ -25,63 +30,34 @@ export function captionOf(rows: readonly ReportRow[], baseline: string): string[
   ];
 }
 
-/** Checks whether a row has a t99. If nodes lose interest, few runs reach 99 % of the nodes, so it is not shown. */
-export function hasT99({ rumor, t99, ranges }: ReportRow): boolean {
-  return rumor === undefined && (t99 !== null || !!ranges?.t99);
-}
-
-/** Checks whether a row shows how many nodes hold the final value. For rumors, the residue says this. */
-export function isReachShown({ rumor, reached }: ReportRow): boolean {
-  return rumor === undefined && reached !== undefined;
-}
-
-function columns(rows: readonly ReportRow[]): string {
-  const rumors = rows.filter(({ behavior }) => behavior.interest !== PLAIN_TEXTS.interest);
+function columns(rows: readonly SummaryRow[]): string {
   const ends = new Set(rows.map(({ end }) => end));
-  const end = rumors.length > 0 || ends.size > 1 ? `until ${endText(rows)}` : [...ends][0];
-  const texts = [`rounds: mean number of rounds ${end}.`];
-  if (rows.some(({ time }) => typeof time === 'number')) {
-    texts.push('time: mean time until all nodes hold the final value; a round is a unit of time.');
-  }
-  if (rumors.length > 0) {
-    texts.push(
-      'residue: share of nodes that never got the rumor. traffic: messages with the rumor, per node. t_last: last round in which a node got it.',
-    );
-  }
-  if (rows.some(({ size }) => size)) {
-    texts.push(
+  const { time100, reached, t99, messages, max_load, ...others } = outcomeColumns(rows);
+  return [
+    `rounds: mean number of rounds ${ends.size > 1 ? `until ${endText(rows)}` : [...ends][0]}.`,
+    ...[time100, ...Object.values(others)].map((column) => column?.caption),
+    rows.some(({ size }) => size) &&
       'size: estimated number of nodes, the number of sources / the mean; in parentheses, the estimates that single nodes can have with this tolerance.',
-    );
-  }
-  if (rows.some(isReachShown)) {
-    texts.push('reached: share of all nodes that hold the final value at the end.');
-  }
-  if (rows.some(hasT99)) {
-    texts.push('t99: first round in which 99 % of nodes hold the final value.');
-  }
-  if (rows.some(({ aggregate }) => aggregate === 'mean')) {
-    texts.push('With aggregate mean, values within the tolerance count as equal.');
-  }
-  if (!rows.every(({ behavior }) => isPlain(behavior))) {
-    texts.push('messages per node: all requests and replies, also those without a value.');
-  }
-  texts.push('busiest node: its exchanges per round.');
-  return texts.join(' ');
+    ...[reached, t99].map((column) => column?.caption),
+    rows.some(({ aggregate }) => aggregate === 'mean') &&
+      'With aggregate mean, values within the tolerance count as equal.',
+    ...[messages, max_load].map((column) => column?.caption),
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 function speedUps(
-  compared: readonly ReportRow[],
-  rows: readonly ReportRow[],
+  compared: readonly SummaryRow[],
+  rows: readonly SummaryRow[],
   baseline: string,
 ): string[] {
   if (compared.length === 0) return [];
-  const hasRatio = ({ speedUp, ranges }: ReportRow) => speedUp !== null || !!ranges?.speedUp;
+  const hasRatio = ({ speedUp, ranges }: SummaryRow) => speedUp !== null || !!ranges?.speedUp;
   const texts: string[] = [];
   if (compared.some(hasRatio)) {
     const isSweep = compared.some(({ algorithm }) => algorithm === baseline);
-    const differing = Object.keys(PLAIN_TEXTS).filter(
-      (name) => new Set(rows.map(({ behavior }) => behavior[name])).size > 1,
-    );
+    const differing = differingBehavior(rows);
     const chosen = rows.flatMap((row) => {
       const behavior = differing.map((name) => `${name} ${row.behavior[name]}`);
       return (row.isBaseline && [row.parameters, ...behavior].filter(Boolean).join(', ')) || [];
@@ -89,6 +65,11 @@ function speedUps(
     const parameters = isSweep ? [...new Set(chosen)].map((text) => ` with ${text}`) : [];
     texts.push(
       `speed-up: mean rounds of ${baseline}${parameters.join(' or')} / mean rounds of the algorithm, for paired runs with the same random draws.`,
+    );
+  }
+  if (compared.some(({ speedUp }) => speedUp?.isPaired === false)) {
+    texts.push(
+      `Runs with another seed than ${baseline} are not paired: they are compared as independent samples.`,
     );
   }
   if (compared.filter(({ speedUp }) => speedUp?.interval).length > 1) {
@@ -108,7 +89,7 @@ function speedUps(
  * Explains which runs the intervals apply to: in one sentence if it is the same for all rows, or else for each kind of
  * start.
  */
-function intervals(graphs: readonly ReportRow[]): string[] {
+function intervals(graphs: readonly SummaryRow[]): string[] {
   const shown = graphs.filter(({ interval }) => interval !== null);
   const kinds = new Map(shown.map(({ start, furtherRuns }) => [start, furtherRuns]));
   const isOne = new Set(kinds.values()).size === 1;
@@ -124,7 +105,7 @@ function intervals(graphs: readonly ReportRow[]): string[] {
   return texts;
 }
 
-function overGraphs(series: readonly ReportRow[]): string[] {
+function overGraphs(series: readonly SummaryRow[]): string[] {
   const texts: string[] = [];
   const means = series.filter(({ meanRounds }) => meanRounds !== null);
   if (means.some(({ interval }) => interval !== null)) {
@@ -157,7 +138,7 @@ function overGraphs(series: readonly ReportRow[]): string[] {
 /**
  * Explains random starts on large graphs. With only 101 possible values, many nodes start with the one that spreads.
  */
-function randomStarts(graphs: readonly ReportRow[]): string[] {
+function randomStarts(graphs: readonly SummaryRow[]): string[] {
   const drawn = graphs.filter(
     ({ start, aggregate }) => DRAWN_STARTS.includes(start) && aggregate !== 'mean',
   );
@@ -170,7 +151,7 @@ function randomStarts(graphs: readonly ReportRow[]): string[] {
 }
 
 /** Names the faults that had no effect on some runs, since these had already ended. */
-function lateFaults(graphs: readonly ReportRow[]): string[] {
+function lateFaults(graphs: readonly SummaryRow[]): string[] {
   const all = graphs.flatMap((row) => row.lateFaults.map((late) => ({ ...late, of: row.runs })));
   const same = Map.groupBy(all, ({ fault, round }) => `${fault} in round ${round}`);
   return [...same].map(([fault, rows]) => {
@@ -180,7 +161,7 @@ function lateFaults(graphs: readonly ReportRow[]): string[] {
 }
 
 /** Names the protocols with which nodes do not find the mean. */
-function nearMeans(graphs: readonly ReportRow[]): string[] {
+function nearMeans(graphs: readonly SummaryRow[]): string[] {
   const protocols = graphs
     .filter(({ aggregate, behavior }) => aggregate === 'mean' && !findsMean(behavior.protocol))
     .map(({ behavior }) => behavior.protocol);

@@ -1,9 +1,10 @@
-import { describeEnd } from '../../../simulation/plan/model/until-of.ts';
-import { conditionsKey } from '../conditions.ts';
-import { type Contrast, contrastOf } from '../contrast.ts';
-import type { Sample } from '../sample.ts';
+import { describeEnd } from '../../simulation/plan/model/until-of.ts';
+import type { RunOutcome } from '../../simulation/record/outcomes.ts';
+import { conditionsKey } from './conditions.ts';
+import { type Contrast, contrastOf } from './contrast.ts';
+import type { Sample } from './samples.ts';
 
-/** The effect of simulated faults on an algorithm. `ratio` is its mean rounds with them / its mean rounds without. */
+/** The effect of simulated faults on an algorithm. `ratio` is how many times worse it is with them than without. */
 export interface Slowdown
   extends Pick<Sample, 'algorithm' | 'parameters' | 'behavior' | 'seed' | 'folder'>,
     Pick<Contrast, 'ratio' | 'interval'> {
@@ -19,9 +20,12 @@ const USUAL_ENDS = [undefined, describeEnd({}), describeEnd({ faults: {} })];
  * Compares samples that differ only in whether they have faults. Intervals are adjusted for all of these comparisons. A
  * sample is left out unless all its runs bring the final value to all nodes, since a run that loses the value ends early.
  *
- * @param tables the samples by table
+ * @param tables the samples by table, in the order given
  */
-export function findSlowdowns(tables: readonly (readonly Sample[])[]): Slowdown[] {
+export function findSlowdowns(
+  tables: readonly (readonly Sample[])[],
+  outcome: RunOutcome,
+): Slowdown[] {
   const usual = tables
     .flatMap((samples, graph) => samples.map((sample) => ({ sample, graph })))
     .filter(({ sample }) => USUAL_ENDS.includes(sample.conditions.fields.end));
@@ -35,7 +39,7 @@ export function findSlowdowns(tables: readonly (readonly Sample[])[]): Slowdown[
     },
   );
   return pairs.flatMap(({ sample, control }) => {
-    const contrast = contrastOf(sample, control.sample, pairs.length);
+    const contrast = contrastOf(sample, control.sample, outcome, pairs.length);
     if (contrast === null) return [];
     const { algorithm, parameters, behavior, seed, folder, conditions } = sample;
     const { ratio, interval } = contrast;

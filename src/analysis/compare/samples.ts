@@ -1,10 +1,42 @@
-import type { Knowledge } from '../../model/strategies/index.ts';
+import type { Knowledge, Parameters } from '../../model/strategies/index.ts';
+import { knowledge } from '../../model/strategies/index.ts';
+import type { PlayedSimulation } from '../../simulation/index.ts';
 import type { Manifest } from '../../simulation/plan/index.ts';
+import type { OutcomeName } from '../../simulation/record/outcomes.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
-import { behaviorTexts, PLAIN_TEXTS } from './behavior-texts.ts';
-import { parametersText } from './parameters-text.ts';
+import { type BehaviorTexts, behaviorTexts, PLAIN_TEXTS } from './behavior-texts.ts';
+import type { Conditions } from './conditions.ts';
 import { conditionsOf, unknownConditions } from './read-conditions.ts';
-import type { DescribedSample, Sample } from './sample.ts';
+
+/** The fields of a run that are compared. */
+export type ComparedRun = Pick<PartialRunRow, 'run' | 'converged' | 'value' | OutcomeName>;
+
+/** The runs of one algorithm with one combination of parameters on one graph. */
+export interface Sample {
+  readonly conditions: Conditions;
+  /** Folder of the simulation. */
+  readonly folder: string;
+  readonly algorithm: string;
+  /** Number of the combination of parameters in its simulation, from 1. */
+  readonly execution: number;
+  /** Parameters as text: "factor=1.5 favor=inside". */
+  readonly parameters: string;
+  /** What nodes do in an exchange. */
+  readonly behavior: BehaviorTexts;
+  /** What each node must know; null: unknown. */
+  readonly knows: Knowledge | null;
+  /** Seed of all runs; null: unknown, so the runs are not paired with others. */
+  readonly seed: number | null;
+  /** Version of the program that played the runs; null: unknown. */
+  readonly version: string | null;
+  /** Planned number of runs; null: unknown. */
+  readonly planned: number | null;
+  /** Runs ordered by their number. */
+  readonly runs: readonly ComparedRun[];
+}
+
+/** A sample without its runs. */
+export type DescribedSample = Omit<Sample, 'runs'>;
 
 /** The data of a stored or played simulation that samples need. */
 export interface SampledSimulation {
@@ -19,11 +51,17 @@ export function samplesOf(
   knows: Knowledge | null,
   rows: readonly PartialRunRow[],
 ): Sample[] {
-  const groups = Map.groupBy(rows, ({ graph, execution }) => JSON.stringify([graph, execution]));
+  const groups = Map.groupBy(rows, ({ graph, execution }) => `${execution} ${graph}`);
   return [...groups.values()].map((runs) => ({
     ...describeSample(simulation, knows, runs[0]),
     runs: runs.toSorted((a, b) => a.run - b.run),
   }));
+}
+
+/** Returns the samples of a simulation that was just played. */
+export function samplesPlayed({ plan, manifest, rows }: PlayedSimulation): Sample[] {
+  const { name, strategy } = plan.algorithm;
+  return samplesOf({ folder: plan.folder, algorithm: name, manifest }, knowledge(strategy), rows);
 }
 
 /** The fields of a run that identify its sample. */
@@ -62,4 +100,11 @@ function parametersOf(run: SampledRun): Record<string, number> {
       (entry): entry is [string, number] => typeof entry[1] === 'number',
     ),
   );
+}
+
+/** Returns an execution's parameters as text: "factor=1.5 favor=inside". */
+export function parametersText(parameters: Parameters): string {
+  return Object.entries(parameters)
+    .map(([name, value]) => `${name}=${value}`)
+    .join(' ');
 }

@@ -1,11 +1,10 @@
-import { isPlain } from '../behavior-texts.ts';
-import type { ComparedRow } from '../compared-graph.ts';
-import { hasRumors } from '../compared-reach.ts';
+import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { SeriesRow } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
+import { hasRumors, outcomeMean, residueOf } from '../summarize.ts';
 import { createNames } from './names.ts';
 import { probabilityText, rankText, SAME_RUNS, withInterval } from './numbers.ts';
-import { messagesText, reachedShare, residueText } from './reach.ts';
+import { type OutcomeColumn, outcomeColumns } from './outcome-columns.ts';
 
 /** A table as text, for terminals, Markdown, LaTeX and HTML. */
 export interface TextTable {
@@ -31,11 +30,21 @@ export type Detail = 1 | 2 | 3;
 export function tablesOf(comparison: Comparison, detail: Detail = 3): TextTable[] {
   const { graphs, series, baseline } = comparison;
   const names = createNames(comparison);
+  const rank: Column<SeriesRow | ComparedRow> = {
+    head: 'rank',
+    cell: ({ ranks }) => rankText(ranks),
+    detail: 1,
+  };
+  const name: Column<SeriesRow | ComparedRow> = {
+    head: 'algorithm',
+    cell: names.rowName,
+    isText: true,
+    detail: 1,
+  };
+  const runs: Column<ComparedRow> = { head: 'runs', cell: (row) => `${row.runs}` };
+  const rounds: Column<ComparedRow> = { head: 'rounds (95 % CI)', cell: roundsText, detail: 1 };
   const ofGraph: Column<ComparedRow>[] = [
-    { head: 'rank', cell: ({ ranks }) => rankText(ranks), detail: 1 },
-    { head: 'algorithm', cell: names.rowName, isText: true, detail: 1 },
-    { head: 'runs', cell: ({ runs }) => `${runs}` },
-    { head: 'rounds (95 % CI)', cell: roundsText, detail: 1 },
+    ...[rank, name, runs, rounds],
     { head: 'SD', cell: ({ deviation }) => deviation?.toFixed(2) ?? '-' },
     { head: 'median', cell: ({ medianRounds }) => `${medianRounds ?? '-'}` },
     { head: `speed-up over ${baseline} (95 % CI)`, cell: speedUpText, detail: 1 },
@@ -46,23 +55,9 @@ export function tablesOf(comparison: Comparison, detail: Detail = 3): TextTable[
     },
     { head: 'wins', cell: winsText },
     { head: 'must know', cell: ({ knows }) => knows ?? 'unknown', isText: true, detail: 1 },
-    { head: 'busiest node', cell: ({ maxLoad }) => maxLoad?.toFixed(1) ?? '-' },
-  ];
-  const ofReach: Column<ComparedRow>[] = [
-    { head: 'algorithm', cell: names.rowName, isText: true, detail: 1 },
-    { head: 'runs', cell: ({ runs }) => `${runs}` },
-    { head: 'residue (95 % CI)', cell: residueText, detail: 1 },
-    { head: 'traffic', cell: ({ rumor }) => rumor?.traffic.toFixed(2) ?? '-', detail: 1 },
-    {
-      head: 't_last',
-      cell: ({ rumor, meanRounds }) => (rumor?.tLast ?? meanRounds)?.toFixed(1) ?? '-',
-      detail: 2,
-    },
-    { head: 'rounds (95 % CI)', cell: roundsText, detail: 2 },
   ];
   const ofSeries: Column<SeriesRow>[] = [
-    { head: 'rank', cell: ({ ranks }) => rankText(ranks), detail: 1 },
-    { head: 'algorithm', cell: names.rowName, isText: true, detail: 1 },
+    ...[rank, name],
     {
       head: `speed-up over ${baseline} (95 % CI)`,
       cell: ({ isBaseline, ratio, interval }) => (isBaseline ? '1' : withInterval(ratio, interval)),
@@ -77,18 +72,58 @@ export function tablesOf(comparison: Comparison, detail: Detail = 3): TextTable[
   return [
     ...series.map((one) => tableOf(names.seriesName(one), one.rows, ofSeries, detail)),
     ...graphs.map((graph, index) => {
-      const { rows, conditions } = graph;
-      const columns = [...(hasRumors(graph) ? ofReach : ofGraph)];
-      if (!hasRumors(graph) && rows.some(({ reached }) => reached !== undefined)) {
-        columns.push({ head: 'reached', cell: reachedShare, detail: 1 });
-      }
-      if (!rows.every(({ behavior }) => isPlain(behavior))) {
-        const cell = (row: ComparedRow) => messagesText(row, conditions.nodes);
-        columns.push({ head: 'messages per node', cell, detail: 1 });
-      }
-      return tableOf(names.graphName(index), rows, columns, detail);
+      const { rumor, load, others } = outcomesOf(graph);
+      const column = (one: OutcomeColumn, level: Detail = 1) => meanColumn(one, graph, level);
+      const columns = hasRumors(graph)
+        ? [
+            name,
+            runs,
+            ...rumor.map((one) => column(one, one.outcome.name === 't_last' ? 2 : 1)),
+            { ...rounds, detail: 2 as const },
+          ]
+        : [...ofGraph, column(load, 3)];
+      return tableOf(
+        names.graphName(index),
+        graph.rows,
+        [...columns, ...others.map((one) => column(one))],
+        detail,
+      );
     }),
   ];
+}
+
+/** Returns the outcomes in the table of a graph: those of a rumor, the load of the busiest node, and all others. */
+export function outcomesOf(graph: ComparedGraph) {
+  // A comparison has no columns for when nodes got the value: its rounds say it.
+  const { t99, time100, max_load, residue, traffic, t_last, reached, messages, ...further } =
+    outcomeColumns(graph.rows);
+  const present = (...columns: (OutcomeColumn | undefined)[]) =>
+    columns.filter((one) => one !== undefined);
+  return {
+    rumor: present(residue, traffic, t_last),
+    load: max_load!,
+    others: present(hasRumors(graph) ? undefined : reached, messages, ...Object.values(further)),
+  };
+}
+
+function meanColumn(
+  { outcome, head, text }: OutcomeColumn,
+  { conditions }: ComparedGraph,
+  detail: Detail,
+): Column<ComparedRow> {
+  return {
+    head: outcome.summary?.kind === 'mean' ? head : `${head} (95 % CI)`,
+    cell(row) {
+      const { mean, interval } = outcomeMean(row, outcome);
+      // Beside rumors, a row whose nodes never lose interest still has a residue and a last round.
+      const implied: Record<string, number | null> = {
+        residue: residueOf(row),
+        t_last: row.meanRounds,
+      };
+      return text(mean ?? implied[outcome.name] ?? null, interval, conditions.nodes);
+    },
+    detail,
+  };
 }
 
 function tableOf<Row>(

@@ -1,0 +1,111 @@
+import { inputError } from '../../base/errors/index.ts';
+import { mean } from '../../base/statistics/index.ts';
+import type { RunOutcome } from '../../simulation/record/outcomes.ts';
+import { isPlain } from './behavior-texts.ts';
+import { type Conditions, conditionsKey } from './conditions.ts';
+import { type Contrast, contrastOf } from './contrast.ts';
+import type { Sample } from './samples.ts';
+import { hasRumors, outcomeIn, type RunsSummary, summarize } from './summarize.ts';
+
+/** The samples of one graph and the same conditions. Only these are compared with each other. */
+export interface SampleGroup {
+  readonly conditions: Conditions;
+  /** The outcome that is compared. */
+  readonly outcome: RunOutcome;
+  /** From the best mean to the worst. Those without a mean follow, by the share of their runs that have the outcome. */
+  readonly members: readonly GroupMember[];
+  /** Whether the outcome says which member is better. Rounds do not if runs can end before all nodes have the value. */
+  readonly isComparable: boolean;
+  /** Comparisons per member, for which p-values, intervals and ranks are adjusted. */
+  readonly comparisons: number;
+}
+
+/** A sample in its group. */
+export interface GroupMember {
+  readonly sample: Sample;
+  readonly summary: RunsSummary;
+  /** Mean of the compared outcome; null if a run lacks it. */
+  readonly mean: number | null;
+  /** The sample that it is compared with, which can be itself; null: the group has no runs of the baseline. */
+  readonly baseline: Sample | null;
+  /** Null without a baseline, if a run of either lacks the outcome, and if the group is not comparable. */
+  readonly contrast: Contrast | null;
+}
+
+/** What samples are compared by, and with. */
+export interface ComparedBy {
+  readonly outcome: RunOutcome;
+  /** The algorithm that the others are compared with. */
+  readonly baseline: string;
+  /** The sample of this algorithm to use in its group (default: the first with the plain exchange, or else the first). */
+  readonly preferred?: Sample;
+}
+
+/**
+ * Groups samples by graph and conditions, in the order given, and contrasts each with the baseline of its group.
+ *
+ * @throws GossipError `input` if neither less nor more of the outcome is better
+ */
+export function groupSamples(samples: readonly Sample[], by: ComparedBy): SampleGroup[] {
+  if (by.outcome.lessIsBetter === null) {
+    throw inputError(
+      `runs cannot be compared by ${by.outcome.name}: neither less nor more is better`,
+    );
+  }
+  const groups = Map.groupBy(samples, ({ conditions }) => conditionsKey(conditions));
+  return [...groups.values()].map((group) => groupOf(group, by));
+}
+
+function groupOf(samples: readonly Sample[], by: ComparedBy): SampleGroup {
+  const { outcome } = by;
+  const summaries = samples.map(({ runs }) => summarize(runs));
+  const isComparable = outcome.summary?.kind !== 'censored' || !hasRumors({ rows: summaries });
+  const comparisons = Math.max(1, samples.length - 1);
+  const baselines = baselinesOf(samples, by);
+  const members = samples.map((sample, index) => {
+    const values = sample.runs.flatMap((run) => outcomeIn(run, outcome) ?? []);
+    const known = values.length / sample.runs.length;
+    const baseline = baselines.find(({ seed }) => seed === sample.seed) ?? baselines.at(0) ?? null;
+    return {
+      ...{ sample, baseline, known, summary: summaries[index] },
+      mean: known === 1 ? mean(values) : null,
+      contrast: isComparable
+        ? baseline && contrastOf(baseline, sample, outcome, comparisons)
+        : null,
+    };
+  });
+  const sign = outcome.lessIsBetter ? 1 : -1;
+  members.sort((a, b) => b.known - a.known || sign * ((a.mean ?? 0) - (b.mean ?? 0)));
+  return { conditions: samples[0].conditions, outcome, members, isComparable, comparisons };
+}
+
+/** Returns the samples that can be a baseline: those of its algorithm with one behavior. The first of each seed is one. */
+function baselinesOf(samples: readonly Sample[], { baseline, preferred }: ComparedBy): Sample[] {
+  const own = samples.filter(({ algorithm }) => algorithm === baseline);
+  const first =
+    own.find((sample) => sample === preferred) ??
+    own.find(({ behavior }) => isPlain(behavior)) ??
+    own.at(0);
+  return own.filter(({ behavior }) => JSON.stringify(behavior) === JSON.stringify(first?.behavior));
+}
+
+/** Returns the index of the default baseline among several algorithms: `default`, or else the first. */
+export function defaultBaseline(algorithms: readonly string[]): number {
+  return Math.max(0, algorithms.indexOf('default'));
+}
+
+/**
+ * Returns the algorithm that the others are compared with: the given one, or else `default`, or else the first.
+ * @throws GossipError `input` if no plan has the given algorithm
+ */
+export function baselineOf(
+  plans: readonly { readonly algorithm: { readonly name: string } }[],
+  named?: string,
+): string {
+  const names = [...new Set(plans.map(({ algorithm }) => algorithm.name))];
+  if (named === undefined) return names[defaultBaseline(names)];
+  if (names.includes(named)) return named;
+  throw inputError(
+    `--baseline ${named}: the comparison does not include this algorithm; choose one of ${names.join(', ')}`,
+  );
+}

@@ -1,0 +1,265 @@
+import {
+  FEWEST_FOR_INTERVAL,
+  type Interval,
+  mean,
+  meanInterval,
+} from '../../base/statistics/index.ts';
+import { describeFields } from '../../model/settings.ts';
+import type { PlayedSimulation } from '../../simulation/index.ts';
+import type { SimulationPlan, SimulationSpec } from '../../simulation/plan/index.ts';
+import { findsMean } from '../../simulation/plan/model/counted.ts';
+import { describeEnd } from '../../simulation/plan/model/until-of.ts';
+import { OUTCOME } from '../../simulation/record/outcomes.ts';
+import { beginningOf, type StartTexts } from './beginning.ts';
+import type { BehaviorTexts } from './behavior-texts.ts';
+import { comparisonsOver, seriesOf } from './compared-series.ts';
+import { ratioOverGraphs } from './contrast.ts';
+import { baselineOf, type GroupMember, groupSamples } from './groups.ts';
+import { type ComparedRun, samplesPlayed } from './samples.ts';
+import { type RunsSummary, summarize } from './summarize.ts';
+
+/** The results of one algorithm and execution, on one graph or over all graphs of a simulation. */
+export interface SummaryRow extends Omit<RunsSummary, 'lowerBound'>, StartTexts {
+  /** The graph's name; for a row over several graphs, their number in words. */
+  readonly graph: string;
+  /** Number of nodes; null for graphs of different sizes, which have no mean, median or lower bound of rounds. */
+  readonly nodes: number | null;
+  /** The population that `interval` applies to: further runs on this graph, or further graphs similar to these. */
+  readonly population: 'runs' | 'graphs';
+  readonly simulation: string;
+  readonly algorithm: string;
+  /** Parameters of the execution: "factor=1.5 favor=inside". */
+  readonly parameters: string;
+  readonly schedule: string;
+  /** What nodes do in an exchange: protocol, fan-out and interest. */
+  readonly behavior: BehaviorTexts;
+  /** Turns per round of each node: 1, degree or a node attribute. */
+  readonly clock: string;
+  readonly aggregate: string;
+  /** Simulated faults, such as "loss 0.05"; "none" without any. */
+  readonly faults: string;
+  /** Faults that began after some runs had ended. */
+  readonly lateFaults: readonly LateFault[];
+  readonly seed: number;
+  /** When runs end, such as "until all nodes agree". */
+  readonly end: string;
+  /** Maximum number of rounds of a run. */
+  readonly maxRounds: number;
+  readonly lowerBound: number | null;
+  /** Whether the other rows are compared with this one. */
+  readonly isBaseline: boolean;
+  /**
+   * Mean rounds of the baseline / mean rounds of this. Null without a baseline on this graph under the same conditions,
+   * if a run did not converge, if nodes can lose interest, and over fewer than 5 graphs.
+   */
+  readonly speedUp: SpeedUp | null;
+  /** The number of nodes as the values tell it; absent unless nodes find the mean of a rumor. */
+  readonly size?: SizeEstimate | null;
+  /** Lowest and highest numbers over several graphs; null for one graph. */
+  readonly ranges: Ranges | null;
+}
+
+/** The lowest and the highest value over several graphs; null if the value is missing for one of them. */
+interface Ranges {
+  readonly meanRounds: Interval | null;
+  readonly t99: Interval | null;
+  readonly maxLoad: Interval | null;
+  readonly speedUp: Interval | null;
+}
+
+/** A ratio of mean rounds with its 95 % interval, which is null with fewer than 5 runs or without variation. */
+interface SpeedUp {
+  readonly ratio: number;
+  readonly interval: Interval | null;
+  /** Only present if the baseline has another seed, so that the runs are compared as independent samples. */
+  readonly isPaired?: false;
+}
+
+/**
+ * Returns what `gossip run` shows: for each simulation and execution, one row per graph, and one over all graphs if there
+ * are several. The speed-ups are those of `compare`, without its ranks, which need tests of all pairs of samples.
+ *
+ * @param baseline the algorithm that the others are compared with
+ */
+export function summaryRows(
+  simulations: readonly PlayedSimulation[],
+  baseline = baselineOf(simulations.map(({ plan }) => plan)),
+): SummaryRow[] {
+  const samples = simulations.map(samplesPlayed);
+  const groups = groupSamples(samples.flat(), { baseline, outcome: OUTCOME.num_rounds });
+  const found = new Map(
+    seriesOf(groups).flatMap((indices) => {
+      const series = indices.map((index) => groups[index]);
+      const comparisons = comparisonsOver(series);
+      return series.flatMap(({ members }) =>
+        members.map((member) => [member.sample, { member, comparisons }] as const),
+      );
+    }),
+  );
+  return simulations.flatMap(({ plan }, index) =>
+    [...Map.groupBy(samples[index], ({ execution }) => execution).values()].flatMap((graphs) => {
+      const rows = graphs.map((sample) => rowOf(plan, found.get(sample)!.member));
+      if (rows.length < 2) return rows;
+      const runs = graphs.flatMap((sample) => sample.runs);
+      return [...rows, overGraphs(rows, runs, found.get(graphs[0])!.comparisons)];
+    }),
+  );
+}
+
+function rowOf(
+  plan: SimulationPlan,
+  { sample, summary, baseline, contrast }: GroupMember,
+): SummaryRow {
+  const { conditions, parameters, behavior, runs } = sample;
+  const { source, start } = plan.graphs.find(({ source }) => source.name === conditions.graph)!;
+  return {
+    ...summary,
+    ...beginningOf(start, plan.spec.redraw),
+    graph: source.name,
+    nodes: source.graph.nodeCount,
+    population: 'runs',
+    simulation: plan.name,
+    algorithm: plan.algorithm.name,
+    parameters,
+    schedule: plan.schedule,
+    behavior,
+    clock: String(plan.spec.clock?.rate ?? 1),
+    aggregate: plan.aggregate,
+    faults: plan.spec.faults === undefined ? 'none' : describeFields(plan.spec.faults),
+    lateFaults: lateFaultsOf(plan.spec.faults, runs),
+    seed: plan.seed,
+    end: describeEnd(plan.spec),
+    maxRounds: plan.maxRounds,
+    ...(start.kind === 'source' &&
+      plan.aggregate === 'mean' &&
+      findsMean(plan.spec.protocol) && {
+        size: sizeEstimateOf(runs, start.count ?? 1, plan.spec.tolerance),
+      }),
+    speedUp: contrast && {
+      ratio: contrast.ratio,
+      interval: contrast.interval,
+      ...(baseline?.seed !== sample.seed && { isPaired: false }),
+    },
+    ranges: null,
+    isBaseline: baseline === sample,
+  };
+}
+
+/**
+ * Returns the row over all graphs of one execution. Graphs of the same size may be a sample of such graphs, so the row
+ * has their means. Graphs of different sizes were chosen, and a mean of their rounds has no meaning. Speed-ups are
+ * ratios, so they can be averaged over any graphs.
+ */
+function overGraphs(
+  rows: readonly SummaryRow[],
+  runs: readonly ComparedRun[],
+  comparisons: number,
+): SummaryRow {
+  const { nodes } = rows[0];
+  const isOneSize = rows.every((row) => row.nodes === nodes);
+  const means = rows.map(({ meanRounds }) => meanRounds ?? Number.NaN);
+  const joined = (texts: readonly string[]) => [...new Set(texts)].join(', ');
+  return {
+    ...rows[0],
+    ...summarize(runs),
+    ...(!isOneSize && NO_MEANS),
+    graph: `all ${rows.length} graphs`,
+    size: undefined,
+    nodes: isOneSize ? nodes : null,
+    population: 'graphs',
+    start: joined(rows.map(({ start }) => start)),
+    furtherRuns: joined(rows.map(({ furtherRuns }) => furtherRuns)),
+    interval: isOneSize ? meanInterval(means) : null,
+    isBaseline: rows.every(({ isBaseline }) => isBaseline),
+    speedUp: commonSpeedUp(rows, comparisons),
+    ranges: {
+      meanRounds: rangeOf(rows.map(({ meanRounds }) => meanRounds)),
+      t99: rangeOf(rows.map(({ t99 }) => t99)),
+      maxLoad: rangeOf(rows.map(({ maxLoad }) => maxLoad)),
+      speedUp: rangeOf(rows.map(({ speedUp }) => speedUp?.ratio ?? null)),
+    },
+  };
+}
+
+const NO_MEANS = {
+  meanRounds: null,
+  medianRounds: null,
+  lowerBound: null,
+  t99: null,
+  maxLoad: null,
+  messages: null,
+  rumor: undefined,
+  time: undefined,
+  reached: undefined,
+  outcomes: undefined,
+} as const;
+
+/** Null with fewer than 5 graphs, which only have a range. */
+function commonSpeedUp(rows: readonly SummaryRow[], comparisons: number): SpeedUp | null {
+  const ratios = rows.flatMap(({ speedUp }) => speedUp?.ratio ?? []);
+  if (ratios.length < Math.max(FEWEST_FOR_INTERVAL, rows.length)) return null;
+  const { ratio, interval } = ratioOverGraphs(ratios, comparisons);
+  return { ratio, interval };
+}
+
+function rangeOf(values: readonly (number | null)[]): Interval | null {
+  const known = values.filter((value) => value !== null);
+  if (known.length < values.length) return null;
+  return { low: Math.min(...known), high: Math.max(...known) };
+}
+
+/**
+ * The number of nodes as nodes can compute it: if some start with 1 and all others with 0, their mean is the number of
+ * sources / the number of nodes.
+ */
+interface SizeEstimate {
+  /** From the mean of all values at the end. */
+  readonly size: number;
+  /** The lowest and highest estimate that a single node can have at the end; null: no upper limit. */
+  readonly low: number;
+  readonly high: number | null;
+}
+
+/**
+ * Returns the estimate over several runs; null if a run did not converge, or ended at 0.
+ *
+ * @param sources the number of nodes that start with 1
+ * @param tolerance the largest difference of two values at the end
+ */
+export function sizeEstimateOf(
+  runs: readonly Pick<ComparedRun, 'value'>[],
+  sources: number,
+  tolerance: number,
+): SizeEstimate | null {
+  const values = runs.flatMap(({ value }) => value ?? []);
+  if (values.length < runs.length || values.some((value) => value <= 0)) return null;
+  const lowest = Math.min(...values) - tolerance;
+  return {
+    size: mean(values.map((value) => sources / value)),
+    low: sources / (Math.max(...values) + tolerance),
+    high: lowest > 0 ? sources / lowest : null,
+  };
+}
+
+/** A fault that began after some runs had ended, so that it had no effect on them. */
+interface LateFault {
+  /** Its field in `faults`. */
+  readonly fault: 'crash' | 'partition' | 'pause';
+  /** The round in which it begins. */
+  readonly round: number;
+  /** Number of runs that ended before this round, at least 1. */
+  readonly runs: number;
+}
+
+/** Returns the faults that began too late for some of the runs. */
+function lateFaultsOf(
+  { crash, partition, pause }: NonNullable<SimulationSpec['faults']> = {},
+  runs: readonly Pick<ComparedRun, 'num_rounds'>[],
+): LateFault[] {
+  const rounds = { crash: crash?.at, partition: partition?.from, pause: pause?.from };
+  return Object.entries(rounds).flatMap(([fault, round]) => {
+    if (round === undefined) return [];
+    const late = runs.filter(({ num_rounds }) => num_rounds < round).length;
+    return late === 0 ? [] : [{ fault: fault as LateFault['fault'], round, runs: late }];
+  });
+}

@@ -1,0 +1,163 @@
+import { type Cell, csvField } from '../../../simulation/storage/index.ts';
+import { isPlain } from '../behavior-texts.ts';
+import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
+import type { Comparison } from '../comparison.ts';
+import { answerOf } from './answer.ts';
+import { captionOf, problemsOf } from './notes.ts';
+import { type TextTable, tablesOf } from './tables.ts';
+
+/** Returns a comparison as GitHub-flavored Markdown. */
+export function markdownOf(comparison: Comparison): string {
+  const tables = tablesOf(comparison).map(markdownTable);
+  const problems = problemsOf(comparison).map((text) => `- ${markdownText(text)}`);
+  return `${[
+    ...answerOf(comparison).map(markdownText),
+    ...tables,
+    ...(problems.length === 0 ? [] : [problems.join('\n')]),
+    captionOf(comparison).map(markdownText).join(' '),
+  ].join('\n\n')}\n`;
+}
+
+/** A table as Markdown (GitHub's). */
+export function markdownTable({ title, head, rows, isNumber }: TextTable): string {
+  const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
+  return [
+    `**${markdownText(title)}**`,
+    '',
+    line(head.map(markdownText)),
+    line(isNumber.map((number) => (number ? '---:' : '---'))),
+    ...rows.map((cells) => line(cells.map(markdownText))),
+  ].join('\n');
+}
+
+/** Escapes characters with a special meaning in Markdown or HTML. */
+export function markdownText(text: string): string {
+  return text.replace(/[\\`*_[\]|<>~#&]/g, '\\$&').replace(/\s+/g, ' ');
+}
+
+/**
+ * Returns a comparison as LaTeX: one table per graph, as wide as the text around it. Sentences are comments, so that a paper
+ * can include the file unchanged.
+ */
+export function latexOf(comparison: Comparison): string {
+  const caption = captionOf(comparison, 2).filter((text) => !text.startsWith(`${LEFT_OUT}: `));
+  const notes = [...problemsOf(comparison), ...caption];
+  return `${[
+    String.raw`% Needs \usepackage{booktabs,tabularx}.`,
+    comments(answerOf(comparison)),
+    ...tablesOf(comparison, 2).map(tableText),
+    comments(notes),
+  ].join('\n\n')}\n`;
+}
+
+/** A column that does not fit on a page. */
+const LEFT_OUT = 'must know';
+
+function tableText({ title, head, rows, isNumber }: TextTable): string {
+  const columns = [...head.keys()].filter((column) => head[column] !== LEFT_OUT);
+  const line = (cells: readonly string[]) =>
+    `  ${columns.map((column) => cells[column]).join(' & ')} ${'\\\\'}`;
+  const kinds = columns.map((column) =>
+    isNumber[column] ? 'r' : String.raw`>{\raggedright\arraybackslash}X`,
+  );
+  return [
+    String.raw`\begin{table}`,
+    String.raw`  \centering\footnotesize\setlength{\tabcolsep}{4pt}`,
+    `  \\caption{${escaped(title)}}\\smallskip`,
+    `  \\begin{tabularx}{\\linewidth}{${kinds.join('')}}`,
+    String.raw`  \toprule`,
+    line(head.map(headText)),
+    String.raw`  \midrule`,
+    ...rows.map((cells) => line(cells.map(escaped))),
+    String.raw`  \bottomrule`,
+    String.raw`  \end{tabularx}`,
+    String.raw`\end{table}`,
+  ].join('\n');
+}
+
+/** Puts a head such as "rounds (95 % CI)" on two lines. */
+function headText(text: string): string {
+  const [what, unit] = text.split(/ (?=\()/).map(escaped);
+  return unit === undefined ? what : `\\shortstack[r]{${what}\\\\${unit}}`;
+}
+
+function comments(sentences: readonly string[]): string {
+  return sentences.map((text) => `% ${text.replace(/\s+/g, ' ')}`).join('\n');
+}
+
+const SIGNS: Readonly<Record<string, string>> = {
+  '\\': String.raw`\textbackslash{}`,
+  '~': String.raw`\textasciitilde{}`,
+  '^': String.raw`\textasciicircum{}`,
+  '<': '$<$',
+  '>': '$>$',
+  '"': "''",
+  // Long names can break only here.
+  _: String.raw`\_\allowbreak{}`,
+};
+
+/** Escapes characters with a special meaning in LaTeX. */
+function escaped(text: string): string {
+  return text
+    .replace(/\s+/g, ' ')
+    .replace(/[\\~^<>"#$%&_{}]/g, (sign) => SIGNS[sign] ?? `\\${sign}`);
+}
+
+type Cells = Readonly<Record<string, Cell>>;
+
+/** Returns the tables of all graphs as one CSV table with unrounded numbers; unknown values are empty. */
+export function csvOf({ graphs, baseline }: Comparison): string {
+  const rows = graphs.flatMap((graph) => graph.rows.map((row) => cellsOf(graph, row, baseline)));
+  const columns = [...new Set(rows.flatMap(Object.keys))];
+  const lineOf = (cells: Cells) =>
+    columns.map((column) => csvField(`${cells[column] ?? ''}`)).join(',');
+  return `${[columns.map(csvField).join(','), ...rows.map(lineOf)].join('\n')}\n`;
+}
+
+function cellsOf({ conditions }: ComparedGraph, row: ComparedRow, baseline: string): Cells {
+  const { interval, ranks, contrast } = row;
+  return {
+    graph: conditions.graph,
+    graph_hash: conditions.sha256,
+    algorithm: row.algorithm,
+    parameters: row.parameters,
+    seed: row.seed,
+    runs: row.runs,
+    converged: row.converged,
+    rank_first: ranks?.first ?? null,
+    rank_last: ranks?.last ?? null,
+    mean_rounds: row.meanRounds,
+    mean_low: interval?.low ?? null,
+    mean_high: interval?.high ?? null,
+    sd: row.deviation,
+    median: row.medianRounds,
+    baseline,
+    speed_up: row.isBaseline ? 1 : (contrast?.ratio ?? null),
+    speed_up_low: contrast?.interval?.low ?? null,
+    speed_up_high: contrast?.interval?.high ?? null,
+    p_adjusted: contrast?.probability ?? null,
+    wins: contrast?.superiority ?? null,
+    pairs: contrast?.pairs ?? null,
+    must_know: row.knows,
+    busiest_node: row.maxLoad,
+    t99: row.t99,
+    ...(row.reached !== undefined && { reached: row.reached }),
+    ...(!isPlain(row.behavior) && {
+      ...{ messages: row.messages, residue: row.rumor?.residue ?? null },
+      ...{ traffic: row.rumor?.traffic ?? null, t_last: row.rumor?.tLast ?? null },
+      ...Object.fromEntries(
+        Object.entries(row.behavior).map(([name, value]) => [name.replaceAll('-', '_'), value]),
+      ),
+    }),
+    ...Object.fromEntries(
+      Object.entries(row.outcomes ?? {}).flatMap(([name, { mean, interval }]) => [
+        [name, mean],
+        ...Object.entries(interval ?? {}).map(([end, value]) => [`${name}_${end}`, value]),
+      ]),
+    ),
+    folder: row.folder,
+    ...Object.fromEntries(
+      Object.entries(conditions.fields).map(([name, value]) => [name.replaceAll(' ', '_'), value]),
+    ),
+  };
+}
