@@ -78,15 +78,15 @@ async function measure({ graph, nodesPerHost, processes, atOnce: most }: Case) {
     const hosts = createRemoteHosts(started.remotes, nodesPerHost);
     const figures: number[] = [];
     for (const atOnce of [1, most]) {
-      const lanes = await hosts.configure(configuration, atOnce);
+      const runs = await hosts.configure(configuration, atOnce);
       let run = 0;
       let exchanges = 0;
       const playUntil = (last: number) =>
         Promise.all(
-          lanes.map(async (lane) => {
+          runs.map(async (remoteRun) => {
             while (run < last) {
               const repetition = ++run;
-              const played = await play(lane, repetition);
+              const played = await play(remoteRun, repetition);
               for (const round of played) exchanges += round.exchanges;
               traces.set(repetition, JSON.stringify(played));
             }

@@ -11,7 +11,7 @@ import {
 } from '../../src/apps/cli/command.fixture.ts';
 import { withPublishedNodes } from '../../src/apps/cli/published-nodes.fixture.ts';
 import { VERSION } from '../../src/base/runtime/version.ts';
-import { type ServedHost, serveHost } from '../../src/cluster/host/server/index.ts';
+import { type ServedHost, serveHost } from '../../src/cluster/host/server/serve-host.ts';
 import { timedTest } from '../../src/cluster/transport/within.fixture.ts';
 import { parseGraphResource } from '../../src/graph/formats/index.ts';
 import { graphFromEdges } from '../../src/graph/index.ts';

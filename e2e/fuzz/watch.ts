@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { processorTime } from '../../src/cluster/processes/is-computing.ts';
+import { processorTime } from '../../src/cluster/processes/remote-process.ts';
 
 /** Maximum resources of a server. */
 export interface Worst {

@@ -7,7 +7,7 @@ import { createAsyncIterable } from '@connectrpc/connect/protocol';
 import { createGrpcTransport, Http2SessionManager } from '@connectrpc/connect-node';
 import { serveRunnerPages } from '../../src/apps/cli/runner/play-assignment.ts';
 import { withServer } from '../../src/apps/page/server/server.fixture.ts';
-import { serveHost } from '../../src/cluster/host/server/index.ts';
+import { serveHost } from '../../src/cluster/host/server/serve-host.ts';
 import { createProgressTracker } from '../../src/cluster/index.ts';
 import { serveMetrics } from '../../src/cluster/kubernetes/operator/monitoring/metrics.ts';
 import { withNode } from '../../src/cluster/published/node/served-node.fixture.ts';

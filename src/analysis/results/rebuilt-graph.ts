@@ -5,8 +5,7 @@ import type { GraphSource } from '../../graph/index.ts';
 import type { Manifest } from '../../simulation/plan/index.ts';
 import { csvRecords, graphKey, nodesKey, type Storage } from '../../simulation/storage/index.ts';
 import { roundsOf } from './difference.ts';
-import { objectOf } from './object.ts';
-import { publishedFolder, runOfKey, type StoredRun } from './run-key.ts';
+import { objectOf, publishedFolder, runOfKey, type StoredRun } from './stored-run.ts';
 import { parseSummary, type StoredSummary } from './summary.ts';
 
 /** Maximum size of a graph in bytes, since strings cannot be much longer. */

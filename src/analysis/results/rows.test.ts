@@ -9,15 +9,14 @@ import {
   runsCsvKey,
   type Storage,
 } from '../../simulation/storage/index.ts';
-import { finishedRuns } from './finished-runs.ts';
 import { readRecords, readRows } from './rows.ts';
-import { findSimulations, type Wanted } from './simulations.ts';
+import { findSimulations, finishedRuns, type SimulationFilter } from './simulations.ts';
 import { all, memoryStorage, ownObjects, publishedObjects } from './storage.fixture.ts';
 
-const EVERYTHING: Wanted = { folder: null, simulations: null, algorithms: null };
+const EVERYTHING: SimulationFilter = { folder: null, simulations: null, algorithms: null };
 const PUBLISHED = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';
 
-async function found(storage: Storage, wanted: Partial<Wanted> = {}) {
+async function found(storage: Storage, wanted: Partial<SimulationFilter> = {}) {
   const problems: GossipError[] = [];
   const simulations = await all(
     findSimulations(storage, { ...EVERYTHING, ...wanted }, (problem) => problems.push(problem)),
@@ -158,7 +157,7 @@ test('reads only the simulations that match the names, algorithms and folder', a
     'other/thing/x': 'x',
     file: 'x',
   });
-  const names = async (wanted: Partial<Wanted>) =>
+  const names = async (wanted: Partial<SimulationFilter>) =>
     (await found(storage, wanted)).simulations.map(({ name }) => name).sort();
   assert.equal(await names({}), ['own', 'own-2', 'sim-wf']);
   assert.equal(await names({ simulations: ['own'] }), ['own']);

@@ -17,9 +17,8 @@ import {
   runsCsvKey,
   type Storage,
 } from '../../simulation/storage/index.ts';
-import { objectOf } from './object.ts';
-import { isKept, runOfKey, type StoredRun } from './run-key.ts';
 import type { StoredSimulation } from './simulations.ts';
+import { isInLayout, objectOf, runOfKey, type StoredRun } from './stored-run.ts';
 import { parseSummary, rowOfSummary } from './summary.ts';
 
 /** Number of objects to read concurrently, which helps with a remote storage. */
@@ -123,7 +122,7 @@ async function runsOn(
   const blocks: { key: string; block: RunBlock }[] = [];
   const own = kind === 'finished' ? '_gossip/' : '';
   for await (const key of storage.list(`${folder}/${own}${graph}/`)) {
-    if (!isKept(manifest, key)) continue;
+    if (!isInLayout(manifest, key)) continue;
     const run = runOfKey(key);
     if (run !== null) runs.push(run);
     const block = blockOfKey(key);

@@ -1,5 +1,5 @@
 /** A sample of items in their original order, and the total number of items. */
-export interface Sample<T> {
+export interface Reservoir<T> {
   readonly items: readonly T[];
   readonly of: number;
 }
@@ -14,12 +14,12 @@ export async function drawSample<T>(
   items: AsyncIterable<T>,
   count: number,
   draw: () => number,
-): Promise<Sample<T>> {
+): Promise<Reservoir<T>> {
   const held: { index: number; item: T }[] = [];
   let of = 0;
   for await (const item of items) {
-    const place = of < count ? of : Math.floor(draw() * (of + 1));
-    if (place < count) held[place] = { index: of, item };
+    const slot = of < count ? of : Math.floor(draw() * (of + 1));
+    if (slot < count) held[slot] = { index: of, item };
     of++;
   }
   return { items: held.sort((a, b) => a.index - b.index).map(({ item }) => item), of };

@@ -5,11 +5,11 @@ import {
   blockOfKey,
   manifestKey,
   parseRunObject,
+  runAt,
   runsCsvKey,
   type Storage,
 } from '../../simulation/storage/index.ts';
-import { objectOf } from './object.ts';
-import { isKept, publishedFolder, runOfKey, type StoredRun } from './run-key.ts';
+import { isInLayout, objectOf, publishedFolder, runOfKey, type StoredRun } from './stored-run.ts';
 import { parseSummary } from './summary.ts';
 
 /** A simulation in a storage. */
@@ -40,7 +40,7 @@ export interface StoredSimulation {
 }
 
 /** A filter for simulations; null: all. */
-export interface Wanted {
+export interface SimulationFilter {
   /** The only folder to search. */
   readonly folder: string | null;
   /** Names of simulations or of their folders. */
@@ -58,12 +58,12 @@ const AT_ONCE = 8;
  */
 export async function* findSimulations(
   storage: Storage,
-  wanted: Wanted,
+  filter: SimulationFilter,
   onProblem: (problem: GossipError) => void,
 ): AsyncGenerator<StoredSimulation> {
-  const folders = wanted.folder === null ? storage.folders('') : [wanted.folder];
+  const folders = filter.folder === null ? storage.folders('') : [filter.folder];
   const find = async (folder: string) => {
-    if (!mayBeWanted(folder, wanted)) return null;
+    if (!mayBeWanted(folder, filter)) return null;
     try {
       return await simulationIn(storage, folder);
     } catch (error) {
@@ -73,7 +73,7 @@ export async function* findSimulations(
   };
   for await (const simulation of pMapIterable(folders, find, { concurrency: AT_ONCE })) {
     if (simulation instanceof GossipError) onProblem(simulation);
-    else if (simulation !== null && isWanted(simulation, wanted)) yield simulation;
+    else if (simulation !== null && isWanted(simulation, filter)) yield simulation;
   }
 }
 
@@ -85,12 +85,12 @@ async function simulationIn(storage: Storage, folder: string): Promise<StoredSim
   const manifest = parseManifest(bytes, `${storage.describe()}/${key}`);
   const { simulation, id, spec, seed, timestamp, graphs, executions } = manifest;
   const runs = graphs.length * executions.length * spec.repetitions;
-  const hasRunsCsv = await isThere(storage, runsCsvKey(folder));
-  const kept = hasRunsCsv ? null : await runsBelow(storage, `${folder}/_gossip/`, manifest);
+  const hasRunsCsv = await exists(storage, runsCsvKey(folder));
+  const found = hasRunsCsv ? null : await runsBelow(storage, `${folder}/_gossip/`, manifest);
   return {
     ...{ folder, name: simulation, id, algorithm: spec.algorithm, seed, timestamp },
     graphs: graphs.map(({ name }) => name),
-    finished: kept?.finished.count ?? runs,
+    finished: found?.finished.count ?? runs,
     ...{ runs, manifest, kind: 'finished', hasRunsCsv },
   };
 }
@@ -137,7 +137,7 @@ async function runsBelow(
     summary: { count: 0, first: null, graphs: new Set<string>() } as FoundRuns,
   };
   for await (const key of storage.list(prefix)) {
-    if (!isKept(manifest, key)) continue;
+    if (!isInLayout(manifest, key)) continue;
     const block = blockOfKey(key);
     if (block !== null) {
       found.finished.count += block.last - block.first + 1;
@@ -154,23 +154,47 @@ async function runsBelow(
 }
 
 /** Checks whether an object exists, without reading it. */
-async function isThere(storage: Storage, key: string): Promise<boolean> {
+async function exists(storage: Storage, key: string): Promise<boolean> {
   for await (const found of storage.list(key)) return found === key;
   return false;
 }
 
 /** Checks whether the name of a folder can be that of a wanted simulation. */
-function mayBeWanted(folder: string, { simulations }: Wanted): boolean {
+function mayBeWanted(folder: string, { simulations }: SimulationFilter): boolean {
   return (
     simulations === null ||
     simulations.some((name) => folder === name || folder.startsWith(`${name}-`))
   );
 }
 
-function isWanted(simulation: StoredSimulation, { simulations, algorithms }: Wanted): boolean {
+function isWanted(
+  simulation: StoredSimulation,
+  { simulations, algorithms }: SimulationFilter,
+): boolean {
   const { name, folder, algorithm } = simulation;
   return (
     (simulations === null || simulations.includes(name) || simulations.includes(folder)) &&
     (algorithms === null || algorithms.includes(algorithm))
   );
+}
+
+/** Yields the finished runs of a simulation with a manifest, in the order of their keys. */
+export async function* finishedRuns(
+  storage: Storage,
+  { folder, name, manifest }: StoredSimulation,
+): AsyncGenerator<StoredRun> {
+  const repetitions = manifest?.spec.repetitions ?? 1;
+  for await (const key of storage.list(`${folder}/_gossip/`)) {
+    if (!isInLayout(manifest, key)) continue;
+    const run = runOfKey(key);
+    if (run !== null) yield run;
+    const block = blockOfKey(key);
+    if (block === null) continue;
+    for (let position = block.first; position <= block.last; position++) {
+      yield {
+        ...{ folder, simulation: name, key, kind: 'finished' },
+        ...runAt(block, position, repetitions),
+      };
+    }
+  }
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
-import type { StoredRun } from './run-key.ts';
+import type { StoredRun } from './stored-run.ts';
 
 /** The published system writes two of the parameters as text and one as a number. All may have either form. */
 const parameter = z

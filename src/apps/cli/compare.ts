@@ -15,10 +15,10 @@ import {
 import { DEFAULT_RESULTS } from './flags/default-results.ts';
 import { formatExamples } from './flags/examples.ts';
 import { listFlag } from './flags/flags.ts';
-import type { RunFlags } from './flags/run-flags.ts';
-import { runOptions } from './flags/run-flags.ts';
-import { notice, runStoppable } from './results/place.ts';
+import { type RunFlags, runOptions } from './flags/run-flags.ts';
+import { runStoppable } from './results/location.ts';
 import { play } from './run/play.ts';
+import { notice } from './terminal/print.ts';
 
 interface CompareFlags extends Omit<RunFlags, 'format'>, WrittenFlags {
   readonly format: ComparisonFormat;

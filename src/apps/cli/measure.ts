@@ -1,7 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { basename } from 'node:path';
 import { Command, Option } from 'commander';
-import { writeWhole } from '../../analysis/results/index.ts';
 import { type TypedColumn, writeParquetRows } from '../../analysis/results/parquet.ts';
 import { inputError, visibleLine } from '../../base/errors/index.ts';
 import { type GraphSource, labelOf } from '../../graph/index.ts';
@@ -19,7 +18,7 @@ import {
 import { WRITERS } from '../../graph/writers.ts';
 import { announceBetweenness } from '../../simulation/index.ts';
 import { readResources } from '../../simulation/plan/index.ts';
-import { csvField, pythonFloat } from '../../simulation/storage/index.ts';
+import { csvField, pythonFloat, writeWhole } from '../../simulation/storage/index.ts';
 import { formatExamples } from './flags/examples.ts';
 import { createChoiceOption, integerFlag, listFlag } from './flags/flags.ts';
 import { MEASURES_FLAG, measureNames } from './flags/measure-names.ts';
@@ -28,7 +27,7 @@ import { plainTable } from './terminal/table.ts';
 import { OUTPUT_FLAG, writeTexts } from './terminal/write-texts.ts';
 
 /** The flags of `gossip measure`. */
-export interface MeasureFlags {
+interface MeasureFlags {
   readonly only?: readonly string[];
   /** The folder with custom measures. */
   readonly measures?: string;

@@ -1,7 +1,7 @@
 import { Command, InvalidArgumentError } from 'commander';
 import { inputError } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
-import { serveHost } from '../../cluster/host/server/index.ts';
+import { serveHost } from '../../cluster/host/server/serve-host.ts';
 import { jsonLog } from '../../cluster/http/index.ts';
 import { isLoopback } from '../../cluster/transport/address.ts';
 import type { NodeCode } from '../../model/node/code.ts';

@@ -2,10 +2,11 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { create } from '@bufbuild/protobuf';
 import { Code, ConnectError } from '@connectrpc/connect';
 import { Command } from 'commander';
-import { findSimulations, type Place, writeWhole } from '../../analysis/results/index.ts';
+import type { ResultsLocation } from '../../analysis/results/index.ts';
 import { inputError } from '../../base/errors/index.ts';
 import { GetServerResponseSchema } from '../../base/gen/gossip/v1/simulation_pb.ts';
 import { VERSION } from '../../base/runtime/index.ts';
+import { writeWhole } from '../../simulation/storage/index.ts';
 import { offlineFolder, playgroundFolder } from '../page/server/index.ts';
 import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from './flags/code-folders.ts';
 import { DEFAULT_RESULTS } from './flags/default-results.ts';
@@ -14,13 +15,12 @@ import { openNamedCode } from './flags/named-code.ts';
 import { exportedDocument, type PageParts, playgroundDocument } from './page/document.ts';
 import { gather, openSource } from './page/gather.ts';
 import {
-  createNotFoundError,
-  notice,
-  openPlace,
-  PLACE_ARGUMENT,
+  LOCATION_ARGUMENT,
+  openLocation,
   runStoppable,
-  wantedOf,
-} from './results/place.ts';
+  simulationsNamed,
+} from './results/location.ts';
+import { notice } from './terminal/print.ts';
 
 interface ExportFlags extends CodeFlags {
   readonly output: string;
@@ -37,7 +37,7 @@ export function pageCommand(done: (code: number) => void): Command {
   command
     .command('export')
     .description('write an HTML file that shows and replays stored simulations without a server')
-    .argument('[where]', PLACE_ARGUMENT, DEFAULT_RESULTS)
+    .argument('[where]', LOCATION_ARGUMENT, DEFAULT_RESULTS)
     .argument('[simulation...]', 'names or folders of simulations (default: all)')
     .requiredOption('--output <file>', 'HTML file to write, such as lecture.html')
     .option(...STRATEGIES_FLAG)
@@ -45,8 +45,8 @@ export function pageCommand(done: (code: number) => void): Command {
     .addHelpText('after', formatExamples('gossip page export results --output lecture.html'))
     .action((where: string, names: string[], flags: ExportFlags) =>
       runStoppable(done, async (signal) => {
-        const place = await openPlace(where, signal);
-        await exportPage(place, names, flags, signal).catch(throwInputError);
+        const location = await openLocation(where, signal);
+        await exportPage(location, names, flags, signal).catch(throwInputError);
         return 0;
       }),
     );
@@ -78,14 +78,14 @@ async function readParts(folder: URL, name: string): Promise<PageParts> {
 }
 
 async function exportPage(
-  place: Place,
+  location: ResultsLocation,
   names: readonly string[],
   { output, ...flags }: ExportFlags,
   signal: AbortSignal,
 ): Promise<void> {
-  const folders = await foldersOf(place, names);
+  const folders = await foldersOf(location, names);
   const source = openSource({
-    storage: place.storage,
+    storage: location.storage,
     strategies: openNamedCode(flags),
     ...{ signal, notice },
   });
@@ -109,20 +109,12 @@ async function exportPage(
 }
 
 /** Returns the folders of the named simulations without duplicates, or of all if no name is given. */
-async function foldersOf(place: Place, names: readonly string[]): Promise<string[]> {
-  const folders: string[] = [];
-  const fail = (problem: Error) => {
-    throw problem;
-  };
+async function foldersOf(location: ResultsLocation, names: readonly string[]): Promise<string[]> {
+  const folders = new Set<string>();
   for (const name of names.length === 0 ? [undefined] : names) {
-    const flags = name === undefined ? {} : { simulation: [name] };
-    const before = folders.length;
-    for await (const { folder } of findSimulations(place.storage, wantedOf(place, flags), fail)) {
-      folders.push(folder);
-    }
-    if (folders.length === before) throw createNotFoundError(place, flags);
+    for (const { folder } of await simulationsNamed(location, name)) folders.add(folder);
   }
-  return [...new Set(folders)];
+  return [...folders];
 }
 
 /** Turns an error of the page's service into a GossipError `input`, since its cause is in the exported results. */

@@ -2,11 +2,11 @@ import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { Command } from 'commander';
 import {
+  missingSources,
   packInto,
   packSimulation,
   unpackSimulation,
 } from '../../analysis/results/archive/index.ts';
-import { missingSources } from '../../analysis/results/index.ts';
 import { inputError, shellWord } from '../../base/errors/index.ts';
 import { customCodeOf, type Manifest } from '../../simulation/plan/index.ts';
 import { codeKey, manifestKey, openStorageToWrite } from '../../simulation/storage/index.ts';
@@ -16,14 +16,14 @@ import { createChoiceOption, listFlag, numberFlag } from './flags/flags.ts';
 import { MEASURES_FLAG } from './flags/measure-names.ts';
 import {
   choiceOptions,
-  notice,
+  LOCATION_ARGUMENT,
   oneSimulation,
-  openPlace,
-  PLACE_ARGUMENT,
+  openLocation,
   runInterruptible,
   runStoppable,
-} from './results/place.ts';
-import { printSimulations, type ResultsFlags, writeRuns } from './results/runs.ts';
+} from './results/location.ts';
+import { printSimulations, type ResultsFlags, writeRuns } from './results/print.ts';
+import { notice } from './terminal/print.ts';
 import { OUTPUT_FLAG } from './terminal/write-texts.ts';
 
 interface ExportFlags {
@@ -55,7 +55,7 @@ function printCodeAdvice(place: string, manifest: Manifest): void {
 export function resultsCommand(done: (code: number) => void): Command {
   const command = new Command('results')
     .description('list, export and import stored simulations')
-    .argument('[where]', PLACE_ARGUMENT, DEFAULT_RESULTS);
+    .argument('[where]', LOCATION_ARGUMENT, DEFAULT_RESULTS);
   choiceOptions(command)
     .option('--graph <a,b,…>', 'only these graphs', listFlag)
     .addOption(
@@ -86,35 +86,35 @@ export function resultsCommand(done: (code: number) => void): Command {
         }
         if (flags.measures !== undefined && flags.withMeasures === undefined)
           throw inputError('--measures requires --with-measures, which selects the measures');
-        const place = await openPlace(where, signal);
+        const location = await openLocation(where, signal);
         return flags.format === undefined
-          ? printSimulations(place, flags, signal)
-          : writeRuns(place, flags, signal);
+          ? printSimulations(location, flags, signal)
+          : writeRuns(location, flags, signal);
       }),
     );
   command
     .command('export')
     .description('pack a simulation into one .tar.gz file')
-    .argument('<where>', PLACE_ARGUMENT)
+    .argument('<where>', LOCATION_ARGUMENT)
     .argument('[simulation]', 'name or folder of the simulation, if there are several')
     .option('--output <file>', 'file to write, or - for standard output (default: FOLDER.tar.gz)')
     .option('--without-graphs', 'leave out graph files that the results do not contain')
     .action((where: string, name: string | undefined, flags: ExportFlags) =>
       (flags.output === '-' ? runStoppable : runInterruptible)(done, async (signal) => {
-        const place = await openPlace(where, signal);
-        const simulation = await oneSimulation(place, name);
+        const location = await openLocation(where, signal);
+        const simulation = await oneSimulation(location, name);
         const { folder } = simulation;
         const { withoutGraphs = false } = flags;
-        const more = missingSources(place.storage, simulation, { withoutGraphs, notice });
+        const more = missingSources(location.storage, simulation, { withoutGraphs, notice });
         const options = { signal, more, notice };
         if (flags.output === '-') {
-          await packInto(place.storage, simulation, process.stdout, options).catch(
+          await packInto(location.storage, simulation, process.stdout, options).catch(
             ignoreClosedPipe,
           );
           return 0;
         }
         const file = flags.output ?? `${folder}.tar.gz`;
-        const count = await packSimulation(place.storage, simulation, file, options);
+        const count = await packSimulation(location.storage, simulation, file, options);
         console.log(`${file}: ${folder}, ${count} objects`);
         return 0;
       }),

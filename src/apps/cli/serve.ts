@@ -19,8 +19,9 @@ import { formatExamples } from './flags/examples.ts';
 import { integerFlag, listFlag } from './flags/flags.ts';
 import { credentialsOf, guardToken, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
 import { openPatiently } from './patient-storage.ts';
-import { notice, runInterruptible } from './results/place.ts';
+import { runInterruptible } from './results/location.ts';
 import { exitCodeOf } from './terminal/interruption.ts';
+import { notice } from './terminal/print.ts';
 
 interface ServeFlags extends TlsFlags, CodeFlags {
   readonly results: string;

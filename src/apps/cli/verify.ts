@@ -5,8 +5,8 @@ import {
   drawSample,
   findSimulations,
   finishedRuns,
-  type Place,
   playAgain,
+  type ResultsLocation,
   type StoredRun,
 } from '../../analysis/results/index.ts';
 import { inputError } from '../../base/errors/index.ts';
@@ -20,12 +20,12 @@ import {
   choiceOptions,
   createNotFoundError,
   createProblemCounter,
-  notice,
-  openPlace,
-  PLACE_ARGUMENT,
+  filterOf,
+  LOCATION_ARGUMENT,
+  openLocation,
   runStoppable,
-  wantedOf,
-} from './results/place.ts';
+} from './results/location.ts';
+import { notice } from './terminal/print.ts';
 
 interface VerifyFlags extends ChoiceFlags, CodeFlags {
   readonly sample: number;
@@ -37,7 +37,7 @@ interface VerifyFlags extends ChoiceFlags, CodeFlags {
 export function verifyCommand(done: (code: number) => void): Command {
   const command = new Command('verify')
     .description('repeat a random sample of stored runs and compare the results')
-    .argument('<where>', PLACE_ARGUMENT)
+    .argument('<where>', LOCATION_ARGUMENT)
     .argument('[path...]', 'files and folders with the graphs, if the results do not contain them');
   return choiceOptions(command)
     .option('--sample <n>', 'number of runs to repeat', integerFlag(1, 1e6), 20)
@@ -52,13 +52,13 @@ export function verifyCommand(done: (code: number) => void): Command {
     .addHelpText('after', formatExamples('gossip verify results --sample 100'))
     .action((where: string, paths: string[], flags: VerifyFlags) =>
       runStoppable(done, async (signal) =>
-        verify(await openPlace(where, signal), paths, flags, signal),
+        verify(await openLocation(where, signal), paths, flags, signal),
       ),
     );
 }
 
 async function verify(
-  place: Place,
+  place: ResultsLocation,
   paths: readonly string[],
   flags: VerifyFlags,
   signal: AbortSignal,
@@ -89,7 +89,7 @@ async function verify(
 
 /** Finds the finished runs of simulations with a manifest. */
 async function* repeatable(
-  place: Place,
+  place: ResultsLocation,
   flags: ChoiceFlags,
   failed: ReturnType<typeof createProblemCounter>,
   signal: AbortSignal,
@@ -97,7 +97,7 @@ async function* repeatable(
   const { storage } = place;
   let there = false;
   let without = 0;
-  for await (const simulation of findSimulations(storage, wantedOf(place, flags), failed.add)) {
+  for await (const simulation of findSimulations(storage, filterOf(place, flags), failed.add)) {
     there = true;
     if (simulation.manifest === null) {
       without++;

@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { VERSION } from '../../base/runtime/index.ts';
 import { hostConformance } from '../../engine/host.conformance.ts';
-import { serveHost } from '../host/server/index.ts';
+import { serveHost } from '../host/server/serve-host.ts';
 import { listenAsStranger } from '../transport/stranger.fixture.ts';
 import { openHosts } from './addresses.ts';
 import { openHostOn } from './remote-host.fixture.ts';

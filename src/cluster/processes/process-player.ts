@@ -1,12 +1,11 @@
 import { GossipError } from '../../base/errors/index.ts';
 import { quantileOf } from '../../base/statistics/index.ts';
-import type { Sharing } from '../../simulation/plan/index.ts';
-import { processesFor, RUNS_AT_ONCE, runsFor } from '../../simulation/plan/index.ts';
+import { processesFor, RUNS_AT_ONCE, runsFor, type Sharing } from '../../simulation/plan/index.ts';
 import { type OnRound, playRun } from '../../simulation/run/players/play-run.ts';
 import type { Player, RunSetup } from '../../simulation/run/players/player.ts';
 import type { RunResult, RunTiming } from '../../simulation/run/players/tally.ts';
 import { type Processes, startProcesses } from './processes.ts';
-import { createRemoteHosts, type RemoteHosts } from './remote-host.ts';
+import { createRemoteHosts, type HostsInProcesses } from './remote-host.ts';
 import type { RemoteRun } from './remote-run.ts';
 
 /** How nodes are distributed over local processes. */
@@ -25,13 +24,13 @@ export interface ProcessSettings extends Sharing {
 /** Processes with hosts. They are replaced together if one of them fails. */
 interface Deployment {
   readonly processes: Processes;
-  readonly hosts: RemoteHosts;
+  readonly hosts: HostsInProcesses;
   /** The setup for which the hosts are configured. */
   setup: RunSetup | null;
-  /** Lanes that are free to play a run. */
+  /** Concurrent runs that are free for another repetition. */
   free: RemoteRun[];
   /** Number of runs in progress. */
-  inHand: number;
+  playing: number;
   /** The first failure of a run. It ends the other runs too. */
   failure: unknown;
 }
@@ -46,7 +45,7 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
   const { start = (count, signal) => startProcesses(count, { signal, hostArguments }) } = settings;
   const abort = new AbortController();
   let deployment: Deployment | null = null;
-  let leases: Promise<unknown> = Promise.resolve();
+  let acquisitions: Promise<unknown> = Promise.resolve();
   let wake = () => {};
 
   async function release(): Promise<void> {
@@ -61,25 +60,25 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
     abort.signal.throwIfAborted();
     const { nodesPerHost, signOfLife } = settings;
     const hosts = createRemoteHosts(processes.remotes, nodesPerHost, signOfLife);
-    return { processes, hosts, setup: null, free: [], inHand: 0, failure: null };
+    return { processes, hosts, setup: null, free: [], playing: 0, failure: null };
   }
 
-  /** Waits for a free lane for a run of this setup. Runs of another setup must finish first. */
-  async function place(setup: RunSetup, repetition: number): Promise<[Deployment, RemoteRun]> {
+  /** Waits for a free concurrent run for this setup. Runs of another setup must finish first. */
+  async function acquire(setup: RunSetup, repetition: number): Promise<[Deployment, RemoteRun]> {
     const { nodeCount } = setup.host.graph;
     const count = processesFor(nodeCount, settings);
     for (;;) {
       abort.signal.throwIfAborted();
       deployment ??= await deploy(count);
-      const { failure, processes, inHand, free } = deployment;
+      const { failure, processes, playing, free } = deployment;
       const isReady = deployment.setup === setup && failure === null;
       const run = isReady ? free.find((run) => run.repetition < repetition) : undefined;
       if (run !== undefined) {
         free.splice(free.indexOf(run), 1);
-        deployment.inHand++;
+        deployment.playing++;
         return [deployment, run];
       }
-      if (inHand > 0) {
+      if (playing > 0) {
         await new Promise<void>((resolve) => {
           wake = resolve;
         });
@@ -98,11 +97,11 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
     }
   }
 
-  /** Lanes are given out one after the other, so that each request finds what the one before has prepared. */
-  function lease(setup: RunSetup, repetition: number): Promise<[Deployment, RemoteRun]> {
-    const leased = leases.then(() => place(setup, repetition));
-    leases = leased.catch(() => {});
-    return leased;
+  /** Runs are given out one after the other, so that each request finds what the one before has prepared. */
+  function acquireInOrder(setup: RunSetup, repetition: number): Promise<[Deployment, RemoteRun]> {
+    const acquired = acquisitions.then(() => acquire(setup, repetition));
+    acquisitions = acquired.catch(() => {});
+    return acquired;
   }
 
   async function playOnce(
@@ -111,7 +110,7 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
     replays: number,
     onRound?: OnRound,
   ): Promise<RunResult | null> {
-    const [on, run] = await lease(setup, repetition);
+    const [on, run] = await acquireInOrder(setup, repetition);
     try {
       const begin = performance.now();
       const outcome = await playRun(run, setup.run, repetition, abort.signal, onRound);
@@ -124,7 +123,7 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
       void on.processes.kill();
       throw error;
     } finally {
-      on.inHand--;
+      on.playing--;
       on.free.push(run);
       wake();
     }
@@ -176,7 +175,7 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
       abort.abort(new Error('the player is closed'));
       wake();
       await release();
-      await leases;
+      await acquisitions;
     },
   };
 }

@@ -143,21 +143,21 @@ test('the trace is the same if a fifth of the frames is delayed, lost, duplicate
     },
   ));
 
-test('parallel runs with faults have the same traces as without, also when a lane is reused', () =>
+test('parallel runs with faults have the same traces as without, also when one is reused', () =>
   withHosts(
     (index) => allFaults(index + 7, 0.01),
     () => ENOUGH,
     async (processes) => {
       const remote = createRemoteHosts(processes, 7);
       const what = configuration({ schedule: 'shuffled', memory: 'plain' });
-      const lanes = await remote.configure(what, 4);
-      assert.is(lanes.length, 4);
+      const runs = await remote.configure(what, 4);
+      assert.is(runs.length, 4);
       let next = 1;
       await Promise.all(
-        lanes.map(async (lane) => {
+        runs.map(async (remoteRun) => {
           while (next <= 12) {
             const repetition = next++;
-            assert.equal(await play(lane, repetition), await inMemory(what, repetition));
+            assert.equal(await play(remoteRun, repetition), await inMemory(what, repetition));
           }
         }),
       );

@@ -5,18 +5,23 @@ import type { NodeRange } from '../../engine/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { createBackground } from '../../simulation/run/background.ts';
 import { configureRequest } from './configure-request.ts';
+import { type ProcessWatcher, watchProcesses } from './liveness.ts';
 import type { RemoteProcess } from './remote-process.ts';
-import { createRemoteRun, nameRounds, type RemoteRun, type RunsSettings } from './remote-run.ts';
-import { share } from './shares.ts';
-import { type SignsOfLife, watchProcesses } from './signs-of-life.ts';
+import {
+  createRemoteRun,
+  nameRounds,
+  type RemoteRun,
+  type RunsSettings,
+  share,
+} from './remote-run.ts';
 
 /** All nodes of a graph, on hosts in other processes. */
-export interface RemoteHosts {
+export interface HostsInProcesses {
   /**
    * Assigns nodes to the processes and replaces earlier ones.
    *
    * @param runsAtOnce how many runs can be played at a time
-   * @returns the lanes that play the runs, one run at a time each
+   * @returns that many concurrent runs
    */
   configure(wanted: HostConfiguration, runsAtOnce?: number): Promise<readonly RemoteRun[]>;
 }
@@ -44,7 +49,7 @@ export function createRemoteHosts(
   processes: readonly RemoteProcess[],
   nodesPerHost: number,
   signOfLife = SIGN_OF_LIFE,
-): RemoteHosts {
+): HostsInProcesses {
   let shares: readonly (readonly NodeRange[])[] = [];
   // Later than every epoch so far, even if the clock of an earlier runner was ahead of ours.
   let epoch = processes.reduce((latest, { epoch = 0 }) => Math.max(latest, epoch), Date.now());
@@ -64,7 +69,7 @@ export function createRemoteHosts(
     await calls.end();
   }
 
-  function play(of: bigint, { watch }: SignsOfLife): RunsSettings['play'] {
+  function play(of: bigint, { watch }: ProcessWatcher): RunsSettings['play'] {
     return (request, start) => {
       const calls = processes.map(({ client }) =>
         client.play({ ...request, epoch: of, start: start as number[] }),
@@ -89,13 +94,13 @@ export function createRemoteHosts(
       }));
       const unknown = processes.some(({ isComputing }) => isComputing === undefined);
       const computes = unknown ? graph.neighbors.length * SIGN_OF_LIFE_A_NEIGHBOR : 0;
-      const signs = watchProcesses(named, signOfLife + computes);
-      await signs.watch('before the first round', configureAll(request));
+      const watcher = watchProcesses(named, signOfLife + computes);
+      await watcher.watch('before the first round', configureAll(request));
       const settings: RunsSettings = {
         configuration,
         shares,
         rounds: { runs: 0, rounds: 0 },
-        play: play(BigInt(epoch), signs),
+        play: play(BigInt(epoch), watcher),
         nameOf: (index) => `the host at ${processes[index].client.address}`,
       };
       return Array.from({ length: runsAtOnce }, (_, lane) => createRemoteRun(lane, settings));

@@ -3,6 +3,7 @@ import type * as proto from '../../base/gen/gossip/v1/host_pb.ts';
 import { addTo, createHistogram, type Histogram } from '../../base/statistics/index.ts';
 import type { Host, NodeRange } from '../../engine/index.ts';
 import {
+  addParts,
   type Beginning,
   beginningOf,
   createEnding,
@@ -11,13 +12,13 @@ import {
   type Damage,
   type HostConfiguration,
   hasLedger,
+  type PlayedPart,
   progressOf,
 } from '../../model/index.ts';
-import { countsOf } from '../../model/node/counters.ts';
-import { isComplete, join, type Round, sizeOf } from './shares.ts';
+import { countsOf, NO_COUNTS } from '../../model/node/counters.ts';
 
 /** The cost of the exchanges between hosts in a run, including rounds that were played beyond its end. */
-export interface HostTraffic {
+interface HostTraffic {
   /** Bytes that hosts sent each other, without TCP's overhead. With several runs at a time only their sum is exact. */
   readonly bytes: number;
   /** Exchanges that were retried. With several runs at a time only their sum is exact. */
@@ -27,8 +28,8 @@ export interface HostTraffic {
 }
 
 /**
- * A lane of hosts in other processes that plays one run at a time. Each run must have a later repetition, since that
- * identifies its exchanges. Other lanes play other runs on the same hosts.
+ * One of the concurrent runs on hosts in other processes. Each reset must have a later repetition, since that
+ * identifies its exchanges.
  */
 export interface RemoteRun
   extends Pick<Host, 'reset' | 'play' | 'values' | 'participations' | 'timeOf' | 'damage'> {
@@ -38,7 +39,7 @@ export interface RemoteRun
   traffic(): HostTraffic;
 }
 
-/** Settings that all lanes of some hosts share. */
+/** Settings that all concurrent runs on some hosts share. */
 export interface RunsSettings {
   readonly configuration: HostConfiguration;
   /** The nodes of each process. */
@@ -54,7 +55,7 @@ export interface RunsSettings {
 }
 
 /** Number of finished runs and the sum of their rounds. */
-export interface RoundsPlayed {
+interface RoundsPlayed {
   runs: number;
   rounds: number;
 }
@@ -66,7 +67,7 @@ const MOST_ROUNDS = 64;
 const MORE_ROUNDS = 1 / 8;
 
 /**
- * Creates a lane that plays runs. Hosts play several rounds per call, even a few beyond the end of a run: a call costs
+ * Creates the concurrent run with the index `lane`. Hosts play several rounds per call, even a few beyond the end of a run: a call costs
  * more than a round of few nodes, and rounds after convergence change no result.
  */
 export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun {
@@ -75,7 +76,7 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
   const hasInterest = (behavior?.interest ?? null) !== null;
   const order = createOrder(configuration);
   const faults = createFaults(configuration);
-  const keepsLedger = hasLedger(configuration);
+  const keepsBalance = hasLedger(configuration);
   const ending = until === undefined ? null : createEnding(until, aggregate);
   let repetition = 0;
   let beginning: Beginning = { values: new Float64Array(0), final: 0, allowed: 0 };
@@ -83,7 +84,7 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
   let start: number[] = [];
   let participations: Uint32Array = new Uint32Array(0);
   let damage: Damage = { isDown: () => false, sums: null };
-  let rounds = new Map<number, Round>();
+  let rounds = new Map<number, JoinedRound>();
   let next = FIRST_ROUNDS;
   let played = 0;
   let traffic: HostTraffic = { bytes: 0, retries: 0, latencies: createHistogram() };
@@ -95,7 +96,7 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
       firstRound === 1 ? start : [],
     );
     for (const [index, response] of responses.entries()) {
-      if (isComplete(response, firstRound, next, sizeOf(shares[index]), keepsLedger)) {
+      if (isComplete(response, firstRound, next, sizeOf(shares[index]), keepsBalance)) {
         continue;
       }
       throw new GossipError(
@@ -150,7 +151,7 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
       const progress = ending?.judge(byDefault, values, beginning) ?? byDefault;
       damage = {
         isDown: (node) => ofRound?.isDown(node) ?? false,
-        sums: keepsLedger ? { held: left.held, missing: left.missing } : null,
+        sums: keepsBalance ? { held: left.held, missing: left.missing } : null,
       };
       return { ...countsOf(left), arrivals: left.arrivals, ...progress };
     },
@@ -186,4 +187,75 @@ function sum(before: HostTraffic, responses: readonly proto.PlayResponse[]): Hos
     addTo(latencies, traffic?.latencies ?? []);
   }
   return { bytes, retries, latencies };
+}
+
+/** A round of all nodes, as reported by their hosts. */
+export interface JoinedRound extends PlayedPart {
+  readonly values: Float64Array;
+  readonly participations: Uint32Array;
+  /** See ShardRound. */
+  readonly held: Float64Array;
+  readonly missing: Float64Array;
+}
+
+/**
+ * Splits the nodes into hosts of nodesPerHost nodes and distributes them evenly, in order. Returns the ranges of each
+ * process.
+ */
+export function share(nodeCount: number, nodesPerHost: number, processes: number): NodeRange[][] {
+  const hosts: NodeRange[] = [];
+  for (let first = 0; first < nodeCount; first += nodesPerHost) {
+    hosts.push({ first, end: Math.min(first + nodesPerHost, nodeCount) });
+  }
+  return Array.from({ length: processes }, (_, index) =>
+    hosts.slice(
+      Math.floor((index * hosts.length) / processes),
+      Math.floor(((index + 1) * hosts.length) / processes),
+    ),
+  );
+}
+
+/** Returns the number of nodes in these ranges. */
+function sizeOf(ranges: readonly NodeRange[]): number {
+  return ranges.reduce((sum, { first, end }) => sum + end - first, 0);
+}
+
+/** Checks that a response contains the requested rounds, with all nodes of the host in each. */
+function isComplete(
+  { rounds }: proto.PlayResponse,
+  first: number,
+  count: number,
+  nodes: number,
+  keepsBalance: boolean,
+): boolean {
+  return (
+    rounds.length === count &&
+    rounds.every(
+      ({ round, values, participations, held, missing }, index) =>
+        round === first + index &&
+        [values, participations].every(({ length }) => length === nodes) &&
+        [held, missing].every(({ length }) => length === (keepsBalance ? nodes : 0)),
+    )
+  );
+}
+
+/** Combines the parts of all processes to a round of all nodes. */
+function join(
+  parts: readonly proto.PlayedRound[],
+  shares: readonly (readonly NodeRange[])[],
+  nodeCount: number,
+): JoinedRound {
+  const values = new Float64Array(nodeCount);
+  const participations = new Uint32Array(nodeCount);
+  for (const [index, part] of parts.entries()) {
+    // The ranges of a process are adjacent.
+    const first = shares[index][0]?.first ?? 0;
+    values.set(part.values, first);
+    participations.set(part.participations, first);
+  }
+  const joined = (name: 'held' | 'missing') =>
+    Float64Array.from(parts.flatMap((part) => part[name]));
+  const [held, missing] = [joined('held'), joined('missing')];
+  const sum = addParts(parts.map((part) => ({ ...NO_COUNTS, ...part.counts, ...part })));
+  return { ...sum, values, participations, held, missing };
 }

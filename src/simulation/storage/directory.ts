@@ -109,7 +109,7 @@ async function write(path: string, content: Content): Promise<void> {
 /** Error codes of file systems without hard links. */
 const NO_LINKS = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS'];
 
-/** Moves a file to `file` if nothing exists there. Returns false otherwise. */
+/** Moves a temporary file to `file` if nothing exists there. Returns false otherwise. */
 async function moveIfAbsent(temporary: string, file: string): Promise<boolean> {
   try {
     // Unlike a rename, a link never replaces an existing file.

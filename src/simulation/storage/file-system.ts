@@ -1,7 +1,8 @@
 /** Names of unfinished files, and the removal of those whose process was killed. */
 
 import { createHash, randomBytes } from 'node:crypto';
-import { lstat, mkdir, readdir, stat, unlink, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { lstat, mkdir, readdir, rename, stat, unlink, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
 import { GossipError, inputError } from '../../base/errors/index.ts';
@@ -172,4 +173,38 @@ export function directoryError(
     default:
       return new GossipError('failed', `${cannot}: ${String((error as Error)?.message)}`, cause);
   }
+}
+
+/** Throws GossipError `input` if the folder of a file does not exist. */
+export function checkFolderOf(path: string, cause?: unknown): void {
+  const folder = dirname(path);
+  if (existsSync(folder)) return;
+  throw inputError(`cannot write ${path}: there is no folder ${folder}; create it first`, {
+    cause,
+  });
+}
+
+/**
+ * Writes a file atomically: `write` gets the path of a temporary file, which is then renamed. Throws GossipError if
+ * that fails, and the errors of `write`.
+ */
+export async function writeWhole(
+  path: string,
+  write: (temporary: string) => Promise<void>,
+): Promise<void> {
+  const folder = dirname(path);
+  const temporary = join(folder, temporaryName());
+  try {
+    await removeLeftovers(folder);
+    await write(temporary);
+    await rename(temporary, path);
+  } catch (error) {
+    await unlink(temporary).catch(() => {});
+    if (codeOf(error) === 'ENOENT') checkFolderOf(path, error);
+    throw isOfSystem(error) ? directoryError(error, 'write', path) : error;
+  }
+}
+
+function isOfSystem(error: unknown): boolean {
+  return typeof (error as NodeJS.ErrnoException | null)?.syscall === 'string';
 }

@@ -1,6 +1,12 @@
 export { csvRecords, firstLines } from './csv-records.ts';
 export { createDirectoryStorage } from './directory.ts';
-export { directoryError, removeLeftovers, temporaryName } from './file-system.ts';
+export {
+  checkFolderOf,
+  directoryError,
+  removeLeftovers,
+  temporaryName,
+  writeWhole,
+} from './file-system.ts';
 export { historyWriter } from './history.ts';
 export {
   averageKey,

@@ -8,8 +8,8 @@ import {
   manifestKey,
   runsCsvKey,
   type Storage,
+  writeWhole,
 } from '../../../simulation/storage/index.ts';
-import { writeWhole } from '../output-file.ts';
 import { writeArchive } from './archive.ts';
 import { type ArchivedSimulation, createKindOf } from './object-kind.ts';
 

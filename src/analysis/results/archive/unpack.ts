@@ -2,9 +2,8 @@ import { inputError } from '../../../base/errors/index.ts';
 import type { Manifest } from '../../../simulation/plan/index.ts';
 import { type Storage, timingsCsvKey } from '../../../simulation/storage/index.ts';
 import { type ArchivedObject, readArchive } from './archive.ts';
-import { checkObjects } from './check-objects.ts';
+import { checkObjects, simulationInArchive } from './check.ts';
 import { RANKS, rankOf } from './pack.ts';
-import { simulationInArchive } from './simulation-in-archive.ts';
 
 /**
  * Maximum number of objects to write concurrently, which helps with a remote storage, and their approximate total size.
@@ -62,11 +61,11 @@ async function refuseDifferent(
   folder: string,
   most: number,
 ): Promise<void> {
-  const there = new Set<string>();
-  for await (const key of storage.list(`${folder}/`)) there.add(key);
-  if (there.size === 0) return;
+  const existing = new Set<string>();
+  for await (const key of storage.list(`${folder}/`)) existing.add(key);
+  if (existing.size === 0) return;
   for await (const { key, pieces } of readArchive(file, most)) {
-    if (there.has(key))
+    if (existing.has(key))
       await compare(storage, { key, pieces: await Array.fromAsync(pieces) }, folder);
   }
 }
@@ -115,14 +114,15 @@ async function compare(storage: Storage, { key, pieces }: HeldObject, folder: st
   );
 }
 
-function isEqual(there: Uint8Array | null, pieces: readonly Uint8Array[]): boolean {
+function isEqual(existing: Uint8Array | null, pieces: readonly Uint8Array[]): boolean {
   let end = 0;
   for (const piece of pieces) {
     const begin = end;
     end += piece.length;
-    if (there === null || Buffer.compare(there.subarray(begin, end), piece) !== 0) return false;
+    if (existing === null || Buffer.compare(existing.subarray(begin, end), piece) !== 0)
+      return false;
   }
-  return there?.length === end;
+  return existing?.length === end;
 }
 
 function contentTypeOf(key: string): string {

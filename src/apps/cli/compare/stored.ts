@@ -1,10 +1,19 @@
 import { type Sample, samplesOf } from '../../../analysis/compare/index.ts';
-import { findSimulations, type Place, readRows } from '../../../analysis/results/index.ts';
+import {
+  findSimulations,
+  type ResultsLocation,
+  readRows,
+} from '../../../analysis/results/index.ts';
 import { createKnowledge } from '../../../model/strategies/index.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 import { openNamedCode } from '../flags/named-code.ts';
-import { chosenSimulations } from '../results/chosen.ts';
-import { type ChoiceFlags, createProblemCounter, notice, openPlace } from '../results/place.ts';
+import {
+  type ChoiceFlags,
+  chosenSimulations,
+  createProblemCounter,
+  openLocation,
+} from '../results/location.ts';
+import { notice } from '../terminal/print.ts';
 
 /** Samples read from stored results. */
 export interface StoredResults {
@@ -14,8 +23,11 @@ export interface StoredResults {
 }
 
 /** Opens stored results. Returns null if there are none, as in a folder with graphs. */
-export async function resultsIn(where: string, signal: AbortSignal): Promise<Place | null> {
-  const place = await openPlace(where, signal);
+export async function resultsIn(
+  where: string,
+  signal: AbortSignal,
+): Promise<ResultsLocation | null> {
+  const place = await openLocation(where, signal);
   if (place.folder !== null || where.startsWith('s3://')) return place;
   let isThere = false;
   const wanted = { folder: null, simulations: null, algorithms: null };
@@ -29,7 +41,7 @@ export async function resultsIn(where: string, signal: AbortSignal): Promise<Pla
 
 /** Reads the samples to compare. A simulation that is stored in several places counts once. */
 export async function readSamples(
-  places: readonly Place[],
+  places: readonly ResultsLocation[],
   flags: ChoiceFlags & CodeFlags,
   signal: AbortSignal,
 ): Promise<StoredResults> {

@@ -2,10 +2,9 @@ import { writeFile } from 'node:fs/promises';
 import { extname } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import type { Comparison } from '../../../analysis/compare/index.ts';
-import { checkFolderOf, writeWhole } from '../../../analysis/results/index.ts';
 import { shellWord } from '../../../base/errors/index.ts';
 import type { PlayedSimulation } from '../../../simulation/index.ts';
-import type { Storage } from '../../../simulation/storage/index.ts';
+import { checkFolderOf, type Storage, writeWhole } from '../../../simulation/storage/index.ts';
 import { notice } from '../terminal/print.ts';
 
 /** Names of the flags in WrittenFlags. */

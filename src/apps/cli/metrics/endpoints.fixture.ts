@@ -1,4 +1,4 @@
-import { hostMetrics } from '../../../cluster/host/server/metrics.ts';
+import { hostMetrics } from '../../../cluster/host/server/handler.ts';
 import { createProgressTracker, runnerMetrics } from '../../../cluster/index.ts';
 import { createMetrics } from '../../../cluster/kubernetes/operator/monitoring/metrics.ts';
 import type { PublishedHost } from '../../../cluster/published/node/host.ts';

@@ -1,7 +1,7 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
-import { writeWhole } from '../../../analysis/results/index.ts';
+import { writeWhole } from '../../../simulation/storage/index.ts';
 import { inPieces, printAll } from './print.ts';
 
 /** The flag of all commands that print data or write it to a file. */

@@ -1,3 +1,4 @@
+import { lookup } from 'node:dns/promises';
 import {
   create,
   type DescMessage,
@@ -15,8 +16,9 @@ import {
   type ServiceError,
   status,
 } from '@grpc/grpc-js';
-import { GossipError } from '../../../base/errors/index.ts';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
 import { type Credentials, ROLE_NAMES } from '../../tls/credentials.ts';
+import { parseAddress } from '../../transport/address.ts';
 
 /** Error fields for a stream that the server closed without an error. */
 const ENDED = { code: status.UNAVAILABLE, details: '', metadata: new Metadata() };
@@ -164,4 +166,25 @@ function decoded(message: string): string {
   } catch {
     return message;
   }
+}
+
+/**
+ * Looks up the names in all addresses "host:port".
+ *
+ * @throws GossipError `input`, naming the first address that is invalid or does not resolve
+ */
+export async function resolveAll(addresses: readonly string[]): Promise<void> {
+  await Promise.all(
+    addresses.map(async (address) => {
+      const { host } = parseAddress(address);
+      try {
+        await lookup(host);
+      } catch (cause) {
+        throw inputError(
+          `the host name in ${address} does not resolve (${(cause as Error).message}): use the name or address of an existing machine`,
+          { cause },
+        );
+      }
+    }),
+  );
 }

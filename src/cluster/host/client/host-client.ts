@@ -24,7 +24,7 @@ export interface HostClient {
   readonly check: Unary<typeof Health.method.check>;
   readonly describe: Unary<Methods['describe']>;
   readonly configure: Unary<Methods['configure']>;
-  /** Plays rounds, with one request per lane at a time. The deadline is in milliseconds. */
+  /** Plays rounds, with one request per concurrent run (`lane`) at a time. The deadline is in milliseconds. */
   play(request: MessageInitShape<Methods['play']['input']>, deadline?: number): Promise<Played>;
   readonly stop: Unary<Methods['stop']>;
   /** Cancels pending calls and closes the connection. */
@@ -51,7 +51,7 @@ export function createHostClient(
     credentials,
   });
   const { describe, configure, playEach, stop } = HostService.method;
-  /** The pending request of each lane. */
+  /** The pending request of each concurrent run. */
   const waiting = new Map<number, Waiting>();
   let plays: Stream<Methods['playEach']> | null = null;
 

@@ -33,10 +33,10 @@ export function hostRules(owner: HostOwner): GateRules {
   const misnamed = createNameCheck(owner);
   return {
     certified,
-    judge(asked, path) {
-      const message = misnamed(asked, path);
+    judge(request, path) {
+      const message = misnamed(request, path);
       if (message !== null) return { code: 'permission_denied', message };
-      if (token !== '' && showsToken(asked, token)) return 'authenticated';
+      if (token !== '' && showsToken(request, token)) return 'authenticated';
       if (token === '' || !path.startsWith(SERVICE))
         return certified ? 'authenticated' : 'unauthenticated';
       return {

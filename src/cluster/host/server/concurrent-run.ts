@@ -13,13 +13,11 @@ import {
   TransportError,
 } from '../../transport/index.ts';
 import type { Configured } from './configuration.ts';
-import { exchangedOf, readInto } from './exchanged.ts';
-import { type HostRound, joinRound } from './host-round.ts';
-import { linkToPeers } from './peers.ts';
-import { createPlayedRounds } from './played-rounds.ts';
+import { exchangedOf, linkToPeers, readInto } from './peers.ts';
+import { createPlayedRounds, type HostRound, joinRound } from './rounds.ts';
 
-/** A lane of a process. It plays one run at a time, in parallel with the other lanes. */
-export interface Lane {
+/** One of the runs that a process plays at a time. It is reused for later repetitions. Messages name it by `lane`. */
+export interface ConcurrentRun {
   /** The repetition of the current run; 0 before the first. */
   readonly repetition: number;
   /** The last round played; null before the first of a run. */
@@ -38,8 +36,8 @@ export interface Lane {
   abandon(reason: RefusalReason, message: string): void;
 }
 
-/** Settings and listeners that all lanes share. */
-export interface LaneSettings {
+/** Settings and listeners that all concurrent runs share. */
+export interface ConcurrentRunSettings {
   readonly configured: Configured;
   readonly transport: Transport;
   /** Called when a run begins. */
@@ -53,11 +51,11 @@ const MOST_ROUNDS = 1024;
 const MOST_EARLY = 100_000;
 
 /**
- * Creates a lane without a run.
+ * Creates a concurrent run that has not begun.
  *
- * @param index the index of the lane, from 0
+ * @param index its index, from 0
  */
-export function createLane(index: number, settings: LaneSettings): Lane {
+export function createConcurrentRun(index: number, settings: ConcurrentRunSettings): ConcurrentRun {
   const { configured, transport, onBegin, onReply } = settings;
   const { graph } = configured;
   const played = createPlayedRounds(configured);
@@ -72,7 +70,7 @@ export function createLane(index: number, settings: LaneSettings): Lane {
   /** Exchanges of a run that has begun on other hosts but not here. */
   let early: ((refusal?: TransportError) => void)[] = [];
   /** Exchanges that are waiting for their turn. */
-  const waiting = new Set<(outcome: ExchangeResult) => void>();
+  const waiting = new Set<(result: ExchangeResult) => void>();
   const link = linkToPeers(transport, configured, {
     lane: index,
     run: () => run,
@@ -196,12 +194,12 @@ export function createLane(index: number, settings: LaneSettings): Lane {
  * it can be refused.
  */
 function answerInTime(
-  waiting: Set<(outcome: ExchangeResult) => void>,
+  waiting: Set<(result: ExchangeResult) => void>,
   receive: (reply: (reply: Message) => void) => void,
 ): ExchangeResult | Promise<ExchangeResult> {
   // Most exchanges are answered immediately, and a promise for each would cost more than the exchange.
   let answered: ExchangeReply | null = null;
-  let resolve: ((outcome: ExchangeResult) => void) | null = null;
+  let resolve: ((result: ExchangeResult) => void) | null = null;
   receive((reply) => {
     answered = exchangedOf(reply);
     resolve?.(answered);
@@ -209,9 +207,9 @@ function answerInTime(
   if (answered !== null) return answered;
   return new Promise((settle) => {
     waiting.add(settle);
-    resolve = (outcome) => {
+    resolve = (result) => {
       waiting.delete(settle);
-      settle(outcome);
+      settle(result);
     };
   });
 }

@@ -13,9 +13,8 @@ import { COUNTERS } from '../../../model/node/counters.ts';
 import { slowReader } from '../../http/connect/index.ts';
 import { AGGREGATE_CODES } from '../converters/index.ts';
 import { LARGEST_CONFIGURE } from './access.ts';
-import { answerEach } from './answer-each.ts';
-import type { HostRound } from './host-round.ts';
-import type { Played, SimulationHost } from './simulation-host.ts';
+import type { HostRound } from './rounds.ts';
+import type { RoundsWithTraffic, SimulationHost } from './simulation-host.ts';
 
 /** Properties of the process that the service needs in addition to the nodes. */
 export interface HostProcess {
@@ -39,7 +38,7 @@ export function hostService(
   host: SimulationHost,
   process: HostProcess,
 ): void {
-  const inWords =
+  const withConnectErrors =
     <Request, Response>(answer: (request: Request) => Response | Promise<Response>) =>
     async (request: Request): Promise<Response> => {
       try {
@@ -50,7 +49,7 @@ export function hostService(
     };
 
   const handlers: ServiceImpl<typeof HostService> = {
-    describe: inWords(() => ({
+    describe: withConnectErrors(() => ({
       version: process.version,
       peerPort: process.peerPort,
       epoch: host.configured?.epoch ?? 0n,
@@ -63,16 +62,16 @@ export function hostService(
           ? Aggregate.UNSPECIFIED
           : AGGREGATE_CODES[host.configured.aggregate],
     })),
-    configure: inWords(async (request) => {
+    configure: withConnectErrors(async (request) => {
       await host.configure(request);
       process.useToken(request.token);
       return {};
     }),
-    reset: inWords((request) => {
+    reset: withConnectErrors((request) => {
       host.reset(request);
       return {};
     }),
-    play: inWords(async (request) => playedOf(await host.play(request))),
+    play: withConnectErrors(async (request) => playedOf(await host.play(request))),
     async *playEach(requests) {
       const answer = async ({ play = create(PlayRequestSchema) }: PlayEachRequest) => ({
         lane: play.lane,
@@ -84,16 +83,16 @@ export function hostService(
         throw asConnectError(error);
       }
     },
-    values: inWords(() => ({ nodes: host.last === null ? [] : nodesOf(host.last) })),
-    history: inWords(({ node }) => {
+    values: withConnectErrors(() => ({ nodes: host.last === null ? [] : nodesOf(host.last) })),
+    history: withConnectErrors(({ node }) => {
       const values = host.history(node);
       return {
         values: Array.from(values),
         firstRound: (host.last?.round ?? 0) - values.length + 1,
       };
     }),
-    inspect: inWords(() => host.inspect()),
-    explain: inWords(({ node }) => host.explain(node)),
+    inspect: withConnectErrors(() => host.inspect()),
+    explain: withConnectErrors(({ node }) => host.explain(node)),
     async *watch(_, context) {
       const ended = AbortSignal.any([context.signal, process.stopping]);
       for await (const played of roundsOf(host, ended)) {
@@ -101,7 +100,7 @@ export function hostService(
         yield { epoch, repetition, round, nodes: nodesOf(played) };
       }
     },
-    stop: inWords(({ deadlineMilliseconds }) => {
+    stop: withConnectErrors(({ deadlineMilliseconds }) => {
       process.stop(deadlineMilliseconds || STOP_DEADLINE);
       return {};
     }),
@@ -118,7 +117,10 @@ export function hostService(
 /** The counters that have no field of their own in a round's message. */
 const BY_NAME = COUNTERS.filter((name) => !(name in PlayedRoundSchema.field));
 
-function playedOf({ rounds, traffic }: Played): MessageInitShape<typeof PlayResponseSchema> {
+function playedOf({
+  rounds,
+  traffic,
+}: RoundsWithTraffic): MessageInitShape<typeof PlayResponseSchema> {
   const { sentBytes, retries, latencies } = traffic;
   return {
     traffic: {
@@ -172,4 +174,45 @@ function asConnectError(error: unknown): ConnectError {
     error.message,
     error.code === 'input' ? Code.InvalidArgument : Code.Aborted,
   );
+}
+
+/**
+ * Answers the requests of a stream in parallel and yields each answer as soon as it is ready. Ends after the last
+ * answer once the requests have ended. Throws the first error of a request or an answer.
+ */
+export async function* answerEach<Request, Response>(
+  requests: AsyncIterable<Request>,
+  answer: (request: Request) => Promise<Response>,
+): AsyncGenerator<Response> {
+  const ready: Response[] = [];
+  let failure: { readonly error: unknown } | null = null;
+  let pending = 1; // the reading of requests itself
+  let wake = () => {};
+  const settle = (promise: Promise<unknown>) =>
+    promise
+      .catch((error) => {
+        failure ??= { error };
+      })
+      .finally(() => {
+        pending--;
+        wake();
+      });
+  const read = async () => {
+    for await (const request of requests) {
+      pending++;
+      void settle(answer(request).then((response) => ready.push(response)));
+    }
+  };
+  void settle(read());
+  for (;;) {
+    if (failure !== null) throw (failure as { error: unknown }).error;
+    const response = ready.shift();
+    if (response !== undefined) yield response;
+    else if (pending === 0) return;
+    else {
+      await new Promise<void>((resolve) => {
+        wake = resolve;
+      });
+    }
+  }
 }

@@ -5,15 +5,15 @@ import {
   type ExchangeReply,
   type ExchangeRequest,
   type ExchangeResult,
+  refused,
   type Transport,
   TransportError,
 } from '../../transport/index.ts';
 import type { Configured } from './configuration.ts';
-import { exchangedOf, readInto } from './exchanged.ts';
 
 /** The current run, and listeners for its exchanges. */
-export interface RunInHand {
-  /** The lane of the run. */
+export interface CurrentRun {
+  /** Its index among the concurrent runs. */
   readonly lane: number;
   /** Returns the number of runs so far. Replies to an earlier run are ignored. */
   run(): number;
@@ -30,7 +30,7 @@ export interface RunInHand {
 const EXCHANGE_DEADLINE = 20_000;
 
 /** Creates a link to the hosts of all nodes by their addresses. */
-export function linkToPeers(transport: Transport, to: Configured, pending: RunInHand): Link {
+export function linkToPeers(transport: Transport, to: Configured, current: CurrentRun): Link {
   const peerOf = addresses(to);
 
   function send(
@@ -38,20 +38,20 @@ export function linkToPeers(transport: Transport, to: Configured, pending: RunIn
     request: ExchangeRequest,
     done: (reply: ExchangeReply) => void,
   ): void {
-    const sentIn = pending.run();
-    const onOutcome = (outcome: ExchangeResult) => {
-      if (pending.run() !== sentIn) return;
-      if (outcome instanceof TransportError) pending.fail(unsettled(request, outcome));
-      else done(outcome);
+    const sentIn = current.run();
+    const onResult = (result: ExchangeResult) => {
+      if (current.run() !== sentIn) return;
+      if (result instanceof TransportError) current.fail(unsettled(request, result));
+      else done(result);
     };
-    transport.send(peer, request, onOutcome, EXCHANGE_DEADLINE);
+    transport.send(peer, request, onResult, EXCHANGE_DEADLINE);
   }
 
   const nameOf = (meeting: Meeting) => ({
     ...meeting,
     epoch: Number(to.epoch),
-    lane: pending.lane,
-    repetition: pending.repetition(),
+    lane: current.lane,
+    repetition: current.repetition(),
   });
 
   return {
@@ -59,9 +59,9 @@ export function linkToPeers(transport: Transport, to: Configured, pending: RunIn
       const sentAt = performance.now();
       const request = { ...nameOf(meeting), ...exchangedOf(message), pickOnly: false };
       send(peerOf(meeting.partner), request, (answer) => {
-        pending.onReply(sentAt);
-        const reply = readInto(pending.createMessage(), answer);
-        if (reply instanceof TransportError) pending.fail(unsettled(request, reply));
+        current.onReply(sentAt);
+        const reply = readInto(current.createMessage(), answer);
+        if (reply instanceof TransportError) current.fail(unsettled(request, reply));
         else onReply(reply);
       });
     },
@@ -115,4 +115,27 @@ function peersToTell(
   const isInformed = isAsked && holderOf(partner) !== holderOf(initiator);
   if (isInformed) told.delete(holderOf(partner).address);
   return [...told];
+}
+
+/** Returns a message of a node as the numbers and flags that hosts send each other. */
+export function exchangedOf({ numbers, flags }: Message): ExchangeReply {
+  const [value = 0, ...further] = numbers;
+  return { value, ...(further.length > 0 && { further }), ...(flags !== 0 && { flags }) };
+}
+
+/** Fills `message` with received numbers and flags. Returns an error if it has another length. */
+export function readInto(
+  message: Message,
+  { value, further = [], flags = 0 }: ExchangeReply,
+): Message | TransportError {
+  if (1 + further.length !== message.numbers.length) {
+    return refused(
+      'unspecified',
+      `an exchange of this simulation has ${message.numbers.length} numbers, not ${1 + further.length}`,
+    );
+  }
+  message.flags = flags;
+  message.numbers.set(further, 1);
+  message.numbers[0] = value;
+  return message;
 }

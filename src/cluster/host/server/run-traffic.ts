@@ -13,15 +13,15 @@ export interface RunTraffic {
 
 /** Measures the traffic of a transport: latencies per run, and everything else for all runs together. */
 export interface TrafficMeter {
-  /** Must be called when a run begins in a lane. */
-  begin(lane: number): void;
-  /** Must be called when an exchange of a lane is answered, with the time at which it was sent (performance.now()). */
-  onReply(lane: number, sentAt: number): void;
+  /** Must be called with the index of a concurrent run when it begins. */
+  begin(run: number): void;
+  /** Must be called when an exchange of a run is answered, with the time at which it was sent (performance.now()). */
+  onReply(run: number, sentAt: number): void;
   /**
-   * Returns the latencies of a lane's run since the last call for this lane, and the other numbers since the last call
-   * for any lane.
+   * Returns the latencies of a run since the last call for it, and the other numbers since the last call
+   * for any run.
    */
-  take(lane: number): RunTraffic;
+  take(run: number): RunTraffic;
 }
 
 /** Creates a meter for a transport. */
@@ -29,21 +29,21 @@ export function createTrafficMeter(transport: Transport): TrafficMeter {
   const histograms: Histogram[] = [];
   let before = { sentBytes: 0, retries: 0 };
   return {
-    begin(lane) {
-      histograms[lane] = createHistogram();
+    begin(run) {
+      histograms[run] = createHistogram();
     },
-    onReply(lane, sentAt) {
-      countIn(histograms[lane], (performance.now() - sentAt) * 1000);
+    onReply(run, sentAt) {
+      countIn(histograms[run], (performance.now() - sentAt) * 1000);
     },
-    take(lane) {
+    take(run) {
       const { sentBytes, retries } = transport.traffic;
       const taken = {
         sentBytes: sentBytes - before.sentBytes,
         retries: retries - before.retries,
-        latencies: histograms[lane],
+        latencies: histograms[run],
       };
       before = { sentBytes, retries };
-      histograms[lane] = createHistogram();
+      histograms[run] = createHistogram();
       return taken;
     },
   };

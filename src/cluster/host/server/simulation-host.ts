@@ -3,10 +3,12 @@ import { inputError } from '../../../base/errors/index.ts';
 import type {
   ConfigureRequest,
   ExplainResponseSchema,
+  InspectedNodeSchema,
   InspectResponseSchema,
   PlayRequest,
   ResetRequest,
 } from '../../../base/gen/gossip/v1/host_pb.ts';
+import type { Shards } from '../../../engine/index.ts';
 import { loadBehavior, type NodeCode } from '../../../model/node/code.ts';
 import { openCode } from '../../../simulation/plugins/index.ts';
 import {
@@ -15,14 +17,14 @@ import {
   refused,
   type Transport,
 } from '../../transport/index.ts';
-import { createLane, type Lane } from './concurrent-run.ts';
+import { exchangeOf, explanationOf, nameOf, neighborsOf } from '../converters/index.ts';
+import { type ConcurrentRun, createConcurrentRun } from './concurrent-run.ts';
 import { type Configured, parseBehavior, parseConfiguration } from './configuration.ts';
-import { type HostRound, indexOf } from './host-round.ts';
-import { explainNode, inspectNodes } from './inspection.ts';
+import { type HostRound, indexOf } from './rounds.ts';
 import { createTrafficMeter, type RunTraffic } from './run-traffic.ts';
 
 /** Rounds with their traffic. */
-export interface Played {
+export interface RoundsWithTraffic {
   readonly rounds: readonly HostRound[];
   readonly traffic: RunTraffic;
 }
@@ -37,7 +39,7 @@ export interface SimulationHost {
   configure(request: ConfigureRequest): Promise<void>;
   reset(request: ResetRequest): void;
   /** Plays rounds; rejects if an exchange fails. */
-  play(request: PlayRequest): Promise<Played>;
+  play(request: PlayRequest): Promise<RoundsWithTraffic>;
   /**
    * Returns the values of a node after each round of the latest run, with the start value first. In long runs only the
    * last rounds are kept. Throws GossipError for a node on another host.
@@ -70,21 +72,21 @@ export function createSimulationHost(
   const meter = createTrafficMeter(transport);
   const watchers = new Set<(round: HostRound) => void>();
   let configured: Configured | null = null;
-  let lanes: readonly Lane[] = [];
-  /** The lane of the latest run. */
-  let latest: Lane | null = null;
+  let runs: readonly ConcurrentRun[] = [];
+  /** The run that began last. */
+  let latest: ConcurrentRun | null = null;
 
-  function laneOf({ epoch, lane }: Pick<PlayRequest, 'epoch' | 'lane'>): Lane {
+  function runOf({ epoch, lane }: Pick<PlayRequest, 'epoch' | 'lane'>): ConcurrentRun {
     if (configured === null) throw inputError('this host is not configured');
     if (epoch !== configured.epoch) {
       throw inputError(`epoch ${epoch} is not the configured epoch, ${configured.epoch}`);
     }
-    if (lane < lanes.length) return lanes[lane];
-    throw inputError(`lane ${lane} does not exist: this host has ${lanes.length}, numbered from 0`);
+    if (lane < runs.length) return runs[lane];
+    throw inputError(`lane ${lane} does not exist: this host has ${runs.length}, numbered from 0`);
   }
 
-  /** Returns the lane that users inspect. Throws for a node on another host. */
-  function laneWith(node: number): Lane {
+  /** Returns the run that users inspect. Throws for a node on another host. */
+  function runWith(node: number): ConcurrentRun {
     if (indexOf(node, configured?.ranges ?? []) < 0) {
       throw inputError(`node ${node} is not on this host`);
     }
@@ -110,46 +112,87 @@ export function createSimulationHost(
           `epoch ${next.epoch} must be later than the configured epoch, ${configured.epoch}`,
         );
       }
-      for (const lane of lanes) lane.abandon('old-epoch', 'the host was reconfigured');
+      for (const run of runs) run.abandon('old-epoch', 'the host was reconfigured');
       configured = next;
       latest = null;
-      lanes = Array.from({ length: next.runsAtOnce }, (_, index) =>
-        createLane(index, {
+      runs = Array.from({ length: next.runsAtOnce }, (_, index) =>
+        createConcurrentRun(index, {
           configured: next,
           transport,
           onBegin() {
             meter.begin(index);
-            latest = lanes[index];
+            latest = runs[index];
           },
           onReply: (sentAt) => meter.onReply(index, sentAt),
         }),
       );
     },
-    reset: (request) => laneOf(request).begin(request),
+    reset: (request) => runOf(request).begin(request),
     async play(request) {
-      const rounds = await laneOf(request).play(request);
+      const rounds = await runOf(request).play(request);
       for (const round of rounds) for (const watcher of watchers) watcher(round);
       return { rounds, traffic: meter.take(request.lane) };
     },
-    history: (node) => laneWith(node).history(node),
+    history: (node) => runWith(node).history(node),
     inspect: () => ({
       epoch: configured?.epoch ?? 0n,
       repetition: latest?.repetition ?? 0,
       round: latest?.last?.round ?? 0,
       nodes: configured === null || latest === null ? [] : inspectNodes(configured, latest.shards),
     }),
-    explain: (node) => explainNode(configured!, laneWith(node).shards, node),
+    explain: (node) => explainNode(configured!, runWith(node).shards, node),
     watch(onRound) {
       watchers.add(onRound);
       return () => watchers.delete(onRound);
     },
     answer(request) {
-      // An existing lane refuses requests for unknown lanes, after it has checked everything else.
-      const lane = lanes[request.lane] ?? lanes[0];
-      return lane?.answer(request) ?? refused('not-configured', 'this host is not configured');
+      // The first run refuses requests for unknown ones, after it has checked everything else.
+      const run = runs[request.lane] ?? runs[0];
+      return run?.answer(request) ?? refused('not-configured', 'this host is not configured');
     },
     stop() {
-      for (const lane of lanes) lane.abandon('stopping', 'the host has stopped');
+      for (const run of runs) run.abandon('stopping', 'the host has stopped');
     },
   };
+}
+
+/** Returns the current state of the nodes of this process; empty before the first run. */
+function inspectNodes(
+  configured: Configured,
+  shards: Shards,
+): MessageInitShape<typeof InspectedNodeSchema>[] {
+  const nodes: MessageInitShape<typeof InspectedNodeSchema>[] = [];
+  for (const { first, end } of configured.ranges) {
+    for (let node = first; node < end; node++) {
+      const state = shards.shardOf(node)?.look(node);
+      if (state === undefined) continue;
+      const { value, participations, last, initiated } = state;
+      nodes.push({
+        node,
+        name: nameOf(configured, node),
+        value,
+        participations,
+        neighbors: neighborsOf(configured, node, shards.weightsOf(node)),
+        lastExchange: last === null ? undefined : exchangeOf(configured, last, initiated),
+      });
+    }
+  }
+  return nodes;
+}
+
+/**
+ * Explains the last pick of a node.
+ *
+ * @throws GossipError `input` if the node has not picked yet or is on another host
+ */
+function explainNode(
+  configured: Configured,
+  shards: Shards,
+  node: number,
+): MessageInitShape<typeof ExplainResponseSchema> {
+  const pick = shards.explain(node, (other) => nameOf(configured, other));
+  if (pick === null) {
+    throw inputError(`node ${nameOf(configured, node)} has not initiated an exchange in this run`);
+  }
+  return explanationOf(configured, node, pick);
 }

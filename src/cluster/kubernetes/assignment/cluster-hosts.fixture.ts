@@ -1,5 +1,5 @@
 import { VERSION } from '../../../base/runtime/version.ts';
-import { type HostOptions, type ServedHost, serveHost } from '../../host/server/index.ts';
+import { type HostOptions, type ServedHost, serveHost } from '../../host/server/serve-host.ts';
 
 /**
  * For tests: hosts on different addresses of this machine with the same port, like pods, and a name server for them.

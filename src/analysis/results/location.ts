@@ -1,9 +1,9 @@
 import { basename, dirname, resolve } from 'node:path';
 import { manifestKey, type Storage } from '../../simulation/storage/index.ts';
-import { runOfKey } from './run-key.ts';
+import { runOfKey } from './stored-run.ts';
 
 /** A storage, or the folder of one simulation in it. */
-export interface Place {
+export interface ResultsLocation {
   readonly storage: Storage;
   /** Folder of the simulation; null: the whole storage. */
   readonly folder: string | null;
@@ -13,7 +13,7 @@ export interface Place {
 export async function openResults(
   where: string,
   open: (where: string) => Promise<Storage>,
-): Promise<Place> {
+): Promise<ResultsLocation> {
   const storage = await open(where);
   const split = splitWhere(where);
   if (split === null || !(await isSimulation(storage, split.folder))) {

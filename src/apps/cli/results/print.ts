@@ -1,19 +1,108 @@
+import { availableParallelism } from 'node:os';
 import {
+  csvLines,
   differingFields,
   type Fields,
+  fieldsOf,
+  jsonLines,
+  type ResultsLocation,
   type RunsTable,
+  runsTable,
   type StoredSimulation,
   textOf,
+  withMeasures,
 } from '../../../analysis/results/index.ts';
-import { visibleLine } from '../../../base/errors/index.ts';
-import { type DescribedRow, RUN_COLUMNS } from '../../../simulation/storage/index.ts';
+import { writeParquet } from '../../../analysis/results/parquet.ts';
+import { inputError, visibleLine } from '../../../base/errors/index.ts';
+import { knownMeasures, loadMeasures } from '../../../graph/measures/index.ts';
+import { type DescribedRow, RUN_COLUMNS, writeWhole } from '../../../simulation/storage/index.ts';
+import { measureNames } from '../flags/measure-names.ts';
+import { notice } from '../terminal/print.ts';
 import { plainTable } from '../terminal/table.ts';
+import { writeTexts } from '../terminal/write-texts.ts';
+import { type ChoiceFlags, chosenSimulations, createProblemCounter } from './location.ts';
+
+/** The flags of `gossip results`. */
+export interface ResultsFlags extends ChoiceFlags {
+  readonly format?: 'table' | 'csv' | 'json' | 'parquet';
+  readonly output?: string;
+  readonly withMeasures?: readonly string[];
+  /** The folder with custom measures. */
+  readonly measures?: string;
+}
+
+/** Prints a table of the simulations and returns the exit code. */
+export async function printSimulations(
+  location: ResultsLocation,
+  flags: ResultsFlags,
+  signal: AbortSignal,
+): Promise<number> {
+  const failed = createProblemCounter();
+  const simulations: ListedSimulation[] = [];
+  for await (const { manifest, ...simulation } of chosenSimulations(location, flags, failed)) {
+    signal.throwIfAborted();
+    simulations.push({ ...simulation, fields: fieldsOf({ manifest }) });
+  }
+  if (simulations.length > 0) console.log(simulationsTable(simulations));
+  return failed.count === 0 ? 0 : 1;
+}
+
+/** Writes all runs as one table and returns the exit code. */
+export async function writeRuns(
+  location: ResultsLocation,
+  flags: ResultsFlags,
+  signal: AbortSignal,
+): Promise<number> {
+  const { format, output } = flags;
+  const failed = createProblemCounter();
+  const simulations: StoredSimulation[] = [];
+  for await (const found of chosenSimulations(location, flags, failed)) {
+    signal.throwIfAborted();
+    simulations.push(withoutCommunities(found));
+  }
+  const { storage } = location;
+  const plain = runsTable(storage, simulations, flags.graph ?? null);
+  const known = knownMeasures(flags.measures);
+  const names = measureNames('--with-measures', flags.withMeasures ?? [], known);
+  const read =
+    names.length === 0
+      ? plain
+      : withMeasures(plain, storage, simulations, await loadMeasures(known, names), {
+          jobs: availableParallelism(),
+          notice,
+        });
+  const table = { ...read, rows: until(signal, read.rows) };
+  if (format === 'parquet') {
+    if (output === undefined) throw inputError('--format parquet requires --output <file>');
+    await writeWhole(output, (temporary) => writeParquet(temporary, table));
+  } else {
+    const texts =
+      format === 'csv' ? csvLines(table) : format === 'json' ? jsonLines(table) : runTables(table);
+    await writeTexts(output, texts);
+  }
+  return failed.count === 0 ? 0 : 1;
+}
+
+/** Removes the communities from a manifest to save memory, since many simulations are held at once. */
+function withoutCommunities(simulation: StoredSimulation): StoredSimulation {
+  const { manifest } = simulation;
+  if (manifest === null) return simulation;
+  for (const graph of manifest.graphs) graph.communities = null;
+  return simulation;
+}
+
+async function* until<T>(signal: AbortSignal, items: AsyncIterable<T>): AsyncGenerator<T> {
+  for await (const item of items) {
+    signal.throwIfAborted();
+    yield item;
+  }
+}
 
 /** A listed simulation with the fields of its manifest. */
 export type ListedSimulation = Omit<StoredSimulation, 'manifest'> & { readonly fields: Fields };
 
 /** Formats simulations as a table. A column names the fields in which simulations with the same name differ. */
-export function simulationsTable(simulations: readonly ListedSimulation[]): string {
+function simulationsTable(simulations: readonly ListedSimulation[]): string {
   const head = ['simulation', 'id', 'algorithm', 'graphs', 'runs', 'seed', 'when'];
   const apart = differences(simulations);
   const isShown = apart.some((text) => text !== '');
@@ -58,7 +147,7 @@ const TEXTS: readonly string[] = ['simulation', 'graph', 'algorithm'];
 /**
  * Formats runs as tables of at most 1,000 rows each, since the widths of columns are known only after all their rows.
  */
-export async function* runTables({ telling, rows }: RunsTable): AsyncGenerator<string> {
+async function* runTables({ telling, rows }: RunsTable): AsyncGenerator<string> {
   const columns = [...RUN_COLUMNS, ...telling.map(({ name }) => name)];
   let batch: DescribedRow[] = [];
   for await (const row of rows) {

@@ -1,5 +1,11 @@
+import { GossipError } from '../../base/errors/index.ts';
 import { type Manifest, runsPerBlockOf } from '../../simulation/plan/index.ts';
-import { blockKey, blockOfKey, blockOfPlace } from '../../simulation/storage/index.ts';
+import {
+  blockKey,
+  blockOfKey,
+  blockOfPlace,
+  type Storage,
+} from '../../simulation/storage/index.ts';
 
 /** A run, identified by the key of one of its objects. */
 export interface StoredRun {
@@ -50,11 +56,21 @@ export function publishedFolder({ folder, key, kind }: StoredRun): string {
  * Checks whether a key belongs to the layout that the manifest defines for finished runs. Blocks of another size, or
  * separate runs besides blocks, are duplicates of the same runs from an earlier manifest.
  */
-export function isKept(manifest: Manifest | null, key: string): boolean {
+export function isInLayout(manifest: Manifest | null, key: string): boolean {
   if (manifest === null) return true;
   const size = runsPerBlockOf(manifest);
   const block = blockOfKey(key);
   if (block === null) return size === null;
   const runs = manifest.executions.length * manifest.spec.repetitions;
   return size !== null && blockKey(blockOfPlace(block, block.first, size, runs)) === key;
+}
+
+/** Returns an object from a listing. Throws GossipError `failed` if it was removed in the meantime. */
+export async function objectOf(storage: Storage, key: string): Promise<Uint8Array> {
+  const bytes = await storage.get(key);
+  if (bytes !== null) return bytes;
+  throw new GossipError(
+    'failed',
+    `${storage.describe()}/${key} does not exist or was removed in the meantime; try again`,
+  );
 }

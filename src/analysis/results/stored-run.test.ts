@@ -12,7 +12,7 @@ import {
   runsCsvKey,
   summaryKey,
 } from '../../simulation/storage/index.ts';
-import { publishedFolder, runOfKey } from './run-key.ts';
+import { publishedFolder, runOfKey } from './stored-run.ts';
 
 // Names that look like other parts of a key.
 const word = fc.constantFrom('a', 'exec-1', 'run-2', '0', 'b-1', 'x.y', 'rounds', 'run.json');

@@ -2,9 +2,9 @@ import type { Command } from 'commander';
 import {
   findSimulations,
   openResults,
-  type Place,
+  type ResultsLocation,
+  type SimulationFilter,
   type StoredSimulation,
-  type Wanted,
 } from '../../../analysis/results/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { openStorage } from '../../../simulation/storage/index.ts';
@@ -12,10 +12,8 @@ import { listFlag } from '../flags/flags.ts';
 import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
 import { notice } from '../terminal/print.ts';
 
-export { notice };
-
 /** The description of the argument that names stored results. */
-export const PLACE_ARGUMENT =
+export const LOCATION_ARGUMENT =
   'results folder, s3://bucket[/prefix], or the folder of one simulation in it';
 
 /** Flags that select simulations. */
@@ -33,13 +31,16 @@ export function choiceOptions(command: Command): Command {
     .option('--algorithm <a,b,…>', 'only these algorithms', listFlag);
 }
 
-/** Returns which simulations of a place the flags select. */
-export function wantedOf({ folder }: Place, { simulation, algorithm }: ChoiceFlags): Wanted {
+/** Returns which simulations of a location the flags select. */
+export function filterOf(
+  { folder }: ResultsLocation,
+  { simulation, algorithm }: ChoiceFlags,
+): SimulationFilter {
   return { folder, simulations: simulation ?? null, algorithms: algorithm ?? null };
 }
 
 /** Opens the results folder, bucket or simulation folder that an argument names. */
-export function openPlace(where: string, signal: AbortSignal): Promise<Place> {
+export function openLocation(where: string, signal: AbortSignal): Promise<ResultsLocation> {
   return openResults(where, (name) => openStorage(name, process.env, { notice, signal }));
 }
 
@@ -83,20 +84,23 @@ export function createProblemCounter() {
   return found;
 }
 
-/** Returns the error for a place in which no simulation matches the flags. */
-export function createNotFoundError({ storage, folder }: Place, flags: ChoiceFlags): Error {
-  const place = folder === null ? storage.describe() : `${storage.describe()}/${folder}`;
+/** Returns the error for a location in which no simulation matches the flags. */
+export function createNotFoundError(
+  { storage, folder }: ResultsLocation,
+  flags: ChoiceFlags,
+): Error {
+  const where = folder === null ? storage.describe() : `${storage.describe()}/${folder}`;
   const { simulation, algorithm, graph } = flags;
   if (simulation === undefined && algorithm === undefined && graph === undefined) {
     return inputError(
-      `there is no simulation in ${place}: name the folder or s3://bucket that was used as --results`,
+      `there is no simulation in ${where}: name the folder or s3://bucket that was used as --results`,
     );
   }
   const names = simulation === undefined ? '' : ` ${simulation.join(' or ')}`;
   const algorithms = algorithm === undefined ? '' : ` with ${algorithm.join(' or ')}`;
   const graphs = graph === undefined ? '' : ` on the graph ${graph.join(' or ')}`;
   return inputError(
-    `there is no simulation${names}${algorithms}${graphs} in ${place}; gossip results ${place} lists all simulations`,
+    `there is no simulation${names}${algorithms}${graphs} in ${where}; gossip results ${where} lists all simulations`,
   );
 }
 
@@ -104,21 +108,60 @@ export function createNotFoundError({ storage, folder }: Place, flags: ChoiceFla
  * Returns the only simulation, or the only one with this name. Throws GossipError `input` if there is none or several.
  */
 export async function oneSimulation(
-  place: Place,
+  location: ResultsLocation,
   name: string | undefined,
 ): Promise<StoredSimulation> {
-  const flags = name === undefined ? {} : { simulation: [name] };
-  const found: StoredSimulation[] = [];
-  const fail = (problem: Error) => {
-    throw problem;
-  };
-  for await (const simulation of findSimulations(place.storage, wantedOf(place, flags), fail)) {
-    found.push(simulation);
-  }
+  const found = await simulationsNamed(location, name);
   if (found.length === 1) return found[0];
-  if (found.length === 0) throw createNotFoundError(place, flags);
   const folders = found.slice(0, 20).map(({ folder }) => folder);
   throw inputError(
-    `there are ${found.length} simulations${name === undefined ? '' : ` with the name ${name}`} in ${place.storage.describe()}: name the folder of one: ${folders.join(', ')}${found.length > 20 ? ' …' : ''}`,
+    `there are ${found.length} simulations${name === undefined ? '' : ` with the name ${name}`} in ${location.storage.describe()}: name the folder of one: ${folders.join(', ')}${found.length > 20 ? ' …' : ''}`,
   );
+}
+
+/** Returns the simulations with this name, or all. Throws GossipError `input` if there is none, or one is invalid. */
+export async function simulationsNamed(
+  location: ResultsLocation,
+  name: string | undefined,
+): Promise<StoredSimulation[]> {
+  const flags = name === undefined ? {} : { simulation: [name] };
+  const found = await Array.fromAsync(
+    findSimulations(location.storage, filterOf(location, flags), (problem) => {
+      throw problem;
+    }),
+  );
+  if (found.length === 0) throw createNotFoundError(location, flags);
+  return found;
+}
+
+/**
+ * Finds the simulations that flags select. Prints a notice for names without a match, and throws GossipError `input` at
+ * the end if nothing matches at all.
+ */
+export async function* chosenSimulations(
+  location: ResultsLocation,
+  flags: ChoiceFlags,
+  failed: ReturnType<typeof createProblemCounter>,
+): AsyncGenerator<StoredSimulation> {
+  const { simulation, algorithm, graph } = flags;
+  const found = { simulation: new Set(), algorithm: new Set(), graph: new Set() };
+  for await (const one of findSimulations(
+    location.storage,
+    filterOf(location, flags),
+    failed.add,
+  )) {
+    if (graph !== undefined && !one.graphs.some((name) => graph.includes(name))) continue;
+    found.simulation.add(one.name).add(one.folder);
+    found.algorithm.add(one.algorithm);
+    for (const name of one.graphs) found.graph.add(name);
+    yield one;
+  }
+  if (found.algorithm.size === 0) {
+    if (failed.count === 0) throw createNotFoundError(location, flags);
+    return;
+  }
+  for (const [flag, names = []] of Object.entries({ simulation, algorithm, graph })) {
+    const missing = names.filter((name) => !found[flag as keyof typeof found].has(name));
+    if (missing.length > 0) notice(`--${flag}: nothing matches ${missing.join(', ')}`);
+  }
 }

@@ -4,7 +4,7 @@ import { GossipError } from '../../base/errors/index.ts';
 import type { RemoteProcess } from './remote-process.ts';
 
 /** Watches processes during calls to them. It notices a dead or hanging process long before the deadline of a call. */
-export interface SignsOfLife {
+export interface ProcessWatcher {
   /**
    * Returns the result of the calls. Fails as soon as a call fails or a process is found dead or hanging.
    *
@@ -20,7 +20,7 @@ const MOST_NAMED = 3;
 /** The pause between two checks of the processes, as a share of the time that they have to answer. */
 const PAUSE = 1 / 5;
 /** How long a process that did not answer is called again and its processor time watched, in milliseconds. */
-const LOOK = 1500;
+const RECHECK = 1500;
 
 /**
  * Creates a watcher of processes.
@@ -31,7 +31,7 @@ const LOOK = 1500;
 export function watchProcesses(
   processes: readonly (RemoteProcess & { readonly name: string })[],
   patience: number,
-): SignsOfLife {
+): ProcessWatcher {
   const waiting = new Set<(said: string) => void>();
   let isWatching = false;
 
@@ -46,11 +46,11 @@ export function watchProcesses(
     if (ended !== null || silence === null) return { ended, isSilent: false };
     // On a busy machine, the answer may have arrived while this program could not read it.
     const [answersNow, computes] = await Promise.all([
-      client.describe({}, LOOK).then(
+      client.describe({}, RECHECK).then(
         () => true,
         (error) => silenceOf(error) === null,
       ),
-      isComputing?.(LOOK),
+      isComputing?.(RECHECK),
     ]);
     return { ended, isSilent: !answersNow && !computes };
   }
@@ -68,7 +68,7 @@ export function watchProcesses(
     return said.join('; ') + (more > 0 ? `; and ${more} more` : '');
   }
 
-  async function look(): Promise<void> {
+  async function keepChecking(): Promise<void> {
     if (isWatching) return;
     isWatching = true;
     while (waiting.size > 0) {
@@ -94,7 +94,7 @@ export function watchProcesses(
           },
           async (error) => fail((await missing()) || error.message, error),
         );
-        void look();
+        void keepChecking();
       });
     },
   };

@@ -1,17 +1,17 @@
-import { graphText, readCode } from '../../simulation/index.ts';
-import { customCodeOf } from '../../simulation/plan/index.ts';
-import { codeKey, graphKey, type Storage } from '../../simulation/storage/index.ts';
-import type { PackedObject } from './archive/pack.ts';
-import { fromFile } from './graphs.ts';
-import { rebuiltGraph } from './rebuilt-graph.ts';
-import type { StoredSimulation } from './simulations.ts';
+import { graphText, readCode } from '../../../simulation/index.ts';
+import { customCodeOf } from '../../../simulation/plan/index.ts';
+import { codeKey, graphKey, type Storage } from '../../../simulation/storage/index.ts';
+import { fromFile } from '../graphs.ts';
+import { rebuiltGraph } from '../rebuilt-graph.ts';
+import type { StoredSimulation } from '../simulations.ts';
+import type { PackedObject } from './pack.ts';
 
 /** An import of another file in custom code. Type imports are ignored, because they do not exist at run time. */
 const IMPORT =
   /\b(?:import|export)\b(?!\s*type\b)(?:[\w\s{},*$]{0,1000}\bfrom)?[\s(]{0,9}['"]\.\.?\//;
 
 /** Options for completing an archive. */
-export interface MissingSourcesOptions {
+interface MissingSourcesOptions {
   /** Whether to omit graphs that are not stored. */
   readonly withoutGraphs: boolean;
   readonly notice: (text: string) => void;

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
-import { refuseWithoutFiles } from './open-files.ts';
+import { refuseWithoutFiles } from './on-processes.ts';
 
 test('refuses more processes than the limit of open files allows, and names the fix', () => {
   refuseWithoutFiles(1);

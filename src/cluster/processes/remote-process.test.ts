@@ -3,7 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 
 test('a program that only waits for a check does not end before its answer', () => {
-  const script = `import('${import.meta.resolve('./is-computing.ts')}')
+  const script = `import('${import.meta.resolve('./remote-process.ts')}')
     .then(({ computingOf }) => computingOf(1)?.(200))
     .then(() => console.log('answered'))`;
   const args = ['Deno' in globalThis ? 'eval' : '--eval', script];

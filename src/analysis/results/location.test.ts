@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Storage } from '../../simulation/storage/index.ts';
+import { openResults } from './location.ts';
 import { memoryStorage, ownObjects, publishedObjects } from './storage.fixture.ts';
-import { openResults } from './where.ts';
 
 const PUBLISHED = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';
 const own = ownObjects('own', ['a'], 2);

@@ -1,1 +1,0 @@
-export { type HostOptions, type ServedHost, serveHost } from './serve-host.ts';
