@@ -1,7 +1,6 @@
 import { type BehaviorTexts, PLAIN_TEXTS } from '../behavior-texts.ts';
 import type { ComparedGraph } from '../compared-graph.ts';
 import type { ComparedSeries } from '../compared-series.ts';
-import type { Comparison } from '../comparison.ts';
 
 /** The data that a row's name is built from. */
 export interface Named {
@@ -27,7 +26,7 @@ export interface Names {
 }
 
 /** Creates names that are consistent over all tables of a comparison. */
-export function createNames({ graphs }: Pick<Comparison, 'graphs'>): Names {
+export function createNames({ graphs }: { readonly graphs: readonly ComparedGraph[] }): Names {
   const rows = graphs.flatMap((graph) => graph.rows);
   const parameters = sharedOf(rows.map((row) => partsOf(row.parameters)));
   const isTwice = (keyOf: (row: Named) => string) =>

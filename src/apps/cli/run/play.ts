@@ -26,7 +26,7 @@ export type ProcessesOf = (
 ) => ProcessSettings | null;
 
 /** The simulations to run, and how. */
-export interface Playing {
+export interface PlayRequest {
   readonly asked: readonly Pick<PlannedSimulation, 'plan' | 'drawn'>[];
   /** The manifests of repeated simulations; empty for new ones. */
   readonly manifests: readonly Manifest[];
@@ -64,7 +64,7 @@ export async function play(
 
 /** Runs planned simulations, prints the results, and returns the exit code. */
 export async function playAsked(
-  { asked, manifests, processesOf, print, ...playing }: Playing,
+  { asked, manifests, processesOf, print, ...playing }: PlayRequest,
   flags: RunFlags,
 ): Promise<number> {
   const isRepeated = manifests.length > 0;

@@ -11,7 +11,7 @@ import type { ComparisonFormat } from '../compare/print.ts';
 import { checkWritten, type WrittenFlags, writeAsked } from '../compare/written.ts';
 import { DEFAULT_RESULTS } from '../flags/default-results.ts';
 import { openNamedCode } from '../flags/named-code.ts';
-import { type Playing, playAsked } from '../run/play.ts';
+import { type PlayRequest, playAsked } from '../run/play.ts';
 import { processesOf, type WhereFlags } from '../run.ts';
 import { notice } from '../terminal/print.ts';
 import { printStudy } from './answer.ts';
@@ -75,7 +75,7 @@ export async function playStudy(planned: PlannedStudy, flags: StudyFlags): Promi
     simulation: { ...simulation, spec: { ...simulation.spec, repetitions } },
     plan: withRepetitions(plan, repetitions),
   }));
-  const print: Playing['print'] = async (simulations, answer) => {
+  const print: PlayRequest['print'] = async (simulations, answer) => {
     const comparison = await printStudy(simulations, { ...answer, measures }, flags);
     await writeAsked(comparison, written, [storage]);
     if (until === undefined) return;
@@ -99,7 +99,7 @@ export async function repeatStudy(file: string, flags: StudyFlags): Promise<numb
   const { measures } = manifest;
   const storage = await storageOf(flags);
   await keepStudy(storage, manifest);
-  const playing: Playing = {
+  const playing: PlayRequest = {
     ...ways(flags),
     asked: simulations.map(({ plan }) => ({ plan, drawn: false })),
     manifests: simulations.map((one) => one.manifest),
@@ -155,7 +155,7 @@ function storageOf({ results = DEFAULT_RESULTS }: StudyFlags): Promise<Storage> 
   return openStorageToWrite(results, process.env, { notice });
 }
 
-function ways(flags: StudyFlags): Pick<Playing, 'processesOf' | 'goingOn'> {
+function ways(flags: StudyFlags): Pick<PlayRequest, 'processesOf' | 'goingOn'> {
   return {
     processesOf: (_, notice) => processesOf(flags, notice),
     goingOn: 'To continue, run the same command again.',
