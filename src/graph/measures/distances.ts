@@ -67,7 +67,7 @@ function createSearch({ nodeCount, offsets, neighbors }: Graph) {
 }
 
 /** Bounds of a graph's diameter. If they are equal, the diameter is known. */
-interface DiameterBounds {
+export interface DiameterBounds {
   readonly low: number;
   readonly high: number;
 }
