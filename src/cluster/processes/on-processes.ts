@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { inputError } from '../../base/errors/index.ts';
 import { processesFor, type SimulationPlan } from '../../simulation/plan/index.ts';
-import type { RemoteHosts } from '../../simulation/run/run-options.ts';
+import type { RemotePlayers } from '../../simulation/run/run-options.ts';
 import type { ProcessSettings } from './process-player.ts';
 
 /** Returns hosts in processes for the runner. */
-export function onProcesses(settings: ProcessSettings): RemoteHosts {
+export function onProcesses(settings: ProcessSettings): RemotePlayers {
   return {
     refuse: (plans) => refuseOnProcesses(plans, settings),
     async createPlayer() {

@@ -1,6 +1,7 @@
 /**
  * What is counted in a round. A counter in this list reaches the outcomes of a run from every loop, shard and host.
- * Code in the model counts with `counters.of(node, round).name++`.
+ * Code in the model counts with `counters.of(node, round).name++`, in a function that runs once for what it counts. The
+ * choice of partners is not one: shards may repeat it.
  */
 export const NO_COUNTS = {
   exchanges: 0,

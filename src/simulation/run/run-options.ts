@@ -6,7 +6,7 @@ import type { Player } from './players/player.ts';
 import type { RecordingSetup } from './players/recording-player.ts';
 
 /** Hosts in other processes, which play the runs instead of this one. */
-export interface RemoteHosts {
+export interface RemotePlayers {
   /** Throws GossipError `input` for plans that these hosts cannot play, before anything is started or written. */
   refuse(plans: readonly SimulationPlan[]): void;
   createPlayer(): Promise<Player>;
@@ -19,7 +19,7 @@ export interface RunOptions {
   /** Number of threads that play runs in memory. */
   readonly jobs: number;
   /** Null: runs are played in memory. */
-  readonly processes: RemoteHosts | null;
+  readonly processes: RemotePlayers | null;
   /** Which histories to write; null: rounds for graphs of up to 10,000 nodes, none for larger ones. */
   readonly history: HistoryKind | null;
   /** Number of pivots to estimate betweenness from; null: compute it exactly. */

@@ -45,13 +45,12 @@ export function planRound(
   const key = order.begin(round);
   const turns = createTurns(order.places);
   order.take(turns, 0);
-  const sizeOf = (turn: number) => {
-    const node = turns.initiators[turn];
+  /** The number of exchanges by turn. Each turn is decided once, so that the model can count it. */
+  const sizes = turns.initiators.subarray(0, turns.count).map((node) => {
     if (faults?.isDown(node)) return 0;
     return Math.min(fanOut, offsets[node + 1] - offsets[node]);
-  };
-  let count = 0;
-  for (let turn = 0; turn < turns.count; turn++) count += sizeOf(turn);
+  });
+  const count = sizes.reduce((sum, size) => sum + size, 0);
   const plan = {
     key,
     initiators: new Uint32Array(count),
@@ -65,7 +64,7 @@ export function planRound(
     const counter = turns.counters[turn];
     // Fixed weights depend neither on the value nor on the round.
     if (isFixed) partners.choose(node, 0, round, counter, key);
-    for (let ordinal = 0; ordinal < sizeOf(turn); ordinal++, exchange++) {
+    for (let ordinal = 0; ordinal < sizes[turn]; ordinal++, exchange++) {
       plan.initiators[exchange] = node;
       plan.counters[exchange] = counter;
       plan.ordinals[exchange] = ordinal;
