@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
-import { HOST_PORT, PEER_PORT } from '../../src/cluster/kubernetes/operator/objects/hosts-job.ts';
+import { HOST_PORT, PEER_PORT } from '../../src/cluster/kubernetes/operator/names.ts';
 import {
   documented as documentedMetrics,
   exposed,

@@ -8,7 +8,7 @@
  * In kubernetes/, submit/ creates a Simulation, operator/ makes pods for it, and assignment/ is what the runner's pod
  * does. All three call the API server through api/. published/ speaks the protocol of the published system.
  */
-export { clusterDomain, createLookup } from './kubernetes/assignment/dns.ts';
+export { createLookup, readClusterDomain } from './kubernetes/assignment/dns.ts';
 export { type PlayedAssignment, playAssignment } from './kubernetes/assignment/play-assignment.ts';
 export {
   createProgressTracker,

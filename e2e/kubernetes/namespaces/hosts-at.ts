@@ -3,10 +3,7 @@
 
 import { VERSION } from '../../../src/base/runtime/version.ts';
 import { serveHost } from '../../../src/cluster/host/server/serve-host.ts';
-import {
-  HOST_PORT,
-  PEER_PORT,
-} from '../../../src/cluster/kubernetes/operator/objects/hosts-job.ts';
+import { HOST_PORT, PEER_PORT } from '../../../src/cluster/kubernetes/operator/names.ts';
 
 for (const host of process.argv.slice(2)) {
   await serveHost({

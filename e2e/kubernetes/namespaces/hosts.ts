@@ -6,10 +6,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import pMap from 'p-map';
-import {
-  HOST_PORT,
-  PEER_PORT,
-} from '../../../src/cluster/kubernetes/operator/objects/hosts-job.ts';
+import { HOST_PORT, PEER_PORT } from '../../../src/cluster/kubernetes/operator/names.ts';
 import {
   hostBytes,
   hostResources,

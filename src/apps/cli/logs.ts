@@ -8,6 +8,7 @@ import {
   openCluster,
   POD,
   type Pod,
+  SIMULATION,
 } from '../../cluster/kubernetes/api/index.ts';
 import {
   graphOf,
@@ -18,9 +19,10 @@ import {
   namesOf,
   type ParsedSimulation,
   parseRawSimulation,
-  SIMULATION,
 } from '../../cluster/kubernetes/operator/index.ts';
-import { onHosts, simulationLabel } from '../../cluster/kubernetes/operator/objects/blueprint.ts';
+import { simulationLabel } from '../../cluster/kubernetes/operator/names.ts';
+import { hasHosts } from '../../cluster/kubernetes/operator/simulation.ts';
+import { isFinal } from '../../cluster/kubernetes/operator/status.ts';
 import { logsFolder } from '../../simulation/storage/index.ts';
 import { formatExamples } from './flags/examples.ts';
 import { CONTEXT_FLAG } from './flags/on-kubernetes-flags.ts';
@@ -79,7 +81,7 @@ async function printLogs(name: string, flags: LogsFlags): Promise<number> {
 }
 
 /** A pod of a Simulation, with what is needed to read its log. */
-export interface LoggedPod {
+interface LoggedPod {
   readonly name: string;
   readonly namespace: string;
   readonly container: string;
@@ -141,7 +143,7 @@ interface ReadOptions {
 }
 
 /** Prints logs of pods. */
-export interface LogReader {
+interface LogReader {
   /** Prints the new lines of a pod's log, or a notice if the log cannot be read. */
   read(pod: LoggedPod, options: ReadOptions): Promise<void>;
   hasPrinted(): boolean;
@@ -189,7 +191,7 @@ function createLogReader(cluster: Cluster, { print, gone }: Printer): LogReader 
 }
 
 /** A Simulation and the pods whose logs to print. */
-export interface Snapshot {
+interface Snapshot {
   readonly simulation: ParsedSimulation;
   readonly pods: readonly LoggedPod[];
 }
@@ -197,7 +199,6 @@ export interface Snapshot {
 const POLL_PAUSE = 1000;
 /** Maximum number of logs to follow, since each takes a connection. */
 const MOST_AT_ONCE = 100;
-const ENDS = ['Complete', 'Failed', 'Refused'];
 
 /**
  * Prints the logs of all pods, including those that start later, until the Simulation finishes. Returns its last known
@@ -235,7 +236,7 @@ async function followLogs(
         `--follow supports at most ${MOST_AT_ONCE} pods, but there are ${open.length}: run the command without --follow`,
       );
     }
-    const isOver = open.length === 0 && ENDS.includes(simulation.status.state ?? '');
+    const isOver = open.length === 0 && isFinal(simulation.status);
     if (isOver || gone.aborted) return snapshot;
     for (const pod of open)
       if (pod.phase !== 'Pending' && !reading.has(pod.name)) void begin(pod, pods.length === 1);
@@ -251,7 +252,7 @@ function explainMissingLogs(
   hosts: boolean,
 ): string | null {
   const { state = '', progress = '', results, graphs } = status;
-  const hosted = typeof requested === 'string' || onHosts(requested.deployment);
+  const hosted = hasHosts({ requested });
   if (hosts && !hosted) return `${name} runs on workers, not on hosts: remove --hosts`;
   if (hosts && pods.length === 0)
     return `${name} has no hosts at the moment; their logs are deleted with them`;

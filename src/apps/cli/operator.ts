@@ -5,21 +5,20 @@ import { inputError } from '../../base/errors/index.ts';
 import { jsonLog } from '../../cluster/http/index.ts';
 import { connectKubernetes, openCluster } from '../../cluster/kubernetes/api/index.ts';
 import { runOperator } from '../../cluster/kubernetes/operator/index.ts';
+import type {
+  InstalledSetting,
+  OperatorSettings,
+} from '../../cluster/kubernetes/operator/settings.ts';
 import { tracingEnvironment } from '../../cluster/telemetry/tracing.ts';
 import { parseS3Address } from '../../simulation/storage/index.ts';
 import { integerFlag, listFlag } from './flags/flags.ts';
 import { onSignals } from './terminal/interruption.ts';
 
-interface OperatorFlags {
+interface OperatorFlags extends Omit<OperatorSettings, InstalledSetting> {
   readonly namespaces?: readonly string[];
   readonly namespaceSelector?: string;
   readonly deployment: string;
   readonly image?: string;
-  readonly simulationsAtOnce: number;
-  readonly mostHosts: number;
-  readonly autoscaled?: boolean;
-  readonly results: string;
-  readonly storageSecret: string;
   readonly port: number;
 }
 

@@ -67,8 +67,8 @@ const MOST_ROUNDS = 64;
 const MORE_ROUNDS = 1 / 8;
 
 /**
- * Creates the concurrent run with the index `lane`. Hosts play several rounds per call, even a few beyond the end of a run: a call costs
- * more than a round of few nodes, and rounds after convergence change no result.
+ * Creates the concurrent run with the index `lane`. Hosts play several rounds per call, even a few beyond the end of a
+ * run: a call costs more than a round of few nodes, and rounds after convergence change no result.
  */
 export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun {
   const { configuration, shares, rounds: past } = settings;

@@ -4,8 +4,8 @@ import {
   type Cluster,
   connectKubernetes,
   openCluster,
+  SIMULATION,
 } from '../../../cluster/kubernetes/api/index.ts';
-import { SIMULATION } from '../../../cluster/kubernetes/operator/index.ts';
 import {
   type Ended,
   fetchResults,

@@ -9,14 +9,15 @@ import {
   textPage,
 } from '../../../cluster/http/index.ts';
 import {
-  clusterDomain,
   createLookup,
   createProgressTracker,
   type PlayedAssignment,
   type ProgressTracker,
   playAssignment,
+  readClusterDomain,
   runnerMetrics,
 } from '../../../cluster/index.ts';
+import { HOST_PORT, PROGRESS_PORT } from '../../../cluster/kubernetes/operator/names.ts';
 import { metricsText } from '../../../cluster/telemetry/metrics.ts';
 import { openTracing } from '../../../cluster/telemetry/tracing.ts';
 import { type Assignment, parseAssignment } from '../../../simulation/plan/index.ts';
@@ -35,8 +36,6 @@ export interface AssignmentFlags extends TlsFlags, CodeFlags {
   readonly port?: number;
 }
 
-const PAGES_PORT = 8080;
-const HOST_PORT = 50051;
 /** The folder in which custom strategies are mounted, unless --strategies names another one. */
 const STRATEGIES = '/etc/gossip-strategies';
 
@@ -82,7 +81,7 @@ async function play(
   flags: AssignmentFlags,
   { progress, log, signal, open }: Playing,
 ): Promise<PlayedAssignment> {
-  const pages = await serveRunnerPages(progress, flags.port ?? PAGES_PORT);
+  const pages = await serveRunnerPages(progress, flags.port ?? PROGRESS_PORT);
   open.push(() => pages.close());
   const tracing = await openTracing('gossip-runner', log);
   const trace = tracing && traceRunner(tracing, assignment.simulation.uid, progress);
@@ -107,7 +106,7 @@ async function play(
     worker: workerOf(process.env.JOB_COMPLETION_INDEX),
     jobs: flags.jobs,
     identity: await identityOf(assignment, flags, notice),
-    domain: clusterDomain(await readFile('/etc/resolv.conf', 'utf8').catch(() => '')),
+    domain: await readClusterDomain(),
     hostPort: HOST_PORT,
     lookup: createLookup(),
     progress: trace?.progress ?? progress,

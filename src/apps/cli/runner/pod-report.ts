@@ -1,8 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { type ErrorCode, GossipError } from '../../../base/errors/index.ts';
+import { GossipError } from '../../../base/errors/index.ts';
 import { createLogTail, type Log } from '../../../cluster/http/index.ts';
 import type { PlayedAssignment, ProgressTracker } from '../../../cluster/index.ts';
+import type { RunnerEnding } from '../../../cluster/kubernetes/operator/runner-messages.ts';
 import { logsFolder, openStorage } from '../../../simulation/storage/index.ts';
 import { exitCodeOf } from '../terminal/interruption.ts';
 
@@ -61,21 +62,11 @@ export function createPodReport(progress: ProgressTracker): PodReport {
   };
 }
 
-/** The result of a runner: what it has run, or its error. */
-export type Termination =
-  | PlayedAssignment
-  | {
-      readonly error: string;
-      readonly code: ErrorCode;
-      /** The machine-readable reason of the error. */
-      readonly reason?: string;
-    };
-
 /** Maximum size of a termination message on Kubernetes, in bytes. */
 const MOST_BYTES = 4096;
 
 /** Formats a termination as JSON within the limit of Kubernetes. Shortens long errors. */
-export function terminationMessage(termination: Termination): string {
+export function terminationMessage(termination: RunnerEnding): string {
   const text = JSON.stringify(termination);
   if (Buffer.byteLength(text) <= MOST_BYTES || !('error' in termination)) return text;
   const { error, ...rest } = termination;
@@ -85,7 +76,7 @@ export function terminationMessage(termination: Termination): string {
 }
 
 /** Writes the termination message to the file that GOSSIP_TERMINATION_LOG names, if it is set. */
-function leaveMessage(termination: Termination): void {
+function leaveMessage(termination: RunnerEnding): void {
   const file = process.env.GOSSIP_TERMINATION_LOG;
   if (file === undefined || file === '') return;
   try {

@@ -1,6 +1,6 @@
 import { inputError } from '../../../base/errors/index.ts';
 import { connectKubernetes } from './connection.ts';
-import type { Kind } from './kinds.ts';
+import { GRAPH } from './kinds.ts';
 import { openCluster } from './open-cluster.ts';
 
 /** Reads Graphs from a cluster. */
@@ -14,12 +14,6 @@ export interface Graphs {
   close(): void;
 }
 
-const GRAPH: Kind = {
-  apiVersion: 'gossip.io/v1',
-  kind: 'Graph',
-  plural: 'graphs',
-  namespaced: true,
-};
 /** How long the API server may be unavailable, in milliseconds. An upgrade can take this long. */
 const PATIENCE = 120_000;
 

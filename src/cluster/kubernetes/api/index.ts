@@ -9,6 +9,7 @@ export {
   DEPLOYMENT,
   EVENT,
   type Event,
+  GRAPH,
   JOB,
   type Job,
   type Json,
@@ -23,10 +24,13 @@ export {
   type NetworkPolicy,
   POD,
   type Pod,
+  type RawGraph,
+  type RawSimulation,
   SECRET,
   SERVICE,
   type Secret,
   type Service,
+  SIMULATION,
 } from './kinds.ts';
 export { KubernetesError } from './kubernetes-error.ts';
 export { openCluster } from './open-cluster.ts';

@@ -49,51 +49,53 @@ export interface Kind<T extends KubernetesObject = KubernetesObject> {
 }
 
 export type ConfigMap = Json<V1ConfigMap>;
-export type Deployment = Json<V1Deployment>;
+type Deployment = Json<V1Deployment>;
 export type Event = Json<CoreV1Event>;
 export type Job = Json<V1Job>;
 export type Lease = Json<V1Lease>;
 export type Namespace = Json<V1Namespace>;
 export type NetworkPolicy = Json<V1NetworkPolicy>;
-export type ClusterNode = Json<V1Node>;
+type ClusterNode = Json<V1Node>;
 export type Pod = Json<V1Pod>;
-export type ResourceQuota = Json<V1ResourceQuota>;
+type ResourceQuota = Json<V1ResourceQuota>;
 export type Secret = Json<V1Secret>;
 export type Service = Json<V1Service>;
 
-export const CONFIG_MAP: Kind<ConfigMap> = core('ConfigMap', 'configmaps');
-export const EVENT: Kind<Event> = core('Event', 'events');
-export const POD: Kind<Pod> = core('Pod', 'pods');
-export const RESOURCE_QUOTA: Kind<ResourceQuota> = core('ResourceQuota', 'resourcequotas');
-export const SECRET: Kind<Secret> = core('Secret', 'secrets');
-export const SERVICE: Kind<Service> = core('Service', 'services');
-export const NAMESPACE: Kind<Namespace> = { ...core('Namespace', 'namespaces'), namespaced: false };
-export const CLUSTER_NODE: Kind<ClusterNode> = { ...core('Node', 'nodes'), namespaced: false };
-export const DEPLOYMENT: Kind<Deployment> = {
-  apiVersion: 'apps/v1',
-  kind: 'Deployment',
-  plural: 'deployments',
-  namespaced: true,
-};
-export const JOB: Kind<Job> = {
-  apiVersion: 'batch/v1',
-  kind: 'Job',
-  plural: 'jobs',
-  namespaced: true,
-};
-export const LEASE: Kind<Lease> = {
-  apiVersion: 'coordination.k8s.io/v1',
-  kind: 'Lease',
-  plural: 'leases',
-  namespaced: true,
-};
-export const NETWORK_POLICY: Kind<NetworkPolicy> = {
-  apiVersion: 'networking.k8s.io/v1',
-  kind: 'NetworkPolicy',
-  plural: 'networkpolicies',
-  namespaced: true,
-};
+/** A Simulation from the API server, not yet parsed. */
+export interface RawSimulation extends KubernetesObject {
+  readonly spec?: unknown;
+  readonly status?: unknown;
+}
 
-function core(kind: string, plural: string): Kind<never> {
-  return { apiVersion: 'v1', kind, plural, namespaced: true };
+/** A Graph from the API server, not yet parsed. */
+export interface RawGraph extends KubernetesObject {
+  readonly spec?: unknown;
+}
+
+export const CONFIG_MAP = kindOf<ConfigMap>('v1', 'ConfigMap', 'configmaps');
+export const EVENT = kindOf<Event>('v1', 'Event', 'events');
+export const POD = kindOf<Pod>('v1', 'Pod', 'pods');
+export const RESOURCE_QUOTA = kindOf<ResourceQuota>('v1', 'ResourceQuota', 'resourcequotas');
+export const SECRET = kindOf<Secret>('v1', 'Secret', 'secrets');
+export const SERVICE = kindOf<Service>('v1', 'Service', 'services');
+export const NAMESPACE = kindOf<Namespace>('v1', 'Namespace', 'namespaces', { namespaced: false });
+export const CLUSTER_NODE = kindOf<ClusterNode>('v1', 'Node', 'nodes', { namespaced: false });
+export const DEPLOYMENT = kindOf<Deployment>('apps/v1', 'Deployment', 'deployments');
+export const JOB = kindOf<Job>('batch/v1', 'Job', 'jobs');
+export const LEASE = kindOf<Lease>('coordination.k8s.io/v1', 'Lease', 'leases');
+export const NETWORK_POLICY = kindOf<NetworkPolicy>(
+  'networking.k8s.io/v1',
+  'NetworkPolicy',
+  'networkpolicies',
+);
+export const GRAPH = kindOf<RawGraph>('gossip.io/v1', 'Graph', 'graphs');
+export const SIMULATION = kindOf<RawSimulation>('gossip.io/v1', 'Simulation', 'simulations');
+
+function kindOf<T extends KubernetesObject>(
+  apiVersion: string,
+  kind: string,
+  plural: string,
+  { namespaced = true } = {},
+): Kind<T> {
+  return { apiVersion, kind, plural, namespaced };
 }

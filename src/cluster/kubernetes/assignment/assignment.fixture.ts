@@ -112,7 +112,7 @@ export function comparable(folder: string): Record<string, string> {
   );
 }
 
-/** For tests: returns the surroundings of a runner in this process that writes its results to a folder. */
+/** For tests: returns the dependencies of a runner in this process that writes its results to a folder. */
 export function dependencies(
   folder: string,
   more: Partial<AssignmentDependencies> = {},

@@ -9,7 +9,7 @@ export interface TestCluster {
   /** Addresses by name; a name without one does not resolve. */
   readonly records: Map<string, string>;
   /** The names that were looked up, in order. */
-  readonly questions: string[];
+  readonly queries: string[];
   lookup(name: string): Promise<string>;
   /** Starts a host on a new address and returns the address. */
   start(more?: Partial<HostOptions>): Promise<string>;
@@ -21,7 +21,7 @@ export interface TestCluster {
 export async function withCluster(use: (cluster: TestCluster) => Promise<void>): Promise<void> {
   const hosts = new Map<string, ServedHost>();
   const records = new Map<string, string>();
-  const questions: string[] = [];
+  const queries: string[] = [];
   const options = {
     peerPort: 0,
     allowOrigins: [],
@@ -38,9 +38,9 @@ export async function withCluster(use: (cluster: TestCluster) => Promise<void>):
     await use({
       port,
       records,
-      questions,
+      queries,
       async lookup(name) {
-        questions.push(name);
+        queries.push(name);
         const address = records.get(name);
         if (address === undefined) throw new Error(`queryA ENOTFOUND ${name}`);
         return address;

@@ -50,15 +50,15 @@ timedTest('waits for hosts that start late, and does not look up a resolved name
     await hostFor(cluster, 'a-0.s.');
     const opened = openClusterHosts(hosts, NEVER);
     const asked = (name: string, from = 0) =>
-      cluster.questions.slice(from).filter((question) => question === name).length;
+      cluster.queries.slice(from).filter((question) => question === name).length;
     // Its name resolves before the host starts.
     const address = await cluster.start();
     await cluster.kill(address);
     cluster.records.set('a-2.s.', address);
-    const before = cluster.questions.length;
+    const before = cluster.queries.length;
     while (asked('a-2.s.', before) === 0) await sleep(5);
     // The attempts for a-1 show that the pause after the attempt for a-2 is over.
-    for (const from = cluster.questions.length; asked('a-1.s.', from) < 2; ) await sleep(5);
+    for (const from = cluster.queries.length; asked('a-1.s.', from) < 2; ) await sleep(5);
     await cluster.start({ host: address });
     await hostFor(cluster, 'a-1.s.');
     const { remotes, kill } = await opened;
@@ -73,7 +73,7 @@ timedTest('waits for hosts that start late, and does not look up a resolved name
     assert.is(asked('a-0.s.'), 1);
     assert.ok(asked('a-1.s.') > 1);
     assert.is(asked('a-2.s.', before), 1);
-    assert.equal(cluster.questions.slice(0, 3), hosts.names);
+    assert.equal(cluster.queries.slice(0, 3), hosts.names);
     await kill();
   }),
 );
@@ -266,7 +266,7 @@ timedTest('finds a host that is replaced during a run, with the same results', (
       assert.ok(replaced);
       assert.match(notices.join('\n'), /run \d+: .*g?.*; it is played again/);
       assert.ok(phases.lastIndexOf('waiting') > phases.indexOf('playing'), phases.join());
-      const asked = cluster.questions.filter((question) => question === names[0]).length;
+      const asked = cluster.queries.filter((question) => question === names[0]).length;
       assert.is(asked, 2, 'each is looked up once a time');
       await playGraph(cluster, folder, 1);
       assert.equal(comparable(folder), await playedAtOnce());

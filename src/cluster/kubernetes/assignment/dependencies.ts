@@ -5,7 +5,7 @@ import type { ClusterHosts } from './cluster-hosts.ts';
 import type { ReadGraph } from './graphs.ts';
 import type { ProgressTracker } from './progress.ts';
 
-/** The environment in which an assignment is played. */
+/** What playing an assignment needs. */
 export interface AssignmentDependencies {
   readonly readGraph: ReadGraph;
   /** The storage for the assignment's results. */

@@ -1,4 +1,5 @@
 import { Resolver } from 'node:dns/promises';
+import { readFile } from 'node:fs/promises';
 
 /** The default domain, if resolv.conf does not contain it. */
 const USUAL_DOMAIN = 'cluster.local';
@@ -51,4 +52,9 @@ export function createLookup(): (name: string) => Promise<string> {
     });
     return address;
   };
+}
+
+/** Reads the domain of the cluster in which this pod runs. */
+export async function readClusterDomain(): Promise<string> {
+  return clusterDomain(await readFile('/etc/resolv.conf', 'utf8').catch(() => ''));
 }

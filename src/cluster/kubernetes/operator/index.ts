@@ -10,11 +10,5 @@ export { graphOf } from './jobs.ts';
 export { JOB_INDEX, JOB_NAME, LABELS, MANAGER, namesOf } from './names.ts';
 export { runOperator } from './operator.ts';
 export type { ParsedSimulation } from './simulation.ts';
-export {
-  GRAPH,
-  parseRawSimulation,
-  type RawGraph,
-  type RawSimulation,
-  SIMULATION,
-} from './simulation.ts';
+export { parseRawSimulation } from './simulation.ts';
 export type { SimulationStatus } from './status.ts';

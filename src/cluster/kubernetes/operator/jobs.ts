@@ -1,7 +1,6 @@
-import { type Job, type KubernetesObject, keyOf } from '../api/index.ts';
-import { LABELS, namesOf, queueOf } from './names.ts';
-import { onHosts, SEED_ANNOTATION, START_ANNOTATION } from './objects/blueprint.ts';
-import { type ParsedSimulation, SIMULATION } from './simulation.ts';
+import { type Job, type KubernetesObject, keyOf, SIMULATION } from '../api/index.ts';
+import { LABELS, namesOf, queueOf, SEED_ANNOTATION, START_ANNOTATION } from './names.ts';
+import { hasHosts, type ParsedSimulation } from './simulation.ts';
 
 /** Whether a Job is being deleted. It exists until its pods are gone. */
 export function isDeleting({ metadata }: Job): boolean {
@@ -119,9 +118,8 @@ export interface GraphJobs {
 
 /** Returns the Jobs of a Simulation's current graph. */
 export function currentJobs(simulation: ParsedSimulation, jobs: readonly Job[]): GraphJobs {
-  const { status, requested } = simulation;
-  const { done, total } = status.graphs ?? { done: 0, total: 1 };
-  const hosted = typeof requested === 'string' || onHosts(requested.deployment);
+  const { done, total } = simulation.status.graphs ?? { done: 0, total: 1 };
+  const hosted = hasHosts(simulation);
   const graph = hosted ? Math.min(done, total - 1) : 0;
   const names = namesOf(simulation, graph);
   const named = (name: string) => jobs.find(({ metadata }) => metadata?.name === name);

@@ -2,11 +2,11 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { simulationSpec } from '../../../simulation/plan/index.ts';
 import { CLUSTER_NODE } from '../api/index.ts';
+import { GRAPH } from '../api/kinds.ts';
 import { clusterFixture } from './cluster.fixture.ts';
 import { simulation } from './decide/decide.fixture.ts';
 import { lookUp } from './look-up.ts';
 import type { Observation } from './observation.ts';
-import { GRAPH } from './simulation.ts';
 
 /** Returns whether a Simulation with 4 hosts is accepted on a machine with room for `pods` pods. */
 async function accepted(pods: number, autoscaled?: boolean) {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 
-/** Maximum length of a Service's name, and of a pod's host name, which is the Job's name, a dash and an index. */
+/** Maximum length of a label, of a Service's name, and of a pod's host name, which is the Job's name, a dash and an index. */
 const LONGEST_LABEL = 63;
 /** Length of "-" and an index up to 99999. */
 const INDEX = 6;
@@ -68,4 +68,22 @@ export function kueueLabels(labels: Labels = {}): Labels {
 /** Returns the name of the LocalQueue in an object's labels, or null if there is none. */
 export function queueOf(labels: Labels = {}): string | null {
   return labels[QUEUE] || null;
+}
+
+/** The ports of a host: for calls from the runner, and for exchanges between hosts. */
+export const HOST_PORT = 50051;
+export const PEER_PORT = 50052;
+
+/** The port where a runner or worker reports its progress. */
+export const PROGRESS_PORT = 8080;
+
+/** Annotations of Jobs from which an operator restores the lost status of a Simulation. */
+export const SEED_ANNOTATION = 'gossip.io/seed';
+export const START_ANNOTATION = 'gossip.io/start-time';
+
+/** Returns a Simulation's name as the value of a label. A name that is too long is cut and gets a hash. */
+export function simulationLabel(name: string): string {
+  if (name.length <= LONGEST_LABEL) return name;
+  const hash = createHash('sha256').update(name).digest('hex').slice(0, HASH);
+  return `${name.slice(0, LONGEST_LABEL - HASH - 1).replace(/[.-]+$/, '')}-${hash}`;
 }

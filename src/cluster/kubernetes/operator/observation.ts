@@ -4,11 +4,16 @@ import type { Obstacle } from './diagnose/obstacle.ts';
 import type { Unscheduled } from './diagnose/unscheduled.ts';
 import type { NewEvent } from './events.ts';
 import type { PlayProgress, RunnerEnding } from './runner-messages.ts';
+import type { OperatorSettings } from './settings.ts';
 import type { ParsedSimulation } from './simulation.ts';
 import type { SimulationStatus } from './status.ts';
 
 /** Everything that a decision about a Simulation depends on. */
-export interface Observation {
+export interface Observation
+  extends Pick<
+    OperatorSettings,
+    'simulationsAtOnce' | 'results' | 'storageSecret' | 'installedAt'
+  > {
   readonly simulation: ParsedSimulation;
   /** The Jobs that it owns. */
   readonly jobs: readonly Job[];
@@ -19,13 +24,6 @@ export interface Observation {
   readonly now: Date;
   /** The seed to use if the spec has none. */
   readonly drawnSeed: number;
-  readonly simulationsAtOnce: number;
-  /** Where results go, such as s3://simulations. */
-  readonly results: string;
-  /** The Secret with the settings of that storage. */
-  readonly storageSecret: string;
-  /** Simulations that are older than this are not played. Null: all are played. */
-  readonly installedAt: string | null;
   /** The results of the lookups that earlier decisions needed. */
   readonly lookups: {
     readonly acceptance?: Acceptance;

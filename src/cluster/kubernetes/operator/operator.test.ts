@@ -3,10 +3,11 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { withCollector } from '../../telemetry/collector.fixture.ts';
 import { DEPLOYMENT, JOB, LEASE } from '../api/index.ts';
+import { GRAPH, SIMULATION } from '../api/kinds.ts';
 import { type ClusterFixture, clusterFixture } from './cluster.fixture.ts';
 import { namesOf } from './names.ts';
 import { runOperator } from './operator.ts';
-import { GRAPH, parseRawSimulation, SIMULATION } from './simulation.ts';
+import { parseRawSimulation } from './simulation.ts';
 
 /** Environment variables that runners get in addition to their assignment. */
 const ENVIRONMENT = { OTEL_EXPORTER_OTLP_ENDPOINT: 'http://collector:4318' };

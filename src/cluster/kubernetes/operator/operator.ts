@@ -57,17 +57,7 @@ export async function runOperator(options: OperatorOptions): Promise<void> {
   const trace = tracing && traceStates(tracing);
   const server = await serveMetrics({ port, metrics, ready });
   try {
-    const { reconciled } = metrics;
-    const dependencies = {
-      cluster,
-      namespaces,
-      namespaceSelector,
-      settings,
-      recorder,
-      reconciled,
-      notice,
-      trace,
-    };
+    const dependencies = { ...options, settings, recorder, reconciled: metrics.reconciled, trace };
     await campaign(
       { cluster, namespace: installation.namespace, name: MANAGER, identity, notice, signal },
       async (leads) => {

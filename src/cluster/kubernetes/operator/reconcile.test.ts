@@ -1,10 +1,10 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { type RawSimulation, SIMULATION } from '../api/kinds.ts';
 import { clusterFixture } from './cluster.fixture.ts';
 import { acceptance, simulation, started } from './decide/decide.fixture.ts';
 import type { Observation } from './observation.ts';
 import { reconcile } from './reconcile.ts';
-import { type RawSimulation, SIMULATION } from './simulation.ts';
 
 const SETTINGS = {
   image: 'gossip:test',

@@ -1,10 +1,10 @@
-import { KubernetesError } from '../api/index.ts';
+import { KubernetesError, type RawSimulation, SIMULATION } from '../api/index.ts';
 import { decide } from './decide/decide.ts';
 import { lookUp } from './look-up.ts';
 import { blueprintOf, createObjects, removeObjects, widen } from './objects/create.ts';
 import type { Decision, Observation } from './observation.ts';
 import type { OperatorContext } from './settings.ts';
-import { parseRawSimulation, type RawSimulation, SIMULATION } from './simulation.ts';
+import { parseRawSimulation } from './simulation.ts';
 import { isAccepted } from './status.ts';
 
 /** The outcome of a reconciliation. */

@@ -1,6 +1,6 @@
+import type { V1PodSpec } from '@kubernetes/client-node';
 import { inputError } from '../../../base/errors/index.ts';
-import { type Cluster, DEPLOYMENT } from '../api/index.ts';
-import type { Blueprint } from './objects/blueprint.ts';
+import { type Cluster, DEPLOYMENT, type Json } from '../api/index.ts';
 
 /** The settings of an operator. */
 export interface OperatorSettings {
@@ -8,7 +8,7 @@ export interface OperatorSettings {
   readonly image: string;
   readonly pullPolicy: string | undefined;
   /** Secrets to pull the image with, if a Simulation names none. */
-  readonly pullSecrets?: Blueprint['pullSecrets'];
+  readonly pullSecrets?: Json<V1PodSpec>['imagePullSecrets'];
   /** Simulations that are older than this are not played. Null: all are played. */
   readonly installedAt: string | null;
   /** Maximum number of Simulations that play at once. */

@@ -6,34 +6,10 @@ import {
   type SimulationSpec,
   simulationResource,
 } from '../../../simulation/plan/index.ts';
-import type { Kind, KubernetesObject } from '../api/index.ts';
+import { type Kind, type RawGraph, type RawSimulation, SIMULATION } from '../api/index.ts';
 import { kueueLabels, PLAY_ANNOTATION } from './names.ts';
+import { onHosts } from './objects/blueprint.ts';
 import { type SimulationStatus, simulationStatus } from './status.ts';
-
-/** A Simulation from the API server, not yet parsed. */
-export interface RawSimulation extends KubernetesObject {
-  readonly spec?: unknown;
-  readonly status?: unknown;
-}
-
-/** A Graph from the API server, not yet parsed. */
-export interface RawGraph extends KubernetesObject {
-  readonly spec?: unknown;
-}
-
-export const SIMULATION: Kind<RawSimulation> = {
-  apiVersion: 'gossip.io/v1',
-  kind: 'Simulation',
-  plural: 'simulations',
-  namespaced: true,
-};
-
-export const GRAPH: Kind<RawGraph> = {
-  apiVersion: 'gossip.io/v1',
-  kind: 'Graph',
-  plural: 'graphs',
-  namespaced: true,
-};
 
 /** A parsed Simulation from the API server. */
 export interface ParsedSimulation {
@@ -96,4 +72,12 @@ function requestedOf(resource: RawSimulation): ParsedSimulation['requested'] {
 /** Returns a Graph or a Simulation in the form that it has in a file. */
 export function asInFile({ apiVersion, kind }: Kind, { metadata, spec }: RawGraph): unknown {
   return { apiVersion, kind, metadata, spec };
+}
+
+/** The fields of a spec that may be changed. All others are immutable. */
+export const MUTABLE = ['suspend', 'ttlSecondsAfterFinished'];
+
+/** Whether the nodes of a Simulation live on hosts, which is the default. */
+export function hasHosts({ requested }: Pick<ParsedSimulation, 'requested'>): boolean {
+  return typeof requested === 'string' || onHosts(requested.deployment);
 }

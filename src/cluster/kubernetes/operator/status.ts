@@ -128,3 +128,11 @@ export function isAccepted(status: SimulationStatus): status is AcceptedStatus {
     graphs?.total === accepted.length
   );
 }
+
+/** Whether a Simulation will not be played further: it is complete, has failed or is refused. */
+export function isFinal({ state }: SimulationStatus): boolean {
+  return state === 'Complete' || state === 'Failed' || state === 'Refused';
+}
+
+/** The reason of a Simulation between two graphs. It is not reported, because it occurs for every graph. */
+export const NEXT_GRAPH = 'NextGraph';

@@ -1,13 +1,9 @@
 import { createInterface } from 'node:readline';
 import { type ErrorCode, GossipError } from '../../../base/errors/index.ts';
 import { countRuns } from '../../../simulation/index.ts';
-import { type Cluster, watchAll } from '../api/index.ts';
-import {
-  parseRawSimulation,
-  type RawSimulation,
-  SIMULATION,
-  type SimulationStatus,
-} from '../operator/index.ts';
+import { type Cluster, type RawSimulation, SIMULATION, watchAll } from '../api/index.ts';
+import { parseRawSimulation, type SimulationStatus } from '../operator/index.ts';
+import { isFinal, NEXT_GRAPH } from '../operator/status.ts';
 import type { Submitted } from './submit.ts';
 
 /**
@@ -127,10 +123,6 @@ function remedy(namespace: string): string {
   return `check that one is installed and runs Simulations of the namespace ${namespace} (see "Several namespaces" in docs/kubernetes/install.md)`;
 }
 
-/** Final states. */
-const ENDS = ['Complete', 'Failed', 'Refused'];
-/** Reasons that are not reported, since the states before and after already tell the same. */
-const UNREMARKABLE = ['NextGraph'];
 /** Number of reports until all hosts are ready. */
 const STEPS = 4;
 
@@ -141,8 +133,8 @@ export interface End {
 
 /** Returns the result of a Simulation, or null if it is not finished. */
 export function endOf(status: SimulationStatus): End | null {
-  const { state = '' } = status;
-  if (!ENDS.includes(state)) return null;
+  const { state } = status;
+  if (!isFinal(status)) return null;
   if (state === 'Complete') return { problem: null };
   const refused = state === 'Refused';
   const { reason, message } = conditionOf(status, refused ? 'Accepted' : 'Failed');
@@ -165,7 +157,7 @@ export function describeChange(
   pods: string,
 ): string[] {
   const { state = '' } = now;
-  if (state === '' || ENDS.includes(state)) return [];
+  if (state === '' || isFinal(now)) return [];
   const lines: string[] = [];
   const { reason, message } = conditionOf(now, 'Running');
   const known = conditionOf(before, 'Running');
@@ -176,7 +168,7 @@ export function describeChange(
   // Prints "hosts are ready" before the line about running.
   const ready = readyOf(before, now, pods);
   if (state === 'Running') lines.push(...ready);
-  if (changed && !UNREMARKABLE.includes(reason)) lines.push(sentence(now, message));
+  if (changed && reason !== NEXT_GRAPH) lines.push(sentence(now, message));
   if (state === 'Starting') lines.push(...ready);
   return lines;
 }

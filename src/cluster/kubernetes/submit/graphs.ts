@@ -2,8 +2,8 @@ import { GossipError, inputError } from '../../../base/errors/index.ts';
 import { sourceHash } from '../../../graph/content-hash.ts';
 import { parseGraphResource } from '../../../graph/formats/index.ts';
 import { type GraphSource, useAttributes } from '../../../graph/index.ts';
-import type { Cluster } from '../api/index.ts';
-import { GRAPH, type RawGraph, readGraphs } from '../operator/index.ts';
+import { type Cluster, GRAPH, type RawGraph } from '../api/index.ts';
+import { readGraphs } from '../operator/index.ts';
 import { asInFile } from '../operator/simulation.ts';
 import { clusterGraphOf } from './resources.ts';
 

@@ -16,8 +16,7 @@ import {
   simulationResource,
   simulationSpec,
 } from '../../../simulation/plan/index.ts';
-import type { Metadata } from '../api/index.ts';
-import type { RawSimulation } from '../operator/index.ts';
+import type { Metadata, RawSimulation } from '../api/index.ts';
 
 const API_VERSION = 'gossip.io/v1';
 /** Maximum size of a Graph, in bytes. etcd accepts 1.5 MiB, and the API server needs a part of that. */

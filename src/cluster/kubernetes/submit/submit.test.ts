@@ -8,8 +8,8 @@ import { sourceHash } from '../../../graph/content-hash.ts';
 import { parseGraphResource } from '../../../graph/formats/index.ts';
 import { partsOf, simulationResource } from '../../../simulation/plan/index.ts';
 import { CONFIG_MAP } from '../api/index.ts';
+import { GRAPH, type RawGraph, SIMULATION } from '../api/kinds.ts';
 import { type ClusterFixture, clusterFixture } from '../operator/cluster.fixture.ts';
-import { GRAPH, type RawGraph, SIMULATION } from '../operator/simulation.ts';
 import { type Submitted, submit } from './submit.ts';
 
 const FILES = {

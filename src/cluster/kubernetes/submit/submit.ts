@@ -8,15 +8,20 @@ import {
   type SimulationSpec,
   simulationResource,
 } from '../../../simulation/plan/index.ts';
-import { type Cluster, CONFIG_MAP, KubernetesError } from '../api/index.ts';
 import {
-  type ParsedSimulation,
-  parseRawSimulation,
+  type Cluster,
+  CONFIG_MAP,
+  KubernetesError,
   type RawGraph,
   type RawSimulation,
   SIMULATION,
+} from '../api/index.ts';
+import {
+  type ParsedSimulation,
+  parseRawSimulation,
   type SimulationStatus,
 } from '../operator/index.ts';
+import { MUTABLE } from '../operator/simulation.ts';
 import { type CodeField, configMapName, configMapOf, readCodeFiles } from './code-files.ts';
 import {
   findGraph,
@@ -245,9 +250,6 @@ function otherGraph(accepted: SimulationStatus['accepted'], { graphs }: Simulati
     if (sha256 !== undefined && sha256 !== hashOf(name)) return `its graph ${name} differs`;
   return null;
 }
-
-/** Fields of a spec that users may change later. */
-const MUTABLE = ['suspend', 'ttlSecondsAfterFinished'];
 
 /** The parts of a spec, including defaults. */
 type Parts = { readonly spec: SimulationSpec; readonly deployment: DeploymentSpec };

@@ -5,8 +5,8 @@ import {
   unlistedGraph,
 } from '../../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
-import type { Cluster } from '../../api/index.ts';
-import { asInFile, GRAPH } from '../simulation.ts';
+import { type Cluster, GRAPH } from '../../api/index.ts';
+import { asInFile } from '../simulation.ts';
 
 /** Limits for the Graphs of a Simulation: the operator has little memory, and all names are stored in one Secret. */
 const MOST_GRAPHS = 1000;

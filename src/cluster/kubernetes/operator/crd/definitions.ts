@@ -4,6 +4,7 @@ import { graphResource } from '../../../../graph/formats/index.ts';
 import { BUILTIN_PROTOCOLS } from '../../../../model/protocols/index.ts';
 import { simulationResource } from '../../../../simulation/plan/index.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
+import { MUTABLE } from '../simulation.ts';
 import { simulationStatus, UNSEEN } from '../status.ts';
 import { isUntyped, type Structural, structural } from './structural.ts';
 
@@ -100,8 +101,6 @@ const graphDefinition = definitionOf({
   ],
 });
 
-/** The fields of a spec that may be changed. All others are immutable. */
-const MUTABLE = ['suspend', 'ttlSecondsAfterFinished'];
 const LONGEST_NAME = 63;
 
 const spec = structural(simulationResource.shape.spec);

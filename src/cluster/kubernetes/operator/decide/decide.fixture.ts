@@ -1,8 +1,7 @@
 import { type DeploymentSpec, simulationSpec } from '../../../../simulation/plan/index.ts';
 import type { Job } from '../../api/index.ts';
 import type { Acceptance } from '../accept/accept.ts';
-import { LABELS, namesOf, queueOf } from '../names.ts';
-import { SEED_ANNOTATION, START_ANNOTATION } from '../objects/blueprint.ts';
+import { LABELS, namesOf, queueOf, SEED_ANNOTATION, START_ANNOTATION } from '../names.ts';
 import type { Decision, Observation } from '../observation.ts';
 import type { ParsedSimulation } from '../simulation.ts';
 import { decide } from './decide.ts';
@@ -196,9 +195,9 @@ export function world(first: ParsedSimulation, settings: Partial<Observation> = 
       }
       return decision;
     },
-    /** Looks until nothing changes any more, like an operator after a restart. */
+    /** Reconciles until nothing changes any more, like an operator after a restart. */
     settle(lookups: Observation['lookups'] = {}, name = first.name): void {
-      for (let looks = 0; looks < 10; looks++) {
+      for (let passes = 0; passes < 10; passes++) {
         const { status, removals, make: made } = self.reconcile(lookups, {}, name);
         if (status === null && removals.length === 0 && made === undefined) return;
       }

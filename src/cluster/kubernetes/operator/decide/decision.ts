@@ -3,7 +3,7 @@ import type { DeploymentSpec } from '../../../../simulation/plan/index.ts';
 import { currentJobs, type GraphJobs } from '../jobs.ts';
 import { onHosts, podsOf } from '../objects/blueprint.ts';
 import type { Decision, Lookup, Observation, Removal } from '../observation.ts';
-import type { AcceptedStatus, SimulationStatus } from '../status.ts';
+import { type AcceptedStatus, NEXT_GRAPH, type SimulationStatus } from '../status.ts';
 import { needsAttention, whyOf } from './next-status.ts';
 
 /** An accepted Simulation and its current graph. */
@@ -40,8 +40,7 @@ export function playOf(
 
 /** States whose Events are warnings. */
 const WARNINGS = ['Refused', 'Failed'];
-/** Reasons without an Event, because they occur for every graph; and reasons whose Event is not a warning. */
-const UNREMARKABLE = ['NextGraph'];
+/** Reasons whose Event is not a warning. */
 const NO_WARNING = ['FoundBeforeInstallation'];
 
 /** Returns a decision that writes the status if it has changed, and an Event if the state or its reason has changed. */
@@ -55,8 +54,7 @@ export function decided(
   const why = whyOf(status);
   const { reason, message } = why;
   const { state = '' } = status;
-  const told =
-    (before.state !== state || whyOf(before).reason !== reason) && !UNREMARKABLE.includes(reason);
+  const told = (before.state !== state || whyOf(before).reason !== reason) && reason !== NEXT_GRAPH;
   const isWarning =
     needsAttention(why) || (WARNINGS.includes(state) && !NO_WARNING.includes(reason));
   return {

@@ -3,7 +3,7 @@ import { namesOf } from '../names.ts';
 import { onHosts } from '../objects/blueprint.ts';
 import type { Decision, Observation } from '../observation.ts';
 import type { Trouble } from '../runner-messages.ts';
-import type { SimulationStatus } from '../status.ts';
+import { NEXT_GRAPH, type SimulationStatus } from '../status.ts';
 import { allOf, decided, exceptLogs, needsLookup, type Play, since } from './decision.ts';
 import { NO_STORAGE, statusIn, type Why, whyOf } from './next-status.ts';
 
@@ -52,7 +52,7 @@ function graphDone(play: Play): Decision {
   };
   const removals = [exceptLogs(graph, play.onHosts, true)];
   if (done < graphs.total) {
-    const why = { reason: 'NextGraph', message: `graph ${done + 1} of ${graphs.total} is next` };
+    const why = { reason: NEXT_GRAPH, message: `graph ${done + 1} of ${graphs.total} is next` };
     return decided(observed, statusIn(observed, 'Queued', why, changes), { removals, again: 0 });
   }
   const many = graphs.total === 1 ? 'a graph' : `${graphs.total} graphs`;

@@ -1,5 +1,5 @@
-import { onHosts } from '../objects/blueprint.ts';
 import type { Observation } from '../observation.ts';
+import { hasHosts } from '../simulation.ts';
 import type { SimulationStatus } from '../status.ts';
 
 type Condition = NonNullable<SimulationStatus['conditions']>[number];
@@ -129,8 +129,7 @@ export function statusIn(
     observedGeneration: simulation.generation,
     conditions: conditionsIn(simulation, state, { reason, message: words }, accepted, time),
   };
-  const { requested } = simulation;
-  const hosted = typeof requested === 'string' || onHosts(requested.deployment);
+  const hosted = hasHosts(simulation);
   return defined({ ...status, progress: lineOf(status, { reason, message: words }, hosted) });
 }
 

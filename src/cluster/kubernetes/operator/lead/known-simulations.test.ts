@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { RawSimulation } from '../simulation.ts';
+import type { RawSimulation } from '../../api/kinds.ts';
 import { knownSimulations } from './known-simulations.ts';
 
 const version = (resourceVersion: string, uid = 'u'): RawSimulation => ({

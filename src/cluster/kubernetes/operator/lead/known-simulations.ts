@@ -1,4 +1,5 @@
-import { type ParsedSimulation, parseRawSimulation, type RawSimulation } from '../simulation.ts';
+import type { RawSimulation } from '../../api/index.ts';
+import { type ParsedSimulation, parseRawSimulation } from '../simulation.ts';
 
 /** All Simulations, each in the newest version that was watched or written. */
 export interface KnownSimulations {

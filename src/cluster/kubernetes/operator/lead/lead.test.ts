@@ -2,9 +2,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { JOB, KubernetesError, NETWORK_POLICY, SECRET, SERVICE } from '../../api/index.ts';
+import { GRAPH, SIMULATION } from '../../api/kinds.ts';
 import { type ClusterFixture, clusterFixture } from '../cluster.fixture.ts';
 import { LABELS, namesOf, REQUESTED_ANNOTATION } from '../names.ts';
-import { GRAPH, parseRawSimulation, SIMULATION } from '../simulation.ts';
+import { parseRawSimulation } from '../simulation.ts';
 import { lead } from './lead.ts';
 
 const COMPLETE = { conditions: [{ type: 'Complete', status: 'True' }] };

@@ -175,18 +175,14 @@ async function reconcileKey(
     return undefined;
   }
   const jobs = [...dependencies.jobs.values()].filter((job) => isOwner(simulation, job));
-  const { simulationsAtOnce, results, storageSecret, installedAt } = context.settings;
   const observation = {
+    ...context.settings,
     simulation,
     jobs,
     others: known.all().filter(({ uid }) => uid !== simulation.uid),
     progress: polls.of(key),
     now: new Date(),
     drawnSeed: drawSeed(),
-    simulationsAtOnce,
-    results,
-    storageSecret,
-    installedAt,
     lookups: {},
   };
   const version = resource.metadata?.resourceVersion ?? '';

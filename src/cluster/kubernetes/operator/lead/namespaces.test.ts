@@ -2,8 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { NAMESPACE } from '../../api/index.ts';
+import { SIMULATION } from '../../api/kinds.ts';
 import { type ClusterFixture, clusterFixture } from '../cluster.fixture.ts';
-import { SIMULATION } from '../simulation.ts';
 import { type PlayedNamespaces, playedNamespaces } from './namespaces.ts';
 
 function label(cluster: ClusterFixture, name: string, value?: string): void {

@@ -7,10 +7,12 @@ import {
   KubernetesError,
   NAMESPACE,
   type Namespace,
+  type RawSimulation,
+  SIMULATION,
   watchAll,
 } from '../../api/index.ts';
 import { LABELS, MANAGER } from '../names.ts';
-import { parseRawSimulation, type RawSimulation, SIMULATION } from '../simulation.ts';
+import { parseRawSimulation } from '../simulation.ts';
 import { holdsPods } from '../status.ts';
 
 export interface PlayedNamespacesOptions extends Omit<PlayedNamespaceOptions, 'onLeft'> {

@@ -2,7 +2,7 @@ import { get } from 'node:http';
 import { isDeepStrictEqual } from 'node:util';
 import type { Cluster, Job, Pod } from '../../api/index.ts';
 import { fromPods } from '../diagnose/read.ts';
-import { PROGRESS_PORT } from '../objects/runner-job.ts';
+import { PROGRESS_PORT } from '../names.ts';
 import { type PlayProgress, parseEnding, parseProgress } from '../runner-messages.ts';
 
 /** Polls the progress of runners and workers. */

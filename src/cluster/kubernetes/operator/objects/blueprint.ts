@@ -1,9 +1,15 @@
-import { createHash } from 'node:crypto';
-import type { V1PodSpec } from '@kubernetes/client-node';
 import type { PodResources } from '../../../../simulation/estimate/index.ts';
 import type { DeploymentSpec, SimulationSpec } from '../../../../simulation/plan/index.ts';
-import type { Json, Metadata } from '../../api/index.ts';
-import { LABELS, MANAGER, namesOf } from '../names.ts';
+import type { Metadata } from '../../api/index.ts';
+import {
+  LABELS,
+  MANAGER,
+  namesOf,
+  SEED_ANNOTATION,
+  START_ANNOTATION,
+  simulationLabel,
+} from '../names.ts';
+import type { OperatorSettings } from '../settings.ts';
 import type { SimulationStatus } from '../status.ts';
 
 /** A graph of a Simulation, as it was when the Simulation was accepted. */
@@ -18,7 +24,8 @@ export function edgesOf({ nodes, edges = nodes * EDGES_A_NODE }: AcceptedGraph):
 }
 
 /** The input for the objects of one graph of a Simulation. The same input always gives the same objects. */
-export interface Blueprint {
+export interface Blueprint
+  extends Omit<OperatorSettings, 'installedAt' | 'simulationsAtOnce' | 'mostHosts'> {
   readonly simulation: { readonly name: string; readonly namespace: string; readonly uid: string };
   /** Labels for Kueue. If they name a queue, the Job of hosts or workers is suspended until Kueue admits it. */
   readonly kueue: Readonly<Record<string, string>>;
@@ -33,15 +40,6 @@ export interface Blueprint {
   /** Resources of each host, or of each worker. */
   readonly resources: PodResources;
   readonly runnerResources: PodResources;
-  readonly image: string;
-  readonly pullPolicy: string | undefined;
-  readonly pullSecrets?: Json<V1PodSpec>['imagePullSecrets'];
-  /** Where results go, such as s3://simulations. */
-  readonly results: string;
-  /** The Secret in the Simulation's namespace with the settings of that storage. */
-  readonly storageSecret: string;
-  /** Further environment variables of runners and workers. */
-  readonly environment?: Readonly<Record<string, string>>;
 }
 
 /** The default of startDeadlineSeconds. */
@@ -68,22 +66,8 @@ export function startDeadlineOf({ startDeadlineSeconds = START_DEADLINE }: Deplo
   return startDeadlineSeconds;
 }
 
-const LONGEST_VALUE = 63;
-const HASH = 8;
-
 /** The component that a pod runs. */
 export type Component = 'host' | 'runner' | 'worker';
-
-/** Annotations of Jobs from which an operator restores the lost status of a Simulation. */
-export const SEED_ANNOTATION = 'gossip.io/seed';
-export const START_ANNOTATION = 'gossip.io/start-time';
-
-/** Returns a Simulation's name as the value of a label. A name that is too long is cut and gets a hash. */
-export function simulationLabel(name: string): string {
-  if (name.length <= LONGEST_VALUE) return name;
-  const hash = createHash('sha256').update(name).digest('hex').slice(0, HASH);
-  return `${name.slice(0, LONGEST_VALUE - HASH - 1).replace(/[.-]+$/, '')}-${hash}`;
-}
 
 /** Returns the labels of all objects for a graph of a Simulation. */
 export function labelsOf({ simulation, graph }: Blueprint): Record<string, string> {

@@ -1,13 +1,12 @@
 import { randomBytes } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
 import {
   hostResources,
   runnerResources,
   workerResources,
 } from '../../../../simulation/estimate/index.ts';
-import { clusterDomain } from '../../../index.ts';
 import type { Certificates } from '../../../tls/credentials.ts';
 import { type Cluster, JOB, type Job, NETWORK_POLICY, SECRET, SERVICE } from '../../api/index.ts';
+import { readClusterDomain } from '../../assignment/dns.ts';
 import { namesOf, REQUESTED_ANNOTATION } from '../names.ts';
 import type { Decision, Removal } from '../observation.ts';
 import type { OperatorSettings } from '../settings.ts';
@@ -38,8 +37,8 @@ export function blueprintOf(
   const { seed, startTime, accepted } = status;
   const played = onHosts(deployment) ? [accepted[graph]] : accepted;
   const size = largest(played);
-  const { image, pullPolicy, pullSecrets, results, storageSecret, environment } = settings;
   return {
+    ...settings,
     simulation: { name, namespace, uid },
     kueue,
     spec: { ...spec, seed },
@@ -51,12 +50,6 @@ export function blueprintOf(
       ? hostResources(size, deployment.nodesPerHost)
       : workerResources(size),
     runnerResources: runnerResources(size, podsOf(deployment, size.nodes)),
-    image,
-    pullPolicy,
-    pullSecrets,
-    results,
-    storageSecret,
-    environment,
   };
 }
 
@@ -145,7 +138,7 @@ const LIFETIME = 365 * 86_400_000;
  */
 async function certificatesFor(blueprint: Blueprint): Promise<Certificates> {
   const service = `${namesFor(blueprint).hosts}.${blueprint.simulation.namespace}.svc`;
-  const domain = clusterDomain(await readFile('/etc/resolv.conf', 'utf8').catch(() => ''));
+  const domain = await readClusterDomain();
   const names = [`*.${service}`, `*.${service}.${domain}`];
   // Loaded lazily, because an operator on standby needs no certificates.
   const { makeCertificates } = await import('../../../tls/make-certificates.ts');

@@ -1,11 +1,8 @@
 import type { Job } from '../../api/index.ts';
+import { HOST_PORT, PEER_PORT } from '../names.ts';
 import { type Blueprint, namesFor, podsOf, startDeadlineOf } from './blueprint.ts';
 import { customCodeParts, IGNORE_DISRUPTIONS, jobOf, podTemplate, resourcesOf } from './pod.ts';
 import { credentialFiles, encryptionFlags, isEncrypted } from './secret.ts';
-
-/** The port for calls from the runner, and the port for exchanges between hosts. */
-export const HOST_PORT = 50051;
-export const PEER_PORT = 50052;
 
 /** The folder with a host's certificate. */
 const CREDENTIALS = '/etc/gossip';

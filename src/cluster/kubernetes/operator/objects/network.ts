@@ -1,6 +1,6 @@
 import type { NetworkPolicy, Service } from '../../api/index.ts';
+import { HOST_PORT, PEER_PORT } from '../names.ts';
 import { type Blueprint, namesFor, onHosts, ownedMetadata, podLabels } from './blueprint.ts';
-import { HOST_PORT, PEER_PORT } from './hosts-job.ts';
 
 /**
  * Returns the headless Service by which the runner finds hosts, at `<job>-<index>.<service>`. These names also resolve

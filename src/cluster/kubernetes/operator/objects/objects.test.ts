@@ -7,8 +7,8 @@ import {
 } from '../../../../simulation/plan/index.ts';
 import { makeCertificates } from '../../../tls/make-certificates.ts';
 import type { Job } from '../../api/index.ts';
-import { LABELS } from '../names.ts';
-import { type Blueprint, simulationLabel } from './blueprint.ts';
+import { LABELS, simulationLabel } from '../names.ts';
+import type { Blueprint } from './blueprint.ts';
 import { hostsJob } from './hosts-job.ts';
 import { hostsService, networkPolicy } from './network.ts';
 import { resourcesOf } from './pod.ts';

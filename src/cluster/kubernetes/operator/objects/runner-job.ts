@@ -1,5 +1,6 @@
 import type { V1PodSpec } from '@kubernetes/client-node';
 import type { Job, Json } from '../../api/index.ts';
+import { PROGRESS_PORT } from '../names.ts';
 import { type Blueprint, namesFor, podsOf } from './blueprint.ts';
 import {
   type ContainerParts,
@@ -58,8 +59,6 @@ export function workersJob(blueprint: Blueprint): Job {
   });
 }
 
-/** The port where a runner or worker reports its progress. */
-export const PROGRESS_PORT = 8080;
 /** The ServiceAccount of runners and workers. It can only `get` Graphs. */
 const ACCOUNT = 'gossip-runner';
 
