@@ -1,3 +1,3 @@
 export { BUILTIN_PROTOCOLS, PUSH_PULL } from './builtin-protocols.ts';
 export type { Aggregate, Participant, Protocol } from './protocol.ts';
-export type { LoadedProtocol, Protocols } from './protocols.ts';
+export type { LoadedProtocol } from './protocols.ts';
