@@ -181,6 +181,14 @@ test('each graph has a row, and a last row has the interval over all graphs', as
   near(all.interval!.high, 6 + 2.776445105 * Math.sqrt(10 / 5));
 });
 
+test('rows follow the graphs of the plan, in whatever order runs were read', async () => {
+  const played = await finished('default', [
+    [1, 3],
+    [4, 5],
+  ]);
+  assert.equal(summaryRows([{ ...played, rows: played.rows.toReversed() }]), summaryRows([played]));
+});
+
 test('the row over graphs of different sizes has ranges but no means', async () => {
   const simulation = await finished(
     'default',

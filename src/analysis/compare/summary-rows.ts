@@ -85,33 +85,36 @@ export function summaryRows(
   simulations: readonly PlayedSimulation[],
   baseline = baselineOf(simulations.map(({ plan }) => plan)),
 ): SummaryRow[] {
-  const samples = simulations.map(samplesPlayed);
-  const groups = groupSamples(samples.flat(), { baseline, outcome: OUTCOME.num_rounds });
-  const found = new Map(
-    seriesOf(groups).flatMap((indices) => {
-      const series = indices.map((index) => groups[index]);
-      const comparisons = comparisonsOver(series);
-      return series.flatMap(({ members }) =>
-        members.map((member) => [member.sample, { member, comparisons }] as const),
+  const samples = simulations.flatMap(samplesPlayed);
+  const groups = groupSamples(samples, { baseline, outcome: OUTCOME.num_rounds });
+  const members = new Map<string, GroupMember & { readonly comparisons: number }>();
+  for (const series of seriesOf(groups).map((indices) => indices.map((index) => groups[index]))) {
+    const comparisons = comparisonsOver(series);
+    for (const member of series.flatMap((group) => group.members)) {
+      const { folder, execution, conditions } = member.sample;
+      members.set(`${folder} ${execution} ${conditions.graph}`, { ...member, comparisons });
+    }
+  }
+  return simulations.flatMap(({ plan }) =>
+    plan.executions.flatMap((_, index) => {
+      const own = plan.graphs.map(
+        ({ source }) => members.get(`${plan.folder} ${index + 1} ${source.name}`)!,
       );
-    }),
-  );
-  return simulations.flatMap(({ plan }, index) =>
-    [...Map.groupBy(samples[index], ({ execution }) => execution).values()].flatMap((graphs) => {
-      const rows = graphs.map((sample) => rowOf(plan, found.get(sample)!.member));
+      const rows = own.map((member, graph) => rowOf(plan, graph, member));
       if (rows.length < 2) return rows;
-      const runs = graphs.flatMap((sample) => sample.runs);
-      return [...rows, overGraphs(rows, runs, found.get(graphs[0])!.comparisons)];
+      const runs = own.flatMap(({ sample }) => sample.runs);
+      return [...rows, overGraphs(rows, runs, own[0].comparisons)];
     }),
   );
 }
 
 function rowOf(
   plan: SimulationPlan,
+  graph: number,
   { sample, summary, baseline, contrast }: GroupMember,
 ): SummaryRow {
-  const { conditions, parameters, behavior, runs } = sample;
-  const { source, start } = plan.graphs.find(({ source }) => source.name === conditions.graph)!;
+  const { parameters, behavior, runs } = sample;
+  const { source, start } = plan.graphs[graph];
   return {
     ...summary,
     ...beginningOf(start, plan.spec.redraw),

@@ -26,28 +26,25 @@ interface Column<Row> {
 /** Level of detail: 1 has the most important columns, 2 those that fit on a page, 3 all. */
 export type Detail = 1 | 2 | 3;
 
+const RANK: Column<SeriesRow | ComparedRow> = {
+  head: 'rank',
+  cell: ({ ranks }) => rankText(ranks),
+  detail: 1,
+};
+const RUNS: Column<ComparedRow> = { head: 'runs', cell: ({ runs }) => `${runs}` };
+const ROUNDS: Column<ComparedRow> = { head: 'rounds (95 % CI)', cell: roundsText, detail: 1 };
+
 /** Returns the tables of a comparison: first one per series of graphs, then one per graph. */
 export function tablesOf(comparison: Comparison, detail: Detail = 3): TextTable[] {
   const { graphs, series, baseline } = comparison;
   const names = createNames(comparison);
-  const rank: Column<SeriesRow | ComparedRow> = {
-    head: 'rank',
-    cell: ({ ranks }) => rankText(ranks),
-    detail: 1,
-  };
-  const name: Column<SeriesRow | ComparedRow> = {
-    head: 'algorithm',
-    cell: names.rowName,
-    isText: true,
-    detail: 1,
-  };
-  const runs: Column<ComparedRow> = { head: 'runs', cell: (row) => `${row.runs}` };
-  const rounds: Column<ComparedRow> = { head: 'rounds (95 % CI)', cell: roundsText, detail: 1 };
+  const speedUpHead = `speed-up over ${baseline} (95 % CI)`;
+  const name = { head: 'algorithm', cell: names.rowName, isText: true, detail: 1 } as const;
   const ofGraph: Column<ComparedRow>[] = [
-    ...[rank, name, runs, rounds],
+    ...[RANK, name, RUNS, ROUNDS],
     { head: 'SD', cell: ({ deviation }) => deviation?.toFixed(2) ?? '-' },
     { head: 'median', cell: ({ medianRounds }) => `${medianRounds ?? '-'}` },
-    { head: `speed-up over ${baseline} (95 % CI)`, cell: speedUpText, detail: 1 },
+    { head: speedUpHead, cell: speedUpText, detail: 1 },
     {
       head: 'p',
       cell: ({ contrast }) => probabilityText(contrast?.probability ?? null),
@@ -57,9 +54,9 @@ export function tablesOf(comparison: Comparison, detail: Detail = 3): TextTable[
     { head: 'must know', cell: ({ knows }) => knows ?? 'unknown', isText: true, detail: 1 },
   ];
   const ofSeries: Column<SeriesRow>[] = [
-    ...[rank, name],
+    ...[RANK, name],
     {
-      head: `speed-up over ${baseline} (95 % CI)`,
+      head: speedUpHead,
       cell: ({ isBaseline, ratio, interval }) => (isBaseline ? '1' : withInterval(ratio, interval)),
       detail: 1,
     },
@@ -73,21 +70,12 @@ export function tablesOf(comparison: Comparison, detail: Detail = 3): TextTable[
     ...series.map((one) => tableOf(names.seriesName(one), one.rows, ofSeries, detail)),
     ...graphs.map((graph, index) => {
       const { rumor, load, others } = outcomesOf(graph);
-      const column = (one: OutcomeColumn, level: Detail = 1) => meanColumn(one, graph, level);
-      const columns = hasRumors(graph)
-        ? [
-            name,
-            runs,
-            ...rumor.map((one) => column(one, one.outcome.name === 't_last' ? 2 : 1)),
-            { ...rounds, detail: 2 as const },
-          ]
-        : [...ofGraph, column(load, 3)];
-      return tableOf(
-        names.graphName(index),
-        graph.rows,
-        [...columns, ...others.map((one) => column(one))],
-        detail,
-      );
+      const column = (one: OutcomeColumn) => meanColumn(one, graph);
+      const columns: Column<ComparedRow>[] = hasRumors(graph)
+        ? [name, RUNS, ...rumor.map(column), { ...ROUNDS, detail: 2 }]
+        : [...ofGraph, column(load)];
+      columns.push(...others.map(column));
+      return tableOf(names.graphName(index), graph.rows, columns, detail);
     }),
   ];
 }
@@ -106,10 +94,12 @@ export function outcomesOf(graph: ComparedGraph) {
   };
 }
 
+/** The outcomes that narrow tables leave out. */
+const DETAILS: Readonly<Record<string, Detail>> = { t_last: 2, max_load: 3 };
+
 function meanColumn(
   { outcome, head, text }: OutcomeColumn,
   { conditions }: ComparedGraph,
-  detail: Detail,
 ): Column<ComparedRow> {
   return {
     head: outcome.summary?.kind === 'mean' ? head : `${head} (95 % CI)`,
@@ -122,7 +112,7 @@ function meanColumn(
       };
       return text(mean ?? implied[outcome.name] ?? null, interval, conditions.nodes);
     },
-    detail,
+    detail: DETAILS[outcome.name] ?? 1,
   };
 }
 

@@ -1,4 +1,5 @@
 import { type Markish, type PlotOptions, plot } from '@observablehq/plot';
+import type { Interval } from '../../../base/statistics/index.ts';
 import type { FigurePalette } from './palette.ts';
 
 /** The target that a figure is drawn on. Its document only needs to create elements. */
@@ -30,6 +31,14 @@ export const POINTS = 2 / 3;
 
 /** The font of figures, with fallbacks for viewers without it. */
 const FONT = 'Inter, system-ui, sans-serif';
+
+/** A channel of marks whose data have their own `color`. */
+export const OWN_COLOR = { value: 'color', scale: null } as const;
+
+/** Returns a value with the ends of its interval, for marks. Without an interval, both ends are the value. */
+export function withEnds(value: number, interval: Interval | null = null) {
+  return { value, low: interval?.low ?? value, high: interval?.high ?? value };
+}
 
 /** Returns the width of a canvas, in pixels. */
 export function widthOf({ isNarrow }: Canvas): number {

@@ -1,14 +1,14 @@
 import { axisX, axisY, dot, gridX, gridY, ruleX, text } from '@observablehq/plot';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
 import { residueOf } from '../../compare/summarize.ts';
-import { type Canvas, drawPlot, textWidth, widthOf, wrapName } from './canvas.ts';
+import { type Canvas, drawPlot, textWidth, widthOf, withEnds, wrapName } from './canvas.ts';
 
 /** A row of the comparison as a point: its messages per node, and its rounds or the share of nodes that it reaches. */
 interface Point {
   readonly place: string;
   readonly name: string;
   readonly messages: number;
-  readonly result: number;
+  readonly value: number;
   readonly low: number;
   readonly high: number;
 }
@@ -31,8 +31,12 @@ export function costsOf(
 ): Point[] {
   const { nodes } = conditions;
   const known = rows.flatMap((row) => {
-    const { messages } = row;
-    const result = isReach ? reachedOf(row) : roundsOf(row);
+    const { messages, meanRounds, interval } = row;
+    const result = isReach
+      ? reachedOf(row)
+      : meanRounds === null
+        ? null
+        : withEnds(meanRounds, interval);
     if (messages === null || nodes === null || result === null) return [];
     return [{ name: rowName(row), messages: messages / nodes, ...result }];
   });
@@ -41,21 +45,12 @@ export function costsOf(
     .map((point, index) => ({ ...point, place: `${index + 1}` }));
 }
 
-function roundsOf({ meanRounds, interval }: ComparedRow) {
-  if (meanRounds === null) return null;
-  return {
-    result: meanRounds,
-    low: interval?.low ?? meanRounds,
-    high: interval?.high ?? meanRounds,
-  };
-}
-
 function reachedOf(row: ComparedRow) {
   const residue = residueOf(row);
   if (residue === null) return null;
   const { low, high } = row.rumor?.interval ?? { low: residue, high: residue };
   const reached = (missed: number) => 100 * (1 - missed);
-  return { result: reached(residue), low: reached(high), high: reached(low) };
+  return { value: reached(residue), low: reached(high), high: reached(low) };
 }
 
 /** Draws rounds, or nodes reached, against messages. Points have numbers, which a list explains. */
@@ -95,10 +90,10 @@ export function drawCosts(
       }),
       ruleX(points, { x: 'messages', y1: 'low', y2: 'high', stroke: palette.quiet }),
       dot(points, {
-        ...{ x: 'messages', y: 'result', r: 7.5 },
+        ...{ x: 'messages', y: 'value', r: 7.5 },
         ...{ fill: palette.ground, stroke: palette.nothing, strokeWidth: 1.5 },
       }),
-      text(points, { x: 'messages', y: 'result', text: 'place', fill: palette.ink, fontSize: 9 }),
+      text(points, { x: 'messages', y: 'value', text: 'place', fill: palette.ink, fontSize: 9 }),
       ...lines.map((line, index) =>
         text([line], {
           frameAnchor: isNarrow ? 'bottom-left' : 'top-right',

@@ -1,8 +1,8 @@
 import { dot, rectX, ruleX, ruleY } from '@observablehq/plot';
 import { quantile } from '../../../base/statistics/index.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
-import type { Canvas } from './canvas.ts';
-import { drawRows, type RowPlace } from './row-chart.ts';
+import { type Canvas, OWN_COLOR, withEnds } from './canvas.ts';
+import { drawRows } from './row-chart.ts';
 
 /** The axis is logarithmic if maximum / minimum is greater than this. */
 const WIDE_RANGE = 15;
@@ -25,7 +25,7 @@ export function drawDistribution(
   const bins = rows.map((row) => binsOf(row, Math.ceil((most - least + 1) / MOST_BINS)));
   const highest = Math.max(...bins.flat().map(({ runs }) => runs));
   return drawRows(canvas, {
-    rows: rows.map((row) => ({ name: rowName(row), knows: row.knows, value: meanText(row) })),
+    ...{ rows, rowName, valueText: meanText },
     valueTitle: 'mean',
     x: {
       label: 'rounds',
@@ -33,77 +33,35 @@ export function drawDistribution(
         ? { type: 'log', domain: [least * 0.9, most * 1.1] }
         : { domain: [least - 0.5, most + 0.5], isWhole: true }),
     },
-    marks: (rowPlaces) => {
-      const upper = (row: RowPlace) => row.middle - row.height * 0.16;
-      const lower = (row: RowPlace) => row.middle + row.height * 0.26;
-      const boxes = rows.flatMap(({ rounds }, index) => {
-        if (rounds.includes(null)) return [];
-        const [low, first, median, third, high] = [0, 0.25, 0.5, 0.75, 1].map((share) =>
+    marks: (placed) => {
+      const { height } = placed[0];
+      const discs = placed.flatMap(({ y, color }, index) =>
+        bins[index].map(({ rounds, runs }) => ({
+          ...{ rounds, color, y: y - height * 0.16 },
+          r: height * 0.26 * Math.sqrt(runs / highest),
+        })),
+      );
+      const boxes = placed.flatMap(({ row: { rounds, meanRounds, interval }, y, color }) => {
+        if (meanRounds === null) return [];
+        const [least, first, median, third, most] = [0, 0.25, 0.5, 0.75, 1].map((share) =>
           quantile(rounds as number[], share),
         );
-        return [
-          {
-            low,
-            first,
-            median,
-            third,
-            high,
-            y: lower(rowPlaces[index]),
-            color: rowPlaces[index].color,
-          },
-        ];
+        const quartiles = { least, first, median, third, most };
+        return [{ ...quartiles, ...withEnds(meanRounds, interval), y: y + height * 0.26, color }];
       });
-      const means = rows.flatMap(({ meanRounds, interval }, index) =>
-        meanRounds === null
-          ? []
-          : [
-              {
-                mean: meanRounds,
-                low: interval?.low ?? meanRounds,
-                high: interval?.high ?? meanRounds,
-                y: lower(rowPlaces[index]),
-              },
-            ],
-      );
-      const radius = rowPlaces[0].height * 0.26;
+      const box = {
+        y1: boxes.map(({ y }) => y - 3),
+        y2: boxes.map(({ y }) => y + 3),
+        stroke: OWN_COLOR,
+      };
+      const r = { value: 'r', scale: null };
       return [
-        dot(
-          bins.flatMap((some, index) => some.map((bin) => ({ ...bin, row: rowPlaces[index] }))),
-          {
-            x: 'rounds',
-            y: ({ row }) => upper(row),
-            r: {
-              value: ({ runs }: { runs: number }) => radius * Math.sqrt(runs / highest),
-              scale: null,
-            },
-            fill: { value: ({ row }: { row: RowPlace }) => row.color, scale: null },
-            fillOpacity: 0.55,
-          },
-        ),
-        ruleY(boxes, {
-          x1: 'low',
-          x2: 'high',
-          y: 'y',
-          stroke: { value: 'color', scale: null },
-          strokeWidth: 1,
-        }),
-        rectX(boxes, {
-          x1: 'first',
-          x2: 'third',
-          y1: ({ y }) => y - 3,
-          y2: ({ y }) => y + 3,
-          fill: palette.ground,
-          stroke: { value: 'color', scale: null },
-        }),
-        ruleX(boxes, {
-          x: 'median',
-          y1: ({ y }) => y - 3,
-          y2: ({ y }) => y + 3,
-          stroke: { value: 'color', scale: null },
-          strokeWidth: 2,
-        }),
-        ruleY(means, { x1: 'low', x2: 'high', y: 'y', stroke: palette.ink, strokeWidth: 1.5 }),
-        dot(means, { x: 'mean', y: 'y', r: 2.5, fill: palette.ink }),
+        dot(discs, { x: 'rounds', y: 'y', r, fill: OWN_COLOR, fillOpacity: 0.55 }),
+        ruleY(boxes, { x1: 'least', x2: 'most', y: 'y', stroke: OWN_COLOR, strokeWidth: 1 }),
+        rectX(boxes, { x1: 'first', x2: 'third', fill: palette.ground, ...box }),
+        ruleX(boxes, { x: 'median', strokeWidth: 2, ...box }),
+        ruleY(boxes, { x1: 'low', x2: 'high', y: 'y', stroke: palette.ink, strokeWidth: 1.5 }),
+        dot(boxes, { x: 'value', y: 'y', r: 2.5, fill: palette.ink }),
       ];
     },
   });

@@ -1,6 +1,6 @@
 import { dot, ruleY } from '@observablehq/plot';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
-import type { Canvas } from './canvas.ts';
+import { type Canvas, OWN_COLOR } from './canvas.ts';
 import { drawRows } from './row-chart.ts';
 
 /** Draws the exchanges per round of the busiest node, ordered by speed. */
@@ -11,23 +11,17 @@ export function drawLoad(
 ): SVGSVGElement {
   const most = Math.max(...rows.map(({ maxLoad }) => maxLoad ?? 0));
   return drawRows(canvas, {
-    rows: rows.map((row) => ({
-      name: rowName(row),
-      knows: row.knows,
-      value: row.maxLoad?.toFixed(1) ?? 'unknown',
-    })),
+    rows,
+    rowName,
+    valueText: ({ maxLoad }) => maxLoad?.toFixed(1) ?? 'unknown',
     valueTitle: 'exchanges',
     x: { label: 'exchanges per round of the busiest node', domain: [0, most * 1.03] },
-    marks: (rowPlaces) => {
-      const drawn = rows.flatMap(({ maxLoad }, index) =>
-        maxLoad === null
-          ? []
-          : [{ maxLoad, y: rowPlaces[index].middle, color: rowPlaces[index].color }],
-      );
-      const stroke = { value: 'color', scale: null };
+    marks: (placed) => {
+      const drawn = placed.filter(({ row }) => row.maxLoad !== null);
+      const x = ({ row }: (typeof drawn)[number]) => row.maxLoad;
       return [
-        ruleY(drawn, { x1: 0, x2: 'maxLoad', y: 'y', stroke, strokeWidth: 1.5 }),
-        dot(drawn, { x: 'maxLoad', y: 'y', r: 4, fill: stroke }),
+        ruleY(drawn, { x1: 0, x2: x, y: 'y', stroke: OWN_COLOR, strokeWidth: 1.5 }),
+        dot(drawn, { x, y: 'y', r: 4, fill: OWN_COLOR }),
       ];
     },
   });

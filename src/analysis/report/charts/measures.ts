@@ -2,7 +2,7 @@ import { axisX, axisY, dot, gridY, line, linearRegressionY, ruleX, text } from '
 import type { ComparedRow, ComparedSeries, Comparison } from '../../compare/index.ts';
 import type { Names } from '../../compare/texts/names.ts';
 import type { ComparedMeasure } from '../measured.ts';
-import { type Canvas, drawPlot, widthOf, wrapName } from './canvas.ts';
+import { type Canvas, drawPlot, OWN_COLOR, widthOf, withEnds, wrapName } from './canvas.ts';
 import { SERIES } from './palette.ts';
 
 /** Minimum range of a measure's values, relative to the largest absolute value. */
@@ -57,26 +57,16 @@ export function drawMeasures(
         const row = graphs[graph].rows.find((one) => sameRow(one, place));
         const at = values[graph];
         if (at === null || !row?.meanRounds) return [];
-        const { meanRounds: mean, interval } = row;
-        return [
-          {
-            name: styles[index].name,
-            at,
-            mean,
-            low: interval?.low ?? mean,
-            high: interval?.high ?? mean,
-          },
-        ];
+        return [{ ...styles[index], at, ...withEnds(row.meanRounds, row.interval) }];
       }),
     );
-    const isFitted = series.graphs.length >= FITTED;
-    return drawPanel(canvas, { name, points, styles, width, isFitted });
+    return drawPanel(canvas, name, points, width, series.graphs.length >= FITTED);
   });
   const svg = drawPlot(canvas, {
     height: keyHeight + Math.ceil(panels.length / columns) * HEIGHT,
     ...{ x: { type: 'identity', axis: null }, y: { type: 'identity', axis: null }, margin: 0 },
     marks: [
-      dot(styles, { ...keyAt(0), r: 4, fill: { value: 'color', scale: null } }),
+      dot(styles, { ...keyAt(0), r: 4, fill: OWN_COLOR }),
       text(styles, {
         ...{
           ...keyAt(9),
@@ -109,45 +99,32 @@ export function drawMeasures(
 interface Point {
   readonly name: string;
   readonly at: number;
-  readonly mean: number;
+  readonly color: string;
+  readonly value: number;
   readonly low: number;
   readonly high: number;
-}
-
-/** The points of one measure, with a color per algorithm. */
-interface Panel {
-  readonly name: string;
-  readonly points: readonly Point[];
-  readonly styles: readonly { readonly name: string; readonly color: string }[];
-  readonly width: number;
-  readonly isFitted: boolean;
 }
 
 const LEFT = 34;
 /** Height of a panel, in pixels. */
 const HEIGHT = 182;
 
-/** Draws rounds against one measure. */
+/** Draws rounds against one measure, in a panel that is `width` pixels wide. */
 function drawPanel(
   canvas: Canvas,
-  { name, points, styles, width, isFitted }: Panel,
-): SVGSVGElement {
+  name: string,
+  points: readonly Point[],
+  width: number,
+  isFitted: boolean,
+) {
   const { palette } = canvas;
-  const stroke = {
-    value: (point: Point) => styles.find((style) => style.name === point.name)!.color,
-    scale: null,
-  };
+  const stroke = OWN_COLOR;
+  const each = { x: 'at', y: 'value', z: 'name', stroke };
   const still = { tickSize: 0, fill: palette.quiet, labelArrow: 'none' } as const;
   const joined = points.toSorted((a, b) => a.at - b.at);
   return drawPlot(canvas, {
-    ...{
-      width,
-      height: HEIGHT,
-      marginLeft: LEFT,
-      marginRight: 12,
-      marginTop: 24,
-      marginBottom: 36,
-    },
+    ...{ width, height: HEIGHT },
+    ...{ marginLeft: LEFT, marginRight: 12, marginTop: 24, marginBottom: 36 },
     x: { inset: 8, label: null },
     y: { nice: true, label: null },
     marks: [
@@ -155,25 +132,10 @@ function drawPanel(
       axisY({ ticks: 4, label: 'rounds', labelAnchor: 'top', ...still }),
       axisX({ ticks: 3, label: name, labelAnchor: 'center', ...still }),
       isFitted
-        ? linearRegressionY(points, {
-            x: 'at',
-            y: 'mean',
-            z: 'name',
-            stroke,
-            fill: stroke,
-            fillOpacity: 0.08,
-            clip: 'frame',
-          })
-        : line(joined, {
-            x: 'at',
-            y: 'mean',
-            z: 'name',
-            stroke,
-            strokeWidth: 1,
-            strokeOpacity: 0.6,
-          }),
+        ? linearRegressionY(points, { ...each, fill: stroke, fillOpacity: 0.08, clip: 'frame' })
+        : line(joined, { ...each, strokeWidth: 1, strokeOpacity: 0.6 }),
       ruleX(points, { x: 'at', y1: 'low', y2: 'high', stroke, strokeWidth: 1.5 }),
-      dot(points, { x: 'at', y: 'mean', r: 3, fill: stroke }),
+      dot(points, { x: 'at', y: 'value', r: 3, fill: stroke }),
     ],
   });
 }

@@ -4,30 +4,27 @@ import { type Canvas, drawPlot, fittingSize, textWidth, widthOf, wrapName } from
 import { addKnowledgeKey, hasKnowledgeKey } from './knowledge-key.ts';
 import { knowledgeColor } from './palette.ts';
 
-/** A row of a chart, for one algorithm. */
-interface ChartRow {
-  readonly name: string;
-  readonly knows: Knowledge | null;
-  /** Its value as text, shown on the right. */
-  readonly value: string;
-}
-
-/** Position of a row, in pixels from the top, and its color. */
-export interface RowPlace {
-  readonly middle: number;
+/** A row of a chart with its position, in pixels from the top, and its color. */
+interface PlacedRow<Row> {
+  readonly row: Row;
+  readonly y: number;
   readonly height: number;
   readonly color: string;
 }
 
-interface RowChart {
-  readonly rows: readonly ChartRow[];
+interface RowChart<Row> {
+  /** One for each algorithm. */
+  readonly rows: readonly Row[];
+  readonly rowName: (row: Row) => string;
+  /** Returns the value of a row as text, which is shown on the right. */
+  readonly valueText: (row: Row) => string;
   /** Heading of the values. */
   readonly valueTitle: string;
   readonly x: Axis & { readonly label: string };
   /** Position of a line across all rows (default: no line). */
   readonly line?: number;
   /** Returns the marks of all rows, drawn over the grid. */
-  readonly marks: (rowPlaces: readonly RowPlace[]) => Markish[];
+  readonly marks: (placed: readonly PlacedRow<Row>[]) => Markish[];
 }
 
 const SIZE = 11;
@@ -45,24 +42,26 @@ const NAMES = 215;
  * Draws rows with their names on one axis. On a narrow canvas, names are above the rows instead of beside them, and
  * values are only in the table.
  */
-export function drawRows(canvas: Canvas, chart: RowChart): SVGSVGElement {
-  const { rows, valueTitle, x, line, marks } = chart;
+export function drawRows<Row extends { readonly knows: Knowledge | null }>(
+  canvas: Canvas,
+  chart: RowChart<Row>,
+): SVGSVGElement {
+  const { rows, rowName, valueText, valueTitle, x, line, marks } = chart;
   const { isNarrow, palette } = canvas;
   const width = widthOf(canvas);
-  const { size, above, height, names } = rowsLayout(rows, isNarrow, width);
+  const { size, above, height, names } = rowsLayout(rows.map(rowName), isNarrow, width);
   const left = isNarrow ? 8 : Math.max(...names.flat().map((one) => textWidth(one, size))) + 16;
-  const values = [valueTitle, ...rows.map(({ value }) => value)];
-  const right = isNarrow ? 8 : Math.max(...values.map((value) => textWidth(value, SIZE))) + 18;
+  const values = rows.map(valueText);
+  const right = isNarrow
+    ? 8
+    : Math.max(...[valueTitle, ...values].map((value) => textWidth(value, SIZE))) + 18;
   const top = isNarrow && !hasKnowledgeKey(rows) ? 6 : 34;
   const bottom = top + rows.length * (above + height);
-  const rowPlaces = rows.map(
-    ({ knows }, index): RowPlace => ({
-      middle: top + index * (above + height) + above + height / 2,
-      height,
-      color: knowledgeColor(knows, palette),
-    }),
-  );
-  const nameAt = ({ middle }: RowPlace) => (isNarrow ? middle - height / 2 - NEAR : middle);
+  const placed = rows.map((row, index) => ({
+    ...{ row, height, color: knowledgeColor(row.knows, palette) },
+    y: top + index * (above + height) + above + height / 2,
+  }));
+  const nameAt = ({ y }: PlacedRow<Row>) => (isNarrow ? y - height / 2 - NEAR : y);
   const ticks = ticksOf(x, isNarrow ? 5 : 8);
   const onLeft = { frameAnchor: 'left', textAnchor: 'start', dx: -left } as const;
   const onRight = { frameAnchor: 'right', textAnchor: 'end', dx: right, fontSize: SIZE } as const;
@@ -83,41 +82,34 @@ export function drawRows(canvas: Canvas, chart: RowChart): SVGSVGElement {
       line === undefined ? null : ruleX([line], { stroke: palette.ink }),
       // A background behind the names keeps them legible over the grid.
       isNarrow
-        ? rectY(rowPlaces, {
+        ? rectY(placed, {
             y1: (row) => nameAt(row) - above + NEAR,
             y2: (row) => nameAt(row) + NEAR,
             fill: palette.ground,
           })
         : text([valueTitle], { y: [top - 14], fill: palette.quiet, ...onRight }),
-      text(rowPlaces, {
+      text(placed, {
         ...{ y: nameAt, text: (_, index) => names[index].join('\n'), lineHeight: 1.05 },
         ...{ fontSize: size, fill: palette.ink, ...onLeft, dx: isNarrow ? -6 : -left },
       }),
-      isNarrow
-        ? null
-        : text(rowPlaces, {
-            y: 'middle',
-            text: (_, index) => rows[index].value,
-            fill: palette.ink,
-            ...onRight,
-          }),
-      ...marks(rowPlaces),
+      isNarrow ? null : text(placed, { y: 'y', text: values, fill: palette.ink, ...onRight }),
+      ...marks(placed),
     ],
   });
   return addKnowledgeKey(svg, canvas, rows);
 }
 
 /** Chooses the height of rows, and a font size and line breaks with which the longest name fits. */
-function rowsLayout(rows: readonly ChartRow[], isNarrow: boolean, width: number) {
+function rowsLayout(rows: readonly string[], isNarrow: boolean, width: number) {
   const isMany = rows.length > MANY;
   if (isNarrow) {
-    const longest = Math.max(...rows.map(({ name }) => name.length));
+    const longest = Math.max(...rows.map((name) => name.length));
     const size = Math.max(SMALLEST, fittingSize(longest, SIZE, width - 10));
-    const names = rows.map(({ name }) => wrapName(name, size, width - 8, 1));
+    const names = rows.map((name) => wrapName(name, size, width - 8, 1));
     return { size, above: 16, height: isMany ? 17 : 26, names };
   }
   const wrap = (size: number, most: number) =>
-    rows.map(({ name }) => wrapName(name, size, NAMES, most));
+    rows.map((name) => wrapName(name, size, NAMES, most));
   const isLong = wrap(SIZE, 9).some(({ length }) => length > 2);
   const size = isLong ? 10 : SIZE;
   return { size, above: 0, height: isMany ? 32 : 44, names: wrap(size, isLong ? 3 : 2) };

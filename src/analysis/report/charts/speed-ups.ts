@@ -7,7 +7,7 @@ import type {
 } from '../../compare/index.ts';
 import type { Names } from '../../compare/texts/names.ts';
 import { SAME_RUNS, withInterval } from '../../compare/texts/numbers.ts';
-import type { Canvas } from './canvas.ts';
+import { type Canvas, OWN_COLOR, withEnds } from './canvas.ts';
 import { drawRows } from './row-chart.ts';
 
 /**
@@ -30,46 +30,21 @@ export function drawSpeedUps(
       contrast === null ? [] : [contrast.ratio, ...Object.values(contrast.interval ?? {})],
     );
   return drawRows(canvas, {
-    rows: rows.map((row) => ({ name: rowName(row), knows: row.knows, value: ratioText(row) })),
+    ...{ rows, rowName, valueText: ratioText },
     valueTitle: 'speed-up (95 % CI)',
     x: speedUpAxis(ratios, baseline),
     line: 1,
-    marks: (rowPlaces) => {
-      const drawn = rows.flatMap(({ contrast, isBaseline }, index) => {
-        if (contrast === null && !isBaseline) return [];
-        const { ratio, interval = null } = contrast ?? { ratio: 1 };
-        const { middle: y, color } = rowPlaces[index];
-        return [
-          {
-            ratio,
-            low: interval?.low ?? ratio,
-            high: interval?.high ?? ratio,
-            y,
-            color,
-            isBaseline,
-          },
-        ];
-      });
+    marks: (placed) => {
+      const drawn = placed
+        .filter(({ row }) => row.isBaseline || row.contrast !== null)
+        .map(({ row: { contrast, isBaseline }, y, color }) => ({
+          ...withEnds(contrast?.ratio ?? 1, contrast?.interval),
+          ...{ y, color, fill: isBaseline ? palette.ground : color },
+        }));
+      const fill = { value: 'fill', scale: null };
       return [
-        ruleY(drawn, {
-          x1: 'low',
-          x2: 'high',
-          y: 'y',
-          stroke: { value: 'color', scale: null },
-          strokeWidth: 2,
-        }),
-        dot(drawn, {
-          x: 'ratio',
-          y: 'y',
-          r: 4,
-          fill: {
-            value: ({ isBaseline, color }: (typeof drawn)[number]) =>
-              isBaseline ? palette.ground : color,
-            scale: null,
-          },
-          stroke: { value: 'color', scale: null },
-          strokeWidth: 1.5,
-        }),
+        ruleY(drawn, { x1: 'low', x2: 'high', y: 'y', stroke: OWN_COLOR, strokeWidth: 2 }),
+        dot(drawn, { x: 'value', y: 'y', r: 4, fill, stroke: OWN_COLOR, strokeWidth: 1.5 }),
       ];
     },
   });
@@ -111,36 +86,21 @@ export function drawOverGraphs(
   const all = rows.map((row) => (row.isBaseline ? [] : ratiosOf(row)));
   const ends = rows.flatMap(({ interval }) => Object.values(interval ?? {}));
   return drawRows(canvas, {
-    rows: rows.map((row) => ({
-      name: names.rowName(row),
-      knows: row.knows,
-      value: seriesText(row),
-    })),
+    ...{ rows, rowName: names.rowName },
+    valueText: (row) => (row.isBaseline ? 'baseline' : withInterval(row.ratio, row.interval)),
     valueTitle: rows.some(({ interval }) => interval !== null) ? 'speed-up (95 % CI)' : 'speed-up',
     x: speedUpAxis([...all.flat(), ...ends], baseline),
     line: 1,
-    marks: (rowPlaces) => {
-      const each = all.flatMap((ratios, index) =>
-        ratios.map((ratio) => ({
-          ratio,
-          y: rowPlaces[index].middle,
-          color: rowPlaces[index].color,
-        })),
+    marks: (placed) => {
+      const each = placed.flatMap((place, index) =>
+        all[index].map((ratio) => ({ ...place, ratio })),
       );
-      const means = rows.map(({ ratio, interval }, index) => ({
-        ...{ ratio, low: interval?.low ?? ratio, high: interval?.high ?? ratio },
-        y: rowPlaces[index].middle,
-      }));
-      const color = { value: 'color', scale: null };
+      const means = placed.map(({ row, y }) => ({ ...withEnds(row.ratio, row.interval), y }));
       return [
-        dot(each, { x: 'ratio', y: 'y', r: 4.5, fill: color, fillOpacity: 0.45 }),
+        dot(each, { x: 'ratio', y: 'y', r: 4.5, fill: OWN_COLOR, fillOpacity: 0.45 }),
         ruleY(means, { x1: 'low', x2: 'high', y: 'y', stroke: palette.ink, strokeWidth: 1.5 }),
-        dot(means, { x: 'ratio', y: 'y', r: 2.5, fill: palette.ink }),
+        dot(means, { x: 'value', y: 'y', r: 2.5, fill: palette.ink }),
       ];
     },
   });
-}
-
-function seriesText({ isBaseline, ratio, interval }: SeriesRow): string {
-  return isBaseline ? 'baseline' : withInterval(ratio, interval);
 }

@@ -18,19 +18,15 @@ import { wrap } from '../terminal/wrap.ts';
 export const COMPARISON_FORMATS = ['table', 'markdown', 'latex', 'csv', 'json'] as const;
 export type ComparisonFormat = (typeof COMPARISON_FORMATS)[number];
 
+const TEXTS = {
+  ...{ markdown: markdownOf, latex: latexOf, csv: csvOf },
+  json: (comparison: Comparison) => `${JSON.stringify(comparison, null, 2)}\n`,
+};
+
 /** Prints a comparison. */
 export function printComparison(comparison: Comparison, format: ComparisonFormat): void {
-  if (format === 'table') {
-    console.log(comparisonText(comparison, process.stdout.columns));
-    return;
-  }
-  const textOf = {
-    markdown: markdownOf,
-    latex: latexOf,
-    csv: csvOf,
-    json: (value: Comparison) => `${JSON.stringify(value, null, 2)}\n`,
-  }[format];
-  process.stdout.write(forReader(textOf(comparison)));
+  if (format === 'table') console.log(comparisonText(comparison, process.stdout.columns));
+  else process.stdout.write(forReader(TEXTS[format](comparison)));
 }
 
 /** Longer names are broken into several lines in narrow tables. */

@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { extname } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import type { Comparison } from '../../../analysis/compare/index.ts';
+import { csvOf, latexOf, markdownOf } from '../../../analysis/compare/texts/index.ts';
 import { shellWord } from '../../../base/errors/index.ts';
 import type { PlayedSimulation } from '../../../simulation/index.ts';
 import { checkFolderOf, type Storage, writeWhole } from '../../../simulation/storage/index.ts';
@@ -52,7 +53,8 @@ export async function writeAsked(
   more: readonly string[] = [],
 ): Promise<void> {
   if (table !== undefined) {
-    await writeTable(comparison, table);
+    const textOf = { '.tex': latexOf, '.md': markdownOf, '.csv': csvOf }[extname(table)]!;
+    await writeWhole(table, (path) => writeFile(path, textOf(comparison)));
     console.error(`Table: ${table}`);
   }
   if (report === undefined && figures === undefined) return;
@@ -69,12 +71,6 @@ export async function writeAsked(
     const files = await writeFigures(comparison, figureData, figures);
     console.error(`Figures: ${files.length} files in ${figures}`);
   }
-}
-
-async function writeTable(comparison: Comparison, file: string): Promise<void> {
-  const { csvOf, latexOf, markdownOf } = await import('../../../analysis/compare/texts/index.ts');
-  const textOf = { '.tex': latexOf, '.md': markdownOf, '.csv': csvOf }[extname(file)]!;
-  await writeWhole(file, (path) => writeFile(path, textOf(comparison)));
 }
 
 /** Returns the --seed flag that repeats these simulations, or nothing if the command line already has it. */
