@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build } from 'esbuild';
+import { build, transform } from 'esbuild';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { deriveKey } from '../../../base/random/index.ts';
@@ -75,10 +75,12 @@ test('does not use the cached results of other algorithm versions', async () => 
     platform: 'node',
     format: 'esm',
     bundle: true,
-    minify: true,
+    minifyWhitespace: true,
     write: false,
   });
-  const hash = createHash('sha256').update(outputFiles[0].contents).digest('hex').slice(0, 16);
+  // In a second step, because short names are chosen by the letters of the whole input, types and unused code included.
+  const { code } = await transform(outputFiles[0].text, { format: 'esm', minify: true });
+  const hash = createHash('sha256').update(code).digest('hex').slice(0, 16);
   assert.is(ALGORITHMS, hash, `algorithms have changed: write '${hash}' in algorithms.ts`);
 });
 
