@@ -23,7 +23,7 @@ export interface Measurements {
   /** Participations per round of the busiest node. */
   readonly maxLoad: number;
   /** Only valid with clocks: when 50, 90, 99 and 100 % of the nodes held the final value, in rounds; null: never. */
-  readonly times: readonly (number | null)[];
+  readonly times: readonly (number | null)[] | null;
   /** Where the sum of all values is at the end; null without faults, or if the protocol does not keep it. */
   readonly sums: { readonly up: number; readonly down: number; readonly missing: number } | null;
 }
@@ -113,7 +113,7 @@ const timeUntil = (percent: number, index: number) =>
     isDetail: true,
     exists: (spec: SimulationSpec) => spec.schedule === 'asynchronous' && spec.aggregate !== 'mean',
     existsWith: '`schedule: asynchronous`, except for `mean`',
-    of: (run: Measurements) => run.times[index],
+    of: (run: Measurements) => run.times?.[index] ?? null,
   }) as const;
 
 /** The three parts add up to the sum at the start, up to rounding. */

@@ -1,7 +1,7 @@
 import { nextTurn } from '../../../base/runtime/next-turn.ts';
 import type { Host, Lanes } from '../../../engine/index.ts';
 import { type Aggregate, type Damage, finalValue, spread } from '../../../model/index.ts';
-import { addCounts, NO_COUNTS } from '../../../model/node/counters.ts';
+import { addCounts, type Counts, NO_COUNTS } from '../../../model/node/counters.ts';
 import { createTally, type RunResult, type RunTally } from './tally.ts';
 
 /** Settings that all runs of an execution share, in addition to the host's configuration. */
@@ -88,8 +88,7 @@ interface LaneRun {
   readonly repetition: number;
   readonly tally: RunTally;
   readonly onRound: OnRound | undefined;
-  /** Exchanges so far that changed a value. */
-  useful: number;
+  readonly counts: Counts;
 }
 
 /**
@@ -114,7 +113,12 @@ export async function playLanes(
     const holding = lanes.begin(lane, repetition);
     const onRound = listenTo?.(repetition);
     onRound?.(0, lanes.valuesOf(lane), false);
-    return { repetition, onRound, useful: 0, tally: createTally(nodeCount, holding, holding) };
+    return {
+      repetition,
+      onRound,
+      counts: { ...NO_COUNTS },
+      tally: createTally(nodeCount, holding, holding),
+    };
   }
 
   const runs = Array.from({ length: lanes.count }, (_, lane) => begin(lane));
@@ -125,7 +129,7 @@ export async function playLanes(
       const run = runs[lane];
       if (run === null) continue;
       const holding = rounds.holding[lane];
-      run.useful += rounds.useful[lane];
+      run.counts.useful += rounds.useful[lane];
       run.tally.add(holding, holding);
       const isOver = holding === nodeCount || run.tally.rounds === maxRounds;
       run.onRound?.(run.tally.rounds, lanes.valuesOf(lane), isOver);
@@ -133,11 +137,11 @@ export async function playLanes(
     }
     const busiest = over.length > 0 ? lanes.busiest(over) : [];
     for (const [index, lane] of over.entries()) {
-      const { repetition, tally, useful } = runs[lane]!;
+      const { repetition, tally, counts } = runs[lane]!;
       const converged = rounds.holding[lane] === nodeCount;
       const value = converged ? lanes.finalOf(lane) : null;
-      const exchanges = tally.rounds * lanes.exchanges;
-      const counts = { ...NO_COUNTS, exchanges, useful, messages: 2 * exchanges };
+      counts.exchanges = tally.rounds * lanes.exchanges;
+      counts.messages = 2 * counts.exchanges;
       const result = tally.end({ converged, value, counts, busiest: busiest[index] });
       lanes.end(lane);
       runs[lane] = begin(lane);

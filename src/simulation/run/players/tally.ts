@@ -72,15 +72,16 @@ export interface RunTally {
   end(end: RunEnd): RunResult;
 }
 
-/** The shares of the nodes whose rounds and times are measured. */
-const SHARES = [0.5, 0.9, 0.99, 1];
-
 /** Begins the tally of a run with the numbers of its start; see RunTally.add. */
 export function createTally(nodes: number, holding: number, height: number): RunTally {
-  const sizes = SHARES.map((share) => Math.ceil(share * nodes));
-  const times = sizes.map((size): number | null => (holding >= size ? 0 : null));
-  const [half, most, nearlyAll] = sizes;
-  let [t50, t90, t99] = times;
+  const half = Math.ceil(0.5 * nodes);
+  const most = Math.ceil(0.9 * nodes);
+  const nearlyAll = Math.ceil(0.99 * nodes);
+  let t50 = holding >= half ? 0 : null;
+  let t90 = holding >= most ? 0 : null;
+  let t99 = holding >= nearlyAll ? 0 : null;
+  let times: (number | null)[] | null =
+    t50 === null ? null : [t50, t90, t99, holding === nodes ? 0 : null];
   let tLast = 0;
   const curve = createCurve();
   curve.add(height);
@@ -99,7 +100,8 @@ export function createTally(nodes: number, holding: number, height: number): Run
     async addTimes(arrivals, timeOf) {
       // Nodes can only forget the value between two rounds.
       const before = holding - arrivals.length;
-      for (const [index, size] of sizes.entries()) {
+      times ??= [null, null, null, null];
+      for (const [index, size] of [half, most, nearlyAll, nodes].entries()) {
         if (holding >= size) times[index] ??= await timeOf(arrivals[size - before - 1]);
       }
     },
