@@ -4,10 +4,10 @@ import {
   mean,
   meanInterval,
 } from '../../base/statistics/index.ts';
+import { findsMean } from '../../model/protocols/builtin-protocols.ts';
 import { describeFields } from '../../model/settings.ts';
 import type { PlayedSimulation } from '../../simulation/index.ts';
 import type { SimulationPlan, SimulationSpec } from '../../simulation/plan/index.ts';
-import { findsMean } from '../../simulation/plan/model/counted.ts';
 import { describeEnd } from '../../simulation/plan/model/until-of.ts';
 import { OUTCOME } from '../../simulation/record/outcomes.ts';
 import { beginningOf, type StartTexts } from './beginning.ts';

@@ -16,3 +16,9 @@ export const BUILTIN_PROTOCOLS = {
 
 /** The default protocol. */
 export const PUSH_PULL: Protocol = pushPull;
+
+/** Checks whether nodes find the mean with this protocol, and not just a value near it. Custom protocols count as such. */
+export function findsMean(protocol = 'push-pull'): boolean {
+  const builtIn: Readonly<Record<string, Protocol>> = BUILTIN_PROTOCOLS;
+  return !Object.hasOwn(builtIn, protocol) || builtIn[protocol].keepsMean === true;
+}

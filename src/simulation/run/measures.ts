@@ -66,22 +66,22 @@ export function createMeasurer(options: MeasurerOptions): Measurer {
     async measure(planned, measures, seed) {
       const { source } = planned;
       const { graph, name } = source;
-      const kept = cachedMeasures(graph, options);
+      const cached = cachedMeasures(graph, options);
       const busy = <T extends Uint32Array | Float64Array>(what: string, compute: () => T) =>
         once(graph, what, () => withDefaultSignals(compute));
       return measureNodes(planned, measures, seed, {
-        communities: (key) => busy(`communities ${seed}`, () => kept.communities(key)),
+        communities: (key) => busy(`communities ${seed}`, () => cached.communities(key)),
         betweenness: (key) =>
           once(graph, `betweenness ${options.sample === null ? '' : seed}`, () =>
-            betweennessOf(source, kept, key, options),
+            betweennessOf(source, cached, key, options),
           ),
         eigenvector: () =>
           busy('eigenvector', () =>
-            definedScores(name, 'eigenvector centrality', kept.eigenvector()),
+            definedScores(name, 'eigenvector centrality', cached.eigenvector()),
           ),
         hubScore: () =>
           busy('hubScore', () =>
-            definedScores(name, 'the hub score', hubScore(graph, kept.eigenvector())),
+            definedScores(name, 'the hub score', hubScore(graph, cached.eigenvector())),
           ),
       });
     },
@@ -111,13 +111,13 @@ export function announceBetweenness(
 
 async function betweennessOf(
   source: MeasurableGraph['source'],
-  kept: ReturnType<typeof cachedMeasures>,
+  cached: ReturnType<typeof cachedMeasures>,
   key: Key,
   options: MeasurerOptions,
 ): Promise<Float64Array> {
   const { jobs, sample, signal, notice } = options;
   if (sample !== null) {
-    const { scores, errorBound } = await kept.betweenness({
+    const { scores, errorBound } = await cached.betweenness({
       jobs,
       signal,
       sample: { count: sample, key },
@@ -126,7 +126,7 @@ async function betweennessOf(
     return scores;
   }
   announceBetweenness(source, options);
-  return (await kept.betweenness({ jobs, signal })).scores;
+  return (await cached.betweenness({ jobs, signal })).scores;
 }
 
 function duration(seconds: number): string {

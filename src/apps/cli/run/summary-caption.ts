@@ -4,7 +4,7 @@ import {
   outcomeColumns,
   type SummaryRow,
 } from '../../../analysis/compare/index.ts';
-import { findsMean } from '../../../simulation/plan/model/counted.ts';
+import { findsMean } from '../../../model/protocols/builtin-protocols.ts';
 
 /**
  * With at least this many nodes, about 1/101 of them draw the minimum of the start values 0 to 100. In smaller graphs
