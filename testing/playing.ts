@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { deriveKey, sequence } from '../src/base/random/index.ts';
-import { configureRequest } from '../src/cluster/processes/configure-request.ts';
+import { configureRequest } from '../src/cluster/host/converters/setup-message.ts';
 import type { RemoteProcess } from '../src/cluster/processes/remote-process.ts';
 import { createHost } from '../src/engine/index.ts';
 import { contentHash, wordsOfHash } from '../src/graph/content-hash.ts';

@@ -1,7 +1,7 @@
 /** Measures the memory of a host process, which holds the whole graph and plays some of its nodes. Linux only. */
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { configureRequest } from '../../src/cluster/processes/configure-request.ts';
+import { configureRequest } from '../../src/cluster/host/converters/setup-message.ts';
 import { startProcesses } from '../../src/cluster/processes/processes.ts';
 import { contentHash, wordsOfHash } from '../../src/graph/content-hash.ts';
 import type { HostConfiguration, MemoryKind } from '../../src/model/index.ts';

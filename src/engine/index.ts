@@ -7,12 +7,14 @@
  * - lanes/ plays the plain exchange in WebAssembly, several repetitions at a time.
  * - shards/ plays a part of the nodes, and exchanges messages with the other parts.
  *
+ * rounds/loops.ts lists the settings that each fast one supports, and chooses.
  * rounds/steps.ts and rounds/explain.ts show single exchanges. testing/ has the naive implementation that checks all loops.
  */
 export { createHost, type Host } from './host.ts';
 export type { ExplainedPick } from './rounds/explain.ts';
 export { loadRoundsKernel, type RoundsKernel } from './rounds/lanes/kernel.ts';
-export { createLanes, isForLanes, type LaneCount, type Lanes } from './rounds/lanes/lanes.ts';
+export { createLanes, type LaneCount, type Lanes } from './rounds/lanes/lanes.ts';
+export { chooseLoop, type Loop } from './rounds/loops.ts';
 export type { LastExchange } from './rounds/shards/last-exchanges.ts';
 export type { Link, Meeting, ShardRound } from './rounds/shards/shard.ts';
 export {

@@ -4,7 +4,7 @@
 import * as assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
-import { configureRequest } from '../../../src/cluster/processes/configure-request.ts';
+import { configureRequest } from '../../../src/cluster/host/converters/setup-message.ts';
 import { type Processes, startProcesses } from '../../../src/cluster/processes/processes.ts';
 import { createHost, type Host } from '../../../src/engine/index.ts';
 import { contentHash, wordsOfHash } from '../../../src/graph/content-hash.ts';

@@ -28,13 +28,35 @@ test('estimates the needs of runs in memory without storing any', async () => {
     assert.is(stderr, '');
     assert.match(stdout, /^karate-default: 30 runs on a graph of 34 nodes, in memory$/m);
     assert.match(lineOf(stdout, 'results'), / 94 objects /);
-    assert.match(lineOf(stdout, 'rounds'), / estimated from 3 trial runs in memory$/);
+    assert.match(lineOf(stdout, 'rounds'), / estimated from 3 pilot runs in memory$/);
     assert.match(lineOf(stdout, 'time'), / s /);
     assert.match(stdout, /^It fits\.$/m);
     assert.equal(readdirSync(folder), []);
   } finally {
     rmSync(folder, { recursive: true });
   }
+});
+
+test('names the loop that plays, and estimates its time', async () => {
+  const cases = [
+    ['lanes', ''],
+    ['fast', '--repetitions 1'],
+    ['fast', '--loss 0.1'],
+    ['general', '--loss 0.1 --aggregate mean'],
+    ['general', '--crash 1@2'],
+    ['general', '--fan-out 2'],
+    ['shards', '--on processes --nodes-per-host 17'],
+  ];
+  for (const [loop, flags] of cases) {
+    const { stdout } = await gossip('plan', KARATE, ...flags.split(' ').filter(Boolean));
+    assert.match(lineOf(stdout, 'loop'), new RegExp(`^loop +${loop} `), flags);
+  }
+  const playing = async (...flags: string[]) => {
+    const fixed = ['--until', 'fixed=1000', '--history', 'none', '--format', 'json'];
+    const { stdout } = await gossip('plan', KARATE, ...fixed, ...flags);
+    return JSON.parse(stdout).simulations[0].time.playing;
+  };
+  assert.ok((await playing('--crash', '1@2')) > 8 * (await playing()));
 });
 
 test('estimates the number of stored objects exactly', async () => {

@@ -4,7 +4,7 @@ import { ConfigureRequestSchema } from '../../base/gen/gossip/v1/host_pb.ts';
 import type { NodeRange } from '../../engine/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { createBackground } from '../../simulation/run/background.ts';
-import { configureRequest } from './configure-request.ts';
+import { configureRequest } from '../host/converters/setup-message.ts';
 import { type ProcessWatcher, watchProcesses } from './liveness.ts';
 import type { RemoteProcess } from './remote-process.ts';
 import {

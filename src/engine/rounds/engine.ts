@@ -2,7 +2,7 @@ import { reverseEdges } from '../../graph/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
 import { type Damage, damageOf } from '../../model/faults/damage.ts';
 import { createFaults, type RoundFaults } from '../../model/faults/faults.ts';
-import { type Losses, lossesAlone } from '../../model/faults/message-loss.ts';
+import { createLosses, type Losses } from '../../model/faults/message-loss.ts';
 import { type Behavior, createBehavior } from '../../model/node/behavior.ts';
 import { createEnding } from '../../model/node/ending.ts';
 import {
@@ -15,6 +15,7 @@ import {
 import { createChoice, resetChoice } from '../../model/partners/choice.ts';
 import { createOrder, type Order } from '../../model/schedule/turns.ts';
 import type { Nodes } from './fast/exchange.ts';
+import { chooseLoop } from './loops.ts';
 
 /** All nodes of a graph in this process, and the order of their turns. */
 export interface Engine {
@@ -39,11 +40,11 @@ export interface Engine {
 /**
  * Creates the nodes, without a run.
  *
- * @param hasBehavior whether the nodes have a behavior, even if they make only plain exchanges
+ * @param hasBehavior whether the general loop plays, which needs the nodes' behavior
  */
 export function createEngine(
   configuration: HostConfiguration,
-  hasBehavior = needsBehavior(configuration),
+  hasBehavior = chooseLoop(configuration, 1) === 'general',
 ): Engine {
   const { graph, aggregate, until } = configuration;
   const { nodeCount } = graph;
@@ -61,7 +62,8 @@ export function createEngine(
   };
   const order = createOrder(configuration);
   const faults = createFaults(configuration);
-  const losses = hasBehavior ? null : lossesAlone(configuration);
+  const loss = hasBehavior ? undefined : configuration.faults?.loss;
+  const losses = loss === undefined ? null : createLosses(loss, configuration);
   const ending = until === undefined ? null : createEnding(until, aggregate);
   let ofRound: RoundFaults | null = null;
   let beginning: Beginning = { values: nodes.values, final: 0, allowed: 0 };
@@ -117,10 +119,4 @@ export function createEngine(
       return progressByDefault();
     },
   };
-}
-
-/** Checks whether nodes do more than the fast loops can play. */
-function needsBehavior(configuration: HostConfiguration): boolean {
-  if (configuration.behavior !== undefined) return true;
-  return configuration.faults !== undefined && lossesAlone(configuration) === null;
 }

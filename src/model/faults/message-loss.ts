@@ -1,5 +1,4 @@
 import { deriveKey, type Key, keyOf, Purpose } from '../../base/random/index.ts';
-import type { HostConfiguration } from '../configuration.ts';
 
 /** The draws for lost messages of a run. */
 export interface Losses {
@@ -27,16 +26,4 @@ export function createLosses(
     },
     keyOf: (round) => deriveKey([round], key),
   };
-}
-
-/**
- * Returns the draws of lost messages if they are the only thing that distinguishes a simulation from plain exchanges of a
- * minimum or maximum, one after the other. Then there is a fast loop. Otherwise returns null.
- */
-export function lossesAlone(configuration: HostConfiguration): Losses | null {
-  const { faults, behavior, aggregate, memory, schedule } = configuration;
-  if (faults === undefined || behavior !== undefined) return null;
-  if (aggregate === 'mean' || memory !== 'none' || schedule === 'synchronous') return null;
-  if (faults.outages.length + faults.partitions.length > 0) return null;
-  return createLosses(faults.loss, configuration);
 }

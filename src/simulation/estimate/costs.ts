@@ -25,8 +25,8 @@ export const EXCHANGE = {
   uniform: [2e-8, 4e-8],
   weighted: [2.5e-8, 6e-8],
   memory: [9e-8, 2e-7],
-  /** With another protocol, several partners or lost interest. */
-  behavior: [2e-7, 4e-7],
+  /** In the general loop. The others are of the fast loop. */
+  general: [2e-7, 4e-7],
 } as const;
 export const CACHED_SLOTS = 2_000_000;
 /** The part of this time that the kernel takes: a middle figure of bench/lanes.ts. */

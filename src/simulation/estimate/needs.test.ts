@@ -10,7 +10,7 @@ const GIBIBYTE = 2 ** 30;
 function graph(nodes: number, edges = 4 * nodes, name = 'graph'): GraphSizes {
   const resourceBytes = 10 * edges;
   const pictures = { picturedRounds: 0, isDrawn: false };
-  return { name, nodes, edges, informed: 1 / nodes, resourceBytes, ...pictures };
+  return { name, nodes, edges, informed: 1 / nodes, loop: 'fast', resourceBytes, ...pictures };
 }
 
 function sizesOf(
@@ -226,7 +226,7 @@ test('the total time is at most the sum of its phases', () => {
   assert.ok(total >= starting + playing);
 });
 
-test('uses the rounds of trial runs instead of the model', () => {
+test('uses the rounds of pilot runs instead of the model', () => {
   const sizes = sizesOf([graph(1000)]);
   const way = { on: 'memory', jobs: 1 } as const;
   const model = needsOf(sizes, way);
@@ -237,12 +237,12 @@ test('uses the rounds of trial runs instead of the model', () => {
 });
 
 test('the kernel shortens runs in memory, but not on hosts', () => {
-  const playing = (deployment: DeploymentSpec['deployment'], isForLanes: boolean) => {
-    const sizes = sizesOf([{ ...graph(1000), isForLanes }], { history: 'none' });
+  const playing = (deployment: DeploymentSpec['deployment'], loop: GraphSizes['loop']) => {
+    const sizes = sizesOf([{ ...graph(1000), loop }], { history: 'none' });
     return needsOf(sizes, { on: 'kubernetes', deployment: { deployment } }, {}).time.playing;
   };
-  assert.ok(playing('memory', true) < playing('memory', false) / 2);
-  assert.is(playing('hosts', true), playing('hosts', false));
+  assert.ok(playing('memory', 'lanes') < playing('memory', 'fast') / 2);
+  assert.is(playing('hosts', 'lanes'), playing('hosts', 'fast'));
 });
 
 test.run();

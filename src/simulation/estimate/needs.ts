@@ -1,3 +1,4 @@
+import type { Loop } from '../../engine/index.ts';
 import { type DeploymentSpec, runsFor, type Sharing } from '../plan/index.ts';
 import { type ClusterNeeds, clusterNeeds, largestOf } from './cluster.ts';
 import { type Limits, misfits } from './fit.ts';
@@ -29,6 +30,8 @@ export type Way =
 export interface Needs {
   readonly runs: number;
   readonly rounds: RoundsEstimate;
+  /** The loops that play: one, unless graphs of different sizes have different ones. Hosts play shards. */
+  readonly loops: readonly (Loop | 'shards')[];
   /** Number of host processes, host pods or worker pods; 0 in memory. */
   readonly processes: number;
   /** Maximum memory of all local processes, or the total request of all pods, in bytes. */
@@ -59,7 +62,10 @@ export function needsOf(
 ): Needs {
   const runs = sizes.graphs.length * sizes.executions * sizes.repetitions;
   const results = resultsOf(sizes, rounds.byGraph);
-  const common = { runs, rounds, results };
+  const isOnHosts =
+    way.on === 'processes' || (way.on === 'kubernetes' && way.deployment.deployment !== 'memory');
+  const loops = [...new Set(sizes.graphs.map(({ loop }) => (isOnHosts ? 'shards' : loop)))];
+  const common = { runs, rounds, loops, results };
   if (way.on === 'kubernetes')
     return { ...common, ...inCluster(sizes, way.deployment, limits, rounds) };
   const local =

@@ -4,9 +4,9 @@ import type { GraphSizes, SimulationSizes } from './sizes.ts';
 export interface RoundsEstimate {
   /** The mean over all executions, by graph. */
   readonly byGraph: readonly number[];
-  /** Number of trial runs; 0 if the estimate comes from the model. */
+  /** Number of pilot runs; 0 if the estimate comes from the model. */
   readonly tried: number;
-  /** Number of trial runs that did not finish in time. If there are any, the estimate is too low. */
+  /** Number of pilot runs that did not finish in time. If there are any, the estimate is too low. */
   readonly unfinished: number;
 }
 
@@ -20,7 +20,7 @@ const LAST_NODES = 2;
 const GROWTH = 2;
 
 /**
- * Estimates the rounds without trial runs, by a model for well-connected graphs. There, an informed share s of the
+ * Estimates the rounds without pilot runs, by a model for well-connected graphs. There, an informed share s of the
  * nodes becomes all nodes in O(log 1/s) rounds (Karp et al., Randomized Rumor Spreading, 2000). Values reach a given
  * distance from their mean in the same order (Boyd et al., Randomized Gossip Algorithms, 2006). The estimate is right
  * within a factor of 2 to 3, except for paths, rings and grids.

@@ -1,9 +1,15 @@
 import { mean } from '../../base/statistics/index.ts';
-import { isForLanes } from '../../engine/index.ts';
+import { chooseLoop, type Loop } from '../../engine/index.ts';
 import { type Graph, numberOf } from '../../graph/index.ts';
 import type { Measure } from '../../model/strategies/index.ts';
 import { isDrawn, mostRounds } from '../pictures/limits.ts';
-import { blockSizeOf, type HistoryKind, historyOf, type SimulationPlan } from '../plan/index.ts';
+import {
+  blockSizeOf,
+  type HistoryKind,
+  historyOf,
+  plannedSetup,
+  type SimulationPlan,
+} from '../plan/index.ts';
 
 /** The properties of a simulation that determine its needs. */
 export interface SimulationSizes {
@@ -44,8 +50,8 @@ export interface GraphSizes {
   readonly informed: number;
   /** Mean number of turns per node and round; by default 1. */
   readonly turns?: number;
-  /** Whether the kernel in WebAssembly can play its runs in memory; by default not. */
-  readonly isForLanes?: boolean;
+  /** The loop that plays its runs in memory. */
+  readonly loop: Loop;
   /** Size of its Graph resource as JSON, in bytes. */
   readonly resourceBytes: number;
   /** Maximum rounds of a run with pictures; 0 if none are wanted or the graph is too large. */
@@ -77,7 +83,7 @@ export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null
         isOneSided: ONE_SIDED.includes(plan.behavior.protocol.name),
       },
     }),
-    graphs: graphs.map(({ source: { name, graph, valueList }, start, rates, faults }) => ({
+    graphs: graphs.map(({ source: { name, graph, valueList }, start, rates }, index) => ({
       name,
       nodes: graph.nodeCount,
       edges: graph.edgeCount,
@@ -86,7 +92,7 @@ export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null
           ? 1 / RANDOM_VALUES
           : ((start.kind === 'source' && start.count) || 1) / graph.nodeCount,
       ...(rates !== null && { turns: mean(rates) }),
-      isForLanes: isForLanes({ ...plan, memory: algorithm.memory, faults }),
+      loop: chooseLoop(plannedSetup(plan, graphs[index]), spec.repetitions),
       resourceBytes: METADATA + (valueList?.length ?? 0) + linesBytes(graph),
       picturedRounds: spec.visualize ? mostRounds(graph) : 0,
       isDrawn: isDrawn(graph),

@@ -53,8 +53,8 @@ export function measureSeconds(
 export function runInMemory(sizes: SimulationSizes, graph: GraphSizes, rounds: number): number {
   const { nodes, edges } = graph;
   const picks =
-    sizes.behavior !== undefined
-      ? 'behavior'
+    graph.loop === 'general'
+      ? 'general'
       : sizes.memory !== 'none'
         ? 'memory'
         : sizes.measures.length > 0
@@ -62,7 +62,7 @@ export function runInMemory(sizes: SimulationSizes, graph: GraphSizes, rounds: n
           : 'uniform';
   const [small, large] = EXCHANGE[picks];
   const share = Math.min(1, (2 * edges) / CACHED_SLOTS);
-  const part = graph.isForLanes ? IN_LANES : 1;
+  const part = graph.loop === 'lanes' ? IN_LANES : 1;
   return (
     RUN +
     rounds * exchangesOf(sizes, graph) * (small + share * (large - small)) * part +

@@ -29,6 +29,7 @@ export {
 } from './part.ts';
 export {
   type PlannedGraph,
+  plannedSetup,
   planOn,
   planSimulation,
   type SimulationPlan,

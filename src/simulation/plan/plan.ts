@@ -18,6 +18,7 @@ import {
   simulationSpec,
   withoutDefaults,
 } from '../../model/settings.ts';
+import type { Setup } from '../../model/setup.ts';
 import type { LoadedStrategy, Parameters, Strategies } from '../../model/strategies/index.ts';
 import { executions, typedParameters } from '../../model/strategies/parameters.ts';
 import { leftOut } from '../pictures/limits.ts';
@@ -204,6 +205,21 @@ export async function planOn(
     executions: combinations,
     graphs: planned,
     warnings,
+  };
+}
+
+/** Returns the setup of a simulation on one of its graphs, before the strategy has weighed neighbors. */
+export function plannedSetup(plan: SimulationPlan, planned: PlannedGraph): Setup {
+  const { seed, aggregate, schedule, behavior, until, spec } = plan;
+  const { source, words, start, rates, faults } = planned;
+  return {
+    ...{ graph: source.graph, graphWords: words, seed, aggregate, schedule },
+    ...{ weights: null, memory: plan.algorithm.memory, priorPartnerFactor: 1 },
+    ...{ start, redraw: spec.redraw, tolerance: spec.tolerance },
+    ...(rates !== null && { rates }),
+    ...(behavior !== null && { behavior }),
+    ...(faults !== null && { faults }),
+    ...(until !== null && { until }),
   };
 }
 

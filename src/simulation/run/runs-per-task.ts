@@ -1,4 +1,4 @@
-import { isForLanes } from '../../engine/index.ts';
+import { chooseLoop } from '../../engine/index.ts';
 import type { RecordingSetup } from './players/recording-player.ts';
 
 /** Maximum number of runs per task. Lanes are rarely empty with many runs for each. */
@@ -16,7 +16,7 @@ export function runsPerTask(
   repetitions: number,
   threads: number,
 ): number {
-  if (!isForLanes(host)) return 1;
+  if (chooseLoop(host, repetitions) !== 'lanes') return 1;
   const isRecorded =
     run.history === 'rounds' || run.history === 'changes' || (run.pictureRounds ?? 0) > 0;
   const most = isRecorded ? Math.floor(MOST_RECORDED / host.graph.nodeCount) : MOST_RUNS;

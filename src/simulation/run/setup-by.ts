@@ -1,10 +1,12 @@
 import { shareGraph } from '../../graph/index.ts';
-import { createCodeOfPlan, loadBehavior } from '../../model/node/code.ts';
+import { createCodeOfPlan } from '../../model/node/code.ts';
+import { loadSetup } from '../../model/setup.ts';
 import { learningOf } from '../../model/strategies/learning-of.ts';
 import { EQUAL, weigh } from '../../model/strategies/weights.ts';
 import { mostRounds } from '../pictures/limits.ts';
 import { at } from '../plan/at.ts';
 import type { Manifest, SimulationPlan } from '../plan/index.ts';
+import { plannedSetup } from '../plan/plan.ts';
 import type { RecordingSetup } from './players/recording-player.ts';
 import type { RunOptions } from './run-options.ts';
 
@@ -27,8 +29,8 @@ export async function setupBy(
   doWork: DoWork,
 ): Promise<RecordingSetup> {
   const planned = plan.graphs[graphIndex];
-  const { source, words, start, rates, attributes, faults } = planned;
-  const { algorithm, aggregate, schedule, seed, spec, maxRounds } = plan;
+  const { source, attributes } = planned;
+  const { algorithm, aggregate, seed, spec, maxRounds } = plan;
   const parameters = plan.executions[executionIndex];
   const measures = await options.measurer.measure(planned, algorithm.strategy.measures, seed);
   const data = { ...measures, attributes };
@@ -44,28 +46,20 @@ export async function setupBy(
       `${plan.name} on ${source.name}: all weights are 0 at ${fallbacks} of ${source.graph.nodeCount} nodes, which pick uniformly`,
     );
   }
-  const origin = plan.behavior && { ...plan.behavior, ...(learning !== null && { learning }) };
-  const behavior =
-    origin === null ? {} : { behavior: await loadBehavior(origin, createCodeOfPlan(plan)) };
   const graph = share ? shareGraph(source.graph) : source.graph;
+  const setup = plannedSetup(plan, planned);
+  const host = {
+    ...setup,
+    graph: { ...graph, labels: null },
+    weights: slots,
+    // Without memory, a parameter of this name is the strategy's own.
+    ...(algorithm.memory !== 'none' && {
+      priorPartnerFactor: Number(parameters.priorPartnerFactor),
+    }),
+    ...(learning !== null && { behavior: { ...setup.behavior!, learning } }),
+  };
   return {
-    host: {
-      graph: { ...graph, labels: null },
-      graphWords: words,
-      seed,
-      weights: slots,
-      memory: algorithm.memory,
-      priorPartnerFactor: Number(parameters.priorPartnerFactor ?? 1),
-      aggregate,
-      schedule,
-      start,
-      redraw: spec.redraw,
-      tolerance: spec.tolerance,
-      ...(rates !== null && { rates }),
-      ...(faults !== null && { faults }),
-      ...(plan.until !== null && { until: plan.until }),
-      ...behavior,
-    },
+    host: await loadSetup(host, createCodeOfPlan(plan)),
     run: {
       maxRounds,
       history: manifest.history,

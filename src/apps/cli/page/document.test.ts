@@ -9,9 +9,7 @@ const HOSTILE = '</script><script>alert(1)</script><!-- \u2028 \ud800 "\'`&quot;
 const EXPORTED = {
   format: 1,
   server: { storage: HOSTILE },
-  graphs: [
-    { picture: { names: [HOSTILE], [HOSTILE]: 0.1 + 0.2 }, words: [1], measures: {}, whole: {} },
-  ],
+  graphs: [{ picture: { names: [HOSTILE], [HOSTILE]: 0.1 + 0.2 }, measures: {}, whole: {} }],
   simulations: [],
   contestants: [],
 } satisfies Exported;

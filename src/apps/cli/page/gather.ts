@@ -36,7 +36,7 @@ import type {
   ExportedPlay,
   ExportedSimulation,
 } from '../../page/web/offline/exported.ts';
-import { playOf, playProblem } from '../../page/web/offline/play.ts';
+import { playProblem, setupText } from '../../page/web/offline/play.ts';
 
 /** The service that provides the exported simulations. */
 interface ExportSource {
@@ -107,7 +107,7 @@ export async function gather(
         );
       }
       const on = await graphOf(folder, graph, host);
-      plays.push(playOf(host, { graph, execution, on, maxRounds: maxRounds! }));
+      plays.push({ graph, execution, on, maxRounds: maxRounds!, setup: setupText(host) });
       contestants.push(await contestantOf(simulation, first));
     }
     simulations.push({
@@ -153,7 +153,7 @@ export async function gather(
         MeasureGraphResponseSchema,
         await client.measureGraph({ folder, graph: name }),
       );
-      graphs.push({ picture: json, words: host.graphWords, measures, whole });
+      graphs.push({ picture: json, measures, whole });
     }
     return indexOf.get(key)!;
   }

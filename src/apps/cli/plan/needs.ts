@@ -52,7 +52,7 @@ export function localWay(
   return { on: 'processes', cores: availableParallelism(), nodesPerHost, processes, runsAtOnce };
 }
 
-/** Estimates the needs of each simulation, from trial runs in memory. */
+/** Estimates the needs of each simulation, from pilot runs in memory. */
 export async function* needsOfEach(
   all: readonly Planned[],
   {

@@ -82,9 +82,17 @@ function holderLines(way: Way, { cluster, processes, memory }: Needs): Line[] {
   ];
 }
 
-function commonLines({ graphs }: SimulationSizes, { results, rounds, time }: Needs): Line[] {
+const LOOPS: Readonly<Record<Needs['loops'][number], string>> = {
+  lanes: 'in WebAssembly if it is available, or else the fast loop',
+  fast: 'in JavaScript, in blocks of turns',
+  general: 'exchange by exchange, since no faster loop supports these settings',
+  shards: 'each host plays its own nodes',
+};
+
+function commonLines({ graphs }: SimulationSizes, { loops, results, rounds, time }: Needs): Line[] {
   const mean = rounds.byGraph.reduce((sum, count) => sum + count, 0) / graphs.length;
   return [
+    ['loop', loops.join(', '), loops.length === 1 ? LOOPS[loops[0]] : 'depends on the graph'],
     ['results', manyText(results.objects, 'object'), bytesText(results.bytes)],
     ['rounds', `${Number(mean.toPrecision(2))} per run`, roundsText(rounds)],
     ['time', secondsText(time.total), timeText(time)],
@@ -93,10 +101,10 @@ function commonLines({ graphs }: SimulationSizes, { results, rounds, time }: Nee
 
 function roundsText({ tried, unfinished }: Needs['rounds']): string {
   if (tried === 0)
-    return 'rough guess from the number of nodes, which is too large for a trial run';
+    return 'rough guess from the number of nodes, which is too large for a pilot run';
   if (unfinished > 0)
-    return `at least; ${unfinished} of ${manyText(tried, 'trial run')} did not finish in time`;
-  return `estimated from ${manyText(tried, 'trial run')} in memory`;
+    return `at least; ${unfinished} of ${manyText(tried, 'pilot run')} did not finish in time`;
+  return `estimated from ${manyText(tried, 'pilot run')} in memory`;
 }
 
 function timeText({ starting, measuring, configuring, playing, storing }: Needs['time']): string {

@@ -7,8 +7,8 @@ import {
   SimulationService,
   type WatchHostsResponse,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
+import { configureRequest } from '../../../cluster/host/converters/setup-message.ts';
 import { KARATE, settings } from '../../../cluster/host/server/host.fixture.ts';
-import { configureRequest } from '../../../cluster/processes/configure-request.ts';
 import {
   type Processes,
   type StartedProcesses,

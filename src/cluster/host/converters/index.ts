@@ -5,5 +5,4 @@ export {
   SCHEDULE_CODES,
   wordOf,
 } from './enums.ts';
-export { faultsMessage, parseFaults } from './fault-messages.ts';
 export { exchangeOf, explanationOf, nameOf, neighborsOf } from './node-messages.ts';

@@ -4,12 +4,11 @@ import * as assert from 'uvu/assert';
 import { GossipError } from '../../../base/errors/errors.ts';
 import {
   Aggregate,
-  BehaviorSchema,
   ConfigureRequestSchema,
   Memory,
   Schedule,
 } from '../../../base/gen/gossip/v1/host_pb.ts';
-import { parseBehavior, parseConfiguration } from './configuration.ts';
+import { parseConfiguration } from './configuration.ts';
 import { type Configuration, configureRequest, KARATE, settings } from './host.fixture.ts';
 
 const ADDRESS = '127.0.0.1:5';
@@ -178,11 +177,10 @@ for (const [what, given, says] of BAD) {
 }
 
 test('refuses a fan-out for which arrays would be too large', () => {
-  const parseWith = (fanOut: number) =>
-    parseBehavior(create(BehaviorSchema, { protocol: 'push', fanOut }), undefined);
+  const parseWith = (fanOut: number) => parse({ behavior: { protocol: 'push', fanOut } }).behavior;
   assert.is(parseWith(1000).fanOut, 1000);
   for (const fanOut of [0, 1001, 2 ** 32 - 1]) {
-    assert.throws(() => parseWith(fanOut), /fan_out must be 1\.\.1000/);
+    assert.throws(() => parseWith(fanOut), /^behavior\.fan_out: .*(>=1|<=1000)$/);
   }
 });
 

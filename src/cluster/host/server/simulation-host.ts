@@ -9,7 +9,8 @@ import type {
   ResetRequest,
 } from '../../../base/gen/gossip/v1/host_pb.ts';
 import type { Shards } from '../../../engine/index.ts';
-import { loadBehavior, type NodeCode } from '../../../model/node/code.ts';
+import type { NodeCode } from '../../../model/node/code.ts';
+import { loadSetup } from '../../../model/setup.ts';
 import { openCode } from '../../../simulation/plugins/index.ts';
 import {
   type ExchangeRequest,
@@ -19,7 +20,7 @@ import {
 } from '../../transport/index.ts';
 import { exchangeOf, explanationOf, nameOf, neighborsOf } from '../converters/index.ts';
 import { type ConcurrentRun, createConcurrentRun } from './concurrent-run.ts';
-import { type Configured, parseBehavior, parseConfiguration } from './configuration.ts';
+import { type Configured, parseConfiguration } from './configuration.ts';
 import { type HostRound, indexOf } from './rounds.ts';
 import { createTrafficMeter, type RunTraffic } from './run-traffic.ts';
 
@@ -94,10 +95,6 @@ export function createSimulationHost(
     return latest;
   }
 
-  async function behaviorOf({ behavior, graph }: ConfigureRequest) {
-    return behavior === undefined ? null : loadBehavior(parseBehavior(behavior, graph), code);
-  }
-
   return {
     get configured() {
       return configured;
@@ -106,7 +103,7 @@ export function createSimulationHost(
       return latest?.last ?? null;
     },
     async configure(request) {
-      const next = parseConfiguration(request, await behaviorOf(request));
+      const next = await loadSetup(parseConfiguration(request), code);
       if (configured !== null && next.epoch <= configured.epoch) {
         throw inputError(
           `epoch ${next.epoch} must be later than the configured epoch, ${configured.epoch}`,

@@ -5,8 +5,9 @@ import { complete, generate, ring, star } from '../../../graph/generators/index.
 import { BASE, configurations, randomWeights } from '../../../model/configuration.fixture.ts';
 import type { HostConfiguration } from '../../../model/configuration.ts';
 import { createHost } from '../../host.ts';
+import { chooseLoop } from '../loops.ts';
 import { loadRoundsKernel } from './kernel.ts';
-import { createLanes, isForLanes, type Lanes } from './lanes.ts';
+import { createLanes, type Lanes } from './lanes.ts';
 
 const kernel = loadRoundsKernel()!;
 /** Number of configurations to try; `.ci/run long-fuzz` tries more. */
@@ -66,7 +67,7 @@ test('lanes play the same rounds as a host', async () => {
   });
   await fc.assert(
     fc.asyncProperty(forLanes, async (configuration) => {
-      assert.ok(isForLanes(configuration));
+      assert.is(chooseLoop(configuration, 1000), 'lanes');
       await check(configuration);
     }),
     { seed: 1, numRuns: CONFIGURATIONS },
@@ -152,15 +153,6 @@ test('lanes take other weights, and nothing else', async () => {
       await checkLanes(lanes, second);
     }
   }
-});
-
-test('rejects simulations with other exchanges, or other rules for the end of runs', () => {
-  assert.ok(isForLanes(BASE));
-  assert.not.ok(isForLanes({ ...BASE, aggregate: 'mean' }));
-  assert.not.ok(isForLanes({ ...BASE, schedule: 'random' }));
-  assert.not.ok(isForLanes({ ...BASE, memory: 'complex', schedule: 'synchronous' }));
-  assert.not.ok(isForLanes({ ...BASE, until: { kind: 'rounds', rounds: 3 } }));
-  assert.not.ok(isForLanes({ ...BASE, faults: { loss: 0.1, outages: [], partitions: [] } }));
 });
 
 test.run();

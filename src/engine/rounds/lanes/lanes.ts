@@ -44,25 +44,11 @@ export interface Lanes {
   end(lane: number): void;
 }
 
-/**
- * Whether lanes can play a simulation. They only make plain exchanges in a fixed order until all nodes agree, and compute
- * no means.
- */
-export function isForLanes(
-  settings: Pick<HostConfiguration, 'aggregate' | 'schedule' | 'memory'> &
-    Partial<Record<'behavior' | 'faults' | 'until', object | null>>,
-): boolean {
-  const { aggregate, schedule, memory, behavior, faults, until } = settings;
-  const isPlain = !behavior && !faults && !until;
-  const hasLanes = schedule === 'ascending' || (schedule === 'synchronous' && memory === 'none');
-  return isPlain && hasLanes && aggregate !== 'mean';
-}
-
 /** Above this degree, the loops in JavaScript round a product that is exact in the kernel. */
 const MOST_DEGREE = 2 ** 21;
 
 /**
- * Creates the lanes of a simulation for which isForLanes holds, in the kernel's memory: earlier lanes of the same kernel
+ * Creates the lanes of a simulation that chooseLoop gives to lanes, in the kernel's memory: earlier lanes of the same kernel
  * become invalid. Returns null if the kernel cannot hold the graph or its start values.
  *
  * @param wanted number of lanes. There are at most 16 with more than 256 start values, and one with more than 65,536 or if

@@ -1,7 +1,7 @@
 import {
+  chooseLoop,
   createHost,
   createLanes,
-  isForLanes,
   type LaneCount,
   type Lanes,
   loadRoundsKernel,
@@ -48,8 +48,6 @@ const FEWEST_TOGETHER = 7;
 const MOST_NODES_TOGETHER = 2 ** 19;
 /** On more nodes, 16 lanes are faster than 32, for the same reason. */
 const MOST_NODES_WIDE = 2 ** 13;
-/** With fewer nodes in all runs together, loading the kernel takes longer than it saves. */
-const FEWEST_NODES = 500;
 
 /** Returns the number of lanes that plays these repetitions in the shortest time. */
 function chooseLanes(repetitions: number, nodeCount: number): LaneCount {
@@ -68,7 +66,7 @@ export function createPlayer(): Player {
 
   function lanesFor(setup: RunSetup, repetitions: number): Lanes | null {
     const { nodeCount } = setup.host.graph;
-    if (repetitions * nodeCount < FEWEST_NODES || !isForLanes(setup.host)) return null;
+    if (chooseLoop(setup.host, repetitions) !== 'lanes') return null;
     kernel ??= loadRoundsKernel();
     const wanted = chooseLanes(repetitions, nodeCount);
     if (

@@ -123,12 +123,20 @@ test('closing a player ends an endless run', async () => {
 
 test('rejects with the error of a worker thread', async () => {
   const player = createThreadPlayer();
-  const broken = { host: { ...setup('none').host, graph: null }, run: setup('none').run };
+  const broken = { host: { ...setup('none').host, graph: {} }, run: setup('none').run };
   const error = await player.play(broken as unknown as RecordingSetup, 1).then(
     () => null,
     (reason: Error) => reason,
   );
   assert.instance(error, TypeError);
+  await player.close();
+});
+
+test('a thread refuses a setting that its schema does not know', async () => {
+  const player = createThreadPlayer();
+  const unknown = { ...setup('none'), host: { ...setup('none').host, skip: 0.5 } };
+  const error = await player.play(unknown, 1).catch((reason: Error) => reason);
+  assert.match(error.message, 'Unrecognized key: "skip"');
   await player.close();
 });
 

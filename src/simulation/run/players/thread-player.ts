@@ -1,12 +1,11 @@
 import { startThread } from '../../../base/runtime/index.ts';
-import type { BehaviorOrigin } from '../../../model/index.ts';
+import { type Setup, toSetup } from '../../../model/setup.ts';
 import type { RecordedRun } from '../../record/history.ts';
 import type { RecordingPlayer, RecordingSetup } from './recording-player.ts';
 
 /** A request to the thread: the setup, or null if it has not changed, and the repetitions to play. */
 export interface ThreadRequest {
-  /** Functions cannot be sent, so the thread loads the behavior itself. */
-  readonly setup: (RecordingSetup & { readonly behavior: BehaviorOrigin | null }) | null;
+  readonly setup: (Omit<RecordingSetup, 'host'> & { readonly host: Setup }) | null;
   readonly repetitions: readonly number[];
 }
 
@@ -55,10 +54,8 @@ export function createThreadPlayer(): RecordingPlayer {
           allDone.catch(reject);
         },
       };
-      const { behavior, ...host } = setup.host;
-      const toSend = { ...setup, host, behavior: behavior?.origin ?? null };
       worker.postMessage({
-        setup: setup === sent ? null : toSend,
+        setup: setup === sent ? null : { ...setup, host: toSetup(setup.host) },
         repetitions,
       } satisfies ThreadRequest);
       sent = setup;

@@ -1,5 +1,5 @@
 import { parentPort } from 'node:worker_threads';
-import { loadBehavior } from '../../../model/node/code.ts';
+import { loadSetup, parseSetup } from '../../../model/setup.ts';
 import { codeOfFiles } from '../../plugins/index.ts';
 import { piecesOf } from '../../record/history.ts';
 import { createPlayer } from './player.ts';
@@ -12,7 +12,8 @@ let current: RecordingSetup | null = null;
 
 port.on('message', async ({ setup, repetitions }: ThreadRequest) => {
   try {
-    if (setup !== null) current = await load(setup);
+    if (setup !== null)
+      current = { ...setup, host: await loadSetup(parseSetup(setup.host), codeOfFiles) };
     await player.playAll(current!, repetitions, async (repetition, result) => {
       reply(
         { repetition, result },
@@ -27,13 +28,4 @@ port.on('message', async ({ setup, repetitions }: ThreadRequest) => {
 
 function reply(message: ThreadReply, moved: ArrayBuffer[] = []): void {
   port.postMessage(message, moved);
-}
-
-async function load({
-  behavior,
-  ...setup
-}: NonNullable<ThreadRequest['setup']>): Promise<RecordingSetup> {
-  if (behavior === null) return setup;
-  const loaded = await loadBehavior(behavior, codeOfFiles);
-  return { ...setup, host: { ...setup.host, behavior: loaded } };
 }

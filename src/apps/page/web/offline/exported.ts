@@ -1,13 +1,5 @@
 import type { JsonValue } from '@bufbuild/protobuf';
 import type { DescribedSample } from '../../../../analysis/compare/message.ts';
-import type {
-  Aggregate,
-  BehaviorOrigin,
-  MemoryKind,
-  Schedule,
-  Start,
-  Until,
-} from '../../../../model/index.ts';
 
 /**
  * The data of an exported page, as JSON: responses of SimulationService in the JSON format of protobuf, and the input
@@ -26,8 +18,6 @@ export interface Exported {
 export interface ExportedGraph {
   /** GraphPicture. Runs are played on its edges. */
   readonly picture: JsonValue;
-  /** The hash of the graph as words, an input of all random draws. */
-  readonly words: readonly number[];
   /** By the names of GetMeasure: one value per node, or the reason why the measure is missing. */
   readonly measures: Readonly<Record<string, readonly number[] | string>>;
   /** MeasureGraphResponse, with all measures. */
@@ -49,31 +39,10 @@ export interface ExportedPlay {
   readonly execution: number;
   /** The index of its graph in `graphs`. */
   readonly on: number;
-  readonly seed: number;
-  /** One weight per neighbor, in the order of the nodes; null: all are 1. */
-  readonly weights: readonly number[] | null;
-  readonly memory: MemoryKind;
-  readonly priorPartnerFactor: number;
-  readonly aggregate: Aggregate;
-  readonly schedule: Schedule;
-  readonly start: ExportedStart;
-  readonly redraw: 'graph' | 'run';
-  readonly tolerance: number;
-  /** The mean number of turns per round of each node; absent: all 1. */
-  readonly rates?: readonly number[];
-  /** What nodes do beyond the plain exchange, with built-in code; absent: nothing. */
-  readonly behavior?: BehaviorOrigin;
   readonly maxRounds: number;
-  /** FaultSettings as JSON, in which Infinity is a text; absent: none. */
-  readonly faults?: string;
-  /** When a run ends; absent: when all nodes that are up agree. */
-  readonly until?: Until;
+  /** See `setupText`. */
+  readonly setup: string;
 }
-
-/** The start values. If they are the numbers of the nodes, they are listed as values. */
-export type ExportedStart =
-  | Exclude<Start, { kind: 'values' | 'numbers' }>
-  | { readonly kind: 'values'; readonly values: readonly number[] };
 
 /** One execution on one graph, for comparisons. */
 export interface ExportedContestant {

@@ -15,11 +15,12 @@ import {
   RunSchema,
   type SimulationService,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { graphFromEdges } from '../../../../graph/index.ts';
 import { OUTCOMES } from '../../../../simulation/record/outcomes.ts';
 import { createReplay, type OpenedRun, openReplay, runHandlers } from '../../replay/index.ts';
 import { outcomeIn } from '../../run-outcomes.ts';
 import type { Exported } from './exported.ts';
-import { hostOf } from './play.ts';
+import { configurationOf } from './play.ts';
 
 const SIMULATIONS = 200;
 const RUNS = 1000;
@@ -65,9 +66,13 @@ export function exportedHandlers(
 
   async function open(place: RunPlace): Promise<OpenedRun> {
     const play = playOn(place);
-    const { words } = exported.graphs[play.on];
     const { names, sources, targets }: GraphPicture = pictures[play.on];
-    const host = hostOf(play, { nodes: names.length, sources, targets }, words);
+    const graph = graphFromEdges(
+      names.length,
+      Uint32Array.from(sources),
+      Uint32Array.from(targets),
+    );
+    const host = await configurationOf(play.setup, graph);
     const replay = createReplay({ host, maxRounds: play.maxRounds }, place.run);
     const row = simulationIn(place.folder).runs.find(
       ({ graph, execution, run }) =>

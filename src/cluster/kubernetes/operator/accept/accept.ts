@@ -103,7 +103,7 @@ function misfits(
 }
 
 /** Assumptions about a graph that only the runner reads. */
-const UNLISTED = { resourceBytes: 400, picturedRounds: 0, isDrawn: false };
+const UNLISTED = { loop: 'fast', resourceBytes: 400, picturedRounds: 0, isDrawn: false } as const;
 
 /** Whether the algorithm is built in. Throws GossipError `input` if the runner would not know it either. */
 async function isKnown(

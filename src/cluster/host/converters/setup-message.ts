@@ -1,0 +1,286 @@
+/** A setup as the fields of a Configure request, and back. The schema of setups checks what a host reads. */
+import { inputError } from '../../../base/errors/index.ts';
+import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
+import type { Graph } from '../../../graph/index.ts';
+import type {
+  BehaviorOrigin,
+  Duration,
+  FaultSettings,
+  HostConfiguration,
+  LearningOrigin,
+  Selection,
+} from '../../../model/index.ts';
+import { wordsOf } from '../../../model/settings.ts';
+import { parseSetup, type Setup, toSetup } from '../../../model/setup.ts';
+import { AGGREGATE_CODES, DURATION_CODES, MEMORY_CODES, SCHEDULE_CODES, wordOf } from './enums.ts';
+
+/**
+ * Returns the part of a Configure request that is the same for all hosts. The nodes of each host and the addresses of
+ * its peers are added later.
+ *
+ * @param secret the token that hosts send each other
+ */
+export function configureRequest(configuration: HostConfiguration, epoch: number, secret: string) {
+  const { graph, graphWords, seed, weights, memory, priorPartnerFactor, ...others } =
+    toSetup(configuration);
+  // The runner sends the start values of each run, and decides when it ends.
+  const {
+    start,
+    redraw,
+    tolerance,
+    until,
+    aggregate,
+    schedule,
+    rates,
+    behavior,
+    faults,
+    ...unsent
+  } = others;
+  unsent satisfies Record<string, never>;
+  const degrees = Array.from(
+    { length: graph.nodeCount },
+    (_, node) => graph.offsets[node + 1] - graph.offsets[node],
+  );
+  return {
+    epoch: BigInt(epoch),
+    token: secret,
+    graph: { degrees, neighbors: Array.from(graph.neighbors) },
+    graphWords: [...graphWords],
+    names: Array.from(graph.numbers ?? [], String),
+    seed: BigInt(seed),
+    weights: Array.from(weights ?? []),
+    memory: MEMORY_CODES[memory],
+    priorPartnerFactor,
+    aggregate: AGGREGATE_CODES[aggregate],
+    schedule: SCHEDULE_CODES[schedule],
+    rates: Array.from(rates ?? []),
+    behavior: behavior && behaviorMessage(behavior),
+    faults: faults && faultsMessage(faults),
+  };
+}
+
+/**
+ * Returns the setup of a Configure request.
+ *
+ * @throws GossipError `input`, naming the invalid field
+ */
+export function setupOfRequest(request: proto.ConfigureRequest): Setup {
+  const { graphWords, priorPartnerFactor, rates, behavior, faults } = request;
+  if (graphWords.length !== 4) throw inputError('graph_words must be four words');
+  const given = {
+    graph: parseGraph(request.graph),
+    graphWords,
+    seed: Number(request.seed),
+    weights: numbersOf(request.weights),
+    memory: wordOf(MEMORY_CODES, request.memory),
+    priorPartnerFactor,
+    aggregate: wordOf(AGGREGATE_CODES, request.aggregate),
+    schedule: wordOf(SCHEDULE_CODES, request.schedule),
+    // Shards do not read these three.
+    ...{ start: { kind: 'numbers' }, redraw: 'graph', tolerance: 0 },
+    ...(rates.length > 0 && { rates: numbersOf(rates) }),
+    ...(behavior !== undefined && { behavior: behaviorOf(behavior) }),
+    ...(faults !== undefined && { faults: faultsOf(faults) }),
+  };
+  return parseSetup(given, fieldOf);
+}
+
+/** Returns the field of the request for a field of the setup. */
+function fieldOf(path: readonly PropertyKey[]): string {
+  const field = path.filter((name) => typeof name === 'string').join('.');
+  if (path[0] === 'faults') return field.replace(/\.(rounds|mean|minimum)$/, '.scale');
+  // Users name the measures and attributes.
+  return path[1] === 'learning'
+    ? field.replace('strategy.name', 'strategy')
+    : wordsOf(field.replace('protocol.name', 'protocol'), '_');
+}
+
+function numbersOf(values: readonly number[]): Float64Array | null {
+  return values.length === 0 ? null : Float64Array.from(values);
+}
+
+function behaviorMessage({ protocol, fanOut, interest, learning, ...others }: BehaviorOrigin) {
+  return {
+    protocol: protocol.name,
+    protocolSha256: protocol.sha256 ?? '',
+    fanOut,
+    interest:
+      interest === null
+        ? undefined
+        : { blind: interest.after === 'blind', coin: interest.by === 'coin', k: interest.k },
+    learning: learning && learningMessage(learning),
+    settings: JSON.stringify(others),
+  };
+}
+
+function behaviorOf({
+  protocol,
+  protocolSha256,
+  fanOut,
+  interest,
+  learning,
+  settings,
+}: proto.Behavior): object {
+  const { blind, coin, k } = interest ?? {};
+  return {
+    ...settingsOf(settings),
+    protocol: { name: protocol, file: null, sha256: protocolSha256 || null },
+    fanOut,
+    interest: interest && { after: blind ? 'blind' : 'feedback', by: coin ? 'coin' : 'counter', k },
+    ...(learning !== undefined && { learning: learningOf(learning) }),
+  };
+}
+
+/** Maximum length of `Behavior.settings`. */
+const LONGEST_SETTINGS = 10_000;
+
+function settingsOf(json: string): object {
+  try {
+    const settings = json.length > LONGEST_SETTINGS ? null : JSON.parse(json || '{}');
+    if (settings instanceof Object) return settings;
+  } catch {
+    // Has the same message.
+  }
+  throw inputError(
+    `behavior.settings must be a JSON object of at most ${LONGEST_SETTINGS} characters`,
+  );
+}
+
+function learningMessage({ strategy, parameters, measures, attributes, numbers }: LearningOrigin) {
+  const listed = (array: Float64Array) => ({ values: Array.from(array) });
+  return {
+    strategy: strategy.name,
+    strategySha256: strategy.sha256 ?? '',
+    parameters: mapValues(parameters, (value) => ({
+      value:
+        typeof value === 'number'
+          ? { case: 'number' as const, value }
+          : { case: 'word' as const, value },
+    })),
+    measures: mapValues(measures, listed),
+    attributes: mapValues(attributes, listed),
+    numbers: Array.from(numbers ?? []),
+  };
+}
+
+function learningOf(learning: proto.Learning): LearningOrigin {
+  const arrayOf = ({ values }: proto.Numbers) => Float64Array.from(values);
+  return {
+    strategy: { name: learning.strategy, file: null, sha256: learning.strategySha256 || null },
+    parameters: mapValues(learning.parameters, ({ value }) => value.value ?? 0),
+    measures: mapValues(learning.measures, arrayOf),
+    attributes: mapValues(learning.attributes, arrayOf),
+    numbers: numbersOf(learning.numbers),
+  };
+}
+
+function mapValues<From, To>(
+  map: Readonly<Record<string, From>>,
+  convert: (value: From) => To,
+): Record<string, To> {
+  return Object.fromEntries(Object.entries(map).map(([name, value]) => [name, convert(value)]));
+}
+
+function faultsMessage({ loss, outages, partitions }: FaultSettings) {
+  return {
+    loss,
+    outages: outages.map(({ nodes, first, down, up, forgets }) => ({
+      nodes: selectionMessage(nodes),
+      first: durationMessage(first),
+      down: durationMessage(down),
+      up: durationMessage(up),
+      forgets,
+    })),
+    partitions: partitions.map(({ nodes, from, until, isOneWay }) => ({
+      ...{ nodes: selectionMessage(nodes), from, until },
+      oneWay: isOneWay,
+    })),
+  };
+}
+
+function faultsOf({ loss, outages, partitions }: proto.Faults): object {
+  return {
+    loss,
+    outages: outages.map(({ nodes, first, down, up, forgets }) => ({
+      nodes: selectionOf(nodes, 'faults.outages.nodes'),
+      ...{ first: durationOf(first), down: durationOf(down), up: durationOf(up), forgets },
+    })),
+    partitions: partitions.map(({ nodes, from, until, oneWay }) => ({
+      ...{ nodes: selectionOf(nodes, 'faults.partitions.nodes'), from, until },
+      isOneWay: oneWay,
+    })),
+  };
+}
+
+function selectionMessage(selection: Selection) {
+  return selection.kind === 'random'
+    ? { random: selection.count }
+    : { nodes: [...selection.nodes] };
+}
+
+function selectionOf(selection: proto.Selection | undefined, field: string): Selection {
+  const { nodes, random } = selection ?? { nodes: [], random: 0 };
+  if (random > 0 && nodes.length > 0) throw inputError(`${field} must be either listed or random`);
+  return nodes.length > 0 ? { kind: 'nodes', nodes } : { kind: 'random', count: random };
+}
+
+function durationMessage(duration: Duration) {
+  const kind = DURATION_CODES[duration.kind];
+  switch (duration.kind) {
+    case 'fixed':
+      return { kind, scale: duration.rounds };
+    case 'exponential':
+      return { kind, scale: duration.mean };
+    case 'weibull':
+      return { kind, scale: duration.scale, shape: duration.shape };
+    case 'pareto':
+      return { kind, scale: duration.minimum, shape: duration.shape };
+  }
+}
+
+function durationOf(duration: proto.Duration | undefined): object {
+  const { kind: code, scale, shape } = duration ?? { kind: 0, scale: 0, shape: 0 };
+  const kind = wordOf(DURATION_CODES, code);
+  if (kind === 'fixed') return { kind, rounds: scale };
+  if (kind === 'exponential') return { kind, mean: scale };
+  return kind === 'weibull' ? { kind, shape, scale } : { kind, shape, minimum: scale };
+}
+
+function parseGraph(graph: proto.Graph | undefined): Graph {
+  const { degrees, neighbors } = graph ?? { degrees: [], neighbors: [] };
+  const nodeCount = degrees.length;
+  if (nodeCount === 0) throw inputError('graph has no nodes');
+  if (degrees.reduce((sum, degree) => sum + degree, 0) !== neighbors.length) {
+    throw inputError('the sum of graph.degrees is not the length of graph.neighbors');
+  }
+  const offsets = new Uint32Array(nodeCount + 1);
+  for (let node = 0; node < nodeCount; node++) offsets[node + 1] = offsets[node] + degrees[node];
+  for (let node = 0; node < nodeCount; node++) {
+    for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
+      const isAscending = slot === offsets[node] || neighbors[slot] > neighbors[slot - 1];
+      if (neighbors[slot] >= nodeCount || neighbors[slot] === node || !isAscending) {
+        throw inputError(`graph.neighbors of node ${node} must be other nodes in ascending order`);
+      }
+    }
+  }
+  // Rows are in ascending order. Therefore the reverse edges of a row are met in the row's order too.
+  const next = offsets.slice();
+  for (let node = 0; node < nodeCount; node++) {
+    for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
+      const back = next[neighbors[slot]]++;
+      if (back >= offsets[neighbors[slot] + 1] || neighbors[back] !== node) {
+        throw inputError(
+          `graph.neighbors: the edge between nodes ${node} and ${neighbors[slot]}, or an earlier edge of node ${neighbors[slot]}, is listed at one end only`,
+        );
+      }
+    }
+  }
+  return {
+    nodeCount,
+    edgeCount: neighbors.length / 2,
+    offsets,
+    neighbors: Uint32Array.from(neighbors),
+    numbers: null,
+    labels: null,
+  };
+}

@@ -1,0 +1,68 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { BASE } from '../../model/configuration.fixture.ts';
+import { PLAIN } from '../../model/node/settings.ts';
+import { PUSH_PULL } from '../../model/protocols/index.ts';
+import { createPlayer } from '../../simulation/index.ts';
+import { chooseLoop } from './loops.ts';
+
+const LOSS = { loss: 0.1, outages: [], partitions: [] };
+const SPLIT = { nodes: { kind: 'random', count: 1 }, from: 1, until: 2, isOneWay: false };
+
+test('chooses the fastest loop that supports all settings', () => {
+  const cases = [
+    ['lanes', {}],
+    ['lanes', { memory: 'complex', aggregate: 'maximum' }],
+    ['lanes', { schedule: 'synchronous' }],
+    ['fast', { schedule: 'synchronous', memory: 'complex' }],
+    ['fast', { aggregate: 'mean' }],
+    ['fast', { schedule: 'random' }],
+    ['fast', { until: { kind: 'rounds', rounds: 3 } }],
+    ['fast', { faults: LOSS }],
+    ['general', { faults: LOSS, aggregate: 'mean' }],
+    ['general', { faults: LOSS, memory: 'plain' }],
+    ['general', { faults: LOSS, schedule: 'synchronous' }],
+    ['general', { faults: { ...LOSS, partitions: [SPLIT] } }],
+    ['general', { behavior: PLAIN }],
+  ];
+  for (const [loop, settings] of cases) {
+    assert.is(chooseLoop({ ...BASE, ...settings }, 1000), loop, JSON.stringify(settings));
+  }
+  assert.is(chooseLoop(BASE, 1), 'fast');
+});
+
+test('a new setting, value or fault gets the general loop', () => {
+  for (const added of [{ skip: 0.5 }, { schedule: 'zigzag' }, { faults: { ...LOSS, delay: 2 } }]) {
+    assert.is(chooseLoop({ ...BASE, ...added }, 1000), 'general');
+  }
+});
+
+test('a setting that no fast loop declares plays in the general loop', async () => {
+  // Only the general loop calls the protocol.
+  const { hear } = PUSH_PULL;
+  let calls = 0;
+  PUSH_PULL.hear = (...heard) => {
+    calls++;
+    hear(...heard);
+  };
+  async function play(host) {
+    const rounds = [];
+    const run = { maxRounds: 100, aggregate: host.aggregate };
+    const repetitions = Array.from({ length: 500 }, (_, index) => index + 1);
+    await createPlayer().playAll({ host, run }, repetitions, async (repetition, result) => {
+      rounds[repetition] = result.rounds;
+    });
+    return rounds;
+  }
+  try {
+    const plain = await play(BASE);
+    assert.is(calls, 0);
+    assert.equal(await play({ ...BASE, skip: 0.5 }), plain);
+    assert.ok(calls > 0);
+    assert.ok(plain.some((rounds) => rounds > 0));
+  } finally {
+    PUSH_PULL.hear = hear;
+  }
+});
+
+test.run();

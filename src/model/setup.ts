@@ -1,0 +1,209 @@
+/**
+ * The setup: a host's configuration as data. Threads, hosts in other processes and exported pages receive it, and check
+ * it with the one schema here. The schema refuses fields that it does not know, so none can be lost on the way.
+ */
+import { z } from 'zod';
+import { inputError } from '../base/errors/index.ts';
+import type { Graph } from '../graph/index.ts';
+import type { HostConfiguration } from './configuration.ts';
+import { AGGREGATES } from './node/aggregate.ts';
+import { loadBehavior, type NodeCode } from './node/code.ts';
+import type { BehaviorOrigin } from './node/settings.ts';
+import { SCHEDULES } from './schedule/schedule.ts';
+import { mostTicks } from './schedule/ticks.ts';
+import { settingsWhere } from './settings.ts';
+
+/** A configuration that names the code of its nodes, since functions cannot be sent. */
+export interface Setup extends Omit<HostConfiguration, 'behavior'> {
+  readonly behavior?: BehaviorOrigin;
+}
+
+/** Returns the setup of a configuration. It shares the arrays. */
+export function toSetup({ behavior, ...data }: HostConfiguration): Setup {
+  return behavior === undefined ? data : { ...data, behavior: behavior.origin };
+}
+
+/** Loads the code of a setup. Throws the errors of `code`. */
+export async function loadSetup<Given extends Setup>(
+  { behavior, ...data }: Given,
+  code: NodeCode,
+): Promise<Omit<Given, 'behavior'> & Pick<HostConfiguration, 'behavior'>> {
+  return behavior === undefined ? data : { ...data, behavior: await loadBehavior(behavior, code) };
+}
+
+/**
+ * Checks a setup that was received. The graph is left to the code that built it.
+ *
+ * @param nameOf returns the name that the sender has for a field
+ * @throws GossipError `input`, naming the invalid field
+ */
+export function parseSetup(
+  given: unknown,
+  nameOf = (path: readonly PropertyKey[]): string => path.join('.'),
+): Setup {
+  const { data, error } = setup.safeParse(given);
+  const [path, problem] =
+    data === undefined ? [error.issues[0].path, error.issues[0].message] : (mismatchOf(data) ?? []);
+  if (problem === undefined) return data!;
+  // The messages of zod are sentences of their own.
+  throw inputError(`${nameOf(path!) || 'setup'}${/^[A-Z]/.test(problem) ? ':' : ''} ${problem}`);
+}
+
+/** Maximum number of outages, and of partitions. Hosts compute each of them for each node in each round. */
+const MOST_FAULTS = 16;
+/** Minimum scale of the durations that follow each other, in rounds. Shorter ones would take many draws per round. */
+const SHORTEST = 0.001;
+
+const count = z.int().min(0);
+const share = z.number('must be 0..1').min(0, 'must be 0..1').max(1, 'must be 0..1');
+const atLeast = (least: number) =>
+  z.number('must be finite').min(least, `must be at least ${least}`);
+const numbers = z.instanceof(Float64Array);
+const amounts = numbers.refine(areAmounts, 'must be finite and not negative');
+const word = <const Word extends string>(words: readonly Word[]) =>
+  z.enum(words, 'is missing or unknown');
+const kind = <Kind extends string, Shape extends z.ZodRawShape>(name: Kind, shape: Shape) =>
+  z.strictObject({ kind: z.literal(name), ...shape });
+/** The length is checked first, since zod would write a message for each item of a long list. */
+const few = <Item extends z.ZodType>(item: Item) =>
+  z
+    .array(z.unknown())
+    .max(MOST_FAULTS, `must have at most ${MOST_FAULTS} entries`)
+    .pipe(z.array(item) as z.ZodType<z.output<Item>[], unknown[]>);
+
+const duration = (shortest: number) =>
+  z.discriminatedUnion(
+    'kind',
+    [
+      kind('fixed', {
+        rounds: z.custom<number>(
+          (rounds) => typeof rounds === 'number' && rounds >= shortest,
+          `must be at least ${shortest}`,
+        ),
+      }),
+      kind('exponential', { mean: atLeast(shortest) }),
+      kind('weibull', { shape: atLeast(0.1), scale: atLeast(shortest) }),
+      kind('pareto', { shape: atLeast(0.1), minimum: atLeast(shortest) }),
+    ],
+    'is missing or unknown',
+  );
+const pause = duration(SHORTEST);
+const nodes = z.discriminatedUnion('kind', [
+  kind('nodes', { nodes: z.array(count) }),
+  kind('random', { count }),
+]);
+const faults = z.strictObject({
+  loss: share,
+  outages: few(
+    z.strictObject({ nodes, first: duration(0), down: pause, up: pause, forgets: z.boolean() }),
+  ),
+  partitions: few(z.strictObject({ nodes, from: count, until: count, isOneWay: z.boolean() })),
+});
+
+const code = z.strictObject({
+  name: z.string().min(1, 'must not be empty'),
+  file: z.string().nullable(),
+  sha256: z.string().nullable(),
+});
+const behavior = z.strictObject({
+  protocol: code,
+  ...Object.fromEntries(
+    settingsWhere(({ isOfNodes }) => isOfNodes).map(([name, { schema, default: value }]) => [
+      name,
+      value === undefined ? schema.nullable().default(null) : schema.default(value),
+    ]),
+  ),
+  learning: z
+    .strictObject({
+      strategy: code,
+      parameters: z.record(z.string(), z.union([z.number(), z.string()])),
+      measures: z.record(z.string(), numbers),
+      attributes: z.record(z.string(), numbers),
+      numbers: numbers.nullable(),
+    })
+    .optional(),
+}) as unknown as z.ZodType<BehaviorOrigin>;
+
+const setup: z.ZodType<Setup> = z.strictObject({
+  graph: z.custom<Graph>((graph) => graph instanceof Object, 'is missing'),
+  graphWords: z.array(count),
+  seed: z.int('must be 0..2^53-1').min(0, 'must be 0..2^53-1'),
+  weights: amounts.nullable(),
+  memory: word(['none', 'plain', 'complex']),
+  priorPartnerFactor: share,
+  aggregate: word(AGGREGATES),
+  schedule: word(SCHEDULES),
+  start: z.discriminatedUnion('kind', [
+    kind('values', { values: numbers }),
+    kind('numbers', {}),
+    kind('random', {}),
+    kind('source', {
+      source: z.union([z.enum(['random', 'max-degree']), z.strictObject({ node: count })]),
+      count: count.optional(),
+    }),
+  ]),
+  redraw: word(['graph', 'run']),
+  tolerance: share,
+  rates: amounts.optional(),
+  behavior: behavior.optional(),
+  faults: faults.optional(),
+  until: z
+    .discriminatedUnion('kind', [
+      kind('agreement', { among: word(['up', 'all']), rounds: count }),
+      kind('coverage', { share }),
+      kind('rounds', { rounds: count }),
+    ])
+    .optional(),
+});
+
+function areAmounts(values: Float64Array): boolean {
+  for (let i = 0; i < values.length; i++)
+    if (!(values[i] >= 0 && values[i] < Infinity)) return false;
+  return true;
+}
+
+/** Returns the first field of a setup that does not fit its graph, and the problem. */
+function mismatchOf(given: Setup): [path: string[], problem: string] | undefined {
+  const { graph, weights, rates, start, faults, behavior } = given;
+  const { nodeCount, neighbors } = graph;
+  const { measures = {}, attributes = {}, numbers } = behavior?.learning ?? {};
+  const learning = ['behavior', 'learning'];
+  const named = (field: string, arrays: Readonly<Record<string, Float64Array>>) =>
+    Object.entries(arrays).map(([name, array]) => ({
+      path: [...learning, field, name.slice(0, 60)],
+      array,
+    }));
+  const bySlot = [
+    { path: ['weights'], array: weights },
+    ...named('measures', measures),
+    ...named('attributes', attributes),
+  ];
+  for (const { path, array } of bySlot) {
+    if (!array || array.length === neighbors.length) continue;
+    return [path, `has ${array.length} numbers, but graph.neighbors has ${neighbors.length}`];
+  }
+  const byNode = [
+    { path: ['rates'], array: rates },
+    { path: ['start', 'values'], array: start.kind === 'values' ? start.values : null },
+    { path: [...learning, 'numbers'], array: numbers },
+  ];
+  for (const { path, array } of byNode) {
+    if (!array || array.length === nodeCount) continue;
+    return [path, `has ${array.length} numbers, but the graph has ${nodeCount} nodes`];
+  }
+  const ticks = rates?.reduce((sum, rate) => sum + rate, 0) ?? 0;
+  if (ticks > mostTicks(graph)) {
+    return [['rates'], `add up to ${ticks}, but this graph has at most ${mostTicks(graph)}`];
+  }
+  for (const field of ['outages', 'partitions'] as const) {
+    for (const { nodes } of faults?.[field] ?? []) {
+      const fits =
+        nodes.kind === 'random'
+          ? nodes.count <= nodeCount
+          : nodes.nodes.every((node) => node < nodeCount);
+      if (fits) continue;
+      return [['faults', field, 'nodes'], `must be nodes of the graph, which has ${nodeCount}`];
+    }
+  }
+  return undefined;
+}
