@@ -21,9 +21,9 @@ import { createChoiceOption, integerFlag } from './flags/flags.ts';
 import { MEASURES_FLAG } from './flags/measure-names.ts';
 import {
   askedGraphs,
-  type GraphNaming,
   type MadeGraph,
   makeGraphs,
+  type NamingFlags,
   refuseName,
 } from './generate/graphs.ts';
 import {
@@ -36,7 +36,7 @@ import { notice } from './terminal/print.ts';
 import { writeTexts } from './terminal/write-texts.ts';
 
 /** The flags that all families share. The flags of parameters have the parameters' names. */
-interface GenerateFlags extends Destination, GraphNaming {
+interface GenerateFlags extends Destination, NamingFlags {
   readonly seed?: number;
   readonly count?: string;
   readonly near?: string;

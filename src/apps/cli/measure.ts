@@ -41,16 +41,6 @@ interface MeasureFlags {
   readonly jobs: number;
 }
 
-/** Returns the measures that --only names, or all, in the order of `measures`. Throws as measureNames. */
-function chosenMeasures<Name extends string>(
-  { only }: MeasureFlags,
-  measures: Readonly<Record<Name, unknown>>,
-): readonly Name[] {
-  const known = Object.keys(measures) as Name[];
-  const chosen = only === undefined ? known : measureNames('--only', only, measures);
-  return known.filter((name) => chosen.includes(name));
-}
-
 /** Creates `gossip measure PATH…`, which prints measures of graphs under the names of the published graphProperties. */
 export function measureCommand(): Command {
   return new Command('measure')
@@ -114,6 +104,16 @@ function needsExactBetweenness({ exact, sample, only }: MeasureFlags): boolean {
   return exact === true && sample === undefined && isWanted;
 }
 
+/** Returns the measures that --only names, or all, in the order of `measures`. Throws as measureNames. */
+function chosenMeasures<Name extends string>(
+  { only }: MeasureFlags,
+  measures: Readonly<Record<Name, unknown>>,
+): readonly Name[] {
+  const known = Object.keys(measures) as Name[];
+  const chosen = only === undefined ? known : measureNames('--only', only, measures);
+  return known.filter((name) => chosen.includes(name));
+}
+
 /** Writes the measures of graphs. */
 async function writeMeasures(graphs: readonly GraphSource[], flags: MeasureFlags): Promise<void> {
   const { output } = flags;
@@ -121,17 +121,11 @@ async function writeMeasures(graphs: readonly GraphSource[], flags: MeasureFlags
   const texts = FORMATS[flags.format ?? usual];
   const known = knownMeasures(flags.measures);
   const measures = await loadMeasures(known, chosenMeasures(flags, known));
-  await writeTexts(output, texts(measured(graphs, flags, measures), measures));
-}
-
-async function* measured(
-  graphs: readonly GraphSource[],
-  flags: MeasureFlags,
-  measures: Measures,
-): AsyncGenerator<MeasuredGraph> {
-  for (const { name, graph } of graphs) {
-    yield { name, measures: await measureBy(graph, flags, measures) };
+  async function* measured(): AsyncGenerator<MeasuredGraph> {
+    for (const { name, graph } of graphs)
+      yield { name, measures: await measureBy(graph, flags, measures) };
   }
+  await writeTexts(output, texts(measured(), measures));
 }
 
 /** A graph's name and its measures. */

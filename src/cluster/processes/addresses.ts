@@ -1,4 +1,5 @@
 import { GossipError } from '../../base/errors/index.ts';
+import type { DescribeResponse } from '../../base/gen/gossip/v1/host_pb.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import type { HostClient, Identity } from '../host/client/index.ts';
 import { formatAddress, parseAddress } from '../transport/address.ts';
@@ -63,21 +64,24 @@ function loadClient() {
 }
 
 async function describe(client: HostClient): Promise<RemoteProcess> {
-  const { version, peerPort, epoch } = await client.describe({}, SHORT_DEADLINE);
-  refuseOtherVersion(client.address, version);
-  const { host } = parseAddress(client.address);
-  return { client, peerAddress: formatAddress({ host, port: peerPort }), epoch: Number(epoch) };
+  return remoteOf(client, await client.describe({}, SHORT_DEADLINE));
 }
 
 /**
- * Checks the version of a host.
+ * Returns a host as its answer to Describe shows it.
  *
- * @throws GossipError `failed` if it differs from the version of this runner
+ * @throws GossipError `failed` if its version differs from that of this runner
  */
-export function refuseOtherVersion(address: string, version: string): void {
-  if (version === VERSION.gossip) return;
-  throw new GossipError(
-    'failed',
-    `the host at ${address} runs gossip ${version || 'before 0.1.0'}, but this runner is ${VERSION.gossip}: use the same version for both`,
-  );
+export function remoteOf(
+  client: HostClient,
+  { version, peerPort, epoch }: DescribeResponse,
+): RemoteProcess {
+  if (version !== VERSION.gossip) {
+    throw new GossipError(
+      'failed',
+      `the host at ${client.address} runs gossip ${version || 'before 0.1.0'}, but this runner is ${VERSION.gossip}: use the same version for both`,
+    );
+  }
+  const { host } = parseAddress(client.address);
+  return { client, peerAddress: formatAddress({ host, port: peerPort }), epoch: Number(epoch) };
 }

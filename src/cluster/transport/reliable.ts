@@ -12,7 +12,7 @@ export interface Reliability {
 
 /**
  * Wraps a transport so that it retries exchanges whose failure is retryable. With a duplicate filter at the partner,
- * (`filter.ts`), an exchange is applied once however often it is sent, and always gets the same reply. The deadline
+ * an exchange is applied once however often it is sent, and always gets the same reply. The deadline
  * applies to each attempt.
  */
 export function createReliable(inner: Transport, reliability: Reliability = {}): Transport {

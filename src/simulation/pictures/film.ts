@@ -1,5 +1,5 @@
 /** A frame of a film. */
-export interface FilmFrame {
+export interface GifFrame {
   /** The round of the frame; 2.4 is between rounds 2 and 3. */
   readonly at: number;
   readonly milliseconds: number;
@@ -16,8 +16,8 @@ const MOST_FRAMES = 100;
  * between two rounds, so 5 * rounds + 1 in total. With more than 99 rounds, the film has 100 evenly spaced frames,
  * including the first and the last.
  */
-export function filmOf(rounds: number): FilmFrame[] {
-  const frames: FilmFrame[] = [];
+export function filmOf(rounds: number): GifFrame[] {
+  const frames: GifFrame[] = [];
   if (rounds < FEW_ROUNDS) {
     const steps = FRAMES_BETWEEN + 1;
     for (let step = 0; step <= rounds * steps; step++) {

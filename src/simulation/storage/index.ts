@@ -3,8 +3,6 @@ export { createDirectoryStorage } from './directory.ts';
 export {
   checkFolderOf,
   directoryError,
-  removeLeftovers,
-  temporaryName,
   writeWhole,
 } from './file-system.ts';
 export { historyWriter } from './history.ts';
@@ -69,5 +67,5 @@ export {
   runsCsvLine,
 } from './runs-csv.ts';
 export { parseS3Address } from './s3-address.ts';
-export { type Content, codeOf, compareKeys, keySegments, type Storage } from './storage.ts';
+export { type Content, compareKeys, keySegments, type Storage } from './storage.ts';
 export { averageObject, type Summary, summaryObject } from './summary-object.ts';

@@ -11,8 +11,7 @@ import {
   tablesOf,
 } from '../../../analysis/compare/texts/index.ts';
 import { forReader } from '../terminal/print.ts';
-import { fits, plainTable } from '../terminal/table.ts';
-import { wrap } from '../terminal/wrap.ts';
+import { fits, plainTable, wrap } from '../terminal/table.ts';
 
 /** The output formats of a comparison. */
 export const COMPARISON_FORMATS = ['table', 'markdown', 'latex', 'csv', 'json'] as const;

@@ -68,7 +68,7 @@ export async function askedGraphs(
 }
 
 /** A measure and the value that selected graphs should have. */
-export interface Near {
+interface Near {
   readonly measure: string;
   readonly value: number;
   /** The loaded measure, by its name. */
@@ -123,7 +123,7 @@ async function chooseNearest(
 }
 
 /** The names, labels and start values of generated graphs. */
-export interface GraphNaming {
+export interface NamingFlags {
   /** The name of all graphs. Default: a name made from the parameters. */
   readonly name?: string;
   readonly series?: string;
@@ -162,7 +162,7 @@ export function refuseName(written: string, name: string | undefined): void {
  */
 export function* makeGraphs(
   requests: readonly GraphRequest[],
-  { name: given, series, values = false }: GraphNaming,
+  { name: given, series, values = false }: NamingFlags,
   near: Near | null,
 ): Generator<MadeGraph> {
   const times = new Map<string, number>();

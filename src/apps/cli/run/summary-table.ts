@@ -6,10 +6,14 @@ import {
 } from '../../../analysis/compare/index.ts';
 import { withInterval } from '../../../analysis/compare/texts/numbers.ts';
 import type { Interval } from '../../../base/statistics/index.ts';
-import { fits, plainTable } from '../terminal/table.ts';
-import { wrap } from '../terminal/wrap.ts';
-import type { MeasuredGraphs } from './measured-graphs.ts';
-import { measureColumns, measureLine, measureMeanings, measureTables } from './measured-graphs.ts';
+import { fits, plainTable, wrap } from '../terminal/table.ts';
+import {
+  type MeasuredGraphs,
+  measureColumns,
+  measureLine,
+  measureMeanings,
+  measureTables,
+} from './measured-graphs.ts';
 import { captionOf } from './summary-caption.ts';
 
 interface Column {

@@ -50,7 +50,7 @@ export function openCluster(connection: ApiConnection, options: OpenOptions): Cl
     const key = { namespace: namespace ?? undefined };
     const query = { ...selectionQuery(selection), limit: selection.limit ?? PAGE };
     const page = (next?: string) => {
-      const action = { verb: 'list', method: 'GET', key, headers } as const;
+      const action = { verb: 'list', key, headers } as const;
       const sent = send(kind, { ...action, query: { ...query, continue: next } }, selection);
       return sent as Promise<Page<T>>;
     };
@@ -74,44 +74,33 @@ export function openCluster(connection: ApiConnection, options: OpenOptions): Cl
     server,
     namespace,
     requests: sender.requests,
-    get: (kind, key, options) =>
-      send(kind, { verb: 'get', method: 'GET', key }, options).catch(nullAt(404)),
+    get: (kind, key, options) => send(kind, { verb: 'get', key }, options).catch(nullAt(404)),
     list: (kind, namespace, selection = {}) => list(kind, namespace, selection),
     listMetadata: (kind, namespace, selection = {}) => list(kind, namespace, selection, METADATA),
     create(kind, object, options) {
       const body = complete(kind, object);
-      const action = {
-        verb: 'create',
-        method: 'POST',
-        key: keyIn(object),
-        query: strictly,
-      } as const;
+      const action = { verb: 'create', key: keyIn(object), query: strictly } as const;
       return send(kind, { ...action, body }, options).catch(nullAt('AlreadyExists'));
     },
     apply(kind, object, options) {
       const query = { ...strictly, force: true };
-      const action = { verb: 'patch', method: 'PATCH', key: keyIn(object), query } as const;
+      const action = { verb: 'patch', key: keyIn(object), query } as const;
       return send(kind, { ...action, headers: APPLY, body: complete(kind, object) }, options);
     },
     patch(kind, key, fields, options) {
       const { uid, resourceVersion } = key;
       const body = { ...fields, metadata: { ...fields.metadata, uid, resourceVersion } };
-      const action = { verb: 'patch', method: 'PATCH', key, query: strictly, body } as const;
+      const action = { verb: 'patch', key, query: strictly, body } as const;
       return send(kind, { ...action, headers: MERGE }, options).catch(nullAt(404, 409));
     },
     patchStatus(kind, key, status, options) {
       const body = complete(kind, { metadata: key, status });
       const query = { fieldManager, force: true };
-      const action = { verb: 'patch', method: 'PATCH', key, subresource: 'status', query } as const;
+      const action = { verb: 'patch', key, subresource: 'status', query } as const;
       return send(kind, { ...action, headers: APPLY, body }, options).catch(nullAt(404, 409));
     },
     update(kind, object, options) {
-      const action = {
-        verb: 'update',
-        method: 'PUT',
-        key: keyIn(object),
-        query: strictly,
-      } as const;
+      const action = { verb: 'update', key: keyIn(object), query: strictly } as const;
       return send(kind, { ...action, body: complete(kind, object) }, options).catch(
         nullAt(404, 409),
       );
@@ -120,7 +109,7 @@ export function openCluster(connection: ApiConnection, options: OpenOptions): Cl
       const { uid, resourceVersion } = key;
       const preconditions = { uid, resourceVersion };
       const body = { propagationPolicy: propagation, gracePeriodSeconds, preconditions };
-      const action = { verb: 'delete', method: 'DELETE', key, body } as const;
+      const action = { verb: 'delete', key, body } as const;
       const absent = uid === undefined && resourceVersion === undefined ? [404] : [404, 409];
       return (await send(kind, action, options).catch(nullAt(...absent))) !== null;
     },
@@ -133,7 +122,7 @@ export function openCluster(connection: ApiConnection, options: OpenOptions): Cl
         allowWatchBookmarks: true,
         timeoutSeconds: seconds,
       };
-      const request = requestOf(kind, { verb: 'watch', method: 'GET', key, query }, fieldManager);
+      const request = requestOf(kind, { verb: 'watch', key, query }, fieldManager);
       for await (const line of sender.stream(request, seconds, signal)) {
         const { type, object } = line as WatchEvent | { type: 'ERROR'; object: ApiStatus };
         if (type === 'ERROR')
@@ -144,7 +133,7 @@ export function openCluster(connection: ApiConnection, options: OpenOptions): Cl
     logs(key, container, { follow, since: sinceTime, signal } = {}) {
       const query = { container, follow, sinceTime, timestamps: true };
       const headers = { Accept: '*/*' };
-      const action = { verb: 'get', method: 'GET', key, subresource: 'log', query } as const;
+      const action = { verb: 'get', key, subresource: 'log', query } as const;
       return sender.lines(requestOf(POD, { ...action, headers }, fieldManager), signal);
     },
     close: connection.close,

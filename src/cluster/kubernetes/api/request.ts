@@ -20,11 +20,20 @@ import {
   refusal,
 } from './kubernetes-error.ts';
 
+/** The HTTP method of each verb in RBAC. */
+const METHODS = {
+  get: 'GET',
+  list: 'GET',
+  watch: 'GET',
+  create: 'POST',
+  update: 'PUT',
+  patch: 'PATCH',
+  delete: 'DELETE',
+} as const;
+
 /** An action on objects of a kind. */
 export interface ApiAction {
-  /** The verb in RBAC. */
-  readonly verb: string;
-  readonly method: ApiRequest['method'];
+  readonly verb: keyof typeof METHODS;
   /** The object. Without a name, all objects in the namespace; without a namespace, in all namespaces. */
   readonly key: Partial<ExactKey>;
   readonly subresource?: string;
@@ -43,14 +52,14 @@ export interface DescribedRequest extends ApiRequest {
 
 /** Returns the request for an action. */
 export function requestOf(kind: Kind, action: ApiAction, userAgent: string): DescribedRequest {
-  const { verb, method, key, subresource, query = {}, headers, body } = action;
+  const { verb, key, subresource, query = {}, headers, body } = action;
   const { name, namespace } = key;
   const path =
-    name === undefined || method === 'POST'
+    name === undefined || verb === 'create'
       ? collectionPath(kind, namespace ?? null)
       : objectPath(kind, { name, namespace }, subresource);
   return {
-    method,
+    method: METHODS[verb],
     path: withQuery(path, query),
     headers: {
       Accept: 'application/json',

@@ -3,7 +3,7 @@ import pMap from 'p-map';
 import { GossipError } from '../../../base/errors/index.ts';
 import { HealthCheckResponse_ServingStatus as Status } from '../../../base/gen/grpc/health/v1/health_pb.ts';
 import { createHostClient, type HostClient, type Identity } from '../../host/client/index.ts';
-import { refuseOtherVersion } from '../../processes/addresses.ts';
+import { remoteOf } from '../../processes/addresses.ts';
 import type { Processes } from '../../processes/processes.ts';
 import type { RemoteProcess } from '../../processes/remote-process.ts';
 import { formatAddress } from '../../transport/address.ts';
@@ -89,7 +89,7 @@ export async function openClusterHosts(
       wanted = [...silent.union(new Set(sharingAnAddress(found)))];
     }
     return {
-      remotes: found.map((host) => ({ client: host!.client, ...host!.described! })),
+      remotes: found.map((host) => host!.remote!),
       pids: [],
       kill: async () => close(),
     };
@@ -110,8 +110,8 @@ interface Found {
   /** Its IP address. */
   readonly address: string;
   readonly client: HostClient;
-  /** The answer to Describe; absent before. */
-  described?: Pick<RemoteProcess, 'peerAddress' | 'epoch'>;
+  /** Absent until it has answered Describe. */
+  remote?: RemoteProcess;
 }
 
 /** Waits for the host of a name. Returns the reason if it does not answer before `end` (a time of `performance`). */
@@ -177,13 +177,10 @@ async function connectTo(
  * @throws GossipError `failed` if it runs another version
  */
 async function describe(host: Found): Promise<string | null> {
-  const { address, client } = host;
+  const { client } = host;
   const described = await client.describe({}, SHORT_DEADLINE).catch((error: Error) => error);
   if (described instanceof Error) return described.message;
-  const { version, peerPort, epoch } = described;
-  refuseOtherVersion(client.address, version);
-  const peerAddress = formatAddress({ host: address, port: peerPort });
-  host.described = { peerAddress, epoch: Number(epoch) };
+  host.remote = remoteOf(client, described);
   return null;
 }
 

@@ -19,6 +19,7 @@ import {
   type Pod,
 } from '../api/index.ts';
 import { LABELS, MANAGER } from '../operator/index.ts';
+import { RESTRICTED } from '../operator/objects/pod.ts';
 
 /** A simulation in the cluster and its results. */
 export interface StoredInCluster {
@@ -120,7 +121,6 @@ const SLEEP = ['node', '-e', 'setTimeout(() => {}, 3_600_000)'];
 const LONGEST_LIFE_SECONDS = 3600;
 /** The Secret with the settings of the storage. */
 const STORAGE_SECRET = 'gossip-storage';
-const USER = 1000;
 
 /** Fields that the pod copies from existing pods: the image, its environment, and where it may be scheduled. */
 type Template = Pick<
@@ -192,12 +192,7 @@ export function fetchPod(
       enableServiceLinks: false,
       automountServiceAccountToken: false,
       terminationGracePeriodSeconds: 0,
-      securityContext: {
-        runAsNonRoot: true,
-        runAsUser: USER,
-        runAsGroup: USER,
-        seccompProfile: { type: 'RuntimeDefault' },
-      },
+      securityContext: RESTRICTED.pod,
       ...where,
       containers: [
         {
@@ -210,11 +205,7 @@ export function fetchPod(
             requests: { cpu: '100m', memory: '128Mi', 'ephemeral-storage': '16Mi' },
             limits: { cpu: '1', memory: '1Gi', 'ephemeral-storage': '128Mi' },
           },
-          securityContext: {
-            allowPrivilegeEscalation: false,
-            readOnlyRootFilesystem: true,
-            capabilities: { drop: ['ALL'] },
-          },
+          securityContext: RESTRICTED.container,
         },
       ],
     },

@@ -23,8 +23,8 @@ import {
 } from './starting.ts';
 
 /**
- * Milliseconds until the next reconciliation of a Simulation if no change is seen: while its pods are being removed, while it plays,
- * and while it waits for others.
+ * Milliseconds until the next reconciliation of a Simulation if no change is seen: while its pods are being removed,
+ * while it plays, and while it waits for others.
  */
 const SOON = 1000;
 const LATER = 10_000;

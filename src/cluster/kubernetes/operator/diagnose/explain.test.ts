@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { Event, Job, Pod } from '../../api/index.ts';
-import { explain as explainStates, podState } from './explain.ts';
+import type { Cluster, Event, Job, Pod } from '../../api/index.ts';
+import { endingOf, explain as explainStates, podState } from './explain.ts';
 
 const explain = (job: Job, pods: Pod[], events: Event[]) =>
   explainStates(job, pods.map(podState), events);
@@ -133,6 +133,33 @@ test('the explanation is never empty, and has a limited length', () => {
   const text = explain({ spec: { completions: 50, template: {} } }, many, []);
   assert.ok(text.length < 2000);
   assert.match(text, /and more$/);
+});
+
+test.run();
+
+test('for a Job that did not fail, returns the results of a worker, not the error of a terminated one', async () => {
+  const said = [
+    { error: 'told to leave', code: 'failed' },
+    { folder: 'x-0', runs: 3 },
+    { error: 'told to leave, later', code: 'failed' },
+  ];
+  const items = said.map((message, index) => {
+    const terminated = {
+      finishedAt: `2026-11-23T06:00:0${index}Z`,
+      message: JSON.stringify(message),
+    };
+    return {
+      metadata: { ownerReferences: [{ uid: 'u' }] },
+      status: { containerStatuses: [{ state: { terminated } }] },
+    };
+  });
+  const cluster = { list: async () => ({ items }) } as unknown as Cluster;
+  const job = (type: string): Job => ({
+    metadata: { name: 'j', namespace: 'n', uid: 'u' },
+    status: { conditions: [{ type, status: 'True' }] },
+  });
+  assert.equal(await endingOf(cluster, job('SuccessCriteriaMet')), said[1]);
+  assert.equal(await endingOf(cluster, job('Failed')), said[2]);
 });
 
 test.run();

@@ -1,7 +1,7 @@
 import type { Cluster, Event, Job, Pod } from '../../api/index.ts';
 import { isFailed } from '../jobs.ts';
 import { TERMINATED } from '../objects/pod.ts';
-import { parseEnding } from '../runner-messages.ts';
+import { parseEnding, type RunnerEnding } from '../runner-messages.ts';
 import { failuresToCreate, fromPods, lastSeen, slotOf, timeOf } from './read.ts';
 
 /** Maximum number of different problems in a message. */
@@ -142,4 +142,27 @@ function notScheduled(message: string): string {
 
 function joined(reason: string, message = ''): string {
   return message === '' ? reason : `${reason}: ${message}`;
+}
+
+/**
+ * Returns the last message of a Job's runner or workers; for a failed Job, the last message with an error. Null if there is
+ * none.
+ */
+export async function endingOf(
+  cluster: Cluster,
+  job: Job,
+  signal?: AbortSignal,
+): Promise<RunnerEnding | null> {
+  const messages = (await fromPods(cluster, job, messageOf, { signal }))
+    .filter((one) => one !== null)
+    .sort((a, b) => b.time - a.time);
+  // When one worker finds all runs finished, the others are terminated, and report this as an error.
+  const wanted = messages.find(({ ending }) => 'error' in ending === isFailed(job));
+  return (wanted ?? messages[0])?.ending ?? null;
+}
+
+function messageOf({ status }: Pod): { ending: RunnerEnding; time: number } | null {
+  const ended = status?.containerStatuses?.[0]?.state?.terminated;
+  const ending = parseEnding(ended?.message ?? '');
+  return ending && { ending, time: timeOf(ended?.finishedAt) };
 }

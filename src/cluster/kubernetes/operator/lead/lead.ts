@@ -7,12 +7,11 @@ import { currentJobs, isOwner, ownerOf } from '../jobs.ts';
 import { createLongestQueued, type LeaderFigures } from '../monitoring/metrics.ts';
 import type { StateTrace } from '../monitoring/trace-states.ts';
 import { reconcile } from '../reconcile.ts';
-import type { OperatorContext, OperatorSettings } from '../settings.ts';
-import type { ParsedSimulation } from '../simulation.ts';
+import type { OperatorSettings } from '../settings.ts';
 import { holdsPods } from '../status.ts';
-import { type KnownSimulations, knownSimulations } from './known-simulations.ts';
+import { knownSimulations } from './known-simulations.ts';
 import { playedNamespaces } from './namespaces.ts';
-import { createProgressPolls, type ProgressPolls } from './progress.ts';
+import { createProgressPolls } from './progress.ts';
 import { createQueue } from './work-queue.ts';
 
 /** The dependencies of a leader. */
@@ -102,21 +101,48 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
     if (next !== null) queue.add(`${next.namespace}/${next.name}`);
   }
 
+  /** Reconciles the Simulation `namespace/name`. Returns `again` of the decision. */
+  async function reconcileKey(key: string): Promise<number | undefined> {
+    const [resource, simulation] = [known.get(key), known.parsed(key)];
+    if (resource === null || simulation === null) {
+      polls.forget(key);
+      return undefined;
+    }
+    const jobs = [...played.jobs.values()].filter((job) => isOwner(simulation, job));
+    const observation = {
+      ...settings,
+      simulation,
+      jobs,
+      others: known.all().filter(({ uid }) => uid !== simulation.uid),
+      progress: polls.of(key),
+      now: new Date(),
+      drawnSeed: drawSeed(),
+      lookups: {},
+    };
+    const version = resource.metadata?.resourceVersion ?? '';
+    const { written, decision } = await reconcile(
+      observation,
+      version,
+      { cluster, settings, signal },
+      (event) => tell(key, event),
+    );
+    if (written !== null) known.written(key, written);
+    const after = known.parsed(key) ?? simulation;
+    const { player } = currentJobs(after, jobs);
+    if (!holdsPods(after.status)) polls.forget(key);
+    else if (player !== undefined) polls.follow(key, player);
+    if (after.status.state !== simulation.status.state) {
+      trace?.changed(simulation, after);
+      wakeNext();
+    }
+    return decision.again;
+  }
+
   async function work(key: string): Promise<number | undefined> {
     const begin = performance.now();
     let result: 'done' | 'failed' = 'failed';
     try {
-      const again = await reconcileKey(key, {
-        context: { cluster, settings, signal },
-        known,
-        jobs: played.jobs,
-        polls,
-        tell: (event) => tell(key, event),
-        onState(before, after) {
-          trace?.changed(before, after);
-          wakeNext();
-        },
-      });
+      const again = await reconcileKey(key);
       result = 'done';
       return again;
     } finally {
@@ -145,53 +171,4 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
       podFailures: losses.failures,
     }),
   };
-}
-
-/** The dependencies of reconciling a Simulation. */
-interface ReconcileDependencies {
-  readonly context: OperatorContext;
-  readonly known: KnownSimulations;
-  /** All Jobs of the operator, by `namespace/name`. */
-  readonly jobs: ReadonlyMap<string, Job>;
-  readonly polls: ProgressPolls;
-  /** Writes an Event for the Simulation. */
-  readonly tell: (event: NewEvent) => void;
-  /** Called when the state of the Simulation has changed. */
-  readonly onState: (before: ParsedSimulation, after: ParsedSimulation) => void;
-}
-
-/**
- * Reconciles the Simulation with the key `namespace/name`. Returns the milliseconds until the next reconciliation if nothing changes,
- * or undefined if the next change triggers it.
- */
-async function reconcileKey(
-  key: string,
-  dependencies: ReconcileDependencies,
-): Promise<number | undefined> {
-  const { context, known, polls, tell, onState } = dependencies;
-  const [resource, simulation] = [known.get(key), known.parsed(key)];
-  if (resource === null || simulation === null) {
-    polls.forget(key);
-    return undefined;
-  }
-  const jobs = [...dependencies.jobs.values()].filter((job) => isOwner(simulation, job));
-  const observation = {
-    ...context.settings,
-    simulation,
-    jobs,
-    others: known.all().filter(({ uid }) => uid !== simulation.uid),
-    progress: polls.of(key),
-    now: new Date(),
-    drawnSeed: drawSeed(),
-    lookups: {},
-  };
-  const version = resource.metadata?.resourceVersion ?? '';
-  const { written, decision } = await reconcile(observation, version, context, tell);
-  if (written !== null) known.written(key, written);
-  const after = known.parsed(key) ?? simulation;
-  const { player } = currentJobs(after, jobs);
-  if (!holdsPods(after.status)) polls.forget(key);
-  else if (player !== undefined) polls.follow(key, player);
-  if (after.status.state !== simulation.status.state) onState(simulation, after);
-  return decision.again;
 }

@@ -15,6 +15,13 @@ import { LABELS, MANAGER } from '../names.ts';
 import { parseRawSimulation } from '../simulation.ts';
 import { holdsPods } from '../status.ts';
 
+interface WatchSettings {
+  readonly notice: (text: string) => void;
+  readonly signal: AbortSignal;
+  /** Milliseconds between two attempts to read what is forbidden, and before an idle namespace is left. */
+  readonly pause?: number;
+}
+
 export interface PlayedNamespacesOptions extends Omit<PlayedNamespaceOptions, 'onLeft'> {
   /** Namespaces whose Simulations are always played. */
   readonly namespaces: readonly string[];
@@ -97,16 +104,12 @@ function mirroredIn<T>(objects: Map<string, T>, onChange: (key: string, object: 
   };
 }
 
-interface PlayedNamespaceOptions {
+interface PlayedNamespaceOptions extends WatchSettings {
   /** Called for each change, with the key `namespace/name`. Null: the Simulation was deleted, or is no longer played. */
   readonly onSimulation: (key: string, simulation: RawSimulation | null) => void;
   readonly onJob: (key: string, job: Job | null) => void;
   /** Called when the namespace is closed and its last Simulation has ended. It is no longer watched then. */
   readonly onLeft: () => void;
-  readonly notice: (text: string) => void;
-  readonly signal: AbortSignal;
-  /** Milliseconds between two attempts to read a forbidden namespace, and before an idle one is left. */
-  readonly pause?: number;
 }
 
 /** A namespace whose Simulations are played. */
@@ -187,7 +190,7 @@ function playedNamespace(
   }
 
   async function follow(): Promise<void> {
-    await untilAllowed(probe, { onRefused, notice, signal, pause });
+    await untilAllowed(probe, onRefused, { notice, signal, pause });
     const watching = { namespaces: [namespace], notice, signal };
     const made = watchAll<Job>(cluster, JOB, {
       ...watching,
@@ -236,17 +239,13 @@ function playedNamespace(
   };
 }
 
-interface LabeledNamespacesOptions {
+interface LabeledNamespacesOptions extends WatchSettings {
   /** A label selector in the syntax of kubectl's `-l`. */
   readonly selector: string;
   /** Called for each change of a namespace that matches the selector. */
   readonly onLabeled: (namespace: string) => void;
   /** Called when a namespace no longer matches, or is being deleted. */
   readonly onUnlabeled: (namespace: string) => void;
-  readonly notice: (text: string) => void;
-  readonly signal: AbortSignal;
-  /** Milliseconds between two attempts to read namespaces while this is forbidden. */
-  readonly pause?: number;
 }
 
 /** Watches the namespaces that match a label selector until the signal aborts. */
@@ -273,7 +272,7 @@ function labeledNamespaces(
   async function follow(): Promise<void> {
     // The namespace `default` exists in every cluster.
     const probe = () => cluster.get(NAMESPACE, { name: 'default' }, { signal });
-    await untilAllowed(probe, { onRefused, notice, signal, pause });
+    await untilAllowed(probe, onRefused, { notice, signal, pause });
     const watching = { namespaces: null, labels: selector, onChange, notice, signal };
     const { synced, ended } = watchAll<Namespace>(cluster, NAMESPACE, watching);
     await synced.finally(settle).finally(() => ended);
@@ -286,20 +285,15 @@ function labeledNamespaces(
   return { synced, ended };
 }
 
-interface UntilAllowedOptions {
-  /** Called when the API server first answers that the request is forbidden. */
-  readonly onRefused: () => void;
-  /** Logs the first other error. */
-  readonly notice: (text: string) => void;
-  readonly signal: AbortSignal;
-  /** Milliseconds between two attempts. */
-  readonly pause: number;
-}
-
-/** Repeats a request until the API server allows it. Throws the signal's reason when the signal aborts. */
+/**
+ * Repeats a request until the API server allows it. Throws the signal's reason when the signal aborts.
+ *
+ * @param onRefused called when the request is first forbidden; the first other error is logged
+ */
 async function untilAllowed(
   ask: () => Promise<unknown>,
-  { onRefused, notice, signal, pause }: UntilAllowedOptions,
+  onRefused: () => void,
+  { notice, signal, pause = PAUSE }: WatchSettings,
 ): Promise<void> {
   let [refused, failed] = [false, false];
   await retry(ask, {

@@ -91,7 +91,10 @@ export async function createObjects(
   }
 }
 
-/** Lets a Job run more pods at once. Does nothing if the Job has changed meanwhile, because this triggers another reconciliation. */
+/**
+ * Lets a Job run more pods at once. Does nothing if the Job has changed meanwhile, because this triggers another
+ * reconciliation.
+ */
 export async function widen(
   cluster: Cluster,
   { job, parallelism }: NonNullable<Decision['widen']>,

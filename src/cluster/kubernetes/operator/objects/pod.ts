@@ -28,6 +28,21 @@ const GRACE_SECONDS = 10;
 /** The user ID in the image. */
 const USER = 1000;
 
+/** The security contexts of a pod and of its container that meet the restricted Pod Security Standard. */
+export const RESTRICTED = {
+  pod: {
+    runAsNonRoot: true,
+    runAsUser: USER,
+    runAsGroup: USER,
+    seccompProfile: { type: 'RuntimeDefault' },
+  },
+  container: {
+    allowPrivilegeEscalation: false,
+    readOnlyRootFilesystem: true,
+    capabilities: { drop: ['ALL'] },
+  },
+};
+
 /**
  * Returns the template of a pod with one container. It meets the restricted Pod Security Standard. Fields of the
  * Simulation's spec.pod take precedence.
@@ -49,13 +64,7 @@ export function podTemplate(
       enableServiceLinks: false,
       automountServiceAccountToken: false,
       terminationGracePeriodSeconds: GRACE_SECONDS,
-      securityContext: {
-        runAsNonRoot: true,
-        runAsUser: USER,
-        runAsGroup: USER,
-        fsGroup: USER,
-        seccompProfile: { type: 'RuntimeDefault' },
-      },
+      securityContext: { ...RESTRICTED.pod, fsGroup: USER },
       ...given({
         nodeSelector: pod.nodeSelector,
         tolerations: pod.tolerations,
@@ -71,11 +80,7 @@ export function podTemplate(
           terminationMessagePath: '/dev/termination-log',
           // If a process leaves no message, Kubernetes uses the last lines of its log.
           terminationMessagePolicy: 'FallbackToLogsOnError',
-          securityContext: {
-            allowPrivilegeEscalation: false,
-            readOnlyRootFilesystem: true,
-            capabilities: { drop: ['ALL'] },
-          },
+          securityContext: RESTRICTED.container,
           ...container,
           env: [...(container.env ?? []), ...heapOf(container.resources)],
         },

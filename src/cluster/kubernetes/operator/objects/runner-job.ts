@@ -1,7 +1,6 @@
-import type { V1PodSpec } from '@kubernetes/client-node';
-import type { Job, Json } from '../../api/index.ts';
+import type { Job } from '../../api/index.ts';
 import { PROGRESS_PORT } from '../names.ts';
-import { type Blueprint, namesFor, podsOf } from './blueprint.ts';
+import { type Blueprint, type Component, namesFor, podsOf } from './blueprint.ts';
 import {
   type ContainerParts,
   customCodeParts,
@@ -26,18 +25,14 @@ export function runnerJob(blueprint: Blueprint): Job {
     parallelism: 1,
     backoffLimit: RETRIES,
     podFailurePolicy: { rules: [FAIL_ON_BAD_INPUT, ...IGNORE_DISRUPTIONS] },
-    template: podTemplate(
-      blueprint,
-      'runner',
-      playerContainer(blueprint, resourcesOf(blueprint.runnerResources)),
-      playerPod(blueprint),
-    ),
+    template: playerPod(blueprint, 'runner', resourcesOf(blueprint.runnerResources)),
   });
 }
 
 /** Returns the Job of the workers (deployment: memory), which share the runs of all graphs. */
 export function workersJob(blueprint: Blueprint): Job {
   const workers = podsOf(blueprint.deployment, 0);
+  const resources = resourcesOf(blueprint.resources, blueprint.deployment.pod?.resources);
   return jobOf(blueprint, namesFor(blueprint).hosts, {
     completionMode: 'Indexed',
     completions: workers,
@@ -47,15 +42,7 @@ export function workersJob(blueprint: Blueprint): Job {
     // A worker succeeds only when all runs of all workers are finished, so one success is enough. The others may hang.
     successPolicy: { rules: [{ succeededCount: 1 }] },
     podFailurePolicy: { rules: [FAIL_ON_BAD_INPUT, ...IGNORE_DISRUPTIONS] },
-    template: podTemplate(
-      blueprint,
-      'worker',
-      playerContainer(
-        blueprint,
-        resourcesOf(blueprint.resources, blueprint.deployment.pod?.resources),
-      ),
-      playerPod(blueprint),
-    ),
+    template: playerPod(blueprint, 'worker', resources),
   });
 }
 
@@ -65,14 +52,15 @@ const ACCOUNT = 'gossip-runner';
 const ASSIGNMENT = '/etc/gossip';
 const TERMINATION_LOG = '/dev/termination-log';
 
-/** Returns the container of a runner or worker, which plays an assignment. */
-function playerContainer(
+/** Returns the pod of a runner or worker, which plays an assignment. */
+function playerPod(
   blueprint: Blueprint,
+  component: Component,
   resources: ContainerParts['resources'],
-): ContainerParts {
+) {
   const { secret } = namesFor(blueprint);
   const code = customCodeParts(blueprint.deployment);
-  return {
+  const container = {
     args: [
       'runner',
       '--assignment',
@@ -96,18 +84,14 @@ function playerContainer(
       ...code.volumeMounts,
     ],
   };
-}
-
-/** Returns the fields of a pod with such a container. */
-function playerPod(blueprint: Blueprint): Partial<Json<V1PodSpec>> {
-  return {
+  return podTemplate(blueprint, component, container, {
     serviceAccountName: ACCOUNT,
     automountServiceAccountToken: true,
     volumes: [
       {
         name: 'assignment',
         secret: {
-          secretName: namesFor(blueprint).secret,
+          secretName: secret,
           items: [
             { key: 'assignment.json', path: 'assignment.json' },
             ...credentialFiles(blueprint, 'runner'),
@@ -115,7 +99,7 @@ function playerPod(blueprint: Blueprint): Partial<Json<V1PodSpec>> {
         },
       },
       { name: 'tmp', emptyDir: { sizeLimit: '64Mi' } },
-      ...customCodeParts(blueprint.deployment).volumes,
+      ...code.volumes,
     ],
-  };
+  });
 }
