@@ -28,7 +28,6 @@ export {
   type Beginning,
   beginningOf,
   countHolding,
-  type Played,
   type PlayedPart,
   type Progress,
   progressOf,
