@@ -8,7 +8,7 @@
  */
 
 import type { Comparison } from '../../src/analysis/compare/index.ts';
-import { exactness, nextRepetitions } from '../../src/apps/cli/study/until.ts';
+import { exactness, nextRepetitions } from '../../src/apps/cli/study/repetitions.ts';
 import { deriveKey, sequence } from '../../src/base/random/index.ts';
 import { mean, pairedMeans, ratioInterval } from '../../src/base/statistics/index.ts';
 import { createMeasurer, playRows } from '../../src/simulation/index.ts';

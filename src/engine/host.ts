@@ -1,13 +1,12 @@
 import type { Key } from '../base/random/index.ts';
 import type { HostConfiguration } from '../model/configuration.ts';
-import type { Damage } from '../model/faults/damage.ts';
+import type { Damage } from '../model/faults/balance.ts';
 import type { Played, Progress } from '../model/node/progress.ts';
 import { createTurns } from '../model/schedule/turns.ts';
 import { createEngine, type Engine } from './rounds/engine.ts';
 import { createAtOnce, playAtOnce } from './rounds/fast/at-once.ts';
-import { playInTurn } from './rounds/fast/in-turn.ts';
-import { playLossy } from './rounds/fast/lossy.ts';
-import { createEach } from './rounds/general/create-each.ts';
+import { playInTurn, playLossy } from './rounds/fast/in-turn.ts';
+import { createEach } from './rounds/general.ts';
 
 /** A host with nodes. This is the one interface through which runs are played. */
 export interface Host {

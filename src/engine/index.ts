@@ -12,8 +12,8 @@
  */
 export { createHost, type Host } from './host.ts';
 export type { ExplainedPick } from './rounds/explain.ts';
-export { loadRoundsKernel, type RoundsKernel } from './rounds/lanes/kernel.ts';
 export { createLanes, type LaneCount, type Lanes } from './rounds/lanes/lanes.ts';
+export { loadRoundsKernel, type RoundsKernel } from './rounds/lanes/layout.ts';
 export { chooseLoop, type Loop } from './rounds/loops.ts';
 export type { LastExchange } from './rounds/shards/last-exchanges.ts';
 export type { Link, Meeting, ShardRound } from './rounds/shards/shard.ts';

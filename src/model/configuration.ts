@@ -3,7 +3,6 @@ import type { FaultSettings } from './faults/settings.ts';
 import type { Aggregate } from './node/aggregate.ts';
 import type { BehaviorSettings } from './node/settings.ts';
 import type { Start } from './node/start.ts';
-import type { Until } from './node/until.ts';
 import type { MemoryKind } from './partners/memory.ts';
 import type { Schedule } from './schedule/schedule.ts';
 
@@ -38,3 +37,12 @@ export interface HostConfiguration extends ChoiceSettings {
   /** When a run ends; by default when all nodes that are up agree. */
   readonly until?: Until;
 }
+
+/** When a run ends, unless all nodes that are up agree once. */
+export type Until =
+  /** When nodes agree for this many rounds in a row: those that are up, or all. */
+  | { readonly kind: 'agreement'; readonly among: 'up' | 'all'; readonly rounds: number }
+  /** When this share of all nodes holds the final value; for mean, a value within the tolerance. */
+  | { readonly kind: 'coverage'; readonly share: number }
+  /** After this number of rounds. */
+  | { readonly kind: 'rounds'; readonly rounds: number };

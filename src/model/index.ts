@@ -8,9 +8,9 @@
  * settings.ts is the table of all that users can set. configuration.ts is what a host must know to play a simulation,
  * and setup.ts is the same as data, for threads, other processes and exported pages.
  */
-export type { HostConfiguration } from './configuration.ts';
+export type { HostConfiguration, Until } from './configuration.ts';
+export type { Damage } from './faults/balance.ts';
 export { hasLedger } from './faults/balance.ts';
-export type { Damage } from './faults/damage.ts';
 export {
   createFaults,
   type Fate,
@@ -38,7 +38,6 @@ export type {
   LearningOrigin,
 } from './node/settings.ts';
 export { RANDOM_START_MAXIMUM, type Start } from './node/start.ts';
-export type { Until } from './node/until.ts';
 export { createChoice, pickAll, resetChoice } from './partners/choice.ts';
 export type { Learner } from './partners/learner.ts';
 export type { MemoryKind } from './partners/memory.ts';

@@ -4,8 +4,7 @@ import { join } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
 import { inputError, shellWord } from '../../base/errors/index.ts';
 import { makeCertificates } from '../../cluster/tls/make-certificates.ts';
-import { formatExamples } from './flags/examples.ts';
-import { integerFlag } from './flags/flags.ts';
+import { formatExamples, integerFlag } from './flags/flags.ts';
 
 interface CertificatesFlags {
   readonly days: number;

@@ -12,9 +12,7 @@ import {
   writeAsked,
   writtenOptions,
 } from './compare/written.ts';
-import { DEFAULT_RESULTS } from './flags/default-results.ts';
-import { formatExamples } from './flags/examples.ts';
-import { listFlag } from './flags/flags.ts';
+import { DEFAULT_RESULTS, formatExamples, listFlag } from './flags/flags.ts';
 import { type RunFlags, runOptions } from './flags/run-flags.ts';
 import { runStoppable } from './results/location.ts';
 import { play } from './run/play.ts';

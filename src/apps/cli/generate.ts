@@ -16,8 +16,7 @@ import {
 import type { GraphSource } from '../../graph/index.ts';
 import { WRITERS } from '../../graph/writers.ts';
 import { drawSeed, isYaml, readResources } from '../../simulation/plan/index.ts';
-import { formatExamples } from './flags/examples.ts';
-import { createChoiceOption, integerFlag } from './flags/flags.ts';
+import { createChoiceOption, formatExamples, integerFlag } from './flags/flags.ts';
 import { MEASURES_FLAG } from './flags/measure-names.ts';
 import {
   askedGraphs,

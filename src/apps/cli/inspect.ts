@@ -15,8 +15,7 @@ import {
 } from '../../base/gen/gossip/v1/host_pb.ts';
 import { createInspector, type Inspector } from '../../cluster/host/client/inspector.ts';
 import { parseAddress } from '../../cluster/transport/address.ts';
-import { formatExamples } from './flags/examples.ts';
-import { createChoiceOption } from './flags/flags.ts';
+import { createChoiceOption, formatExamples } from './flags/flags.ts';
 import { credentialsOf, guardToken, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
 import { notice } from './terminal/print.ts';
 import { plainTable } from './terminal/table.ts';

@@ -24,7 +24,7 @@ import { simulationLabel } from '../../cluster/kubernetes/operator/names.ts';
 import { hasHosts } from '../../cluster/kubernetes/operator/simulation.ts';
 import { isFinal } from '../../cluster/kubernetes/operator/status.ts';
 import { logsFolder } from '../../simulation/storage/index.ts';
-import { formatExamples } from './flags/examples.ts';
+import { formatExamples } from './flags/flags.ts';
 import { CONTEXT_FLAG } from './flags/on-kubernetes-flags.ts';
 import { createPrinter, notice, type Printer } from './terminal/print.ts';
 

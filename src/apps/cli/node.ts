@@ -4,7 +4,7 @@ import { VERSION } from '../../base/runtime/index.ts';
 import { serveHost } from '../../cluster/host/server/serve-host.ts';
 import { jsonLog } from '../../cluster/http/index.ts';
 import { isLoopback } from '../../cluster/transport/address.ts';
-import type { NodeCode } from '../../model/node/code.ts';
+import type { NodeCode } from '../../model/setup.ts';
 import {
   type CodeFlags,
   codeArguments,
@@ -12,8 +12,7 @@ import {
   PROTOCOLS_FLAG,
   STRATEGIES_FLAG,
 } from './flags/code-folders.ts';
-import { formatExamples } from './flags/examples.ts';
-import { integerFlag } from './flags/flags.ts';
+import { formatExamples, integerFlag } from './flags/flags.ts';
 import { credentialsOf, guardToken, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
 import { exitCodeOf, onSignals } from './terminal/interruption.ts';
 

@@ -2,13 +2,18 @@ import { Command, InvalidArgumentError } from 'commander';
 import { inputError } from '../../base/errors/index.ts';
 import { quantityOf } from '../../base/schema/index.ts';
 import type { Needs, Way } from '../../simulation/estimate/index.ts';
-import { formatExamples } from './flags/examples.ts';
-import { integerFlag, numberFlag } from './flags/flags.ts';
+import { formatExamples, integerFlag, numberFlag } from './flags/flags.ts';
 import { refuseElsewhere } from './flags/on-kubernetes-flags.ts';
 import type { RunFlags } from './flags/run-flags.ts';
 import { runOptions } from './flags/run-flags.ts';
-import { localWay, needsOfEach, type Planned, waysOf } from './plan/needs.ts';
-import { type RoomFlags, roomOf } from './plan/room.ts';
+import {
+  localWay,
+  needsOfEach,
+  type Planned,
+  type RoomFlags,
+  roomOf,
+  waysOf,
+} from './plan/needs.ts';
 import { needsText } from './plan/text.ts';
 import { askedFor } from './run/asked.ts';
 import { repetitionOf } from './run/from-manifest.ts';

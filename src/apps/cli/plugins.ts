@@ -15,8 +15,7 @@ import {
   PROTOCOLS_FLAG,
   STRATEGIES_FLAG,
 } from './flags/code-folders.ts';
-import { formatExamples } from './flags/examples.ts';
-import { createChoiceOption } from './flags/flags.ts';
+import { createChoiceOption, formatExamples } from './flags/flags.ts';
 
 /** What differs between the commands. A Row is an entry of the list, as it is printed in JSON. */
 interface PluginCommand<Row> {

@@ -10,9 +10,13 @@ import {
 import { inputError, shellWord } from '../../base/errors/index.ts';
 import { customCodeOf, type Manifest } from '../../simulation/plan/index.ts';
 import { codeKey, manifestKey, openStorageToWrite } from '../../simulation/storage/index.ts';
-import { DEFAULT_RESULTS } from './flags/default-results.ts';
-import { formatExamples } from './flags/examples.ts';
-import { createChoiceOption, listFlag, numberFlag } from './flags/flags.ts';
+import {
+  createChoiceOption,
+  DEFAULT_RESULTS,
+  formatExamples,
+  listFlag,
+  numberFlag,
+} from './flags/flags.ts';
 import { MEASURES_FLAG } from './flags/measure-names.ts';
 import {
   choiceOptions,

@@ -2,8 +2,7 @@ import { Command } from 'commander';
 import { inputError } from '../../base/errors/index.ts';
 import type { ProcessSettings } from '../../cluster/index.ts';
 import { type CodeFlags, codeArguments } from './flags/code-folders.ts';
-import { formatExamples } from './flags/examples.ts';
-import { createChoiceOption, integerFlag } from './flags/flags.ts';
+import { createChoiceOption, formatExamples, integerFlag } from './flags/flags.ts';
 import {
   type KubernetesFlags,
   kubernetesOptions,

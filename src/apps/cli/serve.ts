@@ -14,9 +14,7 @@ import {
   PROTOCOLS_FLAG,
   STRATEGIES_FLAG,
 } from './flags/code-folders.ts';
-import { DEFAULT_RESULTS } from './flags/default-results.ts';
-import { formatExamples } from './flags/examples.ts';
-import { integerFlag, listFlag } from './flags/flags.ts';
+import { DEFAULT_RESULTS, formatExamples, integerFlag, listFlag } from './flags/flags.ts';
 import { credentialsOf, guardToken, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
 import { openPatiently } from './patient-storage.ts';
 import { runInterruptible } from './results/location.ts';

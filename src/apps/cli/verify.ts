@@ -12,8 +12,7 @@ import {
 import { inputError } from '../../base/errors/index.ts';
 import { deriveKey, seedWords, sequence } from '../../base/random/index.ts';
 import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from './flags/code-folders.ts';
-import { formatExamples } from './flags/examples.ts';
-import { integerFlag } from './flags/flags.ts';
+import { formatExamples, integerFlag } from './flags/flags.ts';
 import { openNamedCode } from './flags/named-code.ts';
 import {
   type ChoiceFlags,

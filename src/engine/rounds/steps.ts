@@ -4,8 +4,8 @@ import type { Fate } from '../../model/faults/faults.ts';
 import type { Played, Progress } from '../../model/node/progress.ts';
 import { createEngine } from './engine.ts';
 import { type ExplainedPick, explainPick } from './explain.ts';
-import { createEach } from './general/create-each.ts';
-import type { Watcher } from './general/watcher.ts';
+import type { Watcher } from './general.ts';
+import { createEach } from './general.ts';
 import type { LastExchange } from './shards/last-exchanges.ts';
 
 /**

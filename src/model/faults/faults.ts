@@ -2,8 +2,7 @@ import { keyOf, Purpose, word } from '../../base/random/index.ts';
 import type { HostConfiguration } from '../configuration.ts';
 import { hasReplies, PLAIN } from '../node/settings.ts';
 import { createLosses } from './message-loss.ts';
-import { createOutage } from './outages.ts';
-import { select } from './select.ts';
+import { createOutage, select } from './outages.ts';
 
 /** What happens to the messages of an exchange. A reply can only be lost if the partner sends one. */
 export type Fate = 'delivered' | 'request lost' | 'reply lost';

@@ -1,6 +1,5 @@
-import { deriveKey, type Key, log, pow, unit } from '../../base/random/index.ts';
-import { select } from './select.ts';
-import type { Duration, Outage } from './settings.ts';
+import { deriveKey, integer, type Key, log, pow, unit } from '../../base/random/index.ts';
+import type { Duration, Outage, Selection } from './settings.ts';
 
 /** Which nodes an outage affects in the current run, round by round. */
 export interface OutageState {
@@ -67,4 +66,22 @@ function draw(duration: Duration, uniform: number): number {
     case 'pareto':
       return duration.minimum * pow(rest, -1 / duration.shape);
   }
+}
+
+/** Returns the selected nodes. The key identifies the draws of random ones. */
+export function select(
+  selection: Selection,
+  nodeCount: number,
+  { k0, k1 }: Key,
+): readonly number[] | Uint32Array {
+  if (selection.kind === 'nodes') return selection.nodes;
+  const nodes = Uint32Array.from({ length: nodeCount }, (_, node) => node);
+  if (selection.count >= nodeCount) return nodes;
+  for (let place = 0; place < selection.count; place++) {
+    const other = place + integer(k0, k1, place, nodeCount - place);
+    const held = nodes[place];
+    nodes[place] = nodes[other];
+    nodes[other] = held;
+  }
+  return nodes.subarray(0, selection.count);
 }

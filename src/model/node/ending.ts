@@ -1,6 +1,6 @@
+import type { Until } from '../configuration.ts';
 import { type Aggregate, spread } from './aggregate.ts';
 import type { Beginning, Progress } from './progress.ts';
-import type { Until } from './until.ts';
 
 /** Applies the rule for the end of runs. */
 export interface Ending {

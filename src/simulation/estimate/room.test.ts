@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { DeploymentSpec } from '../plan/deployment.ts';
-import type { Machine } from './machines.ts';
+import type { Machine } from './fit.ts';
 import { roomOn } from './room.ts';
 import type { SimulationSizes } from './sizes.ts';
 

@@ -1,6 +1,6 @@
 import type { DeploymentSpec } from '../plan/index.ts';
 import { clusterNeeds, largestOf } from './cluster.ts';
-import { type Machine, podsThatFit, usableMachines } from './machines.ts';
+import { type Machine, podsThatFit, usableMachines } from './fit.ts';
 import type { SimulationSizes } from './sizes.ts';
 import { countText, manyText } from './words.ts';
 

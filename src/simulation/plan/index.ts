@@ -1,11 +1,9 @@
 export { type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 export { type Assignment, parseAssignment } from './assignment.ts';
 export { at } from './at.ts';
-export { alignPart, blockSizeOf } from './block-size.ts';
+export { claim, isSameSimulation, refuseOtherRules } from './claim-manifest.ts';
 export type { DeploymentSpec } from './deployment.ts';
 export { drawSeed } from './draw-seed.ts';
-export { type HistoryKind, historyOf } from './history.ts';
-export { claim, isSameSimulation, refuseOtherRules } from './make-manifest.ts';
 export {
   LARGEST_MANIFEST,
   type Manifest,
@@ -13,8 +11,15 @@ export {
   rulesOf,
   runsPerBlockOf,
 } from './manifest.ts';
-export { type MeasuredGraph, manifestOf } from './manifest-of.ts';
-export { type CustomCode, customCodeOf, missingCodeOf } from './model/custom-code.ts';
+export {
+  alignPart,
+  blockSizeOf,
+  type HistoryKind,
+  historyOf,
+  type MeasuredGraph,
+  manifestOf,
+  timestamp,
+} from './manifest-of.ts';
 export type { Overrides } from './overrides.ts';
 export {
   executionAt,
@@ -36,13 +41,20 @@ export {
   withRepetitions,
   withSeed,
 } from './plan.ts';
-export { planOfManifest, refuseUnnamedCode, sampleOf } from './plan-of-manifest.ts';
+export {
+  type CustomCode,
+  customCodeOf,
+  missingCodeOf,
+  planOfManifest,
+  refuseUnnamedCode,
+  sampleOf,
+} from './plan-of-manifest.ts';
 export { type PlannedSimulation, planResources } from './plan-resources.ts';
-export { readDocuments } from './read-documents.ts';
 export { isYaml } from './read-file.ts';
 export {
   type NamedBytes,
   parseResources,
+  readDocuments,
   readResources,
   refuseDoubles,
 } from './resources.ts';
@@ -54,4 +66,3 @@ export {
   type SimulationSource,
   simulationResource,
 } from './simulation.ts';
-export { timestamp } from './timestamp.ts';

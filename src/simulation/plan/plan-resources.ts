@@ -4,16 +4,18 @@ import type { Strategies } from '../../model/strategies/index.ts';
 import { at } from './at.ts';
 import { drawSeed } from './draw-seed.ts';
 import { type LabeledGraph, selectGraphs } from './graphs/select-graphs.ts';
-import { NO_OVERRIDES, type Overrides, withOverrides } from './overrides.ts';
-import { planOn, type SimulationPlan } from './plan.ts';
-import type { SimulationSource } from './simulation.ts';
 import {
   type Chosen,
+  NO_OVERRIDES,
+  type Overrides,
   refuseTwiceGiven,
   refuseUnused,
   unusedFields,
+  withOverrides,
   withUsedParameters,
-} from './used-parameters.ts';
+} from './overrides.ts';
+import { planOn, type SimulationPlan } from './plan.ts';
+import type { SimulationSource } from './simulation.ts';
 
 /** The resources to plan, and the strategies for them. */
 export interface PlanRequest {

@@ -2,9 +2,9 @@
 import { fileURLToPath } from 'node:url';
 import { checkPluginFile, loadPluginFile, openRegistry } from '../../base/plugins/index.ts';
 import { ownModule } from '../../base/runtime/own-files.ts';
-import type { NodeCode } from '../../model/node/code.ts';
 import type { ProtocolFinding } from '../../model/protocols/conformance.ts';
 import { createProtocols, PROTOCOL, type Protocols } from '../../model/protocols/protocols.ts';
+import type { NodeCode } from '../../model/setup.ts';
 import { createStrategies, STRATEGY, type Strategies } from '../../model/strategies/algorithms.ts';
 import type { StrategyFinding } from '../../model/strategies/conformance.ts';
 

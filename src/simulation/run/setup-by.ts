@@ -1,6 +1,5 @@
 import { shareGraph } from '../../graph/index.ts';
-import { createCodeOfPlan } from '../../model/node/code.ts';
-import { loadSetup } from '../../model/setup.ts';
+import { createCodeOfPlan, loadSetup } from '../../model/setup.ts';
 import { learningOf } from '../../model/strategies/learning-of.ts';
 import { EQUAL, weigh } from '../../model/strategies/weights.ts';
 import { mostRounds } from '../pictures/limits.ts';

@@ -1,4 +1,5 @@
 import { type Cache, createCache } from '../../base/runtime/cache.ts';
+import { chooseLoop } from '../../engine/index.ts';
 import {
   alignPart,
   claim,
@@ -27,7 +28,6 @@ import type { RunRow, Storage } from '../storage/index.ts';
 import type { RecordingSetup } from './players/recording-player.ts';
 import type { RunOptions } from './run-options.ts';
 import { setupOf } from './run-setup.ts';
-import { runsPerTask } from './runs-per-task.ts';
 
 /** Number of runs that are looked up at a time. */
 const LOOKUPS = 16;
@@ -214,4 +214,22 @@ async function* runsOf(
     const rows = isBegun ? await Promise.all(some.map(recorder.finished)) : [];
     for (const [i, repetition] of some.entries()) yield [repetition, rows[i] ?? null];
   }
+}
+
+/** Maximum number of runs per task. Lanes are rarely empty with many runs for each. */
+const MOST_RUNS = 1024;
+/** Maximum nodes times runs of a task whose runs have histories, since these may wait in memory to be written. */
+const MOST_RECORDED = 2 ** 18;
+
+/**
+ * Returns how many repetitions of a setup a thread should play together: one, unless this is faster.
+ *
+ * @param repetitions number of repetitions that all threads share
+ */
+function runsPerTask({ host, run }: RecordingSetup, repetitions: number, threads: number): number {
+  if (chooseLoop(host, repetitions) !== 'lanes') return 1;
+  const isRecorded =
+    run.history === 'rounds' || run.history === 'changes' || (run.pictureRounds ?? 0) > 0;
+  const most = isRecorded ? Math.floor(MOST_RECORDED / host.graph.nodeCount) : MOST_RUNS;
+  return Math.max(1, Math.min(MOST_RUNS, most, Math.ceil(repetitions / threads)));
 }

@@ -58,3 +58,17 @@ export function numberFlag(text: string): number {
   if (more.length === 0) return value;
   throw new InvalidArgumentError('It must be one number.');
 }
+
+/** Returns the text with examples that ends the help of a command, for `addHelpText('after', …)`. */
+export function formatExamples(...commandLines: readonly string[]): string {
+  return ['\nExamples:', ...commandLines].join('\n  ');
+}
+
+/** The default results folder. */
+export const DEFAULT_RESULTS = './results';
+
+/** The flag of all commands that write results, without a default that commander would set. */
+export const RESULTS_FLAG = [
+  '--results <where>',
+  `results folder, or s3://bucket[/prefix] at MINIO_ENDPOINT (default: ${DEFAULT_RESULTS})`,
+] as const;

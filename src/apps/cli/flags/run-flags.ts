@@ -5,8 +5,7 @@ import { nameProblem } from '../../../graph/formats/index.ts';
 import { wordsOf } from '../../../model/settings.ts';
 import type { HistoryKind, Overrides } from '../../../simulation/plan/index.ts';
 import { PROTOCOLS_FLAG, STRATEGIES_FLAG } from './code-folders.ts';
-import { RESULTS_FLAG } from './default-results.ts';
-import { createChoiceOption, integerFlag, listFlag } from './flags.ts';
+import { createChoiceOption, integerFlag, listFlag, RESULTS_FLAG } from './flags.ts';
 import { fieldsOf, SETTING_FLAGS, type SettingFlags, settingOptions } from './setting-flags.ts';
 
 /** The flags of `gossip run` and `gossip runner` for simulations and results, as commander parses them. */

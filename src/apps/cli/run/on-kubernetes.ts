@@ -23,7 +23,7 @@ import {
   type Storage,
 } from '../../../simulation/storage/index.ts';
 import { codeFolders } from '../flags/code-folders.ts';
-import { DEFAULT_RESULTS } from '../flags/default-results.ts';
+import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import { deploymentFlags, type KubernetesFlags } from '../flags/on-kubernetes-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { exitCodeOf, onSignals } from '../terminal/interruption.ts';

@@ -12,7 +12,7 @@ import {
   timestamp,
 } from '../../../simulation/plan/index.ts';
 import { openStorageToWrite } from '../../../simulation/storage/index.ts';
-import { DEFAULT_RESULTS } from '../flags/default-results.ts';
+import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { type WatchedRuns, watchRuns } from '../terminal/progress.ts';
 import { answerSettings, printAnswer } from './answer.ts';

@@ -5,8 +5,7 @@ import {
   type Needs,
   secondsText,
 } from '../../../simulation/estimate/index.ts';
-import { needsOfEach, waysOf } from '../plan/needs.ts';
-import { roomOf } from '../plan/room.ts';
+import { needsOfEach, roomOf, waysOf } from '../plan/needs.ts';
 import { plainTable } from '../terminal/table.ts';
 import type { PlannedStudy, StudyFlags } from './play.ts';
 

@@ -7,8 +7,7 @@ import { at, readResources, refuseDoubles } from '../../../simulation/plan/index
 import { askedGraphs, makeGraphs, refuseName } from '../generate/graphs.ts';
 import { type GivenParameters, parameterFlags } from '../generate/parameters.ts';
 import { notice } from '../terminal/print.ts';
-import type { Study } from './read.ts';
-import type { GeneratedGraphs, StudyGraphs } from './spec.ts';
+import type { GeneratedGraphs, Study, StudyGraphs } from './spec.ts';
 
 /**
  * Reads and generates the graphs of a study. Paths are relative to the folder of the study.

@@ -7,7 +7,7 @@ import type { PlannedSimulation } from '../../../simulation/plan/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { type Repetition, repetitionOf } from '../run/from-manifest.ts';
-import type { Study } from './read.ts';
+import type { Study } from './spec.ts';
 import { MEASURE_NAMES } from './spec.ts';
 
 const name = z.string().regex(/^[a-z0-9][a-z0-9.-]{0,252}$/, 'it must be a name');

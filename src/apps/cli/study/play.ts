@@ -1,5 +1,12 @@
 import { dirname } from 'node:path';
-import { baselineOf } from '../../../analysis/compare/index.ts';
+import {
+  baselineOf,
+  type Comparison,
+  compare,
+  samplesPlayed,
+} from '../../../analysis/compare/index.ts';
+import type { MeasureName } from '../../../graph/measures/index.ts';
+import type { PlayedSimulation } from '../../../simulation/index.ts';
 import { createMeasurer } from '../../../simulation/index.ts';
 import {
   type PlannedSimulation,
@@ -8,13 +15,14 @@ import {
 } from '../../../simulation/plan/index.ts';
 import { openStorageToWrite, type Storage } from '../../../simulation/storage/index.ts';
 import type { ComparisonFormat } from '../compare/print.ts';
+import { printComparison } from '../compare/print.ts';
 import { checkWritten, type WrittenFlags, writeAsked } from '../compare/written.ts';
-import { DEFAULT_RESULTS } from '../flags/default-results.ts';
+import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import { openNamedCode } from '../flags/named-code.ts';
+import { measureGraphs, measureMeanings, measureTables } from '../run/measured-graphs.ts';
 import { type PlayRequest, playAsked } from '../run/play.ts';
 import { processesOf, type WhereFlags } from '../run.ts';
 import { notice } from '../terminal/print.ts';
-import { printStudy } from './answer.ts';
 import { graphsOfStudy, pathFrom } from './graphs.ts';
 import {
   begunStudy,
@@ -24,9 +32,9 @@ import {
   studyId,
   studyKey,
 } from './manifest.ts';
-import { readStudy, type Study } from './read.ts';
 import { enoughRepetitions, untilText } from './repetitions.ts';
 import { simulationsOf } from './simulations.ts';
+import { readStudy, type Study } from './spec.ts';
 
 /** The flags of `gossip study`. */
 export interface StudyFlags extends WhereFlags, WrittenFlags {
@@ -160,4 +168,31 @@ function ways(flags: StudyFlags): Pick<PlayRequest, 'processesOf' | 'goingOn'> {
     processesOf: (_, notice) => processesOf(flags, notice),
     goingOn: 'To continue, run the same command again.',
   };
+}
+
+/** The settings of a study for its results. */
+interface Asked {
+  /** The algorithm that the others are compared with. */
+  readonly baseline: string;
+  /** The measures to print for each graph. */
+  readonly measures: readonly MeasureName[];
+}
+
+/** Prints and returns the comparison of a study's simulations. */
+async function printStudy(
+  simulations: readonly PlayedSimulation[],
+  { baseline, measures }: Asked,
+  { format, jobs }: { readonly format: ComparisonFormat; readonly jobs: number },
+): Promise<Comparison> {
+  const comparison = compare(simulations.flatMap(samplesPlayed), { baseline });
+  printComparison(comparison, format);
+  if (measures.length === 0) return comparison;
+  if (format === 'table') {
+    const plans = simulations.map(({ plan }) => plan);
+    const measured = await measureGraphs(plans, measures, { jobs, notice });
+    const width = process.stdout.columns ?? Number.POSITIVE_INFINITY;
+    const texts = [...measureTables(measured, width), ...measureMeanings(measured)];
+    console.log(`\n${texts.join('\n\n')}`);
+  } else notice('the measures of graphs are printed only with --format table');
+  return comparison;
 }

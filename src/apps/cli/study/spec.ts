@@ -1,4 +1,7 @@
+import { basename } from 'node:path';
 import { z } from 'zod';
+import { inputError, type Place } from '../../../base/errors/index.ts';
+import { fieldError, nameFromFile, nameProblem, placeOf } from '../../../graph/formats/index.ts';
 import { CONNECT, generateSpec } from '../../../graph/generators/index.ts';
 import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
 import {
@@ -10,8 +13,36 @@ import {
   simulationSpec,
   valuesOf,
 } from '../../../model/settings.ts';
+import { readDocuments } from '../../../simulation/plan/index.ts';
 import { TABLE_FILE } from '../compare/written.ts';
-import { oneOrMore } from './one-or-more.ts';
+
+/**
+ * Returns the schema of a field that takes one value or a list. Its output is always a list.
+ *
+ * @param shorthand the field of an item that a plain text sets
+ */
+function oneOrMore<T>(item: z.ZodType<T>, shorthand?: string): z.ZodType<readonly T[], unknown> {
+  const schema = z.unknown().transform((value, context): T[] => {
+    const isList = Array.isArray(value);
+    const items: readonly unknown[] = isList ? value : [value];
+    if (items.length === 0) context.addIssue('the list is empty: add at least one item');
+    if (items.length > LONGEST) context.addIssue(`it has more than ${LONGEST} items`);
+    return items.slice(0, LONGEST).flatMap((one, index) => {
+      const whole = typeof one === 'string' && shorthand !== undefined ? { [shorthand]: one } : one;
+      const { success, data, error } = item.safeParse(whole);
+      if (success) return [data];
+      for (const issue of error.issues) {
+        const path = [...(isList ? [index] : []), ...(whole === one ? issue.path : [])];
+        context.issues.push({ ...issue, path, input: whole } as z.core.$ZodRawIssue);
+      }
+      return [];
+    });
+  });
+  // Messages about unknown fields use this to find the known ones.
+  return Object.assign(schema, { unwrap: () => item });
+}
+
+const LONGEST = 1000;
 
 const { shape } = simulationSpec;
 /** The names of all measures of graphs. */
@@ -125,7 +156,7 @@ const singles = Object.fromEntries(
 ) as { [Name in (typeof SINGLE)[number]]: z.ZodOptional<z.ZodType<SettingValue<Name>>> };
 
 /** The fields of a study file: algorithms, graphs and conditions. They have the names of Simulation fields. */
-export const studySpec = z
+const studySpec = z
   .strictObject({
     name: text.optional(),
     graphs: oneOrMore(graphs, 'file'),
@@ -154,3 +185,46 @@ export const studySpec = z
     error: 'it needs speed-ups, which do not exist if nodes lose interest: set repetitions instead',
   });
 export type StudySpec = z.output<typeof studySpec>;
+
+/** A study as read from its file. */
+export interface Study {
+  readonly name: string;
+  readonly file: string;
+  readonly spec: StudySpec;
+}
+
+/** Reads a study file. Throws GossipError `input` with the file, line and field of the problem. */
+export async function readStudy(file: string): Promise<Study> {
+  const [{ value, locate }, ...more] = await readDocuments(file);
+  const place = placeOf(file, [], locate);
+  if (more.length > 0)
+    throw inputError('the file has several documents: a study must be the only one', { place });
+  if (typeof value !== 'object' || Array.isArray(value) || 'apiVersion' in value!) {
+    throw inputError(
+      'this is not a study, which has fields such as graphs and algorithm; create one with gossip study init, or run Simulations with gossip run',
+      { place },
+    );
+  }
+  const parsed = studySpec.safeParse(value);
+  if (!parsed.success) throw fieldError(studySpec, parsed.error, value, file, locate);
+  const { name = nameFromFile(basename(file)) } = parsed.data;
+  const problem = nameProblem(name);
+  if (problem === null) {
+    const field = placeOf(file, ['communities'], locate);
+    return { name, file, spec: withPlanted(parsed.data, field) };
+  }
+  throw inputError(`${JSON.stringify(name)} ${problem}`, {
+    place: placeOf(file, ['name'], locate),
+  });
+}
+
+/** Selects planted communities if a graph has a file with communities, as gossip run --communities FILE does. */
+function withPlanted(spec: StudySpec, place: Place): StudySpec {
+  const { graphs, communities = ['planted'] } = spec;
+  if (graphs.every((one) => one.communities === undefined)) return spec;
+  if (communities.includes('planted')) return { ...spec, communities };
+  throw inputError(
+    'a graph has a file with communities, which only planted uses: set communities: planted, or remove the file',
+    { place },
+  );
+}

@@ -3,7 +3,7 @@ import type { ConnectRouter } from '@connectrpc/connect';
 import { file_gossip_v1_host, HostService } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { file_grpc_health_v1_health, Health } from '../../../base/gen/grpc/health/v1/health_pb.ts';
 import { file_grpc_reflection_v1_reflection } from '../../../base/gen/grpc/reflection/v1/reflection_pb.ts';
-import type { NodeCode } from '../../../model/node/code.ts';
+import type { NodeCode } from '../../../model/setup.ts';
 import { healthService, nodeHandler, reflectionService } from '../../http/connect/index.ts';
 import type { AdmittedHandler } from '../../http/index.ts';
 import { type Metric, metricsText } from '../../telemetry/metrics.ts';

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import type { NodeCode } from '../../../model/node/code.ts';
+import type { NodeCode } from '../../../model/setup.ts';
 import { createGate, firstHealth, type Log, type OnePort, serveOnePort } from '../../http/index.ts';
 import type { Credentials } from '../../tls/credentials.ts';
 import { addressOf, listenForPeers } from '../../transport/listening.ts';

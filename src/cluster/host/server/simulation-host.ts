@@ -9,7 +9,7 @@ import type {
   ResetRequest,
 } from '../../../base/gen/gossip/v1/host_pb.ts';
 import type { Shards } from '../../../engine/index.ts';
-import type { NodeCode } from '../../../model/node/code.ts';
+import type { NodeCode } from '../../../model/setup.ts';
 import { loadSetup } from '../../../model/setup.ts';
 import { openCode } from '../../../simulation/plugins/index.ts';
 import {

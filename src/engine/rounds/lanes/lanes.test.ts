@@ -6,8 +6,8 @@ import { BASE, configurations, randomWeights } from '../../../model/configuratio
 import type { HostConfiguration } from '../../../model/configuration.ts';
 import { createHost } from '../../host.ts';
 import { chooseLoop } from '../loops.ts';
-import { loadRoundsKernel } from './kernel.ts';
 import { createLanes, type Lanes } from './lanes.ts';
+import { loadRoundsKernel } from './layout.ts';
 
 const kernel = loadRoundsKernel()!;
 /** Number of configurations to try; `.ci/run long-fuzz` tries more. */

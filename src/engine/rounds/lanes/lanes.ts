@@ -4,7 +4,7 @@ import type { HostConfiguration } from '../../../model/configuration.ts';
 import { createChoice } from '../../../model/partners/choice.ts';
 import { largestDegree } from '../../../model/partners/sampling.ts';
 import { type CodedStart, createCodes } from './codes.ts';
-import type { RoundsKernel } from './kernel.ts';
+import type { RoundsKernel } from './layout.ts';
 import { BLOCK, layOut, MOST_LANES, measureRecord } from './layout.ts';
 
 /** The numbers of lanes that the kernel has loops for. */

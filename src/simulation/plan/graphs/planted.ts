@@ -2,8 +2,8 @@ import { type WithCommunities, withAttributes } from '../../../graph/communities
 import type { GraphSource } from '../../../graph/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { graphError } from './graph-error.ts';
-import { nodeTexts } from './node-texts.ts';
 import { oncePerSource } from './per-source.ts';
+import { nodeTexts } from './start.ts';
 
 const readPlanted = oncePerSource(
   (source): WithCommunities => withAttributes(source) ?? { source, notices: [] },

@@ -3,7 +3,6 @@ import { type GraphSource, labelOf } from '../../../graph/index.ts';
 import type { Start } from '../../../model/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { graphError } from './graph-error.ts';
-import { nodeTexts } from './node-texts.ts';
 import { oncePerSource } from './per-source.ts';
 
 /** Maximum absolute value of a start value. The sum over all nodes must be finite. */
@@ -102,4 +101,11 @@ function parseValues({ graph, file, name }: GraphSource, valueList: string): Flo
     }
     return value;
   });
+}
+
+/** Splits a list with one text per node, such as "51,14,98". It may end with a comma. */
+export function nodeTexts(list: string): string[] {
+  const texts = list.split(',').map((text) => text.trim());
+  if (texts.at(-1) === '') texts.pop();
+  return texts;
 }

@@ -1,6 +1,6 @@
 import type { Until } from '../../../model/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
-import { refusal } from './selection-of.ts';
+import { refusal } from './faults-of.ts';
 
 /**
  * Returns when runs end; null: when all nodes that are up agree.

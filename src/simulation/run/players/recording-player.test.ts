@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { ring } from '../../../graph/generators/index.ts';
 import { shareGraph } from '../../../graph/graph.ts';
 import { graphFromEdges } from '../../../graph/index.ts';
-import type { HistoryKind } from '../../plan/history.ts';
+import type { HistoryKind } from '../../plan/manifest-of.ts';
 import { createPlayer } from './player.ts';
 import { type RecordingSetup, recordRounds } from './recording-player.ts';
 import { createThreadPlayer } from './thread-player.ts';

@@ -1,8 +1,8 @@
 /** The setups of an exported page, as JSON. Simulations share their graphs, so a setup is written without its graph. */
 import { type Graph, numberOf } from '../../../../graph/index.ts';
 import type { HostConfiguration } from '../../../../model/index.ts';
-import type { NodeCode } from '../../../../model/node/code.ts';
 import { BUILTIN_PROTOCOLS } from '../../../../model/protocols/index.ts';
+import type { NodeCode } from '../../../../model/setup.ts';
 import { loadSetup, parseSetup, toSetup } from '../../../../model/setup.ts';
 
 /** Returns why a page cannot play the runs of this configuration; null if it can. */

@@ -4,6 +4,7 @@ import type { StartSimulationsResponse } from '../../../../../base/gen/gossip/v1
 import { useClient } from '../../calls/client.ts';
 import { useConnection } from '../../calls/connection.ts';
 import { retrying } from '../../calls/retrying.ts';
+import { startAndSee } from '../../calls/starting.ts';
 import { tokenHeaders } from '../../calls/token.ts';
 import { type Found, problemsOf } from './problems.ts';
 
@@ -68,6 +69,37 @@ export function refused(error: unknown): Checked {
 }
 
 /** Returns the message for StartSimulations. */
-export function requestOf({ files, examples, graphs }: Asked) {
+function requestOf({ files, examples, graphs }: Asked) {
   return { files: [...files], examples: [...examples], graphs: [...graphs] };
+}
+
+/**
+ * Starts simulations and navigates to them.
+ *
+ * @param token the token of the request; a refusal is discarded when the token changes
+ */
+export function useSubmit(token: string): {
+  readonly isStarting: boolean;
+  /** Returns why the server refused this request; null if it did not, or if another request was sent later. */
+  readonly refusalOf: (asked: Asked) => Checked | null;
+  readonly start: (asked: Asked) => Promise<void>;
+} {
+  const client = useClient();
+  const [isStarting, setStarting] = useState(false);
+  const [refusal, setRefusal] = useState<{ asked: Asked; token: string; checked: Checked } | null>(
+    null,
+  );
+  async function start(asked: Asked) {
+    setStarting(true);
+    setRefusal(null);
+    try {
+      await startAndSee(client, requestOf(asked));
+    } catch (error) {
+      setRefusal({ asked, token, checked: refused(error) });
+    }
+    setStarting(false);
+  }
+  const refusalOf = (asked: Asked) =>
+    refusal?.asked === asked && refusal.token === token ? refusal.checked : null;
+  return { isStarting, refusalOf, start };
 }

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useId } from 'preact/hooks';
+import { useId, useState } from 'preact/hooks';
 import { type FieldSchema, labelOf } from './schema.ts';
 
 /** Attributes that connect an input with its label, help and error for screen readers. */
@@ -108,4 +108,32 @@ export function SchemaField({
 
 function wordOf(text: string): string {
   return text === 'true' ? 'yes' : text === 'false' ? 'no' : text;
+}
+
+/** A part of the form that is folded, with its settings in one line. */
+export function Folded({
+  title,
+  says,
+  isOpen,
+  children,
+}: {
+  title: string;
+  says: string;
+  /** Whether it must be open, because it contains a problem. */
+  isOpen: boolean;
+  children: ComponentChildren;
+}) {
+  const [isWanted, setWanted] = useState(false);
+  return (
+    <details
+      class="folded"
+      open={isOpen || isWanted}
+      onToggle={({ currentTarget }) => setWanted(currentTarget.open)}
+    >
+      <summary>
+        <b>{title}</b> <span class="quiet">{says}</span>
+      </summary>
+      {children}
+    </details>
+  );
 }

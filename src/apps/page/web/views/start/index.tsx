@@ -1,15 +1,22 @@
-import { useEffect, useMemo } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useClient } from '../../calls/client.ts';
 import { useServer } from '../../calls/server.ts';
 import { useSimulations } from '../../calls/simulations.ts';
 import { useAnswer } from '../../calls/use-request.ts';
+import { giveFiles } from '../../files.ts';
+import { counted } from '../../format.ts';
+import { Name } from '../../name.tsx';
 import type { PageView } from '../../place.ts';
-import { FilesPanel } from './files-panel.tsx';
+import { goTo } from '../../place.ts';
+import { type Form, formLink, parseForm } from './form.ts';
 import { FormView } from './form-view.tsx';
+import { FileButton } from './graph/graph-field.tsx';
 import { graphOptions, graphOrFirst } from './graph/graph-options.ts';
+import { FIRST_ALGORITHMS } from './intents.ts';
 import { PlayFiles } from './play-files.tsx';
+import type { Given } from './use-contents.ts';
 import { useContents } from './use-contents.ts';
-import { useForm } from './use-form.ts';
+
 import './start.css';
 
 /** Starts simulations, from a form or from files. */
@@ -67,3 +74,79 @@ const Start: PageView = ({ params }) => {
 };
 
 export default Start;
+
+/** The opened files and their contents. Shows problems only if the server does not check the files. */
+function FilesPanel({ given, isChecked }: { given: readonly Given[]; isChecked: boolean }) {
+  return (
+    <section class="notice files" aria-labelledby="files">
+      <h2 id="files">Your files</h2>
+      <ul>
+        {given.map(({ name, size, contents }) => (
+          <li key={name}>
+            <Name text={name} /> <span class="quiet">{sizeText(size)}</span>
+            {contents.problem === undefined ? (
+              <div>{contained(contents.graphs, contents.simulations)}</div>
+            ) : (
+              !isChecked && <div class="wrong">{contents.problem}</div>
+            )}
+          </li>
+        ))}
+      </ul>
+      <p class="row">
+        <FileButton />
+        <button type="button" onClick={() => giveFiles([])}>
+          Remove files
+        </button>
+      </p>
+    </section>
+  );
+}
+
+function contained(graphs: readonly string[], simulations: readonly { name: string }[]): string {
+  const parts = [
+    graphs.length === 0 ? '' : `${counted(graphs.length, 'graph')}: ${listed(graphs)}`,
+    simulations.length === 0
+      ? ''
+      : `${counted(simulations.length, 'Simulation')}: ${listed(simulations.map(({ name }) => name))}`,
+  ].filter(Boolean);
+  return parts.join('; ') || 'Contains no Graph or Simulation of gossip.io/v1.';
+}
+
+function listed(names: readonly string[]): string {
+  const some = names.slice(0, 5).map((name) => name.slice(0, 80));
+  return names.length > some.length ? `${some.join(', ')}, …` : some.join(', ');
+}
+
+function sizeText(bytes: number): string {
+  if (bytes < 1000) return counted(bytes, 'byte');
+  return bytes < 1e6 ? `${(bytes / 1e3).toFixed(1)} kB` : `${(bytes / 1e6).toFixed(1)} MB`;
+}
+
+/** Delay before the URL changes, in milliseconds. Browsers allow about 100 changes in 30 seconds. */
+const PAUSE = 500;
+
+/** The contents of the form. The URL stores them once typing pauses. */
+function useForm(params: URLSearchParams): [Form, (changes: Partial<Form>) => void] {
+  const inUrl = formLink(parseForm(params));
+  const [form, setForm] = useState(() => ({
+    ...parseForm(params),
+    // Without a link to follow, the form compares strategies.
+    ...(params.size === 0 && { algorithms: FIRST_ALGORITHMS }),
+  }));
+  const written = useRef(inUrl);
+  useEffect(() => {
+    // The URL was changed by a link or by the back button.
+    if (inUrl !== written.current) setForm(parseForm(params));
+    written.current = inUrl;
+  }, [inUrl]);
+  useEffect(() => {
+    const link = formLink(form);
+    if (link === written.current) return;
+    const timer = setTimeout(() => {
+      written.current = link;
+      goTo(link, { replace: true });
+    }, PAUSE);
+    return () => clearTimeout(timer);
+  }, [form]);
+  return [form, (changes) => setForm((before) => ({ ...before, ...changes }))];
+}

@@ -2,13 +2,12 @@ import { useMemo, useState } from 'preact/hooks';
 import { useServer } from '../../calls/server.ts';
 import { Name } from '../../name.tsx';
 import { TokenField } from '../../token-field.tsx';
-import { type Asked, useCheck } from './check.ts';
+import { type Asked, useCheck, useSubmit } from './check.ts';
 import { fileCommand } from './command.ts';
 import { Equivalent } from './equivalent.tsx';
 import { type GraphChoice, graphParam } from './form.ts';
 import { type GraphOptions, missingGraphs } from './graph/graph-options.ts';
 import { Outcome } from './outcome.tsx';
-import { useSubmit } from './submit.ts';
 import { type Given, LARGEST_FILES } from './use-contents.ts';
 
 /** Runs the Simulations of the opened files, on graphs of the files, examples and stored graphs. */

@@ -3,7 +3,7 @@ import { nameProblem } from '../../../../../graph/formats/name.ts';
 import { CONTROL, type Form, isApplicable } from './form.ts';
 import type { generatedResource } from './graph/generated.ts';
 import type { Schemas } from './schema.ts';
-import { parseList, parseValue } from './values.ts';
+import { parseList, parseValue } from './schema.ts';
 
 /** A Graph resource of a generated graph. */
 export type GraphResource = ReturnType<typeof generatedResource>;

@@ -3,8 +3,7 @@ import * as assert from 'uvu/assert';
 import { nameProblem } from '../../../../../../graph/formats/name.ts';
 import { generateSpec } from '../../../../../../graph/generators/index.ts';
 import { graphParam, parseGraph } from '../form.ts';
-import { PAGE_FAMILIES } from './families.ts';
-import { generatedGraph, generatedResource } from './generated.ts';
+import { generatedGraph, generatedResource, PAGE_FAMILIES } from './generated.ts';
 
 test('generates valid graphs at both ends of each slider', () => {
   for (const family of PAGE_FAMILIES) {

@@ -1,7 +1,15 @@
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { stringify } from 'yaml';
+import type { PreviewGraphResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { type SimulationClient, useClient } from '../../../calls/client.ts';
+import { tokenHeaders } from '../../../calls/token.ts';
 import type { RequestState } from '../../../calls/use-request.ts';
+import { useAnswer } from '../../../calls/use-request.ts';
 import { MAIN_MEASURES, measureText } from '../../../measures/words.ts';
 import { Sketch } from '../../../sketch/index.tsx';
-import type { Preview } from './use-preview.ts';
+import { type GraphChoice, graphParam } from '../form.ts';
+import type { Given } from '../use-contents.ts';
+import { generatedResource } from './generated.ts';
 
 /** The most useful measures of a graph that was not played yet. */
 const SHOWN = [
@@ -56,4 +64,66 @@ export function GraphPreview({
       </dl>
     </figure>
   );
+}
+
+/** What a preview shows. */
+type Preview = Pick<PreviewGraphResponse, 'graph' | 'measures' | 'remarks'>;
+
+/** Delay after the last move of a slider, in milliseconds. */
+const PAUSE = 120;
+
+/**
+ * Draws and measures the selected graph. The last preview stays until the next one arrives.
+ *
+ * @param mayRead whether the server reads graphs that are not stored
+ * @param token the request is repeated when it changes
+ */
+export function usePreview(
+  graph: GraphChoice | null,
+  given: readonly Given[],
+  mayRead: boolean,
+  token: string,
+): RequestState<Preview | null> {
+  const client = useClient();
+  const key = graph === null ? '' : graphParam(graph);
+  const [settled, setSettled] = useState(key);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(key), PAUSE);
+    return () => clearTimeout(timer);
+  }, [key]);
+  const files = useMemo(() => given.map(({ name, content }) => ({ name, content })), [given]);
+  const asked = useAnswer(
+    (signal) =>
+      graph === null || (graph.kind !== 'stored' && !mayRead)
+        ? Promise.resolve(null)
+        : previewOf(client, graph, files, signal),
+    [client, settled, files, mayRead, token],
+  );
+  const before = useRef(asked.value);
+  if (!asked.isPending) before.current = asked.value;
+  return { ...asked, value: asked.value ?? (asked.isPending ? before.current : undefined) };
+}
+
+async function previewOf(
+  client: SimulationClient,
+  graph: GraphChoice,
+  files: { name: string; content: Uint8Array<ArrayBuffer> }[],
+  signal: AbortSignal,
+): Promise<Preview> {
+  if (graph.kind === 'stored') {
+    const place = { folder: graph.folder, graph: graph.name };
+    const [drawn, measured] = await Promise.all([
+      client.getGraph(place, { signal }),
+      client.measureGraph({ ...place, measures: Object.keys(MAIN_MEASURES) }, { signal }),
+    ]);
+    return { graph: drawn.graph, measures: measured.measures, remarks: measured.remarks };
+  }
+  const request = { graph: graph.name, files: [] as typeof files, examples: [] as string[] };
+  if (graph.kind === 'example') request.examples.push(graph.name);
+  if (graph.kind === 'file') request.files.push(...files);
+  if (graph.kind === 'generated') {
+    const content = new TextEncoder().encode(stringify(generatedResource(graph)));
+    request.files.push({ name: 'graph.yaml', content });
+  }
+  return client.previewGraph(request, { signal, headers: tokenHeaders() });
 }

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { ring } from '../../../graph/generators/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
-import { ratesOf } from './rates.ts';
+import { ratesOf } from './node-attributes.ts';
 
 const source = { graph: ring(4), name: 'ring', file: 'ring.yaml' } as GraphSource;
 const spec = { clock: { rate: 'speed' } } as SimulationSpec;

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { parseList, parseValue } from './values.ts';
+import { parseList, parseValue } from './schema.ts';
 
 const share = { type: 'number', minimum: 0, maximum: 1 };
 const factor = { type: 'number', exclusiveMinimum: 0 };
