@@ -69,7 +69,7 @@ for (const [what, values, overlay] of SAME) {
       objects(manifestsIn(stdout)),
       objects(kustomized(overlay, STORAGE_ENV)),
     );
-    return found.length === 0 ? [] : [...found, `npm run chart writes the chart anew ${stderr}`];
+    return found.length === 0 ? [] : [...found, `npm run generate writes the chart anew ${stderr}`];
   });
 }
 await check('the chart rejects invalid values by name', async () =>

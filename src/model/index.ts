@@ -10,7 +10,7 @@
  */
 export type { HostConfiguration, Until } from './configuration.ts';
 export type { Damage } from './faults/balance.ts';
-export { hasLedger } from './faults/balance.ts';
+export { hasBalance } from './faults/balance.ts';
 export {
   createFaults,
   type Fate,

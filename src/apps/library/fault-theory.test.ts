@@ -108,7 +108,7 @@ test('K_n, averaging with crashes: the error of the survivors is that of the the
   assert.ok(Math.abs(ratio - 1) < (IS_LONG ? 0.05 : 0.15), `${measured}, ${ratio} of ${expected}`);
 });
 
-/** Returns the mean of the start values, from the ledger of a run. */
+/** Returns the mean of the start values, from the balance of a run. */
 function startMeanOf(row: Row): number {
   const { sum_up, sum_down, sum_missing, nodes } = row as Row & Record<string, number>;
   return (sum_up + sum_down + sum_missing) / nodes;

@@ -11,7 +11,7 @@ import {
   createOrder,
   type Damage,
   type HostConfiguration,
-  hasLedger,
+  hasBalance,
   type PlayedPart,
   progressOf,
 } from '../../model/index.ts';
@@ -76,7 +76,7 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
   const hasInterest = (behavior?.interest ?? null) !== null;
   const order = createOrder(configuration);
   const faults = createFaults(configuration);
-  const keepsBalance = hasLedger(configuration);
+  const keepsBalance = hasBalance(configuration);
   const ending = until === undefined ? null : createEnding(until, aggregate);
   let repetition = 0;
   let beginning: Beginning = { values: new Float64Array(0), final: 0, allowed: 0 };

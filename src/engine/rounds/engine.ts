@@ -98,7 +98,7 @@ export function createEngine(
       const progress = progressByDefault();
       return ending?.judge(progress, nodes.values, beginning) ?? progress;
     },
-    damage: () => damageOf(ofRound, behavior?.ledger ?? null, nodeCount),
+    damage: () => damageOf(ofRound, behavior?.balance ?? null, nodeCount),
     beginFaults(round) {
       ofRound = faults?.ofRound(round) ?? null;
       return ofRound;

@@ -49,7 +49,7 @@ function createEachInTurn(
 ): PlayEach {
   const { choice, values, participations } = nodes;
   const { offsets, neighbors, memory } = choice;
-  const { partners, hasReplies, ledger, counters } = behavior;
+  const { partners, hasReplies, balance, counters } = behavior;
   const request = behavior.createMessage();
   const reply = behavior.createMessage();
   const block = createTurns(Math.min(BLOCK, values.length));
@@ -85,7 +85,7 @@ function createEachInTurn(
           participations[node]++;
           if (fate === 'request lost') {
             counts.lost++;
-            ledger?.loseRequest(node, request.content);
+            balance?.loseRequest(node, request.content);
             counts.rumors += behavior.countRumors(request, null);
             behavior.concludeAsked(node, round, place, request, null);
             if (memory !== null) remember(memory, slot);
@@ -96,9 +96,9 @@ function createEachInTurn(
           behavior.answer(partner, back, round, request, reply);
           const isHeard = fate === 'delivered';
           if (behavior.isUseful(node, slot, reply, isHeard)) counts.useful++;
-          const held = ledger?.heldBy(partner) ?? 0;
+          const held = balance?.heldBy(partner) ?? 0;
           behavior.hear(partner, back, round, false, request, reply, 0);
-          ledger?.answer(partner, held, request.content, isHeard ? reply.content : null);
+          balance?.answer(partner, held, request.content, isHeard ? reply.content : null);
           if (hasReplies) {
             counts.messages++;
             if (isHeard) behavior.hear(node, slot, round, true, reply, request, 0);
@@ -146,7 +146,7 @@ function createEachAtOnce(
 ): PlayEach {
   const { choice, values, participations } = nodes;
   const { offsets, neighbors, memory } = choice;
-  const { partners, hasReplies, ledger, counters } = behavior;
+  const { partners, hasReplies, balance, counters } = behavior;
   const turns = createTurns(values.length);
   const before = new Float64Array(values.length);
   const contacts = new Uint32Array(values.length);
@@ -215,15 +215,15 @@ function createEachAtOnce(
     for (let index = 0; index < count; index++) {
       const { initiator, slot, fate, request, reply } = exchanges[index];
       if (fate === 'request lost') {
-        ledger?.loseRequest(initiator, request.content);
+        balance?.loseRequest(initiator, request.content);
         continue;
       }
       const partner = neighbors[slot];
       const busier = Math.max(contacts[initiator], contacts[partner]);
       const isLost = fate === 'reply lost';
-      const held = ledger?.heldBy(partner) ?? 0;
+      const held = balance?.heldBy(partner) ?? 0;
       behavior.hear(partner, reverse[slot], round, false, request, reply, busier);
-      ledger?.answer(partner, held, request.content, isLost ? null : reply.content);
+      balance?.answer(partner, held, request.content, isLost ? null : reply.content);
       if (!hasReplies || isLost) continue;
       behavior.hear(initiator, slot, round, true, reply, request, busier);
     }

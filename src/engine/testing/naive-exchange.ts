@@ -5,7 +5,7 @@ import type { Learner } from '../../model/partners/learner.ts';
 import { BUILTIN_PROTOCOLS } from '../../model/protocols/index.ts';
 
 /** One side of an edge. */
-export interface Side {
+export interface NaiveSide {
   readonly owner: NaiveNode;
   readonly slot: number;
   readonly neighbor: number;
@@ -21,7 +21,7 @@ export interface NaiveNode {
   readonly index: number;
   value: number;
   participations: number;
-  readonly sides: Side[];
+  readonly sides: NaiveSide[];
   /** With push-sum. */
   sum: number;
   weight: number;
@@ -34,7 +34,7 @@ export interface NaiveNode {
 
 /** An exchange that took place. */
 export interface NaiveExchange {
-  readonly side: Side;
+  readonly side: NaiveSide;
   readonly isUseful: boolean;
   readonly messages: number;
   readonly rumors: number;
@@ -62,12 +62,12 @@ export function createExchanges(
   const isPush = protocol === 'push' || protocol === 'push-sum';
   const hasReply = !isPush || interest?.after === 'feedback';
 
-  const backOf = (side: Side) =>
+  const backOf = (side: NaiveSide) =>
     nodes[side.neighbor].sides.find((back) => back.neighbor === side.owner.index)!;
   const knows = (node: NaiveNode) => node.value === final;
   const maySpeak = (node: NaiveNode) => interest === null || (knows(node) && !node.hasLost);
 
-  function say(side: Side, isInitiator: boolean): Words {
+  function say(side: NaiveSide, isInitiator: boolean): Words {
     const node = side.owner;
     if (!maySpeak(node) || (isInitiator ? protocol === 'pull' : isPush)) return null;
     if (protocol === 'push-sum') {
@@ -85,7 +85,13 @@ export function createExchanges(
   }
 
   /** `busier` is the number of exchanges of the busier node in a synchronous round, else 0. */
-  function hear(side: Side, isInitiator: boolean, said: Words, heard: Words, busier: number): void {
+  function hear(
+    side: NaiveSide,
+    isInitiator: boolean,
+    said: Words,
+    heard: Words,
+    busier: number,
+  ): void {
     const node = side.owner;
     if (heard === null) return;
     if (protocol === 'push-sum') {
@@ -114,7 +120,7 @@ export function createExchanges(
     }
   }
 
-  function remember(side: Side): void {
+  function remember(side: NaiveSide): void {
     if (memory === 'none' || (memory === 'plain' && side.met)) return;
     side.met = true;
     side.weight *= priorPartnerFactor;
@@ -131,13 +137,13 @@ export function createExchanges(
   }
 
   /** Makes both nodes speak, and returns what is left to do: to hear, and to conclude. */
-  function speak(side: Side, place: number) {
+  function speak(side: NaiveSide, place: number) {
     const back = backOf(side);
     const [initiator, partner] = [side.owner, back.owner];
     const request = say(side, true);
     if (protocol === 'push' && request === null) return null;
     const reply = say(back, false);
-    const told = (node: Side) => {
+    const told = (node: NaiveSide) => {
       const numbers = new Float64Array(learner?.tells ?? 0);
       learner?.tell(node.owner.index, node.owner.value, round, numbers);
       return numbers;
@@ -175,7 +181,7 @@ export function createExchanges(
 
   return {
     /** Makes an exchange that takes effect immediately; null if the initiator has nothing to tell. */
-    exchangeInTurn(side: Side, place: number): NaiveExchange | null {
+    exchangeInTurn(side: NaiveSide, place: number): NaiveExchange | null {
       const back = backOf(side);
       const before = [side.owner.value, back.owner.value];
       const spoken = speak(side, place);
@@ -190,7 +196,7 @@ export function createExchanges(
       return spoken.exchange;
     },
     /** Makes all exchanges of a synchronous round. */
-    exchangeAtOnce(sides: readonly { side: Side; place: number }[]): NaiveExchange[] {
+    exchangeAtOnce(sides: readonly { side: NaiveSide; place: number }[]): NaiveExchange[] {
       const before = nodes.map(({ value }) => value);
       const spoken = sides
         .map(({ side, place }) => speak(side, place))

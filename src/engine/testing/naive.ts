@@ -13,7 +13,7 @@ import {
   createExchanges,
   type NaiveExchange,
   type NaiveNode,
-  type Side,
+  type NaiveSide,
 } from './naive-exchange.ts';
 
 /** A turn: its node, and the counter that identifies its draws. */
@@ -108,7 +108,7 @@ export function createNaive(configuration: HostConfiguration) {
     return { converged, holding };
   }
 
-  function pickOne({ sides }: NaiveNode, { k0, k1 }: Key, counter: number): Side {
+  function pickOne({ sides }: NaiveNode, { k0, k1 }: Key, counter: number): NaiveSide {
     const starts = Float64Array.from(sides, (side) => side.start);
     const byStart = (u: number) =>
       sides[pickByAlias(aliasTables(Uint32Array.of(0, sides.length), starts), 0, sides.length, u)];
@@ -127,7 +127,11 @@ export function createNaive(configuration: HostConfiguration) {
   }
 
   /** Picks by weight; uniformly if all weights are 0. */
-  function scan(sides: readonly Side[], weightOf: (side: Side) => number, draw: number): Side {
+  function scan(
+    sides: readonly NaiveSide[],
+    weightOf: (side: NaiveSide) => number,
+    draw: number,
+  ): NaiveSide {
     let sum = 0;
     for (const side of sides) sum += weightOf(side);
     if (sum === 0) return sides[Math.floor(draw * sides.length)];
@@ -139,14 +143,14 @@ export function createNaive(configuration: HostConfiguration) {
     return sides.findLast((side) => weightOf(side) > 0)!;
   }
 
-  function pick(node: NaiveNode, k: Key, counter: number, round: number): Side[] {
+  function pick(node: NaiveNode, k: Key, counter: number, round: number): NaiveSide[] {
     if (fanOut === 1 && learner === null) return [pickOne(node, k, counter)];
     const learned = new Float64Array(node.sides.length).fill(1);
     learner?.weigh(node.index, node.value, round, learned);
     const left = [...node.sides];
-    const chosen: Side[] = [];
+    const chosen: NaiveSide[] = [];
     while (left.length > 0 && chosen.length < fanOut && node.sides.length > fanOut) {
-      const weightOf = (side: Side) => side.weight * learned[node.sides.indexOf(side)];
+      const weightOf = (side: NaiveSide) => side.weight * learned[node.sides.indexOf(side)];
       const side = scan(left, weightOf, unit(k.k0, k.k1, counter, chosen.length));
       chosen.push(...left.splice(left.indexOf(side), 1));
     }

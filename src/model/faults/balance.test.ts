@@ -11,7 +11,7 @@ import { PLAIN } from '../node/settings.ts';
 /** Number of configurations to try; `.ci/run long-fuzz` tries more. */
 const CONFIGURATIONS = Number(process.env.GOSSIP_FUZZ ?? 200);
 
-test('the ledger of a sum adds up after each round for random faults, and does not depend on hosts', async () => {
+test('the balance of a sum adds up after each round for random faults, and does not depend on hosts', async () => {
   const settings = fc.record({
     configuration: configurations,
     faults,
@@ -22,14 +22,14 @@ test('the ledger of a sum adds up after each round for random faults, and does n
       const configuration = { ...any, aggregate: 'mean', faults } as const;
       const hasMean = (configuration.behavior ?? PLAIN).protocol.aggregates.includes('mean');
       fc.pre(hasMean && !configuration.behavior?.interest && isForShards(configuration));
-      await checkLedger(configuration, hosts);
+      await checkBalance(configuration, hosts);
     }),
     { seed: 1, numRuns: CONFIGURATIONS },
   );
 });
 
-/** Checks the ledger after each of some rounds. */
-async function checkLedger(configuration: HostConfiguration, hosts: number): Promise<void> {
+/** Checks the balance after each of some rounds. */
+async function checkBalance(configuration: HostConfiguration, hosts: number): Promise<void> {
   const host = createHost();
   await host.configure(configuration);
   await host.reset(1);

@@ -9,7 +9,7 @@ import type { RoundFaults } from './faults.ts';
  * `missingAt` over all nodes is the sum at the start, up to rounding. Each number is computed at one node from what
  * that node knows, so it does not depend on where nodes are.
  */
-export interface Ledger {
+export interface Balance {
   /** Begins a run. */
   begin(): void;
   /** Returns what a node holds of the sum. */
@@ -29,8 +29,8 @@ export interface Ledger {
   forget(node: number, before: number): void;
 }
 
-/** Checks whether a simulation has a ledger: it has faults, and its nodes keep the sum of the values. */
-export function hasLedger({
+/** Checks whether a simulation has a balance: it has faults, and its nodes keep the sum of the values. */
+export function hasBalance({
   faults,
   aggregate,
   behavior = PLAIN,
@@ -38,12 +38,12 @@ export function hasLedger({
   return faults !== undefined && aggregate === 'mean' && behavior.protocol.sum !== undefined;
 }
 
-/** Creates the ledger of a protocol that keeps the sum. */
-export function createLedger(
+/** Creates the balance of a protocol that keeps the sum. */
+export function createBalance(
   { load }: Pick<Participants, 'load'>,
   { held, sent, repaired }: NonNullable<Protocol['sum']>,
   offsets: Uint32Array,
-): Ledger {
+): Balance {
   const missing = new Float64Array(offsets.length - 1);
   const heldBy = (node: number) => held(load(node, offsets[node]));
   return {
@@ -66,20 +66,20 @@ export function createLedger(
 /** What simulated faults have done to the nodes by the end of a round. */
 export interface Damage {
   isDown(node: number): boolean;
-  /** By node, what the ledger says; null without a ledger. */
+  /** By node, what the balance says; null without a balance. */
   readonly sums: { readonly held: Float64Array; readonly missing: Float64Array } | null;
 }
 
 /** Returns the damage after the last round. `ofRound` is null before the first. */
 export function damageOf(
   ofRound: RoundFaults | null,
-  ledger: Ledger | null,
+  balance: Balance | null,
   nodeCount: number,
 ): Damage {
   const each = (of: (node: number) => number) =>
     Float64Array.from({ length: nodeCount }, (_, node) => of(node));
   return {
     isDown: (node) => ofRound?.isDown(node) ?? false,
-    sums: ledger && { held: each(ledger.heldBy), missing: each(ledger.missingAt) },
+    sums: balance && { held: each(balance.heldBy), missing: each(balance.missingAt) },
   };
 }

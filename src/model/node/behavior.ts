@@ -1,5 +1,5 @@
 import type { HostConfiguration } from '../configuration.ts';
-import { createLedger, hasLedger, type Ledger } from '../faults/balance.ts';
+import { type Balance, createBalance, hasBalance } from '../faults/balance.ts';
 import type { RoundFaults } from '../faults/faults.ts';
 import type { Choice } from '../partners/choice.ts';
 import { createPartners, type Partners } from '../partners/partners.ts';
@@ -19,7 +19,7 @@ export interface Behavior {
   /** Whether partners send a reply. */
   readonly hasReplies: boolean;
   /** What is missing of the sum of all values; null without faults, or if the protocol does not keep it. */
-  readonly ledger: Ledger | null;
+  readonly balance: Balance | null;
   /** What the nodes count in each round. */
   readonly counters: RoundCounters;
   createMessage(): Message;
@@ -106,8 +106,8 @@ export function createBehavior(
   const interests = interest === null ? null : createInterests(interest, nodeCount, configuration);
   const participants = createParticipants(graph, aggregate, protocol);
   const { values, current, load, store } = participants;
-  const ledger = hasLedger(configuration)
-    ? createLedger(participants, protocol.sum!, graph.offsets)
+  const balance = hasBalance(configuration)
+    ? createBalance(participants, protocol.sum!, graph.offsets)
     : null;
   let final = 0;
 
@@ -128,10 +128,10 @@ export function createBehavior(
   }
 
   function restart(node: number): void {
-    const before = ledger?.heldBy(node) ?? 0;
+    const before = balance?.heldBy(node) ?? 0;
     participants.restart(node);
     interests?.restart(node);
-    ledger?.forget(node, before);
+    balance?.forget(node, before);
   }
 
   return {
@@ -139,7 +139,7 @@ export function createBehavior(
     partners: createPartners(choice, weights, fanOut, learner),
     picksAreFixed: choice.memory === null && learner === null,
     hasReplies: hasReplies({ protocol, interest }),
-    ledger,
+    balance,
     counters,
     createMessage: () => createMessage(numbers.message, learner?.tells ?? 0),
     isSpreading,
@@ -151,7 +151,7 @@ export function createBehavior(
       final = end;
       counters.clear();
       participants.begin(start);
-      ledger?.begin();
+      balance?.begin();
       interests?.begin(repetition);
       learner?.begin(values);
     },

@@ -59,14 +59,14 @@ export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec)
   const pods = all.reduce((sum, { count }) => sum + count, 0);
   const slices = onHosts ? Math.ceil(count / ENDPOINTS_A_SLICE) : 0;
   // Finished runners remain for their logs, together with the objects that they need.
-  const kept = onHosts ? graphs.length : 1;
+  const runners = onHosts ? graphs.length : 1;
   const objects = {
-    Pod: pods + kept - 1,
-    Job: all.length + kept - 1,
+    Pod: pods + runners - 1,
+    Job: all.length + runners - 1,
     Service: onHosts ? 1 : 0,
     EndpointSlice: slices,
-    Secret: kept,
-    NetworkPolicy: kept,
+    Secret: runners,
+    NetworkPolicy: runners,
   };
   const secretBytes =
     SECRET.assignment + graphs.reduce((sum, { name }) => sum + SECRET.graph + name.length, 0);

@@ -43,12 +43,15 @@ function ofGraph(sizes: SimulationSizes, graph: GraphSizes, rounds: number): Res
   const { executions, repetitions, history, runsPerBlock, measures } = sizes;
   const { nodes, edges, resourceBytes, picturedRounds, isDrawn } = graph;
   const runs = executions * repetitions;
-  const kept = resourceBytes > LONGEST_ADJACENCY ? 0 : resourceBytes;
+  const adjacency = resourceBytes > LONGEST_ADJACENCY ? 0 : resourceBytes;
   if (runsPerBlock !== null) {
-    return { objects: 1 + Math.ceil(runs / runsPerBlock), bytes: kept + runs * (ROW + CSV_LINE) };
+    return {
+      objects: 1 + Math.ceil(runs / runsPerBlock),
+      bytes: adjacency + runs * (ROW + CSV_LINE),
+    };
   }
   const communities = measures.includes('sameCommunity') ? nodes * COMMUNITY : 0;
-  const summary = SUMMARY + kept + communities;
+  const summary = SUMMARY + adjacency + communities;
   let objects = 2;
   let bytes = ROW + summary + CSV_LINE;
   if (history !== 'summaries') {
@@ -66,6 +69,6 @@ function ofGraph(sizes: SimulationSizes, graph: GraphSizes, rounds: number): Res
   const averages = repetitions > 1 ? executions : 0;
   return {
     objects: 1 + runs * objects + averages,
-    bytes: kept + runs * bytes + averages * summary,
+    bytes: adjacency + runs * bytes + averages * summary,
   };
 }

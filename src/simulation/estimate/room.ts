@@ -5,7 +5,7 @@ import type { SimulationSizes } from './sizes.ts';
 import { countText, manyText } from './words.ts';
 
 /** The capacity of a cluster's machines for a simulation, if nothing else runs there. */
-export interface Room {
+export interface ClusterCapacity {
   /** Number of machines that its pods may use. */
   readonly machines: number;
   /** Why the simulation does not fit, as sentences without a period. */
@@ -21,7 +21,7 @@ export function roomOn(
   all: readonly Machine[],
   sizes: SimulationSizes,
   deployment: DeploymentSpec,
-): Room {
+): ClusterCapacity {
   const machines = usableMachines(all, deployment.pod);
   const room = { machines: machines.length, problems: [], notes: [] };
   if (machines.length === 0) {

@@ -23,8 +23,8 @@ function markdownTable(): string {
   return [first, `${'|---'.repeat(head.length)}|\n`, ...rest].join('');
 }
 
-test('docs/statistics.md has the table of outcomes; UPDATE_DOCS=1 writes it', () => {
-  if (process.env.UPDATE_DOCS === '1') {
+test('docs/statistics.md has the table of outcomes; npm run generate writes it', () => {
+  if (process.argv.includes('--update')) {
     writeFileSync(DOCS, readFileSync(DOCS, 'utf8').replace(TABLE, markdownTable));
   }
   assert.is(TABLE.exec(readFileSync(DOCS, 'utf8'))?.[0], markdownTable());

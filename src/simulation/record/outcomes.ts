@@ -131,7 +131,7 @@ const partOfSum = (part: 'up' | 'down' | 'missing', definition: string) =>
     of: (run: Measurements) => run.sums![part],
   }) as const;
 
-/** By the name of the column, in the order of runs.csv. Add a new outcome at the end, and see outcomes.test.ts for the docs. */
+/** By the name of the column, in the order of runs.csv. A new outcome goes at the end. */
 const TABLE = {
   num_rounds: {
     ...COUNT,

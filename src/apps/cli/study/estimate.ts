@@ -47,7 +47,7 @@ export async function estimateStudy(
     console.log(plainTable(head, lines, ['left', 'right', 'right', 'right']));
     const graphs = manyText(simulations[0].plan.graphs.length, 'graph');
     console.log(
-      `\n${study.name}: ${manyText(runs, 'run')} on ${graphs}, estimated from a few trial runs. No results were stored.`,
+      `\n${study.name}: ${manyText(runs, 'run')} on ${graphs}, estimated from a few pilot runs. No results were stored.`,
     );
     if (until !== undefined) {
       console.log(

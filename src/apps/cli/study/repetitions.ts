@@ -7,7 +7,7 @@ import {
 import { ratioInterval, ratioProbability, type TwoMeans } from '../../../base/statistics/index.ts';
 import { type Measurer, type PlayedSimulation, playRows } from '../../../simulation/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import type { Until } from './spec.ts';
+import type { Accuracy } from './spec.ts';
 
 interface Deciding {
   readonly baseline: string | undefined;
@@ -23,7 +23,7 @@ interface Deciding {
  */
 export async function enoughRepetitions(
   plans: readonly SimulationPlan[],
-  until: Until,
+  until: Accuracy,
   { baseline, ...options }: Deciding,
 ): Promise<number> {
   const compared = baselineOf(plans, baseline);
@@ -45,7 +45,7 @@ export async function enoughRepetitions(
 }
 
 /** Returns a sentence on the accuracy that was reached. */
-export function untilText(until: Until, repetitions: number, comparison: Comparison): string {
+export function untilText(until: Accuracy, repetitions: number, comparison: Comparison): string {
   const confidence = `with ${percent(until.confidence)} confidence`;
   const others = comparison.graphs.flatMap(({ rows }) => rows.filter((row) => !row.isBaseline));
   const compared = others.filter(({ contrast }) => contrast !== null).length;
@@ -92,7 +92,7 @@ function halfWidth(means: TwoMeans, level: number): number {
  * falls with the square root of the number of runs. An estimate from few runs can be far off, so the number at most
  * doubles.
  */
-export function nextRepetitions(count: number, known: number, until: Until): number | null {
+export function nextRepetitions(count: number, known: number, until: Accuracy): number | null {
   if (known <= until.ratioCI || count >= until.atMost) return null;
   const needed = Math.ceil(count * (known / until.ratioCI) ** 2);
   const next = Math.max(Math.ceil(1.1 * count), Math.min(needed, 2 * count));

@@ -127,7 +127,7 @@ const until = z
     path: ['atLeast'],
     error: 'it must not be above atMost',
   });
-export type Until = z.output<typeof until>;
+export type Accuracy = z.output<typeof until>;
 
 /** The order of these settings is in the names of stored simulations. All others follow in the order of the table. */
 const FIRST = [

@@ -153,7 +153,7 @@ export function createMovesAtOnce(nodes: ShardNodes): Moves {
 /** Makes a node hear all messages of its round, in order. */
 function hearAll(nodes: ShardNodes, node: number, round: number, { sides }: Entered): void {
   const { behavior, plan, slotOf } = nodes;
-  const { values, hasReplies, ledger } = behavior;
+  const { values, hasReplies, balance } = behavior;
   const { begin } = plan(round);
   const sizeOf = (of: number) => begin[of + 1] - begin[of];
   const before = values[node];
@@ -166,13 +166,13 @@ function hearAll(nodes: ShardNodes, node: number, round: number, { sides }: Ente
     behavior.isUseful(node, slotOf(node, other), heard, fate === 'delivered');
   const useful = own.filter(isUseful).length;
   for (const { isInitiator, other, said, heard, fate } of own) {
-    if (heard === null) ledger?.loseRequest(node, said.content);
+    if (heard === null) balance?.loseRequest(node, said.content);
     if (heard === null || (isInitiator && (!hasReplies || fate === 'reply lost'))) continue;
     const busier = Math.max(sizeOf(node), sizeOf(other));
-    const held = ledger?.heldBy(node) ?? 0;
+    const held = balance?.heldBy(node) ?? 0;
     behavior.hear(node, slotOf(node, other), round, isInitiator, heard, said, busier);
     if (isInitiator) continue;
-    ledger?.answer(node, held, heard.content, fate === 'reply lost' ? null : said.content);
+    balance?.answer(node, held, heard.content, fate === 'reply lost' ? null : said.content);
   }
   for (const { turn, isInitiator, said, heard, fate } of own) {
     const reply = fate === 'delivered' ? heard : null;

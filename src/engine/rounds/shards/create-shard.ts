@@ -12,7 +12,7 @@ export function createShard(
 ): Shard {
   const { choice, behavior, first, last, link, plan } = settings;
   const { offsets, neighbors } = choice;
-  const { values, ledger } = behavior;
+  const { values, balance } = behavior;
   const own = last - first;
   const roundOf = new Uint32Array(own);
   /** By node, the last round that it has begun. */
@@ -102,8 +102,8 @@ export function createShard(
       value: values[node],
       participations: records.participations[index],
       isSpreading: behavior.isSpreading(node) && !plan(round).faults?.isDown(node),
-      held: ledger?.heldBy(node) ?? 0,
-      missing: ledger?.missingAt(node) ?? 0,
+      held: balance?.heldBy(node) ?? 0,
+      missing: balance?.missingAt(node) ?? 0,
     });
   }
 
@@ -120,7 +120,7 @@ export function createShard(
       return new Promise((resolve, reject) => {
         begin(reject);
         const takeCounts = (round: number) => behavior.counters.take(first, round);
-        rounds = createRounds(own, from, to, ledger !== null, takeCounts, resolve);
+        rounds = createRounds(own, from, to, balance !== null, takeCounts, resolve);
         lastRound = to;
         roundOf.fill(from);
         run(() => {

@@ -11,7 +11,7 @@ import type { Moves, ShardNodes } from './shard-nodes.ts';
  */
 export function createMovesInTurn(nodes: ShardNodes): Moves {
   const { first, last, behavior, plan, roundOf, telling, holds, slotOf } = nodes;
-  const { values, hasReplies, ledger } = behavior;
+  const { values, hasReplies, balance } = behavior;
   /** By node: number of exchanges of its current round that are done. */
   const passed = new Uint32Array(last - first);
   /** By node: whether its next request has been sent. */
@@ -40,9 +40,9 @@ export function createMovesInTurn(nodes: ShardNodes): Moves {
     const slot = slotOf(partner, initiator);
     behavior.answer(partner, slot, round, request, reply);
     const fate = nodes.fateOf(round, turn);
-    const held = ledger?.heldBy(partner) ?? 0;
+    const held = balance?.heldBy(partner) ?? 0;
     behavior.hear(partner, slot, round, false, request, reply, 0);
-    ledger?.answer(partner, held, request.content, fate === 'reply lost' ? null : reply.content);
+    balance?.answer(partner, held, request.content, fate === 'reply lost' ? null : reply.content);
     behavior.concludeAnswered(partner, request, reply);
     const side = { turn, isInitiator: false, other: initiator, said: reply, heard: request, fate };
     nodes.record(partner, before, [side], 0);
@@ -57,7 +57,7 @@ export function createMovesInTurn(nodes: ShardNodes): Moves {
     const before = values[initiator];
     const fate = nodes.fateOf(round, turn);
     const isHeard = fate === 'delivered';
-    if (reply === null) ledger?.loseRequest(initiator, request.content);
+    if (reply === null) balance?.loseRequest(initiator, request.content);
     const slot = slotOf(initiator, partner);
     const isUseful = reply !== null && behavior.isUseful(initiator, slot, reply, isHeard);
     if (reply !== null && isHeard && hasReplies) {

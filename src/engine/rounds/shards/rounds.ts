@@ -6,7 +6,7 @@ interface LeavingNode {
   readonly value: number;
   readonly participations: number;
   readonly isSpreading: boolean;
-  /** See Ledger; 0 without one. */
+  /** See Balance; 0 without one. */
   readonly held: number;
   readonly missing: number;
 }
@@ -22,13 +22,13 @@ export interface Rounds {
 /**
  * Creates the rounds from..to of `own` nodes. `onEnd` is called when all nodes have finished all of them.
  *
- * @param hasLedger whether nodes tell what they hold of a sum
+ * @param hasBalance whether nodes tell what they hold of a sum
  */
 export function createRounds(
   own: number,
   from: number,
   to: number,
-  hasLedger: boolean,
+  hasBalance: boolean,
   takeCounts: (round: number) => Counts,
   onEnd: (rounds: ShardRound[]) => void,
 ): Rounds {
@@ -38,8 +38,8 @@ export function createRounds(
     spreading: 0,
     values: new Float64Array(own),
     participations: new Uint32Array(own),
-    held: new Float64Array(hasLedger ? own : 0),
-    missing: new Float64Array(hasLedger ? own : 0),
+    held: new Float64Array(hasBalance ? own : 0),
+    missing: new Float64Array(hasBalance ? own : 0),
   }));
   let left = rounds.length * own;
   return {
@@ -51,7 +51,7 @@ export function createRounds(
       ended.values[node] = value;
       ended.participations[node] = participations;
       if (isSpreading) ended.spreading++;
-      if (hasLedger) {
+      if (hasBalance) {
         ended.held[node] = held;
         ended.missing[node] = missing;
       }

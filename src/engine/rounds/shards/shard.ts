@@ -29,7 +29,7 @@ export interface ShardRound extends PlayedPart {
   /** The values of this shard's nodes after the round, and their participations in the run so far. */
   readonly values: Float64Array;
   readonly participations: Uint32Array;
-  /** What its nodes hold of a sum and what faults have lowered it by (see Ledger); empty without a ledger. */
+  /** What its nodes hold of a sum and what faults have lowered it by (see Balance); empty without a balance. */
   readonly held: Float64Array;
   readonly missing: Float64Array;
 }

@@ -47,7 +47,7 @@ export interface Shards {
 }
 
 /** Number of earlier rounds whose plans are kept, for late messages. */
-const KEPT = 2;
+const EARLIER_PLANS = 2;
 
 /** Creates the shards for these ranges. `link` reaches all nodes, including those of the same process. */
 export function createShards(configuration: ShardsConfiguration, link: Link): Shards {
@@ -101,7 +101,7 @@ export function createShards(configuration: ShardsConfiguration, link: Link): Sh
       );
     },
     play(from, to) {
-      for (const round of plans.keys()) if (round < from - KEPT) plans.delete(round);
+      for (const round of plans.keys()) if (round < from - EARLIER_PLANS) plans.delete(round);
       nextRound = to + 1;
       return Promise.all(shards.map((shard) => shard.play(from, to)));
     },

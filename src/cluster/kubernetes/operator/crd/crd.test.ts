@@ -27,7 +27,7 @@ function* within(schema: Structural, place: string): Generator<[string, Structur
 }
 
 for (const [name, yaml] of files) {
-  test(`deploy/base/crds/${name} is up to date with the schemas (npm run crds)`, async () => {
+  test(`deploy/base/crds/${name} is up to date with the schemas (npm run generate)`, async () => {
     const path = new URL(`../../../../../deploy/base/crds/${name}`, import.meta.url);
     assert.is(await readFile(path, 'utf8'), yaml);
   });

@@ -6,7 +6,7 @@ import { useConnection } from '../../calls/connection.ts';
 import { retrying } from '../../calls/retrying.ts';
 import { startAndSee } from '../../calls/starting.ts';
 import { tokenHeaders } from '../../calls/token.ts';
-import { type Found, problemsOf } from './problems.ts';
+import { problemsOf, type ServerProblem } from './problems.ts';
 
 /** A request to start simulations. */
 export interface Asked {
@@ -20,7 +20,7 @@ export interface Checked {
   readonly isChecking: boolean;
   /** The simulations that would start; absent if the request has problems. */
   readonly answer?: StartSimulationsResponse;
-  readonly problems: readonly Found[];
+  readonly problems: readonly ServerProblem[];
   /** Whether the request lacks a valid token. */
   readonly needsToken: boolean;
 }

@@ -3,7 +3,7 @@ import { storedToken } from '../../calls/token.ts';
 import { counted } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import type { Checked } from './check.ts';
-import type { Found } from './problems.ts';
+import type { ServerProblem } from './problems.ts';
 
 /** The simulations that would start, or the problems that prevent it. */
 export function Outcome({
@@ -13,7 +13,7 @@ export function Outcome({
 }: {
   checked: Checked;
   /** Problems that belong to no field of the form. */
-  problems: readonly Found[];
+  problems: readonly ServerProblem[];
   /** Whether fields have problems. The server is then not asked. */
   unfinished: boolean;
 }) {
@@ -62,7 +62,7 @@ function WouldBe({ answer }: { answer: StartSimulationsResponse }) {
 }
 
 /** A list of problems, each with its file, line and field. */
-function ProblemList({ problems }: { problems: readonly Found[] }) {
+function ProblemList({ problems }: { problems: readonly ServerProblem[] }) {
   return (
     <ul class="problems">
       {problems.map(({ file, line, field, text }) => {

@@ -3,9 +3,9 @@ import { Code, ConnectError } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ProblemSchema } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { type Found, fieldOf, placed, problemsOf } from './problems.ts';
+import { fieldOf, placed, problemsOf, type ServerProblem } from './problems.ts';
 
-const problem = (changes: Partial<Found>): Found => ({
+const problem = (changes: Partial<ServerProblem>): ServerProblem => ({
   file: 'form.yaml',
   line: 1,
   field: '',

@@ -4,16 +4,16 @@ import { errorText } from '../../calls/use-request.ts';
 import { type FieldProblem, FORM_FILE } from './resources.ts';
 
 /** A problem that the server found. */
-export type Found = Omit<Problem, '$typeName' | '$unknown'>;
+export type ServerProblem = Omit<Problem, '$typeName' | '$unknown'>;
 
 /** Returns the problems in an error's details, or the error's message if it has no details. */
-export function problemsOf(error: unknown): Found[] {
+export function problemsOf(error: unknown): ServerProblem[] {
   const details = error instanceof ConnectError ? error.findDetails(ProblemSchema) : [];
   return details.length > 0 ? details : [{ file: '', line: 0, field: '', text: errorText(error) }];
 }
 
 /** Returns the form field that a problem belongs to; null: none. */
-export function fieldOf({ file, field }: Pick<Found, 'file' | 'field'>): string | null {
+export function fieldOf({ file, field }: Pick<ServerProblem, 'file' | 'field'>): string | null {
   if (file !== FORM_FILE) return null;
   // "spec.factor[0]" belongs to spec.factor.
   const [path] = field.split('[');
@@ -29,11 +29,11 @@ export function fieldOf({ file, field }: Pick<Found, 'file' | 'field'>): string 
 
 /** Separates problems of fields (only the first of each field) from other problems. */
 export function placed(
-  problems: readonly Found[],
+  problems: readonly ServerProblem[],
   fields: readonly string[],
-): { readonly beside: FieldProblem[]; readonly others: Found[] } {
+): { readonly beside: FieldProblem[]; readonly others: ServerProblem[] } {
   const beside: FieldProblem[] = [];
-  const others: Found[] = [];
+  const others: ServerProblem[] = [];
   for (const problem of problems) {
     const field = fieldOf(problem);
     if (field === null || !fields.includes(field)) others.push(problem);

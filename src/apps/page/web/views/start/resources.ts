@@ -6,7 +6,7 @@ import type { Schemas } from './schema.ts';
 import { parseList, parseValue } from './schema.ts';
 
 /** A Graph resource of a generated graph. */
-export type GraphResource = ReturnType<typeof generatedResource>;
+export type GeneratedResource = ReturnType<typeof generatedResource>;
 
 /** A Simulation resource. */
 export interface Resource {
@@ -84,7 +84,7 @@ function simulationName(name: string, algorithm: string): string {
 }
 
 /** Formats resources as a YAML file. */
-export function yamlOf(resources: readonly (Resource | GraphResource)[]): string {
+export function yamlOf(resources: readonly (Resource | GeneratedResource)[]): string {
   return resources.map((resource) => stringify(resource, { lineWidth: 0 })).join('---\n');
 }
 
