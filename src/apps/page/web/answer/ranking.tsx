@@ -1,7 +1,7 @@
 import type { Compared, Summary } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { decimal } from '../format.ts';
 import { Name } from '../name.tsx';
-import { type Shown, shownOf } from '../views/compare/contestant.ts';
+import { type ShownExecution, shownOf } from '../views/compare/executions.ts';
 import './answer.css';
 
 /**
@@ -10,20 +10,20 @@ import './answer.css';
  * Plot would add 84 kB to its 143 kB.
  */
 export function Ranking({
-  contestants,
+  executions,
   hasColors = false,
   label,
 }: {
-  contestants: readonly Compared[];
+  executions: readonly Compared[];
   /** Whether dots have the colors of the charts around. Otherwise only the fastest strategies have a color. */
   hasColors?: boolean;
   label: string;
 }) {
-  const all = shownOf(contestants, contestants[0]?.runs[0] ?? 1).toSorted(
+  const all = shownOf(executions, executions[0]?.runs[0] ?? 1).toSorted(
     (a, b) => a.compared.place - b.compared.place,
   );
-  const span = spanOf(contestants.flatMap(({ summary }) => summary ?? []));
-  const hasSpeedUps = contestants.some(({ speedUp }) => speedUp !== undefined);
+  const span = spanOf(executions.flatMap(({ summary }) => summary ?? []));
+  const hasSpeedUps = executions.some(({ speedUp }) => speedUp !== undefined);
   return (
     <table class="ranking">
       <caption class="unseen">{label}</caption>
@@ -58,7 +58,7 @@ function Row({
   hasColors,
   hasSpeedUps,
 }: {
-  shown: Shown;
+  shown: ShownExecution;
   span: readonly [number, number];
   hasColors: boolean;
   hasSpeedUps: boolean;

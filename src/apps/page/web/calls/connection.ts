@@ -17,7 +17,7 @@ export interface ConnectionState {
   /** The time of the next attempt, in milliseconds like Date.now; null if none is scheduled. */
   readonly nextAttempt: number | null;
   /**
-   * The number of outages so far. Data may have changed meanwhile, so requests must depend on this number. useAnswer
+   * The number of outages so far. Data may have changed meanwhile, so requests must depend on this number. useRequest
    * does by itself.
    */
   readonly version: number;

@@ -27,7 +27,7 @@ export const PENDING: RequestState<never> = {
  * Sends a request, and repeats it when one of `about` changes or after an outage. `about` works like the dependencies
  * of an effect, so use strings and numbers instead of objects. Retries while the server is unreachable.
  */
-export function useAnswer<T>(
+export function useRequest<T>(
   ask: (signal: AbortSignal) => Promise<T>,
   about: readonly unknown[],
 ): RequestState<T> {
@@ -71,7 +71,7 @@ export function useCall<Name extends UnaryMethod>(
 ): RequestState<Awaited<ReturnType<SimulationClient[Name]>>> {
   const client = useClient();
   const call = client[method] as (request: unknown, options: CallOptions) => Promise<never>;
-  return useAnswer(
+  return useRequest(
     async (signal) => (request === null ? undefined : call(request, { signal })),
     [client, method, JSON.stringify(request)],
   ) as RequestState<never>;

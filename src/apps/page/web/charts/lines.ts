@@ -176,9 +176,10 @@ export function shorten(text: string, most = 100): string {
 /** Returns a figure by round, from round 0; null for rounds that were not received. */
 export function byRound(
   rounds: readonly RoundFigures[],
-  figure: 'holding' | 'distinct' | 'spread',
+  figure: 'holding' | 'distinct' | 'spread' | ((figures: RoundFigures) => number),
 ): (number | null)[] {
   const values: (number | null)[] = new Array((rounds.at(-1)?.round ?? -1) + 1).fill(null);
-  for (const figures of rounds) values[figures.round] = figures[figure];
+  for (const one of rounds)
+    values[one.round] = typeof figure === 'string' ? one[figure] : figure(one);
   return values;
 }

@@ -1,12 +1,11 @@
 import { useMemo, useState } from 'preact/hooks';
-import { useClient } from '../../calls/client.ts';
 import { useSimulations } from '../../calls/simulations.ts';
-import { useAnswer } from '../../calls/use-request.ts';
+import { useCall } from '../../calls/use-request.ts';
 import { counted, decimal, timestampText } from '../../format.ts';
 import { Name } from '../../name.tsx';
-import { choiceParam } from '../simulations/contestants.ts';
 import { differences } from '../simulations/differences.ts';
 import { filtered } from '../simulations/rows.ts';
+import { selectedParam } from '../simulations/selection.ts';
 
 const MOST_SHOWN = 30;
 
@@ -14,7 +13,7 @@ export interface AddProps {
   readonly list: readonly string[];
   /** The graph of the first execution; null: any graph. */
   readonly graph: string | null;
-  readonly onAdd: (contestant: string) => void;
+  readonly onAdd: (execution: string) => void;
 }
 
 /** Searches the stored simulations for an execution to add to the comparison. */
@@ -88,11 +87,7 @@ export function Add({ list, graph, onAdd }: AddProps) {
 
 /** The executions of a simulation on its graphs, each with a button that adds it. */
 function Executions({ folder, list, graph, onAdd }: AddProps & { folder: string }) {
-  const client = useClient();
-  const { value, error } = useAnswer(
-    (signal) => client.getSimulation({ folder }, { signal }),
-    [client, folder],
-  );
+  const { value, error } = useCall('getSimulation', { folder });
   if (error !== undefined) return <p class="wrong">{error}</p>;
   if (value === undefined) return <p class="quiet">Loading…</p>;
   const { summaries, executions } = value;
@@ -104,7 +99,7 @@ function Executions({ folder, list, graph, onAdd }: AddProps & { folder: string 
     <ul>
       {fitting.slice(0, MOST_SHOWN).map((summary) => {
         const { execution } = summary;
-        const key = choiceParam({ folder, graph: summary.graph, execution });
+        const key = selectedParam({ folder, graph: summary.graph, execution });
         const { parameters = '' } = executions.find((one) => one.execution === execution) ?? {};
         return (
           <li key={key} class="row">

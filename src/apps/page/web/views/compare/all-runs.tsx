@@ -1,13 +1,25 @@
 import { memo } from 'preact/compat';
+import {
+  probabilityText,
+  rankText,
+  withInterval,
+} from '../../../../../analysis/compare/texts/numbers.ts';
 import { useClient } from '../../calls/client.ts';
 import { CsvButton } from '../../charts/download-button.tsx';
+import { decimal } from '../../format.ts';
+import { useMeasures } from '../../measures/graph-measures.tsx';
+import { MAIN_MEASURES, measureText } from '../../measures/words.ts';
+import { Name } from '../../name.tsx';
+import { goTo, linkWith, placeLink } from '../../place.ts';
+import { Heads, Scroll } from '../../table.tsx';
 import { runsCsv } from '../simulations/runs-csv.ts';
-import type { Shown } from './contestant.ts';
-import { ContestantsTable } from './contestants-table.tsx';
+import type { ShownExecution } from './executions.ts';
+import { listOf, withFirst, without } from './list.ts';
 import { Report } from './report.tsx';
+import { captionOf, differencesOf, graphsOf, runsText, speedUpText } from './words.ts';
 
-export interface AllRunsProps {
-  readonly all: readonly Shown[];
+interface AllRunsProps {
+  readonly all: readonly ShownExecution[];
   /** The index in `all` that the others are compared with. */
   readonly baseline: number;
   /** Sentences that explain the numbers. */
@@ -19,33 +31,193 @@ export interface AllRunsProps {
   readonly title: string;
 }
 
-/** The table of all runs. Memoized, since playback renders the view at each round. */
+/** The statistics of all runs, and their downloads. Memoized, since playback renders the view at each round. */
 export const AllRuns = memo((props: AllRunsProps) => {
-  const { all, baseline, caption, isMean, params, title } = props;
+  const { all, baseline, title } = props;
+  const client = useClient();
+  const places = all.map(({ place }) => place);
   return (
     <>
       <h2>All numbers</h2>
-      <ContestantsTable {...{ all, baseline, caption, isMean, params }} />
-      <Downloads {...{ all, baseline, title }} />
+      <StatisticsTable {...props} />
+      <p class="row">
+        <CsvButton
+          label="Download all runs as CSV"
+          title={`${title}-runs`}
+          fetchText={() => runsCsv(client, places)}
+        />
+        <Report contestants={all.map(({ compared }) => compared)} baseline={baseline + 1} />
+      </p>
     </>
   );
 });
 
-function Downloads({ all, baseline, title }: Pick<AllRunsProps, 'all' | 'baseline' | 'title'>) {
-  const client = useClient();
+const NUMBERS = ['Runs', 'Rounds (95 % CI)', 'Median'];
+
+function StatisticsTable({ all, baseline, caption, isMean, params }: AllRunsProps) {
+  const list = listOf(params);
+  const remove = (key: string) => goTo(linkWith('compare', params, { with: without(list, key) }));
+  const makeBaseline = (key: string) =>
+    goTo(linkWith('compare', params, { with: withFirst(list, key), baseline: key }));
+  // A single row has nothing to be compared with.
+  const isCompared = all.some(({ compared }) => compared.speedUp || compared.unpaired);
+  const speedUp = [`Speed-up over ${all[baseline].compared.algorithm} (95 % CI)`, 'p'];
+  const ordered = all.toSorted((a, b) => a.compared.place - b.compared.place);
+  const hasGraphs = graphsOf(all.map(({ compared }) => compared)).length > 1;
+  const measure = hasGraphs ? graphMeasureOf(params) : null;
+  const apart = differencesOf(all.map(({ compared }) => compared));
   return (
-    <p class="row">
-      <CsvButton
-        label="Download all runs as CSV"
-        title={`${title}-runs`}
-        fetchText={() =>
-          runsCsv(
-            client,
-            all.map(({ place }) => place),
-          )
+    <>
+      {hasGraphs && <MeasureChoice params={params} />}
+      <Scroll label="Comparison table">
+        <table class="contestants">
+          <thead>
+            <tr>
+              {isCompared && <Heads names={['Rank']} isNumber />}
+              <Heads names={['Algorithm', ...(hasGraphs ? ['Graph'] : [])]} />
+              {measure !== null && <Heads names={[capitalized(MAIN_MEASURES[measure])]} isNumber />}
+              <Heads names={[...NUMBERS, ...(isCompared ? speedUp : [])]} isNumber />
+              <Heads names={['Must know']} />
+              <Heads names={['t99', 'Busiest node']} isNumber />
+              <td />
+            </tr>
+          </thead>
+          <tbody>
+            {ordered.map((shown) => {
+              const { compared, key, label, color, dashed, place } = shown;
+              const { summary, speedUp } = compared;
+              const isBaseline = shown === all[baseline];
+              return (
+                <tr key={key}>
+                  {isCompared && <td class="number">{rankText(compared.ranks ?? null)}</td>}
+                  <th scope="row">
+                    <span
+                      class={dashed ? 'swatch dashed' : 'swatch'}
+                      style={{ borderColor: color }}
+                    />
+                    {compared.algorithm}
+                    <span class="parameters quiet">{compared.parameters}</span>
+                    <span class="parameters">
+                      <a href={placeLink('simulations', { simulation: place.folder })}>
+                        <Name text={compared.name} />
+                      </a>
+                      <span class="parameters quiet">{apart.get(compared)}</span>
+                    </span>
+                  </th>
+                  {hasGraphs && (
+                    <td>
+                      <Name text={place.graph} />
+                    </td>
+                  )}
+                  {measure !== null && (
+                    <MeasureCell folder={place.folder} graph={place.graph} measure={measure} />
+                  )}
+                  <td class="number">{runsText(summary?.runs ?? 0, summary?.converged ?? 0)}</td>
+                  <td class="number">
+                    {summary?.mean === undefined
+                      ? '–'
+                      : withInterval(summary.mean, summary.interval ?? null)}
+                  </td>
+                  <td class="number">{summary?.median ?? '–'}</td>
+                  {isCompared && (
+                    <>
+                      <td class={compared.unpaired === '' ? 'number' : 'why'}>
+                        {speedUpText(compared)}
+                      </td>
+                      <td class="number">{probabilityText(speedUp?.probability ?? null)}</td>
+                    </>
+                  )}
+                  <td class="knows">{compared.knows || 'unknown'}</td>
+                  <td class="number">{decimal(summary?.t99, 1)}</td>
+                  <td class="number">{decimal(summary?.maxLoad, 1)}</td>
+                  <td>
+                    <span class="row tight">
+                      {isBaseline ? (
+                        <span class="quiet">baseline</span>
+                      ) : (
+                        <button
+                          type="button"
+                          aria-label={`Make baseline: ${label}`}
+                          onClick={() => makeBaseline(key)}
+                        >
+                          Make baseline
+                        </button>
+                      )}
+                      <button
+                        type="button"
+                        aria-label={`Remove ${label}`}
+                        onClick={() => remove(key)}
+                      >
+                        Remove
+                      </button>
+                    </span>
+                  </td>
+                </tr>
+              );
+            })}
+          </tbody>
+        </table>
+      </Scroll>
+      <p class="quiet small">
+        {[
+          ...caption,
+          ...captionOf(
+            all.map(({ compared }) => compared),
+            isMean,
+          ),
+        ].join(' ')}
+      </p>
+    </>
+  );
+}
+
+function capitalized(text: string): string {
+  return `${text[0].toUpperCase()}${text.slice(1)}`;
+}
+
+/** Returns the graph measure that the URL selects for a column of the table; null: none. */
+function graphMeasureOf(params: URLSearchParams): string | null {
+  const name = params.get('measure') ?? '';
+  return Object.hasOwn(MAIN_MEASURES, name) ? name : null;
+}
+
+/** Selects the graph measure that the table shows. */
+function MeasureChoice({ params }: { params: URLSearchParams }) {
+  return (
+    <label class="row">
+      Graph measure
+      <select
+        value={graphMeasureOf(params) ?? ''}
+        onChange={({ currentTarget: { value } }) =>
+          goTo(linkWith('compare', params, { measure: value || null }), { replace: true })
         }
-      />
-      <Report contestants={all.map(({ compared }) => compared)} baseline={baseline + 1} />
-    </p>
+      >
+        <option value="">none</option>
+        {Object.entries(MAIN_MEASURES).map(([name, text]) => (
+          <option key={name} value={name}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** A table cell with the value of a graph's measure. */
+function MeasureCell({
+  folder,
+  graph,
+  measure,
+}: {
+  folder: string;
+  graph: string;
+  measure: string;
+}) {
+  const { value, error } = useMeasures(folder, graph, [measure]);
+  const [found] = value?.measures ?? [];
+  return (
+    <td class="number" title={error ?? value?.remarks.join('; ')}>
+      {found === undefined ? (error === undefined ? '…' : '–') : measureText(found)}
+    </td>
   );
 }

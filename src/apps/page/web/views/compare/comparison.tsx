@@ -1,34 +1,32 @@
 import type { ComponentChildren } from 'preact';
+import { memo } from 'preact/compat';
 import { useMemo } from 'preact/hooks';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
 import type { Compared } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { Ranking } from '../../answer/ranking.tsx';
 import { useHistories } from '../../calls/history.ts';
+import { Distribution } from '../../charts/distribution.tsx';
 import { LineChart } from '../../charts/line-chart.tsx';
-import { goTo, linkWith } from '../../place.ts';
+import { goTo, linkWith, placeLink } from '../../place.ts';
 import { AllRuns } from './all-runs.tsx';
-import { shownOf, standingsText } from './contestant.ts';
-import { Controls } from './controls.tsx';
+import { Controls, RunChoice, usePlayback } from './controls.tsx';
 import { CURVES, type CurveName, curveName, curveOf } from './curves.ts';
-import { longest, numberIn } from './in-step.ts';
+import { longest, numberIn, type ShownExecution, shownOf, standingsText } from './executions.ts';
 import { Pictures } from './pictures.tsx';
-import { usePlayback } from './playback.ts';
-import { RunChoice } from './run-choice.tsx';
-import { RunsChart } from './runs-chart.tsx';
-import { graphsOf, pairingText } from './words.ts';
+import { distributionRow, graphsOf, pairingText } from './words.ts';
 
 const MOST_RUNS = 1e9;
 
 /** Compares executions side by side: one run of each, round by round, and statistics of all runs. */
 export function Comparison({
-  contestants,
+  executions,
   baseline,
   caption,
   params,
   children,
 }: {
-  contestants: readonly Compared[];
-  /** The index in `contestants` that the others are compared with. */
+  executions: readonly Compared[];
+  /** The index in `executions` that the others are compared with. */
   baseline: number;
   /** Sentences that explain the numbers of all runs. */
   caption: readonly string[];
@@ -36,8 +34,8 @@ export function Comparison({
   /** Further charts of all runs. */
   children?: ComponentChildren;
 }) {
-  const run = numberIn(params.get('run'), 1, MOST_RUNS, contestants[0].runs[0] ?? 1);
-  const all = useMemo(() => shownOf(contestants, run), [contestants, run]);
+  const run = numberIn(params.get('run'), 1, MOST_RUNS, executions[0].runs[0] ?? 1);
+  const all = useMemo(() => shownOf(executions, run), [executions, run]);
   const histories = useHistories(all.map(({ place }) => place));
   const ends = histories.map(({ decoder }) => decoder.rounds.at(-1)?.round ?? null);
   const last = longest(all.map((shown, index) => shown.last ?? ends[index]));
@@ -53,22 +51,22 @@ export function Comparison({
       }),
     [all, curve, ...histories],
   );
-  const pairing = pairingText(contestants);
-  const title = `compare-${graphsOf(contestants).join('-')}`;
+  const pairing = pairingText(executions);
+  const title = `compare-${graphsOf(executions).join('-')}`;
   const choose = (name: 'run' | 'curve') => (value: string | number) =>
     goTo(linkWith('compare', params, { [name]: `${value}` }), { replace: name === 'curve' });
   return (
     <>
       {pairing !== null && <p class="notice">{pairing}</p>}
       <div class="evidence">
-        <Ranking contestants={contestants} hasColors label="Ranking" />
+        <Ranking executions={executions} hasColors label="Ranking" />
         <RunsChart {...{ all, run, title }} />
       </div>
       <section aria-labelledby="run-by-run">
         <h2 id="run-by-run">One run of each, side by side</h2>
         <div class="row clock">
           <Controls playback={playback} />
-          <RunChoice run={run} runs={contestants[0].runs} onChoose={choose('run')} />
+          <RunChoice run={run} runs={executions[0].runs} onChoose={choose('run')} />
         </div>
         <p class="unseen" role="status">
           {playback.isPlaying ? '' : standingsText(all, playback.round)}
@@ -106,3 +104,33 @@ function CurveChoice({ curve, onChoose }: { curve: CurveName; onChoose: (name: s
     </label>
   );
 }
+
+/**
+ * A dot for each run, the fastest strategy first. A click on a dot opens its run; the list of runs on the overview offers the
+ * same by keyboard. Memoized, since playback renders the view at each round.
+ */
+const RunsChart = memo(
+  ({ all, run, title }: { all: readonly ShownExecution[]; run: number; title: string }) => {
+    const ranked = useMemo(
+      () => all.toSorted((a, b) => a.compared.place - b.compared.place),
+      [all],
+    );
+    const rows = useMemo(
+      () => ranked.map(({ compared, label, color }) => distributionRow(compared, label, color)),
+      [ranked],
+    );
+    const open = (next: number, row: number) => {
+      const { folder, graph, execution } = ranked[row].place;
+      goTo(placeLink('run', { simulation: folder, graph, execution, run: next }));
+    };
+    return (
+      <Distribution
+        title="Rounds of each run"
+        rows={rows}
+        marked={run}
+        onPick={open}
+        fileName={`${title}-rounds`}
+      />
+    );
+  },
+);

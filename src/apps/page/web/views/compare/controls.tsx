@@ -1,7 +1,65 @@
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { roundAfterKey } from '../../charts/lines.ts';
-import { isTaken, useKeyHelp } from '../../keys.ts';
-import { type Playback, SPEEDS } from './playback.ts';
+import { isTaken, useKeyDown, useKeyHelp } from '../../keys.ts';
+import { useInUrl } from '../../place.ts';
+import { numberIn } from './executions.ts';
+
+/** The speeds offered, in rounds per second. */
+const SPEEDS = [1, 2, 5, 10, 30];
+
+/** The playback state that all graphs share. */
+interface RoundPlayback {
+  readonly round: number;
+  readonly last: number;
+  readonly isPlaying: boolean;
+  /** Rounds per second. */
+  readonly speed: number;
+  /** Shows a round and pauses. */
+  show(round: number): void;
+  /** Pauses or resumes; starts again if the last round is shown. */
+  toggle(): void;
+  setSpeed(speed: number): void;
+}
+
+/** An upper bound for rounds in URLs. */
+const MOST_ROUNDS = 1e9;
+
+/** Plays rounds 0 to `last`. The current round is in the URL, which is updated once playback rests. */
+export function usePlayback(params: URLSearchParams, last: number): RoundPlayback {
+  const inUrl = numberIn(params.get('round'), 0, MOST_ROUNDS, 0);
+  const [wanted, setWanted] = useInUrl('compare', inUrl, (round) => ({
+    round: round === 0 ? null : `${round}`,
+  }));
+  const [isPlaying, setPlaying] = useState(false);
+  const [speed, setSpeed] = useState(2);
+  const round = Math.min(wanted, last);
+
+  useEffect(() => {
+    if (!isPlaying) return;
+    if (round >= last) {
+      setPlaying(false);
+      return;
+    }
+    const timer = setTimeout(() => setWanted(round + 1), 1000 / speed);
+    return () => clearTimeout(timer);
+  }, [isPlaying, round, last, speed]);
+
+  return {
+    round,
+    last,
+    isPlaying,
+    speed,
+    show(next) {
+      setPlaying(false);
+      setWanted(Math.min(last, Math.max(0, next)));
+    },
+    toggle() {
+      if (!isPlaying && round >= last) setWanted(0);
+      setPlaying(!isPlaying && last > 0);
+    },
+    setSpeed,
+  };
+}
 
 const KEYS = {
   title: 'Compare',
@@ -13,26 +71,19 @@ const KEYS = {
 } as const;
 
 /** Playback controls for all graphs. Their keys work unless the focused element uses them. */
-export function Controls({ playback }: { playback: Playback }) {
+export function Controls({ playback }: { playback: RoundPlayback }) {
   const { round, last, isPlaying, speed } = playback;
-  const latest = useRef(playback);
-  latest.current = playback;
   useKeyHelp(KEYS);
-  useEffect(() => {
-    const pressed = (event: KeyboardEvent) => {
-      const { target } = event;
-      const isOnButton = target instanceof Element && target.closest('button, a, summary') !== null;
-      if (isTaken(event) || event.shiftKey) return;
-      const now = latest.current;
-      const next = roundAfterKey(event.key, now.round, now.last);
-      if (event.key === ' ' && !isOnButton) now.toggle();
-      else if (next !== null && !VERTICAL.test(event.key)) now.show(next);
-      else return;
-      event.preventDefault();
-    };
-    addEventListener('keydown', pressed);
-    return () => removeEventListener('keydown', pressed);
-  }, []);
+  useKeyDown((event) => {
+    const { target } = event;
+    const isOnButton = target instanceof Element && target.closest('button, a, summary') !== null;
+    if (isTaken(event) || event.shiftKey) return;
+    const next = roundAfterKey(event.key, round, last);
+    if (event.key === ' ' && !isOnButton) playback.toggle();
+    else if (next !== null && !VERTICAL.test(event.key)) playback.show(next);
+    else return;
+    event.preventDefault();
+  });
   return (
     <section class="row controls" aria-label="Playback">
       <button type="button" class="main" onClick={playback.toggle} disabled={last === 0}>
@@ -87,3 +138,33 @@ export function Controls({ playback }: { playback: Playback }) {
 
 /** Keys that scroll the page. */
 const VERTICAL = /^(ArrowUp|ArrowDown|PageUp|PageDown)$/;
+
+/** Selects the run to show of all executions. Runs with the same number use the same random draws. */
+export function RunChoice({
+  run,
+  runs,
+  onChoose,
+}: {
+  run: number;
+  /** The numbers of the first execution's runs. */
+  runs: readonly number[];
+  onChoose: (run: number) => void;
+}) {
+  const chosen = (text: string) => {
+    const next = Math.trunc(Number(text));
+    if (next >= 1 && next !== run) onChoose(next);
+  };
+  return (
+    <label class="row tight">
+      Run
+      <input
+        type="number"
+        min={1}
+        max={runs.at(-1)}
+        value={run}
+        onChange={({ currentTarget }) => chosen(currentTarget.value)}
+      />
+      of {runs.at(-1)}
+    </label>
+  );
+}

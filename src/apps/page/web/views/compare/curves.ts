@@ -1,4 +1,5 @@
 import type { RoundFigures } from '../../../replay/index.ts';
+import { byRound } from '../../charts/lines.ts';
 
 /** The figures that can be drawn by round. */
 export const CURVES = {
@@ -27,7 +28,5 @@ export function curveOf(
   rounds: readonly RoundFigures[],
   nodes: number,
 ): (number | null)[] {
-  const values = new Array<number | null>((rounds.at(-1)?.round ?? -1) + 1).fill(null);
-  for (const figures of rounds) values[figures.round] = CURVES[name].of(figures, nodes);
-  return values;
+  return byRound(rounds, (figures) => CURVES[name].of(figures, nodes));
 }

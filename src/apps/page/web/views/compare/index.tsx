@@ -1,38 +1,34 @@
+import { useCall } from '../../calls/use-request.ts';
 import './compare.css';
 import { useRef } from 'preact/hooks';
-import { useClient } from '../../calls/client.ts';
-import { useAnswer } from '../../calls/use-request.ts';
+import type { CompareSimulationsResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { AnswerLine } from '../../answer/answer-line.tsx';
+import { Name } from '../../name.tsx';
 import { goTo, linkWith, type PageView } from '../../place.ts';
-import { parseChoice } from '../simulations/contestants.ts';
+import { MOST_COMPARED, parseSelected } from '../simulations/selection.ts';
 import { Add } from './add.tsx';
-import { Answer } from './answer.tsx';
 import { Comparison } from './comparison.tsx';
-import { listOf, MOST_CONTESTANTS, withAlso, without } from './list.ts';
-import { Refused } from './refused.tsx';
-import { ReportFigures } from './report-figures.tsx';
+import { listOf, withAlso, without } from './list.ts';
+import { ReportFigures } from './report.tsx';
 import { Suggestions } from './suggestions.tsx';
 
 /**
- * Compares algorithms. Parameters of the URL: `with` names each contestant as "folder/graph/execution", `baseline` the
+ * Compares algorithms. Parameters of the URL: `with` names each execution as "folder/graph/execution", `baseline` the
  * one that the others are compared with, `run` and `round` the selected moment.
  */
 const Compare: PageView = ({ params }) => {
-  const client = useClient();
   const list = listOf(params);
   // 0: the server chooses the baseline.
   const baseline = list.indexOf(params.get('baseline') ?? '') + 1;
-  const asked = useAnswer(
-    (signal) =>
-      list.length === 0
-        ? Promise.resolve(null)
-        : client.compareSimulations({ contestants: list.map(parseChoice), baseline }, { signal }),
-    [client, list.join('\n'), baseline],
+  const asked = useCall(
+    'compareSimulations',
+    list.length === 0 ? null : { contestants: list.map(parseSelected), baseline },
   );
   const before = useRef(asked.value);
   if (!asked.isPending) before.current = asked.value;
   // The last answer stays visible until the next one arrives.
   const answer = asked.value ?? (asked.isPending ? before.current : undefined);
-  const graph = list.length === 0 ? null : parseChoice(list[0]).graph;
+  const graph = list.length === 0 ? null : parseSelected(list[0]).graph;
   const change = (changed: string[]) => goTo(linkWith('compare', params, { with: changed }));
   const all = answer?.contestants ?? [];
   return (
@@ -49,7 +45,7 @@ const Compare: PageView = ({ params }) => {
         <>
           <Answer {...answer} />
           <Comparison
-            contestants={all}
+            executions={all}
             baseline={answer.baseline - 1}
             caption={answer.caption}
             params={params}
@@ -58,7 +54,7 @@ const Compare: PageView = ({ params }) => {
           </Comparison>
         </>
       )}
-      {list.length < MOST_CONTESTANTS && (
+      {list.length < MOST_COMPARED && (
         <details class="adding" open={list.length === 1}>
           <summary>{list.length === 0 ? 'Select executions' : 'Add another'}</summary>
           <Add list={list} graph={graph} onAdd={(also) => change(withAlso(list, also))} />
@@ -67,5 +63,56 @@ const Compare: PageView = ({ params }) => {
     </div>
   );
 };
+
+/** The answer that `gossip compare` prints: which algorithm is fastest, how certain that is, and caveats. */
+function Answer({ answer, problems }: Pick<CompareSimulationsResponse, 'answer' | 'problems'>) {
+  return (
+    <section class="answer" aria-label="Answer">
+      {answer.map((text, index) =>
+        index === 0 ? <AnswerLine key={text} text={text} /> : <p key={text}>{text}</p>,
+      )}
+      {problems.length > 0 && (
+        <ul class="quiet">
+          {problems.map((text) => (
+            <li key={text}>{text}</li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}
+
+/** Shows why a comparison failed, and lets the user remove executions from it. */
+function Refused({
+  error,
+  list,
+  onRemove,
+}: {
+  error: string;
+  list: readonly string[];
+  onRemove: (execution: string) => void;
+}) {
+  return (
+    <div class="notice">
+      <p class="wrong" role="alert">
+        {error}
+      </p>
+      <ul>
+        {list.map((execution) => (
+          <li key={execution} class="row">
+            <Name text={execution} />
+            <button
+              type="button"
+              aria-label={`Remove ${execution}`}
+              onClick={() => onRemove(execution)}
+            >
+              Remove
+            </button>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
 
 export default Compare;

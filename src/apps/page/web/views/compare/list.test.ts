@@ -1,6 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { listOf, MOST_CONTESTANTS, withAlso, withFirst, without } from './list.ts';
+import { MOST_COMPARED } from '../simulations/selection.ts';
+import { listOf, withAlso, withFirst, without } from './list.ts';
 
 function params(...list: string[]): URLSearchParams {
   return new URLSearchParams(list.map((one) => ['with', one]));
@@ -17,7 +18,7 @@ test('removes duplicates, and uses execution 1 by default', () => {
 test('accepts any URL, and limits the list to what the server compares', () => {
   assert.equal(listOf(params('a/b/-3', 'a/c/1e9999', 'a/d/x')), ['a/b/1', 'a/c/1', 'a/d/1']);
   const many = Array.from({ length: 40 }, (_, index) => `a/g${index}/1`);
-  assert.is(listOf(params(...many)).length, MOST_CONTESTANTS);
+  assert.is(listOf(params(...many)).length, MOST_COMPARED);
 });
 
 test('moves, adds and removes contestants', () => {
@@ -26,7 +27,7 @@ test('moves, adds and removes contestants', () => {
   assert.equal(without(list, 'a'), ['b', 'c']);
   assert.equal(withAlso(list, 'd'), ['a', 'b', 'c', 'd']);
   assert.equal(withAlso(list, 'b'), list);
-  const full = Array.from({ length: MOST_CONTESTANTS }, (_, index) => `${index}`);
+  const full = Array.from({ length: MOST_COMPARED }, (_, index) => `${index}`);
   assert.equal(withAlso(full, 'more'), full);
   assert.equal(list, ['a', 'b', 'c']);
 });

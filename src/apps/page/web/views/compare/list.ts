@@ -1,27 +1,22 @@
-import { choiceParam, parseChoice } from '../simulations/contestants.ts';
+import { MOST_COMPARED, parseSelected, selectedParam } from '../simulations/selection.ts';
 
-/** The server's limit for one comparison. */
-export const MOST_CONTESTANTS = 16;
-/** Maximum number of graphs drawn: more would be too small, and browsers limit the number of WebGL contexts. */
-export const MOST_PICTURES = 4;
-
-/** Returns the distinct contestants that a URL names, as "folder/graph/execution". */
+/** Returns the distinct executions that a URL names, as "folder/graph/execution". */
 export function listOf(params: URLSearchParams): string[] {
-  const list = params.getAll('with').map((text) => choiceParam(parseChoice(text)));
-  return [...new Set(list)].slice(0, MOST_CONTESTANTS);
+  const list = params.getAll('with').map((text) => selectedParam(parseSelected(text)));
+  return [...new Set(list)].slice(0, MOST_COMPARED);
 }
 
-/** Returns the list with one contestant moved to the front. */
+/** Returns the list with one execution moved to the front. */
 export function withFirst(list: readonly string[], first: string): string[] {
   return [first, ...list.filter((one) => one !== first)];
 }
 
-/** Returns the list without one contestant. */
+/** Returns the list without one execution. */
 export function without(list: readonly string[], gone: string): string[] {
   return list.filter((one) => one !== gone);
 }
 
-/** Returns the list with a contestant appended, unless the list is full or contains it. */
+/** Returns the list with an execution appended, unless the list is full or contains it. */
 export function withAlso(list: readonly string[], also: string): string[] {
-  return list.includes(also) || list.length >= MOST_CONTESTANTS ? [...list] : [...list, also];
+  return list.includes(also) || list.length >= MOST_COMPARED ? [...list] : [...list, also];
 }

@@ -1,20 +1,33 @@
-import { useState } from 'preact/hooks';
+import { useMemo, useRef, useState } from 'preact/hooks';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
+import type { RoundFigures } from '../../../replay/index.ts';
 import type { KnownHistory } from '../../calls/history.ts';
-import { createCameraLink } from '../../graph/camera.ts';
+import { useCall } from '../../calls/use-request.ts';
+import { type CameraLink, createCameraLink } from '../../graph/camera.ts';
+import { GraphView } from '../../graph/graph-view.tsx';
 import { ValueLegend } from '../../graph/legend.tsx';
-import { isRumor } from '../../graph/paint.ts';
-import type { Shown } from './contestant.ts';
-import { MOST_PICTURES } from './list.ts';
-import { Picture } from './picture.tsx';
+import {
+  createPaint,
+  isRumor,
+  markHolding,
+  markNews,
+  paintOf,
+  type ValueRange,
+} from '../../graph/paint.ts';
+import { Name } from '../../name.tsx';
+import { type ShownExecution, standingText } from './executions.ts';
+import { holdingText } from './words.ts';
 
-/** The graphs of the first contestants, all after the same round and with the same color scale. */
+/** Maximum number of graphs drawn: more would be too small, and browsers limit the number of WebGL contexts. */
+const MOST_PICTURES = 4;
+
+/** The graphs of the first executions, all after the same round and with the same color scale. */
 export function Pictures({
   all,
   histories,
   round,
 }: {
-  all: readonly Shown[];
+  all: readonly ShownExecution[];
   histories: readonly KnownHistory[];
   round: number;
 }) {
@@ -69,4 +82,92 @@ export function Pictures({
       )}
     </>
   );
+}
+
+interface PictureProps {
+  readonly shown: ShownExecution;
+  readonly round: number;
+  readonly history: KnownHistory;
+  /** The color scale that all graphs share. */
+  readonly scale: ValueRange;
+  /** Whether the values of all graphs are rumors, which have two colors instead of the scale. */
+  readonly isRumor: boolean;
+  readonly link: CameraLink;
+}
+
+/** An execution's graph after a round, with its figures. */
+function Picture({ shown, round, history, scale, isRumor, link }: PictureProps) {
+  const { folder, graph } = shown.place;
+  const { value, error } = useCall('getGraph', { folder, graph });
+  const { decoder } = history;
+  const figures = decoder.rounds.findLast((figures) => figures.round <= round);
+  const paint = usePaint(history, round, figures, scale, isRumor);
+  const picture = value?.graph;
+  const says =
+    figures === undefined || decoder.beginning === null
+      ? 'loading…'
+      : holdingText(figures, decoder.beginning);
+  const stands = standingText(shown.standing(round));
+  const problem = history.error ?? error;
+  return (
+    <li class="contestant">
+      <p class="heading">
+        <span class="swatch" style={{ borderColor: shown.color }} />
+        <b>
+          <Name text={shown.label} />
+        </b>
+        <a href={shown.runLink(round)}>run {shown.place.run}</a>
+      </p>
+      <div class="canvas">
+        {problem !== undefined ? (
+          <p class="wrong">{problem}</p>
+        ) : picture === undefined || paint.shades.length !== picture.names.length ? (
+          <p class="quiet">Loading…</p>
+        ) : (
+          <GraphView
+            picture={picture}
+            paint={paint}
+            label={`${shown.label} on ${graph}, ${stands}: ${says}`}
+            link={link}
+          />
+        )}
+      </div>
+      <p class="says">
+        <b>{stands}</b> <span class="quiet">{says}</span>
+      </p>
+    </li>
+  );
+}
+
+/** Returns the colors of the nodes after a round. While a history loads, it returns the previous colors, or none. */
+function usePaint(
+  history: KnownHistory,
+  round: number,
+  figures: RoundFigures | undefined,
+  scale: ValueRange,
+  isRumor: boolean,
+) {
+  const { decoder } = history;
+  const { beginning } = decoder;
+  const nodes = beginning?.nodes ?? 0;
+  const arrays = useMemo(
+    () => ({ values: new Float64Array(nodes), paint: createPaint(nodes) }),
+    [nodes],
+  );
+  const before = useRef(arrays.paint);
+  const now = useMemo(() => {
+    const { values, paint } = arrays;
+    const codes = decoder.codes(round);
+    for (let node = 0; node < codes.length; node++) values[node] = decoder.valueOf(codes[node]);
+    const painted = paintOf(values, scale, null, paint);
+    if (beginning === null) return painted;
+    const { final, aggregate } = beginning;
+    // With mean, nodes approach the final value and rarely reach it.
+    const isMean = aggregate === Aggregate.MEAN;
+    markHolding(values, final, isMean ? (figures?.holding ?? 0) : null, painted.held);
+    if (!isMean) markNews(painted.held, decoder, round, final);
+    return { ...painted, isRumor, affected: figures?.affected };
+  }, [history, arrays, round, scale.low, scale.high, isRumor]);
+  if (nodes > 0) before.current = now;
+  return before.current;
 }

@@ -1,15 +1,19 @@
-import type { CompareSimulationsResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type {
+  CompareSimulationsResponse,
+  ReportFigure,
+} from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useClient } from '../../calls/client.ts';
 import { useServer } from '../../calls/server.ts';
+import { useCall } from '../../calls/use-request.ts';
 import { download, fileName } from '../../charts/download.ts';
 import { DownloadButton } from '../../charts/download-button.tsx';
 import { graphsOf } from './words.ts';
 
+type ReportProps = Pick<CompareSimulationsResponse, 'contestants' | 'baseline'>;
+
 /** Downloads the comparison as an HTML report, if the server offers reports. */
-export function Report({
-  contestants,
-  baseline,
-}: Pick<CompareSimulationsResponse, 'contestants' | 'baseline'>) {
+export function Report({ contestants, baseline }: ReportProps) {
   const client = useClient();
   const { value: server } = useServer();
   if (!server?.hasReports) return null;
@@ -20,4 +24,59 @@ export function Report({
     download(`${name}.html`, new Blob([html], { type: 'text/html' }));
   }
   return <DownloadButton label="Download report" fetchFile={fetchFile} />;
+}
+
+/** Number of runs that the server reads at once. */
+const FEW_RUNS = 500;
+
+/**
+ * Shows figures of the report: the curves of all runs, and rounds by graph measure. The server reads every run for
+ * them. If there are many, they are requested only when somebody opens them.
+ */
+export function ReportFigures(compared: ReportProps) {
+  const { value: server } = useServer();
+  const runs = compared.contestants.reduce((sum, { runs }) => sum + runs.length, 0);
+  const [isOpen, setOpen] = useState(runs <= FEW_RUNS);
+  if (!server?.hasReports) return null;
+  return (
+    <details
+      class="report-figures"
+      open={isOpen}
+      onToggle={(event) => setOpen(event.currentTarget.open)}
+    >
+      <summary>Curves of all runs</summary>
+      {isOpen && <Figures {...compared} />}
+    </details>
+  );
+}
+
+function Figures({ contestants, baseline }: ReportProps) {
+  const asked = contestants.flatMap(({ contestant }) => contestant ?? []);
+  const { value, error } = useCall('getReport', { contestants: asked, baseline });
+  if (error !== undefined) return <p class="wrong">{error}</p>;
+  if (value === undefined) return <p class="quiet">Loading…</p>;
+  if (value.figures.length === 0) return <p class="quiet">These runs have no stored curves.</p>;
+  return value.figures.map((figure) => <Drawn key={figure.title} figure={figure} />);
+}
+
+function Drawn({ figure: { title, caption, wide, narrow } }: { figure: ReportFigure }) {
+  return (
+    <figure class="chart">
+      <figcaption>
+        <b>{title}</b>
+      </figcaption>
+      <Svg kind="wide" label={title} text={wide} />
+      <Svg kind="narrow" label={title} text={narrow} />
+      <p class="quiet small">{caption}</p>
+    </figure>
+  );
+}
+
+function Svg({ kind, label, text }: { kind: string; label: string; text: string }) {
+  const box = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const parsed = new DOMParser().parseFromString(text, 'image/svg+xml');
+    box.current!.replaceChildren(parsed.documentElement);
+  }, [text]);
+  return <div class={kind} role="img" aria-label={label} ref={box} />;
 }

@@ -17,7 +17,7 @@ export function differencesOf<T extends Named>(all: readonly T[]): ReadonlyMap<T
   return differences(all, (one) => JSON.stringify([one.algorithm, one.parameters]));
 }
 
-/** Returns unique labels: the algorithm, and as many more properties as needed to tell contestants apart. */
+/** Returns unique labels: the algorithm, and as many more properties as needed to tell executions apart. */
 export function labelsOf(all: readonly Named[]): string[] {
   const apart = differencesOf(all);
   const parts = [
@@ -71,12 +71,12 @@ export function runsText(runs: number, converged: number): string {
     : `${count(runs)}, ${count(runs - converged)} not converged`;
 }
 
-/** Returns the distinct graphs of the contestants. */
+/** Returns the distinct graphs of the executions. */
 export function graphsOf(all: readonly Pick<Compared, 'contestant'>[]): string[] {
   return [...new Set(all.map(({ contestant }) => contestant?.graph ?? ''))];
 }
 
-/** Returns the notice for comparisons in which some contestants cannot be compared with the baseline; else null. */
+/** Returns the notice for comparisons in which some executions cannot be compared with the baseline; else null. */
 export function pairingText(
   all: readonly Pick<Compared, 'contestant' | 'unpaired'>[],
 ): string | null {
@@ -109,7 +109,7 @@ export function holdingText(
     : `${some} with the final value ${formatNumber(final)}, ${counted(distinct, 'distinct value')}`;
 }
 
-/** Returns a contestant's row of the distribution chart. */
+/** Returns an execution's row of the distribution chart. */
 export function distributionRow(
   { rounds, converged, runs, quartiles, summary }: Compared,
   label: string,

@@ -5,9 +5,8 @@ import {
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { Name } from '../../name.tsx';
 import { goTo, linkWith, placeLink } from '../../place.ts';
-import { MOST_COMPARED } from './answers/groups.ts';
-import { contestants, parseChoice } from './contestants.ts';
 import { isOver } from './job-state.ts';
+import { comparisonOf, MOST_COMPARED, parseSelected } from './selection.ts';
 
 /** The simulations selected for comparison, with a link that compares them. */
 export function Chosen({
@@ -22,8 +21,8 @@ export function Chosen({
   params: URLSearchParams;
 }) {
   if (chosen.length === 0) return null;
-  const choices = chosen.map(parseChoice);
-  const result = contestants(choices, simulations);
+  const choices = chosen.map(parseSelected);
+  const result = comparisonOf(choices, simulations);
   // The list is loaded again after a job has finished.
   const isComing = ({ state, folder }: Job) =>
     state === JobState.FINISHED && !simulations.some((one) => one.folder === folder);

@@ -5,8 +5,8 @@ import { count, decimal } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { goTo, linkWith, placeLink } from '../../place.ts';
 import { Heads, Scroll } from '../../table.tsx';
-import { choiceParam } from './contestants.ts';
 import { Runs } from './runs.tsx';
+import { selectedParam } from './selection.ts';
 
 /** Loaded when first shown. If loading fails, the rest of the details stays usable. */
 const GraphMeasures = lazy(() =>
@@ -67,7 +67,7 @@ export function Detail({
           <tbody>
             {summaries.map((summary) => {
               const at = { graph: summary.graph, execution: summary.execution };
-              const choice = choiceParam({ folder, ...at });
+              const choice = selectedParam({ folder, ...at });
               const size = graphs.find(({ name }) => name === summary.graph);
               const isOpen = graph === summary.graph && execution === summary.execution;
               const parameters = parametersOf(summary.execution);

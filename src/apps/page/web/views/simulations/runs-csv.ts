@@ -4,7 +4,32 @@ import type { Cell } from '../../../../../simulation/storage/runs-csv.ts';
 import { outcomeIn } from '../../../run-outcomes.ts';
 import type { SimulationClient } from '../../calls/client.ts';
 import { csv } from '../../charts/download.ts';
-import { type RunsPlace, runPages } from './run-pages.ts';
+
+const PAGE = 10_000;
+
+/** Selects runs of a simulation. An empty graph selects all graphs, and execution 0 all executions. */
+export interface RunsPlace {
+  readonly folder: string;
+  readonly graph: string;
+  readonly execution: number;
+}
+
+/** Requests the runs of a simulation page by page, and returns them in order. */
+export async function allRuns(
+  client: Pick<SimulationClient, 'listRuns'>,
+  { folder, graph, execution }: RunsPlace,
+  signal?: AbortSignal,
+): Promise<Run[]> {
+  const runs: Run[] = [];
+  let pageToken = '';
+  do {
+    const request = { folder, graph, execution, pageSize: PAGE, pageToken };
+    const page: { runs: Run[]; nextPageToken: string } = await client.listRuns(request, { signal });
+    runs.push(...page.runs);
+    pageToken = page.nextPageToken;
+  } while (pageToken !== '');
+  return runs;
+}
 
 /** The columns in which runs of the same execution on the same graph differ; null: not known. */
 const OWN_CELLS = new Map<string, (run: Run) => Cell>([
@@ -22,15 +47,14 @@ export async function runsCsv(
   const columns = new Set<string>();
   const listed: { run: Run; shared: ReadonlyMap<string, string> }[] = [];
   for (const place of places) {
-    const runs: Run[] = [];
-    for await (const page of runPages(client, place)) runs.push(...page);
+    const runs = await allRuns(client, place);
     // Requested after the runs, so that it includes the execution of each of them.
-    const told = await client.getSimulation({ folder: place.folder });
-    for (const column of told.columns) columns.add(column);
+    const details = await client.getSimulation({ folder: place.folder });
+    for (const column of details.columns) columns.add(column);
     const cells = new Map(
-      told.summaries.map((summary) => [
+      details.summaries.map((summary) => [
         keyOf(summary),
-        new Map(told.columns.map((column, index) => [column, summary.cells[index]])),
+        new Map(details.columns.map((column, index) => [column, summary.cells[index]])),
       ]),
     );
     for (const run of runs) listed.push({ run, shared: cells.get(keyOf(run))! });

@@ -1,14 +1,13 @@
 import type { Run } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { OUTCOMES, type RunOutcome } from '../../../../../simulation/record/outcomes.ts';
 import { outcomeIn } from '../../../run-outcomes.ts';
-import { type SimulationClient, useClient } from '../../calls/client.ts';
-import { useAnswer } from '../../calls/use-request.ts';
+import { useClient } from '../../calls/client.ts';
+import { useRequest } from '../../calls/use-request.ts';
 import { CsvButton } from '../../charts/download-button.tsx';
 import { count, counted, decimal } from '../../format.ts';
 import { placeLink } from '../../place.ts';
 import { Heads, Scroll, VirtualRows } from '../../table.tsx';
-import { type RunsPlace, runPages } from './run-pages.ts';
-import { runsCsv } from './runs-csv.ts';
+import { allRuns, type RunsPlace, runsCsv } from './runs-csv.ts';
 
 /** The outcomes that the table can have, first those that are counted in rounds. */
 const LISTED = OUTCOMES.filter(({ isDetail }) => !isDetail).sort(
@@ -32,7 +31,7 @@ function cellOf(run: Run, { name, type, max }: RunOutcome): string {
 export function Runs({ folder, graph, execution }: RunsPlace) {
   const client = useClient();
   const place = { folder, graph, execution };
-  const { value: runs, error } = useAnswer(
+  const { value: runs, error } = useRequest(
     (signal) => allRuns(client, place, signal),
     [client, folder, graph, execution],
   );
@@ -90,14 +89,4 @@ export function Runs({ folder, graph, execution }: RunsPlace) {
       </Scroll>
     </section>
   );
-}
-
-async function allRuns(
-  client: SimulationClient,
-  place: RunsPlace,
-  signal: AbortSignal,
-): Promise<Run[]> {
-  const runs: Run[] = [];
-  for await (const page of runPages(client, place, signal)) runs.push(...page);
-  return runs;
 }

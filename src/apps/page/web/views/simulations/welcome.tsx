@@ -4,7 +4,7 @@ import { useClient } from '../../calls/client.ts';
 import { useServer } from '../../calls/server.ts';
 import { startAndSee } from '../../calls/starting.ts';
 import { storedToken, tokenHeaders } from '../../calls/token.ts';
-import { errorText, useAnswer } from '../../calls/use-request.ts';
+import { errorText, useRequest } from '../../calls/use-request.ts';
 import { count } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { placeLink } from '../../place.ts';
@@ -62,7 +62,7 @@ function Playable({ example, isLocked }: { example: Example; isLocked: boolean }
   const [isStarting, setStarting] = useState(false);
   const { name, title, summary, nodes, edges, simulations } = example;
   // Without a token there is no picture, but the example can still be read about.
-  const { value: drawn } = useAnswer(
+  const { value: drawn } = useRequest(
     (signal) =>
       isLocked
         ? Promise.resolve(null)

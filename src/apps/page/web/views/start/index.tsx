@@ -2,20 +2,18 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useClient } from '../../calls/client.ts';
 import { useServer } from '../../calls/server.ts';
 import { useSimulations } from '../../calls/simulations.ts';
-import { useAnswer } from '../../calls/use-request.ts';
+import { useRequest } from '../../calls/use-request.ts';
 import { giveFiles } from '../../files.ts';
 import { counted } from '../../format.ts';
 import { Name } from '../../name.tsx';
-import type { PageView } from '../../place.ts';
-import { goTo } from '../../place.ts';
+import { goTo, type PageView } from '../../place.ts';
 import { type Form, formLink, parseForm } from './form.ts';
 import { FormView } from './form-view.tsx';
 import { FileButton } from './graph/graph-field.tsx';
 import { graphOptions, graphOrFirst } from './graph/graph-options.ts';
 import { FIRST_ALGORITHMS } from './intents.ts';
 import { PlayFiles } from './play-files.tsx';
-import type { Given } from './use-contents.ts';
-import { useContents } from './use-contents.ts';
+import { type Given, useContents } from './use-contents.ts';
 
 import './start.css';
 
@@ -23,7 +21,7 @@ import './start.css';
 const Start: PageView = ({ params }) => {
   const client = useClient();
   const { value: server } = useServer();
-  const { value: strategies, error } = useAnswer(
+  const { value: strategies, error } = useRequest(
     (signal) => client.listStrategies({}, { signal }),
     [client],
   );

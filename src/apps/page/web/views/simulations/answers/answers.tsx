@@ -5,11 +5,11 @@ import { AnswerLine } from '../../../answer/answer-line.tsx';
 import { Ranking } from '../../../answer/ranking.tsx';
 import { useClient } from '../../../calls/client.ts';
 import { useHistory } from '../../../calls/history.ts';
-import { useAnswer } from '../../../calls/use-request.ts';
+import { useRequest } from '../../../calls/use-request.ts';
 import { count } from '../../../format.ts';
 import { placeLink } from '../../../place.ts';
 import { Sketch } from '../../../sketch/index.tsx';
-import { parseChoice } from '../contestants.ts';
+import { parseSelected } from '../selection.ts';
 import { framesOf, MOST_FRAMES } from './frames.ts';
 import { conditionsOf, groupTitle, type SimulationGroup, withOf } from './groups.ts';
 
@@ -48,11 +48,11 @@ function LatestAnswer({
   const { members } = group;
   const client = useClient();
   const list = withOf(members);
-  const { value, error } = useAnswer(
-    (signal) => client.compareSimulations({ contestants: list.map(parseChoice) }, { signal }),
+  const { value, error } = useRequest(
+    (signal) => client.compareSimulations({ contestants: list.map(parseSelected) }, { signal }),
     [client, keyOf(group)],
   );
-  const graph = parseChoice(list[0]).graph;
+  const graph = parseSelected(list[0]).graph;
   const title = `${group.differ === 'faults' ? 'Faults' : 'Strategies'} on ${graph}`;
   const all = value?.contestants ?? [];
   const filmed = group.differ === 'faults' ? all.at(-1) : all.find(({ place }) => place === 1);
@@ -72,13 +72,13 @@ function LatestAnswer({
         )}
         {/* An empty chart of the same height keeps what is below in its place. */}
         <div class="ranked" style={{ minHeight: `${2.1 * members.length + 1.5}rem` }}>
-          {value !== undefined && <Ranking contestants={all} label={title} />}
+          {value !== undefined && <Ranking executions={all} label={title} />}
         </div>
         <p>
           <a href={placeLink('compare', { with: list })}>Compare run by run</a>
         </p>
       </div>
-      {isLarge && <Film contestant={filmed} />}
+      {isLarge && <Film compared={filmed} />}
     </section>
   );
 }
@@ -91,11 +91,11 @@ function keyOf({ members }: SimulationGroup): string {
 const MOST_NODES = 1500;
 
 /** The first run of a strategy in a few pictures, each of which links to its round. */
-function Film({ contestant }: { contestant: Compared | undefined }) {
+function Film({ compared }: { compared: Compared | undefined }) {
   const client = useClient();
-  const { folder = '', graph = '', execution = 1 } = contestant?.contestant ?? {};
-  const run = contestant?.runs[0] ?? 1;
-  const asked = useAnswer(
+  const { folder = '', graph = '', execution = 1 } = compared?.contestant ?? {};
+  const run = compared?.runs[0] ?? 1;
+  const asked = useRequest(
     async (signal) => {
       if (folder === '') return null;
       const { graphs } = await client.getSimulation({ folder }, { signal });
@@ -121,7 +121,7 @@ function Film({ contestant }: { contestant: Compared | undefined }) {
     return null;
   }
   return (
-    <ol class="film" aria-label={`Run ${run} with ${contestant?.algorithm ?? ''}, round by round`}>
+    <ol class="film" aria-label={`Run ${run} with ${compared?.algorithm ?? ''}, round by round`}>
       {frames.length === 0
         ? Array.from({ length: MOST_FRAMES }, (_, index) => (
             <li key={index} class="empty" aria-hidden="true" />

@@ -1,6 +1,6 @@
 import type { Simulation } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { contestants, parseChoice } from '../contestants.ts';
 import { differences } from '../differences.ts';
+import { comparisonOf, MOST_COMPARED, parseSelected } from '../selection.ts';
 
 /** The fields of a simulation that groups depend on. */
 export type Grouped = Pick<
@@ -17,8 +17,6 @@ export interface SimulationGroup<T extends Grouped = Simulation> {
   readonly members: readonly T[];
 }
 
-/** The server's limit for one comparison. */
-export const MOST_COMPARED = 16;
 /** Fields that belong to strategies. */
 const OF_STRATEGIES = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor', 'parameters'];
 
@@ -95,7 +93,7 @@ export function conditionsOf(
 
 /** Returns the URL parameters that compare these simulations. All have the same graphs. */
 export function withOf(members: readonly Simulation[]): string[] {
-  const choices = members.map(({ folder }) => parseChoice(folder));
-  const found = contestants(choices, members);
+  const choices = members.map(({ folder }) => parseSelected(folder));
+  const found = comparisonOf(choices, members);
   return 'with' in found ? found.with : [];
 }

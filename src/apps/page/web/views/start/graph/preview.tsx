@@ -3,8 +3,7 @@ import { stringify } from 'yaml';
 import type { PreviewGraphResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { type SimulationClient, useClient } from '../../../calls/client.ts';
 import { tokenHeaders } from '../../../calls/token.ts';
-import type { RequestState } from '../../../calls/use-request.ts';
-import { useAnswer } from '../../../calls/use-request.ts';
+import { type RequestState, useRequest } from '../../../calls/use-request.ts';
 import { MAIN_MEASURES, measureText } from '../../../measures/words.ts';
 import { Sketch } from '../../../sketch/index.tsx';
 import { type GraphChoice, graphParam } from '../form.ts';
@@ -92,7 +91,7 @@ export function usePreview(
     return () => clearTimeout(timer);
   }, [key]);
   const files = useMemo(() => given.map(({ name, content }) => ({ name, content })), [given]);
-  const asked = useAnswer(
+  const asked = useRequest(
     (signal) =>
       graph === null || (graph.kind !== 'stored' && !mayRead)
         ? Promise.resolve(null)

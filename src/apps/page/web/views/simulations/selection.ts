@@ -1,7 +1,10 @@
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 
+/** The server's limit for one comparison. */
+export const MOST_COMPARED = 16;
+
 /** A selection for comparison: a simulation, or one of its executions on one graph. */
-export interface Choice {
+interface Selected {
   readonly folder: string;
   /** Empty: a graph that all selected simulations have. */
   readonly graph: string;
@@ -10,14 +13,14 @@ export interface Choice {
 }
 
 /** Parses "folder" or "folder/graph/execution". */
-export function parseChoice(text: string): Choice {
+export function parseSelected(text: string): Selected {
   const [folder, graph = '', execution = ''] = text.split('/');
   // A request has 32 bits for it.
   return { folder, graph, execution: /^[1-9]\d{0,8}$/.test(execution) ? Number(execution) : 1 };
 }
 
-/** Formats a choice for the URL, the inverse of parseChoice. */
-export function choiceParam({ folder, graph, execution }: Choice): string {
+/** Formats a selection for the URL, the inverse of parseSelected. */
+export function selectedParam({ folder, graph, execution }: Selected): string {
   return graph === '' ? folder : `${folder}/${graph}/${execution}`;
 }
 
@@ -25,8 +28,8 @@ export function choiceParam({ folder, graph, execution }: Choice): string {
  * Returns the URL parameters of the comparison, or the reason why the choices cannot be compared. Simulations without a
  * selected graph are compared on the first graph that all have.
  */
-export function contestants(
-  choices: readonly Choice[],
+export function comparisonOf(
+  choices: readonly Selected[],
   simulations: readonly Pick<Simulation, 'folder' | 'graphs'>[],
 ): { readonly with: string[] } | { readonly problem: string } {
   const folders = new Map(simulations.map((simulation) => [simulation.folder, simulation.graphs]));
@@ -40,5 +43,5 @@ export function contestants(
   const [first = [], ...others] = graphs;
   const shared = first.find((graph) => others.every((list) => list.includes(graph)));
   if (shared === undefined) return { problem: 'These simulations have no graph in common.' };
-  return { with: choices.map((choice) => choiceParam({ ...choice, graph: shared })) };
+  return { with: choices.map((choice) => selectedParam({ ...choice, graph: shared })) };
 }

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { choiceParam, contestants, parseChoice } from './contestants.ts';
+import { comparisonOf, parseSelected, selectedParam } from './selection.ts';
 
 const simulations = [
   { folder: 'a-1', graphs: ['karate', 'ring'] },
@@ -9,15 +9,15 @@ const simulations = [
 ];
 
 function compared(...texts: string[]) {
-  return contestants(texts.map(parseChoice), simulations);
+  return comparisonOf(texts.map(parseSelected), simulations);
 }
 
 test('parses a simulation, or one of its executions on a graph', () => {
   for (const text of ['a-1', 'a-1/karate/3', 'Ünd/x y/1']) {
-    assert.is(choiceParam(parseChoice(text)), text);
+    assert.is(selectedParam(parseSelected(text)), text);
   }
-  assert.equal(parseChoice('a/g/x'), { folder: 'a', graph: 'g', execution: 1 });
-  assert.equal(parseChoice('a/g/-4'), { folder: 'a', graph: 'g', execution: 1 });
+  assert.equal(parseSelected('a/g/x'), { folder: 'a', graph: 'g', execution: 1 });
+  assert.equal(parseSelected('a/g/-4'), { folder: 'a', graph: 'g', execution: 1 });
 });
 
 test('compares simulations on the first graph that all have', () => {

@@ -1,0 +1,99 @@
+import type { Compared } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import type { HistoryPlace } from '../../calls/history.ts';
+import { seriesStyle } from '../../charts/colors.ts';
+import { counted } from '../../format.ts';
+import { placeLink } from '../../place.ts';
+import { selectedParam } from '../simulations/selection.ts';
+import { labelsOf, runOf } from './words.ts';
+
+/** How the page shows an execution of a simulation on one graph. */
+export interface ShownExecution {
+  readonly compared: Compared;
+  /** Its name in the URL. */
+  readonly key: string;
+  /** Unique among the executions. */
+  readonly label: string;
+  readonly color: string;
+  readonly dashed: boolean;
+  /** The selected run. */
+  readonly place: HistoryPlace;
+  /** The last round of the selected run; null: the run is not finished. */
+  readonly last: number | null;
+  standing(round: number): Standing;
+  /** Returns a link to the run at that round. */
+  runLink(round: number): string;
+}
+
+/** Returns how to show each execution when the run of this number is selected. */
+export function shownOf(all: readonly Compared[], run: number): ShownExecution[] {
+  const labels = labelsOf(all);
+  return all.map((compared, index) => {
+    const { folder = '', graph = '', execution = 1 } = compared.contestant ?? {};
+    const ended = runOf(compared, run);
+    const place = { folder, graph, execution, run };
+    const standing = (round: number) =>
+      standingAt(round, ended?.last ?? null, ended?.converged ?? false);
+    return {
+      compared,
+      key: selectedParam({ folder, graph, execution }),
+      label: labels[index],
+      ...seriesStyle(index),
+      place,
+      last: ended?.last ?? null,
+      standing,
+      runLink: (round) =>
+        placeLink('run', {
+          simulation: folder,
+          graph,
+          execution,
+          run,
+          round: standing(round).round,
+        }),
+    };
+  });
+}
+
+/** Describes the state of all runs after a round, for screen readers. */
+export function standingsText(all: readonly ShownExecution[], round: number): string {
+  return all.map(({ label, standing }) => `${label}: ${standingText(standing(round))}`).join('; ');
+}
+
+/** The state of one run when all runs are shown after the same round. */
+interface Standing {
+  /** The round shown: at most the run's last. */
+  readonly round: number;
+  /** The run's last round; null: not known. */
+  readonly last: number | null;
+  /** Whether all nodes agreed at the end. */
+  readonly converged: boolean;
+}
+
+/** Returns the state of a run after a round; `last` and `converged` are those of Compared. */
+export function standingAt(round: number, last: number | null, converged: boolean): Standing {
+  return { round: last === null ? round : Math.min(round, last), last, converged };
+}
+
+/** Describes the state of a run. */
+export function standingText({ round, last, converged }: Standing): string {
+  if (last === null) return `round ${round}`;
+  if (round < last) return `round ${round}`;
+  return converged
+    ? `converged after ${counted(last, 'round')}`
+    : `not converged after ${counted(last, 'round')}`;
+}
+
+/** Returns the last round of the longest run; 0 if none is known. */
+export function longest(lasts: readonly (number | null)[]): number {
+  return lasts.reduce<number>((most, last) => Math.max(most, last ?? 0), 0);
+}
+
+/** Reads a whole number of a URL and clamps it; returns `otherwise` if the text is not a whole number. */
+export function numberIn(
+  text: string | null,
+  least: number,
+  most: number,
+  otherwise: number,
+): number {
+  if (text === null || !/^\d{1,9}$/.test(text)) return otherwise;
+  return Math.min(Math.max(Number(text), least), Math.max(least, most));
+}
