@@ -88,6 +88,11 @@ function valuesOf(lists: TwoRunLists, outcome: RunOutcome): [number[], number[]]
  */
 function pairsOf(one: Sample, other: Sample): TwoRunLists | null {
   if (one.seed === null || one.seed !== other.seed) return null;
+  // The usual case needs no lookup, which is slow with many runs.
+  const isAligned =
+    one.runs.length === other.runs.length &&
+    one.runs.every(({ run }, i) => run === other.runs[i].run);
+  if (isAligned) return one.runs.length < FEWEST_FOR_INTERVAL ? null : [one.runs, other.runs];
   const others = new Map(other.runs.map((run) => [run.run, run]));
   const both = one.runs.filter(({ run }) => others.has(run));
   return both.length < FEWEST_FOR_INTERVAL ? null : [both, both.map(({ run }) => others.get(run)!)];

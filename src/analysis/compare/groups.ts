@@ -63,7 +63,9 @@ function groupOf(samples: readonly Sample[], by: ComparedBy): SampleGroup {
   const comparisons = Math.max(1, samples.length - 1);
   const baselines = baselinesOf(samples, by);
   const members = samples.map((sample, index) => {
-    const values = sample.runs.flatMap((run) => outcomeIn(run, outcome) ?? []);
+    const values = sample.runs
+      .map((run) => outcomeIn(run, outcome))
+      .filter((value) => typeof value === 'number');
     const known = values.length / sample.runs.length;
     const baseline = baselines.find(({ seed }) => seed === sample.seed) ?? baselines.at(0) ?? null;
     return {

@@ -72,8 +72,8 @@ interface RumorSummary {
 export function summarize(runs: readonly SummarizedRun[]): RunsSummary {
   const means: Means = {};
   for (const outcome of SUMMARIZED) {
-    const values = runs.map((run) => outcomeIn(run, outcome));
-    if (!values.includes(undefined)) means[outcome.name] = meanOver(values, outcome);
+    if (runs.some((run) => outcomeIn(run, outcome) === undefined)) continue;
+    means[outcome.name] = meanOver(runs, outcome);
   }
   const {
     num_rounds,
@@ -141,10 +141,8 @@ export function outcomeIn(
   return run[name] === undefined ? summary?.implied?.(run) : run[name];
 }
 
-function meanOver(
-  values: readonly (number | null | undefined)[],
-  outcome: RunOutcome,
-): OutcomeMean {
+function meanOver(runs: readonly SummarizedRun[], outcome: RunOutcome): OutcomeMean {
+  const values = runs.map((run) => outcomeIn(run, outcome));
   const { summary, min = -Infinity, max = Infinity } = outcome;
   if (!values.every((value) => typeof value === 'number')) return { mean: null, interval: null };
   const interval = summary?.kind === 'mean' ? null : meanInterval(values);
