@@ -21,6 +21,5 @@ export {
   createShards,
   type NodeRange,
   type Shards,
-  type ShardsConfiguration,
 } from './rounds/shards/shards.ts';
 export { createSteps, type RoundExchanges, type Steps } from './rounds/steps.ts';

@@ -21,7 +21,6 @@ export type { Duration, FaultSettings, Outage, Partition, Selection } from './fa
 export { AGGREGATES, type Aggregate, finalValue, spread } from './node/aggregate.ts';
 export { createEnding } from './node/ending.ts';
 export { exchange, learn } from './node/exchange.ts';
-export type { Interest } from './node/interest.ts';
 export type { Message } from './node/message.ts';
 export {
   addParts,
@@ -41,6 +40,6 @@ export { RANDOM_START_MAXIMUM, type Start } from './node/start.ts';
 export { createChoice, pickAll, resetChoice } from './partners/choice.ts';
 export type { Learner } from './partners/learner.ts';
 export type { MemoryKind } from './partners/memory.ts';
-export { SCHEDULES, type Schedule } from './schedule/schedule.ts';
+export type { Schedule } from './schedule/schedule.ts';
 export { mostTicks } from './schedule/ticks.ts';
 export { createOrder, createTurns } from './schedule/turns.ts';

@@ -125,7 +125,7 @@ type WithParameters = Pick<StudySpec, (typeof FIELDS)[number] | 'parameters'>;
  *
  * @throws GossipError `input` if no algorithm has one of these parameters
  */
-export async function groupsOf(
+async function groupsOf(
   spec: StudySpec,
   file: string,
   strategies: Strategies,

@@ -63,7 +63,7 @@ export function useCheck(asked: Asked | null, token: string): Checked {
 }
 
 /** Converts an error of StartSimulations. */
-export function refused(error: unknown): Checked {
+function refused(error: unknown): Checked {
   const needsToken = error instanceof ConnectError && error.code === Code.Unauthenticated;
   return { ...NOT_CHECKED, problems: needsToken ? [] : problemsOf(error), needsToken };
 }
