@@ -19,7 +19,7 @@ import { timedTest, within } from '../../../cluster/transport/within.fixture.ts'
 import { createHost } from '../../../engine/index.ts';
 import { graphFromEdges } from '../../../graph/csr.ts';
 import type { HostConfiguration } from '../../../model/index.ts';
-import { createHistoryDecoder } from '../replay/index.ts';
+import { createHistoryDecoder } from '../replay/history-decoder.ts';
 import { hosts } from './hosts.ts';
 import { countingProxy } from './proxy.fixture.ts';
 

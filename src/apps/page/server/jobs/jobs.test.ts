@@ -6,7 +6,7 @@ import * as assert from 'uvu/assert';
 import { type Job, JobState, type Run } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createDirectoryStorage, parseRunsCsv } from '../../../../simulation/storage/index.ts';
 import { filesBelow, gossip } from '../../../cli/command.fixture.ts';
-import { createHistoryDecoder } from '../../replay/index.ts';
+import { createHistoryDecoder } from '../../replay/history-decoder.ts';
 import { reader } from '../stored/reading.fixture.ts';
 import {
   ended,

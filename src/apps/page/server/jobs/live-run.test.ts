@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createHistoryDecoder } from '../../replay/index.ts';
+import { createHistoryDecoder } from '../../replay/history-decoder.ts';
 import { type Cursor, createLiveRun, NOTHING_READ } from './live-run.ts';
 
 const NODES = 5000;

@@ -1,5 +1,6 @@
 import type { HistoryPart, Round } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { countBytes, createHistoryEncoder, type EncodedRun } from '../../replay/index.ts';
+import { countBytes } from '../../replay/affected.ts';
+import { createHistoryEncoder, type EncodedRun } from '../../replay/index.ts';
 
 /** A reader's position in the rounds of runs. */
 export interface Cursor {

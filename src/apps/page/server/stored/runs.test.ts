@@ -14,7 +14,7 @@ import {
   manifestKey,
   type Storage,
 } from '../../../../simulation/storage/index.ts';
-import { createHistoryDecoder } from '../../replay/index.ts';
+import { createHistoryDecoder } from '../../replay/history-decoder.ts';
 import { inResults, playInto, reader, refused } from './reading.fixture.ts';
 
 const PUBLISHED = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';

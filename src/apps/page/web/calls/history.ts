@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { createHistoryDecoder, type HistoryDecoder } from '../../replay/index.ts';
+import { createHistoryDecoder, type HistoryDecoder } from '../../replay/history-decoder.ts';
 import { type SimulationClient, useClient } from './client.ts';
 import { useConnection, whileShown } from './connection.ts';
 import { retrying } from './retrying.ts';

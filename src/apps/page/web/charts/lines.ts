@@ -1,4 +1,4 @@
-import type { RoundFigures } from '../../replay/index.ts';
+import type { RoundFigures } from '../../replay/history-decoder.ts';
 import { formatNumber, powersOfTen, ticks } from './axis.ts';
 import { csv } from './download.ts';
 import { type ChartPalette, label, line, type Picture, round, type SvgShape } from './svg.ts';

@@ -1,6 +1,6 @@
 import type { Coordinates } from 'sigma/types';
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { hasNode } from '../../replay/index.ts';
+import { hasNode } from '../../replay/affected.ts';
 import { type GraphTheme, rgb } from './colors.ts';
 
 /** More cut edges than this would cover the graph. The shapes of the nodes still show the partition. */

@@ -1,6 +1,6 @@
 import type Sigma from 'sigma';
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { hasNode } from '../../replay/index.ts';
+import { hasNode } from '../../replay/affected.ts';
 import { colorOf, type GraphTheme } from './colors.ts';
 import { drawCuts, listCuts } from './cuts.ts';
 import type { DiscLook } from './disc-program.ts';

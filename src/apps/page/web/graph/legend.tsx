@@ -1,6 +1,6 @@
 import { hex } from '../../../../simulation/pictures/colors.ts';
 import { shortNumber } from '../../../../simulation/pictures/film.ts';
-import type { Affected } from '../../replay/index.ts';
+import type { Affected } from '../../replay/affected.ts';
 import { valueShades } from './colors.ts';
 import { holdsText, type ValueRange } from './paint.ts';
 

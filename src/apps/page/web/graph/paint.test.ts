@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { RoundFigures } from '../../replay/index.ts';
+import type { RoundFigures } from '../../replay/history-decoder.ts';
 import { createPaint, JUST_NOW, markHolding, markNews, paintOf } from './paint.ts';
 
 test('clamps shades to the scale', () => {

@@ -1,6 +1,7 @@
 import { Aggregate } from '../../../../base/gen/gossip/v1/host_pb.ts';
 import { shortNumber } from '../../../../simulation/pictures/film.ts';
-import type { Affected, HistoryDecoder } from '../../replay/index.ts';
+import type { Affected } from '../../replay/affected.ts';
+import type { HistoryDecoder } from '../../replay/history-decoder.ts';
 
 /** The colors of a graph's nodes. A new object is drawn, even if it has the same arrays as the previous one. */
 export interface Paint {

@@ -1,4 +1,4 @@
-import type { RoundFigures } from '../../../replay/index.ts';
+import type { RoundFigures } from '../../../replay/history-decoder.ts';
 import { byRound } from '../../charts/lines.ts';
 
 /** The figures that can be drawn by round. */

@@ -1,6 +1,6 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
-import type { RoundFigures } from '../../../replay/index.ts';
+import type { RoundFigures } from '../../../replay/history-decoder.ts';
 import type { KnownHistory } from '../../calls/history.ts';
 import { useCall } from '../../calls/use-request.ts';
 import { type CameraLink, createCameraLink } from '../../graph/camera.ts';

@@ -4,7 +4,7 @@ import type {
   Compared,
   HistoryBeginning,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import type { RoundFigures } from '../../../replay/index.ts';
+import type { RoundFigures } from '../../../replay/history-decoder.ts';
 import { formatNumber } from '../../charts/axis.ts';
 import type { DistributionRow } from '../../charts/distribution.ts';
 import { count, counted } from '../../format.ts';

@@ -2,7 +2,7 @@ import './hosts.css';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
 import type { GraphPicture } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import type { HistoryDecoder } from '../../../replay/index.ts';
+import type { HistoryDecoder } from '../../../replay/history-decoder.ts';
 import { useClient } from '../../calls/client.ts';
 import { useConnection } from '../../calls/connection.ts';
 import { StreamEnded } from '../../calls/retrying.ts';

@@ -6,7 +6,7 @@ import {
   createHistoryDecoder,
   type HistoryDecoder,
   type RoundFigures,
-} from '../../../replay/index.ts';
+} from '../../../replay/history-decoder.ts';
 
 /** The state received so far from a WatchHosts stream. */
 export interface HostsState {

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { GraphPicture, Job, Run } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { createHistoryDecoder } from '../../../replay/index.ts';
+import { createHistoryDecoder } from '../../../replay/history-decoder.ts';
 import { useClient } from '../../calls/client.ts';
 import { emptyHistory, type KnownHistory } from '../../calls/history.ts';
 import { StreamEnded } from '../../calls/retrying.ts';

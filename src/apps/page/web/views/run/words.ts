@@ -1,5 +1,5 @@
 import { Fate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
-import { type Affected, countNodes, hasNode } from '../../../replay/index.ts';
+import { type Affected, countNodes, hasNode } from '../../../replay/affected.ts';
 import { formatNumber } from '../../charts/axis.ts';
 import { count } from '../../format.ts';
 import type { Position } from './run-params.ts';

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks';
-import type { RoundFigures } from '../../../../replay/index.ts';
+import type { RoundFigures } from '../../../../replay/history-decoder.ts';
 import { LineChart } from '../../../charts/line-chart.tsx';
 import { byRound } from '../../../charts/lines.ts';
 

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { Affected } from '../../../../replay/index.ts';
+import type { Affected } from '../../../../replay/affected.ts';
 import type { HistoryPlace } from '../../../calls/history.ts';
 import { useCall } from '../../../calls/use-request.ts';
 import { formatNumber } from '../../../charts/axis.ts';

@@ -1,6 +1,7 @@
 import { useMemo, useRef } from 'preact/hooks';
 import { Aggregate } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
-import { type HistoryDecoder, hasNode } from '../../../../replay/index.ts';
+import { hasNode } from '../../../../replay/affected.ts';
+import type { HistoryDecoder } from '../../../../replay/history-decoder.ts';
 import type { KnownHistory } from '../../../calls/history.ts';
 import {
   createPaint,

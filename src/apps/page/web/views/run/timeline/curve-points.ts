@@ -1,4 +1,4 @@
-import type { HistoryDecoder } from '../../../../replay/index.ts';
+import type { HistoryDecoder } from '../../../../replay/history-decoder.ts';
 import type { Exchanges } from '../playback/exchanges.ts';
 
 /** The progress of a run, 0..1, at a time in rounds. */

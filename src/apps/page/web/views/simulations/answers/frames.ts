@@ -1,4 +1,4 @@
-import type { HistoryDecoder } from '../../../../replay/index.ts';
+import type { HistoryDecoder } from '../../../../replay/history-decoder.ts';
 import { HEARD, NEWS, UNHEARD } from '../../../sketch/sketch.ts';
 
 /** Number of pictures: two rows of four. */
