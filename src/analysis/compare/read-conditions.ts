@@ -45,6 +45,14 @@ const OTHERS = settingsWhere(({ role }) => role === 'condition').filter(
   ([name]) => !WORDED.includes(name),
 );
 
+/** Returns the conditions of a spec that need no words of their own, as texts by readable name. */
+export function otherConditions(spec: Manifest['spec']): Record<string, string> {
+  const given = OTHERS.filter(([name]) => spec[name] !== undefined);
+  return Object.fromEntries(
+    given.map(([name, setting]) => [wordsOf(name, ' '), settingText(setting, spec[name])]),
+  );
+}
+
 function read({ spec, schedule, seed, rules, graph, start }: Played): Conditions {
   const { aggregate, tolerance, redraw } = spec;
   const { sources = 1, clock } = spec;
@@ -60,12 +68,7 @@ function read({ spec, schedule, seed, rules, graph, start }: Played): Conditions
       start: `${start}${start === 'source' ? ` ${which}` : ''}${isDrawn && redraw === 'run' ? ' each run' : ''}`,
       ...(spec.faults !== undefined && { faults: describeFields(spec.faults) }),
       ...((spec.faults ?? spec.until ?? spec.interest) !== undefined && { end: describeEnd(spec) }),
-      ...Object.fromEntries(
-        OTHERS.filter(([name]) => spec[name] !== undefined).map(([name, setting]) => [
-          wordsOf(name, ' '),
-          settingText(setting, spec[name]),
-        ]),
-      ),
+      ...otherConditions(spec),
       // Another seed draws other start values, which alone can make runs slower or faster.
       ...(isDrawn && redraw === 'graph' && { 'seed of the start': String(seed) }),
       rules: String(rules),

@@ -15,6 +15,7 @@ import type { BehaviorTexts } from './behavior-texts.ts';
 import { comparisonsOver, seriesOf } from './compared-series.ts';
 import { ratioOverGraphs } from './contrast.ts';
 import { baselineOf, type GroupMember, groupSamples } from './groups.ts';
+import { otherConditions } from './read-conditions.ts';
 import { type ComparedRun, samplesPlayed } from './samples.ts';
 import { type RunsSummary, summarize } from './summarize.ts';
 
@@ -38,6 +39,8 @@ export interface SummaryRow extends Omit<RunsSummary, 'lowerBound'>, StartTexts 
   readonly aggregate: string;
   /** Simulated faults, such as "loss 0.05"; "none" without any. */
   readonly faults: string;
+  /** The other conditions that the simulation sets, by readable name; absent: none. */
+  readonly conditions?: Readonly<Record<string, string>>;
   /** Faults that began after some runs had ended. */
   readonly lateFaults: readonly LateFault[];
   readonly seed: number;
@@ -115,6 +118,7 @@ function rowOf(
 ): SummaryRow {
   const { parameters, behavior, runs } = sample;
   const { source, start } = plan.graphs[graph];
+  const conditions = otherConditions(plan.spec);
   return {
     ...summary,
     ...beginningOf(start, plan.spec.redraw),
@@ -129,6 +133,7 @@ function rowOf(
     clock: String(plan.spec.clock?.rate ?? 1),
     aggregate: plan.aggregate,
     faults: plan.spec.faults === undefined ? 'none' : describeFields(plan.spec.faults),
+    ...(Object.keys(conditions).length > 0 && { conditions }),
     lateFaults: lateFaultsOf(plan.spec.faults, runs),
     seed: plan.seed,
     end: describeEnd(plan.spec),

@@ -79,7 +79,7 @@ function speedUps(
   }
   if (!compared.every(hasRatio)) {
     texts.push(
-      `No speed-up (-): ${baseline} has no runs with the same random draws, some runs did not converge, or nodes can lose interest.`,
+      `No speed-up (-): ${baseline} has no runs under the same conditions, some runs did not converge, or nodes can lose interest.`,
     );
   }
   return texts;

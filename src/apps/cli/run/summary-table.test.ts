@@ -43,6 +43,17 @@ test('explains the columns, the schedule and the intervals below the table', () 
     }
   }));
 
+test('shows a further condition as a column, or below the table if all rows share it', () =>
+  inFolder({}, async (folder) => {
+    const [row] = JSON.parse(await said(folder, KARATE, '--format', 'json')).rows;
+    const delayed = { ...row, conditions: { delay: '2' } };
+    assert.match(
+      summaryTable([row, delayed], 'default'),
+      /delay +runs.*\n.*\n.* default +30 .*\n.* 2 +30 /,
+    );
+    assert.match(summaryTable([delayed], 'default'), 'start random; delay 2.');
+  }));
+
 test('prints no interval for fewer than 5 repetitions, and says why', () =>
   inFolder({}, async (folder) => {
     const out = await said(folder, KARATE, '--repetitions', '4', '--start', 'source');

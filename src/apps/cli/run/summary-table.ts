@@ -94,11 +94,20 @@ function tableOf(
 ): { readonly table: string; readonly shared: readonly string[] } {
   const isShown = ({ head, cell }: Column) =>
     always.includes(head) || new Set(rows.map(cell)).size > 1;
-  const identity = IDENTITY.filter(isShown);
+  const conditions = new Set(rows.flatMap((row) => Object.keys(row.conditions ?? {})));
+  const all = IDENTITY.toSpliced(
+    -1,
+    0,
+    ...[...conditions].map(
+      (head): Column => ({ head, cell: (row) => row.conditions?.[head] ?? 'default' }),
+    ),
+  );
+  const identity = all.filter(isShown);
   const names = new Set(rows.map((row) => identity.map(({ cell }) => cell(row)).join('\n')));
   const columns = [...(names.size < rows.length ? [SIMULATION] : []), ...identity, ...numbers];
   const isUsual = ({ usual, cell }: Column) => rows.every((row) => cell(row) === usual);
-  const shared = IDENTITY.filter((column) => !isShown(column) && !isUsual(column))
+  const shared = all
+    .filter((column) => !isShown(column) && !isUsual(column))
     .map(({ head, cell }) => `${head} ${cell(rows[0])}`)
     .join('; ');
   return {
