@@ -1,6 +1,6 @@
 import type { Key } from '../base/random/index.ts';
 import type { HostConfiguration } from '../model/configuration.ts';
-import type { Damage } from '../model/faults/balance.ts';
+import type { Damage } from '../model/faults/sum-balance.ts';
 import type { Played, Progress } from '../model/node/progress.ts';
 import { createTurns } from '../model/schedule/turns.ts';
 import { createEngine, type Engine } from './rounds/engine.ts';

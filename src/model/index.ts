@@ -9,8 +9,6 @@
  * and setup.ts is the same as data, for threads, other processes and exported pages.
  */
 export type { HostConfiguration, Until } from './configuration.ts';
-export type { Damage } from './faults/balance.ts';
-export { hasBalance } from './faults/balance.ts';
 export {
   createFaults,
   type Fate,
@@ -18,6 +16,8 @@ export {
   type RoundFaults,
 } from './faults/faults.ts';
 export type { Duration, FaultSettings, Outage, Partition, Selection } from './faults/settings.ts';
+export type { Damage } from './faults/sum-balance.ts';
+export { hasBalance } from './faults/sum-balance.ts';
 export { AGGREGATES, type Aggregate, finalValue, spread } from './node/aggregate.ts';
 export { createEnding } from './node/ending.ts';
 export { exchange, learn } from './node/exchange.ts';

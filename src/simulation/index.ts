@@ -14,6 +14,7 @@ export { type RecordedExecution, recordedExecution } from './record/recorded-exe
 export { createRecorder, readRow } from './record/recorder.ts';
 export { runsCsvOf } from './record/rows.ts';
 export { graphText, readCode } from './record/sources.ts';
+export { setupOf } from './run/interruptible-setup.ts';
 export { announceBetweenness, createMeasurer, type Measurer } from './run/measures.ts';
 export { tryRounds } from './run/pilot-run.ts';
 export { type OnRound, playRun } from './run/players/play-run.ts';
@@ -30,5 +31,4 @@ export {
   playRows,
   runSimulations,
 } from './run/run.ts';
-export { setupOf } from './run/run-setup.ts';
 export { drawerOf } from './run/tasks.ts';

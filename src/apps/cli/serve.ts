@@ -16,8 +16,8 @@ import {
 } from './flags/code-folders.ts';
 import { DEFAULT_RESULTS, formatExamples, integerFlag, listFlag } from './flags/flags.ts';
 import { credentialsOf, guardToken, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
-import { openPatiently } from './patient-storage.ts';
 import { runInterruptible } from './results/location.ts';
+import { openPatiently } from './retrying-storage.ts';
 import { exitCodeOf } from './terminal/interruption.ts';
 import { notice } from './terminal/print.ts';
 

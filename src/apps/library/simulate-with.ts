@@ -17,7 +17,7 @@ import type { CommonOutcomeCells } from '../../simulation/record/outcomes.ts';
 import { outcomesOf, playedAlgorithm, recordOf } from '../../simulation/record/record-of.ts';
 import { definedScores, estimateNotice, measureNodes } from '../../simulation/run/node-measures.ts';
 import { playRun } from '../../simulation/run/players/play-run.ts';
-import { setupBy } from '../../simulation/run/setup-by.ts';
+import { createRunSetup } from '../../simulation/run/run-setup.ts';
 import { rowOfRecord } from '../../simulation/storage/run-record.ts';
 import { checkOptions, FIELDS, refuseName } from './check-options.ts';
 import type { SimulateOptions } from './options.ts';
@@ -107,7 +107,7 @@ async function play(plan: SimulationPlan, settings: PlaySettings): Promise<void>
   const graph = plan.graphs[0].source.name;
   const host = createHost();
   for (const [index, parameters] of plan.executions.entries()) {
-    const setup = await setupBy(plan, manifest, 0, index, settings, false, (work) => work());
+    const setup = await createRunSetup(plan, manifest, 0, index, settings, false, (work) => work());
     await host.configure(setup.host);
     settings.onSetup(setup.host, setup.run.maxRounds);
     const execution = index + 1;

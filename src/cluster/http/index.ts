@@ -1,4 +1,4 @@
-export { firstHealth } from './first-health.ts';
+export { firstHealth } from './early-health-check.ts';
 export { type AdmittedHandler, createGate, type GateRules, showsToken } from './gate/gate.ts';
 export { createNameCheck, isLocal, type NameSettings } from './gate/names.ts';
 export type { HttpHandler } from './handler.ts';

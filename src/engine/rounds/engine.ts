@@ -1,8 +1,8 @@
 import { reverseEdges } from '../../graph/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
-import { type Damage, damageOf } from '../../model/faults/balance.ts';
 import { createFaults, type RoundFaults } from '../../model/faults/faults.ts';
 import { createLosses, type Losses } from '../../model/faults/message-loss.ts';
+import { type Damage, damageOf } from '../../model/faults/sum-balance.ts';
 import { type Behavior, createBehavior } from '../../model/node/behavior.ts';
 import { createEnding } from '../../model/node/ending.ts';
 import {

@@ -1,7 +1,7 @@
-import { keyOf, Purpose, word } from '../../base/random/index.ts';
+import { keyOf, Purpose } from '../../base/random/index.ts';
 import type { HostConfiguration } from '../configuration.ts';
 import { hasReplies, PLAIN } from '../node/settings.ts';
-import { createLosses } from './message-loss.ts';
+import { createLosses, isLost } from './message-loss.ts';
 import { createOutage, select } from './outages.ts';
 
 /** What happens to the messages of an exchange. A reply can only be lost if the partner sends one. */
@@ -76,7 +76,7 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
       }
     },
     ofRound(round) {
-      const { k0, k1 } = losses.keyOf(round);
+      const key = losses.keyOf(round);
       const down = new Uint8Array(nodeCount);
       const restarted = new Uint8Array(nodeCount);
       goTo(round);
@@ -93,18 +93,18 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
         cuts.some(({ side, isOneWay }) =>
           isOneWay ? side[sender] > side[receiver] : side[sender] !== side[receiver],
         );
-      const isLost = (place: number, message: number) =>
-        loss > 0 && word(k0, k1, place, message) < losses.limit;
       return {
         isDown: (node) => down[node] === 1,
         isRestarted: (node) => restarted[node] === 1,
         isCutOff: (node) => cuts.some(({ side }) => side[node] === 1),
         fateOf(place, initiator, partner) {
-          if (down[partner] === 1 || isCut(initiator, partner) || isLost(place, 0)) {
+          if (down[partner] === 1 || isCut(initiator, partner) || isLost(losses, key, place, 0)) {
             return 'request lost';
           }
           if (!canLoseReplies) return 'delivered';
-          return isCut(partner, initiator) || isLost(place, 1) ? 'reply lost' : 'delivered';
+          return isCut(partner, initiator) || isLost(losses, key, place, 1)
+            ? 'reply lost'
+            : 'delivered';
         },
       };
     },

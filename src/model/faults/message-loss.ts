@@ -1,4 +1,4 @@
-import { deriveKey, type Key, keyOf, Purpose } from '../../base/random/index.ts';
+import { deriveKey, type Key, keyOf, Purpose, word } from '../../base/random/index.ts';
 
 /** The draws for lost messages of a run. */
 export interface Losses {
@@ -26,4 +26,15 @@ export function createLosses(
     },
     keyOf: (round) => deriveKey([round], key),
   };
+}
+
+/**
+ * Draws whether a message is lost.
+ *
+ * @param key that of the round
+ * @param place the place of the exchange in the round
+ * @param message 0 for the request, 1 for the reply
+ */
+export function isLost({ limit }: Losses, key: Key, place: number, message: 0 | 1): boolean {
+  return limit > 0 && word(key.k0, key.k1, place, message) < limit;
 }

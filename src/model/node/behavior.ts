@@ -1,6 +1,6 @@
 import type { HostConfiguration } from '../configuration.ts';
-import { type Balance, createBalance, hasBalance } from '../faults/balance.ts';
 import type { RoundFaults } from '../faults/faults.ts';
+import { type Balance, createBalance, hasBalance } from '../faults/sum-balance.ts';
 import type { Choice } from '../partners/choice.ts';
 import { createPartners, type Partners } from '../partners/partners.ts';
 import { createCounters, type RoundCounters } from './counters.ts';

@@ -1,9 +1,9 @@
 export { type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 export { type Assignment, parseAssignment } from './assignment.ts';
-export { at } from './at.ts';
 export { claim, isSameSimulation, refuseOtherRules } from './claim-manifest.ts';
 export type { DeploymentSpec } from './deployment.ts';
 export { drawSeed } from './draw-seed.ts';
+export { at } from './error-place.ts';
 export {
   LARGEST_MANIFEST,
   type Manifest,

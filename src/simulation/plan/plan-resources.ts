@@ -1,8 +1,8 @@
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
-import { at } from './at.ts';
 import { drawSeed } from './draw-seed.ts';
+import { at } from './error-place.ts';
 import { type LabeledGraph, selectGraphs } from './graphs/select-graphs.ts';
 import {
   type Chosen,

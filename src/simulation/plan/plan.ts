@@ -23,7 +23,7 @@ import type { LoadedStrategy, Parameters, Strategies } from '../../model/strateg
 import { executions, typedParameters } from '../../model/strategies/parameters.ts';
 import { leftOut } from '../pictures/limits.ts';
 import { executionFolder, simulationFolder } from '../storage/layout.ts';
-import { at } from './at.ts';
+import { at } from './error-place.ts';
 import { graphError } from './graphs/graph-error.ts';
 import { attributesOf, namedAttributes, ratesOf } from './graphs/node-attributes.ts';
 import { oncePerSource } from './graphs/per-source.ts';

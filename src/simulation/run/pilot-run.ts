@@ -8,9 +8,9 @@ import {
   sizesOf,
 } from '../estimate/index.ts';
 import type { SimulationPlan } from '../plan/index.ts';
+import { setupOf } from './interruptible-setup.ts';
 import type { Measurer } from './measures.ts';
 import { playRun } from './players/play-run.ts';
-import { setupOf } from './run-setup.ts';
 
 /** Maximum number of exchanges in all pilot runs: they take a second or less. */
 const MOST_EXCHANGES = 20_000_000;

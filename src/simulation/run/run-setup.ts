@@ -1,19 +1,70 @@
-import { withDefaultSignals } from '../../base/runtime/index.ts';
+import { shareGraph } from '../../graph/index.ts';
+import { createCodeOfPlan, loadSetup } from '../../model/setup.ts';
+import { learningOf } from '../../model/strategies/learning-of.ts';
+import { EQUAL, weigh } from '../../model/strategies/weights.ts';
+import { mostRounds } from '../pictures/limits.ts';
+import { at } from '../plan/error-place.ts';
 import type { Manifest, SimulationPlan } from '../plan/index.ts';
+import { plannedSetup } from '../plan/plan.ts';
 import type { RecordingSetup } from './players/recording-player.ts';
 import type { RunOptions } from './run-options.ts';
-import { setupBy } from './setup-by.ts';
+
+/** Runs work that may keep the thread busy for long, such as the code of a strategy. */
+export type DoWork = <T>(work: () => T) => T | Promise<T>;
 
 /**
- * Returns the setup for runs, as setupBy does. A signal stops the process while the strategy's code runs.
+ * Returns the setup for the runs of one execution on one graph (by their indices in the plan).
+ *
+ * @param share whether other threads will read the graph
+ * @param doWork calls the code of the strategy
  */
-export function setupOf(
+export async function createRunSetup(
   plan: SimulationPlan,
   manifest: Pick<Manifest, 'history'>,
-  graph: number,
-  execution: number,
+  graphIndex: number,
+  executionIndex: number,
   options: Pick<RunOptions, 'measurer' | 'notice'>,
   share: boolean,
+  doWork: DoWork,
 ): Promise<RecordingSetup> {
-  return setupBy(plan, manifest, graph, execution, options, share, withDefaultSignals);
+  const planned = plan.graphs[graphIndex];
+  const { source, attributes } = planned;
+  const { algorithm, aggregate, seed, spec, maxRounds } = plan;
+  const parameters = plan.executions[executionIndex];
+  const measures = await options.measurer.measure(planned, algorithm.strategy.measures, seed);
+  const data = { ...measures, attributes };
+  const learning = learningOf(source.graph, algorithm, parameters, data);
+  const { slots, fallbacks } =
+    learning !== null
+      ? EQUAL
+      : await at(algorithm.file, () =>
+          doWork(() => weigh(source.graph, algorithm.strategy, parameters, data)),
+        );
+  if (fallbacks > 0) {
+    options.notice(
+      `${plan.name} on ${source.name}: all weights are 0 at ${fallbacks} of ${source.graph.nodeCount} nodes, which pick uniformly`,
+    );
+  }
+  const graph = share ? shareGraph(source.graph) : source.graph;
+  const setup = plannedSetup(plan, planned);
+  const host = {
+    ...setup,
+    graph: { ...graph, labels: null },
+    weights: slots,
+    // Without memory, a parameter of this name is the strategy's own.
+    ...(algorithm.memory !== 'none' && {
+      priorPartnerFactor: Number(parameters.priorPartnerFactor),
+    }),
+    ...(learning !== null && { behavior: { ...setup.behavior!, learning } }),
+  };
+  return {
+    host: await loadSetup(host, createCodeOfPlan(plan)),
+    run: {
+      maxRounds,
+      history: manifest.history,
+      aggregate,
+      pictureRounds: spec.visualize ? mostRounds(graph) : 0,
+      numbers: graph.numbers,
+    },
+  };
 }

@@ -20,11 +20,11 @@ import { recordedExecution } from '../record/recorded-execution.ts';
 import { createTimings } from '../record/timings.ts';
 import { type RunRow, rowOfRecord } from '../storage/index.ts';
 import { createBackground } from './background.ts';
+import { setupOf } from './interruptible-setup.ts';
 import { createPlayer } from './players/player.ts';
 import { type RecordingPlayer, recordRounds } from './players/recording-player.ts';
 import { createThreadPlayer } from './players/thread-player.ts';
 import type { RunOptions } from './run-options.ts';
-import { setupOf } from './run-setup.ts';
 import { tasksOf } from './tasks.ts';
 
 /**

@@ -25,9 +25,9 @@ import {
 import { complete, writeAverage } from '../record/rows.ts';
 import { recordCode, recordGraph } from '../record/sources.ts';
 import type { RunRow, Storage } from '../storage/index.ts';
+import { setupOf } from './interruptible-setup.ts';
 import type { RecordingSetup } from './players/recording-player.ts';
 import type { RunOptions } from './run-options.ts';
-import { setupOf } from './run-setup.ts';
 
 /** Number of runs that are looked up at a time. */
 const LOOKUPS = 16;

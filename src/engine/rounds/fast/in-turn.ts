@@ -62,6 +62,7 @@ export function playLossy(
     pickAll(nodes.choice, turns, k0, k1);
     for (let turn = 0; turn < turns.count; turn++) {
       const place = exchanges + turn;
+      // The draws of isLost, without its branch.
       const isAsked = +(word(key.k0, key.k1, place, 0) >= limit);
       const isAnswered = isAsked & +(word(key.k0, key.k1, place, 1) >= limit);
       asked[turn] = isAsked;

@@ -1,0 +1,19 @@
+import { withDefaultSignals } from '../../base/runtime/index.ts';
+import type { Manifest, SimulationPlan } from '../plan/index.ts';
+import type { RecordingSetup } from './players/recording-player.ts';
+import type { RunOptions } from './run-options.ts';
+import { createRunSetup } from './run-setup.ts';
+
+/**
+ * Returns the setup for runs, as createRunSetup does. A signal stops the process while the strategy's code runs.
+ */
+export function setupOf(
+  plan: SimulationPlan,
+  manifest: Pick<Manifest, 'history'>,
+  graph: number,
+  execution: number,
+  options: Pick<RunOptions, 'measurer' | 'notice'>,
+  share: boolean,
+): Promise<RecordingSetup> {
+  return createRunSetup(plan, manifest, graph, execution, options, share, withDefaultSignals);
+}
