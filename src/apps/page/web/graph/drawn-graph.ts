@@ -211,7 +211,7 @@ function boxBelow({ x, y }: Places, { clientHeight }: HTMLElement, headroom: num
 }
 
 /** Converts a graph for sigma. Keys of nodes and edges are their numbers. */
-export function sigmaGraph(
+function sigmaGraph(
   { names, sources, targets, x, y }: GraphPicture,
   radii: Float32Array,
 ): Graph {
@@ -239,7 +239,7 @@ const MANY_EDGES = 600;
 const TOO_MANY_EDGES = 20_000;
 
 /** Returns sigma's settings for a graph of this size, without the theme's. */
-export function sigmaSettings(edges: number): Partial<Settings> {
+function sigmaSettings(edges: number): Partial<Settings> {
   return {
     allowInvalidContainer: true,
     defaultNodeType: 'disc',
@@ -257,7 +257,7 @@ export function sigmaSettings(edges: number): Partial<Settings> {
 }
 
 /** Returns sigma's settings for a theme. The more edges, the paler they are. */
-export function themeSettings(edges: number, { line }: GraphTheme): Partial<Settings> {
+function themeSettings(edges: number, { line }: GraphTheme): Partial<Settings> {
   const opacity = edges <= MANY_EDGES ? 0.8 : Math.max(0.03, 8 / Math.sqrt(edges));
   // Sigma blends premultiplied colors.
   const parts = line.map((part) => Math.round(part * opacity));
