@@ -11,7 +11,7 @@ import type { RunRow } from '../../../../simulation/storage/index.ts';
 import { runMessage } from '../stored/messages.ts';
 import { createLiveRun, NOTHING_READ } from './live-run.ts';
 import { createNotifier, type Notifier } from './notifier.ts';
-import { failureOf, type JobEnding, type PlayEvent, type PlayRequest } from './play.ts';
+import { failureOf, type JobEnding, type JobRequest, type PlayEvent } from './play.ts';
 import type { PreparedGraph, PreparedSimulation } from './prepare.ts';
 import { FOLLOWERS, UNTAKEN } from './rounds-shown.ts';
 
@@ -58,7 +58,7 @@ const ENDED: Readonly<Record<JobEnding['state'], JobState>> = {
  */
 export function createJob(
   prepared: PreparedSimulation,
-  request: Omit<PlayRequest, 'simulation' | 'seed' | 'graphs' | 'counters'>,
+  request: Omit<JobRequest, 'simulation' | 'seed' | 'graphs' | 'counters'>,
   { onChange, notice }: JobEvents,
 ): ServerJob {
   const id = randomUUID();
@@ -183,7 +183,7 @@ interface Playing {
 const CANCEL_TIMEOUT = 5000;
 
 /** Plays a simulation in a thread; `onEvent` receives all messages but the last. */
-function startPlaying(request: PlayRequest, onEvent: (event: PlayEvent) => void): Playing {
+function startPlaying(request: JobRequest, onEvent: (event: PlayEvent) => void): Playing {
   const { promise, resolve } = Promise.withResolvers<JobEnding>();
   let timer: NodeJS.Timeout | undefined;
   const thread = startThread('src/apps/page/server/jobs/play.worker', request, (error) =>

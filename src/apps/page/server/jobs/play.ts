@@ -11,7 +11,7 @@ import { openStorageToWrite, type RunRow } from '../../../../simulation/storage/
 import { createRoundsShown, type ShownEvent } from './rounds-shown.ts';
 
 /** The input of a thread that plays a simulation. */
-export interface PlayRequest {
+export interface JobRequest {
   /** The arguments of openStorageToWrite: the results folder, and the environment. */
   readonly results: string;
   readonly environment: Readonly<Record<string, string | undefined>>;
@@ -56,14 +56,14 @@ type Post = (event: PlayEvent, transfer?: ArrayBuffer[]) => void;
 const ROWS_WAIT = 200;
 
 /** Plays a simulation like `gossip run`, one run after the other in this thread, and reports progress and result. */
-export async function play(request: PlayRequest, post: Post, signal: AbortSignal): Promise<void> {
+export async function play(request: JobRequest, post: Post, signal: AbortSignal): Promise<void> {
   const before = cpuSeconds();
   const ending = await playAll(request, post, signal);
   post({ kind: 'over', ...ending, cpuSeconds: cpuSeconds() - before });
 }
 
 async function playAll(
-  request: PlayRequest,
+  request: JobRequest,
   post: Post,
   signal: AbortSignal,
 ): Promise<Omit<JobEnding, 'cpuSeconds'>> {

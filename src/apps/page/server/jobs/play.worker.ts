@@ -1,12 +1,12 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import { type PlayRequest, play } from './play.ts';
+import { type JobRequest, play } from './play.ts';
 
 const port = parentPort!;
 const canceled = new AbortController();
 // The only message is the request to cancel.
 port.on('message', () => canceled.abort(new Error('canceled')));
 await play(
-  workerData as PlayRequest,
+  workerData as JobRequest,
   (event, transfer) => port.postMessage(event, transfer ?? []),
   canceled.signal,
 );

@@ -7,7 +7,7 @@ import './answer.css';
 /**
  * Ranks strategies from the fastest: a dot for the mean number of rounds, and a bar for its 95 % confidence interval.
  * Names link to the first run. It is a table instead of a figure of reports, since the first view shows it, and Observable
- * Plot would add 84 kB to its 143 kB.
+ * Plot would add 84 kB to its 142 kB.
  */
 export function Ranking({
   executions,

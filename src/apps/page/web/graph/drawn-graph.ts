@@ -211,10 +211,7 @@ function boxBelow({ x, y }: Places, { clientHeight }: HTMLElement, headroom: num
 }
 
 /** Converts a graph for sigma. Keys of nodes and edges are their numbers. */
-function sigmaGraph(
-  { names, sources, targets, x, y }: GraphPicture,
-  radii: Float32Array,
-): Graph {
+function sigmaGraph({ names, sources, targets, x, y }: GraphPicture, radii: Float32Array): Graph {
   const graph = new Graph({ type: 'undirected', allowSelfLoops: false });
   for (let node = 0; node < x.length; node++) {
     const data: DiscData & Record<string, unknown> = {
