@@ -11,7 +11,14 @@ import { fileURLToPath } from 'node:url';
 import { build, type Metafile, type Plugin } from 'esbuild';
 import { build as buildPage, type Rolldown } from 'vite';
 import manifest from './package.json' with { type: 'json' };
-import { buildLibrary, DEPRECATED, EXPORTS, errorsOfLibrary, OUTPUT } from './scripts/library.ts';
+import {
+  buildLibrary,
+  DEPRECATED,
+  EXPORTS,
+  errorsOfLibrary,
+  OUTPUT,
+  zodInParts,
+} from './scripts/library.ts';
 
 const BUNDLE = 'dist';
 /**
@@ -154,7 +161,7 @@ function bundle(entryPoints: string[], ...plugins: Plugin[]) {
     banner: {
       js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
     },
-    plugins: [builtinsWithoutGetters, dataInModules, ...plugins],
+    plugins: [builtinsWithoutGetters, dataInModules, zodInParts, ...plugins],
   });
 }
 

@@ -39,7 +39,7 @@ export const OUTPUT = {
 } as const satisfies BuildOptions;
 
 /** Imports zod so that esbuild leaves out unused parts. The object `z` holds all of them, such as messages in 40 languages. */
-const zodInParts: Plugin = {
+export const zodInParts: Plugin = {
   name: 'zod-in-parts',
   setup({ onLoad }) {
     onLoad({ filter: /[\\/]src[\\/].*\.ts$/ }, async ({ path }) => {

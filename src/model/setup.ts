@@ -76,7 +76,8 @@ export function parseSetup(
   given: unknown,
   nameOf = (path: readonly PropertyKey[]): string => path.join('.'),
 ): Setup {
-  const { data, error } = setup.safeParse(given);
+  // Compiling the schema would take longer than this one check, at the start of every host.
+  const { data, error } = setup.safeParse(given, { jitless: true });
   const [path, problem] =
     data === undefined ? [error.issues[0].path, error.issues[0].message] : (mismatchOf(data) ?? []);
   if (problem === undefined) return data!;
