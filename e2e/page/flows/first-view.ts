@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import type { Stage } from '../stage.ts';
 
 /** Maximum number of transferred bytes, with compression. */
-const MOST = 300_000;
+const MOST = 150_000;
 /** Maximum cumulative layout shift: half of what https://web.dev/articles/cls calls good. */
 const MOST_SHIFT = 0.05;
 
