@@ -34,7 +34,7 @@ function pickSlot(word: u32, node: u32, lane: u32, begin: u32, degree: u32, isWe
   return select(slot, load<u32>(alias + (slot << 2)), fraction < limit);
 }
 
-/** Does the same as pickByAlias in src/engine/draws. */
+/** Does the same as pickByAlias in src/model/partners/sampling.ts. */
 export function pickByAlias(unit: f64, begin: u32, degree: u32): u32 {
   const scaled = unit * <f64>degree;
   const column = <u32>scaled;

@@ -13,7 +13,7 @@ const LARGE_DEGREE: u32 = 64;
 const REJECTIONS: u32 = 4;
 
 /**
- * Does the same as pickByScan in src/engine/draws. It takes four weights at a time, since the processor cannot predict the end
+ * Does the same as pickByScan in src/model/partners/sampling.ts. It takes four weights at a time, since the processor cannot predict the end
  * of a loop over single ones. Up to three of them belong to later nodes, and their sums are too large to count.
  */
 @inline
@@ -50,7 +50,7 @@ function pickByScan(unit: f64, begin: u32, degree: u32): u32 {
   return begin + column;
 }
 
-/** Does the same as pickByRejection in src/engine/draws. */
+/** Does the same as pickByRejection in src/model/partners/sampling.ts. */
 function pickByRejection(node: u32, begin: u32, degree: u32): u32 {
   for (let attempt: u32 = 0; attempt < REJECTIONS; attempt++) {
     const slot = pickByAlias(drawUnit(node, 0, 2 * attempt), begin, degree);

@@ -33,7 +33,6 @@ export {
 } from './node/progress.ts';
 export type {
   BehaviorOrigin,
-  BehaviorSettings,
   LearningOrigin,
 } from './node/settings.ts';
 export { RANDOM_START_MAXIMUM, type Start } from './node/start.ts';

@@ -12,7 +12,7 @@ const PATIENCE = 300_000;
  * @param onTrouble called with the first error and its time, and with undefined once the storage is open
  * @throws GossipError as openStorage, but `failed` if the server stays unreachable; the signal's reason if it aborts
  */
-export async function openPatiently(
+export async function openWithRetries(
   where: string,
   {
     notice,

@@ -17,7 +17,7 @@ import {
 import { DEFAULT_RESULTS, formatExamples, integerFlag, listFlag } from './flags/flags.ts';
 import { credentialsOf, guardToken, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
 import { runInterruptible } from './results/location.ts';
-import { openPatiently } from './retrying-storage.ts';
+import { openWithRetries } from './retrying-storage.ts';
 import { exitCodeOf } from './terminal/interruption.ts';
 import { notice } from './terminal/print.ts';
 
@@ -109,7 +109,7 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
   guardToken({ token: token ?? '', addresses: [{ host }], credentials }, flags, notice);
   const identity = await hostsIdentity(flags);
   // The storage may start after this server, for example when a cluster restarts.
-  const place = await openResults(results, (name) => openPatiently(name, { notice, signal }));
+  const place = await openResults(results, (name) => openWithRetries(name, { notice, signal }));
   if (place.folder !== null) {
     throw inputError(
       `--results ${results} is the folder of one simulation: use ${place.storage.describe()}`,

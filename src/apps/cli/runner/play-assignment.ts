@@ -24,7 +24,7 @@ import { type Assignment, parseAssignment } from '../../../simulation/plan/index
 import type { CodeFlags } from '../flags/code-folders.ts';
 import { openNamedCode } from '../flags/named-code.ts';
 import { credentialsOf, guardToken, type TlsFlags } from '../flags/tls-flags.ts';
-import { openPatiently } from '../retrying-storage.ts';
+import { openWithRetries } from '../retrying-storage.ts';
 import { onSignals } from '../terminal/interruption.ts';
 import { createPodReport } from './pod-report.ts';
 import { traceRunner } from './trace.ts';
@@ -91,7 +91,7 @@ async function play(
   const graphs = await openGraphs();
   open.push(() => graphs.close());
   const notice = noticeOnce(log);
-  const storage = await openPatiently(assignment.results, {
+  const storage = await openWithRetries(assignment.results, {
     notice,
     onTrouble: (trouble) => progress.update({ trouble }),
     signal,
