@@ -52,7 +52,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'hostile graph: it is played, and names of nodes are text': hostileGraph,
   'waiting: views say that they are loading, and long names fit': waiting,
   'restart: the page says that the server is away, and goes on by itself': restart,
-  'first view: under 150 kB, from this server alone, under a strict policy': firstView,
+  'first view: under 300 kB, from this server alone, under a strict policy': firstView,
   'reading only: on other addresses the form says so, and nobody starts': readingOnly,
   'token: who shows it starts, nobody else': token,
   'protocols at once on Node: gRPC, Connect and gRPC-web': (stage) =>

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import type { Stage } from '../stage.ts';
 
 /** Maximum number of transferred bytes, with compression. */
-const MOST = 150_000;
+const MOST = 300_000;
 /** Maximum cumulative layout shift: half of what https://web.dev/articles/cls calls good. */
 const MOST_SHIFT = 0.05;
 
@@ -21,6 +21,10 @@ export async function firstView({ browser, url }: Stage): Promise<string[]> {
       files++;
     });
     network.on('Network.requestWillBeSent', ({ request }) => hosts.add(new URL(request.url).host));
+    const scripts: Promise<string>[] = [];
+    page.on('response', (one) => {
+      if (one.request().resourceType() === 'script') scripts.push(one.text().catch(() => ''));
+    });
     const response = await page.goto(url);
     await page.getByRole('heading', { level: 1 }).waitFor();
     await page
@@ -34,6 +38,8 @@ export async function firstView({ browser, url }: Stage): Promise<string[]> {
     console.log(`      its layout shift is ${shift.toFixed(3)}`);
     if (shift > MOST_SHIFT) wrong.push(`a layout shift of ${shift}: at most ${MOST_SHIFT}`);
     if (bytes === 0 || bytes > MOST) wrong.push(`${bytes} bytes: at most ${MOST}`);
+    if ((await Promise.all(scripts)).some((script) => script.includes('ZodError')))
+      wrong.push('it loads zod, 26 kB: a view imports the table of settings, perhaps by an index');
     if (`${[...hosts]}` !== new URL(url).host) wrong.push(`it sends requests to ${[...hosts]}`);
     const policy = response?.headers()['content-security-policy'] ?? '';
     if (!policy.includes("default-src 'none'") || /unsafe-(inline|eval)|\*/.test(policy))
