@@ -1,5 +1,6 @@
 import { inputError } from '../base/errors/index.ts';
 import { type BuiltGraph, buildFromEdges } from './csr.ts';
+import type { Graph } from './graph.ts';
 import { createPairList, type PairList } from './pair-list.ts';
 import { firstFrom } from './search.ts';
 
@@ -15,6 +16,15 @@ export interface GraphBuilder {
   addEdge(a: Label, b: Label): void;
   /** Builds the graph. The builder is empty afterwards. */
   build(): BuiltGraph;
+  /** Numbers the nodes, and returns the edges in the order in which they were added. The builder is empty afterwards. */
+  list(): NumberedEdges;
+}
+
+/** Nodes, and edges with their loops and repeats. */
+interface NumberedEdges {
+  readonly nodes: Pick<Graph, 'nodeCount' | 'numbers' | 'labels'>;
+  readonly sources: Uint32Array;
+  readonly targets: Uint32Array;
 }
 
 /** Replaces the second node if a node was added alone. */
@@ -34,7 +44,20 @@ export function createGraphBuilder(): GraphBuilder {
   let pairs = createPairList();
   let texts: Map<string, number> | null = null;
 
+  function list(): NumberedEdges {
+    const collected = pairs;
+    const labels = texts === null ? null : [...texts.keys()];
+    pairs = createPairList();
+    texts = null;
+    const { nodeCount, numbers, nodeOf } =
+      labels === null
+        ? orderNumbers(collected)
+        : { nodeCount: labels.length, numbers: null, nodeOf: (index: number) => index };
+    return { nodes: { nodeCount, numbers, labels }, ...edgesOf(collected, nodeOf) };
+  }
+
   return {
+    list,
     addNode(label) {
       if (texts === null) {
         const integer = integerOf(label);
@@ -53,11 +76,9 @@ export function createGraphBuilder(): GraphBuilder {
       pairs.push(indexOf(texts, String(a)), indexOf(texts, String(b)));
     },
     build() {
-      const collected = pairs;
-      const labels = texts === null ? null : [...texts.keys()];
-      pairs = createPairList();
-      texts = null;
-      return labels === null ? buildIntegers(collected) : buildTexts(collected, labels);
+      const { nodes, sources, targets } = list();
+      const built = buildFromEdges(nodes.nodeCount, sources, targets);
+      return { ...built, graph: { ...built.graph, ...nodes } };
     },
   };
 }
@@ -88,18 +109,7 @@ function toTexts(pairs: PairList): Map<string, number> {
   return texts;
 }
 
-function buildIntegers(pairs: PairList): BuiltGraph {
-  const { nodeCount, numbers, nodeOf } = orderNumbers(pairs);
-  const built = buildFrom(pairs, nodeCount, nodeOf);
-  return { ...built, graph: { ...built.graph, numbers } };
-}
-
-function buildTexts(pairs: PairList, labels: string[]): BuiltGraph {
-  const built = buildFrom(pairs, labels.length, (index) => index);
-  return { ...built, graph: { ...built.graph, labels } };
-}
-
-function buildFrom(pairs: PairList, nodeCount: number, nodeOf: (id: number) => number): BuiltGraph {
+function edgesOf(pairs: PairList, nodeOf: (id: number) => number): Omit<NumberedEdges, 'nodes'> {
   const sources = new Uint32Array(pairs.length);
   const targets = new Uint32Array(pairs.length);
   let edges = 0;
@@ -110,7 +120,7 @@ function buildFrom(pairs: PairList, nodeCount: number, nodeOf: (id: number) => n
       targets[edges++] = nodeOf(chunk[i + 1]);
     }
   }
-  return buildFromEdges(nodeCount, sources.subarray(0, edges), targets.subarray(0, edges));
+  return { sources: sources.subarray(0, edges), targets: targets.subarray(0, edges) };
 }
 
 /** The distinct ids of a file in ascending order, and the node of each. */

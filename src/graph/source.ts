@@ -1,4 +1,6 @@
+import type { Reading } from './formats/reading.ts';
 import type { Graph } from './graph.ts';
+import type { ListedEdges } from './listed-edges.ts';
 
 /** How a graph was generated, so that it can be generated again. The graph itself is defined by its edges. */
 export interface Origin {
@@ -43,14 +45,16 @@ export interface GraphSource {
   /** The community of each node, in the order of the nodes, as written ("0,0,1"). Missing if the file has none. */
   readonly communities?: string;
   /**
-   * Node attributes that may be communities, by name, then by node label. They are used only if a Simulation requests
-   * planted communities and `communities` is missing. They are not part of any hash.
+   * The attributes of nodes in the file, such as names and communities. If nodes are named by their labels, their ids
+   * are the attribute `id`. An empty text means no value. They are not part of any hash.
    */
   readonly attributes?: NodeAttributes;
   /** Numeric node attributes. Only those in `usedAttributes` are part of hashes and resources. */
   readonly numericAttributes?: NumericAttributes;
   /** The numeric node attributes that a Simulation uses, in alphabetical order; absent: none. */
   readonly usedAttributes?: readonly string[];
+  /** The edges with their numeric attributes, such as `weight`; absent if they have none. */
+  readonly listedEdges?: ListedEdges;
   /** How the graph was generated, if it was. */
   readonly origin?: Origin;
   /** The graphProperties as written. */
@@ -62,7 +66,11 @@ export interface GraphSource {
   readonly adjacencyText: string | null;
   /** The file that the source was read from, as the caller named it. */
   readonly file: string;
-  /** Warnings about removed or unused content, one sentence each. */
+  /** How the user asked to read the file; absent if all was found from its content. */
+  readonly reading?: Reading;
+  /** What was read: the format with its columns, and phrases such as "dropped 2 self-loops". */
+  readonly read?: { readonly format: string; readonly details: readonly string[] };
+  /** Warnings that the graph may differ from what the user means, one sentence each. */
   readonly warnings: readonly string[];
 }
 

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { alikeWarning } from './file-source.ts';
+import { alikeWarning } from './label.ts';
 
 test('warns about different labels that look the same', () => {
   const pairs = [

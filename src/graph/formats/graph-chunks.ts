@@ -6,6 +6,7 @@ import { readEdgeList } from './lists/edge-list.ts';
 import { readMatrixMarket } from './matrix-market.ts';
 import { readNodeLink } from './node-link.ts';
 import { readPajek } from './pajek.ts';
+import type { Reading } from './reading.ts';
 import { readGexf } from './xml/gexf.ts';
 import { readGraphml } from './xml/graphml.ts';
 
@@ -46,6 +47,7 @@ export function isGraphFile(path: string): boolean {
 export async function readGraphChunks(
   path: string,
   chunks: AsyncGenerator<Uint8Array>,
+  _reading: Reading = {},
 ): Promise<GraphSource> {
   const reader = readerFor(path);
   if (reader !== undefined) return reader(path, chunks);

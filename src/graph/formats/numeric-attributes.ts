@@ -1,5 +1,5 @@
 import { type Graph, labelOf } from '../graph.ts';
-import type { GraphSource, NumericAttributes } from '../source.ts';
+import type { GraphSource, NodeAttributes, NumericAttributes } from '../source.ts';
 import { useAttributes } from '../source.ts';
 
 /** Collects the node attributes in a file whose values are numbers. */
@@ -16,6 +16,23 @@ const NUMBER = /^\s*[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?\s*$/i;
 export function isNumeric(value: unknown): boolean {
   // `String` throws for an object with a field "toString".
   return typeof value !== 'object' && NUMBER.test(String(value)) && Number.isFinite(Number(value));
+}
+
+/** Returns the node attributes that are a number for some node of a graph. */
+export function numericAttributesOf(graph: Graph, attributes: NodeAttributes): NumericAttributes {
+  const found = new Map<string, Float64Array | string>();
+  for (const [name, texts] of attributes) {
+    if (!texts.values().some(isNumeric)) continue;
+    const values = new Float64Array(graph.nodeCount);
+    let node = 0;
+    for (; node < graph.nodeCount; node++) {
+      const text = texts.get(labelOf(graph, node));
+      if (!isNumeric(text)) break;
+      values[node] = Number(text);
+    }
+    found.set(name, node === graph.nodeCount ? values : labelOf(graph, node));
+  }
+  return found;
 }
 
 /** Creates a collector for one file. It keeps values only up to the first node that has no number, or several. */

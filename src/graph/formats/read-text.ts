@@ -15,12 +15,7 @@ export async function readText(
   let bytes = 0;
   for await (const chunk of chunks) {
     bytes += chunk.length;
-    if (bytes > most) {
-      throw inputError(
-        `files of this format can have at most ${most >> 20} MiB; convert a larger graph to an edge list`,
-        { place: file },
-      );
-    }
+    if (bytes > most) throw tooLarge(file, most);
     read.push(chunk);
   }
   try {
@@ -28,6 +23,14 @@ export async function readText(
   } catch (cause) {
     throw inputError('the file is not valid UTF-8; save the file as UTF-8', { place: file, cause });
   }
+}
+
+/** Creates the error for a file of more than `most` bytes. */
+export function tooLarge(file: string, most: number): GossipError {
+  return inputError(
+    `files of this format can have at most ${most >> 20} MiB; convert a larger graph to an edge list`,
+    { place: file },
+  );
 }
 
 /** A text file with its beginning already read. */

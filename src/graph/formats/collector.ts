@@ -1,0 +1,179 @@
+import { excerpt, inputError } from '../../base/errors/index.ts';
+import { createGraphBuilder, type Label } from '../builder.ts';
+import { buildFromEdges } from '../csr.ts';
+import type { ListedEdges } from '../listed-edges.ts';
+import type { GraphSource } from '../source.ts';
+import { findArcs } from './direction.ts';
+import { alikeWarning } from './label.ts';
+import { nameFromFile } from './name.ts';
+import { numericAttributesOf } from './numeric-attributes.ts';
+import type { Reading } from './reading.ts';
+
+/**
+ * Receives what a reader finds in a file, and makes a graph of it. Whatever holds for all formats happens here: loops,
+ * repeated edges, direction, weights and attributes.
+ */
+export interface Collector {
+  /** The name of the file, for messages. */
+  readonly file: string;
+  readonly reading: Reading;
+  node(label: Label): void;
+  /** Adds a value of a node. A node with several values of one attribute, as in a dynamic graph, has none. */
+  nodeAttribute(label: string, name: string, text: string): void;
+  /** Adds an edge, and its nodes if they are new. */
+  edge(source: Label, target: Label, isArc?: boolean): void;
+  /** Adds a number to the last edge. Attributes after the first 32 names are ignored. */
+  edgeAttribute(name: string, value: number): void;
+  /** Adds a sentence about something that may make the graph differ from what the user means. */
+  warn(sentence: string): void;
+  /**
+   * Builds the graph.
+   *
+   * @throws GossipError `input` if it is empty, or has no attribute that `reading.weight` names
+   */
+  finish(about: About): GraphSource;
+}
+
+/** What a reader says about a file. */
+export interface About {
+  /** The format and how it was read, such as "edge list, columns 2 and 3". */
+  readonly format: string;
+  /** The edge attribute with the weights, if the reader has chosen it. */
+  readonly weight?: string;
+  /** Whether the file does not say if its edges are directed. */
+  readonly mayBeArcs?: boolean;
+}
+
+/** Reads the uncompressed bytes of a file. Throws GossipError `input` with file and line. */
+export type Reader = (chunks: AsyncGenerator<Uint8Array>, into: Collector) => Promise<About>;
+
+/** Each takes 8 bytes per edge. */
+const MOST_EDGE_ATTRIBUTES = 32;
+/** Lines that may be arcs are checked for reverses if at least this share of them repeats an edge. */
+const REPEATS_OF_ARCS = 0.01;
+
+/** Creates a collector for one file. */
+export function createCollector(file: string, reading: Reading = {}): Collector {
+  const builder = createGraphBuilder();
+  const attributes = new Map<string, Map<string, string>>();
+  const numbers = new Map<string, Float64Array>();
+  const warnings: string[] = [];
+  let arcs: Uint8Array = new Uint8Array(0);
+  let count = 0;
+
+  const warn = (sentence: string): void => void warnings.push(`${file}: ${sentence}`);
+  return {
+    file,
+    reading,
+    warn,
+    node: builder.addNode,
+    nodeAttribute(label, name, text) {
+      const texts = attributes.get(name) ?? new Map<string, string>();
+      attributes.set(name, texts.set(label, texts.has(label) ? '' : text.trim()));
+    },
+    edge(source, target, isArc = false) {
+      builder.addEdge(source, target);
+      if (isArc) {
+        if (count >= arcs.length) arcs = resized(arcs, 2 * count + 16, 0);
+        arcs[count] = 1;
+      }
+      count++;
+    },
+    edgeAttribute(name, value) {
+      let values = numbers.get(name);
+      if (values === undefined && numbers.size === MOST_EDGE_ATTRIBUTES) return;
+      if (values === undefined || count > values.length) {
+        values = resized(values ?? new Float64Array(0), 2 * count, Number.NaN);
+        numbers.set(name, values);
+      }
+      values[count - 1] = value;
+    },
+    finish(about) {
+      const { nodes, sources, targets } = builder.list();
+      if (nodes.nodeCount === 0)
+        throw inputError('the graph is empty: it has no nodes and no edges', { place: file });
+      for (const [name, values] of numbers) numbers.set(name, resized(values, count, Number.NaN));
+      const weight = chooseWeight(file, numbers, count, about.weight ?? reading.weight);
+      let edges: ListedEdges = { sources, targets, attributes: numbers };
+      let built = buildFromEdges(nodes.nodeCount, sources, targets);
+
+      const isMutual = reading.direction === 'mutual';
+      const isDirected = arcs.length > 0;
+      const isAsked = reading.direction !== undefined;
+      if (about.mayBeArcs && (isMutual || built.doubles >= REPEATS_OF_ARCS * count))
+        arcs = new Uint8Array(count).fill(1);
+      const found = arcs.length > 0 ? findArcs(built.graph, edges, arcs) : null;
+      const oneWay = found?.oneWay ?? 0;
+      const pairs = built.graph.edgeCount - oneWay;
+      if (found !== null && isMutual && oneWay > 0) {
+        edges = found.mutual();
+        built = buildFromEdges(nodes.nodeCount, edges.sources, edges.targets);
+      } else if (!isAsked && oneWay > 0 && (isDirected || pairs > 0)) {
+        warn(
+          `${isDirected ? 'the graph is directed' : 'only some edges are listed in both directions, so the graph may be directed'}. Its arcs were read as edges, although ${oneWay} of ${oneWay + 2 * pairs} have no reverse; --direction mutual keeps only those that have one.`,
+        );
+      }
+
+      const graph = { ...built.graph, numbers: nodes.numbers, labels: nodes.labels };
+      const numericAttributes = numericAttributesOf(graph, attributes);
+      const details = [
+        isMutual && oneWay > 0 && `dropped ${counted(oneWay, 'arc')} without a reverse`,
+        !isMutual && isDirected && (isAsked || oneWay === 0) && 'arcs read as edges',
+        built.loops > 0 && `dropped ${counted(built.loops, 'self-loop')}`,
+        built.doubles > 0 && `merged ${counted(built.doubles, 'repeated edge')}`,
+        weight !== undefined && `weights from ${JSON.stringify(excerpt(weight))}`,
+      ].filter((detail) => detail !== false);
+      return {
+        name: nameFromFile(file),
+        labels: {},
+        graph,
+        graphType: 'undefined',
+        valueList: null,
+        ...(attributes.size > 0 && { attributes }),
+        ...(numericAttributes.size > 0 && { numericAttributes }),
+        ...(numbers.size > 0 && { listedEdges: edges }),
+        properties: {},
+        adjacencyText: null,
+        file,
+        ...(Object.keys(reading).length > 0 && { reading }),
+        read: { format: about.format, details },
+        warnings: [...warnings, ...alikeWarning(file, graph.labels)],
+      };
+    },
+  };
+}
+
+/** Gives the weights the name `weight`, and returns the name that they have in the file. */
+function chooseWeight(
+  file: string,
+  numbers: Map<string, Float64Array>,
+  edges: number,
+  asked: string | number | undefined,
+): string | undefined {
+  const names = [...numbers.keys()];
+  // Newman's GML files and d3 call the weight "value".
+  const name =
+    asked?.toString() ??
+    names.find((one) => /^weight$/i.test(one)) ??
+    names.find((one) => one === 'value');
+  if (name === undefined) return undefined;
+  const values = numbers.get(name) ?? (name === 'count' ? new Float64Array(edges).fill(1) : null);
+  if (values === null) {
+    throw inputError(
+      `--weight ${excerpt(name)}: the edges have no such number; choose from ${[...names, 'count'].map(excerpt).join(', ')}`,
+      { place: file },
+    );
+  }
+  numbers.set('weight', values);
+  return name;
+}
+
+function resized<T extends Uint8Array | Float64Array>(array: T, length: number, fill: number): T {
+  const copy = new (array.constructor as new (length: number) => T)(length);
+  copy.set(array.subarray(0, length) as never);
+  return copy.fill(fill, array.length) as T;
+}
+
+function counted(number: number, what: string): string {
+  return `${number} ${what}${number === 1 ? '' : 's'}`;
+}

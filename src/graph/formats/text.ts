@@ -1,0 +1,158 @@
+import { inputError } from '../../base/errors/index.ts';
+import type { Collector } from './collector.ts';
+import { joinBytes, tooLarge } from './read-text.ts';
+
+const LINE_FEED = 10;
+const CARRIAGE_RETURN = 13;
+const LONGEST_LINE = 1 << 28;
+/** Matches a character of several bytes in UTF-8, in a text with one character per byte. */
+const IN_UTF8 = /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}/;
+
+/** Where a text comes from, and who hears of its encoding. */
+type Origin = Pick<Collector, 'file' | 'warn'>;
+
+/**
+ * Reads the first items of a stream, and keeps them in the stream.
+ *
+ * @param length the items are read until they are longer than this together
+ */
+export async function peek<T extends { readonly length: number }>(
+  stream: AsyncGenerator<T>,
+  length: number,
+): Promise<{ first: T[]; isAll: boolean; stream: AsyncGenerator<T> }> {
+  const first: T[] = [];
+  let isAll = false;
+  for (let read = 0; read <= length && !isAll; ) {
+    const next = await stream.next();
+    if (next.done) isAll = true;
+    else read += first[first.push(next.value) - 1].length;
+  }
+  async function* again(): AsyncGenerator<T> {
+    yield* first;
+    yield* stream;
+  }
+  return { first, isAll, stream: again() };
+}
+
+/** Returns the encoding that a byte order mark names. Excel writes UTF-16 as "Unicode text". */
+export function markedEncoding([first, second]: Uint8Array): string {
+  if (first === 0xff && second === 0xfe) return 'utf-16le';
+  return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
+}
+
+/**
+ * Decodes a file in blocks of whole lines, without its byte order mark. A file that is neither UTF-8 nor UTF-16 is
+ * read as Windows-1252, with a warning.
+ *
+ * @throws GossipError `input` if it mixes encodings, or a line has more than 256 MiB
+ */
+export async function* textBlocks(
+  chunks: AsyncGenerator<Uint8Array>,
+  { file, warn }: Origin,
+): AsyncGenerator<string> {
+  const { first, stream } = await peek(chunks, 1);
+  const encoding = markedEncoding(joinBytes(first));
+  const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+  let found: 'UTF-8' | 'Windows-1252' | undefined;
+  let isFirst = true;
+  const bytes = encoding === 'utf-8' ? stream : toUtf8(file, stream, encoding);
+  for await (const block of lineBlocks(file, bytes)) {
+    const before = found;
+    let text: string;
+    try {
+      text = utf8.decode(block);
+      if (text.length < block.length) found = 'UTF-8';
+    } catch {
+      found = 'Windows-1252';
+      text = new TextDecoder(found).decode(block);
+      const word = /[^\s,;]{0,20}[^\0-\x7f][^\s,;]{0,20}/.exec(text)?.[0];
+      const byByte = block.reduce((all, byte) => all + String.fromCharCode(byte), '');
+      if (IN_UTF8.test(byByte) && !hasMoreLegacy(byByte)) throw mixedError(file);
+      if (before === undefined) {
+        warn(
+          `it is not UTF-8, and was read as Windows-1252. If ${JSON.stringify(word)} is spelled wrong, save it as UTF-8.`,
+        );
+      }
+    }
+    if (before !== undefined && before !== found) throw mixedError(file);
+    yield isFirst && text[0] === '\ufeff' ? text.slice(1) : text;
+    isFirst = false;
+  }
+}
+
+/** Two letters of Windows-1252 can be UTF-8 by chance, but not as often as one in ten. */
+function hasMoreLegacy(byByte: string): boolean {
+  const parts = byByte.split(IN_UTF8);
+  return parts.join('').replace(/[\0-\x7f]+/g, '').length > 10 * (parts.length - 1);
+}
+
+function mixedError(file: string): Error {
+  return inputError(
+    'some of its text is UTF-8 and some is not, so one name could become two nodes: save all of it as UTF-8',
+    { place: file },
+  );
+}
+
+/**
+ * Decodes a whole file as `textBlocks` does.
+ *
+ * @param most maximum number of characters
+ */
+export async function wholeText(
+  chunks: AsyncGenerator<Uint8Array>,
+  origin: Origin,
+  most: number,
+): Promise<string> {
+  let text = '';
+  for await (const block of textBlocks(chunks, origin)) {
+    if (text.length + block.length > most) throw tooLarge(origin.file, most);
+    text += block;
+  }
+  return text;
+}
+
+/** Splits bytes into blocks that end with a line: in LF, CRLF or CR. */
+async function* lineBlocks(
+  file: string,
+  chunks: AsyncIterable<Uint8Array>,
+): AsyncGenerator<Uint8Array> {
+  // The start of a line whose end has not arrived yet.
+  let begun: Uint8Array[] = [];
+  let length = 0;
+  for await (const chunk of chunks) {
+    // A CR in the last byte may be the first half of a CRLF.
+    const end =
+      1 + chunk.lastIndexOf(LINE_FEED) || 1 + chunk.subarray(0, -1).lastIndexOf(CARRIAGE_RETURN);
+    if (end > 0) {
+      yield joinBytes([...begun, chunk.subarray(0, end)]);
+      begun = [];
+      length = 0;
+    }
+    begun.push(chunk.subarray(end));
+    length += chunk.length - end;
+    if (length > LONGEST_LINE)
+      throw inputError(`a line is longer than ${LONGEST_LINE >> 20} MiB`, { place: file });
+  }
+  if (length > 0) yield joinBytes(begun);
+}
+
+async function* toUtf8(
+  file: string,
+  chunks: AsyncIterable<Uint8Array>,
+  encoding: string,
+): AsyncGenerator<Uint8Array> {
+  const decoder = new TextDecoder(encoding, { fatal: true });
+  const utf8 = new TextEncoder();
+  const decode = (chunk?: Uint8Array) => {
+    try {
+      return utf8.encode(decoder.decode(chunk, { stream: chunk !== undefined }));
+    } catch (cause) {
+      throw inputError(`the text is not valid ${encoding}; save the file as UTF-8`, {
+        place: file,
+        cause,
+      });
+    }
+  };
+  for await (const chunk of chunks) yield decode(chunk);
+  yield decode();
+}
