@@ -3,7 +3,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { settingOptions } from '../apps/cli/flags/setting-flags.ts';
 import { simulate } from '../apps/library/index.ts';
-import { namesWhere, SETTINGS, settingsWhere, simulationSpec, wordsOf } from './settings.ts';
+import { wordsOf } from '../base/errors/index.ts';
+import { namesWhere, SETTINGS, settingsWhere, simulationSpec } from './settings.ts';
 
 const RING = '0 1\n1 2\n2 3\n3 0';
 const rowOf = async (options) =>

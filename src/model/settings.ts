@@ -314,11 +314,6 @@ export function settingText(setting: Setting, value: unknown = setting.default):
   return setting.text?.(value as never) ?? describeValue(value ?? 'none');
 }
 
-/** Returns the words of a setting's name, joined by a separator: "fan-out". */
-export function wordsOf(name: string, separator: string): string {
-  return name.replace(/[A-Z]/g, (letter) => separator + letter.toLowerCase());
-}
-
 /** Returns the fields of a spec as text, such as "loss 0.05, crash (share 0.1, at 5)". Leaves out false and absent ones. */
 export function describeFields(fields: object): string {
   return Object.entries(fields)

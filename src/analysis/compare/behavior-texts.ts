@@ -1,4 +1,5 @@
-import { type SimulationSpec, settingsWhere, settingText, wordsOf } from '../../model/settings.ts';
+import { wordsOf } from '../../base/errors/index.ts';
+import { type SimulationSpec, settingsWhere, settingText } from '../../model/settings.ts';
 
 /** The settings that comparisons compare, such as the protocol, as texts by readable name. */
 export type BehaviorTexts = Readonly<Record<string, string>>;

@@ -1,10 +1,10 @@
+import { wordsOf } from '../../base/errors/index.ts';
 import type { Start } from '../../model/index.ts';
 import {
   describeFields,
   type SettingName,
   settingsWhere,
   settingText,
-  wordsOf,
 } from '../../model/settings.ts';
 import { type Manifest, rulesOf } from '../../simulation/plan/index.ts';
 import { describeEnd } from '../../simulation/plan/model/until-of.ts';

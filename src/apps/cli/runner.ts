@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { inputError } from '../../base/errors/index.ts';
+import { flagOf, inputError } from '../../base/errors/index.ts';
 import type { Identity } from '../../cluster/host/client/index.ts';
 import { openHosts, stopHosts } from '../../cluster/index.ts';
 import { parseAddress } from '../../cluster/transport/address.ts';
@@ -156,9 +156,7 @@ function onPublished(paths: readonly string[], flags: RunnerFlags): Promise<numb
       'there are no hosts to run on: use --hosts host:port,…, or set the environment of the published runner (SIMULATION, NODES …)',
     );
   }
-  const others = HOSTS_ONLY.filter((name) => flags[name] !== undefined).map(
-    (name) => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`,
-  );
+  const others = HOSTS_ONLY.filter((name) => flags[name] !== undefined).map(flagOf);
   const [wrong] = [...paths, ...simulationFlags({ ...flags, maxRounds: undefined }), ...others];
   if (wrong !== undefined) {
     throw inputError(

@@ -28,3 +28,13 @@ export function excerpt(text: string): string {
 export function shellWord(word: string): string {
   return /^[\w./,:=@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }
+
+/** Returns the words of a name in camel case, joined by a separator: "fan-out" for fanOut. */
+export function wordsOf(name: string, separator: string): string {
+  return name.replace(/[A-Z]/g, (letter) => separator + letter.toLowerCase());
+}
+
+/** Returns the flag of a field: "--fan-out" for fanOut. */
+export function flagOf(field: string): string {
+  return `--${wordsOf(field, '-')}`;
+}

@@ -1,4 +1,4 @@
-import { shellWord } from '../../base/errors/index.ts';
+import { shellWord, wordsOf } from '../../base/errors/index.ts';
 
 /** The formats of graph files. docs/files.md describes them. */
 export const INPUT_FORMATS = [
@@ -40,7 +40,7 @@ export function readingFlags(reading: Reading): string {
   return Object.entries(reading)
     .filter(([, value]) => value !== undefined)
     .map(([field, value]) => {
-      const flag = field.replace(/[A-Z]/g, (capital) => `-${capital.toLowerCase()}`);
+      const flag = wordsOf(field, '-');
       if (typeof value !== 'boolean') return `--${flag} ${shellWord(String(value))}`;
       return value ? `--${flag}` : `--no-${flag}`;
     })

@@ -1,4 +1,5 @@
-import { isInteger, settingsWhere, settingText, wordsOf } from '../../model/settings.ts';
+import { wordsOf } from '../../base/errors/index.ts';
+import { isInteger, settingsWhere, settingText } from '../../model/settings.ts';
 import type { Manifest } from '../plan/index.ts';
 import { type Cell, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { outcomesOf } from './record-of.ts';

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { inputError } from '../../../base/errors/index.ts';
+import { flagOf, inputError } from '../../../base/errors/index.ts';
 import type { DeploymentSpec } from '../../../simulation/plan/index.ts';
 import { createChoiceOption, integerFlag } from './flags.ts';
 
@@ -70,17 +70,13 @@ export function refuseElsewhere(
   const isThere = (flag: string) => Object.hasOwn(flags, flag) && given(flag);
   if (flags.on !== 'kubernetes') {
     const wrong = [...KUBERNETES_ONLY, ...more].find(isThere);
-    if (wrong !== undefined) throw inputError(`${writtenFlag(wrong)} requires --on kubernetes`);
+    if (wrong !== undefined) throw inputError(`${flagOf(wrong)} requires --on kubernetes`);
     return;
   }
   for (const [flag, why] of Object.entries(REFUSED)) {
     if (isThere(flag))
-      throw inputError(`${writtenFlag(flag)} cannot be combined with --on kubernetes: ${why}`);
+      throw inputError(`${flagOf(flag)} cannot be combined with --on kubernetes: ${why}`);
   }
-}
-
-function writtenFlag(name: string): string {
-  return `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }
 
 /** Returns the deployment fields that are set by flags. */

@@ -1,8 +1,7 @@
 import { availableParallelism } from 'node:os';
 import type { Command } from 'commander';
-import { inputError } from '../../../base/errors/index.ts';
+import { flagOf, inputError } from '../../../base/errors/index.ts';
 import { nameProblem } from '../../../graph/formats/index.ts';
-import { wordsOf } from '../../../model/settings.ts';
 import type { HistoryKind, Overrides } from '../../../simulation/plan/index.ts';
 import { PROTOCOLS_FLAG, STRATEGIES_FLAG } from './code-folders.ts';
 import { createChoiceOption, integerFlag, listFlag, RESULTS_FLAG } from './flags.ts';
@@ -88,7 +87,7 @@ export function simulationFlags(flags: RunFlags): string[] {
 
 /** Returns a flag as written on the command line. */
 function written(name: string): string {
-  return `--${wordsOf(name.replace('faults.', ''), '-')}`;
+  return flagOf(name.replace('faults.', ''));
 }
 
 function nameOf({ name }: RunFlags): string | undefined {

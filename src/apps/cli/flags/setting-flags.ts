@@ -1,6 +1,8 @@
 /** The flags that set the fields of a Simulation. They follow from the table of settings. */
+
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { z } from 'zod';
+import { flagOf } from '../../../base/errors/index.ts';
 import {
   helpOf,
   SETTINGS,
@@ -9,7 +11,6 @@ import {
   type SimulationSpec,
   settingsWhere,
   valuesOf,
-  wordsOf,
 } from '../../../model/settings.ts';
 import { valueOfText } from '../../../model/strategies/parameters.ts';
 import { integerFlag, listFlag, numberFlag, numbersFlag, wordFlag } from './flags.ts';
@@ -80,7 +81,7 @@ export const SETTING_FLAGS = WITH_FLAGS.flatMap(([name]) => namesOf(name));
 /** Adds the options of SettingFlags. */
 export function settingOptions(command: Command): Command {
   for (const [name, setting] of WITH_FLAGS) {
-    for (const [flag, help, parse] of SYNTAX[name] ?? [flagOf(name, setting)]) {
+    for (const [flag, help, parse] of SYNTAX[name] ?? [plainFlag(name, setting)]) {
       command.addOption(new Option(flag, help).argParser(parse as (text: string) => unknown));
     }
   }
@@ -104,9 +105,9 @@ function namesOf(setting: SettingName): string[] {
 }
 
 /** Returns the flag that follows from the schema of a setting. */
-function flagOf(name: string, setting: Setting): Flag {
+function plainFlag(name: string, setting: Setting): Flag {
   const values = valuesOf(setting);
-  const named = `--${wordsOf(name, '-')}`;
+  const named = flagOf(name);
   const flag = (value: string) => `${named} <${setting.flag ?? value}>`;
   const help = helpOf(setting).replace(/^with (\w+): /, 'with --$1 ');
   if (values instanceof z.ZodEnum) {

@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline/promises';
 import { Option } from 'commander';
-import { inputError } from '../../../base/errors/index.ts';
+import { flagOf, inputError } from '../../../base/errors/index.ts';
 import { deriveKey, Purpose, seedWords, unit } from '../../../base/random/index.ts';
 import {
   type Family,
@@ -27,7 +27,7 @@ const VALUES = { boolean: ' [true|false]', text: ' <text>', integer: ' <n>', rea
 export function parameterFlags({ parameters }: Family): ParameterFlag[] {
   return Object.entries(parameters.shape).map(([name, schema]) => {
     const { type, description, isNeeded, fallback } = traitsOf(schema);
-    const flag = `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+    const flag = flagOf(name);
     const about = fallback === undefined ? description : `${description} (default: ${fallback})`;
     const option = new Option(flag + VALUES[type], about);
     return { name, written: flag, type, isNeeded, option };

@@ -1,5 +1,5 @@
 /** A setup as the fields of a Configure request, and back. The schema of setups checks what a host reads. */
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, wordsOf } from '../../../base/errors/index.ts';
 import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
 import type { Graph } from '../../../graph/index.ts';
 import type {
@@ -10,7 +10,6 @@ import type {
   LearningOrigin,
   Selection,
 } from '../../../model/index.ts';
-import { wordsOf } from '../../../model/settings.ts';
 import { parseSetup, type Setup, toSetup } from '../../../model/setup.ts';
 import { AGGREGATE_CODES, DURATION_CODES, MEMORY_CODES, SCHEDULE_CODES, wordOf } from './enums.ts';
 

@@ -1,3 +1,4 @@
+import { flagOf } from '../../../../base/errors/index.ts';
 import { strategiesWith } from '../../../library/plugins.ts';
 import type { GameChoices, GraphChoices } from './game.ts';
 
@@ -80,8 +81,6 @@ export function commandsOf({ graph, sides }: GameChoices): string {
 
 function flags(values: Readonly<Record<string, unknown>>): string {
   return Object.entries(values)
-    .map(
-      ([name, value]) => ` --${name.replace(/[A-Z]/g, (one) => `-${one.toLowerCase()}`)} ${value}`,
-    )
+    .map(([name, value]) => ` ${flagOf(name)} ${value}`)
     .join('');
 }

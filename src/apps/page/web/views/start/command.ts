@@ -1,4 +1,4 @@
-import { shellWord } from '../../../../../base/errors/index.ts';
+import { flagOf, shellWord } from '../../../../../base/errors/index.ts';
 import type { GraphChoice } from './form.ts';
 import { FORM_FILE, type Resource } from './resources.ts';
 
@@ -59,10 +59,6 @@ function commandOf(
 
 function isObject(value: unknown): boolean {
   return typeof value === 'object' && !Array.isArray(value);
-}
-
-function flagOf(field: string): string {
-  return `--${field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }
 
 /** Returns the command line that runs the Simulations of files, with additional graphs. */
