@@ -23,7 +23,11 @@ const graph = (name: string, spec: object) => ({
 /** By name of the Simulation: its graph, its spec, and the expected message. */
 const CASES: Readonly<Record<string, { graph: string; spec: object; says: RegExp }>> = {
   'no-graph': { graph: 'nowhere', spec: {}, says: /graphSelector.*nowhere/s },
-  'graph-in-parts': { graph: 'parts', spec: {}, says: /parts.*2 parts/s },
+  'graph-in-parts': {
+    graph: 'parts',
+    spec: { start: 'source', source: 2 },
+    says: /source 2 has no neighbors.*parts/s,
+  },
   'wrong-values': {
     graph: 'values',
     spec: { randomInitialization: false },
@@ -40,7 +44,7 @@ const CASES: Readonly<Record<string, { graph: string; spec: object; says: RegExp
 apply(
   circle('ring', 20),
   circle('ring-12000', 12_000),
-  graph('parts', { adjacencyList: ['0 1,', '1,', '2 3,', '3,'] }),
+  graph('parts', { adjacencyList: ['0 1,', '1,', '2,'] }),
   graph('values', { adjacencyList: ['0 1 2,', '1,', '2,'], valueList: '4,5' }),
 );
 for (const [name, { graph, spec, says }] of Object.entries(CASES)) {

@@ -54,6 +54,26 @@ export function edgeListOf({ nodeCount, edgeCount, offsets, neighbors }: Graph):
   return edges;
 }
 
+/** Returns the index in `nodes` of each node of a graph; nodeCount if it is not among them. */
+export function placesOf(nodeCount: number, nodes: Uint32Array): Uint32Array {
+  const places = new Uint32Array(nodeCount).fill(nodeCount);
+  for (let place = 0; place < nodes.length; place++) places[nodes[place]] = place;
+  return places;
+}
+
+/** Returns the graph whose node i is node nodes[i] of the given one, with the edges among them and without labels. */
+export function subgraph(graph: Graph, nodes: Uint32Array): Graph {
+  const { nodeCount, edgeCount, offsets, neighbors } = graph;
+  const places = placesOf(nodeCount, nodes);
+  const edges = createEdgeList(edgeCount);
+  nodes.forEach((node, place) => {
+    for (let edge = offsets[node]; edge < offsets[node + 1]; edge++) {
+      if (places[neighbors[edge]] < place) edges.add(places[neighbors[edge]], place);
+    }
+  });
+  return edges.toGraph(nodes.length);
+}
+
 function grown(array: Uint32Array<ArrayBuffer>): Uint32Array<ArrayBuffer> {
   const larger = new Uint32Array(Math.ceil(array.length * 1.5));
   larger.set(array);

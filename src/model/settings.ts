@@ -2,8 +2,10 @@
  * The table of settings: the fields of a Simulation's spec. The schema of YAML files, the CRD, flags, the fields of
  * studies, the library's options, the page's form, columns and the conditions of comparisons all follow from it.
  */
+
 import { z } from 'zod';
 import { mapOf } from '../base/schema/index.ts';
+import { CONNECT } from '../graph/generators/connect.ts';
 import { NODE_ORDERS } from '../graph/index.ts';
 import { faultSpec, untilSpec } from './faults/fault-spec.ts';
 import { AGGREGATES } from './node/aggregate.ts';
@@ -183,6 +185,16 @@ export const SETTINGS = {
     role: 'other',
     isInId: false,
     flag: 'by',
+    column: null,
+    inStudy: 'one',
+  },
+  connect: {
+    schema: z.enum(CONNECT),
+    help: 'what to play of a graph in several parts: largest is the largest part, or that of a named source; edges joins the parts with random edges; none plays the graph as it is',
+    defaultText: 'largest, but none if the rounds are limited',
+    role: 'other',
+    isInId: false,
+    flag: 'how',
     column: null,
     inStudy: 'one',
   },

@@ -135,6 +135,9 @@ spec:
                 - rule: has(self.orderNodes) == has(oldSelf.orderNodes) && (!has(self.orderNodes) || self.orderNodes == oldSelf.orderNodes)
                   message: "spec.orderNodes cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
+                - rule: has(self.connect) == has(oldSelf.connect) && (!has(self.connect) || self.connect == oldSelf.connect)
+                  message: "spec.connect cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
                 - rule: has(self.start) == has(oldSelf.start) && (!has(self.start) || self.start == oldSelf.start)
                   message: "spec.start cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
@@ -330,6 +333,13 @@ spec:
                   enum:
                     - file
                     - name
+                connect:
+                  description: "what to play of a graph in several parts: largest is the largest part, or that of a named source; edges joins the parts with random edges; none plays the graph as it is (default: largest, but none if the rounds are limited)"
+                  type: string
+                  enum:
+                    - edges
+                    - largest
+                    - none
                 start:
                   description: "what nodes start with: the graph's valueList, their numbers, random values, or a rumor at a source (default: values if the graph has any, or else random)"
                   type: string

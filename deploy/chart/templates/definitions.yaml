@@ -490,6 +490,13 @@ spec:
                     - louvain
                     - planted
                   type: string
+                connect:
+                  description: "what to play of a graph in several parts: largest is the largest part, or that of a named source; edges joins the parts with random edges; none plays the graph as it is (default: largest, but none if the rounds are limited)"
+                  enum:
+                    - edges
+                    - largest
+                    - none
+                  type: string
                 deployment:
                   description: "hosts: nodes live in pods that exchange over the network; memory: each worker plays whole runs in memory (default: hosts)"
                   enum:
@@ -1143,6 +1150,9 @@ spec:
                 - message: "spec.orderNodes cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.orderNodes) == has(oldSelf.orderNodes) && (!has(self.orderNodes) || self.orderNodes == oldSelf.orderNodes)
+                - message: "spec.connect cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.connect) == has(oldSelf.connect) && (!has(self.connect) || self.connect == oldSelf.connect)
                 - message: "spec.start cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.start) == has(oldSelf.start) && (!has(self.start) || self.start == oldSelf.start)

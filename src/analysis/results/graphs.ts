@@ -1,8 +1,13 @@
 import { stat } from 'node:fs/promises';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import { sourceHash } from '../../graph/content-hash.ts';
-import { type GraphSource, orderNodes, useAttributes } from '../../graph/index.ts';
-import { type Manifest, readResources } from '../../simulation/plan/index.ts';
+import { type GraphSource, useAttributes } from '../../graph/index.ts';
+import {
+  connectionOf,
+  type Manifest,
+  playedGraph,
+  readResources,
+} from '../../simulation/plan/index.ts';
 import type { Storage } from '../../simulation/storage/index.ts';
 import { rebuiltGraph } from './rebuilt-graph.ts';
 
@@ -64,13 +69,17 @@ function sameGraph(
   const attributes = ('attributes' in wanted && wanted.attributes) || [];
   const communities = spec.communities === 'planted' ? wanted.communities : null;
   // Hashing many graphs takes long, but comparing their sizes is fast.
-  const alike = graphs.filter(
-    ({ graph }) => graph.nodeCount === nodes && graph.edgeCount === edges,
+  const { leftOutNodes = 0, addedEdges = 0 } = connectionOf(wanted) ?? {};
+  const alike = graphs.filter(({ graph: { nodeCount, edgeCount } }) =>
+    nodeCount === nodes
+      ? edgeCount === edges || edgeCount === edges - addedEdges
+      : nodeCount === nodes + leftOutNodes,
   );
   const byName = alike.toSorted((a, b) => Number(b.name === name) - Number(a.name === name));
   for (const source of byName) {
-    const ordered = orderNodes({ ...source, name }, spec.orderNodes);
-    const renamed = useAttributes(ordered, attributes);
+    const played = playedOf({ ...source, name }, spec);
+    if (played === null) continue;
+    const renamed = useAttributes(played, attributes);
     if (sourceHash(renamed) === sha256) return renamed;
     if (communities === null) continue;
     // The file may not have the communities, or may have them as an attribute.
@@ -78,6 +87,16 @@ function sameGraph(
     if (sourceHash(planted) === sha256) return planted;
   }
   return null;
+}
+
+/** Returns what a spec plays of a graph; null if the graph does not fit it, as when it lacks the source. */
+function playedOf(source: GraphSource, spec: Spec): GraphSource | null {
+  try {
+    return playedGraph(source, spec).source;
+  } catch (error) {
+    if (error instanceof GossipError) return null;
+    throw error;
+  }
 }
 
 function refuseOther(given: readonly GraphSource[], { name }: WantedGraph, place: string): void {

@@ -145,11 +145,11 @@ refuses(
   'empty',
 );
 refusesFile(
-  'a graph in two parts',
+  'a graph whose parts are single nodes',
   'graph.yaml',
-  graphYaml('parts', ['0 1', '1', '2 3', '3']),
-  'in 2 parts',
-  '--max-rounds',
+  graphYaml('parts', ['0', '1', '2']),
+  'no edges',
+  '--connect edges',
 );
 for (const [what, name] of [
   ['..', '../evil'],

@@ -33,6 +33,8 @@ export interface SettingOptions {
   readonly schedule?: "ascending" | "shuffled" | "random" | "synchronous" | "asynchronous";
   /** the order of nodes with text labels, as in the file or sorted by name (default: file) */
   readonly orderNodes?: "file" | "name";
+  /** what to play of a graph in several parts: largest is the largest part, or that of a named source; edges joins the parts with random edges; none plays the graph as it is (default: largest, but none if the rounds are limited) */
+  readonly connect?: "edges" | "largest" | "none";
   /** what nodes start with: the graph's valueList, their numbers, random values, or a rumor at a source (default: values if the graph has any, or else random) */
   readonly start?: "values" | "numbers" | "random" | "source";
   /** with start: source, the informed node: its id, random or max-degree (default: random) */

@@ -1,6 +1,6 @@
 import { type Key, unit } from '../../base/random/index.ts';
 import { type Components, components } from '../components.ts';
-import { createEdgeList, edgeListOf } from '../edge-list.ts';
+import { edgeListOf, subgraph } from '../edge-list.ts';
 import type { Made } from './family.ts';
 
 /** What to do with a graph that is not connected. */
@@ -79,18 +79,9 @@ function joinParts({ graph, communities }: Made, { count, sizes, partOf }: Compo
 }
 
 function keepLargest({ graph, communities }: Made, { sizes, partOf }: Components): Connected {
-  const numbers = new Uint32Array(graph.nodeCount);
-  let next = 0;
-  partOf.forEach((part, node) => {
-    if (part === 0) numbers[node] = next++;
-  });
-  const kept = createEdgeList(graph.edgeCount);
-  const { sources, targets, length } = edgeListOf(graph);
-  for (let edge = 0; edge < length; edge++) {
-    if (partOf[sources[edge]] === 0) kept.add(numbers[sources[edge]], numbers[targets[edge]]);
-  }
+  const nodes = partOf.map((_, node) => node).filter((node) => partOf[node] === 0);
   return {
-    graph: kept.toGraph(sizes[0]),
+    graph: subgraph(graph, nodes),
     communities: communities?.filter((_, node) => partOf[node] === 0),
     addedEdges: 0,
     removedNodes: graph.nodeCount - sizes[0],

@@ -4,6 +4,7 @@ import { listOf } from '../../base/schema/index.ts';
 import { originSpec } from '../../graph/formats/index.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { namesOf } from '../../model/strategies/index.ts';
+import { type Connection, connectionSpec } from './graphs/parts.ts';
 
 /** Maximum size of a manifest, in bytes. The communities of ten million nodes fit. */
 export const LARGEST_MANIFEST = 64 * 2 ** 20;
@@ -79,6 +80,8 @@ const format2 = z
         ...graph,
         /** The family and parameters that the graph was generated from, if known. Only the hash identifies the graph. */
         origin: originSpec.optional(),
+        /** How it was made of a graph in several parts; absent if that was played as it is. */
+        connection: connectionSpec.optional(),
         /** The numeric node attributes that its runs use; absent: none. */
         attributes: listOf(z.string()).optional(),
         ...measured,
@@ -160,6 +163,11 @@ function isFileOf(file: string, algorithm: string): boolean {
 /** Returns the name of a file with custom code, without folders and extension; null if it is invalid. */
 function nameOf(file: string): string | null {
   return /(?:^|[/\\])([a-z][a-z0-9_-]*)\.(?:ts|js|mjs)$/.exec(file)?.[1] ?? null;
+}
+
+/** Returns how a graph of a manifest was made of one in several parts; null if it was not. */
+export function connectionOf(graph: Manifest['graphs'][number]): Connection | null {
+  return ('connection' in graph && graph.connection) || null;
 }
 
 /** Returns the version of the rules for a manifest's runs. */

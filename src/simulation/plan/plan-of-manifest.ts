@@ -3,10 +3,11 @@ import { dirname } from 'node:path';
 import { inputError, shellWord } from '../../base/errors/index.ts';
 import { sourceHash } from '../../graph/content-hash.ts';
 import { type GraphSource, orderNodes } from '../../graph/index.ts';
+import { simulationSpec } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import type { CodeKind } from '../storage/index.ts';
 import { codeKey, simulationFolder } from '../storage/index.ts';
-import type { Manifest } from './manifest.ts';
+import { connectionOf, type Manifest } from './manifest.ts';
 import { planOn, type SimulationPlan } from './plan.ts';
 import { simulationId } from './simulation-id.ts';
 
@@ -14,7 +15,7 @@ import { simulationId } from './simulation-id.ts';
  * Returns the plan of a manifest.
  *
  * @param place the name of the manifest in messages
- * @param graphs all graphs of the manifest, or some of them, in its order
+ * @param graphs all graphs of the manifest, or some of them, in its order; of a graph in several parts, what was played
  * @throws GossipError `input` if a graph or the custom code has changed, or the id does not match the manifest
  */
 export async function planOfManifest(
@@ -40,8 +41,21 @@ export async function planOfManifest(
       load: (name) => protocols.load(name, manifest.protocol?.sha256 ?? null),
     },
   };
-  const simulation = { name: manifest.simulation, spec: manifest.spec, place };
-  const plan = await planOn(simulation, graphs, played, manifest.seed);
+  const simulation = {
+    name: manifest.simulation,
+    spec: { ...manifest.spec, connect: 'none' as const },
+    place,
+  };
+  const again = await planOn(simulation, graphs, played, manifest.seed);
+  // Only the manifest knows what the graphs were made of.
+  const plan = {
+    ...again,
+    spec: simulationSpec.parse({ ...again.spec, connect: manifest.spec.connect }),
+    graphs: again.graphs.map((graph) => ({
+      ...graph,
+      connection: connectionOf(manifest.graphs.find(({ name }) => name === graph.source.name)!),
+    })),
+  };
   const id = simulationId(plan.spec, plan.executions, plan, manifest.graphs);
   if (id === manifest.id) return { ...plan, id, folder: simulationFolder(plan.name, id) };
   throw inputError(

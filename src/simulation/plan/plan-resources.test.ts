@@ -29,6 +29,7 @@ const GRAPHS = [
   graph('path-b', { adjacencyList: ['0 1', '1 2', '2'], valueList: '3,1,2' }),
   graph('path-a', { adjacencyList: ['0 1', '1'] }),
   graph('two-parts', { adjacencyList: ['0 1', '1', '2 3', '3'] }),
+  graph('alone', { adjacencyList: ['0 1', '1', '2'] }),
   graph('wrong-values', { adjacencyList: ['0 1', '1'], valueList: '1' }),
 ];
 
@@ -112,6 +113,9 @@ test('the command line, the page and a cluster make the same plan', async () => 
     { factor: [2] },
     { graphSelector: { matchLabels: { name: 'path-b' } }, start: 'source', source: 2 },
     { ...of('t'), maxRounds: 9, visualize: true },
+    of('t'),
+    { ...of('t'), connect: 'edges' },
+    { ...of('t'), start: 'source', source: 3 },
   ];
   const folders = new Set<string>();
   for (const spec of specs) {
@@ -132,7 +136,7 @@ for (const [what, spec, words] of [
     /factor is -1/,
   ],
   ['a parameter given twice', { factor: [2], parameters: { factor: 3 } }, /^factor is given twice/],
-  ['a graph in parts', of('t'), /is in 2 parts/],
+  ['a source without neighbors', { ...of('a'), start: 'source', source: 2 }, /no neighbors/],
   ['a valueList of the wrong length', of('w'), /has 1 values/],
   ['a source that is not a node', { start: 'source', source: 9 }, /source 9 is not a node/],
   ['a source without start: source', { source: 1 }, /add start: source/],

@@ -1,7 +1,7 @@
 import { inputError, type Place } from '../../base/errors/index.ts';
 import { byName } from '../../base/schema/index.ts';
 import { contentHash, sourceHash, wordsOfHash } from '../../graph/content-hash.ts';
-import { components, type GraphSource, orderNodes, useAttributes } from '../../graph/index.ts';
+import { type GraphSource, useAttributes } from '../../graph/index.ts';
 import type {
   Aggregate,
   BehaviorOrigin,
@@ -26,6 +26,7 @@ import { executionFolder, simulationFolder } from '../storage/layout.ts';
 import { at } from './error-place.ts';
 import { graphError } from './graphs/graph-error.ts';
 import { attributesOf, namedAttributes, ratesOf } from './graphs/node-attributes.ts';
+import { type Connection, partsWarnings, playedGraph } from './graphs/parts.ts';
 import { oncePerSource } from './graphs/per-source.ts';
 import { plantedOf, withPlanted } from './graphs/planted.ts';
 import { selectGraphs } from './graphs/select-graphs.ts';
@@ -62,10 +63,12 @@ export interface SimulationPlan {
 
 /** A graph of a simulation, with the start values of its nodes. */
 export interface PlannedGraph {
-  /** The graph with its nodes in the order in which they play. */
+  /** The graph that is played, with its nodes in the order in which they play. */
   readonly source: GraphSource;
   /** The graph as it was read, with the requested communities. */
   readonly given: GraphSource;
+  /** What was left out of a graph in several parts, or added to it; null: nothing. */
+  readonly connection: Connection | null;
   /** SHA-256 of everything in the graph that results depend on. */
   readonly sha256: string;
   /** The hash of edges and labels as integers, which are an input of every random draw. */
@@ -92,8 +95,6 @@ const LONGEST_NAME = 230;
 /** Maximum length of a graph's name with `visualize`, whose files have suffixes such as -round-1000.gexf. */
 const LONGEST_PICTURED = 239;
 
-/** Simulations get the same graph, by which its measures are cached. */
-const orderByName = oncePerSource((source) => orderNodes(source, 'name'));
 const hashesOf = oncePerSource((source) => ({
   words: wordsOfHash(contentHash(source.graph)),
   sha256: sourceHash(source),
@@ -140,13 +141,13 @@ export async function planOn(
   const named = namedAttributes(spec, algorithm.strategy);
   const prepared = graphs.map((read) => {
     const { source: given, notices } = withPlanted(read, spec);
-    warnings.push(...notices);
+    const played = playedGraph(given, spec);
+    warnings.push(...notices, ...partsWarnings(played, spec));
     const source = useAttributes(
-      spec.orderNodes === 'name' ? orderByName(given) : given,
+      played.source,
       named.map(({ name }) => name),
     );
     refuseName(source);
-    refuseParts(source, spec.maxRounds !== undefined);
     const start = startOf(source, spec, warnings);
     const { nodeCount } = source.graph;
     const decimals =
@@ -155,7 +156,18 @@ export async function planOn(
     const attributes = attributesOf(source, named);
     const rates = ratesOf(source, spec, attributes);
     const { words, sha256 } = hashesOf(source);
-    return { source, given, sha256, words, start, rates, attributes, decimals, communities };
+    return {
+      ...played,
+      source,
+      given,
+      sha256,
+      words,
+      start,
+      rates,
+      attributes,
+      decimals,
+      communities,
+    };
   });
   const planned: PlannedGraph[] = [];
   for (const graph of prepared) {
@@ -183,6 +195,7 @@ export async function planOn(
     // The id of a node can be written as a number or as text.
     source: spec.source === undefined ? undefined : String(spec.source),
     faults: isWithoutEffect(spec.faults) ? undefined : spec.faults,
+    connect: planned.some(({ connection }) => connection) ? (spec.connect ?? 'largest') : undefined,
     until: until === null ? undefined : spec.until,
     seed,
     maxRounds: spec.maxRounds ?? DEFAULT_MAX_ROUNDS,
@@ -279,14 +292,4 @@ function unpictured({ name, graph, file }: GraphSource): string[] {
   }
   const left = leftOut(name, graph);
   return left === null ? [] : [left];
-}
-
-function refuseParts(source: GraphSource, explicitMaxRounds: boolean): void {
-  const { count, sizes } = components(source.graph);
-  if (count === 1 || explicitMaxRounds) return;
-  throw graphError(
-    source.file,
-    `the graph ${source.name} is in ${count} parts (the largest has ${sizes[0]} of ${source.graph.nodeCount} nodes), so one value can never reach all; connect them, or give --max-rounds (maxRounds) to play it anyway`,
-    { field: 'spec.maxRounds' },
-  );
 }

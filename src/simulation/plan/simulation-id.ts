@@ -4,6 +4,7 @@ import { byName } from '../../base/schema/index.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { namesWhere, type SimulationSpec } from '../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
+import type { Connection } from './graphs/parts.ts';
 
 /** The code that a simulation runs. */
 interface Code {
@@ -16,8 +17,9 @@ export function simulationId(
   spec: SimulationSpec,
   combinations: readonly Parameters[],
   { algorithm, protocol }: Code,
-  graphs: readonly { readonly sha256: string }[],
+  graphs: readonly { readonly sha256: string; readonly connection?: Connection | null }[],
 ): string {
+  const connections = graphs.map(({ connection }) => connection && byName(connection));
   const content = {
     ...decisive(spec),
     executions: combinations,
@@ -25,6 +27,8 @@ export function simulationId(
     // Simulations with a built-in protocol keep the ids of versions that had no custom ones.
     ...(protocol.sha256 !== null && { protocolSha256: protocol.sha256 }),
     graphs: graphs.map(({ sha256 }) => sha256),
+    // Rows say what was left out, so graphs with the same part must not share a folder.
+    ...(connections.some(Boolean) && { connections }),
   };
   const hash = createSha256();
   hash.update(JSON.stringify(byName(content)));

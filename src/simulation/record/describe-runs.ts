@@ -1,6 +1,6 @@
 import { wordsOf } from '../../base/errors/index.ts';
 import { isInteger, settingsWhere, settingText } from '../../model/settings.ts';
-import type { Manifest } from '../plan/index.ts';
+import { connectionOf, type Manifest } from '../plan/index.ts';
 import { type Cell, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { outcomesOf } from './record-of.ts';
 
@@ -42,6 +42,10 @@ const FIXED = {
   betweenness_sample: 'integer',
 } as const satisfies Readonly<Record<string, Column['type']>>;
 
+/** A simulation that has connected a graph in several parts has one of these columns. */
+const LEFT_OUT = { name: 'left_out_nodes', type: 'integer', field: 'leftOutNodes' } as const;
+const ADDED = { name: 'added_edges', type: 'integer', field: 'addedEdges' } as const;
+
 /** Number of digits of a graph's hash in a table: enough to tell graphs apart. */
 const SHORT_HASH = 12;
 /** Parameters that have columns in every table. The columns are numeric, except for `favor`. */
@@ -60,9 +64,11 @@ export function describeRuns(manifest: Manifest): RunsDescription {
     .filter(({ exists }) => exists)
     .map(({ name, type }): Column => ({ name, type }));
   const settings = settingsOf(spec);
+  const connected = spec.connect === undefined ? [] : [spec.connect === 'edges' ? ADDED : LEFT_OUT];
   const taken: readonly string[] = [
     ...[...RUN_COLUMNS, ...Object.keys(FIXED)],
     ...[...counted.map(({ name }) => name), ...settings.map(({ name }) => name)],
+    ...connected.map(({ name }) => name),
   ];
   const columnOf = (parameter: string) =>
     taken.includes(parameter) ? `parameter_${parameter}` : parameter;
@@ -77,7 +83,7 @@ export function describeRuns(manifest: Manifest): RunsDescription {
     columns: [
       ...counted,
       ...Object.entries(FIXED).map(([name, type]) => ({ name, type })),
-      ...settings.map(({ name, type }) => ({ name, type })),
+      ...[...connected, ...settings].map(({ name, type }) => ({ name, type })),
       ...own.map(
         (name): Column => ({
           name: columnOf(name),
@@ -91,8 +97,11 @@ export function describeRuns(manifest: Manifest): RunsDescription {
       const before = known.get(key);
       if (before !== undefined) return before;
       const parameters = executions[execution - 1] ?? {};
+      const entry = manifest.graphs.find(({ name }) => name === graph);
+      const connection = entry && connectionOf(entry);
       const cells = {
         ...fixedCells(manifest, graph, parameters.favor ?? null),
+        ...Object.fromEntries(connected.map(({ name, field }) => [name, connection?.[field] ?? 0])),
         ...Object.fromEntries(settings.map(({ name, cell }) => [name, cell])),
         ...Object.fromEntries(own.map((name) => [columnOf(name), parameters[name] ?? null])),
         ...properties,

@@ -8,8 +8,8 @@ import {
   unlistedGraph,
 } from '../../../graph/formats/index.ts';
 import { chunksOf } from '../../../graph/formats/read-chunks.ts';
-import { type GraphSource, orderNodes } from '../../../graph/index.ts';
-import type { Assignment } from '../../../simulation/plan/index.ts';
+import type { GraphSource } from '../../../graph/index.ts';
+import { type Assignment, playedGraph } from '../../../simulation/plan/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 
 /** Reads a Graph resource from the API server. */
@@ -39,7 +39,7 @@ export async function readAssignedGraphs(
         ? parseGraphResource(resource, place, nowhere)
         : graphFromObject(unlisted, await readObject(unlisted.object, unlisted.file, storage));
     // sha256 is null for graphs that the operator has not read.
-    if (sha256 !== null && sourceHash(orderNodes(source, spec.orderNodes)) !== sha256) {
+    if (sha256 !== null && sourceHash(playedGraph(source, spec).source) !== sha256) {
       throw inputError(
         `${place} was edited after the Simulation was accepted: its SHA-256 differs. Undo the edit or create a new Simulation, so that runs on two graphs are not mixed`,
       );

@@ -119,9 +119,10 @@ test('rejects missing, disconnected and duplicate graphs, and files without a Si
   assert.match(match.text, /^graphSelector name: square matches no graph; there are triangle$/);
   const [none] = await problems(started, sim);
   assert.match(none.text, /no graph was given/);
-  const [parts] = await problems(started, PARTS, file('a.yaml', simulationYaml('a', 'parts')));
-  assert.equal([parts.file, parts.field], ['a.yaml', 'spec.maxRounds']);
-  assert.match(parts.text, /^parts.txt: the graph parts is in 2 parts/);
+  const alone = file('a.yaml', simulationYaml('a', 'parts', 'start: source', 'source: 2'));
+  const [parts] = await problems(started, file('parts.txt', '0 1\n2 2\n'), alone);
+  assert.equal([parts.file, parts.field], ['a.yaml', 'spec.source']);
+  assert.match(parts.text, /^parts.txt: the source 2 has no neighbors in the graph parts/);
   assert.match((await problems(started, TRIANGLE))[0].text, /contain no Simulation/);
   const twice = [file('1.yaml', simulationYaml('x', 'triangle', 'seed: 1'))];
   twice.push(file('2.yaml', simulationYaml('x', 'triangle', 'seed: 1')));

@@ -100,11 +100,11 @@ for (const [what, fields, graphs, reason, words] of [
     /^spec\.graphSelector series: s matches no Graph in the namespace n/,
   ],
   [
-    'a graph in parts',
-    {},
-    [graph('a', ['0 1', '1', '2 3', '3'])],
+    'a source that is a part of its own',
+    { start: 'source', source: 2 },
+    [graph('a', ['0 1', '1', '2'])],
     'InvalidGraph',
-    /^Graph a: .*2 parts/,
+    /^Graph a: .*source 2 has no neighbors/,
   ],
   [
     'a parameter out of bounds',
