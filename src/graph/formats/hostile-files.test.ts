@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
-import { alikeWarning } from './file-source.ts';
 import { readGraphFile } from './graph-file.ts';
 import { hostileFile } from './hostile-files.fixture.ts';
+import { alikeWarning } from './label.ts';
 import { chunksOf } from './read-chunks.ts';
 
 /** Reads a text and returns the message if it is refused. */
