@@ -1,5 +1,6 @@
-import { inputError } from '../../../base/errors/index.ts';
+import { excerpt, inputError } from '../../../base/errors/index.ts';
 import { type GraphSource, labelOf } from '../../../graph/index.ts';
+import { nodeNamesOf } from '../../../graph/node-names.ts';
 import type { Start } from '../../../model/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { graphError } from './graph-error.ts';
@@ -75,6 +76,23 @@ export function startOf(source: GraphSource, spec: SimulationSpec, warnings: str
     `source ${given} is not a node of the graph ${name}: give a node's id, random or max-degree`,
     { field: 'spec.source' },
   );
+}
+
+/**
+ * Returns the nodes that a Simulation names as its source, in ascending order. There are none if it names no source,
+ * or `random` or `max-degree`.
+ *
+ * @throws GossipError `input` if a text names no node, or several
+ */
+export function namedSources(source: GraphSource, spec: Pick<SimulationSpec, 'source'>): number[] {
+  const given = String(spec.source ?? 'random');
+  if (given === 'random' || given === 'max-degree') return [];
+  const names = nodeNamesOf(source);
+  const nodes = names.find(given);
+  if (nodes.length === 1) return [...nodes];
+  throw graphError(source.file, `source ${excerpt(given)} ${names.problemOf(given)}`, {
+    field: 'spec.source',
+  });
 }
 
 function parseValues({ graph, file, name }: GraphSource, valueList: string): Float64Array {

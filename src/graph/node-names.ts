@@ -1,0 +1,188 @@
+import { excerpt, nearest } from '../base/errors/index.ts';
+import { isNumeric } from './formats/numeric-attributes.ts';
+import { labelOf, numberOf } from './graph.ts';
+import { firstFrom } from './search.ts';
+import type { GraphSource } from './source.ts';
+
+/** Finds the nodes of a graph by the texts that users write for them. */
+export interface NodeNames {
+  /**
+   * Returns the nodes that a text names, by the first rule that gives any: their label; their attribute `name`, `label`
+   * or `alias`; their attribute `id`; a label that is the same number, as 1.0e+00 is for 1.
+   */
+  find(text: string): readonly number[];
+  /** Splits a text such as "ann,bob" at its commas, except at those within the name of a node. */
+  split(text: string): string[];
+  /** Says why a text does not name exactly one node, and what to write, as the rest of a sentence about that text. */
+  problemOf(text: string): string;
+}
+
+const NAME = /^(name|label|alias)$/i;
+/** Maximum number of nodes in a message. */
+const MOST_SHOWN = 3;
+/** Number of searches that scan all nodes. An index costs as much as many scans, and only tables need it. */
+const SCANS = 16;
+const BATCHES = 10_000;
+/** Maximum number of pieces between commas in one name of a list. */
+const MOST_PIECES = 8;
+
+/** Creates the lookup for a graph. It does no work until it is asked. */
+export function nodeNamesOf({
+  name,
+  graph,
+  attributes = new Map(),
+}: Pick<GraphSource, 'name' | 'graph' | 'attributes'>): NodeNames {
+  const { nodeCount, labels, numbers } = graph;
+  const textsOf = (isWanted: (attribute: string) => boolean) =>
+    [...attributes]
+      .filter(([attribute]) => isWanted(attribute))
+      .map(
+        ([, texts]) =>
+          (node: number): string | undefined =>
+            texts.get(labelOf(graph, node)),
+      );
+  const names = textsOf((attribute) => NAME.test(attribute));
+  const ids = textsOf((attribute) => attribute === 'id');
+
+  function withNumber(number: number): number[] {
+    const node = numbers === null ? number : firstFrom(numbers, number, 0, nodeCount);
+    const isNode = Number.isInteger(node) && node >= 0 && node < nodeCount;
+    return isNode && numberOf(graph, node) === number ? [Math.abs(node)] : [];
+  }
+  const byLabel =
+    labels === null
+      ? (text: string) => (String(Number(text)) === text ? withNumber(Number(text)) : [])
+      : createSearch(nodeCount, [(node) => labels[node]]);
+  const byNumber =
+    labels === null ? withNumber : createSearch(nodeCount, [(node) => exactNumber(labels[node])]);
+  const rules = [
+    byLabel,
+    createSearch(nodeCount, names),
+    createSearch(nodeCount, ids),
+    (text: string) => {
+      const number = exactNumber(text);
+      return number === undefined ? [] : byNumber(number);
+    },
+  ];
+
+  function find(text: string): readonly number[] {
+    for (const rule of rules) {
+      const nodes = rule(text);
+      // An empty attribute is no name.
+      if (nodes.length > 0 || text === '') return nodes;
+    }
+    return [];
+  }
+
+  function split(text: string): string[] {
+    const pieces = text.split(',');
+    if (pieces.length === 1 || find(text).length > 0) return [text];
+    const texts: string[] = [];
+    for (let start = 0, end = 0; start < pieces.length; start = end) {
+      let found: string | undefined;
+      for (end = Math.min(pieces.length, start + MOST_PIECES) + 1; !found && end > start + 1; ) {
+        const joined = pieces.slice(start, --end).join();
+        found = [joined, joined.trim()].find((one) => find(one).length > 0);
+      }
+      texts.push(found ?? pieces[start].trim());
+    }
+    return texts.filter((one) => one !== '');
+  }
+
+  function problemOf(text: string): string {
+    const nodes = find(text);
+    if (nodes.length > 1) {
+      const shown = listed(nodes.slice(0, MOST_SHOWN).map((node) => labelOf(graph, node)));
+      return `names ${nodes.length} nodes of the graph ${name}, whose ids are ${shown}${nodes.length > MOST_SHOWN ? ' …' : ''}: give one of these ids`;
+    }
+    const known: string[] = [];
+    for (const textOf of [...names, ...(labels === null ? [] : [(node: number) => labels[node]])]) {
+      for (let node = 0; node < nodeCount; node++) {
+        const one = textOf(node);
+        if (one) known.push(one);
+      }
+    }
+    const near = nearestNames(text, known);
+    const hint =
+      near.length > 0
+        ? `the nearest ${near.length === 1 ? 'name is' : 'names are'} ${listed(near)}`
+        : known.length > 0
+          ? `its nodes have names such as ${listed(known.slice(0, MOST_SHOWN))}`
+          : `its ${nodeCount} nodes have numbers between ${numberOf(graph, 0)} and ${numberOf(graph, nodeCount - 1)}`;
+    return `is not a node of the graph ${name}: ${hint}`;
+  }
+
+  return { find, split, problemOf };
+}
+
+/** Returns the number of a text, unless it is so large that other integers would be rounded to it. */
+function exactNumber(text: string): number | undefined {
+  return isNumeric(text) && Math.abs(Number(text)) <= Number.MAX_SAFE_INTEGER
+    ? Number(text)
+    : undefined;
+}
+
+/** Creates a search for the nodes that have a key, in ascending order. Each function gives one key of a node. */
+function createSearch<Key>(
+  nodeCount: number,
+  keysOf: readonly ((node: number) => Key | undefined)[],
+): (key: Key) => readonly number[] {
+  if (keysOf.length === 0) return () => [];
+  let scans = 0;
+  let index: Map<Key | undefined, number | number[]> | undefined;
+
+  function indexed() {
+    const all = new Map<Key | undefined, number | number[]>();
+    for (let node = 0; node < nodeCount; node++) {
+      for (const keyOf of keysOf) {
+        const key = keyOf(node);
+        const before = all.get(key) ?? node;
+        if (typeof before === 'number') all.set(key, before === node ? node : [before, node]);
+        else if (before.at(-1) !== node) before.push(node);
+      }
+    }
+    return all;
+  }
+
+  return (key) => {
+    if (++scans > SCANS) {
+      index ??= indexed();
+      const found = index.get(key) ?? [];
+      return typeof found === 'number' ? [found] : found;
+    }
+    const nodes: number[] = [];
+    for (let node = 0; node < nodeCount; node++) {
+      for (const keyOf of keysOf)
+        if (keyOf(node) === key && nodes.at(-1) !== node) nodes.push(node);
+    }
+    return nodes;
+  };
+}
+
+/** Returns the names that are spelled most like a text in any case, and then those that contain it. */
+function nearestNames(text: string, known: readonly string[]): string[] {
+  const word = text.trim().toLowerCase();
+  const found = new Set<string>();
+  // Only the best of each batch is kept, so that millions of names are compared once, not once for each name shown.
+  const best: string[] = [];
+  const size = Math.ceil(known.length / BATCHES);
+  const closestIn = (names: readonly string[]) => {
+    const lower = names.map((name) => name.toLowerCase());
+    const closest = nearest(word, lower);
+    return closest === null ? [] : [names[lower.indexOf(closest)]];
+  };
+  for (let at = 0; at < known.length; at += size)
+    best.push(...closestIn(known.slice(at, at + size)));
+  for (let place = 0; place < MOST_SHOWN; place++) {
+    for (const name of closestIn(best.filter((one) => !found.has(one)))) found.add(name);
+  }
+  for (const name of word.length > 2 ? known : []) {
+    if (found.size === MOST_SHOWN) break;
+    if (name.toLowerCase().includes(word)) found.add(name);
+  }
+  return [...found];
+}
+
+function listed(names: readonly string[]): string {
+  return names.map((name) => JSON.stringify(excerpt(name))).join(', ');
+}
