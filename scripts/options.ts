@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { z } from 'zod';
 import { FIELDS } from '../src/apps/library/check-options.ts';
-import { helpOf, SETTINGS, SWEEPS, valuesOf } from '../src/model/settings.ts';
+import { helpOf, SETTINGS, valuesOf } from '../src/model/settings.ts';
 
 type Schema = z.core.JSONSchema.JSONSchema;
 
@@ -16,7 +16,11 @@ function typeOf(schema: Schema, indent: string): string {
   const words = schema.enum ?? (schema.const === undefined ? null : [schema.const]);
   if (words !== null) return words.map((word) => JSON.stringify(word)).join(' | ');
   if (anyOf !== undefined) return anyOf.map((one) => typeOf(one, indent)).join(' | ');
-  if (type === 'array') return `readonly (${typeOf(items as Schema, indent)})[]`;
+  if (type === 'array') {
+    // One value is a list of one.
+    const item = typeOf(items as Schema, indent);
+    return `${item} | readonly (${item})[]`;
+  }
   if (type !== 'object') return type === 'integer' ? 'number' : String(type);
   const inner = `${indent}  `;
   const fields = Object.entries(properties as Record<string, Schema>).map(([name, field]) => {
@@ -29,7 +33,7 @@ function typeOf(schema: Schema, indent: string): string {
 
 const fields = FIELDS.map((name): [string, Schema] => {
   const schema = z.toJSONSchema(valuesOf(SETTINGS[name]), { io: 'input' });
-  const values = SWEEPS.includes(name) ? { anyOf: [schema.items as Schema, schema] } : schema;
+  const values = name === 'source' ? { type: 'array' as const, items: schema } : schema;
   return [name, { ...values, description: helpOf(SETTINGS[name]) }];
 });
 const text = `// Generated from src/model/settings.ts by \`npm run generate\`. Do not edit.

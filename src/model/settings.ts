@@ -4,7 +4,7 @@
  */
 
 import { z } from 'zod';
-import { mapOf } from '../base/schema/index.ts';
+import { isList, mapOf, orOne } from '../base/schema/index.ts';
 import { CONNECT } from '../graph/generators/connect.ts';
 import { NODE_ORDERS } from '../graph/index.ts';
 import { faultSpec, untilSpec } from './faults/fault-spec.ts';
@@ -49,6 +49,19 @@ const list = <T extends z.ZodType>(item: T) => z.array(item).min(1).max(1000);
 const numberOrText = z.union([z.number(), text]);
 /** Maximum length of a label's key: a prefix, a slash and a name. */
 const LONGEST_KEY = 317;
+
+/** Maximum length of the text that names the sources. */
+export const LONGEST_SOURCE = 10_000;
+
+const node = z.union(
+  [z.int().min(0), z.string().max(LONGEST_SOURCE)],
+  `it must be a node or a list of nodes, with at most ${LONGEST_SOURCE} characters`,
+);
+/** A list becomes a text in JSON, so that the field has one type in manifests, rows and clusters. */
+const source = z.preprocess((value) => {
+  const { data: nodes } = list(node).safeParse(value);
+  return nodes === undefined ? value : nodes.length === 1 ? nodes[0] : JSON.stringify(nodes);
+}, node);
 
 const interest = z.strictObject({
   after: z
@@ -105,21 +118,21 @@ export const SETTINGS = {
     isInLibrary: false,
   },
   factor: {
-    schema: list(z.number().gt(0)),
+    schema: orOne(list(z.number().gt(0))),
     help: 'weight of the neighbors that favor selects; other neighbors have weight 1; multiple values define a sweep',
     defaultText: '1.5',
     role: 'parameter',
     isInId: false,
   },
   priorPartnerFactor: {
-    schema: list(z.number().min(0).max(1)),
+    schema: orOne(list(z.number().min(0).max(1))),
     help: 'with memory, the factor from 0 to 1 that the weight of a previous partner is multiplied by; multiple values define a sweep',
     defaultText: '0.5',
     role: 'parameter',
     isInId: false,
   },
   weightingParamA: {
-    schema: list(z.number().min(0).max(1)),
+    schema: orOne(list(z.number().min(0).max(1))),
     help: 'for strategies that mix weights, the share from 0 to 1 of the community weights beside the measure; multiple values define a sweep',
     defaultText: '0.5',
     role: 'parameter',
@@ -205,15 +218,15 @@ export const SETTINGS = {
     role: 'condition',
   },
   source: {
-    schema: z.union([z.int().min(0), text]),
-    help: 'with start: source, the informed node: its id, random or max-degree',
+    schema: source,
+    help: 'with start: source, the informed nodes by id or name, such as ann,bob; or random or max-degree',
     defaultText: 'random',
     role: 'condition',
-    flag: 'id',
+    flag: 'nodes',
   },
   sources: {
     schema: z.int().min(1),
-    help: 'with start: source, the number of informed nodes, all random',
+    help: 'with start: source, the number of informed nodes; they are random unless source names them',
     default: 1,
     role: 'condition',
   },
@@ -300,9 +313,7 @@ export function namesWhere(test: (setting: Setting) => unknown): SettingName[] {
 }
 
 /** The settings whose values are lists of a strategy's parameter. Each value is played. */
-export const SWEEPS = namesWhere(
-  ({ role, schema }) => role === 'parameter' && schema instanceof z.ZodArray,
-);
+export const SWEEPS = namesWhere(({ role, schema }) => role === 'parameter' && isList(schema));
 
 /** Returns the schema of a setting's values, without a default. */
 export function valuesOf({ schema }: Setting): z.ZodType {

@@ -174,7 +174,11 @@ const setup: z.ZodType<Setup> = z.strictObject({
     kind('numbers', {}),
     kind('random', {}),
     kind('source', {
-      source: z.union([z.enum(['random', 'max-degree']), z.strictObject({ node: count })]),
+      source: z.union([
+        z.enum(['random', 'max-degree']),
+        z.strictObject({ node: count }),
+        z.strictObject({ nodes: z.array(count) }),
+      ]),
       count: count.optional(),
     }),
   ]),

@@ -349,13 +349,13 @@ spec:
                     - random
                     - source
                 source:
-                  description: "with start: source, the informed node: its id, random or max-degree (default: random)"
+                  description: "with start: source, the informed nodes by id or name, such as ann,bob; or random or max-degree (default: random)"
                   minimum: 0
                   maximum: 9007199254740991
-                  maxLength: 1000
+                  maxLength: 10000
                   x-kubernetes-int-or-string: true
                 sources:
-                  description: "with start: source, the number of informed nodes, all random (default: 1)"
+                  description: "with start: source, the number of informed nodes; they are random unless source names them (default: 1)"
                   type: integer
                   minimum: 1
                   maximum: 9007199254740991
@@ -399,7 +399,7 @@ spec:
                           minimum: 1
                           maximum: 9007199254740991
                         nodes:
-                          description: ids of the nodes that it affects
+                          description: the nodes that it affects, by id or name
                           minItems: 1
                           maxItems: 1000
                           type: array
@@ -446,7 +446,7 @@ spec:
                           minimum: 1
                           maximum: 9007199254740991
                         nodes:
-                          description: ids of the nodes that it affects
+                          description: the nodes that it affects, by id or name
                           minItems: 1
                           maxItems: 1000
                           type: array
@@ -523,7 +523,7 @@ spec:
                           minimum: 1
                           maximum: 9007199254740991
                         nodes:
-                          description: ids of the nodes that it affects
+                          description: the nodes that it affects, by id or name
                           minItems: 1
                           maxItems: 1000
                           type: array
@@ -570,7 +570,7 @@ spec:
                           minimum: 1
                           maximum: 9007199254740991
                         nodes:
-                          description: ids of the nodes that it affects
+                          description: the nodes that it affects, by id or name
                           minItems: 1
                           maxItems: 1000
                           type: array

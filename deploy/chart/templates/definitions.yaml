@@ -532,7 +532,7 @@ spec:
                           minimum: 1
                           type: integer
                         nodes:
-                          description: ids of the nodes that it affects
+                          description: the nodes that it affects, by id or name
                           items:
                             maxLength: 1000
                             maximum: 9007199254740991
@@ -614,7 +614,7 @@ spec:
                           minimum: 1
                           type: integer
                         nodes:
-                          description: ids of the nodes that it affects
+                          description: the nodes that it affects, by id or name
                           items:
                             maxLength: 1000
                             maximum: 9007199254740991
@@ -667,7 +667,7 @@ spec:
                           minimum: 1
                           type: integer
                         nodes:
-                          description: ids of the nodes that it affects
+                          description: the nodes that it affects, by id or name
                           items:
                             maxLength: 1000
                             maximum: 9007199254740991
@@ -708,7 +708,7 @@ spec:
                           minimum: 1
                           type: integer
                         nodes:
-                          description: ids of the nodes that it affects
+                          description: the nodes that it affects, by id or name
                           items:
                             maxLength: 1000
                             maximum: 9007199254740991
@@ -993,13 +993,13 @@ spec:
                     - message: a key has at most 1000 characters
                       rule: self.all(key, size(key) <= 1000)
                 source:
-                  description: "with start: source, the informed node: its id, random or max-degree (default: random)"
-                  maxLength: 1000
+                  description: "with start: source, the informed nodes by id or name, such as ann,bob; or random or max-degree (default: random)"
+                  maxLength: 10000
                   maximum: 9007199254740991
                   minimum: 0
                   x-kubernetes-int-or-string: true
                 sources:
-                  description: "with start: source, the number of informed nodes, all random (default: 1)"
+                  description: "with start: source, the number of informed nodes; they are random unless source names them (default: 1)"
                   maximum: 9007199254740991
                   minimum: 1
                   type: integer

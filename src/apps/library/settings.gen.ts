@@ -37,9 +37,9 @@ export interface SettingOptions {
   readonly connect?: "edges" | "largest" | "none";
   /** what nodes start with: the graph's valueList, their numbers, random values, or a rumor at a source (default: values if the graph has any, or else random) */
   readonly start?: "values" | "numbers" | "random" | "source";
-  /** with start: source, the informed node: its id, random or max-degree (default: random) */
-  readonly source?: number | string;
-  /** with start: source, the number of informed nodes, all random (default: 1) */
+  /** with start: source, the informed nodes by id or name, such as ann,bob; or random or max-degree (default: random) */
+  readonly source?: number | string | readonly (number | string)[];
+  /** with start: source, the number of informed nodes; they are random unless source names them (default: 1) */
   readonly sources?: number;
   /** with schedule: asynchronous, the clocks of the nodes (default: rate 1) */
   readonly clock?: {
@@ -56,8 +56,8 @@ export interface SettingOptions {
       readonly share?: number;
       /** number of nodes that it affects; each run draws them */
       readonly count?: number;
-      /** ids of the nodes that it affects */
-      readonly nodes?: readonly (number | string)[];
+      /** the nodes that it affects, by id or name */
+      readonly nodes?: number | string | readonly (number | string)[];
       /** the round from which on the nodes are down */
       readonly at?: number;
       /** probability per round that a node crashes, instead of at */
@@ -73,8 +73,8 @@ export interface SettingOptions {
       readonly share?: number;
       /** number of nodes that it affects; each run draws them */
       readonly count?: number;
-      /** ids of the nodes that it affects */
-      readonly nodes?: readonly (number | string)[];
+      /** the nodes that it affects, by id or name */
+      readonly nodes?: number | string | readonly (number | string)[];
       /** how long a node is up each time */
       readonly session: {
         /** mean length, in rounds */
@@ -102,8 +102,8 @@ export interface SettingOptions {
       readonly share?: number;
       /** number of nodes that it affects; each run draws them */
       readonly count?: number;
-      /** ids of the nodes that it affects */
-      readonly nodes?: readonly (number | string)[];
+      /** the nodes that it affects, by id or name */
+      readonly nodes?: number | string | readonly (number | string)[];
       /** the community that is cut off; requires communities: planted */
       readonly community?: number | string;
       /** the first round in which links between the two sides fail */
@@ -119,8 +119,8 @@ export interface SettingOptions {
       readonly share?: number;
       /** number of nodes that it affects; each run draws them */
       readonly count?: number;
-      /** ids of the nodes that it affects */
-      readonly nodes?: readonly (number | string)[];
+      /** the nodes that it affects, by id or name */
+      readonly nodes?: number | string | readonly (number | string)[];
       /** the first round in which the nodes are down */
       readonly from: number;
       /** the first round in which they are up again */

@@ -8,4 +8,13 @@ export {
   shown,
 } from './environment-text.ts';
 export { quantityOf } from './quantity.ts';
-export { byName, listOf, mapOf, type Rule, VALIDATIONS, withRules } from './schema.ts';
+export {
+  byName,
+  isList,
+  listOf,
+  mapOf,
+  orOne,
+  type Rule,
+  VALIDATIONS,
+  withRules,
+} from './schema.ts';

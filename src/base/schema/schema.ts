@@ -52,6 +52,21 @@ export function listOf<T extends z.ZodType>(item: T) {
   });
 }
 
+/**
+ * Returns a schema for a list that also takes one value as a list of one. Its JSON Schema stays that of the list, since
+ * an API server cannot check the items of a field that has several types.
+ */
+export function orOne<List extends z.ZodArray>(list: List) {
+  const asList = (value: unknown) =>
+    value === undefined || value === null || Array.isArray(value) ? value : [value];
+  return z.preprocess(asList, list);
+}
+
+/** Checks whether a schema was made by `orOne`. */
+export function isList(schema: z.ZodType): boolean {
+  return schema instanceof z.ZodPipe && schema.out instanceof z.ZodArray;
+}
+
 /** Adds rules to a schema and to the JSON Schema that is generated from it. */
 export function withRules<S extends z.ZodType>(schema: S, rules: readonly Rule<z.output<S>>[]): S {
   let ruled = schema;

@@ -64,7 +64,14 @@ function findings(
   issue: Issue,
   value: unknown,
 ): { path: PropertyKey[]; text: string }[] {
-  const { path } = issue;
+  const path: PropertyKey[] = [];
+  let found = value;
+  for (const key of issue.path) {
+    // One value may stand for a list of one.
+    if (typeof key === 'number' && !Array.isArray(found)) continue;
+    path.push(key);
+    found = (found as Record<PropertyKey, unknown>)?.[key];
+  }
   if (issue.code === 'unrecognized_keys') {
     const known = fieldsAt(schema, path);
     const meant = (key: string) => {
@@ -77,10 +84,6 @@ function findings(
       text: (Object.hasOwn(RESERVED, key) && RESERVED[key]) || `unknown field${meant(key)}`,
     }));
   }
-  const found = path.reduce<unknown>(
-    (at, key) => (at as Record<PropertyKey, unknown>)?.[key],
-    value,
-  );
   if (found === undefined) return [{ path, text: 'this field is missing' }];
   if (found === null) return [{ path, text: 'this field is empty' }];
   const quotes =
@@ -92,9 +95,13 @@ function findings(
 
 /** Returns the names of the fields that an object schema has at a path; none if there is no object. */
 function fieldsAt(schema: z.ZodType, path: Path): string[] {
-  let at = schema as { shape?: Record<PropertyKey, z.ZodType>; unwrap?: () => z.ZodType };
+  let at = schema as {
+    shape?: Record<PropertyKey, z.ZodType>;
+    unwrap?: () => z.ZodType;
+    out?: z.ZodType;
+  };
   for (const key of [...path, null]) {
-    while (at?.unwrap !== undefined) at = at.unwrap() as typeof at;
+    while (at?.unwrap ?? at?.out) at = (at.unwrap?.() ?? at.out) as typeof at;
     // Unwrapping a list gives its items.
     if (key !== null && typeof key !== 'number') at = at?.shape?.[key] as typeof at;
   }

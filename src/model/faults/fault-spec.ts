@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { orOne } from '../../base/schema/index.ts';
 
 const longestText = 1000;
 const longestList = 1000;
@@ -16,12 +17,9 @@ const selection = {
     .optional()
     .describe('share of the nodes that it affects, above 0 to 1; each run draws them'),
   count: z.int().min(1).optional().describe('number of nodes that it affects; each run draws them'),
-  nodes: z
-    .array(name)
-    .min(1)
-    .max(longestList)
+  nodes: orOne(z.array(name).min(1).max(longestList))
     .optional()
-    .describe('ids of the nodes that it affects'),
+    .describe('the nodes that it affects, by id or name'),
 };
 
 /** Random lengths of time. */

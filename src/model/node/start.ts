@@ -10,11 +10,15 @@ export type Start =
   | { readonly kind: 'values'; readonly values: Float64Array }
   | { readonly kind: 'numbers' }
   | { readonly kind: 'random' }
-  /** A rumor: one informed node, or several random ones. */
+  /** A rumor: one informed node, or several. */
   | {
       readonly kind: 'source';
-      readonly source: 'random' | 'max-degree' | { readonly node: number };
-      /** Number of random sources, at most the number of nodes; by default 1. */
+      readonly source:
+        | 'random'
+        | 'max-degree'
+        | { readonly node: number }
+        | { readonly nodes: readonly number[] };
+      /** Number of sources, at most the number of nodes; by default 1. */
       readonly count?: number;
     };
 
@@ -42,6 +46,10 @@ export function startValues(
       // The informed node holds the value that spreads: the smallest one for a minimum, otherwise the greatest.
       values.fill(aggregate === 'minimum' ? 1 : 0);
       const rumor = aggregate === 'minimum' ? 0 : 1;
+      if (typeof start.source === 'object' && 'nodes' in start.source) {
+        for (const node of start.source.nodes) values[node] = rumor;
+        return values;
+      }
       values[sourceNode(graph, start.source, key)] = rumor;
       let left = (start.count ?? 1) - 1;
       for (let draw = 1; left > 0; draw++) {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { mapOf, type Rule, withRules } from '../../base/schema/index.ts';
+import { mapOf, orOne, type Rule, withRules } from '../../base/schema/index.ts';
 
 const longestName = 253;
 /** A prefix, a slash and a name. */
@@ -70,35 +70,37 @@ const pod = z.strictObject({
   nodeSelector: mapOf(longestKey, label, mostEntries)
     .optional()
     .describe('labels that a machine must have to run the pods'),
-  tolerations: z
-    .array(
-      z.strictObject({
-        key: z.string().max(longestKey).optional().describe("the taint's key (default: any key)"),
-        operator: z
-          .enum(['Exists', 'Equal'])
-          .optional()
-          .describe('Equal compares the values, Exists accepts any value (default: Equal)'),
-        value: label.optional().describe("the taint's value"),
-        effect: z
-          .enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute'])
-          .optional()
-          .describe("the taint's effect (default: any effect)"),
-        tolerationSeconds: z
-          .int()
-          .min(0)
-          .optional()
-          .describe(
-            'with NoExecute, how long pods stay after the taint is added (default: forever)',
-          ),
-      }),
-    )
-    .max(mostEntries)
+  tolerations: orOne(
+    z
+      .array(
+        z.strictObject({
+          key: z.string().max(longestKey).optional().describe("the taint's key (default: any key)"),
+          operator: z
+            .enum(['Exists', 'Equal'])
+            .optional()
+            .describe('Equal compares the values, Exists accepts any value (default: Equal)'),
+          value: label.optional().describe("the taint's value"),
+          effect: z
+            .enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute'])
+            .optional()
+            .describe("the taint's effect (default: any effect)"),
+          tolerationSeconds: z
+            .int()
+            .min(0)
+            .optional()
+            .describe(
+              'with NoExecute, how long pods stay after the taint is added (default: forever)',
+            ),
+        }),
+      )
+      .max(mostEntries),
+  )
     .optional()
     .describe('taints that the pods tolerate'),
   priorityClassName: name.optional().describe('PriorityClass of the pods'),
-  imagePullSecrets: z
-    .array(z.strictObject({ name: name.describe('name of the Secret') }))
-    .max(mostEntries)
+  imagePullSecrets: orOne(
+    z.array(z.strictObject({ name: name.describe('name of the Secret') })).max(mostEntries),
+  )
     .optional()
     .describe('Secrets with the credentials of the image registry'),
   resources: z

@@ -3,6 +3,7 @@ import type { GraphSource } from '../../graph/index.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import { drawSeed } from './draw-seed.ts';
 import { at } from './error-place.ts';
+import { withNodeLabels } from './graphs/named-nodes.ts';
 import { type LabeledGraph, selectGraphs } from './graphs/select-graphs.ts';
 import {
   type Chosen,
@@ -35,7 +36,7 @@ export interface PlanRequest {
 
 /** A planned Simulation, which can be played. */
 export interface PlannedSimulation {
-  /** The Simulation with its overrides. */
+  /** The Simulation with its overrides. It names nodes by their labels. */
   readonly simulation: SimulationSource;
   readonly plan: SimulationPlan;
   /** Whether the seed was drawn, because none was given. */
@@ -98,7 +99,9 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
       const selected = selectGraphs(simulation, graphs, resources.unread).map(complete);
       const plan = await planOn(simulation, selected, strategies, seed);
       if (planned.has(plan.folder)) throw twice(plan);
-      planned.set(plan.folder, { simulation, plan, drawn: simulation.spec.seed === undefined });
+      const { spec } = withNodeLabels(simulation, selected);
+      const drawn = spec.seed === undefined;
+      planned.set(plan.folder, { simulation: { ...simulation, spec }, plan, drawn });
     });
   }
   return { planned: [...planned.values()], warnings, problems };

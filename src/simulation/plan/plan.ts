@@ -25,6 +25,7 @@ import { leftOut } from '../pictures/limits.ts';
 import { executionFolder, simulationFolder } from '../storage/layout.ts';
 import { at } from './error-place.ts';
 import { graphError } from './graphs/graph-error.ts';
+import { withNodeLabels } from './graphs/named-nodes.ts';
 import { attributesOf, namedAttributes, ratesOf } from './graphs/node-attributes.ts';
 import { type Connection, partsWarnings, playedGraph } from './graphs/parts.ts';
 import { oncePerSource } from './graphs/per-source.ts';
@@ -133,8 +134,10 @@ export async function planOn(
   const learns = algorithm.strategy.learning !== undefined;
   const behavior = await at(place, () => behaviorOf(simulation.spec, protocol, learns));
   const until = await at(place, () => untilOf(simulation.spec));
+  const labeled = withNodeLabels(simulation, graphs);
+  warnings.push(...labeled.notices);
   const spec = {
-    ...simulation.spec,
+    ...labeled.spec,
     parameters: typedParameters(algorithm, simulation.spec.parameters),
   };
   const combinations = await at(place, () => executions(algorithm, listsOf(spec)), parameterField);
@@ -186,6 +189,7 @@ export async function planOn(
     );
   }
   if (spec.visualize) warnings.push(...planned.flatMap(({ source }) => unpictured(source)));
+  const start = planned.at(0)?.start;
   // Parsing again puts the fields into the order of the schema, which the manifest keeps.
   const full = simulationSpec.parse({
     ...withoutDefaults(spec),
@@ -194,6 +198,8 @@ export async function planOn(
     simulationProperties: byName(spec.simulationProperties),
     // The id of a node can be written as a number or as text.
     source: spec.source === undefined ? undefined : String(spec.source),
+    // Readers of a manifest cannot count named sources without the graph.
+    ...(start?.kind === 'source' && start.count !== undefined && { sources: start.count }),
     faults: isWithoutEffect(spec.faults) ? undefined : spec.faults,
     connect: planned.some(({ connection }) => connection) ? (spec.connect ?? 'largest') : undefined,
     until: until === null ? undefined : spec.until,

@@ -3,6 +3,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { z } from 'zod';
 import { flagOf } from '../../../base/errors/index.ts';
+import { isList } from '../../../base/schema/index.ts';
 import {
   helpOf,
   SETTINGS,
@@ -121,7 +122,7 @@ function plainFlag(name: string, setting: Setting): Flag {
   if (values instanceof z.ZodBoolean) {
     return [`${named} [boolean]`, help, (text) => wordFlag(['true', 'false'])(text) === 'true'];
   }
-  if (values instanceof z.ZodArray) return [flag('x,…'), help, numbersFlag];
+  if (isList(values)) return [flag('x,…'), help, numbersFlag];
   if (!(values instanceof z.ZodNumber)) return [flag('name'), help, String];
   if (!values.isInt) return [flag('x'), help, numberFlag];
   return [flag('n'), help, integerFlag(values.minValue!, values.maxValue!)];

@@ -14,8 +14,8 @@ import {
 } from '../../../graph/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { graphError } from './graph-error.ts';
+import { namedSources } from './named-nodes.ts';
 import { oncePerSource } from './per-source.ts';
-import { startOf } from './start.ts';
 
 /** How a graph in several parts was connected, as manifests have it. */
 export const connectionSpec = z.strictObject({
@@ -82,12 +82,6 @@ function choosePart(whole: GraphSource, spec: SimulationSpec): number {
     `${problem} join the parts with --connect edges (connect: edges), or play them as they are with --connect none`,
     { field: graph.edgeCount > 0 ? 'spec.source' : 'spec.connect' },
   );
-}
-
-function namedSources(whole: GraphSource, spec: SimulationSpec): readonly number[] {
-  if (spec.source === undefined) return [];
-  const start = startOf(whole, spec, []);
-  return start.kind === 'source' && typeof start.source === 'object' ? [start.source.node] : [];
 }
 
 function onePart(whole: GraphSource, part: number): PlayedGraph {

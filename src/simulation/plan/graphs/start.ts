@@ -1,9 +1,9 @@
 import { excerpt, inputError } from '../../../base/errors/index.ts';
-import { type GraphSource, labelOf } from '../../../graph/index.ts';
-import { nodeNamesOf } from '../../../graph/node-names.ts';
+import type { GraphSource } from '../../../graph/index.ts';
 import type { Start } from '../../../model/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { graphError } from './graph-error.ts';
+import { namedSources } from './named-nodes.ts';
 import { oncePerSource } from './per-source.ts';
 
 /** Maximum absolute value of a start value. The sum over all nodes must be finite. */
@@ -50,49 +50,24 @@ export function startOf(source: GraphSource, spec: SimulationSpec, warnings: str
       },
     );
   }
-  if (sources > 1 && spec.source !== undefined && spec.source !== 'random') {
+  const given = String(spec.source ?? 'random');
+  const nodes = namedSources(source, spec);
+  const count = Math.max(1, nodes.length);
+  if (given !== 'random' && (spec.sources ?? count) !== count) {
     throw inputError(
-      `source ${spec.source} is one node, but sources is ${sources}: remove one of them`,
-      {
-        field: 'spec.sources',
-      },
+      `source ${excerpt(given)} is ${count === 1 ? 'one node' : `${count} nodes`}, but sources is ${sources}: remove one of them`,
+      { field: 'spec.sources' },
     );
   }
+  if (nodes.length > 1) return { kind, source: { nodes }, count };
+  if (nodes.length === 1) return { kind, source: { node: nodes[0] } };
   if (sources > 1) return { kind, source: 'random', count: sources };
-  const given = String(spec.source ?? 'random');
-  if (given === 'random' || given === 'max-degree') {
-    if (spec.source !== undefined && graph.labels?.includes(given)) {
-      warnings.push(
-        `${name}: source ${given} is a keyword, and does not select the node of this name`,
-      );
-    }
-    return { kind, source: given };
+  if (spec.source !== undefined && graph.labels?.includes(given)) {
+    warnings.push(
+      `${name}: source ${given} is a keyword, and does not select the node of this name`,
+    );
   }
-  for (let node = 0; node < graph.nodeCount; node++) {
-    if (labelOf(graph, node) === given) return { kind, source: { node } };
-  }
-  throw graphError(
-    file,
-    `source ${given} is not a node of the graph ${name}: give a node's id, random or max-degree`,
-    { field: 'spec.source' },
-  );
-}
-
-/**
- * Returns the nodes that a Simulation names as its source, in ascending order. There are none if it names no source,
- * or `random` or `max-degree`.
- *
- * @throws GossipError `input` if a text names no node, or several
- */
-export function namedSources(source: GraphSource, spec: Pick<SimulationSpec, 'source'>): number[] {
-  const given = String(spec.source ?? 'random');
-  if (given === 'random' || given === 'max-degree') return [];
-  const names = nodeNamesOf(source);
-  const nodes = names.find(given);
-  if (nodes.length === 1) return [...nodes];
-  throw graphError(source.file, `source ${excerpt(given)} ${names.problemOf(given)}`, {
-    field: 'spec.source',
-  });
+  return { kind, source: given === 'random' ? given : 'max-degree' };
 }
 
 function parseValues({ graph, file, name }: GraphSource, valueList: string): Float64Array {

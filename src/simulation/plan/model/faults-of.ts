@@ -1,7 +1,6 @@
 import { type GossipError, inputError } from '../../../base/errors/index.ts';
 import { gamma, log } from '../../../base/random/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
-import { labelOf } from '../../../graph/index.ts';
 import type { FaultSpec, LengthsSpec, SelectionSpec } from '../../../model/faults/fault-spec.ts';
 import type {
   Duration,
@@ -10,6 +9,7 @@ import type {
   Partition,
   Selection,
 } from '../../../model/index.ts';
+import { namedNode } from '../graphs/named-nodes.ts';
 
 const FOREVER: Duration = { kind: 'fixed', rounds: Infinity };
 const SMALLEST_PARETO = 1.1;
@@ -188,11 +188,12 @@ export function refusal(field: string, problem: string): GossipError {
  * @throws GossipError `input` if the fields select no nodes of this graph
  */
 function selectionOf(
-  { graph, name }: Pick<GraphSource, 'graph' | 'name'>,
+  source: GraphSource,
   { share, count, nodes }: SelectionSpec,
   field: string,
   isAll: boolean,
 ): Selection {
+  const { graph, name } = source;
   const { nodeCount } = graph;
   const refuse = (which: string, problem: string) =>
     refusal(which === '' ? field : `${field}.${which}`, problem);
@@ -207,7 +208,9 @@ function selectionOf(
   if (count !== undefined && count > nodeCount) {
     throw refuse('count', `count is ${count}, but the graph ${name} has ${nodeCount} nodes`);
   }
-  if (nodes !== undefined) return { kind: 'nodes', nodes: nodes.map(indexOf) };
+  if (nodes !== undefined) {
+    return { kind: 'nodes', nodes: nodes.map((text) => namedNode(source, text, `${field}.nodes`)) };
+  }
   const chosen = count ?? Math.round((share ?? 1) * nodeCount);
   if (chosen === 0) {
     throw refuse(
@@ -216,11 +219,4 @@ function selectionOf(
     );
   }
   return { kind: 'random', count: chosen };
-
-  function indexOf(id: string): number {
-    for (let node = 0; node < nodeCount; node++) {
-      if (labelOf(graph, node) === id) return node;
-    }
-    throw refuse('nodes', `${id} is not a node of the graph ${name}: use ids of its nodes`);
-  }
 }

@@ -1,4 +1,4 @@
-import { type Document, isCollection, isPair, isScalar, type Scalar } from 'yaml';
+import { type Document, isCollection, isPair, isScalar, isSeq, type Scalar } from 'yaml';
 import { valueOfText } from '../../../model/strategies/parameters.ts';
 
 /** Fields of Graphs and Simulations that are texts. */
@@ -33,6 +33,8 @@ export function keepTexts(document: Document): void {
     if (isScalar(node)) keep(node);
   }
   for (const path of COLLECTIONS) eachScalar(document.getIn(path, true), keep);
+  const sources = document.getIn(['spec', 'source'], true);
+  if (isSeq(sources)) eachScalar(sources, keep);
   eachScalar(document.getIn(['spec', 'parameters'], true), (node) => {
     keep(node);
     if (node.type === 'PLAIN') node.value = valueOfText(String(node.value));
