@@ -15,6 +15,10 @@ export interface NodeNames {
   split(text: string): string[];
   /** Says why a text does not name exactly one node, and what to write, as the rest of a sentence about that text. */
   problemOf(text: string): string;
+  /** Says which names are nearest to a text that names no node. */
+  hintFor(text: string): string;
+  /** Returns the label of a node in quotes, with its name if it has another one. */
+  describe(node: number): string;
 }
 
 const NAME = /^(name|label|alias)$/i;
@@ -95,6 +99,10 @@ export function nodeNamesOf({
       const shown = listed(nodes.slice(0, MOST_SHOWN).map((node) => labelOf(graph, node)));
       return `names ${nodes.length} nodes of the graph ${name}, whose ids are ${shown}${nodes.length > MOST_SHOWN ? ' …' : ''}: give one of these ids`;
     }
+    return `is not a node of the graph ${name}: ${hintFor(text)}`;
+  }
+
+  function hintFor(text: string): string {
     const known: string[] = [];
     for (const textOf of [...names, ...(labels === null ? [] : [(node: number) => labels[node]])]) {
       for (let node = 0; node < nodeCount; node++) {
@@ -103,16 +111,20 @@ export function nodeNamesOf({
       }
     }
     const near = nearestNames(text, known);
-    const hint =
-      near.length > 0
-        ? `the nearest ${near.length === 1 ? 'name is' : 'names are'} ${listed(near)}`
-        : known.length > 0
-          ? `its nodes have names such as ${listed(known.slice(0, MOST_SHOWN))}`
-          : `its ${nodeCount} nodes have numbers between ${numberOf(graph, 0)} and ${numberOf(graph, nodeCount - 1)}`;
-    return `is not a node of the graph ${name}: ${hint}`;
+    return near.length > 0
+      ? `the nearest ${near.length === 1 ? 'name is' : 'names are'} ${listed(near)}`
+      : known.length > 0
+        ? `its nodes have names such as ${listed(known.slice(0, MOST_SHOWN))}`
+        : `its ${nodeCount} nodes have numbers between ${numberOf(graph, 0)} and ${numberOf(graph, nodeCount - 1)}`;
   }
 
-  return { find, split, problemOf };
+  function describe(node: number): string {
+    const label = labelOf(graph, node);
+    const other = names.map((textOf) => textOf(node)).find((one) => one && one !== label);
+    return `${listed([label])}${other === undefined ? '' : ` (${listed([other])})`}`;
+  }
+
+  return { find, split, problemOf, hintFor, describe };
 }
 
 /** Returns the number of a text, unless it is so large that other integers would be rounded to it. */

@@ -42,6 +42,8 @@ export interface GraphSource {
   readonly graphType: string;
   /** Start values in the order of the nodes, as written ("51,14,98"); null if there are none. */
   readonly valueList: string | null;
+  /** Set if the start values are from a table or a node attribute, so that the file alone does not give them. */
+  readonly hasAddedValues?: true;
   /** The community of each node, in the order of the nodes, as written ("0,0,1"). Missing if the file has none. */
   readonly communities?: string;
   /**

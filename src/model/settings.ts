@@ -213,8 +213,8 @@ export const SETTINGS = {
   },
   start: {
     schema: z.enum(['values', 'numbers', 'random', 'source']),
-    help: "what nodes start with: the graph's valueList, their numbers, random values, or a rumor at a source",
-    defaultText: 'values if the graph has any, or else random',
+    help: "what nodes start with: the graph's values (its valueList, or else the node attribute value), their numbers, random values, or a rumor at a source",
+    defaultText: 'values if the graph has a valueList, or else random',
     role: 'condition',
   },
   source: {

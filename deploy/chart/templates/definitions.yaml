@@ -1004,7 +1004,7 @@ spec:
                   minimum: 1
                   type: integer
                 start:
-                  description: "what nodes start with: the graph's valueList, their numbers, random values, or a rumor at a source (default: values if the graph has any, or else random)"
+                  description: "what nodes start with: the graph's values (its valueList, or else the node attribute value), their numbers, random values, or a rumor at a source (default: values if the graph has a valueList, or else random)"
                   enum:
                     - values
                     - numbers

@@ -57,7 +57,7 @@ export async function graphOf(
 }
 
 /**
- * Returns the graph that matches an entry of a manifest, with the name and the communities of the manifest. Null if no
+ * Returns the graph that matches an entry of a manifest, with the name, communities and start values of the manifest. Null if no
  * graph matches.
  */
 function sameGraph(
@@ -68,6 +68,7 @@ function sameGraph(
   const { name, sha256, nodes, edges } = wanted;
   const attributes = ('attributes' in wanted && wanted.attributes) || [];
   const communities = spec.communities === 'planted' ? wanted.communities : null;
+  const values = 'values' in wanted ? wanted.values?.replaceAll(' ', ',') : undefined;
   // Hashing many graphs takes long, but comparing their sizes is fast.
   const { leftOutNodes = 0, addedEdges = 0 } = connectionOf(wanted) ?? {};
   const alike = graphs.filter(({ graph: { nodeCount, edgeCount } }) =>
@@ -79,7 +80,7 @@ function sameGraph(
   for (const source of byName) {
     const played = playedOf({ ...source, name }, spec);
     if (played === null) continue;
-    const renamed = useAttributes(played, attributes);
+    const renamed = useAttributes({ ...played, ...(values && { valueList: values }) }, attributes);
     if (sourceHash(renamed) === sha256) return renamed;
     if (communities === null) continue;
     // The file may not have the communities, or may have them as an attribute.

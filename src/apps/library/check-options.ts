@@ -20,6 +20,12 @@ const others = z.object(
     strategies: byName,
     protocols: byName,
     parameters: byName,
+    values: z
+      .union(
+        [z.string(), byName],
+        'it must be the name of a node attribute, or an object with a number for each node',
+      )
+      .optional(),
     sample: z.int('it must be an integer').min(1, 'it must be at least 1').optional(),
     name: z.string('it must be a text').optional(),
     rounds: z.boolean('it must be true or false').optional(),

@@ -9,7 +9,14 @@ export type Sweep<T> = T | readonly T[];
  * What `simulate` plays. Every option has the name, the meaning and the default of the field of a Simulation and of the
  * flag of `gossip run`.
  */
-export interface SimulateOptions extends SettingOptions {
+export interface SimulateOptions extends Omit<SettingOptions, 'communities'> {
+  /** `louvain` finds the communities, `planted` uses the graph's own; any other text names a node attribute. Default: `louvain`. */
+  readonly communities?: SettingOptions['communities'] | (string & {});
+  /** Start values: the name of a node attribute, or a number for each node by its id or name. Implies `start: 'values'`. */
+  readonly values?:
+    | string
+    | Readonly<Record<string, number>>
+    | ReadonlyMap<string | number, number>;
   /** How a node chooses its partner; several are played with the same draws. Default: `default`, any neighbor. */
   readonly algorithm?: Sweep<string>;
   /**

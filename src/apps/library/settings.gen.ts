@@ -35,7 +35,7 @@ export interface SettingOptions {
   readonly orderNodes?: "file" | "name";
   /** what to play of a graph in several parts: largest is the largest part, or that of a named source; edges joins the parts with random edges; none plays the graph as it is (default: largest, but none if the rounds are limited) */
   readonly connect?: "edges" | "largest" | "none";
-  /** what nodes start with: the graph's valueList, their numbers, random values, or a rumor at a source (default: values if the graph has any, or else random) */
+  /** what nodes start with: the graph's values (its valueList, or else the node attribute value), their numbers, random values, or a rumor at a source (default: values if the graph has a valueList, or else random) */
   readonly start?: "values" | "numbers" | "random" | "source";
   /** with start: source, the informed nodes by id or name, such as ann,bob; or random or max-degree (default: random) */
   readonly source?: number | string | readonly (number | string)[];

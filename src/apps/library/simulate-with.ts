@@ -20,6 +20,7 @@ import { playRun } from '../../simulation/run/players/play-run.ts';
 import { createRunSetup } from '../../simulation/run/run-setup.ts';
 import { rowOfRecord } from '../../simulation/storage/run-record.ts';
 import { checkOptions, FIELDS, refuseName } from './check-options.ts';
+import { withNodeData } from './node-data.ts';
 import type { SimulateOptions } from './options.ts';
 import { strategiesWith } from './plugins.ts';
 import { type GraphInput, readGraph } from './read-graph.ts';
@@ -36,19 +37,19 @@ export async function simulateWith(
   onSetup: PlaySettings['onSetup'],
 ): Promise<Simulation | SimulationWithRounds> {
   checkOptions(options);
-  const source = await readGraph(graph);
+  const { source, notices, implied } = withNodeData(await readGraph(graph), options);
   const { name = source.name, algorithm = 'default', rounds: keepRounds = false } = options;
   refuseName(name);
   const planning = await planResources({
     resources: { graphs: [source], simulations: [plainSimulation(name, 'simulate')] },
     strategies: strategiesWith(options),
-    overrides: overridesOf(options, [algorithm].flat()),
+    overrides: overridesOf({ ...options, ...implied }, [algorithm].flat()),
   });
   if (planning.problems.length > 0) throw planning.problems[0].error;
 
   const plans = planning.planned.map(({ plan }) => plan);
   const ofPlans = plans.flatMap((plan) => plan.warnings);
-  const warnings = new Set([...source.warnings, ...planning.warnings, ...ofPlans]);
+  const warnings = new Set([...source.warnings, ...notices, ...planning.warnings, ...ofPlans]);
   const rows: Row[] = [];
   const rounds: (readonly Float64Array[])[] = [];
   const notice = (text: string) => void warnings.add(text);

@@ -1,5 +1,6 @@
-import { inputError } from '../../base/errors/index.ts';
+import { excerpt, inputError } from '../../base/errors/index.ts';
 import { labelOf } from '../graph.ts';
+import { nodeNamesOf } from '../node-names.ts';
 import type { GraphSource, NodeAttributes } from '../source.ts';
 
 /** Collects the node attributes in a file. */
@@ -22,32 +23,65 @@ export function createNodeAttributes(): AttributesCollector {
   };
 }
 
-/** A graph with communities from another source. */
-export interface WithCommunities {
+/** A graph with communities or start values from another source. */
+export interface CompletedGraph {
   readonly source: GraphSource;
-  /** Notices for users about the communities, one sentence each. */
+  /** Notices for users about them, one sentence each. */
   readonly notices: readonly string[];
 }
 
+/** Returns an attribute in the order of the nodes, with an empty text for no value; null if there is none of this name. */
+export function attributeTexts(source: GraphSource, name: string): string[] | null {
+  const { graph, attributes, numericAttributes } = source;
+  const texts = attributes?.get(name);
+  if (texts !== undefined)
+    return Array.from(
+      { length: graph.nodeCount },
+      (_, node) => texts.get(labelOf(graph, node)) ?? '',
+    );
+  // A Graph resource has only numbers.
+  const numbers = numericAttributes?.get(name);
+  return numbers instanceof Float64Array ? Array.from(numbers, String) : null;
+}
+
+/** Says which node attributes a graph has, or which numeric ones: "the graph g has the node attributes a, b". */
+export function listAttributes(source: GraphSource, isOfNumbers: boolean): string {
+  const { name, attributes, numericAttributes } = source;
+  const texts = isOfNumbers ? [] : (attributes?.keys() ?? []);
+  const names = [...new Set([...texts, ...(numericAttributes?.keys() ?? [])])];
+  const kind = `${isOfNumbers ? 'numeric ' : ''}node attribute${names.length === 1 ? '' : 's'}`;
+  if (names.length === 0) return `the graph ${name} has no ${kind}`;
+  const more = names.length > MOST_LISTED ? ' …' : '';
+  return `the graph ${name} has the ${kind} ${names.slice(0, MOST_LISTED).map(excerpt).join(', ')}${more}`;
+}
+
+/** Maximum number of attributes in a message. */
+const MOST_LISTED = 20;
+
 /**
- * Reads communities from the attributes of a graph's nodes. Returns null if there are none.
+ * Reads communities from an attribute of a graph's nodes. Returns null if there is none.
  *
+ * @param attribute by default, the one whose name says that it has communities
  * @throws GossipError `input` if several attributes may be meant, or if a node has no community or several
  */
-export function withAttributes(source: GraphSource): WithCommunities | null {
-  const { name, file, graph, attributes = new Map<string, ReadonlyMap<string, string>>() } = source;
-  const attribute = communityName(attributes.keys(), file);
-  if (attribute === undefined) return null;
-  const texts = attributes.get(attribute);
-  const communities = Array.from({ length: graph.nodeCount }, (_, node) => {
-    const label = labelOf(graph, node);
-    const text = texts?.get(label);
-    if (text) return text;
+export function withAttributes(
+  source: GraphSource,
+  attribute = communityName(
+    source.attributes?.keys() ?? [],
+    source.file,
+    ', or name it: --communities NAME',
+  ),
+): CompletedGraph | null {
+  const { name, file } = source;
+  const communities = attribute === undefined ? null : attributeTexts(source, attribute);
+  if (communities === null) return null;
+  const without = communities.indexOf('');
+  if (without >= 0) {
     throw inputError(
-      `node ${JSON.stringify(label.slice(0, 60))} of graph ${name} has no community: set its attribute ${attribute}`,
+      `node ${nodeNamesOf(source).describe(without)} of graph ${name} has no community: set its attribute ${attribute}`,
       { place: file },
     );
-  });
+  }
   const { communities: list, numbering } = numberCommunities(communities);
   const isPlain = attribute === 'community' && numbering === null;
   const notice = `${file}: communities are read from the node attribute ${attribute}${numbering === null ? '' : ` and numbered: ${numbering}`}`;
@@ -68,12 +102,16 @@ export function mayBeCommunity(name: string): boolean {
  *
  * @throws GossipError `input` if there are several
  */
-export function communityName(names: Iterable<string>, file: string): string | undefined {
+export function communityName(
+  names: Iterable<string>,
+  file: string,
+  otherFix = '',
+): string | undefined {
   const found = [...names].filter(mayBeCommunity);
   if (found.includes('community')) return 'community';
   if (found.length < 2) return found[0];
   throw inputError(
-    `several attributes may be communities: ${found.join(', ')}. Rename the right one to "community"`,
+    `several attributes may be communities: ${found.join(', ')}. Rename the right one to "community"${otherFix}`,
     { place: file },
   );
 }

@@ -1,2 +1,2 @@
 export { withAttributes } from './attributes.ts';
-export { readCommunities } from './read-communities.ts';
+export { readCommunities, readNodeData } from './node-data.ts';

@@ -12,6 +12,7 @@ export interface Table {
   readonly columns: readonly (readonly string[])[];
   /** The line number of each row. */
   readonly lines: readonly number[];
+  readonly separator: string;
 }
 
 const MOST_ROWS = 10_000_000;
@@ -23,9 +24,10 @@ const COMMENT = /^[#%]([\s#%]|$)/;
 /**
  * Reads a table. A JSON object becomes a table with two columns.
  *
+ * @param noun what the table has for each node, such as "community"
  * @throws GossipError `input` with the file and the line
  */
-export async function readTable(file: string): Promise<Table> {
+export async function readTable(file: string, noun: string): Promise<Table> {
   const chunks = readChunks(file);
   const columns: string[][] = [];
   const lines: number[] = [];
@@ -35,7 +37,7 @@ export async function readTable(file: string): Promise<Table> {
     const place = { file, line };
     if (cells.length > MOST_COLUMNS) {
       throw inputError(
-        `this line has more than ${MOST_COLUMNS} cells: write one community per line, or a node and its community`,
+        `this line has more than ${MOST_COLUMNS} cells: write one ${noun} per line, or a node and its ${noun}`,
         { place },
       );
     }
@@ -63,8 +65,8 @@ export async function readTable(file: string): Promise<Table> {
   } finally {
     await chunks.return(undefined);
   }
-  if (lines.length > 0) return { file, columns, lines };
-  throw inputError('the file is empty: write a node and its community in each line', {
+  if (lines.length > 0) return { file, columns, lines, separator };
+  throw inputError(`the file is empty: write a node and its ${noun} in each line`, {
     place: file,
   });
 }
@@ -109,7 +111,7 @@ function readJsonPairs(
     line += linesIn(blanks.exec(text)![0]);
     if (match === null) {
       throw inputError(
-        'expected JSON such as {"ann": 0, "bob": 1}, with a community for each node',
+        'expected JSON such as {"ann": 0, "bob": 1}, with a number or a text for each node',
         {
           place: { file, line },
         },

@@ -87,6 +87,8 @@ const format2 = z
         ...measured,
         /** The kind of start values. */
         start: z.enum(['values', 'numbers', 'random', 'source']),
+        /** The start values from a table or a node attribute, in the order of the nodes, separated by blanks. */
+        values: z.string().optional(),
       }),
     ),
   })

@@ -31,7 +31,7 @@ import { type Connection, partsWarnings, playedGraph } from './graphs/parts.ts';
 import { oncePerSource } from './graphs/per-source.ts';
 import { plantedOf, withPlanted } from './graphs/planted.ts';
 import { selectGraphs } from './graphs/select-graphs.ts';
-import { startOf } from './graphs/start.ts';
+import { keptValues, startOf, withStartValues } from './graphs/start.ts';
 import { behaviorOf } from './model/behavior-of.ts';
 import { faultsOf, isWithoutEffect } from './model/faults-of.ts';
 import { untilOf } from './model/until-of.ts';
@@ -143,15 +143,21 @@ export async function planOn(
   const combinations = await at(place, () => executions(algorithm, listsOf(spec)), parameterField);
   const named = namedAttributes(spec, algorithm.strategy);
   const prepared = graphs.map((read) => {
-    const { source: given, notices } = withPlanted(read, spec);
+    const planted = withPlanted(read, spec);
+    const { source: given, notices } = withStartValues(planted.source, spec);
     const played = playedGraph(given, spec);
-    warnings.push(...notices, ...partsWarnings(played, spec));
+    warnings.push(...planted.notices, ...notices, ...partsWarnings(played, spec));
     const source = useAttributes(
       played.source,
       named.map(({ name }) => name),
     );
     refuseName(source);
     const start = startOf(source, spec, warnings);
+    if (source.hasAddedValues && keptValues(source, graphs.length) === undefined) {
+      warnings.push(
+        `${source.name}: its start values are too long for the manifest, so gossip verify and --from work only if the graph is small enough to be stored; values with fewer digits take less room`,
+      );
+    }
     const { nodeCount } = source.graph;
     const decimals =
       spec.measureDecimals ?? (nodeCount <= LARGEST_ROUNDED ? PUBLISHED_DECIMALS : null);

@@ -10,6 +10,7 @@ import { fieldsOf, SETTING_FLAGS, type SettingFlags, settingOptions } from './se
 /** The flags of `gossip run` and `gossip runner` for simulations and results, as commander parses them. */
 export interface RunFlags extends SettingFlags {
   readonly name?: string;
+  readonly values?: string;
   readonly strategies?: string;
   readonly protocols?: string;
   readonly exact?: boolean;
@@ -31,6 +32,10 @@ export function runOptions(
 ): Command {
   command.optionsGroup('Simulation (flags override the fields of Simulation resources):');
   settingOptions(command)
+    .option(
+      '--values <which>',
+      'start values: a table with the value of each node, or a node attribute; implies --start values',
+    )
     .option('--name <name>', 'name of the simulation (default: from the first path)')
     .option('--from <manifest>', 'repeat the simulation of this manifest.json')
     .optionsGroup('Preparation:');
@@ -81,7 +86,7 @@ export function overridesOf(flags: RunFlags): Overrides {
 
 /** Returns the given flags that define a simulation, as written on the command line ("--max-rounds"). */
 export function simulationFlags(flags: RunFlags): string[] {
-  const names = [...SETTING_FLAGS, 'name', 'sample', 'history'] as (keyof RunFlags)[];
+  const names = [...SETTING_FLAGS, 'values', 'name', 'sample', 'history'] as (keyof RunFlags)[];
   return names.filter((name) => flags[name] !== undefined).map(written);
 }
 

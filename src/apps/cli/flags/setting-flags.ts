@@ -68,7 +68,7 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
   communities: [
     [
       '--communities <which>',
-      'louvain: detect communities; planted: use those of the graph; or a file with the community of each node (default: louvain)',
+      'louvain: detect communities; planted: use those of the graph; or a file or a node attribute with the community of each node (default: louvain)',
       String,
     ],
   ],

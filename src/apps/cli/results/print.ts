@@ -83,11 +83,12 @@ export async function writeRuns(
   return failed.count === 0 ? 0 : 1;
 }
 
-/** Removes the communities from a manifest to save memory, since many simulations are held at once. */
+/** Removes communities and start values from a manifest to save memory, since many simulations are held at once. */
 function withoutCommunities(simulation: StoredSimulation): StoredSimulation {
   const { manifest } = simulation;
   if (manifest === null) return simulation;
-  for (const graph of manifest.graphs) graph.communities = null;
+  for (const graph of manifest.graphs)
+    Object.assign(graph, { communities: null, values: undefined });
   return simulation;
 }
 

@@ -1,9 +1,7 @@
-import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { inputError } from '../../../base/errors/index.ts';
-import { readCommunities } from '../../../graph/communities/index.ts';
+import { readNodeData } from '../../../graph/communities/index.ts';
 import { nameFromFile } from '../../../graph/formats/index.ts';
-import type { GraphSource } from '../../../graph/index.ts';
 import {
   type PlannedSimulation,
   plainSimulation,
@@ -40,10 +38,8 @@ export async function askedFor(
       `there is no graph in ${paths.join(', ').slice(0, 200)}: name a file with one, such as examples/karate.yaml`,
     );
   }
-  const complete = await communitiesOf(flags);
-  const overrides = overridesOf(
-    complete === undefined ? flags : { ...flags, communities: 'planted' },
-  );
+  const { complete, implied } = await nodeDataOf(flags);
+  const overrides = overridesOf({ ...flags, ...implied });
   const planning = await planResources({
     strategies,
     complete,
@@ -65,33 +61,35 @@ function simulationOf([first]: readonly string[], { name }: RunFlags): Simulatio
   return plainSimulation(name ?? nameFromFile(basename(resolve(first))), 'the command line');
 }
 
-/** Values of --communities that are not files. */
+/** Values of --communities that name neither a file nor an attribute. */
 const WORDS = ['louvain', 'planted'];
 
+const CHOICES = {
+  communities: 'louvain, planted, or a file or a node attribute with the community of each node',
+  values: 'a table or a node attribute with the value of each node',
+};
+
 /**
- * Reads the file that --communities names.
+ * Reads the files that --communities and --values name.
  *
- * @returns a function that adds the communities to a graph, and throws GossipError `input` if the graph has other
- * nodes. undefined if the flag names no file
- * @throws GossipError `input` if the file is missing or invalid
+ * @returns `complete`, which adds them to a graph, and the flags that they imply
+ * @throws GossipError `input` if a file is invalid, or if --start would not use the values
  */
-async function communitiesOf({
-  communities,
-}: RunFlags): Promise<((graph: GraphSource) => GraphSource) | undefined> {
-  if (communities === undefined || WORDS.includes(communities)) return undefined;
-  if (!existsSync(communities)) {
-    throw inputError(
-      `--communities ${communities}: there is no such file; use louvain, planted, or a file with the community of each node`,
-    );
-  }
-  const give = await readCommunities(communities);
-  const known = new Map<GraphSource, GraphSource>();
-  return (graph) => {
-    const before = known.get(graph);
-    if (before !== undefined) return before;
-    const { source, notices } = give(graph);
-    notices.forEach(notice);
-    known.set(graph, source);
-    return source;
+async function nodeDataOf({ communities: which, values, start = 'values' }: RunFlags) {
+  const communities = which === undefined || WORDS.includes(which) ? undefined : which;
+  if (values !== undefined && start !== 'values')
+    throw inputError(`--values cannot be combined with --start ${start}: remove one of them`);
+  const complete = await readNodeData(
+    { communities, values },
+    {
+      pathOf: (text) => text,
+      missing: (kind, text) => `--${kind} ${text}: there is no such file; use ${CHOICES[kind]}`,
+      notice,
+    },
+  );
+  const implied = {
+    ...(communities !== undefined && { communities: 'planted' }),
+    ...(values !== undefined && { start }),
   };
+  return { complete, implied };
 }

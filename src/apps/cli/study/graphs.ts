@@ -1,6 +1,6 @@
 import { dirname, isAbsolute, join } from 'node:path';
 import { inputError } from '../../../base/errors/index.ts';
-import { readCommunities } from '../../../graph/communities/index.ts';
+import { readNodeData } from '../../../graph/communities/index.ts';
 import { familyNamed } from '../../../graph/generators/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { at, readResources, refuseDoubles } from '../../../simulation/plan/index.ts';
@@ -28,9 +28,9 @@ export async function graphsOfStudy({ file, spec }: Study): Promise<readonly Gra
   throw inputError('these files have no graph', { place: { file, field: 'graphs' } });
 }
 
-/** Reads the graphs of a file or folder, and adds the communities of a file if one is named. */
+/** Reads the graphs of a file or folder, and adds the communities and start values that are named. */
 async function read(
-  { file = '', communities }: StudyGraphs,
+  { file = '', communities, values }: StudyGraphs,
   folder: string,
 ): Promise<readonly GraphSource[]> {
   const { graphs, simulations, warnings } = await readResources([pathFrom(folder, file)]);
@@ -39,13 +39,16 @@ async function read(
     const names = simulations.map(({ name }) => name).join(', ');
     notice(`ignored the Simulations ${names}: a study uses only graphs`);
   }
-  if (communities === undefined) return graphs;
-  const give = await readCommunities(pathFrom(folder, communities));
-  return graphs.map((graph) => {
-    const { source, notices } = give(graph);
-    notices.forEach(notice);
-    return source;
-  });
+  const complete = await readNodeData(
+    { communities, values },
+    {
+      pathOf: (text) => pathFrom(folder, text),
+      missing: (kind, text) =>
+        `${kind}: ${text} is neither a file (${pathFrom(folder, text)}) nor a node attribute`,
+      notice,
+    },
+  );
+  return graphs.map(complete);
 }
 
 /**

@@ -80,7 +80,8 @@ export type GeneratedGraphs = z.output<typeof generated> & Readonly<Record<strin
 const graphs = z
   .strictObject({
     file: text.optional(),
-    communities: text.optional().describe('file with the community of each node'),
+    communities: text.optional().describe('file or node attribute with the community of each node'),
+    values: text.optional().describe('file or node attribute with the start value of each node'),
     generate: generated.optional(),
   })
   .refine(
@@ -90,6 +91,10 @@ const graphs = z
   .refine(({ file, communities }) => communities === undefined || file !== undefined, {
     path: ['communities'],
     error: 'it requires file; generated graphs have their own communities',
+  })
+  .refine(({ file, values }) => values === undefined || file !== undefined, {
+    path: ['values'],
+    error: 'it requires file; for generated graphs, set values: true below generate',
   });
 export type StudyGraphs = z.output<typeof graphs>;
 
@@ -211,7 +216,8 @@ export async function readStudy(file: string): Promise<Study> {
   const problem = nameProblem(name);
   if (problem === null) {
     const field = placeOf(file, ['communities'], locate);
-    return { name, file, spec: withPlanted(parsed.data, field) };
+    const spec = withValues(withPlanted(parsed.data, field), placeOf(file, ['start'], locate));
+    return { name, file, spec };
   }
   throw inputError(`${JSON.stringify(name)} ${problem}`, {
     place: placeOf(file, ['name'], locate),
@@ -227,4 +233,14 @@ function withPlanted(spec: StudySpec, place: Place): StudySpec {
     'a graph has a file with communities, which only planted uses: set communities: planted, or remove the file',
     { place },
   );
+}
+
+/** Selects the start `values` if a graph names start values, as gossip run --values does. */
+function withValues(spec: StudySpec, place: Place): StudySpec {
+  const { graphs, start = ['values'] } = spec;
+  if (graphs.every((one) => one.values === undefined)) return spec;
+  if (start.includes('values')) return { ...spec, start };
+  throw inputError('a graph has values, which only start: values uses: set that, or remove them', {
+    place,
+  });
 }

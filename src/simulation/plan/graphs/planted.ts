@@ -1,4 +1,8 @@
-import { type WithCommunities, withAttributes } from '../../../graph/communities/attributes.ts';
+import {
+  type CompletedGraph,
+  listAttributes,
+  withAttributes,
+} from '../../../graph/communities/attributes.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { graphError } from './graph-error.ts';
@@ -6,14 +10,14 @@ import { oncePerSource } from './per-source.ts';
 import { nodeTexts } from './start.ts';
 
 const readPlanted = oncePerSource(
-  (source): WithCommunities => withAttributes(source) ?? { source, notices: [] },
+  (source): CompletedGraph => withAttributes(source) ?? { source, notices: [] },
 );
 
 /**
  * Adds communities from the attributes of the nodes, if a Simulation uses planted communities and the graph has no others.
  * Throws GossipError `input` if the attributes are ambiguous.
  */
-export function withPlanted(source: GraphSource, spec: SimulationSpec): WithCommunities {
+export function withPlanted(source: GraphSource, spec: SimulationSpec): CompletedGraph {
   const isRead = spec.communities === 'planted' && source.communities === undefined;
   return isRead ? readPlanted(source) : { source, notices: [] };
 }
@@ -23,16 +27,17 @@ export function withPlanted(source: GraphSource, spec: SimulationSpec): WithComm
  *
  * @throws GossipError `input` if the graph has no communities, or not one per node
  */
-export function plantedOf(
-  { name, file, graph, communities }: GraphSource,
-  spec: SimulationSpec,
-): Uint32Array | null {
+export function plantedOf(source: GraphSource, spec: SimulationSpec): Uint32Array | null {
+  const { name, file, graph, communities } = source;
   if (spec.communities !== 'planted') return null;
   const refuse = (problem: string, field?: string) =>
     graphError(file, `communities is planted, but the graph ${name} ${problem}`, { field });
   if (communities === undefined) {
+    const other = source.attributes?.size
+      ? `name a node attribute (--communities NAME); ${listAttributes(source, false)}`
+      : 'write the graph as YAML, GEXF, GraphML, GML or node-link JSON; edge lists, adjacency lists, Pajek and MatrixMarket cannot contain communities';
     throw refuse(
-      'has none: give a file with communities (--communities FILE), or write the graph as YAML, GEXF, GraphML, GML or node-link JSON; edge lists, adjacency lists, Pajek and MatrixMarket cannot contain communities',
+      `has none: give a file with communities (--communities FILE), or ${other}`,
       'spec.communities',
     );
   }

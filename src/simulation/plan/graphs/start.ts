@@ -1,4 +1,6 @@
 import { excerpt, inputError } from '../../../base/errors/index.ts';
+import { type CompletedGraph, listAttributes } from '../../../graph/communities/attributes.ts';
+import { GREATEST_VALUE, withValueAttribute } from '../../../graph/communities/values.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import type { Start } from '../../../model/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
@@ -6,10 +8,35 @@ import { graphError } from './graph-error.ts';
 import { namedSources } from './named-nodes.ts';
 import { oncePerSource } from './per-source.ts';
 
-/** Maximum absolute value of a start value. The sum over all nodes must be finite. */
-const GREATEST_VALUE = 1e300;
-
 const valuesOf = oncePerSource((source) => parseValues(source, source.valueList!));
+const readValues = oncePerSource((source): CompletedGraph => {
+  const names = [...(source.numericAttributes?.keys() ?? [])];
+  const attribute = names.includes('value') ? 'value' : names.find((name) => /^value$/i.test(name));
+  return withValueAttribute(source, attribute ?? 'value') ?? { source, notices: [] };
+});
+
+/**
+ * Adds start values from the node attribute `value`, if a Simulation asks for values and the graph has no others. Throws
+ * GossipError `input` if a node has no number.
+ */
+export function withStartValues(source: GraphSource, spec: SimulationSpec): CompletedGraph {
+  const isRead = spec.start === 'values' && source.valueList === null;
+  return isRead ? readValues(source) : { source, notices: [] };
+}
+
+/** Maximum number of characters of start values in a manifest, which is half of its limit. */
+const MOST_KEPT = 2 ** 25;
+
+/**
+ * Returns the start values that a manifest keeps of a graph, separated by blanks: those that its file does not give.
+ * Undefined if there are none, or too many.
+ *
+ * @param graphs the number of graphs in the manifest
+ */
+export function keptValues({ hasAddedValues, valueList }: GraphSource, graphs: number) {
+  const isKept = hasAddedValues && valueList!.length * graphs <= MOST_KEPT;
+  return isKept ? valueList!.replaceAll(',', ' ') : undefined;
+}
 
 /**
  * Returns the start values of a graph's nodes. `start` takes precedence over valueList and randomInitialization, the fields
@@ -34,9 +61,13 @@ export function startOf(source: GraphSource, spec: SimulationSpec, warnings: str
   }
   if (kind === 'values') {
     if (valueList === null)
-      throw graphError(file, `start is values, but the graph ${name} has no valueList`, {
-        field: 'spec.start',
-      });
+      throw graphError(
+        file,
+        `start is values, but the graph ${name} has no valueList and no node attribute "value": name a table with the value of each node (--values FILE), or a node attribute (--values NAME); ${listAttributes(source, true)}`,
+        {
+          field: 'spec.start',
+        },
+      );
     return { kind, values: valuesOf(source) };
   }
   if (kind !== 'source') return { kind };

@@ -1,0 +1,64 @@
+import { excerpt, inputError } from '../../base/errors/index.ts';
+import {
+  type CompletedGraph,
+  listAttributes,
+  withAttributes,
+} from '../../graph/communities/attributes.ts';
+import { withValueAttribute, withValueTable } from '../../graph/communities/values.ts';
+import type { GraphSource } from '../../graph/index.ts';
+import type { SimulateOptions } from './options.ts';
+
+/**
+ * Adds the communities and start values that the options name to a graph.
+ *
+ * @returns the graph, notices about it, and the options that this implies
+ * @throws GossipError `input` if they do not fit its nodes
+ */
+export function withNodeData(
+  graph: GraphSource,
+  { communities, values, start = 'values' }: SimulateOptions,
+) {
+  let source = graph;
+  const notices: string[] = [];
+  const implied: { communities?: 'planted'; start?: 'values' } = {};
+
+  function add(option: 'communities' | 'values', found: CompletedGraph | null): void {
+    if (found === null) {
+      const words = option === 'values' ? '' : 'louvain, planted or ';
+      const name = JSON.stringify(excerpt(String({ communities, values }[option])));
+      throw inputError(
+        `${option}: ${name}: it must be ${words}the name of a node attribute; ${listAttributes(source, option === 'values')}`,
+      );
+    }
+    source = found.source;
+    notices.push(...found.notices);
+  }
+
+  if (typeof communities === 'string' && communities !== 'louvain' && communities !== 'planted') {
+    add('communities', withAttributes(source, communities));
+    implied.communities = 'planted';
+  }
+  if (values !== undefined) {
+    if (start !== 'values')
+      throw inputError(`values cannot be combined with start: ${start}: remove one of them`);
+    add(
+      'values',
+      typeof values === 'string'
+        ? withValueAttribute(source, values)
+        : withValueTable(source, tableOf(values)),
+    );
+    implied.start = start;
+  }
+  return { source, notices, implied };
+}
+
+/** Returns numbers by node as a table, whose lines count its entries. */
+function tableOf(values: object) {
+  const entries: [unknown, unknown][] =
+    values instanceof Map ? [...values] : Object.entries(values);
+  const columns = ['', 'value'].map((name, at) => [
+    name,
+    ...entries.map((entry) => String(entry[at])),
+  ]);
+  return { file: 'values', columns, lines: [...columns[0].keys()], separator: ',' };
+}
