@@ -42,6 +42,8 @@ try {
     '--parameter',
     'power=1,2',
   );
+  play('own-values', ...friends, '--history', 'none', '--values', 'values.csv');
+  play('sources', ...friends, '--history', 'none', '--start', 'source', '--source', 'eve,ann');
   play('processes', ...friends, '--on', 'processes', '--processes', '2');
   play('whole', ...five, '--algorithm', 'default_complex_memory');
   leaveHalf(join(folder, 'whole'), join(folder, 'half-finished'));

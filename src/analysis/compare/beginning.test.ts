@@ -32,4 +32,12 @@ test('only random starts are drawn again, and only with redraw: run', () => {
   }
 });
 
+test('names several named sources', () => {
+  const start = { kind: 'source', source: { nodes: [0, 2] }, count: 2 } as const;
+  assert.equal(beginningOf(start, 'run', 'ann,cid'), {
+    start: '2 sources (ann,cid)',
+    furtherRuns: 'further runs on the same graph from the same informed nodes',
+  });
+});
+
 test.run();

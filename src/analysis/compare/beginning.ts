@@ -1,3 +1,4 @@
+import { excerpt } from '../../base/errors/index.ts';
 import type { Start } from '../../model/index.ts';
 import type { SimulationSpec } from '../../simulation/plan/index.ts';
 
@@ -11,12 +12,21 @@ export interface StartTexts {
 
 const RUNS = 'further runs on the same graph';
 
-/** Describes how runs start. `redraw: run` only affects random starts, not a named source. */
-export function beginningOf(start: Start, redraw: SimulationSpec['redraw']): StartTexts {
+/**
+ * Describes how runs start. `redraw: run` only affects random starts, not a named source.
+ *
+ * @param named the ids of several sources, as the spec has them
+ */
+export function beginningOf(
+  start: Start,
+  redraw: SimulationSpec['redraw'],
+  named?: SimulationSpec['source'],
+): StartTexts {
   const isAgain = redraw === 'run';
   if (start.kind === 'source') {
     const { count = 1 } = start;
-    const source = count === 1 ? 'source' : `${count} sources`;
+    const which = typeof start.source === 'object' ? ` (${excerpt(String(named))})` : '';
+    const source = count === 1 ? 'source' : `${count} sources${which}`;
     const node = count === 1 ? 'informed node' : 'informed nodes';
     return isAgain && start.source === 'random'
       ? {

@@ -121,7 +121,7 @@ function rowOf(
   const conditions = otherConditions(plan.spec);
   return {
     ...summary,
-    ...beginningOf(start, plan.spec.redraw),
+    ...beginningOf(start, plan.spec.redraw, plan.spec.source),
     graph: source.name,
     nodes: source.graph.nodeCount,
     population: 'runs',
