@@ -1,3 +1,5 @@
+import type { Connection } from '../../simulation/plan/graphs/connection.ts';
+
 /**
  * Everything that runs depend on except the algorithm and the random draws. Only runs with equal conditions are
  * compared.
@@ -9,6 +11,8 @@ export interface Conditions {
   readonly sha256: string | null;
   readonly nodes: number | null;
   readonly edges: number | null;
+  /** How the graph was made of one in several parts; absent if it was not. */
+  readonly connection?: Connection;
   /** Values by readable name: schedule, aggregate, start … Empty: unknown. */
   readonly fields: Readonly<Record<string, string>>;
   /** The population that intervals apply to: "further runs on the same graph with the same start values". */

@@ -61,6 +61,7 @@ function read({ spec, schedule, seed, rules, graph, start }: Played): Conditions
   const isDrawn = start === 'random' || (start === 'source' && source === 'random');
   return {
     ...{ graph: graph.name, sha256: graph.sha256, nodes: graph.nodes, edges: graph.edges },
+    ...(graph.connection && { connection: graph.connection }),
     fields: {
       ...{ schedule, aggregate },
       ...(clock !== undefined && { 'clock rate': String(clock.rate) }),

@@ -7,7 +7,7 @@ import {
 import { findsMean } from '../../model/protocols/builtin-protocols.ts';
 import { describeFields } from '../../model/settings.ts';
 import type { PlayedSimulation } from '../../simulation/index.ts';
-import type { SimulationPlan, SimulationSpec } from '../../simulation/plan/index.ts';
+import type { Connection, SimulationPlan, SimulationSpec } from '../../simulation/plan/index.ts';
 import { describeEnd } from '../../simulation/plan/model/until-of.ts';
 import { OUTCOME } from '../../simulation/record/outcomes.ts';
 import { beginningOf, type StartTexts } from './beginning.ts';
@@ -25,6 +25,8 @@ export interface SummaryRow extends Omit<RunsSummary, 'lowerBound'>, StartTexts 
   readonly graph: string;
   /** Number of nodes; null for graphs of different sizes, which have no mean, median or lower bound of rounds. */
   readonly nodes: number | null;
+  /** How the graph was made of one in several parts; absent if it was not, and over several graphs. */
+  readonly connection?: Connection;
   /** The population that `interval` applies to: further runs on this graph, or further graphs similar to these. */
   readonly population: 'runs' | 'graphs';
   readonly simulation: string;
@@ -117,13 +119,14 @@ function rowOf(
   { sample, summary, baseline, contrast }: GroupMember,
 ): SummaryRow {
   const { parameters, behavior, runs } = sample;
-  const { source, start } = plan.graphs[graph];
+  const { source, connection, start } = plan.graphs[graph];
   const conditions = otherConditions(plan.spec);
   return {
     ...summary,
     ...beginningOf(start, plan.spec.redraw, plan.spec.source),
     graph: source.name,
     nodes: source.graph.nodeCount,
+    ...(connection && { connection }),
     population: 'runs',
     simulation: plan.name,
     algorithm: plan.algorithm.name,
@@ -173,6 +176,7 @@ function overGraphs(
     ...(!isOneSize && NO_MEANS),
     graph: `all ${rows.length} graphs`,
     size: undefined,
+    connection: undefined,
     nodes: isOneSize ? nodes : null,
     population: 'graphs',
     start: joined(rows.map(({ start }) => start)),

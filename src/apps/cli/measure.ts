@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import { Command, Option } from 'commander';
 import { type TypedColumn, writeParquetRows } from '../../analysis/results/parquet.ts';
 import { inputError, visibleLine } from '../../base/errors/index.ts';
+import { CONNECT, type Connect } from '../../graph/generators/connect.ts';
 import { type GraphSource, labelOf } from '../../graph/index.ts';
 import {
   type GraphMeasures,
@@ -17,7 +18,12 @@ import {
 } from '../../graph/measures/index.ts';
 import { WRITERS } from '../../graph/writers.ts';
 import { announceBetweenness } from '../../simulation/index.ts';
-import { readResources } from '../../simulation/plan/index.ts';
+import {
+  connectionText,
+  plainSimulation,
+  playedGraph,
+  readResources,
+} from '../../simulation/plan/index.ts';
 import { csvField, pythonFloat, writeWhole } from '../../simulation/storage/index.ts';
 import { createChoiceOption, formatExamples, integerFlag, listFlag } from './flags/flags.ts';
 import { MEASURES_FLAG, measureNames } from './flags/measure-names.ts';
@@ -32,6 +38,7 @@ interface MeasureFlags {
   readonly measures?: string;
   readonly nodes?: boolean;
   readonly published?: boolean;
+  readonly connect?: Connect;
   readonly format?: 'table' | 'json' | 'csv';
   readonly output?: string;
   readonly seed: number;
@@ -67,6 +74,14 @@ export function measureCommand(): Command {
         'table in a terminal, or else json',
       ),
     )
+    .addOption(
+      createChoiceOption(
+        '--connect <how>',
+        'what to measure of a graph in several parts: the parts joined with random edges, the largest part, or the graph as it is',
+        CONNECT,
+        'none',
+      ),
+    )
     .option(...OUTPUT_FLAG)
     .option(
       '--seed <n>',
@@ -85,8 +100,9 @@ export function measureCommand(): Command {
       ),
     )
     .action(async (paths: string[], flags: MeasureFlags) => {
-      const { graphs, warnings } = await readResources(paths);
+      const { graphs: read, warnings } = await readResources(paths);
       for (const warning of warnings) notice(warning);
+      const graphs = read.map((source) => connected(source, flags));
       if (graphs.length === 0) throw inputError(`there is no graph in ${paths.join(', ')}`);
       if (needsExactBetweenness(flags)) {
         const { jobs } = flags;
@@ -95,6 +111,15 @@ export function measureCommand(): Command {
       const write = flags.nodes ? writeNodes : flags.published ? writePublished : writeMeasures;
       await write(graphs, flags);
     });
+}
+
+/** Returns the graph that `gossip run` plays with the same --connect. */
+function connected(whole: GraphSource, { connect = 'none' }: MeasureFlags): GraphSource {
+  const { spec } = plainSimulation(whole.name, whole.file);
+  const { source, connection } = playedGraph(whole, { ...spec, connect });
+  if (connection !== null)
+    notice(`${source.name}: measured ${connectionText(connection, source.graph.nodeCount)}`);
+  return source;
 }
 
 /** Returns whether exact betweenness must be computed, which can take long. */

@@ -32,6 +32,10 @@ export interface Row {
   readonly version: string;
   readonly nodes: number;
   readonly edges: number;
+  /** Nodes outside the part that was played; only if the graph is in several parts. */
+  readonly left_out_nodes?: number;
+  /** Edges that `connect: 'edges'` has added; only if the graph is in several parts. */
+  readonly added_edges?: number;
   /** The first 12 hex digits of the graph's SHA-256. */
   readonly graph_hash: string;
   readonly favor: string | null;

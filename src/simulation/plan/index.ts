@@ -4,7 +4,8 @@ export { claim, isSameSimulation, refuseOtherRules } from './claim-manifest.ts';
 export type { DeploymentSpec } from './deployment.ts';
 export { drawSeed } from './draw-seed.ts';
 export { at } from './error-place.ts';
-export { type Connection, connectionText, playedGraph } from './graphs/parts.ts';
+export { type Connection, connectionText } from './graphs/connection.ts';
+export { type PlayedGraph, playedGraph } from './graphs/parts.ts';
 export {
   connectionOf,
   LARGEST_MANIFEST,

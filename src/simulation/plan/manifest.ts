@@ -4,7 +4,7 @@ import { listOf } from '../../base/schema/index.ts';
 import { originSpec } from '../../graph/formats/index.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { namesOf } from '../../model/strategies/index.ts';
-import { type Connection, connectionSpec } from './graphs/parts.ts';
+import type { Connection } from './graphs/connection.ts';
 
 /** Maximum size of a manifest, in bytes. The communities of ten million nodes fit. */
 export const LARGEST_MANIFEST = 64 * 2 ** 20;
@@ -55,6 +55,13 @@ const measured = {
   betweennessSample: z.int().nullable(),
 };
 
+const connection = z.strictObject({
+  played: z.enum(['largest', 'source', 'joined']),
+  parts: z.int().min(2),
+  leftOutNodes: z.int().min(0),
+  addedEdges: z.int().min(0),
+}) satisfies z.ZodType<Connection>;
+
 /** The first format. Each run has its own objects and no curve. */
 const format1 = z.strictObject({
   format: z.literal(1),
@@ -81,7 +88,7 @@ const format2 = z
         /** The family and parameters that the graph was generated from, if known. Only the hash identifies the graph. */
         origin: originSpec.optional(),
         /** How it was made of a graph in several parts; absent if that was played as it is. */
-        connection: connectionSpec.optional(),
+        connection: connection.optional(),
         /** The numeric node attributes that its runs use; absent: none. */
         attributes: listOf(z.string()).optional(),
         ...measured,

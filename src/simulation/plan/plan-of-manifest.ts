@@ -3,7 +3,6 @@ import { dirname } from 'node:path';
 import { inputError, shellWord } from '../../base/errors/index.ts';
 import { sourceHash } from '../../graph/content-hash.ts';
 import { type GraphSource, orderNodes } from '../../graph/index.ts';
-import { simulationSpec } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import type { CodeKind } from '../storage/index.ts';
 import { codeKey, simulationFolder } from '../storage/index.ts';
@@ -41,21 +40,11 @@ export async function planOfManifest(
       load: (name) => protocols.load(name, manifest.protocol?.sha256 ?? null),
     },
   };
-  const simulation = {
-    name: manifest.simulation,
-    spec: { ...manifest.spec, connect: 'none' as const },
-    place,
-  };
-  const again = await planOn(simulation, graphs, played, manifest.seed);
-  // Only the manifest knows what the graphs were made of.
-  const plan = {
-    ...again,
-    spec: simulationSpec.parse({ ...again.spec, connect: manifest.spec.connect }),
-    graphs: again.graphs.map((graph) => ({
-      ...graph,
-      connection: connectionOf(manifest.graphs.find(({ name }) => name === graph.source.name)!),
-    })),
-  };
+  const simulation = { name: manifest.simulation, spec: manifest.spec, place };
+  const connections = graphs.map(({ name }) =>
+    connectionOf(manifest.graphs.find((one) => one.name === name)!),
+  );
+  const plan = await planOn(simulation, graphs, played, manifest.seed, connections);
   const id = simulationId(plan.spec, plan.executions, plan, manifest.graphs);
   if (id === manifest.id) return { ...plan, id, folder: simulationFolder(plan.name, id) };
   throw inputError(

@@ -24,10 +24,11 @@ import { executions, typedParameters } from '../../model/strategies/parameters.t
 import { leftOut } from '../pictures/limits.ts';
 import { executionFolder, simulationFolder } from '../storage/layout.ts';
 import { at } from './error-place.ts';
+import type { Connection } from './graphs/connection.ts';
 import { graphError } from './graphs/graph-error.ts';
 import { withNodeLabels } from './graphs/named-nodes.ts';
 import { attributesOf, namedAttributes, ratesOf } from './graphs/node-attributes.ts';
-import { type Connection, partsWarnings, playedGraph } from './graphs/parts.ts';
+import { inPart, partsWarnings, playedGraph } from './graphs/parts.ts';
 import { oncePerSource } from './graphs/per-source.ts';
 import { plantedOf, withPlanted } from './graphs/planted.ts';
 import { selectGraphs } from './graphs/select-graphs.ts';
@@ -111,12 +112,17 @@ export async function planSimulation(
   return planOn(simulation, selectGraphs(simulation, graphs), strategies, seed);
 }
 
-/** Plans a Simulation on already selected graphs, in their order. Throws GossipError `input` if it cannot be played. */
+/**
+ * Plans a Simulation on already selected graphs, in their order. Throws GossipError `input` if it cannot be played.
+ *
+ * @param connections if the graphs are those that a plan has played: how it has connected each of them
+ */
 export async function planOn(
   simulation: SimulationSource,
   graphs: readonly GraphSource[],
   strategies: Strategies,
   seed: number,
+  connections?: readonly (Connection | null)[],
 ): Promise<SimulationPlan> {
   const { place } = simulation;
   refuseLongName(simulation.name, place);
@@ -138,21 +144,25 @@ export async function planOn(
   warnings.push(...labeled.notices);
   const spec = {
     ...labeled.spec,
+    ...(connections && { connect: 'none' as const }),
     parameters: typedParameters(algorithm, simulation.spec.parameters),
   };
   const combinations = await at(place, () => executions(algorithm, listsOf(spec)), parameterField);
   const named = namedAttributes(spec, algorithm.strategy);
-  const prepared = graphs.map((read) => {
+  const prepared = graphs.map((read, index) => {
     const planted = withPlanted(read, spec);
     const { source: given, notices } = withStartValues(planted.source, spec);
-    const played = playedGraph(given, spec);
+    const played = {
+      ...playedGraph(given, spec),
+      ...(connections && { connection: connections[index] }),
+    };
     warnings.push(...planted.notices, ...notices, ...partsWarnings(played, spec));
     const source = useAttributes(
       played.source,
       named.map(({ name }) => name),
     );
     refuseName(source);
-    const start = startOf(source, spec, warnings);
+    const start = inPart(played, () => startOf(source, spec, warnings));
     if (source.hasAddedValues && keptValues(source, graphs.length) === undefined) {
       warnings.push(
         `${source.name}: its start values are too long for the manifest, so gossip verify and --from work only if the graph is small enough to be stored; values with fewer digits take less room`,
@@ -181,7 +191,9 @@ export async function planOn(
   const planned: PlannedGraph[] = [];
   for (const graph of prepared) {
     const { source, communities } = graph;
-    const faults = await at(place, () => faultsOf(source, spec.faults, communities));
+    const faults = await at(place, () =>
+      inPart(graph, () => faultsOf(source, spec.faults, communities)),
+    );
     planned.push({ ...graph, faults });
   }
   const { name } = simulation;
@@ -207,7 +219,9 @@ export async function planOn(
     // Readers of a manifest cannot count named sources without the graph.
     ...(start?.kind === 'source' && start.count !== undefined && { sources: start.count }),
     faults: isWithoutEffect(spec.faults) ? undefined : spec.faults,
-    connect: planned.some(({ connection }) => connection) ? (spec.connect ?? 'largest') : undefined,
+    connect: planned.some(({ connection }) => connection)
+      ? (simulation.spec.connect ?? 'largest')
+      : undefined,
     until: until === null ? undefined : spec.until,
     seed,
     maxRounds: spec.maxRounds ?? DEFAULT_MAX_ROUNDS,

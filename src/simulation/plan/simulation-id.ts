@@ -4,7 +4,7 @@ import { byName } from '../../base/schema/index.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { namesWhere, type SimulationSpec } from '../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
-import type { Connection } from './graphs/parts.ts';
+import type { Connection } from './graphs/connection.ts';
 
 /** The code that a simulation runs. */
 interface Code {
@@ -19,7 +19,7 @@ export function simulationId(
   { algorithm, protocol }: Code,
   graphs: readonly { readonly sha256: string; readonly connection?: Connection | null }[],
 ): string {
-  const connections = graphs.map(({ connection }) => connection && byName(connection));
+  const connections = graphs.map(({ connection }) => connection && byName({ ...connection }));
   const content = {
     ...decisive(spec),
     executions: combinations,

@@ -116,6 +116,7 @@ export function csvOf({ graphs, baseline }: Comparison): string {
 
 function cellsOf({ conditions }: ComparedGraph, row: ComparedRow, baseline: string): Cells {
   const { interval, ranks, contrast } = row;
+  const { connection } = conditions;
   return {
     graph: conditions.graph,
     graph_hash: conditions.sha256,
@@ -156,6 +157,10 @@ function cellsOf({ conditions }: ComparedGraph, row: ComparedRow, baseline: stri
       ]),
     ),
     folder: row.folder,
+    ...(connection && {
+      left_out_nodes: connection.leftOutNodes,
+      added_edges: connection.addedEdges,
+    }),
     ...Object.fromEntries(
       Object.entries(conditions.fields).map(([name, value]) => [name.replaceAll(' ', '_'), value]),
     ),

@@ -1,3 +1,4 @@
+import { connectionSentences } from '../../../simulation/plan/graphs/connection.ts';
 import type { ComparedSeries, Comparison } from '../../compare/index.ts';
 import { createNames } from '../../compare/texts/names.ts';
 
@@ -16,6 +17,7 @@ export function methodsOf(comparison: Comparison): string[] {
         ? ''
         : `${isPart ? 'Some simulations' : 'Simulations'} were run with Gossip ${known.join(', ')}${isPart ? '; the program of the others is unknown' : ''}.`,
       `The comparison has ${runsText(comparison)}.`,
+      ...connectionSentences(graphs.map((graph) => graph.conditions)),
       conditions === '' ? '' : `All runs had these conditions: ${conditions}.`,
       parameters === '' ? '' : `Parameters of algorithms that use them: ${parameters}.`,
     ],

@@ -37,7 +37,20 @@ export function answerSettings(
       `--with-measures ${twice}: a parameter of the algorithm already has the column ${twice}; use --format json`,
     );
   }
+  if (measures.length > 0) refuseSeveralParts(plans);
   return { format, jobs, baseline: baselineOf(plans, baseline), measures };
+}
+
+/** Measures are printed by the name of a graph, so all simulations must play the same of it. */
+function refuseSeveralParts(plans: readonly SimulationPlan[]): void {
+  const graphs = plans.flatMap((plan) => plan.graphs);
+  for (const [name, same] of Map.groupBy(graphs, ({ source }) => source.name)) {
+    if (new Set(same.map(({ connection, words }) => connection && words.join())).size === 1)
+      continue;
+    throw inputError(
+      `--with-measures: the Simulations play different parts of ${name}, whose measures differ; run them without this flag, then use gossip results --format table --with-measures`,
+    );
+  }
 }
 
 /** Prints the results of simulations and the measures of their graphs. */

@@ -5,6 +5,7 @@ import {
   type SummaryRow,
 } from '../../../analysis/compare/index.ts';
 import { findsMean } from '../../../model/protocols/builtin-protocols.ts';
+import { connectionSentences } from '../../../simulation/plan/graphs/connection.ts';
 
 /**
  * With at least this many nodes, about 1/101 of them draw the minimum of the start values 0 to 100. In smaller graphs
@@ -20,6 +21,7 @@ export function captionOf(rows: readonly SummaryRow[], baseline: string): string
   const series = rows.filter(({ population }) => population === 'graphs');
   const compared = rows.filter(({ isBaseline }) => !isBaseline);
   return [
+    ...connectionSentences(graphs),
     columns(rows),
     ...speedUps(compared, rows, baseline),
     ...intervals(graphs),

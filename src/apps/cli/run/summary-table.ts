@@ -124,6 +124,8 @@ function numbersOf(rows: readonly SummaryRow[], baseline: string): Column[] {
   const hasIntervals = rows.some(({ interval }) => interval !== null);
   const { time100, messages, max_load, ...others } = outcomeColumns(rows);
   const columns: Column[] = [
+    ...connectionColumn(rows, 'nodes left out', 'leftOutNodes'),
+    ...connectionColumn(rows, 'edges added', 'addedEdges'),
     { head: hasIntervals ? 'rounds (95 % CI)' : 'rounds', cell: roundsText },
     ...[time100, ...Object.values(others)].flatMap(meanColumn),
     ...(rows.some(({ size }) => size !== undefined) ? [SIZE] : []),
@@ -133,6 +135,17 @@ function numbersOf(rows: readonly SummaryRow[], baseline: string): Column[] {
       : [{ head: `speed-up over ${baseline}`, cell: speedUpText }]),
   ];
   return columns.map((column) => ({ ...column, isNumber: true }));
+}
+
+/** Returns a column about graphs in several parts, if a row has something to say in it. */
+function connectionColumn(
+  rows: readonly SummaryRow[],
+  head: string,
+  field: 'leftOutNodes' | 'addedEdges',
+): Column[] {
+  const cell = ({ population, connection }: SummaryRow) =>
+    population === 'runs' ? `${connection?.[field] ?? 0}` : '-';
+  return rows.some(({ connection }) => connection?.[field]) ? [{ head, cell }] : [];
 }
 
 function meanColumn(column: OutcomeColumn | undefined): Column[] {

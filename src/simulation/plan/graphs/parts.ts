@@ -1,7 +1,6 @@
 /** What is played of a graph in several parts, in which no value can reach all nodes. */
 
-import { z } from 'zod';
-import { excerpt } from '../../../base/errors/index.ts';
+import { excerpt, GossipError } from '../../../base/errors/index.ts';
 import { deriveKey, Purpose } from '../../../base/random/index.ts';
 import { contentHash, wordsOfHash } from '../../../graph/content-hash.ts';
 import { connect } from '../../../graph/generators/connect.ts';
@@ -13,22 +12,12 @@ import {
   pickNodes,
 } from '../../../graph/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
+import { type Connection, connectionText } from './connection.ts';
 import { graphError } from './graph-error.ts';
 import { namedSources } from './named-nodes.ts';
 import { oncePerSource } from './per-source.ts';
-
-/** How a graph in several parts was connected, as manifests have it. */
-export const connectionSpec = z.strictObject({
-  /** What is played: the largest part, the part of a named source if that is another one, or all parts, joined. */
-  played: z.enum(['largest', 'source', 'joined']),
-  /** Number of parts of the whole graph. */
-  parts: z.int().min(2),
-  leftOutNodes: z.int().min(0),
-  addedEdges: z.int().min(0),
-});
-
-/** How a graph in several parts was connected. */
-export type Connection = Readonly<z.infer<typeof connectionSpec>>;
+import { plantedOf } from './planted.ts';
+import { startOf } from './start.ts';
 
 /** The graph that a Simulation plays. */
 export interface PlayedGraph {
@@ -59,7 +48,13 @@ export function playedGraph(given: GraphSource, spec: SimulationSpec): PlayedGra
   const { made } = partsOf(whole);
   const part = how === 'edges' ? 'joined' : choosePart(whole, spec);
   if (!made.has(part)) made.set(part, part === 'joined' ? joined(whole) : onePart(whole, part));
-  return made.get(part)!;
+  const played = made.get(part)!;
+  // A list without one entry per node was not shortened. It is refused now, since it could fit the part by chance.
+  const isUnchanged = (list: 'valueList' | 'communities') =>
+    part !== 'joined' && whole[list] && whole[list] === played.source[list];
+  if (isUnchanged('valueList')) startOf(whole, spec, []);
+  if (isUnchanged('communities')) plantedOf(whole, spec);
+  return played;
 }
 
 /** Returns the part of the named sources, or else the largest. */
@@ -105,19 +100,6 @@ function joined({ origin: _, ...whole }: GraphSource): PlayedGraph {
   };
 }
 
-/**
- * Describes what is played, such as "the largest of 2 parts, without 2 of 6301 nodes".
- *
- * @param nodes the number of nodes that are played
- */
-export function connectionText(connection: Connection, nodes: number): string {
-  const { played, parts, leftOutNodes, addedEdges } = connection;
-  if (played === 'joined')
-    return `${parts} parts, joined by ${addedEdges} added edge${addedEdges === 1 ? '' : 's'}`;
-  const which = played === 'largest' ? 'the largest' : "the source's part, one";
-  return `${which} of ${parts} parts, with ${leftOutNodes} of ${nodes + leftOutNodes} nodes left out`;
-}
-
 /** Returns a warning if results on a graph in several parts could be taken for more than they are. */
 export function partsWarnings({ source, connection }: PlayedGraph, spec: SimulationSpec): string[] {
   const { name, graph } = source;
@@ -132,4 +114,25 @@ export function partsWarnings({ source, connection }: PlayedGraph, spec: Simulat
   return [
     `${name}: all its ${partsOf(source).count} parts are played, since maxRounds is given, but no value can get from one to another; --connect largest (connect: largest) plays one part`,
   ];
+}
+
+/** Calls `make`. If it misses nodes that a Simulation names or counts, adds to its error that some were left out. */
+export function inPart<T>({ source, connection }: PlayedGraph, make: () => T): T {
+  try {
+    return make();
+  } catch (error) {
+    if (!(error instanceof GossipError) || !connection?.leftOutNodes) throw error;
+    if (!/\.(sources|nodes|count)$/.test(error.field ?? '')) throw error;
+    const played = connectionText(connection, source.graph.nodeCount);
+    throw new GossipError(
+      error.code,
+      `${error.words}. What is played of ${source.name} is ${played}; --connect edges and --connect none keep all nodes`,
+      {
+        place: error.place ?? undefined,
+        reason: error.reason ?? undefined,
+        field: error.field!,
+        cause: error,
+      },
+    );
+  }
 }

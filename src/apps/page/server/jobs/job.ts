@@ -137,8 +137,7 @@ export function createJob(
     play() {
       state = JobState.MEASURING;
       const { simulation, seed } = prepared;
-      const sources = graphs.map(({ source }) => source);
-      playing = startPlaying({ ...request, simulation, seed, graphs: sources, counters }, take);
+      playing = startPlaying({ ...request, simulation, seed, graphs, counters }, take);
       void playing.ended.then(end);
       changed();
     },

@@ -1,8 +1,8 @@
 import { GossipError } from '../../../../base/errors/index.ts';
-import type { GraphSource } from '../../../../graph/index.ts';
 import { createMeasurer, runSimulations } from '../../../../simulation/index.ts';
 import {
   type HistoryKind,
+  type PlayedGraph,
   planOn,
   type SimulationSource,
 } from '../../../../simulation/plan/index.ts';
@@ -19,7 +19,7 @@ export interface JobRequest {
   readonly protocols: readonly string[];
   readonly simulation: SimulationSource;
   readonly seed: number;
-  readonly graphs: readonly GraphSource[];
+  readonly graphs: readonly PlayedGraph[];
   readonly history: HistoryKind | null;
   /** The time in the manifest. */
   readonly timestamp: string;
@@ -74,9 +74,10 @@ async function playAll(
     // Plans here, since the functions in a plan cannot be sent to a thread.
     const plan = await planOn(
       simulation,
-      graphs,
+      graphs.map(({ source }) => source),
       openStrategies(request.strategies, openProtocols(request.protocols)),
       seed,
+      graphs.map(({ connection }) => connection),
     );
     await runSimulations([plan], {
       storage: await openStorageToWrite(results, environment, { notice, signal }),

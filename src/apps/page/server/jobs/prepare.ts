@@ -4,6 +4,7 @@ import { announceBetweenness, countRuns } from '../../../../simulation/index.ts'
 import {
   type NamedBytes,
   type PlannedSimulation,
+  type PlayedGraph,
   parseResources,
   planResources,
   refuseDoubles,
@@ -29,8 +30,7 @@ export interface PrepareRequest {
   readonly jobs: number;
 }
 
-export interface PreparedGraph {
-  readonly source: GraphSource;
+export interface PreparedGraph extends PlayedGraph {
   /** The hash in manifests. */
   readonly sha256: string;
 }
@@ -117,7 +117,11 @@ function preparedOf({ simulation, plan }: PlannedSimulation): PreparedSimulation
   return {
     simulation,
     seed,
-    graphs: plan.graphs.map(({ source, sha256 }) => ({ source: shared(source), sha256 })),
+    graphs: plan.graphs.map(({ source, connection, sha256 }) => ({
+      source: shared(source),
+      connection,
+      sha256,
+    })),
     name,
     folder,
     algorithm: algorithm.name,

@@ -15,6 +15,7 @@ import type {
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
 import { describeRuns } from '../../../../simulation/index.ts';
+import type { Connection } from '../../../../simulation/plan/graphs/connection.ts';
 import {
   csvRecords,
   manifestKey,
@@ -97,7 +98,9 @@ function graphSummary({
   nodes,
   edges,
   sha256,
+  connection,
 }: {
+  connection?: Connection;
   name: string;
   nodes: number;
   edges: number;
@@ -108,6 +111,8 @@ function graphSummary({
     nodes: uint32(nodes),
     edges: uint32(edges),
     sha256: wellFormed(sha256),
+    leftOutNodes: uint32(connection?.leftOutNodes ?? 0),
+    addedEdges: uint32(connection?.addedEdges ?? 0),
   };
 }
 

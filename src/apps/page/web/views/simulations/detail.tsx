@@ -86,8 +86,14 @@ export function Detail({
                       <Name text={summary.graph} />
                     </a>
                   </td>
-                  <td class="number">{size === undefined ? '–' : count(size.nodes)}</td>
-                  <td class="number">{size === undefined ? '–' : count(size.edges)}</td>
+                  <td class="number">
+                    {size === undefined ? '–' : count(size.nodes)}
+                    <Beside number={size?.leftOutNodes} what="left out" />
+                  </td>
+                  <td class="number">
+                    {size === undefined ? '–' : count(size.edges)}
+                    <Beside number={size?.addedEdges} what="added" />
+                  </td>
                   <td>
                     <Name text={parameters || '–'} />
                   </td>
@@ -153,4 +159,9 @@ export function Detail({
       </p>
     </div>
   );
+}
+
+/** What was left out of a graph in several parts, or added to it. */
+function Beside({ number = 0, what }: { number?: number; what: string }) {
+  return number === 0 ? null : <span class="quiet">{` (${count(number)} ${what})`}</span>;
 }
