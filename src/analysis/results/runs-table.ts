@@ -3,6 +3,7 @@ import { type Measures, measureBy } from '../../graph/measures/index.ts';
 import { type Column, describeRuns, mergeColumns } from '../../simulation/index.ts';
 import {
   type DescribedRow,
+  guardedField,
   RUN_COLUMNS,
   runsCsvHeader,
   runsCsvLine,
@@ -116,13 +117,13 @@ export function withMeasures(
   };
 }
 
-/** Yields a table as the lines of a runs.csv. */
+/** Yields a table as the lines of a runs.csv, for people: texts cannot be taken for formulas. */
 export async function* csvLines({ columns, rows }: RunsTable): AsyncGenerator<string> {
   const further = columns.map(({ name }) => name);
-  let header = runsCsvHeader(further);
+  let header = runsCsvHeader(further, guardedField);
   for await (const row of rows) {
     // The header is not printed before the first row, so that an error in this row is the only output.
-    yield header + runsCsvLine(row, further);
+    yield header + runsCsvLine(row, further, guardedField);
     header = '';
   }
   if (header !== '') yield header;

@@ -24,7 +24,7 @@ import {
   playedGraph,
   readResources,
 } from '../../simulation/plan/index.ts';
-import { csvField, pythonFloat, writeWhole } from '../../simulation/storage/index.ts';
+import { guardedField, pythonFloat, writeWhole } from '../../simulation/storage/index.ts';
 import { createChoiceOption, formatExamples, integerFlag, listFlag } from './flags/flags.ts';
 import { MEASURES_FLAG, measureNames } from './flags/measure-names.ts';
 import { notice } from './terminal/print.ts';
@@ -214,7 +214,7 @@ async function* csv(graphs: AsyncIterable<MeasuredGraph>): AsyncGenerator<string
   yield 'graph,measure,value,error\n';
   for await (const { name, measures } of graphs) {
     for (const [measure, { value, error }] of measures.findings) {
-      yield `${csvField(name)},${measure},${value ?? ''},${value === null ? '' : error}\n`;
+      yield `${guardedField(name)},${measure},${value ?? ''},${value === null ? '' : error}\n`;
     }
   }
 }
@@ -299,6 +299,6 @@ async function* nodesCsv(
 ): AsyncGenerator<string> {
   yield `${columns.map(({ name }) => name).join()}\n`;
   for await (const row of rows) {
-    yield `${columns.map(({ name }) => csvField(String(row[name] ?? ''))).join()}\n`;
+    yield `${columns.map(({ name }) => guardedField(String(row[name] ?? ''))).join()}\n`;
   }
 }

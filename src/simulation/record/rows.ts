@@ -10,7 +10,7 @@ import {
   sizeOfPart,
   wholeOf,
 } from '../plan/index.ts';
-import { type RunRow, runsCsv, runsCsvKey, type Storage } from '../storage/index.ts';
+import { csvField, type RunRow, runsCsv, runsCsvKey, type Storage } from '../storage/index.ts';
 import { type Cells, describeRuns, mergeColumns, type RunsDescription } from './describe-runs.ts';
 import { recordedExecution, runPlaceAt } from './recorded-execution.ts';
 import { createRecorder, readStoredRows } from './recorder.ts';
@@ -56,10 +56,12 @@ function tableOf(manifest: Manifest, rows: readonly RunRow[]): string {
  * Returns the rows of several simulations as one runs.csv.
  *
  * @param ofGraphs columns to append, with a function that returns the cells of a graph (by name)
+ * @param textField returns the field of a text
  */
 export function runsCsvOf(
   simulations: readonly { readonly manifest: Manifest; readonly rows: readonly RunRow[] }[],
   ofGraphs?: { readonly columns: readonly string[]; cellsOn(graph: string): Cells },
+  textField = csvField,
 ): string {
   const descriptions = simulations.map(({ manifest }) => describeRuns(manifest));
   const columns = mergeColumns(descriptions.map((description) => description.columns));
@@ -71,10 +73,11 @@ export function runsCsvOf(
     }
   }
   const names = [...columns.map(({ name }) => name), ...(ofGraphs?.columns ?? [])];
-  return runsCsv(all(), names, ({ graph, execution }) => {
+  const cellsOfRow = ({ graph, execution }: RunRow) => {
     const cells = cellsOf(graph, execution);
     return ofGraphs === undefined ? cells : { ...cells, ...ofGraphs.cellsOn(graph) };
-  });
+  };
+  return runsCsv(all(), names, cellsOfRow, textField);
 }
 
 /**

@@ -1,3 +1,4 @@
+export { csvField, guardedField } from './csv-field.ts';
 export { csvRecords, firstLines } from './csv-records.ts';
 export { createDirectoryStorage } from './directory.ts';
 export {
@@ -57,7 +58,6 @@ export {
 } from './run-record.ts';
 export {
   type Cell,
-  csvField,
   type DescribedRow,
   type PartialRunRow,
   RUN_COLUMNS,

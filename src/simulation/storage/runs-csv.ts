@@ -6,6 +6,7 @@ import {
   type OutcomeName,
   type RunOutcome,
 } from '../record/outcomes.ts';
+import { csvField } from './csv-field.ts';
 import { pythonFloat } from './python-json.ts';
 
 const count = z.int().min(0);
@@ -88,14 +89,16 @@ const PARAMETERS: readonly string[] = [
  *
  * @param further the names of the columns after RUN_COLUMNS
  * @param cellsOf returns cells that a row lacks. If rows share the same object, its text is made only once.
+ * @param textField returns the field of a text
  */
 export function runsCsv<Row extends PartialRunRow>(
   rows: Iterable<Row>,
   further: readonly string[] = [],
   cellsOf: (row: Row) => Readonly<Record<string, Cell>> = () => NO_CELLS,
+  textField = csvField,
 ): string {
   const names = [...RUN_COLUMNS, ...further];
-  const lines = [runsCsvHeader(further)];
+  const lines = [runsCsvHeader(further, textField)];
   // Most cells are the same as in the row before, and keep their text.
   const values: unknown[] = names.map(() => null);
   const fields = names.map(() => '');
@@ -103,7 +106,7 @@ export function runsCsv<Row extends PartialRunRow>(
     const value = from[names[index]];
     if (Object.is(value, values[index])) return;
     values[index] = value;
-    fields[index] = fieldOf(from, names[index]);
+    fields[index] = fieldOf(from, names[index], textField);
   };
   let shared: ReturnType<typeof cellsOf> | null = null;
   let own: number[] = [];
@@ -126,27 +129,30 @@ export function runsCsv<Row extends PartialRunRow>(
 const NO_CELLS: Readonly<Record<string, Cell>> = {};
 
 /** Returns the first line of runs.csv: RUN_COLUMNS, then the further columns. */
-export function runsCsvHeader(further: readonly string[] = []): string {
-  return `${[...RUN_COLUMNS, ...further].map(csvField).join(',')}\n`;
+export function runsCsvHeader(further: readonly string[] = [], textField = csvField): string {
+  return `${[...RUN_COLUMNS, ...further].map(textField).join(',')}\n`;
 }
 
 /**
  * Returns a run's line of runs.csv. Parameters of the published system are written as Python floats, like in its own
  * results. Null is an empty field.
  */
-export function runsCsvLine(row: DescribedRow, further: readonly string[] = []): string {
-  return `${[...RUN_COLUMNS, ...further].map((column) => fieldOf(row, column)).join(',')}\n`;
+export function runsCsvLine(
+  row: DescribedRow,
+  further: readonly string[] = [],
+  textField = csvField,
+): string {
+  return `${[...RUN_COLUMNS, ...further].map((column) => fieldOf(row, column, textField)).join(',')}\n`;
 }
 
-function fieldOf(row: Readonly<Record<string, unknown>>, column: string): string {
+function fieldOf(
+  row: Readonly<Record<string, unknown>>,
+  column: string,
+  textField: typeof csvField,
+): string {
   const value = row[column] ?? null;
   if (value === null) return '';
-  if (typeof value === 'string') return csvField(value);
+  if (typeof value === 'string') return textField(value);
   if (typeof value === 'number' && PARAMETERS.includes(column)) return pythonFloat(value);
   return String(value);
-}
-
-/** Returns a text as a CSV field, quoted if necessary (RFC 4180). */
-export function csvField(text: string): string {
-  return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

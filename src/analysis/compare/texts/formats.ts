@@ -1,4 +1,4 @@
-import { type Cell, csvField } from '../../../simulation/storage/index.ts';
+import { type Cell, guardedField } from '../../../simulation/storage/index.ts';
 import { isPlain } from '../behavior-texts.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { Comparison } from '../comparison.ts';
@@ -110,8 +110,8 @@ export function csvOf({ graphs, baseline }: Comparison): string {
   const rows = graphs.flatMap((graph) => graph.rows.map((row) => cellsOf(graph, row, baseline)));
   const columns = [...new Set(rows.flatMap(Object.keys))];
   const lineOf = (cells: Cells) =>
-    columns.map((column) => csvField(`${cells[column] ?? ''}`)).join(',');
-  return `${[columns.map(csvField).join(','), ...rows.map(lineOf)].join('\n')}\n`;
+    columns.map((column) => guardedField(`${cells[column] ?? ''}`)).join(',');
+  return `${[columns.map(guardedField).join(','), ...rows.map(lineOf)].join('\n')}\n`;
 }
 
 function cellsOf({ conditions }: ComparedGraph, row: ComparedRow, baseline: string): Cells {

@@ -2,7 +2,12 @@ import { mean } from '../../../base/statistics/index.ts';
 import { readPublishedEnvironment } from '../../../cluster/published/runner/environment.ts';
 import { playPublishedNodes } from '../../../cluster/published/runner/run.ts';
 import { timestamp } from '../../../simulation/plan/index.ts';
-import { openStorageToWrite, type RunRow, runsCsv } from '../../../simulation/storage/index.ts';
+import {
+  guardedField,
+  openStorageToWrite,
+  type RunRow,
+  runsCsv,
+} from '../../../simulation/storage/index.ts';
 import { forReader } from '../terminal/print.ts';
 import { watchRuns } from '../terminal/progress.ts';
 
@@ -37,7 +42,8 @@ export async function playPublished({
       onRun: step,
     });
     end();
-    if (format === 'csv') process.stdout.write(forReader(runsCsv(rows)));
+    if (format === 'csv')
+      process.stdout.write(forReader(runsCsv(rows, [], undefined, guardedField)));
     else if (format === 'json') console.log(JSON.stringify(rows, null, 2));
     else for (const line of linesOf(rows, variables.REPETITIONS)) console.log(line);
     console.error(`Results: ${storage.describe()}/${folder}`);

@@ -1,3 +1,5 @@
+import { guardedField } from '../../../../simulation/storage/csv-field.ts';
+
 /** Lets the browser download a file. */
 export function download(name: string, content: Blob): void {
   const url = URL.createObjectURL(content);
@@ -32,8 +34,5 @@ export function csv(records: Iterable<readonly (string | number | boolean | null
 }
 
 function field(value: string | number | boolean | null): string {
-  if (typeof value !== 'string') return `${value ?? ''}`;
-  // The quote prevents spreadsheets from evaluating the text as a formula.
-  const safe = /^[=+\-@\t\r]/.test(value) && Number.isNaN(Number(value)) ? `'${value}` : value;
-  return /[",\n\r]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+  return typeof value === 'string' ? guardedField(value) : `${value ?? ''}`;
 }
