@@ -44,6 +44,9 @@ try {
   );
   play('own-values', ...friends, '--history', 'none', '--values', 'values.csv');
   play('sources', ...friends, '--history', 'none', '--start', 'source', '--source', 'eve,ann');
+  const islands = ['islands.txt', '--repetitions', '3', '--history', 'none'];
+  play('largest-part', ...islands);
+  play('joined-parts', ...islands, '--connect', 'edges');
   play('processes', ...friends, '--on', 'processes', '--processes', '2');
   play('whole', ...five, '--algorithm', 'default_complex_memory');
   leaveHalf(join(folder, 'whole'), join(folder, 'half-finished'));

@@ -1,6 +1,7 @@
 import { inputError } from '../../base/errors/index.ts';
 import { type Measures, measureBy } from '../../graph/measures/index.ts';
 import { type Column, describeRuns, mergeColumns } from '../../simulation/index.ts';
+import { CONNECTION_COLUMNS } from '../../simulation/record/describe-runs.ts';
 import {
   type DescribedRow,
   guardedField,
@@ -18,7 +19,7 @@ import { differingFields, fieldsOf } from './tell-apart.ts';
 export interface RunsTable {
   /** The columns after RUN_COLUMNS, from all of the simulations. */
   readonly columns: readonly Column[];
-  /** The columns in which the runs differ. */
+  /** The columns in which the runs differ, and those that say what was played of graphs in several parts. */
   readonly telling: readonly Column[];
   readonly rows: AsyncIterable<DescribedRow>;
 }
@@ -57,7 +58,7 @@ function tellingColumns(
   return columns.filter(({ name }) =>
     name === 'graph_hash'
       ? differing.some((field) => field.startsWith('graph '))
-      : differing.includes(name) || isSwept(name),
+      : differing.includes(name) || isSwept(name) || CONNECTION_COLUMNS.includes(name),
   );
 }
 

@@ -46,6 +46,9 @@ const FIXED = {
 const LEFT_OUT = { name: 'left_out_nodes', type: 'integer', field: 'leftOutNodes' } as const;
 const ADDED = { name: 'added_edges', type: 'integer', field: 'addedEdges' } as const;
 
+/** The names of both. */
+export const CONNECTION_COLUMNS: readonly string[] = [LEFT_OUT.name, ADDED.name];
+
 /** Number of digits of a graph's hash in a table: enough to tell graphs apart. */
 const SHORT_HASH = 12;
 /** Parameters that have columns in every table. The columns are numeric, except for `favor`. */

@@ -1,3 +1,4 @@
+import { connectionSentences } from '../../../simulation/plan/graphs/connection.ts';
 import { type BehaviorTexts, PLAIN_TEXTS } from '../behavior-texts.ts';
 import type { ComparedGraph } from '../compared-graph.ts';
 import type { ComparedSeries } from '../compared-series.ts';
@@ -23,6 +24,8 @@ export interface Names {
   readonly parameters: string;
   /** Conditions that all tables share: "schedule ascending; aggregate minimum". */
   readonly conditions: string;
+  /** Sentences about what was played of graphs in several parts. */
+  readonly connections: readonly string[];
 }
 
 /** Creates names that are consistent over all tables of a comparison. */
@@ -46,6 +49,11 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
   const apartOf = (index: number) =>
     fields[index].filter(([name]) => !conditions.has(name)).map(conditionText);
   const hashes = Map.groupBy(graphs, ({ conditions: { graph } }) => graph);
+  /** Returns the beginning of a graph's hash if another graph has the same name. */
+  const hashOf = ({ graph, sha256 }: ComparedGraph['conditions']): string[] =>
+    hashes.get(graph)!.some((other) => other.conditions.sha256 !== sha256)
+      ? [sha256?.slice(0, 8) ?? 'no hash']
+      : [];
   return {
     rowName(row) {
       const apart = [
@@ -59,13 +67,8 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
       return withParts(row.algorithm, apart);
     },
     graphName(index) {
-      const { graph, sha256 } = graphs[index].conditions;
-      const texts = apartOf(index);
-      const same = hashes.get(graph)!;
-      if (same.some((other) => other.conditions.sha256 !== sha256)) {
-        texts.unshift(sha256?.slice(0, 8) ?? 'no hash');
-      }
-      return withParts(graph, texts);
+      const own = graphs[index].conditions;
+      return withParts(own.graph, [...hashOf(own), ...apartOf(index)]);
     },
     // All graphs of a series have the same conditions.
     seriesName: ({ graphs }) => withParts(`${graphs.length} graphs`, apartOf(graphs[0])),
@@ -74,6 +77,9 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
       ...sharedBehavior(rows),
       ...[...conditions].filter(([name]) => name !== 'rules').map(conditionText),
     ].join('; '),
+    connections: connectionSentences(
+      graphs.map(({ conditions: own }) => ({ ...own, graph: withParts(own.graph, hashOf(own)) })),
+    ),
   };
 }
 

@@ -1,4 +1,3 @@
-import { connectionSentences } from '../../../simulation/plan/graphs/connection.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import { DIFFERENCE_LEVEL } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
@@ -109,8 +108,8 @@ function endOf(graphs: readonly ComparedGraph[]): string {
 /** Explains the columns of tables with this level of detail. */
 export function captionOf(comparison: Comparison, detail: Detail = 3): string[] {
   const { graphs, series, baseline } = comparison;
-  const { parameters, conditions } = createNames(comparison);
-  const texts = connectionSentences(graphs.map((graph) => graph.conditions));
+  const { parameters, conditions, connections } = createNames(comparison);
+  const texts = [...connections];
   const rows = graphs.flatMap((graph) => graph.rows);
   if (conditions !== '') texts.push(`Conditions: ${conditions}.`);
   if (parameters !== '') texts.push(`Parameters of algorithms that use them: ${parameters}.`);

@@ -1,4 +1,3 @@
-import { connectionSentences } from '../../../simulation/plan/graphs/connection.ts';
 import type { ComparedSeries, Comparison } from '../../compare/index.ts';
 import { createNames } from '../../compare/texts/names.ts';
 
@@ -8,7 +7,7 @@ export function methodsOf(comparison: Comparison): string[] {
   const rows = graphs.flatMap((graph) => graph.rows);
   const versions = [...new Set(rows.map(({ version }) => version))];
   const known = versions.filter((version) => version !== null);
-  const { conditions, parameters } = createNames(comparison);
+  const { conditions, connections, parameters } = createNames(comparison);
   const means = graphs.some((graph) => graph.rows.some(({ interval }) => interval !== null));
   const isPart = known.length < versions.length;
   return [
@@ -17,7 +16,7 @@ export function methodsOf(comparison: Comparison): string[] {
         ? ''
         : `${isPart ? 'Some simulations' : 'Simulations'} were run with Gossip ${known.join(', ')}${isPart ? '; the program of the others is unknown' : ''}.`,
       `The comparison has ${runsText(comparison)}.`,
-      ...connectionSentences(graphs.map((graph) => graph.conditions)),
+      ...connections,
       conditions === '' ? '' : `All runs had these conditions: ${conditions}.`,
       parameters === '' ? '' : `Parameters of algorithms that use them: ${parameters}.`,
     ],

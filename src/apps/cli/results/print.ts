@@ -111,7 +111,9 @@ function simulationsTable(simulations: readonly ListedSimulation[]): string {
     ({ name, id, algorithm, graphs, seed, timestamp, ...simulation }, index) =>
       [
         ...[name, id, algorithm],
-        graphs.length === 1 ? graphs[0] : `${graphs.length} graphs`,
+        graphs.length === 1
+          ? `${graphs[0]}${connectionNote(simulation.fields)}`
+          : `${graphs.length} graphs`,
         `${simulation.finished} of ${simulation.runs ?? '?'}`,
         seed === null ? 'unknown' : String(seed),
         timestamp.replace(/^(\d{4}-\d\d-\d\d)-(\d\d)-(\d\d)-(\d\d)$/, '$1 $2:$3:$4'),
@@ -121,6 +123,13 @@ function simulationsTable(simulations: readonly ListedSimulation[]): string {
   return plainTable(isShown ? [...head, 'differs in'] : head, rows, [
     ...(['left', 'left', 'left', 'left', 'right', 'right', 'left', 'left'] as const),
   ]);
+}
+
+/** Says what was left out of a simulation's only graph, or added to it. */
+function connectionNote(fields: Fields): string {
+  const [nodes, edges] = ['left_out_nodes', 'added_edges'].map((name) => fields.get(name)?.[0]);
+  if (nodes) return ` (${nodes} node${nodes === 1 ? '' : 's'} left out)`;
+  return edges ? ` (${edges} edge${edges === 1 ? '' : 's'} added)` : '';
 }
 
 /**

@@ -1,8 +1,9 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
-import { inFolder } from '../../../apps/cli/command.fixture.ts';
+import { gossip, inFolder } from '../../../apps/cli/command.fixture.ts';
 import { GossipError } from '../../../base/errors/errors.ts';
+import { simulationSpec } from '../../../model/settings.ts';
 import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
 import {
   accepted,
@@ -139,6 +140,51 @@ test('reads a graph with spec.source.object from the storage of the results', ()
     const { [`${results}/manifest.json`]: manifest } = comparable(folder);
     const [graph] = JSON.parse(manifest).graphs;
     assert.equal([graph.name, graph.nodes, graph.edges], ['ring', 4, 4]);
+  }));
+
+test('a graph in parts gives the files of gossip run, from a resource and from an object', () =>
+  inFolder({ 'g.txt': '0 1\n2 3\n3 5\n' }, async (folder) => {
+    const metadata = { name: 'g' };
+    const graphs = [
+      { adjacencyList: ['0 1', '1', '2 3', '3 5', '5'] },
+      { source: { object: 'g.txt', nodes: 5 } },
+    ].map((spec) => ({ apiVersion: 'gossip.io/v1', kind: 'Graph', metadata, spec }));
+    for (const connect of [undefined, 'edges']) {
+      const local = `${folder}/local-${connect}`;
+      const flags = [
+        '--seed',
+        '1',
+        '--repetitions',
+        '2',
+        ...(connect ? ['--connect', connect] : []),
+      ];
+      await gossip('run', `${folder}/g.txt`, ...flags, '--results', local);
+      const expected = comparable(local);
+      const [, text] = Object.entries(expected).find(([path]) => path.endsWith('manifest.json'));
+      const {
+        simulation: name,
+        graphs: [{ sha256 }],
+      } = JSON.parse(text);
+      for (const [index, graph] of graphs.entries()) {
+        const results = `${folder}/cluster-${connect}-${index}`;
+        await createDirectoryStorage(results).put('g.txt', '0 1\n2 3\n3 5\n');
+        const assignment = {
+          ...(await accepted()),
+          simulation: { name, namespace: 'lab', uid: '1' },
+          spec: simulationSpec.parse({
+            graphSelector: { matchLabels: {} },
+            seed: 1,
+            repetitions: 2,
+            connect,
+          }),
+          graphs: [{ name: 'g', sha256: index === 0 ? sha256 : null }],
+          play: { on: 'memory', workers: 1 } as const,
+        };
+        await playAssignment(assignment, dependencies(results, { readGraph: async () => graph }));
+        const { 'g.txt': _, ...files } = comparable(results);
+        assertSame(files, expected);
+      }
+    }
   }));
 
 test.run();

@@ -17,6 +17,7 @@ import {
   refused,
   type Started,
   simulationYaml,
+  withJobs,
 } from './jobs.fixture.ts';
 
 const RING = file(
@@ -225,5 +226,13 @@ test('stopping cancels all simulations and closes all streams', async () => {
   await watched;
   assert.is((await followed).state, JobState.CANCELED);
 });
+
+test('a job on a graph in parts stores what was left out, in the folder that it names', () =>
+  withJobs({}, async (own) => {
+    const [job] = await start(own, PARTS, file('a.yaml', simulationYaml('a', 'parts', 'seed: 1')));
+    assert.is((await ended(own, job.id)).state, JobState.FINISHED);
+    const runs = filesBelow(own.results)[`${job.folder}/runs.csv`];
+    assert.match(runs, /,left_out_nodes\n.*,2\n$/);
+  }));
 
 test.run();

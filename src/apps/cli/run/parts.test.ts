@@ -1,0 +1,245 @@
+import { readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { csvRecords } from '../../../simulation/storage/index.ts';
+import { simulate } from '../../library/index.ts';
+import {
+  filesBelow,
+  gossip,
+  graphYaml,
+  inFolder,
+  simulationYaml,
+  timeless,
+} from '../command.fixture.ts';
+
+/** Parts of 3, 5 and 2 nodes. */
+const ISLANDS = 'kim lee\nann bob\nbob cid\ncid ann\ncid dan\ndan eve\nlee max\nyan zoe\n';
+const LARGEST = 'ann bob\nbob cid\ncid ann\ncid dan\ndan eve\n';
+const NAMES = ['kim', 'lee', 'ann', 'bob', 'cid', 'dan', 'eve', 'max', 'yan', 'zoe'];
+const FILES = {
+  'islands.txt': ISLANDS,
+  'part/islands.txt': LARGEST,
+  'crash.yaml': simulationYaml('crash', 'faults: {crash: {nodes: [zoe], at: 1}}').replace(
+    'series: tests',
+    'name: islands',
+  ),
+  'numbers.txt': '0 3\n2 5\n5 9\n9 2\n9 40\n',
+  'table.csv': `node,community,value\n${NAMES.map((name, i) => `${name},${i % 2},${i}\n`).join('')}`,
+};
+const SEED = ['--seed', '1', '--repetitions', '2'];
+
+/** Runs a test with a function that runs a command line, in which ./ is the folder with the files. */
+function withFiles(name: string, use, files: Record<string, string> = FILES): void {
+  test(name, () =>
+    inFolder(files, (folder) => {
+      const said = (line: string) =>
+        gossip(...line.split(' ').map((word) => word.replace(/^\.\//, `${folder}/`)));
+      let count = 0;
+      async function run(line: string) {
+        const results = line.includes('--results') ? '' : ` --results ./results-${++count}`;
+        const { code, stdout, stderr } = await said(`run ${line} ${SEED.join(' ')}${results}`);
+        assert.is(code, 0, stderr);
+        const path = /^Results: ([^,\n]+)/m.exec(stderr)[1];
+        const { 'timings.csv': _, ...files } = timeless(filesBelow(path));
+        const [head, ...lines] = csvRecords(files['runs.csv']);
+        const rows = lines.map((cells) =>
+          Object.fromEntries(head.map((one, i) => [one, cells[i]])),
+        );
+        return { stdout, stderr, path, files, rows, row: rows[0] };
+      }
+      return use({ run, said, folder });
+    }),
+  );
+}
+
+withFiles('plays the largest part as a file with only this part, and says so', async ({ run }) => {
+  const [whole, part] = [await run('./islands.txt'), await run('./part/islands.txt')];
+  assert.equal(
+    whole.rows,
+    part.rows.map((row) => ({ ...row, id: whole.row.id, left_out_nodes: '5' })),
+  );
+  assert.is.not(whole.row.id, part.row.id);
+  assert.match(whole.stdout, /nodes left out.* 2 +5 /s);
+  assert.match(
+    whole.stdout,
+    'Runs on islands used the largest of 3 parts, with 5 of 10 nodes left out.',
+  );
+  assert.match(whole.stderr, 'the results are about only 5 of its 10 nodes');
+  assert.equal((await run('./islands.txt --connect largest')).files, whole.files);
+  assert.is((await run('./islands.txt --connect largest --max-rounds 9')).row.nodes, '5');
+});
+
+withFiles('nodes keep their numbers', async ({ run }) => {
+  const { row, stderr } = await run('./numbers.txt --start numbers');
+  assert.equal([row.nodes, row.left_out_nodes, row.value], ['4', '2', '2']);
+  assert.not.match(stderr, 'about only');
+});
+
+withFiles('plays the part of named sources', async ({ run }) => {
+  const { row, stdout } = await run('./islands.txt --start source --source max,kim');
+  assert.equal([row.nodes, row.left_out_nodes, row.converged], ['3', '7', 'true']);
+  assert.match(stdout, "the source's part, one of 3, with 7 of 10 nodes left out");
+});
+
+withFiles('refusals name flags that work', async ({ run, said }) => {
+  for (const [line, words] of [
+    ['--start source --source ann,kim', /the sources ann and kim are in different parts/],
+    ['--start source --sources 6', /has 5 nodes\. What is played of islands is the largest of 3/],
+    ['./crash.yaml', /zoe .* 5 of 10 nodes left out/],
+  ]) {
+    const { code, stderr } = await said(`run ./islands.txt ${line} --results ./none`);
+    assert.is(code, 2);
+    assert.match(stderr, words);
+    const ways = stderr.match(/--connect \w+/g);
+    assert.is(ways.length, 2);
+    for (const way of ways)
+      assert.is((await run(`./islands.txt ${line} ${way} --max-rounds 20`)).row.nodes, '10');
+  }
+});
+
+withFiles('joins the parts in the same way for every seed and algorithm', async ({ run, said }) => {
+  const { row, stdout } = await run('./islands.txt --connect edges');
+  assert.equal([row.nodes, row.edges, row.added_edges, row.converged], ['10', '10', '2', 'true']);
+  assert.match(stdout, '3 parts, joined by 2 random edges');
+  const other = await said(
+    'run ./islands.txt --connect edges --algorithm default_memory --seed 2 --format csv --results ./other',
+  );
+  assert.match(other.stdout, `,${row.graph_hash},`);
+});
+
+withFiles('plays all parts with --max-rounds, with the id of earlier versions', async ({ run }) => {
+  const { row, files, stderr } = await run('./islands.txt --max-rounds 9');
+  assert.equal([row.id, row.nodes, row.left_out_nodes], ['fa806ff3', '10', undefined]);
+  assert.match(stderr, 'all its 3 parts are played, since maxRounds is given');
+  const asked = await run('./islands.txt --max-rounds 9 --connect none');
+  assert.equal(asked.files, files);
+  assert.not.match(asked.stderr, 'since maxRounds');
+});
+
+withFiles('--connect changes no byte of a connected graph', async ({ run }) => {
+  const { files } = await run('./part/islands.txt');
+  for (const how of ['largest', 'edges', 'none'])
+    assert.equal((await run(`./part/islands.txt --connect ${how}`)).files, files, how);
+});
+
+const TABLES = '--communities ./table.csv --values ./table.csv --algorithm community_based';
+
+withFiles('tables for the whole file stay with their nodes', async ({ run }) => {
+  const { row, files } = await run(`./islands.txt ${TABLES} --aggregate maximum`);
+  assert.is(row.value, '6');
+  assert.is(JSON.parse(files['manifest.json']).graphs[0].communities, '0 1 0 1 0');
+});
+
+withFiles(
+  'refuses a list that fits only the part',
+  async ({ said }) => {
+    const { code, stderr } = await said('run ./g.yaml --results ./none');
+    assert.is(code, 2);
+    assert.match(stderr, 'has 3 values, but there are 5 nodes');
+  },
+  { 'g.yaml': graphYaml('g', ['0 1', '1', '2 3 4', '3', '4'], 'valueList: "1,2,3"') },
+);
+
+for (const line of [
+  './islands.txt',
+  './numbers.txt',
+  './islands.txt --connect edges --order-nodes name',
+  './islands.txt --connect none',
+  './islands.txt --start source --source yan --order-nodes name',
+  `./islands.txt ${TABLES}`,
+]) {
+  withFiles(`verifies, resumes and repeats ${line}, also from its file`, async ({ run, said }) => {
+    const command = `${line} --history none --results ./results`;
+    const { path, files } = await run(command);
+    const stored = Object.keys(files).find((name) => name.endsWith('/graph.json'));
+    for (const again of ['stored', 'file']) {
+      assert.is((await said('verify ./results')).stdout, '2 of 2 equal\n', again);
+      const repeated = await said(`run --from ${path}/manifest.json --results ./${again}`);
+      assert.is(repeated.code, 0, repeated.stderr);
+      const { 'timings.csv': _, ...same } = timeless(
+        filesBelow(/^Results: (.+)/m.exec(repeated.stderr)[1]),
+      );
+      assert.equal(same, files, again);
+      // Large graphs are not stored.
+      rmSync(join(path, stored), { force: true });
+    }
+    rmSync(join(path, 'runs.csv'));
+    assert.is((await run(`${command} --resume`)).files['runs.csv'], files['runs.csv']);
+  });
+}
+
+withFiles('processes give the same results', async ({ run }) => {
+  const { files } = await run('./islands.txt --on processes --processes 2');
+  assert.equal(files, (await run('./islands.txt')).files);
+});
+
+withFiles(
+  'results, comparisons and reports say what was left out',
+  async ({ run, said, folder }) => {
+    await run('./islands.txt --algorithm default,default_memory --results ./results');
+    const sentence = 'Runs on islands used the largest of 3 parts, with 5 of 10 nodes left out.';
+    assert.match((await said('results ./results')).stdout, 'islands (5 nodes left out)');
+    assert.match(
+      (await said('results ./results --format table')).stdout,
+      / left\n.* out\n.* nodes\n.*\n.* 5\n/,
+    );
+    const measured = await said('results ./results --format json --with-measures density');
+    const [{ left_out_nodes, density }] = JSON.parse(measured.stdout);
+    assert.equal([left_out_nodes, density], [5, 0.5]);
+    assert.match((await said('compare ./results --report ./report.html')).stdout, sentence);
+    assert.match(readFileSync(join(folder, 'report.html'), 'utf8').split('Methods')[1], sentence);
+  },
+);
+
+withFiles(
+  'measures are of the whole graph, unless it is connected or played',
+  async ({ run, said }) => {
+    const density = async (flags: string) =>
+      JSON.parse((await said(`measure ./islands.txt --only density${flags}`)).stdout).islands
+        .density;
+    assert.equal(
+      [await density(''), await density(' --connect largest'), await density(' --connect edges')],
+      [8 / 45, 0.5, 10 / 45],
+    );
+    assert.match((await run('./islands.txt --with-measures density')).stdout, 'density 0.5.');
+  },
+);
+
+withFiles(
+  'refuses --with-measures for different parts of one graph',
+  async ({ said }) => {
+    const { code, stderr } = await said('run ./all.yaml --with-measures density --results ./none');
+    assert.is(code, 2);
+    assert.match(stderr, 'the Simulations play different parts of g');
+  },
+  {
+    'all.yaml': [
+      graphYaml('g', ['0 1', '1', '2 3 4', '3', '4']),
+      simulationYaml('a'),
+      simulationYaml('b', 'start: source', 'source: 0'),
+    ].join('---\n'),
+  },
+);
+
+withFiles(
+  'a study has the setting',
+  async ({ said }) => {
+    const { code, stdout, stderr } = await said('study ./study.yaml --results ./results');
+    assert.is(code, 0, stderr);
+    assert.match(stdout, '3 parts, joined by 2 random edges');
+  },
+  {
+    ...FILES,
+    'study.yaml': 'graphs: islands.txt\nconnect: edges\nalgorithm: [default]\nrepetitions: 2\n',
+  },
+);
+
+test('the library plays the same part', async () => {
+  const { rows, nodes } = await simulate(ISLANDS, { seed: 1, repetitions: 1, rounds: true });
+  assert.equal([rows[0].left_out_nodes, nodes], [5, NAMES.slice(2, 7)]);
+  const joined = await simulate(ISLANDS, { seed: 1, repetitions: 1, connect: 'edges' });
+  assert.is(joined.rows[0].added_edges, 2);
+});
+
+test.run();
