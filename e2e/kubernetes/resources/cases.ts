@@ -32,6 +32,7 @@ export const VALUES: Record<string, readonly [unknown, unknown]> = {
   tolerance: [0.001, 0.01],
   schedule: ['ascending', 'shuffled'],
   orderNodes: ['file', 'name'],
+  connect: ['largest', 'edges', 'none'],
   start: ['source', 'numbers'],
   source: [7, '7'],
   redraw: ['graph', 'run'],

@@ -1,6 +1,6 @@
 import { wordsOf } from '../../base/errors/index.ts';
 import { isInteger, settingsWhere, settingText } from '../../model/settings.ts';
-import { connectionOf, type Manifest } from '../plan/index.ts';
+import { connectionOf, type Manifest } from '../plan/manifest.ts';
 import { type Cell, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { outcomesOf } from './record-of.ts';
 
