@@ -37,9 +37,8 @@ export function quoted(text: string): string {
  *
  * @throws GossipError `input` with the line, if a node is not in the graph or occurs twice; also if a node has no cell
  */
-export function cellsFor(table: Table, source: GraphSource, quantity: Quantity): NodeCells {
+export function cellsFor(whole: Table, source: GraphSource, quantity: Quantity): NodeCells {
   const { name, graph } = source;
-  const { file, columns, lines } = table;
   const { noun, plural } = quantity;
   const { nodeCount } = graph;
   const names = nodeNamesOf(source);
@@ -48,6 +47,8 @@ export function cellsFor(table: Table, source: GraphSource, quantity: Quantity):
     // CSV for spreadsheets has a quote before a text that would be a formula.
     return nodes.length === 0 && /^'[=+\-@\t\r]/.test(cell) ? names.find(cell.slice(1)) : nodes;
   };
+  const table = withoutMargins(whole, quantity, find);
+  const { file, columns, lines } = table;
   const chosen = columnsFor(table, source, quantity, find);
   const { first } = chosen;
 
@@ -88,6 +89,29 @@ export function cellsFor(table: Table, source: GraphSource, quantity: Quantity):
   );
 }
 
+/** Column names for nodes. */
+const NODE = /^((node|vertex)([ _-]?(id|name|label|number))?|id|name|label)$/i;
+/** Maximum number of rows above the column names. */
+const MOST_ABOVE = 10;
+
+/** Removes what spreadsheets have around a table: empty columns, and rows above the column names that name no node. */
+function withoutMargins(
+  table: Table,
+  { mayBe }: Quantity,
+  find: (cell: string) => readonly number[],
+): Table {
+  let top = 0;
+  for (let row = 0; row < Math.min(table.lines.length, MOST_ABOVE + 1); row++) {
+    const cells = table.columns.map((column) => column[row]);
+    if (cells.some((cell) => find(cell).length > 0)) break;
+    if (cells.some((cell) => NODE.test(cell)) && cells.some(mayBe)) top = row;
+  }
+  const all = top === 0 ? table.columns : table.columns.map((column) => column.slice(top));
+  const filled = all.filter((column) => column.some((cell) => cell !== ''));
+  // One column alone would be read in the order of the nodes.
+  return { ...table, columns: filled.length > 1 ? filled : all, lines: table.lines.slice(top) };
+}
+
 /** The columns of a table that are read. */
 interface NodeColumns {
   /** Null if the rows are in the order of the nodes. */
@@ -101,9 +125,6 @@ interface NodeColumns {
   /** The first row after the column names. */
   readonly first: 0 | 1;
 }
-
-/** Column names for nodes. */
-const NODE = /^((node|vertex)([ _-]?(id|name|label|number))?|id|name|label)$/i;
 
 /**
  * Finds the columns with nodes and their cells.

@@ -38,9 +38,9 @@ export function withValueAttribute(source: GraphSource, attribute: string): Comp
   return { source: withValues(source, texts, () => file, fix), notices: [notice] };
 }
 
-/** Matches a number with a decimal comma, and one in which the comma may separate thousands instead. */
+/** Matches a number with a decimal comma, and one whose comma or point may separate thousands instead. */
 const COMMA = /^[-+]?\d*,\d+(e[-+]?\d+)?$/i;
-const THOUSANDS = /^[-+]?[1-9]\d{0,2},\d{3}$/;
+const THOUSANDS = /^[-+]?[1-9]\d{0,2}[.,]\d{3}$/;
 
 /**
  * Gives a graph the start values in a table.
@@ -49,18 +49,30 @@ const THOUSANDS = /^[-+]?[1-9]\d{0,2},\d{3}$/;
  */
 export function withValueTable(source: GraphSource, table: Table): CompletedGraph {
   const { file, separator } = table;
-  const { texts, lines, notices } = cellsFor(table, source, VALUES);
-  const isDecimal = (text: string) =>
-    COMMA.test(text) && (separator === ';' || !THOUSANDS.test(text));
-  // Beside decimal commas, a point may separate thousands.
-  const hasCommas = texts.some(isDecimal) && !texts.some((text) => text.includes('.'));
-  const numbers = hasCommas
-    ? texts.map((text) => (COMMA.test(text) ? text.replace(',', '.') : text))
-    : texts;
+  const { lines, notices, ...cells } = cellsFor(table, source, VALUES);
+  const texts = cells.texts.map((text) => text.replace('\u2212', '-'));
   const placeOf = (node: number) => ({ file, line: lines[node] });
-  const fix =
-    'write numbers such as 1234.5, all with the same decimal mark, without units and thousands separators';
-  return { source: withValues(source, numbers, placeOf, fix), notices };
+  const comma = texts.find(
+    (text) => COMMA.test(text) && (separator === ';' || !THOUSANDS.test(text)),
+  );
+  const point = texts.findIndex((text) => text.includes('.'));
+  if (comma !== undefined && point >= 0) {
+    throw inputError(
+      `${quoted(texts[point])} has a point, but ${quoted(comma)} has a decimal comma: write all numbers with the same decimal mark, and without thousands separators`,
+      { place: placeOf(point) },
+    );
+  }
+  const numbers = texts.map((text) => (comma && COMMA.test(text) ? text.replace(',', '.') : text));
+  const fix = 'write numbers such as 1234.5, without units and thousands separators';
+  const isDoubtful =
+    separator === ';' &&
+    point >= 0 &&
+    texts.every((text) => !text.includes('.') || THOUSANDS.test(text));
+  const doubt = `${file}: the point in ${texts[point]} is read as a decimal point; if it separates thousands, remove it`;
+  return {
+    source: withValues(source, numbers, placeOf, fix),
+    notices: isDoubtful ? [...notices, doubt] : notices,
+  };
 }
 
 function withValues(
