@@ -20,6 +20,7 @@ import { hostNames } from './dns.ts';
 import { playAssignment } from './play-assignment.ts';
 import { createProgressTracker } from './progress.ts';
 
+const PARTS = '0 1\n2 3\n3 4\n4 5\n5 2\n6 7\n';
 const NEVER = new AbortController().signal;
 
 function hostsOf({ port, lookup }: TestCluster, more: Partial<ClusterHosts> = {}): ClusterHosts {
@@ -270,6 +271,36 @@ timedTest('finds a host that is replaced during a run, with the same results', (
       assert.is(asked, 2, 'each is looked up once a time');
       await playGraph(cluster, folder, 1);
       assert.equal(comparable(folder), await playedAtOnce());
+    }),
+  ),
+);
+
+timedTest('plays the largest part of an object on only as many hosts as it needs', () =>
+  withCluster((cluster) =>
+    inFolder({ 'hosts/g.txt': PARTS, 'memory/g.txt': PARTS }, async (folder) => {
+      const graph = {
+        ...{ apiVersion: 'gossip.io/v1', kind: 'Graph', metadata: { name: 'g' } },
+        spec: { source: { object: 'g.txt', nodes: 8 } },
+      };
+      // The operator knows only the size of the whole graph.
+      const hosts = { on: 'hosts', graph: 0, hosts: 4, nodesPerHost: 2, startDeadlineSeconds: 120 };
+      const names = { job: 'j', service: 's', namespace: NAMESPACE };
+      for (const name of hostNames(names, 2, 'cluster.test')) await hostFor(cluster, name);
+      for (const play of [
+        { ...hosts, ...names },
+        { on: 'memory', workers: 1 },
+      ]) {
+        await playAssignment(
+          { ...(await accepted()), graphs: [{ name: 'g', sha256: null }], play },
+          dependencies(`${folder}/${play.on}`, {
+            readGraph: async () => graph,
+            lookup: cluster.lookup,
+            hostPort: cluster.port,
+          }),
+        );
+      }
+      assert.equal(comparable(`${folder}/hosts`), comparable(`${folder}/memory`));
+      assert.match(Object.values(comparable(`${folder}/hosts`)).join(), '"leftOutNodes": 4');
     }),
   ),
 );
