@@ -1,4 +1,5 @@
 import { describeRuns } from '../../simulation/index.ts';
+import { CONNECTION_COLUMNS } from '../../simulation/record/describe-runs.ts';
 import type { Cell } from '../../simulation/storage/index.ts';
 import type { StoredSimulation } from './simulations.ts';
 
@@ -30,6 +31,11 @@ export function fieldsOf({ manifest }: Pick<StoredSimulation, 'manifest'>): Fiel
     for (const { name } of columns) {
       if (!IMPLIED.includes(name) && name !== 'graph_hash') add(name, cells[name]);
     }
+  }
+  // These differ between graphs, so the simulation has their sum.
+  for (const column of CONNECTION_COLUMNS.filter((name) => fields.has(name))) {
+    const counts = manifest.graphs.map(({ name }) => Number(cellsOf(name, 1)[column]));
+    fields.set(column, [counts.reduce((sum, count) => sum + count, 0)]);
   }
   for (const { name, sha256 } of manifest.graphs) add(`graph ${name}`, sha256.slice(0, 8));
   return fields;

@@ -15,6 +15,7 @@ import {
 import { writeParquet } from '../../../analysis/results/parquet.ts';
 import { inputError, visibleLine } from '../../../base/errors/index.ts';
 import { knownMeasures, loadMeasures } from '../../../graph/measures/index.ts';
+import { connectionNote } from '../../../simulation/plan/graphs/connection.ts';
 import { type DescribedRow, RUN_COLUMNS, writeWhole } from '../../../simulation/storage/index.ts';
 import { measureNames } from '../flags/measure-names.ts';
 import { notice } from '../terminal/print.ts';
@@ -111,9 +112,7 @@ function simulationsTable(simulations: readonly ListedSimulation[]): string {
     ({ name, id, algorithm, graphs, seed, timestamp, ...simulation }, index) =>
       [
         ...[name, id, algorithm],
-        graphs.length === 1
-          ? `${graphs[0]}${connectionNote(simulation.fields)}`
-          : `${graphs.length} graphs`,
+        graphsText(graphs, simulation.fields),
         `${simulation.finished} of ${simulation.runs ?? '?'}`,
         seed === null ? 'unknown' : String(seed),
         timestamp.replace(/^(\d{4}-\d\d-\d\d)-(\d\d)-(\d\d)-(\d\d)$/, '$1 $2:$3:$4'),
@@ -125,11 +124,10 @@ function simulationsTable(simulations: readonly ListedSimulation[]): string {
   ]);
 }
 
-/** Says what was left out of a simulation's only graph, or added to it. */
-function connectionNote(fields: Fields): string {
-  const [nodes, edges] = ['left_out_nodes', 'added_edges'].map((name) => fields.get(name)?.[0]);
-  if (nodes) return ` (${nodes} node${nodes === 1 ? '' : 's'} left out)`;
-  return edges ? ` (${edges} edge${edges === 1 ? '' : 's'} added)` : '';
+/** Returns the graph of a simulation or their number, and what was left out or added. */
+function graphsText(graphs: readonly string[], fields: Fields): string {
+  const note = connectionNote((column) => fields.get(column)?.[0]);
+  return `${graphs.length === 1 ? graphs[0] : `${graphs.length} graphs`}${note && ` (${note})`}`;
 }
 
 /**

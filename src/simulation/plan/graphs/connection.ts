@@ -22,6 +22,17 @@ export function connectionText(connection: Connection, nodes: number): string {
   return `${which}, with ${leftOutNodes} of ${nodes + leftOutNodes} nodes left out`;
 }
 
+/**
+ * Returns a note for lists of simulations, such as "2 nodes left out"; empty if there is nothing to say.
+ *
+ * @param cellOf returns the simulation's value of a column of its rows
+ */
+export function connectionNote(cellOf: (column: string) => unknown): string {
+  const [nodes, edges] = [Number(cellOf('left_out_nodes')), Number(cellOf('added_edges'))];
+  if (nodes > 0) return `${nodes} node${nodes === 1 ? '' : 's'} left out`;
+  return edges > 0 ? `${edges} edge${edges === 1 ? '' : 's'} added` : '';
+}
+
 /** Maximum number of graphs that a caption describes one by one. */
 const MOST_DESCRIBED = 3;
 

@@ -3,6 +3,7 @@ import type {
   GetSimulationResponse,
   Simulation,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { connectionNote } from '../../../../../simulation/plan/graphs/connection.ts';
 import { type SimulationClient, useClient } from '../../calls/client.ts';
 import { count, timestampText } from '../../format.ts';
 import { Name } from '../../name.tsx';
@@ -34,6 +35,7 @@ export function Row({
   const { folder, name, algorithm, graphs, seed, finished, runs, timestamp } = row;
   const place = { simulation: folder, graph: graphs[0], execution: 1, run: 1 };
   const details = { simulation: isOpen ? null : folder, graph: null, execution: null };
+  const note = connectionNote((column) => row.fields[column]);
   const line = useRef<HTMLTableRowElement>(null);
   // A link to a simulation scrolls to its row.
   useEffect(() => {
@@ -70,6 +72,7 @@ export function Row({
           )}
           <span class="quiet id">{row.id}</span>
         </span>
+        {note !== '' && <div class="difference quiet">{note}</div>}
         {difference !== '' && (
           <div class="difference quiet">
             <Name text={difference} />

@@ -1,6 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import { Aggregate } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
 import type { Compared } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { connectionNote } from '../../../../../../simulation/plan/graphs/connection.ts';
 import { AnswerLine } from '../../../answer/answer-line.tsx';
 import { Ranking } from '../../../answer/ranking.tsx';
 import { useClient } from '../../../calls/client.ts';
@@ -55,11 +56,15 @@ function LatestAnswer({
   const graph = parseSelected(list[0]).graph;
   const title = `${group.differ === 'faults' ? 'Faults' : 'Strategies'} on ${graph}`;
   const all = value?.contestants ?? [];
+  const note = connectionNote((column) => members[0].fields[column]);
   const filmed = group.differ === 'faults' ? all.at(-1) : all.find(({ place }) => place === 1);
   return (
     <section class={isLarge ? 'answered large' : 'answered'} aria-label={title} aria-busy={!value}>
       <div class="found">
-        <p class="about quiet">{groupTitle(group, conditions)}</p>
+        <p class="about quiet">
+          {groupTitle(group, conditions)}
+          {note && ` · ${note}`}
+        </p>
         {error !== undefined && <p class="wrong">{error}</p>}
         {error === undefined && (
           <div class="told">
