@@ -21,8 +21,7 @@ interface File {
 }
 
 /** Messages that do not concern missing nodes and edges. */
-const usual =
-  /: ignored weights and attributes(?!.* node hierarchy)|node attributes are used only|: ignored \d+ self-loop/;
+const usual = /: the graph is directed\./;
 
 const totals: Record<string, Record<string, number>> = {};
 const wrong = new Map<string, string>();

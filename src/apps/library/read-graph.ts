@@ -1,13 +1,12 @@
 import { inputError } from '../../base/errors/index.ts';
+import { createCollector } from '../../graph/formats/collector.ts';
 import {
-  countAttributes,
-  indexNodes,
+  collectListed,
+  type ListedEdge,
   type ListedNode,
-  listedSource,
-  nodeAttributes,
 } from '../../graph/formats/listed-graph.ts';
+import type { Reading } from '../../graph/formats/reading.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import { createPairList } from '../../graph/index.ts';
 import { refuseName } from './check-options.ts';
 
 /** A graph in any form that `simulate` takes: from `readGraph`, from graphology, or the text of a file. */
@@ -52,33 +51,30 @@ export interface GraphologyGraph {
   readonly directedSize: number;
   forEachNode(callback: (node: string, attributes: object) => void): void;
   forEachEdge(
-    callback: (edge: string, attributes: object, source: string, target: string) => void,
+    callback: (
+      edge: string,
+      attributes: object,
+      source: string,
+      target: string,
+      sourceAttributes?: object,
+      targetAttributes?: object,
+      undirected?: boolean,
+    ) => void,
   ): void;
 }
 
-/** Reads a graphology Graph. Throws GossipError `input` if it is empty or has directed edges. */
-function readGraphology(graph: GraphologyGraph, name: string): GraphSource {
-  if (graph.directedSize > 0) {
-    throw inputError(
-      `${graph.directedSize} edges are directed, and gossip goes both ways over an edge: create the graph as an UndirectedGraph, or use toUndirected of graphology-operators`,
-      { place: name },
-    );
-  }
-  const unused = new Map<string, number>();
+/** Reads a graphology Graph. Throws GossipError `input` if it is empty. */
+function readGraphology(graph: GraphologyGraph, name: string, reading?: Reading): GraphSource {
+  const place = { file: name };
   const nodes: ListedNode[] = [];
+  const edges: ListedEdge[] = [];
   graph.forEachNode((id, attributes) => {
-    nodes.push({
-      id,
-      label: undefined,
-      attributes: nodeAttributes(attributes, unused),
-      place: { file: name },
-    });
+    nodes.push({ id, values: Object.entries(Object(attributes)), place });
   });
-  const indices = indexNodes(nodes);
-  const edges = createPairList();
-  graph.forEachEdge((_edge, attributes, source, target) => {
-    countAttributes(unused, 'edge', attributes);
-    edges.push(indices.get(source)!, indices.get(target)!);
+  graph.forEachEdge((_edge, attributes, source, target, _ofSource, _ofTarget, undirected) => {
+    const isArc = graph.directedSize > 0 && !undirected;
+    edges.push({ source, target, isArc, values: Object.entries(Object(attributes)), place });
   });
-  return listedSource(name, nodes, edges, unused);
+  const into = createCollector(name, reading);
+  return into.finish({ format: collectListed(into, 'graphology', nodes, edges) });
 }

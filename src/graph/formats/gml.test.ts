@@ -3,9 +3,9 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { adjacencyText } from '../adjacency-text.ts';
 import { readGml } from './gml.ts';
-import { messageOf, withFile } from './temporary-file.fixture.ts';
+import { messageOf, readWith } from './temporary-file.fixture.ts';
 
-const read = (content: string) => withFile('g.gml', content, readGml);
+const read = (content: string) => readWith(readGml, 'g.gml', content);
 const refused = (content: string) => messageOf(read(content));
 
 test('reads labels as written by networkx, and lists unused attributes', async () => {

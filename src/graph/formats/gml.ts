@@ -1,78 +1,68 @@
-import { excerpt, inputError } from '../../base/errors/index.ts';
-import { mayBeCommunity } from '../communities/attributes.ts';
-import { createPairList } from '../pair-list.ts';
-import type { GraphSource } from '../source.ts';
-import { countUnused, type Unused } from './file-source.ts';
-import { indexNodes, type ListedNode, listedSource } from './listed-graph.ts';
-import { isNumeric } from './numeric-attributes.ts';
-import { readText } from './read-text.ts';
+import { inputError } from '../../base/errors/index.ts';
+import type { About, Collector } from './collector.ts';
+import { addValue, collectListed, quoted } from './listed-graph.ts';
+import { wholeText } from './text.ts';
 
 const mostBytes = 64 << 20;
 
 /**
  * Reads a GML file (networkx, igraph, Newman's networks). Nodes are named by their labels if these are unique,
- * otherwise by their ids. Directed graphs are refused, and unused attributes are counted.
+ * otherwise by their ids.
  *
  * @throws GossipError with file and line
  */
-export async function readGml(
-  file: string,
-  chunks: AsyncIterable<Uint8Array>,
-): Promise<GraphSource> {
-  const top = parseGml(file, await readText(file, chunks, mostBytes));
+export async function readGml(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promise<About> {
+  const { file } = into;
+  const top = parseGml(file, await wholeText(chunks, into, mostBytes));
   const graphs = listsOf(top, 'graph');
   if (graphs.length !== 1) {
     throw inputError(`a GML file must have one "graph [ … ]", but this one has ${graphs.length}`, {
       place: file,
     });
   }
-  const [graph] = graphs;
-  const directed = [...top, ...graph.pairs].find(
-    ({ key, value }) => key === 'directed' && value !== '0',
+  const [{ pairs }] = graphs;
+  const isArc = [...top, ...pairs].some(({ key, value }) => key === 'directed' && value !== '0');
+  const isItem = ({ key }: GmlPair) => key === 'node' || key === 'edge';
+  const skipped = pairs.find((pair) =>
+    typeof pair.value === 'string' ? isItem(pair) : !isItem(pair) && pair.value.some(isItem),
   );
-  if (directed !== undefined) {
-    throw inputError(
-      'the graph is directed, but exchanges go in both directions: convert it to an undirected graph (networkx: graph.to_undirected())',
-      { place: { file, line: directed.line } },
+  if (skipped !== undefined) {
+    into.warn(
+      `skipped ${quoted(skipped.key)} in line ${skipped.line}: only "node [ … ]" and "edge [ … ]" directly in the graph are read.`,
     );
   }
 
-  const unused: Unused = new Map();
-  for (const { key, value } of graph.pairs) {
-    // A group may contain nodes, and a node that is not a list has no id.
-    const isItem = key === 'node' || key === 'edge';
-    if ((typeof value === 'string') === isItem) countUnused(unused, `graph ${key}`);
-  }
-  const lists = listsOf(graph.pairs, 'node');
+  const items = (name: string) =>
+    listsOf(pairs, name).map(({ pairs, line }) => {
+      const values = new Map<string, unknown>();
+      for (const { key, value } of pairs) addValue(values, key, value);
+      return { values, place: { file, line } };
+    });
+  const take = ({ values, place }: ReturnType<typeof items>[0], what: string, key: string) => {
+    const text = textOf(values, key);
+    if (text === undefined) throw inputError(`this ${what} has no ${key}, or several`, { place });
+    values.delete(key);
+    return text;
+  };
+  const listed = items('node');
   // igraph writes names instead of labels.
-  const label = lists.some(({ pairs }) => textOf(pairs, 'label') !== undefined) ? 'label' : 'name';
-  const nodes = lists.map(({ pairs, line }): ListedNode => {
-    const attributes = pairs
-      .filter(({ key, value }) => mayBeCommunity(key) || (key !== 'id' && isNumeric(value)))
-      .map(({ key, value }) => [key, typeof value === 'string' ? value : ''] as const);
-    const communities = attributes.map(([name]) => name).filter(mayBeCommunity);
-    countAttributes(unused, 'node', pairs, ['id', label, ...communities]);
-    const place = { file, line };
-    const id = textOf(pairs, 'id');
-    if (id === undefined) throw inputError('this node has no id', { place });
-    return { id, label: textOf(pairs, label), attributes, place };
-  });
-  const indices = indexNodes(nodes);
-  const edges = createPairList();
-  for (const { pairs, line } of listsOf(graph.pairs, 'edge')) {
-    countAttributes(unused, 'edge', pairs, ['source', 'target']);
-    const source = indices.get(textOf(pairs, 'source') ?? '');
-    const target = indices.get(textOf(pairs, 'target') ?? '');
-    if (source === undefined || target === undefined) {
-      const end = source === undefined ? 'source' : 'target';
-      const id = JSON.stringify(textOf(pairs, end)?.slice(0, 60) ?? null);
-      throw inputError(`the ${end} of this edge is ${id}, but no node has this id`, {
-        place: { file, line },
-      });
-    }
-    edges.push(source, target);
-  }
-  return listedSource(file, nodes, edges, unused);
+  const label = listed.some(({ values }) => textOf(values, 'label') !== undefined)
+    ? 'label'
+    : 'name';
+  const nodes = listed.map((node) => ({
+    id: take(node, 'node', 'id'),
+    label: textOf(node.values, label),
+    ...node,
+  }));
+  const edges = items('edge')
+    .values()
+    .map((edge) => ({
+      source: take(edge, 'edge', 'source'),
+      target: take(edge, 'edge', 'target'),
+      isArc,
+      ...edge,
+    }));
+  return { format: collectListed(into, 'GML', nodes, edges) };
 }
 
 function listsOf(pairs: readonly GmlPair[], name: string) {
@@ -81,23 +71,9 @@ function listsOf(pairs: readonly GmlPair[], name: string) {
   );
 }
 
-/** Returns a text value, or undefined if it is missing or occurs more than once. */
-function textOf(pairs: readonly GmlPair[], name: string): string | undefined {
-  const isNamed = ({ key }: GmlPair) => key === name;
-  const pair = pairs.find(isNamed);
-  return typeof pair?.value === 'string' && pair === pairs.findLast(isNamed)
-    ? pair.value
-    : undefined;
-}
-
-function countAttributes(
-  unused: Unused,
-  what: string,
-  pairs: readonly GmlPair[],
-  used: readonly string[],
-): void {
-  const others = pairs.filter(({ key }) => !used.includes(key)).map(({ key }) => key);
-  for (const key of new Set(others)) countUnused(unused, `${what} ${key}`);
+function textOf(values: ReadonlyMap<string, unknown>, name: string): string | undefined {
+  const value = values.get(name);
+  return typeof value === 'string' ? value : undefined;
 }
 
 /** A line `key value` of a GML text. The value of a list is more pairs. */
@@ -129,19 +105,19 @@ function parseGml(file: string, text: string): readonly GmlPair[] {
   let at = 0;
   const fail = (reason: string) => inputError(`invalid GML: ${reason}`, { place: { file, line } });
 
-  for (const [word, quoted] of text.matchAll(token)) {
+  for (const [word, inQuotes] of text.matchAll(token)) {
     at += word.length;
     if (word === ']') {
       const parent = outer.pop();
       if (key !== null || parent === undefined)
-        throw fail(`${key === null ? '' : `${shorten(key)} `}] is unexpected here`);
+        throw fail(`${key === null ? '' : `${quoted(key)} `}] is unexpected here`);
       pairs = parent;
     } else if (/^[^\s#]/.test(word)) {
       if (key === null) {
-        if (!/^[a-z]\w*$/i.test(word)) throw fail(`found ${shorten(word)} instead of a key`);
+        if (!/^[a-z]\w*$/i.test(word)) throw fail(`found ${quoted(word)} instead of a key`);
         key = word;
       } else {
-        const value: string | GmlPair[] = word === '[' ? [] : decode(quoted ?? word);
+        const value: string | GmlPair[] = word === '[' ? [] : decode(inQuotes ?? word);
         pairs.push({ key, value, line });
         key = null;
         if (typeof value !== 'string') {
@@ -165,8 +141,4 @@ function decode(text: string): string {
     const code = decimal === undefined ? Number.parseInt(hex, 16) : Number(decimal);
     return code <= 0x10ffff ? String.fromCodePoint(code) : whole;
   });
-}
-
-function shorten(word: string): string {
-  return JSON.stringify(excerpt(word));
 }

@@ -1,18 +1,31 @@
 import { inputError } from '../../base/errors/index.ts';
 import type { GraphSource } from '../source.ts';
+import { createCollector, type Reader } from './collector.ts';
+import { readDot } from './dot.ts';
 import { readGml } from './gml.ts';
 import { readAdjacencyList } from './lists/adjacency-list.ts';
 import { readEdgeList } from './lists/edge-list.ts';
 import { readMatrixMarket } from './matrix-market.ts';
-import { readNodeLink } from './node-link.ts';
+import { readJson } from './node-link.ts';
 import { readPajek } from './pajek.ts';
 import type { Reading } from './reading.ts';
 import { readGexf } from './xml/gexf.ts';
 import { readGraphml } from './xml/graphml.ts';
 
-type Reader = (file: string, chunks: AsyncGenerator<Uint8Array>) => Promise<GraphSource>;
+type FileReader = (
+  file: string,
+  chunks: AsyncGenerator<Uint8Array>,
+  reading: Reading,
+) => Promise<GraphSource>;
 
-const readers = new Map<string, Reader>([
+const collected =
+  (read: Reader): FileReader =>
+  async (file, chunks, reading) => {
+    const into = createCollector(file, reading);
+    return into.finish(await read(chunks, into));
+  };
+
+const readers = new Map<string, FileReader>([
   ['.txt', readEdgeList],
   ['.edges', readEdgeList],
   ['.edgelist', readEdgeList],
@@ -21,12 +34,14 @@ const readers = new Map<string, Reader>([
   ['.tsv', readEdgeList],
   ['.adj', readAdjacencyList],
   ['.adjlist', readAdjacencyList],
-  ['.gexf', readGexf],
-  ['.graphml', readGraphml],
-  ['.gml', readGml],
-  ['.net', readPajek],
+  ['.gexf', collected(readGexf)],
+  ['.graphml', collected(readGraphml)],
+  ['.gml', collected(readGml)],
+  ['.net', collected(readPajek)],
   ['.mtx', readMatrixMarket],
-  ['.json', readNodeLink],
+  ['.json', collected(readJson)],
+  ['.cyjs', collected(readJson)],
+  ['.dot', collected(readDot)],
 ]);
 
 /** The extensions of graph files. Each may be followed by .gz. */
@@ -47,17 +62,17 @@ export function isGraphFile(path: string): boolean {
 export async function readGraphChunks(
   path: string,
   chunks: AsyncGenerator<Uint8Array>,
-  _reading: Reading = {},
+  reading: Reading = {},
 ): Promise<GraphSource> {
   const reader = readerFor(path);
-  if (reader !== undefined) return reader(path, chunks);
+  if (reader !== undefined) return reader(path, chunks, reading);
   throw inputError(
     `the file extension must be one of ${GRAPH_FILE_ENDINGS.join(' ')} (each also with .gz), .yaml or .yml`,
     { place: path },
   );
 }
 
-function readerFor(path: string): Reader | undefined {
+function readerFor(path: string): FileReader | undefined {
   const extension = /(\.[^./\\]+?)(?:\.gz)?$/.exec(path.toLowerCase())?.[1];
   return extension === undefined ? undefined : readers.get(extension);
 }

@@ -1,115 +1,81 @@
-import { inputError, type Place, placeText } from '../../base/errors/index.ts';
-import { createGraphBuilder } from '../builder.ts';
-import { createNodeAttributes, mayBeCommunity } from '../communities/attributes.ts';
-import type { PairList } from '../pair-list.ts';
-import type { GraphSource } from '../source.ts';
-import { countUnused, fileSource, type Unused } from './file-source.ts';
+import { excerpt, inputError, type Place } from '../../base/errors/index.ts';
+import type { Collector } from './collector.ts';
 import { checkLabel } from './label.ts';
-import { createNumericAttributes, isNumeric } from './numeric-attributes.ts';
+import { isNumeric } from './numeric-attributes.ts';
+
+/** The attributes of a node or an edge. Only texts, numbers and booleans are values; a list is none. */
+export type Values = Iterable<readonly [name: string, value: unknown]>;
 
 /** A node of a format that lists nodes and edges separately. */
 export interface ListedNode {
   /** The id that edges refer to. */
   readonly id: string;
-  /** The display name, if the file has one. */
-  readonly label: string | undefined;
-  /** Attributes that may be the node's community or are numbers, by name. */
-  readonly attributes?: readonly (readonly [name: string, text: string])[];
+  /** The name of the node, if every node has another one. */
+  readonly label?: string | undefined;
+  readonly values: Values;
   /** The position in the file, for messages. */
   readonly place: Place;
 }
 
-/**
- * Returns the attributes of a node that may be its community or are numbers. Counts those that cannot be its community as
- * unused, except for its id. A value that is missing, or a list such as overlapping communities, becomes an empty text.
- */
-export function nodeAttributes(node: object, unused: Unused, id?: string): [string, string][] {
-  const isFound = ([name, value]: [string, unknown]) =>
-    mayBeCommunity(name) || (name !== id && isNumeric(value));
-  const found = Object.entries(node).filter(isFound);
-  countAttributes(unused, 'node', node, [id, ...Object.keys(node).filter(mayBeCommunity)]);
-  return found.map(([name, value]) => [
-    name,
-    typeof (value ?? null) === 'object' ? '' : String(value),
-  ]);
+/** An edge between the ids of two listed nodes. */
+export interface ListedEdge {
+  readonly source: string;
+  readonly target: string;
+  readonly isArc: boolean;
+  readonly values: Values;
+  readonly place: Place;
 }
 
-/** Counts the attributes of a node or an edge as unused, except for the `used` ones. */
-export function countAttributes(
-  unused: Unused,
-  what: 'node' | 'edge',
-  item: unknown,
-  used: readonly (string | undefined)[] = [],
-): void {
-  for (const key of Object.keys(Object(item))) {
-    if (!used.includes(key)) countUnused(unused, `${what} ${key}`);
-  }
-}
+/** Numbers that identify an edge or its ends. */
+const IDS = /^(id|key|suid|channel_id|source|target|from|to)$/i;
 
 /**
- * Maps each node's id to its index.
+ * Passes nodes and edges to a collector. Nodes are named by their labels if these are unique, otherwise by their ids.
  *
- * @throws GossipError if two nodes have the same id
+ * @returns the format, with the reason if labels were not used
+ * @throws GossipError `input` if two nodes have the same id, or an edge ends at a node that is not listed
  */
-export function indexNodes(nodes: readonly ListedNode[]): Map<string, number> {
-  const indices = new Map<string, number>();
-  nodes.forEach(({ id, place }, index) => {
-    if (indices.has(id))
-      throw inputError(`duplicate node id ${JSON.stringify(id.slice(0, 60))}`, { place });
-    indices.set(id, index);
-  });
-  return indices;
-}
-
-/**
- * Creates the source for listed nodes and their edges (pairs of indices). Nodes are named by their labels if these are
- * unique, otherwise by their ids. A warning explains why labels are not used.
- */
-export function listedSource(
-  file: string,
+export function collectListed(
+  into: Collector,
+  format: string,
   nodes: readonly ListedNode[],
-  edges: PairList,
-  unused: Unused,
-): GraphSource {
-  const problem = labelProblem(nodes);
-  const byLabel = problem === null && nodes.length > 0 && nodes[0].label !== undefined;
-  const names = nodes.map(({ id, label, place }) =>
-    checkLabel(byLabel ? String(label) : id, place),
-  );
-  const builder = createGraphBuilder();
-  for (const name of names) builder.addNode(name);
-  for (const chunk of edges.drain()) {
-    for (let i = 0; i < chunk.length; i += 2) builder.addEdge(names[chunk[i]], names[chunk[i + 1]]);
+  edges: Iterable<ListedEdge>,
+): string {
+  const labels = new Set(nodes.map(({ label }) => label));
+  const isByLabel = labels.size === nodes.length && !labels.has(undefined);
+  const names = new Map<string, string>();
+  for (const { id, label, values, place } of nodes) {
+    if (names.has(id)) throw inputError(`duplicate node id ${quoted(id)}`, { place });
+    const name = checkLabel(isByLabel ? label! : id, place);
+    names.set(id, name);
+    into.node(name);
+    if (isByLabel) into.nodeAttribute(name, 'id', id);
+    for (const [key, value] of values)
+      into.nodeAttribute(name, key, typeof (value ?? null) === 'object' ? '' : String(value));
   }
-  const attributes = createNodeAttributes();
-  const numeric = createNumericAttributes();
-  nodes.forEach((node, index) => {
-    for (const [name, text] of node.attributes ?? []) {
-      if (mayBeCommunity(name)) attributes.add(names[index], name, text);
-      numeric.add(index, name, text);
-    }
-  });
-  const built = builder.build();
-  const numbers = numeric.finish(built.graph, names);
-  const source = fileSource(file, built, unused, attributes.found, numbers);
-  if (problem === null) return source;
-  return {
-    ...source,
-    warnings: [`${problem}. Nodes are named by their ids instead.`, ...source.warnings],
+
+  const nameOf = (edge: ListedEdge, end: 'source' | 'target'): string => {
+    const name = names.get(edge[end]);
+    if (name !== undefined) return name;
+    throw inputError(`the ${end} of this edge is ${quoted(edge[end])}, but no node has this id`, {
+      place: edge.place,
+    });
   };
+  for (const edge of edges) {
+    into.edge(nameOf(edge, 'source'), nameOf(edge, 'target'), edge.isArc);
+    for (const [name, value] of edge.values)
+      if (isNumeric(value) && !IDS.test(name)) into.edgeAttribute(name, Number(value));
+  }
+  if (isByLabel || nodes.every(({ label }) => label === undefined)) return format;
+  return `${format}, nodes named by id because ${labels.has(undefined) ? 'some have no label' : 'labels repeat'}`;
 }
 
-/** Explains why labels cannot name the nodes. Returns null if they can, or if no node has a label. */
-function labelProblem(nodes: readonly ListedNode[]): string | null {
-  const known = new Set<string>();
-  for (const { label, place } of nodes) {
-    if ((label === undefined) !== (nodes[0].label === undefined)) {
-      return `${placeText(place)}: some nodes have no label`;
-    }
-    if (label === undefined) continue;
-    if (known.has(label))
-      return `${placeText(place)}: several nodes have the label ${JSON.stringify(label.slice(0, 60))}`;
-    known.add(label);
-  }
-  return null;
+/** Adds the value of an attribute. One that has several, as in a dynamic graph, has none. */
+export function addValue(values: Map<string, unknown>, name: string, value: unknown): void {
+  values.set(name, values.has(name) ? null : value);
+}
+
+/** Returns the beginning of a user's text in quotes, for a message. */
+export function quoted(text: string): string {
+  return JSON.stringify(excerpt(text));
 }

@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { adjacencyText } from '../adjacency-text.ts';
-import { parseNodeLink, readNodeLink } from './node-link.ts';
-import { messageOf, withFile } from './temporary-file.fixture.ts';
+import { parseNodeLink, readJson } from './node-link.ts';
+import { messageOf, readWith } from './temporary-file.fixture.ts';
 
 const read = (content: unknown) =>
-  withFile('g.json', typeof content === 'string' ? content : JSON.stringify(content), readNodeLink);
+  readWith(readJson, 'g.json', typeof content === 'string' ? content : JSON.stringify(content));
 const refused = (content: unknown) => messageOf(read(content));
 
 test("reads networkx's JSON with links or edges", async () => {

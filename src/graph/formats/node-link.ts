@@ -1,88 +1,101 @@
 import { inputError, type Place } from '../../base/errors/index.ts';
-import { createPairList, type PairList } from '../pair-list.ts';
 import type { GraphSource } from '../source.ts';
-import { countUnused, type Unused } from './file-source.ts';
-import {
-  countAttributes,
-  indexNodes,
-  type ListedNode,
-  listedSource,
-  nodeAttributes,
-} from './listed-graph.ts';
-import { readText } from './read-text.ts';
+import { type About, type Collector, createCollector } from './collector.ts';
+import { collectListed, type ListedEdge, type ListedNode, quoted } from './listed-graph.ts';
+import { isNumeric } from './numeric-attributes.ts';
+import type { Reading } from './reading.ts';
+import { wholeText } from './text.ts';
 
 const mostBytes = 256 << 20;
 
 /** Ids that JSON.parse may round. */
-const longId = /"(id|name|source|target)"\s*:\s*-?(\d{16}|\d+[.eE])/;
+const longId = /"(id|name|source|target|from|to)"\s*:\s*-?(\d{16}|\d+[.eE])|^\s*\[\s*\[/;
 
 type Item = Readonly<Record<string, unknown>>;
 
-/**
- * Reads the node-link JSON of networkx and d3.
- *
- * @throws GossipError as parseNodeLink does, and if the file is a resource
- */
-export async function readNodeLink(
-  file: string,
-  chunks: AsyncIterable<Uint8Array>,
-): Promise<GraphSource> {
-  const source = parseNodeLink(file, await readText(file, chunks, mostBytes));
-  if (source !== null) return source;
-  throw inputError(`this file is a Kubernetes resource; use the graph's own file`, { place: file });
+/** The lists of a graph, wherever a program puts them. */
+interface Lists {
+  readonly format: string;
+  /** Absent if the nodes are the ends of the edges. */
+  readonly nodes?: readonly unknown[];
+  readonly edges: readonly unknown[];
+  /** The field with the edges, for messages. */
+  readonly field: string;
+  /** The fields of a node that have its id and its label. Default: `id` or `name`, and none. */
+  readonly id?: string;
+  readonly label?: string;
+  /** The fields of an edge that have its ends. */
+  readonly ends?: readonly [string, string];
+  /** Absent if the file does not say whether edges are directed. */
+  readonly isArc?: ((edge: Item) => boolean) | undefined;
+  /** The field of an edge that is its weight by default. */
+  readonly weight?: string;
 }
 
 /**
- * Parses a graph such as {"nodes": [{"id": "ann"}, …], "links": [{"source": "ann", "target": "bob"}, …]}. It may have
- * "edges" instead of "links" and "name" instead of "id". Returns null if the text has an apiVersion, because it is then
- * a resource.
+ * Reads a graph in JSON as `parseNodeLink` does.
  *
- * @throws GossipError with the field, for directed graphs and all other JSON
+ * @throws GossipError as parseNodeLink does, and if the file is a resource
  */
-export function parseNodeLink(file: string, text: string): GraphSource | null {
+export async function readJson(
+  chunks: AsyncGenerator<Uint8Array>,
+  into: Collector,
+): Promise<About> {
+  const about = collectJson(await wholeText(chunks, into, mostBytes), into);
+  if (about !== null) return about;
+  throw inputError(`this file is a Kubernetes resource; use the graph's own file`, {
+    place: into.file,
+  });
+}
+
+/**
+ * Parses a graph such as {"nodes": [{"id": "ann"}, …], "links": [{"source": "ann", "target": "bob"}, …]}, or the JSON of
+ * Cytoscape, graphology, lnd or Core Lightning, or a list of edges. Returns null if the text has an apiVersion, because
+ * it is then a resource.
+ *
+ * @throws GossipError with the field, for all other JSON
+ */
+export function parseNodeLink(file: string, text: string, reading?: Reading): GraphSource | null {
+  const into = createCollector(file, reading);
+  const about = collectJson(text, into);
+  return about && into.finish(about);
+}
+
+function collectJson(text: string, into: Collector): About | null {
+  const { file, reading } = into;
   const json = parseJson(file, text);
   if (json === null || json.apiVersion !== undefined) return null;
-  const { nodes: items, directed = false } = json;
-  const field = json.links === undefined ? 'edges' : 'links';
-  const links = json[field];
-  if (!Array.isArray(items) || !Array.isArray(links)) {
-    throw inputError(
-      'this JSON is neither a graph nor a resource: a graph has "nodes" and "links" (networkx: node_link_data), a resource has an apiVersion',
-      { place: file },
-    );
+  const lists = findLists(json, file);
+  const { isArc, weight } = lists;
+  for (const [key, list] of Object.entries(Array.isArray(json) ? {} : json)) {
+    if (/edge|link/i.test(key) && key !== lists.field && Array.isArray(list) && list.length > 0)
+      into.warn(`skipped ${quoted(key)}: only "${lists.field}" is read.`);
   }
-  if (json.links !== undefined && json.edges !== undefined) {
-    throw inputError('the file has both "links" and "edges"; remove one of them', {
-      place: file,
-    });
-  }
-  if (directed !== false) {
-    const value = typeof directed === 'object' ? 'an object' : JSON.stringify(directed);
-    throw inputError(
-      `"directed" is ${value.slice(0, 60)}, but exchanges go in both directions: convert the graph to an undirected one (networkx: graph.to_undirected())`,
-      { place: file },
-    );
-  }
-  const unused: Unused = new Map();
-  for (const [key, list] of Object.entries(json)) {
-    // Hyperedges are an example.
-    if (Array.isArray(list) && list.length > 0 && list !== items && list !== links) {
-      countUnused(unused, key, list.length);
-    }
-  }
-  const nodes = readNodes(items, file, unused);
-  const numbered = items.some(({ id }) => typeof id === 'number');
-  const edges = readEdges(links, nodes, numbered, { file, field }, unused);
-  return listedSource(file, nodes, edges, unused);
+  const nodes = readNodes(lists, file);
+  const hasWeight =
+    weight !== undefined && lists.edges.some((edge) => isNumeric(Object(edge)[weight]));
+  return {
+    format: collectListed(into, lists.format, nodes, readEdges(lists, nodes, file)),
+    mayBeArcs: isArc === undefined,
+    ...(hasWeight && reading.weight === undefined && { weight }),
+  };
 }
 
 /** Parses JSON. Returns null for a YAML resource in a file with the extension .json. */
 function parseJson(file: string, text: string): Item | null {
+  const parse = (json: string): Item =>
+    Object(JSON.parse(json, longId.test(json) ? (keepNumber as () => unknown) : undefined));
   try {
-    const json = longId.test(text)
-      ? JSON.parse(text, keepNumber as () => unknown)
-      : JSON.parse(text);
-    return Object(json);
+    try {
+      return parse(text);
+    } catch {
+      // Python writes these words, although JSON does not have them.
+      return parse(
+        text.replace(/"[^"\\]*(?:\\.?[^"\\]*)*"?|NaN|-?Infinity/gs, (word) =>
+          word[0] === '"' ? word : 'null',
+        ),
+      );
+    }
   } catch (cause) {
     if (text.includes('apiVersion')) return null;
     const reason =
@@ -98,58 +111,190 @@ function keepNumber(_key: string, value: unknown, { source }: { source: string }
   return typeof value === 'number' && !Number.isSafeInteger(value) ? source : value;
 }
 
-/** Reads nodes. If they have no id and no name, their positions in the list are their ids, from 0. */
-function readNodes(items: readonly unknown[], file: string, unused: Unused): ListedNode[] {
-  const key = ['id', 'name'].find((key) => items.some((item) => Object(item)[key] !== undefined));
-  return items.map((item, index) => {
-    const place = { file, field: `nodes[${index}]` };
-    if (typeof item !== 'object' || item === null) {
-      throw inputError('a node must be an object, such as {"id": "ann"}', { place });
+/** Recognizes the program that wrote the JSON. */
+function findLists(json: Item, file: string): Lists {
+  const { nodes, directed, channels = Object(json.result).channels } = json;
+  if (directed !== undefined && typeof directed !== 'boolean')
+    throw inputError('it must be true or false', { place: { file, field: 'directed' } });
+  const isArc = directed === undefined ? undefined : () => directed;
+  const field = json.links === undefined ? 'edges' : 'links';
+  const edges = json[field];
+  const endsOf = (list: unknown) =>
+    has(list, 'from') && !has(list, 'source') ? { ends: ['from', 'to'] as const } : {};
+
+  if (
+    Array.isArray(nodes) &&
+    Array.isArray(edges) &&
+    (has(edges, 'source') || !has(edges, 'data'))
+  ) {
+    if (json.links !== undefined && json.edges !== undefined)
+      throw inputError('the file has both "links" and "edges"; remove one of them', {
+        place: file,
+      });
+    if (has(nodes, 'pub_key') && !has(edges, 'source') && !has(nodes, 'id')) {
+      const ends = ['node1_pub', 'node2_pub'] as const;
+      return {
+        format: 'channel graph of lnd',
+        nodes,
+        edges,
+        field,
+        id: 'pub_key',
+        ends,
+        ...CHANNELS,
+      };
     }
-    const attributes = nodeAttributes(item, unused, key);
-    const id = key === undefined ? String(index) : idOf(item, key, place);
-    return { id, label: undefined, attributes, place };
+    const isByKey = has(nodes, 'key') && !has(nodes, 'id') && !has(nodes, 'name');
+    if (!isByKey || typeof Object(edges[0]).source === 'number')
+      return { format: 'node-link JSON', nodes, edges, field, isArc, ...endsOf(edges) };
+    const flat = (item: unknown) => {
+      const { attributes, ...rest } = Object(item);
+      return { ...attributes, ...rest };
+    };
+    return {
+      ...{
+        format: 'JSON of graphology',
+        nodes: nodes.map(flat),
+        edges: edges.map(flat),
+        field,
+        id: 'key',
+      },
+      isArc: (edge) => Object(json.options).type !== 'undirected' && edge.undirected !== true,
+    };
+  }
+  const elements = Object(json.elements ?? json);
+  const all: unknown[] = Array.isArray(elements)
+    ? elements
+    : [elements.nodes ?? [], elements.edges ?? []].flat();
+  if (has(all, 'data') && !has(all, 'source')) {
+    const items = all.map((element) => Object(Object(element).data));
+    const isEdge = (item: Item) => item.source !== undefined && item.target !== undefined;
+    // In a list of nodes, "source" may be an attribute.
+    const count = Array.isArray(elements.nodes) ? elements.nodes.length : undefined;
+    return {
+      ...{ format: 'JSON of Cytoscape', field: 'edges', id: 'id', label: 'name', isArc },
+      nodes: count === undefined ? items.filter((item) => !isEdge(item)) : items.slice(0, count),
+      edges: count === undefined ? items.filter(isEdge) : items.slice(count),
+    };
+  }
+  if (has(channels, 'destination')) {
+    const ends = ['source', 'destination'] as const;
+    return {
+      format: 'channels of Core Lightning',
+      edges: eachOnce(channels as unknown[]),
+      field: 'channels',
+      ends,
+      ...CHANNELS,
+    };
+  }
+  const list = Array.isArray(json) ? json : nodes === undefined && edges;
+  const plain = { format: 'JSON list of edges', field: list === edges ? field : '', isArc };
+  if (has(list, 'source') || has(list, 'from'))
+    return { ...plain, edges: list as unknown[], ...endsOf(list) };
+  if (Array.isArray(list) && arePairs(list)) {
+    const objects = list.map(([source, target, more]) => ({
+      ...(typeof more === 'object' ? more : { weight: more }),
+      ...{ source, target },
+    }));
+    return { ...plain, edges: objects };
+  }
+  throw inputError(
+    'this JSON is neither a graph nor a resource: a graph has "nodes" and "links" (networkx: node_link_data), a resource has an apiVersion',
+    { place: file },
+  );
+}
+
+/** Checks whether the first item of a list has a field. */
+function has(list: unknown, key: string): boolean {
+  return Array.isArray(list) && Object(list[0])[key] !== undefined;
+}
+
+/** Payments go through a channel of the Lightning Network in both directions. Its capacity is in satoshis. */
+const CHANNELS = { isArc: () => false, weight: 'capacity' };
+
+/** Core Lightning lists a channel once for each direction, with the fees of that direction. */
+function eachOnce(channels: readonly unknown[]): Item[] {
+  const found = new Map<unknown, Item>();
+  for (const channel of channels) {
+    const { source, destination, short_channel_id: id, satoshis, amount_msat } = Object(channel);
+    // Older versions write "1000msat".
+    const msat = typeof amount_msat === 'string' ? Number.parseInt(amount_msat, 10) : amount_msat;
+    const capacity = typeof msat === 'number' ? msat / 1000 : satoshis;
+    if (!found.has(id)) found.set(id ?? {}, { source, destination, capacity });
+  }
+  return [...found.values()];
+}
+
+/** Checks whether rows are edges. Three numbers may be neighbors, and two rows of two numbers a matrix. */
+function arePairs(rows: readonly unknown[]): rows is unknown[][] {
+  const isEdge = (row: unknown) =>
+    Array.isArray(row) &&
+    (row.length === 2 ||
+      (row.length === 3 &&
+        (typeof row[2] === 'object' || (!isNumeric(row[0]) && isNumeric(row[2])))));
+  const isSquare = rows.length === 2 && rows.flat().every(isNumeric);
+  return rows.length > 0 && !isSquare && rows.every(isEdge);
+}
+
+/** Reads nodes. If they have no id and no name, their positions in the list are their ids, from 0. */
+function readNodes(
+  { nodes, edges, field, id, label, ends = ENDS }: Lists,
+  file: string,
+): ListedNode[] {
+  if (nodes === undefined) {
+    const ids = edges.flatMap((edge, index) =>
+      ends.map((end) => idOf(edge, end, { file, field: `${field}[${index}]` })),
+    );
+    return Array.from(new Set(ids), (id) => ({ id, values: [], place: { file } }));
+  }
+  const key =
+    id ?? ['id', 'name'].find((key) => nodes.some((item) => Object(item)[key] !== undefined));
+  return nodes.map((item, index) => {
+    const place = { file, field: `nodes[${index}]` };
+    if (typeof item !== 'object' || item === null)
+      throw inputError('a node must be an object, such as {"id": "ann"}', { place });
+    const name = label && (item as Item)[label];
+    return {
+      id: key === undefined ? String(index) : idOf(item, key, place),
+      label: typeof name === 'string' ? name : undefined,
+      values: Object.entries(item).filter(([name]) => name !== key),
+      place,
+    };
   });
 }
 
+const ENDS = ['source', 'target'] as const;
+
 /**
- * Reads the links, which refer to nodes by their ids. If ids are texts, a number is a node's position in the list, as
+ * Reads the edges, which refer to nodes by their ids. If ids are texts, a number is a node's position in the list, as
  * in d3 and networkx 1. It is refused if another node has it as its id.
  */
-function readEdges(
-  links: readonly unknown[],
+function* readEdges(
+  lists: Lists,
   nodes: readonly ListedNode[],
-  numbered: boolean,
-  list: Place,
-  unused: Unused,
-): PairList {
-  const indices = indexNodes(nodes);
-  const find = (link: unknown, end: 'source' | 'target', place: Place): number => {
-    const id = idOf(link, end, place);
-    const index = indices.get(id);
-    const isPlace =
-      !numbered && typeof Object(link)[end] === 'number' && nodes[Number(id)] !== undefined;
-    if (isPlace && index !== undefined && index !== Number(id)) {
-      throw inputError(
-        `${id} is both the id of one node and the position of another: put ids in quotes`,
-        {
-          place: within(place, end),
-        },
-      );
-    }
-    if (isPlace) return Number(id);
-    if (index !== undefined) return index;
-    throw inputError(`unknown node id ${JSON.stringify(id.slice(0, 60))}`, {
-      place: within(place, end),
-    });
+  file: string,
+): Generator<ListedEdge> {
+  const { edges, field, ends = ENDS, isArc } = lists;
+  const hasPositions =
+    lists.id === undefined && lists.nodes?.every((node) => typeof Object(node).id !== 'number');
+  const ids = new Set(hasPositions ? nodes.map(({ id }) => id) : []);
+  const find = (edge: Item, end: string, place: Place): string => {
+    const id = idOf(edge, end, place);
+    const atPosition =
+      hasPositions && typeof edge[end] === 'number' ? nodes[Number(id)]?.id : undefined;
+    if (atPosition === undefined || atPosition === id || !ids.has(id)) return atPosition ?? id;
+    throw inputError(
+      `${id} is both the id of one node and the position of another: put ids in quotes`,
+      {
+        place: within(place, end),
+      },
+    );
   };
-  const edges = createPairList();
-  links.forEach((link, index) => {
-    const place = { ...list, field: `${list.field}[${index}]` };
-    edges.push(find(link, 'source', place), find(link, 'target', place));
-    countAttributes(unused, 'edge', link, ['source', 'target']);
-  });
-  return edges;
+  for (const [index, item] of edges.entries()) {
+    const edge: Item = Object(item);
+    const place = { file, field: `${field}[${index}]` };
+    const [source, target] = ends.map((end) => find(edge, end, place));
+    yield { source, target, isArc: isArc?.(edge) ?? false, values: Object.entries(edge), place };
+  }
 }
 
 /** Returns the text of an id. networkx writes the tuple (0, 1), which names a node of a grid, as [0, 1]. */

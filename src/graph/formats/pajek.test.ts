@@ -3,9 +3,9 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { adjacencyText } from '../adjacency-text.ts';
 import { readPajek } from './pajek.ts';
-import { messageOf, withFile } from './temporary-file.fixture.ts';
+import { messageOf, readWith } from './temporary-file.fixture.ts';
 
-const read = (content: string) => withFile('g.net', content, readPajek);
+const read = (content: string) => readWith(readPajek, 'g.net', content);
 const refused = (content: string) => messageOf(read(content));
 
 test('reads labels with and without quotes and all sections, and lists unused data', async () => {

@@ -1,73 +1,127 @@
 import { inputError, type Place } from '../../base/errors/index.ts';
-import { createPairList } from '../pair-list.ts';
-import type { GraphSource } from '../source.ts';
-import { countUnused, type Unused } from './file-source.ts';
-import { joinArcs } from './join-arcs.ts';
-import { listedSource } from './listed-graph.ts';
-import { readText } from './read-text.ts';
+import type { About, Collector } from './collector.ts';
+import { collectListed, type ListedEdge, quoted } from './listed-graph.ts';
+import { isNumeric } from './numeric-attributes.ts';
+import { wholeText } from './text.ts';
 
 const mostBytes = 64 << 20;
-const sections = ['network', 'vertices', 'edges', 'arcs', 'edgeslist', 'arcslist'];
+const OF_NETWORK = ['network', 'vertices', 'edges', 'arcs', 'edgeslist', 'arcslist', 'matrix'];
+/** Sections of a project (.paj) with a value for each vertex, and its other sections. */
+const OF_VERTICES = ['partition', 'vector'];
+const SKIPPED = ['permutation', 'cluster', 'hierarchy'];
 
 /**
- * Reads a Pajek network (.net): *Vertices, and *Edges, *Edgeslist, *Arcs or *Arcslist. Vertices are named by their
- * labels if these are unique, otherwise by their numbers. Arcs are accepted if each has an opposite; otherwise the
- * graph is directed and is refused. Other sections are refused, too.
+ * Reads a Pajek network (.net) or a project with one network (.paj), whose partitions and vectors become attributes.
+ * Vertices are named by their labels if these are unique, otherwise by their numbers.
  *
  * @throws GossipError with file and line
  */
 export async function readPajek(
-  file: string,
-  chunks: AsyncIterable<Uint8Array>,
-): Promise<GraphSource> {
-  const text = await readText(file, chunks, mostBytes);
-  const unused: Unused = new Map();
-  const edges = createPairList();
-  const arcs = createPairList();
+  chunks: AsyncGenerator<Uint8Array>,
+  into: Collector,
+): Promise<About> {
+  const { file } = into;
+  const text = await wholeText(chunks, into, mostBytes);
+  // Four numbers for each edge: its vertices, 1 for an arc, and its weight.
+  const listed: number[] = [];
+  let isWeighted = false;
+  const columns = new Map<string, string[]>();
+  let column: string[] = [];
   let labels: (string | undefined)[] = [];
+  // In a two-mode network, the number of vertices of the first mode. They are the rows of a matrix.
+  let firstMode = 0;
+  let cells = 0;
   let section = '';
+
+  const width = () => labels.length - firstMode;
+  const endSection = (place: Place): void => {
+    const rows = firstMode || labels.length;
+    if (section === 'matrix' && cells !== rows * width())
+      throw inputError(`the *Matrix has ${cells} numbers instead of ${rows} rows of ${width()}`, {
+        place,
+      });
+    cells = 0;
+  };
 
   for (const [index, line] of text.split(/\r\n|\r|\n/).entries()) {
     const place = { file, line: index + 1 };
     const words = line.match(/[^ \t]+/g) ?? ['%'];
     if (words[0].startsWith('%')) continue;
+    const isOfNetwork = section === '' || OF_NETWORK.includes(section);
     if (words[0].startsWith('*')) {
-      section = readSection(words[0], place);
-      // A network may have several relations, such as *Edges :2 "is a friend of".
-      if (words[1]?.startsWith(':')) countUnused(unused, 'relation');
+      const next = readSection(words[0], place);
+      if (next === 'vertices' && !isOfNetwork) continue;
+      endSection(place);
+      section = next;
+      column = [];
+      if (OF_VERTICES.includes(section))
+        columns.set(
+          words
+            .slice(1)
+            .join(' ')
+            .replace(/^"|(\.(clu|vec))?"?$/gi, '') || section,
+          column,
+        );
       if (section !== 'vertices') continue;
       if (labels.length > 0)
         throw inputError('the file has a second network; put each network in its own file', {
           place,
         });
       labels = new Array(readCount(words[1], text.length, place)).fill(undefined);
+      if (/^\d+$/.test(words[2]) && Number(words[2]) < labels.length) firstMode = Number(words[2]);
     } else if (section === '') {
       throw inputError('this is not a Pajek network: those begin with *Vertices', { place });
+    } else if (!isOfNetwork) {
+      column.push(words[0]);
     } else if (section === 'vertices') {
       const vertex = readVertex(words[0], labels.length, place);
       if (labels[vertex] !== undefined) throw inputError(`duplicate vertex ${words[0]}`, { place });
       labels[vertex] = readLabel(line, place);
+    } else if (section === 'matrix') {
+      for (const word of words) {
+        if (!isNumeric(word))
+          throw inputError(`found ${quoted(word)} instead of a number`, { place });
+        const [from, to] = [Math.floor(cells / width()), firstMode + (cells++ % width())];
+        if (Number(word) !== 0) listed.push(from, to, Number(firstMode === 0), Number(word));
+        isWeighted ||= Number(word) !== 0 && Number(word) !== 1;
+      }
     } else {
       const isList = section.endsWith('list');
       const ends = isList ? words : words.slice(0, 2);
       const [from, ...others] = ends.map((word) => readVertex(word, labels.length, place));
       if (others.length === 0 && !isList)
         throw inputError('an edge needs two vertices, such as 1 2', { place });
-      for (const to of others) (section.startsWith('arcs') ? arcs : edges).push(from, to);
-      if (words.length > ends.length) countUnused(unused, 'edge weight');
+      const hasWeight = !isList && isNumeric(words[2]);
+      isWeighted ||= hasWeight;
+      for (const to of others)
+        listed.push(from, to, Number(section.startsWith('arcs')), hasWeight ? Number(words[2]) : 1);
     }
   }
-  joinArcs(edges, arcs, labels.length, file, (vertex) => labels[vertex] ?? String(vertex + 1));
-  const nodes = labels.map((label, vertex) => ({ id: String(vertex + 1), label, place: { file } }));
-  return listedSource(file, nodes, edges, unused);
+  const place = { file };
+  endSection(place);
+
+  const whole = [...columns].filter(([, texts]) => texts.length === labels.length);
+  const nodes = labels.map((label, vertex) => {
+    const values = whole.map(([name, texts]) => [name, texts[vertex]] as const);
+    if (label !== undefined) values.push(['label', label]);
+    return { id: String(vertex + 1), label, values, place };
+  });
+  function* edges(): Generator<ListedEdge> {
+    for (let at = 0; at < listed.length; at += 4) {
+      const values = isWeighted ? [['weight', listed[at + 3]] as const] : [];
+      const [source, target] = [nodes[listed[at]].id, nodes[listed[at + 1]].id];
+      yield { source, target, isArc: listed[at + 2] === 1, values, place };
+    }
+  }
+  return { format: collectListed(into, 'Pajek', nodes, edges()) };
 }
 
 function readSection(word: string, place: Place): string {
   const [, name] = /^\*([a-z]*)/i.exec(word) ?? [];
   const section = name.toLowerCase();
-  if (sections.includes(section)) return section;
+  if ([...OF_NETWORK, ...OF_VERTICES, ...SKIPPED].includes(section)) return section;
   throw inputError(
-    `*${name.slice(0, 60)} is not supported; a network has *Vertices, and *Edges or *Edgeslist`,
+    `*${name.slice(0, 60)} is not supported; a network has *Vertices, and *Edges, *Arcs or *Matrix`,
     { place },
   );
 }
@@ -86,7 +140,7 @@ function readVertex(word: string, count: number, place: Place): number {
   const number = /^\d+$/.test(word) ? Number(word) : 0;
   if (number >= 1 && number <= count) return number - 1;
   throw inputError(
-    `found ${JSON.stringify(word.slice(0, 60))} instead of a vertex from 1 to ${count}, the number after *Vertices`,
+    `found ${quoted(word)} instead of a vertex from 1 to ${count}, the number after *Vertices`,
     { place },
   );
 }

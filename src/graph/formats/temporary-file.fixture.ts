@@ -1,7 +1,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readChunks } from './read-chunks.ts';
+import { createCollector, type Reader } from './collector.ts';
+import { chunksOf, readChunks } from './read-chunks.ts';
+import type { Reading } from './reading.ts';
 
 /** Writes a temporary file for a test, passes its path and its bytes to `use`, and removes it afterwards. */
 export async function withFile<T>(
@@ -17,6 +19,18 @@ export async function withFile<T>(
   } finally {
     rmSync(folder, { recursive: true });
   }
+}
+
+/** Reads the content of a file with one reader, whatever the content looks like. */
+export async function readWith(
+  reader: Reader,
+  name: string,
+  content: string | Uint8Array,
+  reading?: Reading,
+) {
+  const into = createCollector(name, reading);
+  const bytes = typeof content === 'string' ? new TextEncoder().encode(content) : content;
+  return into.finish(await reader(chunksOf(name, bytes), into));
 }
 
 /** Returns the message of the GossipError that a promise rejects with. Fails the test if there is none. */

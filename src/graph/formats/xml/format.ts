@@ -1,4 +1,6 @@
-import { inputError } from '../../../base/errors/index.ts';
+import { excerpt, inputError } from '../../../base/errors/index.ts';
+import type { Collector } from '../collector.ts';
+import { quoted } from '../listed-graph.ts';
 import { readXml, type XmlElement } from './xml.ts';
 
 /** The XML elements and attributes of a graph format. */
@@ -11,8 +13,6 @@ export interface XmlFormat {
   readonly namespace: RegExp;
   /** The child elements of each element. Elements that are not listed contain data. */
   readonly content: Readonly<Record<string, readonly string[]>>;
-  /** Attributes of each element that are read, or that do not affect the graph. */
-  readonly attributes: Readonly<Record<'graph' | 'node' | 'edge', readonly string[]>>;
   /** The attribute of <graph> that tells whether its edges are directed. */
   readonly graphType: string;
   /** The attribute of <edge> that tells whether this edge is directed. */
@@ -21,26 +21,29 @@ export interface XmlFormat {
   readonly directed: ReadonlyMap<string, boolean>;
 }
 
-/** Receives an element and the name of its parent, which is empty for the root. */
-export type OnElement = (element: XmlElement, around: string) => void;
+/** Receives the content of a graph's file. */
+interface XmlPlaces {
+  /** Receives an element in a place that its format allows, and the name of its parent. */
+  open(element: XmlElement, around: string): void;
+  /** Receives the text of such an element at its end, and that of a label of yEd as `NodeLabel`. */
+  close(local: string, text: string): void;
+}
 
-/**
- * Reads an XML file. Calls onElement for each element in a place that its format allows, and onOther for the others.
- * Content of the others and of data elements is skipped, except text, which is passed to onData. There must be exactly
- * one <graph>.
- */
+const MOST_MISPLACED = 20;
+
+/** Reads an XML file, and warns of elements in wrong places that may be nodes or edges. It must have one <graph>. */
 export async function readXmlPlaces(
-  file: string,
   chunks: AsyncIterable<Uint8Array>,
+  { file, warn }: Collector,
   format: XmlFormat,
-  onElement: OnElement,
-  onOther: OnElement,
-  onData: (text: string) => void,
+  listener: XmlPlaces,
 ): Promise<void> {
   // The name of each open element; empty for an element in a wrong place.
   const places: string[] = [];
+  const misplaced = new Map<string, number>();
   let namespace = '';
   let graphs = 0;
+  let nodes = 0;
 
   // Some files have the right namespace only from <graph> on.
   const belongs = (element: XmlElement): boolean =>
@@ -58,13 +61,14 @@ export async function readXmlPlaces(
           );
         }
         namespace = element.namespace;
+        if (namespace !== '' && !format.namespace.test(namespace))
+          warn(`read as ${format.name}, although its namespace is ${quoted(namespace)}.`);
         places.push(local);
-        onElement(element, '');
         return;
       }
       const content = format.content[around];
       const counts = content?.includes(local) && belongs(element);
-      places.push(counts ? local : '');
+      places.push(counts || (local === 'NodeLabel' && places.includes('data')) ? local : '');
       if (counts && local === 'graph') {
         if (graphs++ > 0) {
           throw inputError(
@@ -74,12 +78,18 @@ export async function readXmlPlaces(
         }
         namespace = element.namespace;
       }
-      if (counts) onElement(element, around);
-      else if (content !== undefined) onOther(element, around);
+      if (counts && local === 'node') nodes++;
+      if (counts) return listener.open(element, around);
+      // Colors, spells and ports belong to a node or an edge. Other unknown elements may contain nodes or edges.
+      const isData =
+        /^(node|edge|key|att.*)$/.test(around) && !/^(graph|nodes?|(hyper)?edges?)$/.test(local);
+      if (content === undefined || isData) return;
+      const where = `<${excerpt(name)}> in <${around}>`;
+      const key = misplaced.has(where) || misplaced.size < MOST_MISPLACED ? where : 'others';
+      misplaced.set(key, (misplaced.get(key) ?? 0) + 1);
     },
-    close(text) {
-      if (places.pop() === 'data') onData(text);
-    },
+    close: (text, first) =>
+      listener.close(places.at(-1)!, places.pop() === 'NodeLabel' ? first : text),
   });
   if (graphs === 0) {
     throw inputError(
@@ -87,4 +97,10 @@ export async function readXmlPlaces(
       { place: file },
     );
   }
+  if (misplaced.size === 0) return;
+  const names = [...misplaced].map(([name, times]) => `${name} (${times})`).join(', ');
+  const skipped = `skipped ${names}: ${format.name} does not allow nodes and edges there.`;
+  if (nodes === 0)
+    throw inputError(`the graph is empty: it has no nodes; ${skipped}`, { place: file });
+  warn(skipped);
 }

@@ -1,14 +1,14 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { adjacencyText } from '../../adjacency-text.ts';
-import { messageOf, withFile } from '../temporary-file.fixture.ts';
+import { messageOf, readWith } from '../temporary-file.fixture.ts';
 import { readGexf } from './gexf.ts';
 
 const head = `<?xml version='1.0' encoding='utf-8'?>
 <gexf xmlns="http://www.gexf.net/1.2draft" version="1.2">`;
 const nodes = '<nodes><node id="0" label="0"/><node id="5" label="five"/><node id="9"/></nodes>';
 
-const read = (content: string) => withFile('g.gexf', content, readGexf);
+const read = (content: string) => readWith(readGexf, 'g.gexf', content);
 const refused = (content: string) => messageOf(read(content));
 const gexf = (edges: string, type = 'defaultedgetype="undirected"') =>
   `${head}\n<graph ${type}>${nodes}\n<edges>${edges}</edges></graph></gexf>`;

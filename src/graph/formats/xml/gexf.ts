@@ -1,4 +1,4 @@
-import type { GraphSource } from '../../source.ts';
+import type { Reader } from '../collector.ts';
 import type { XmlFormat } from './format.ts';
 import { readXmlGraph } from './graph.ts';
 
@@ -10,17 +10,13 @@ const format: XmlFormat = {
     gexf: ['meta', 'graph'],
     graph: ['attributes', 'nodes', 'edges', 'graph'],
     attributes: ['attribute'],
+    attribute: ['default'],
     nodes: ['node'],
     // In a hierarchy, nodes contain nodes and edges.
     node: ['attvalues', 'nodes', 'edges'],
     edges: ['edge'],
     edge: ['attvalues'],
     attvalues: ['attvalue'],
-  },
-  attributes: {
-    graph: ['defaultedgetype', 'mode', 'name', 'id', 'idtype', 'timeformat', 'timerepresentation'],
-    node: ['id'],
-    edge: ['id', 'source', 'target', 'type'],
   },
   graphType: 'defaultedgetype',
   edgeType: 'type',
@@ -32,6 +28,4 @@ const format: XmlFormat = {
 };
 
 /** Reads a GEXF file of any version (Gephi, networkx) with `readXmlGraph`. */
-export function readGexf(file: string, chunks: AsyncIterable<Uint8Array>): Promise<GraphSource> {
-  return readXmlGraph(file, chunks, format);
-}
+export const readGexf: Reader = (chunks, into) => readXmlGraph(chunks, into, format);

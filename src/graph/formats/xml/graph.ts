@@ -1,70 +1,81 @@
 import { type GossipError, inputError } from '../../../base/errors/index.ts';
-import { createGraphBuilder } from '../../builder.ts';
-import { createNodeAttributes, mayBeCommunity } from '../../communities/attributes.ts';
-import type { GraphSource } from '../../source.ts';
-import { fileSource } from '../file-source.ts';
-import { checkLabel } from '../label.ts';
-import { createNumericAttributes } from '../numeric-attributes.ts';
-import type { XmlFormat } from './format.ts';
-import { readXmlPlaces } from './format.ts';
-import { createXmlUnused } from './unused.ts';
+import type { About, Collector } from '../collector.ts';
+import { addValue, collectListed, type ListedEdge, type ListedNode } from '../listed-graph.ts';
+import { readXmlPlaces, type XmlFormat } from './format.ts';
 import type { XmlElement } from './xml.ts';
 
+/** A <node> or an <edge> has its values in a map. */
+interface Mapped {
+  readonly values: Map<string, unknown>;
+}
+
+/** A <key> or an <attribute>, which declares an attribute for the class `node`, `edge` or `all`. */
+interface Column {
+  readonly of: string;
+  readonly title: string;
+  default?: string;
+}
+
+/** A small file must not be able to claim any amount of memory. */
+const MOST_DEFAULTS = 1 << 22;
+
 /**
- * Reads the graph in an XML file. The warnings list other content that simulations do not use.
+ * Reads the graph in an XML file. Nodes are named by their ids.
  *
- * @throws GossipError `input` with the line for directed edges, hyperedges, second graphs and edges to missing nodes
+ * @throws GossipError `input` with the line for hyperedges, second graphs and edges to missing nodes
  */
 export async function readXmlGraph(
-  file: string,
   chunks: AsyncIterable<Uint8Array>,
+  into: Collector,
   format: XmlFormat,
-): Promise<GraphSource> {
-  const nodes = new Set<string>();
-  // Edges may precede their nodes.
-  const edges: { source: string; target: string; line: number }[] = [];
-  const attributes = createNodeAttributes();
-  const numeric = createNumericAttributes();
-  // The last node, and its attribute whose text follows.
-  let last = '';
-  let begun: string | null = null;
-  const unused = createXmlUnused(file, format, (name, text) => {
-    if (text === undefined) begun = name;
-    else addValue(name, text);
-    return mayBeCommunity(name);
-  });
-  function addValue(name: string, text: string): void {
-    if (mayBeCommunity(name)) attributes.add(last, name, text);
-    numeric.add(nodes.size - 1, name, text);
-  }
-  const onData = (text: string): void => {
-    if (begun !== null) addValue(begun, text);
-    begun = null;
-  };
+): Promise<About> {
+  const { file } = into;
+  const nodes: (ListedNode & Mapped)[] = [];
+  const edges: (ListedEdge & Mapped)[] = [];
+  // By class and id.
+  const columns = new Map<string, Column>();
+  let column: Column | undefined;
+  let columnsOf = 'all';
+  // The open nodes and edges. `own` is a label or a weight in the element itself, which an attribute may replace.
+  const open: (Mapped & { local: string; own: string | undefined })[] = [];
+  // The attribute whose text follows.
+  let begun: string | undefined;
   let directed = false;
+  let isWeighted = false;
+  let isNested = false;
 
-  const onElement = (element: XmlElement, around: string): void => {
-    unused.count(element, around);
-    const { local, line } = element;
+  function onOpen(element: XmlElement, around: string): void {
+    const { local, attributes, line } = element;
+    const owner = open.at(-1);
     if (local === 'graph') {
       directed = isDirected(file, element, format.graphType, format) ?? false;
-    } else if (local === 'node') {
-      const id = checkLabel(attributeOf(file, element, 'id'), { file, line });
-      if (nodes.has(id)) throw inputError(`duplicate node "${id}"`, { place: { file, line } });
-      nodes.add(id);
-      last = id;
-    } else if (local === 'edge') {
-      const own = isDirected(file, element, format.edgeType, format);
-      if (own ?? directed) {
-        const reason = own ? '' : ` because of ${format.graphType} in its <graph>`;
-        throw refuse(
-          file,
-          element,
-          `is directed${reason}, but exchanges go in both directions: convert the graph to an undirected one (networkx: graph.to_undirected())`,
+      if (attributes.mode?.toLowerCase() === 'dynamic')
+        into.warn(
+          'ignored the times of a dynamic graph: all its nodes and edges exist from start to end.',
         );
-      }
+    } else if (local === 'node' || local === 'edge') {
+      const values = new Map<string, unknown>();
+      const place = { file, line };
+      isNested ||= owner !== undefined;
+      open.push({ local, values, own: local === 'node' ? attributes.label : attributes.weight });
+      if (local === 'node')
+        return void nodes.push({ id: attributeOf(file, element, 'id'), values, place });
+      const isArc = isDirected(file, element, format.edgeType, format) ?? directed;
       const source = attributeOf(file, element, 'source');
-      edges.push({ source, target: attributeOf(file, element, 'target'), line });
+      edges.push({ source, target: attributeOf(file, element, 'target'), isArc, values, place });
+      isWeighted ||= attributes.weight !== undefined;
+    } else if (local === 'attributes') {
+      columnsOf = attributes.class;
+    } else if (local === 'attribute' || local === 'key') {
+      const title = attributes.title || attributes['attr.name'] || attributes.id;
+      column = { of: attributes.for ?? columnsOf, title };
+      if (title !== undefined) columns.set(`${column.of} ${attributes.id}`, column);
+    } else if ((local === 'attvalue' || local === 'data') && owner && around !== 'graph') {
+      // GEXF 1.0 has "id" instead of "for".
+      const id = attributes.for ?? attributes.key ?? attributes.id;
+      const title = (columns.get(`${owner.local} ${id}`) ?? columns.get(`all ${id}`))?.title ?? id;
+      if (attributes.value === undefined) begun = title;
+      else if (title !== undefined) addValue(owner.values, title, attributes.value);
     } else if (local === 'hyperedge') {
       throw refuse(
         file,
@@ -72,30 +83,44 @@ export async function readXmlGraph(
         'may join more than two nodes, but an exchange has only two: write an <edge> for each pair',
       );
     }
-  };
-  await readXmlPlaces(file, chunks, format, onElement, unused.countOther, onData);
-  const warnings = unused.warnings();
-  if (nodes.size === 0) {
-    const words = ['the graph is empty: it has no nodes.', ...warnings].join(' ');
-    throw inputError(words, { place: file });
   }
 
-  const builder = createGraphBuilder();
-  for (const node of nodes) builder.addNode(node);
-  for (const { source, target, line } of edges) {
-    const missing = nodes.has(source) ? (nodes.has(target) ? '' : 'target') : 'source';
-    if (missing !== '') {
-      const node = JSON.stringify((missing === 'source' ? source : target).slice(0, 60));
-      throw inputError(`the edge's ${missing} ${node} does not exist: add a <node> for it`, {
-        place: { file, line },
-      });
+  function onClose(local: string, text: string): void {
+    const owner = open.at(-1);
+    if (local === 'default' && text.trim() !== '') column!.default = text;
+    if (owner === undefined) return;
+    if (local === 'NodeLabel' && owner.local === 'node') {
+      owner.own ||= text.trim();
+      begun = undefined;
+    } else if (local === 'data' || local === 'attvalue') {
+      if (begun !== undefined) addValue(owner.values, begun, text);
+      begun = undefined;
+    } else if (local === owner.local) {
+      const name = local === 'node' ? 'label' : 'weight';
+      if (owner.own && !owner.values.has(name)) owner.values.set(name, owner.own);
+      open.pop();
     }
-    builder.addEdge(source, target);
   }
-  const built = builder.build();
-  const numbers = numeric.finish(built.graph, [...nodes]);
-  const source = fileSource(file, built, unused.counts, attributes.found, numbers);
-  return { ...source, warnings: [...warnings, ...source.warnings] };
+
+  await readXmlPlaces(chunks, into, format, { open: onOpen, close: onClose });
+  if (isNested) into.warn('ignored the hierarchy: a node is not joined with the nodes in it.');
+  const defaults = [...columns.values()].filter((one) => one.default !== undefined);
+  if (isWeighted) defaults.push({ of: 'edge', title: 'weight', default: '1' });
+  let room = MOST_DEFAULTS;
+  for (const { of, title, default: text } of defaults) {
+    const lists = [
+      of === 'node' || of === 'all' ? nodes : [],
+      of === 'edge' || of === 'all' ? edges : [],
+    ];
+    room -= lists[0].length + lists[1].length;
+    if (room < 0) break;
+    for (const { values } of lists.flat()) if (!values.has(title)) values.set(title, text);
+  }
+  if (room < 0)
+    into.warn(
+      `ignored some defaults of attributes: at most ${MOST_DEFAULTS} values are filled in.`,
+    );
+  return { format: collectListed(into, format.name, nodes, edges) };
 }
 
 /** Reads whether a <graph> or <edge> is directed. Returns undefined if the attribute is missing. */

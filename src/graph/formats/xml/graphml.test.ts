@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { adjacencyText } from '../../adjacency-text.ts';
-import { messageOf, withFile } from '../temporary-file.fixture.ts';
+import { messageOf, readWith } from '../temporary-file.fixture.ts';
 import { readGraphml } from './graphml.ts';
 
 const head = `<?xml version='1.0' encoding='utf-8'?>
@@ -10,7 +10,7 @@ const head = `<?xml version='1.0' encoding='utf-8'?>
 <key id="d1" for="node" attr.name="club" attr.type="string"/>`;
 const nodes = '<node id="0"><data key="d1">A</data></node><node id="5"/><node id="9"/>';
 
-const read = (content: string) => withFile('g.graphml', content, readGraphml);
+const read = (content: string) => readWith(readGraphml, 'g.graphml', content);
 const refused = (content: string) => messageOf(read(content));
 const graphml = (edges: string, type = 'undirected') =>
   `${head}\n<graph edgedefault="${type}">${nodes}\n${edges}</graph></graphml>`;

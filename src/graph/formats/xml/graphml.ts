@@ -1,4 +1,4 @@
-import type { GraphSource } from '../../source.ts';
+import type { Reader } from '../collector.ts';
 import type { XmlFormat } from './format.ts';
 import { readXmlGraph } from './graph.ts';
 
@@ -8,14 +8,10 @@ const format: XmlFormat = {
   namespace: /^https?:\/\/graphml\.graphdrawing\.org\//,
   content: {
     graphml: ['desc', 'key', 'data', 'graph'],
+    key: ['default'],
     graph: ['desc', 'data', 'node', 'edge', 'hyperedge', 'graph'],
     node: ['desc', 'data', 'graph'],
     edge: ['desc', 'data', 'graph'],
-  },
-  attributes: {
-    graph: ['edgedefault', 'id'],
-    node: ['id'],
-    edge: ['id', 'source', 'target', 'directed'],
   },
   graphType: 'edgedefault',
   edgeType: 'directed',
@@ -30,6 +26,4 @@ const format: XmlFormat = {
 };
 
 /** Reads a GraphML file (networkx, igraph, yEd) with `readXmlGraph`. */
-export function readGraphml(file: string, chunks: AsyncIterable<Uint8Array>): Promise<GraphSource> {
-  return readXmlGraph(file, chunks, format);
-}
+export const readGraphml: Reader = (chunks, into) => readXmlGraph(chunks, into, format);

@@ -1,11 +1,11 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { messageOf, withFile } from '../temporary-file.fixture.ts';
+import { messageOf, readWith } from '../temporary-file.fixture.ts';
 import { readGraphml } from './graphml.ts';
 
 type Encode = (text: string) => Uint8Array;
 
-const read = (content: Uint8Array) => withFile('g.graphml', content, readGraphml);
+const read = (content: Uint8Array) => readWith(readGraphml, 'g.graphml', content);
 const document = (declaration: string, label: string) =>
   `${declaration}<graphml>\n<graph><node id="${label}"/></graph></graphml>`;
 const declared = (encoding: string) => `<?xml version="1.0" encoding="${encoding}"?>`;

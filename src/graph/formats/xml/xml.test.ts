@@ -1,9 +1,9 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { messageOf, withFile } from '../temporary-file.fixture.ts';
+import { messageOf, readWith } from '../temporary-file.fixture.ts';
 import { readGraphml } from './graphml.ts';
 
-const read = (content: string | Uint8Array) => withFile('g.graphml', content, readGraphml);
+const read = (content: string | Uint8Array) => readWith(readGraphml, 'g.graphml', content);
 const refused = (content: string | Uint8Array) => messageOf(read(content));
 const graph = '<graphml>\n<graph><node id="a"/></graph></graphml>';
 

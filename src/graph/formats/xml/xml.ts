@@ -22,8 +22,8 @@ export interface XmlElement {
 /** Receives the elements of a document in order. */
 export interface XmlListener {
   open(element: XmlElement): void;
-  /** Called at the end of an element. `text` is the text after its last child. */
-  close(text: string): void;
+  /** Called at the end of an element. `text` is the text after its last child, and `first` that before its first. */
+  close(text: string, first: string): void;
 }
 
 /**
@@ -41,6 +41,7 @@ export async function readXml(
   const parser = new SaxesParser();
   // The namespaces by prefix for each open element. Each object inherits from that of the parent element.
   const scopes: Record<string, string>[] = [Object.create(null)];
+  const firstTexts: (string | undefined)[] = [];
   let line = 1;
   let text = '';
   parser.on('doctype', (doctype) => {
@@ -61,6 +62,8 @@ export async function readXml(
     }
     const scope = scopeOf(attributes, scopes[scopes.length - 1]);
     scopes.push(scope);
+    if (firstTexts.length > 0) firstTexts[firstTexts.length - 1] ??= text;
+    firstTexts.push(undefined);
     text = '';
     const colon = name.indexOf(':');
     const namespace = scope[name.slice(0, Math.max(0, colon))] ?? '';
@@ -73,7 +76,7 @@ export async function readXml(
   parser.on('cdata', addText);
   parser.on('closetag', () => {
     scopes.pop();
-    listener.close(text);
+    listener.close(text, firstTexts.pop() ?? text);
     text = '';
   });
   parser.on('error', ({ message }) => {

@@ -1,0 +1,134 @@
+import type { ClusterStatementASTNode, DotASTNode, LiteralASTNode } from '@ts-graphviz/ast';
+import { inputError, type Place } from '../../base/errors/index.ts';
+import type { About, Collector } from './collector.ts';
+import { collectListed, type ListedEdge, type ListedNode } from './listed-graph.ts';
+import { wholeText } from './text.ts';
+
+/** The parser needs more than 100 bytes of memory for each byte. */
+const MOST_BYTES = 4 << 20;
+/** `{a b …} -- {c d …}` and defaults let a small file claim much memory. */
+const MOST_ITEMS = 1 << 21;
+const KEYWORD = /^(node|edge|graph|digraph|subgraph|strict)$/i;
+
+/**
+ * Matches texts in quotes and HTML labels, and between them what the parser reads only in some places: comments, the
+ * gap between two lists of attributes, and the name of a subgraph at the end of an edge.
+ */
+const TO_SIMPLIFY =
+  /("[^"\\]*(?:\\.?[^"\\]*)*"?|<(?:[^<>]|<[^<>]*>)*>)|\/\*.*?(?:\*\/|$)|(?:\/\/|#)[^\r\n]*|\]\s*\[|(-[->])\s*subgraph\b\s*(?:\w+\s*)?(?=\{)/gis;
+
+type Attributes = ReadonlyMap<string, string>;
+
+/**
+ * Reads a graph in the DOT language of Graphviz. Nodes are named by their ids, and ports are ignored.
+ *
+ * @throws GossipError with file and line
+ */
+export async function readDot(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promise<About> {
+  const { file } = into;
+  const { children } = await parseDot(file, await wholeText(chunks, into, MOST_BYTES));
+  const graph = children.find((child) => child.type === 'Graph');
+  if (graph === undefined)
+    throw inputError('invalid DOT: it has no "graph { … }"', { place: file });
+  const { directed, strict } = graph;
+  const nodes = new Map<string, ListedNode & { values: Map<string, string> }>();
+  const edges = new Map<string | number, ListedEdge>();
+  let room = MOST_ITEMS;
+
+  function join(
+    place: Place,
+    ...lists: Iterable<readonly [string, string]>[]
+  ): Map<string, string> {
+    const values = new Map(lists.flatMap((list) => [...list]));
+    room -= 1 + values.size;
+    if (room >= 0) return values;
+    throw inputError(
+      `a DOT file can have at most ${MOST_ITEMS} nodes, edges and attributes; convert a larger graph to an edge list`,
+      { place },
+    );
+  }
+
+  function nodeOf({ value: id, quoted }: LiteralASTNode, defaults: Attributes, place: Place) {
+    if (!quoted && KEYWORD.test(id))
+      throw inputError(
+        `"${id}" is a keyword of DOT: put it in quotes if it is a node, or write a subgraph at the end of an edge as {a b}`,
+        { place },
+      );
+    if (!nodes.has(id)) nodes.set(id, { id, values: join(place, defaults), place });
+    return nodes.get(id)!;
+  }
+
+  /** Defaults hold for what follows them, up to the end of their subgraph. */
+  function walk(
+    statements: readonly ClusterStatementASTNode[],
+    ofNodes: Attributes,
+    ofEdges: Attributes,
+  ): void {
+    for (const statement of statements) {
+      const place = { file, line: statement.location?.start.line ?? 1 };
+      if (statement.type === 'Subgraph') {
+        walk(statement.children, ofNodes, ofEdges);
+        continue;
+      }
+      const own = statement.children.flatMap((child) =>
+        child.type === 'Attribute' ? [[child.key.value, child.value.value] as const] : [],
+      );
+      if (statement.type === 'AttributeList') {
+        if (statement.kind === 'Node') ofNodes = join(place, ofNodes, own);
+        if (statement.kind === 'Edge') ofEdges = join(place, ofEdges, own);
+      } else if (statement.type === 'Node') {
+        const { values } = nodeOf(statement.id, ofNodes, place);
+        for (const [name, value] of own) values.set(name, value);
+      } else if (statement.type === 'Edge') {
+        const ends = statement.targets.map((end) => {
+          const group = end.type === 'NodeRef' ? [end] : end.children;
+          return new Set(group.map(({ id }) => nodeOf(id, ofNodes, place).id));
+        });
+        for (let step = 1; step < ends.length; step++) {
+          for (const source of ends[step - 1]) {
+            for (const target of ends[step]) {
+              // A strict graph has each edge once; a repeat only changes its attributes.
+              const pair = directed || source < target ? [source, target] : [target, source];
+              const key = strict ? JSON.stringify(pair) : edges.size;
+              const values = join(place, (edges.get(key)?.values as Attributes) ?? ofEdges, own);
+              const isArc = directed && !/^(both|none)$/.test(values.get('dir') ?? '');
+              edges.set(key, { source, target, isArc, values, place });
+            }
+          }
+        }
+      }
+    }
+  }
+  walk(graph.children, new Map(), new Map());
+  for (const { id, values } of nodes.values()) {
+    // Graphviz writes this default label, which stands for the id.
+    if (values.get('label') === '\\N') values.set('label', id);
+  }
+  return { format: collectListed(into, 'DOT', [...nodes.values()], edges.values()) };
+}
+
+async function parseDot(file: string, text: string): Promise<DotASTNode> {
+  const { parse } = await import('@ts-graphviz/ast');
+  try {
+    // Line breaks stay, for the numbers of lines.
+    const simple = text
+      .replace(/\r\n?/g, '\n')
+      .replace(
+        TO_SIMPLIFY,
+        (all, kept, operator = '') => kept ?? `${operator} ${all.replace(/[^\n]+/g, '')}`,
+      );
+    return parse(simple, { maxInputSize: 0, maxASTNodes: MOST_ITEMS, maxEdgeChainDepth: 2000 });
+  } catch (cause) {
+    const { message, cause: inner } = cause as Error;
+    const { location, found } = Object(inner);
+    const reason = message.startsWith('Expected')
+      ? found
+        ? `${JSON.stringify(found)} is unexpected here`
+        : 'the file ends too early and may be incomplete'
+      : message.split(/\.\s/)[0].slice(0, 200);
+    throw inputError(
+      `cannot read this DOT: ${reason}. If Graphviz reads it, simplify it with: dot -Tcanon`,
+      { place: location ? { file, line: location.start.line } : file, cause },
+    );
+  }
+}
