@@ -99,7 +99,8 @@ function indexOf(texts: Map<string, number>, text: string): number {
       `the graph has more than ${mostTexts} nodes with text labels: use integers as labels`,
     );
   }
-  texts.set(text, texts.size);
+  // A copy, because a slice of a text would keep the whole text in memory.
+  texts.set(` ${text}`.slice(1), texts.size);
   return texts.size - 1;
 }
 

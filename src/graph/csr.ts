@@ -26,8 +26,8 @@ export function graphFromEdges(
 }
 
 /**
- * Creates the same graph and counts the removed edges. Besides its arguments, it allocates only the graph's arrays (8
- * bytes per edge and 4 per node). If there are duplicate edges, it briefly needs a second copy of the neighbors.
+ * Creates the same graph and counts the removed edges. Besides its arguments and the graph's arrays (8 bytes per edge
+ * and 4 per node), it briefly needs 4 bytes per edge, and a second copy of the neighbors if there are duplicate edges.
  *
  * @throws GossipError if an edge has a node that is not below nodeCount
  */
@@ -36,24 +36,31 @@ export function buildFromEdges(
   sources: Uint32Array,
   targets: Uint32Array,
 ): BuiltGraph {
-  const offsets = new Uint32Array(nodeCount + 1);
-  const loops = countDegrees(offsets, nodeCount, sources, targets);
+  // Writing each neighbor straight to its row would miss the cache every time. So neighbors first go to the block of
+  // rows that they belong to, and from there to their rows.
+  const shift = Math.min(16, Math.max(10, Math.ceil(Math.log2(nodeCount / 256))));
+  const ends = new Uint32Array((nodeCount >>> shift) + 2);
+  const loops = countByBlock(ends, shift, nodeCount, sources, targets);
   const kept = sources.length - loops;
   if (2 * kept > 0xffffffff)
     throw inputError(`${kept} edges are too many: a graph has at most 2147483647`);
 
-  for (let node = 0; node < nodeCount; node++) offsets[node + 1] += offsets[node];
-  const neighbors = new Uint32Array(2 * kept);
-  // Each row is filled from its end: offsets[i + 1] decreases until it is the start of row i. Edges are mostly sorted
-  // by their nodes already, so going from the last to the first leaves little to sort.
-  for (let i = sources.length - 1; i >= 0; i--) {
-    const source = sources[i];
-    const target = targets[i];
-    if (source === target) continue;
-    neighbors[--offsets[source + 1]] = target;
-    neighbors[--offsets[target + 1]] = source;
+  let largest = 0;
+  for (let block = 1; block < ends.length; block++) {
+    largest = Math.max(largest, ends[block]);
+    ends[block] += ends[block - 1];
   }
-  offsets.copyWithin(0, 1);
+  const neighbors = new Uint32Array(2 * kept);
+  const rows = new Uint16Array(2 * kept);
+  fillBlocks(neighbors, rows, ends, shift, sources, targets);
+  const offsets = new Uint32Array(nodeCount + 1);
+  const copy = new Uint32Array(largest);
+  for (let block = 0, start = 0; block < ends.length - 1; start = ends[block++]) {
+    const first = block * 2 ** shift;
+    copy.set(neighbors.subarray(start, ends[block]));
+    const ofBlock = offsets.subarray(first, Math.min(nodeCount, first + 2 ** shift));
+    fillRows(neighbors, ofBlock, start, copy, rows.subarray(start, ends[block]));
+  }
   offsets[nodeCount] = neighbors.length;
 
   const length = sortRows(offsets, neighbors, nodeCount);
@@ -72,9 +79,10 @@ export function buildFromEdges(
   };
 }
 
-/** Adds node i's degree to offsets[i + 1]. Returns the number of loops. */
-function countDegrees(
-  offsets: Uint32Array,
+/** Adds the degrees of block i to counts[i + 1]. A block has 2^shift nodes. Returns the number of loops. */
+function countByBlock(
+  counts: Uint32Array,
+  shift: number,
   nodeCount: number,
   sources: Uint32Array,
   targets: Uint32Array,
@@ -90,11 +98,48 @@ function countDegrees(
     }
     if (source === target) loops++;
     else {
-      offsets[source + 1]++;
-      offsets[target + 1]++;
+      counts[(source >>> shift) + 1]++;
+      counts[(target >>> shift) + 1]++;
     }
   }
   return loops;
+}
+
+/** Writes each neighbor to its block, and its row within the block beside it. Moves `next` from their starts to their ends. */
+function fillBlocks(
+  neighbors: Uint32Array,
+  rows: Uint16Array,
+  next: Uint32Array,
+  shift: number,
+  sources: Uint32Array,
+  targets: Uint32Array,
+): void {
+  const mask = (1 << shift) - 1;
+  for (let i = 0; i < sources.length; i++) {
+    const source = sources[i];
+    const target = targets[i];
+    if (source === target) continue;
+    const forth = next[source >>> shift]++;
+    neighbors[forth] = target;
+    rows[forth] = source & mask;
+    const back = next[target >>> shift]++;
+    neighbors[back] = source;
+    rows[back] = target & mask;
+  }
+}
+
+/** Writes the neighbors of a block that begins at `start` to their rows, and sets the offsets of these. */
+function fillRows(
+  neighbors: Uint32Array,
+  offsets: Uint32Array,
+  start: number,
+  ofBlock: Uint32Array,
+  rows: Uint16Array,
+): void {
+  for (let i = 0; i < rows.length; i++) offsets[rows[i]]++;
+  for (let row = 0; row < offsets.length; row++) offsets[row] = start += offsets[row];
+  // Rows are filled from their ends. Edges are mostly sorted already, so going backward leaves little to sort.
+  for (let i = rows.length - 1; i >= 0; i--) neighbors[--offsets[rows[i]]] = ofBlock[i];
 }
 
 /** Sorts every row, removes duplicates and closes the gaps in place. Returns the remaining length. */

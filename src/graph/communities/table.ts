@@ -1,9 +1,8 @@
 import { inputError } from '../../base/errors/index.ts';
-import type { Separator } from '../formats/lists/cells.ts';
-import { readQuotedRows } from '../formats/lists/quoted-rows.ts';
-import { nameOf } from '../formats/lists/separator.ts';
+import { createScanner, textsOf } from '../formats/lists/rows.ts';
+import { separatorName } from '../formats/lists/table.ts';
 import { readChunks } from '../formats/read-chunks.ts';
-import { openText, readText } from '../formats/read-text.ts';
+import { joinText, peek, textBlocks } from '../formats/text.ts';
 
 /** The cells of a file. */
 export interface Table {
@@ -44,7 +43,7 @@ export async function readTable(file: string, noun: string): Promise<Table> {
     if (lines.length === 0) columns.push(...cells.map(() => []));
     if (cells.length !== columns.length) {
       throw inputError(
-        `this line has ${cells.length} cells, separated by ${nameOf(separator)}, but line ${lines[0]} has ${columns.length}; put a text that contains ${nameOf(separator)} in quotes`,
+        `this line has ${cells.length} cells, but line ${lines[0]} has ${columns.length}; put a text that contains the separator (${separatorName(separator)}) in quotes`,
         { place },
       );
     }
@@ -53,14 +52,18 @@ export async function readTable(file: string, noun: string): Promise<Table> {
     for (const [column, cell] of cells.entries()) columns[column].push(cell);
   }
 
-  let separator: Separator = ',';
+  let separator = ',';
   try {
-    const text = await openText(file, chunks);
-    if (/^\s*\{/.test(text.start)) {
-      readJsonPairs(file, await readText(file, text.chunks, LARGEST_JSON), add);
-    } else {
-      separator = separatorOf(text.start);
-      await readQuotedRows(file, new Uint8Array(0), text.chunks, 1, separator, add);
+    // A name in the wrong encoding is no node, and is refused as such.
+    const { first, stream } = await peek(textBlocks(chunks, { file, warn() {} }), 1 << 16);
+    const start = first.join('');
+    if (/^\s*\{/.test(start)) readJsonPairs(file, await joinText(file, stream, LARGEST_JSON), add);
+    else {
+      separator = separatorOf(start);
+      const dialect = { separator, hasQuotes: true, firstLine: 1 };
+      const push = createScanner(file, dialect, (row) => add(textsOf(row), row.line));
+      for await (const block of stream) push(block);
+      push(null);
     }
   } finally {
     await chunks.return(undefined);
@@ -74,7 +77,7 @@ export async function readTable(file: string, noun: string): Promise<Table> {
 /**
  * Finds the separator in the first line that has cells. Blanks are the last choice, because they may be part of a cell.
  */
-function separatorOf(start: string): Separator {
+function separatorOf(start: string): string {
   const lines = start.replace(/"[^"]*"/g, '""').split(/[\r\n]+/);
   const first = lines.find((line) => line.trim() !== '' && !COMMENT.test(line)) ?? '';
   return (['\t', ';', ','] as const).find((one) => first.includes(one)) ?? ' ';

@@ -1,9 +1,8 @@
 import { excerpt, inputError } from '../../base/errors/index.ts';
 import { createGraphBuilder, type Label } from '../builder.ts';
-import { buildFromEdges } from '../csr.ts';
-import type { ListedEdges } from '../listed-edges.ts';
+import type { Graph } from '../graph.ts';
 import type { GraphSource } from '../source.ts';
-import { findArcs } from './direction.ts';
+import { undirected } from './direction.ts';
 import { alikeWarning } from './label.ts';
 import { nameFromFile } from './name.ts';
 import { numericAttributesOf } from './numeric-attributes.ts';
@@ -42,6 +41,8 @@ export interface About {
   readonly weight?: string;
   /** Whether the file does not say if its edges are directed. */
   readonly mayBeArcs?: boolean;
+  /** Looks at the finished graph, to warn of what only shows there. */
+  review?(graph: Graph): void;
 }
 
 /** Reads the uncompressed bytes of a file. Throws GossipError `input` with file and line. */
@@ -49,8 +50,6 @@ export type Reader = (chunks: AsyncGenerator<Uint8Array>, into: Collector) => Pr
 
 /** Each takes 8 bytes per edge. */
 const MOST_EDGE_ATTRIBUTES = 32;
-/** Lines that may be arcs are checked for reverses if at least this share of them repeats an edge. */
-const REPEATS_OF_ARCS = 0.01;
 
 /** Creates a collector for one file. */
 export function createCollector(file: string, reading: Reading = {}): Collector {
@@ -94,35 +93,19 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
         throw inputError('the graph is empty: it has no nodes and no edges', { place: file });
       for (const [name, values] of numbers) numbers.set(name, resized(values, count, Number.NaN));
       const weight = chooseWeight(file, numbers, count, about.weight ?? reading.weight);
-      let edges: ListedEdges = { sources, targets, attributes: numbers };
-      let built = buildFromEdges(nodes.nodeCount, sources, targets);
-
-      const isMutual = reading.direction === 'mutual';
-      const isDirected = arcs.length > 0;
-      const isAsked = reading.direction !== undefined;
-      if (about.mayBeArcs && (isMutual || built.doubles >= REPEATS_OF_ARCS * count))
-        arcs = new Uint8Array(count).fill(1);
-      const found = arcs.length > 0 ? findArcs(built.graph, edges, arcs) : null;
-      const oneWay = found?.oneWay ?? 0;
-      const pairs = built.graph.edgeCount - oneWay;
-      if (found !== null && isMutual && oneWay > 0) {
-        edges = found.mutual();
-        built = buildFromEdges(nodes.nodeCount, edges.sources, edges.targets);
-      } else if (!isAsked && oneWay > 0 && (isDirected || pairs > 0)) {
-        warn(
-          `${isDirected ? 'the graph is directed' : 'only some edges are listed in both directions, so the graph may be directed'}. Its arcs were read as edges, although ${oneWay} of ${oneWay + 2 * pairs} have no reverse; --direction mutual keeps only those that have one.`,
-        );
-      }
-
-      const graph = { ...built.graph, numbers: nodes.numbers, labels: nodes.labels };
+      const listed = { sources, targets, attributes: numbers };
+      const {
+        edges,
+        graph: built,
+        details,
+      } = undirected(nodes.nodeCount, listed, {
+        ...{ isArc: arcs.length > 0 ? arcs : null, mayBeArcs: about.mayBeArcs ?? false },
+        ...{ direction: reading.direction, warn },
+      });
+      if (weight !== undefined) details.push(weightText(weight));
+      const graph = { ...built, numbers: nodes.numbers, labels: nodes.labels };
+      about.review?.(graph);
       const numericAttributes = numericAttributesOf(graph, attributes);
-      const details = [
-        isMutual && oneWay > 0 && `dropped ${counted(oneWay, 'arc')} without a reverse`,
-        !isMutual && isDirected && (isAsked || oneWay === 0) && 'arcs read as edges',
-        built.loops > 0 && `dropped ${counted(built.loops, 'self-loop')}`,
-        built.doubles > 0 && `merged ${counted(built.doubles, 'repeated edge')}`,
-        weight !== undefined && `weights from ${JSON.stringify(excerpt(weight))}`,
-      ].filter((detail) => detail !== false);
       return {
         name: nameFromFile(file),
         labels: {},
@@ -174,6 +157,7 @@ function resized<T extends Uint8Array | Float64Array>(array: T, length: number, 
   return copy.fill(fill, array.length) as T;
 }
 
-function counted(number: number, what: string): string {
-  return `${number} ${what}${number === 1 ? '' : 's'}`;
+function weightText(name: string): string {
+  if (name === 'weight') return 'weighted';
+  return `weighted by ${/^column\d+$/.test(name) ? `column ${name.slice(6)}` : JSON.stringify(excerpt(name))}`;
 }

@@ -1,31 +1,85 @@
+import { buildFromEdges } from '../csr.ts';
 import type { Graph } from '../graph.ts';
 import { entryOf, filterEdges, type ListedEdges } from '../listed-edges.ts';
+import type { Reading } from './reading.ts';
 
-/** The arcs of a file, without loops and repeats. */
-interface Arcs {
-  /** Number of arcs that have no reverse. */
-  readonly oneWay: number;
-  /** Returns the listed edges without these arcs. */
-  mutual(): ListedEdges;
+/** What a file and the user say about the direction of edges. */
+interface Direction extends Pick<Reading, 'direction'> {
+  /** 1 for each listed edge that the file calls directed; null if there is none. */
+  readonly isArc: Uint8Array | null;
+  /** Whether the file does not say if its edges are directed. */
+  readonly mayBeArcs: boolean;
+  warn(sentence: string): void;
 }
 
+/** Edges that may be arcs are checked for reverses if at least this share of them are repeats. */
+const REPEATS_OF_ARCS = 0.01;
+
 /**
- * Finds the arcs that have no reverse. An undirected edge counts as two arcs.
+ * Builds the graph of listed edges, without direction, loops and repeats.
  *
- * @param graph the graph of all listed edges
- * @param isArc 1 for each listed edge that is directed
+ * @returns the graph, the listed edges that remain, and phrases that say what was dropped or merged
  */
-export function findArcs(graph: Graph, edges: ListedEdges, isArc: Uint8Array): Arcs {
-  const { sources, targets } = edges;
+export function undirected(
+  nodeCount: number,
+  listed: ListedEdges,
+  { isArc, mayBeArcs, direction, warn }: Direction,
+): { graph: Graph; edges: ListedEdges; details: string[] } {
+  const { sources, targets } = listed;
+  const { graph, loops, doubles } = buildFromEdges(nodeCount, sources, targets);
+  const areArcs =
+    mayBeArcs && (direction === 'mutual' || doubles >= REPEATS_OF_ARCS * sources.length);
+  const arcs = areArcs ? new Uint8Array(sources.length).fill(1) : isArc;
+  const {
+    isListed,
+    oneWay = 0,
+    repeats = doubles,
+  } = arcs === null ? {} : markArcs(graph, listed, arcs);
+  const details = [
+    ...(loops > 0 ? [`dropped ${counted(loops, 'self-loop')}`] : []),
+    ...(repeats > 0 ? [`merged ${counted(repeats, 'repeated edge')}`] : []),
+  ];
+  if (isListed !== undefined && oneWay > 0 && direction === 'mutual') {
+    const edges = filterEdges(
+      listed,
+      (edge) =>
+        sources[edge] !== targets[edge] &&
+        isListed[entryOf(graph, targets[edge], sources[edge])] === 1,
+    );
+    details.push(`dropped ${counted(oneWay, 'arc')} without a reverse`);
+    return { graph: buildFromEdges(nodeCount, edges.sources, edges.targets).graph, edges, details };
+  }
+  const share = `${oneWay} of ${counted(2 * graph.edgeCount - oneWay, 'arc')}`;
+  if (isArc !== null && oneWay > 0 && direction === undefined) {
+    warn(
+      `the graph is directed. Its arcs were read as edges, although ${share} had no reverse; --direction mutual drops these.`,
+    );
+  } else if (isArc !== null) {
+    details.push(
+      `arcs read as edges, ${oneWay === 0 ? 'each with' : `${oneWay} without`} a reverse`,
+    );
+  } else if (oneWay > 0 && oneWay < graph.edgeCount) {
+    details.push(`if lines are arcs, ${oneWay} have no reverse (--direction mutual drops these)`);
+  }
+  return { graph, edges: listed, details };
+}
+
+/** Marks each entry of `graph.neighbors` that is listed. An undirected edge marks two. */
+function markArcs(graph: Graph, { sources, targets }: ListedEdges, isArc: Uint8Array) {
   const isListed = new Uint8Array(graph.neighbors.length);
+  let repeats = 0;
   for (let edge = 0; edge < sources.length; edge++) {
     if (sources[edge] === targets[edge]) continue;
-    isListed[entryOf(graph, sources[edge], targets[edge])] = 1;
+    const entry = entryOf(graph, sources[edge], targets[edge]);
+    repeats += isListed[entry];
+    isListed[entry] = 1;
     if (isArc[edge] !== 1) isListed[entryOf(graph, targets[edge], sources[edge])] = 1;
   }
   let oneWay = isListed.length;
   for (let entry = 0; entry < isListed.length; entry++) oneWay -= isListed[entry];
-  const hasReverse = (edge: number) =>
-    sources[edge] === targets[edge] || isListed[entryOf(graph, targets[edge], sources[edge])] === 1;
-  return { oneWay, mutual: () => filterEdges(edges, hasReverse) };
+  return { isListed, oneWay, repeats };
+}
+
+function counted(number: number, what: string): string {
+  return `${number} ${what}${number === 1 ? '' : 's'}`;
 }

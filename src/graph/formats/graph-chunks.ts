@@ -1,78 +1,133 @@
 import { inputError } from '../../base/errors/index.ts';
 import type { GraphSource } from '../source.ts';
-import { createCollector, type Reader } from './collector.ts';
+import { type About, type Collector, createCollector, type Reader } from './collector.ts';
 import { readDot } from './dot.ts';
 import { readGml } from './gml.ts';
-import { readAdjacencyList } from './lists/adjacency-list.ts';
-import { readEdgeList } from './lists/edge-list.ts';
-import { readMatrixMarket } from './matrix-market.ts';
+import { readList } from './lists/list.ts';
+import { formatNamedBy } from './name.ts';
 import { readJson } from './node-link.ts';
+import { readMatrixMarket } from './numbered/matrix-market.ts';
 import { readPajek } from './pajek.ts';
-import type { Reading } from './reading.ts';
+import { joinBytes } from './read-text.ts';
+import { type InputFormat, type Reading, readingFlags } from './reading.ts';
+import { markedEncoding, peek } from './text.ts';
+import { sheetAsCsv } from './xlsx.ts';
 import { readGexf } from './xml/gexf.ts';
 import { readGraphml } from './xml/graphml.ts';
 
-type FileReader = (
-  file: string,
-  chunks: AsyncGenerator<Uint8Array>,
-  reading: Reading,
-) => Promise<GraphSource>;
+/** The formats that are not rows of cells, and how their files begin after any comments. */
+const FORMATS: Partial<Record<InputFormat, readonly [Reader, RegExp]>> = {
+  graphml: [readGraphml, /^<([\w.-]+:)?graphml[\s>]/],
+  gexf: [readGexf, /^<([\w.-]+:)?gexf[\s>]/],
+  json: [readJson, /^(\{\s*["\r\n]|\[\s*[[{\r\n])/],
+  pajek: [readPajek, /^\*(vertices|network)\b/i],
+  gml: [readGml, /^((creator|version|comment)\b[^\r\n]*[\r\n]\s*)*graph\s*\[/i],
+  dot: [
+    readDot,
+    /^(strict\s+)?(di)?graph\b\s*("[^"]*"|[^\s,;{]*)\s*\{(?!\}[ \t]*[\r\n]\s*\S|['"][^\r\n]*\}[ \t]*[\r\n])/i,
+  ],
+  mtx: [readMatrixMarket, /^%+\s*MatrixMarket/i],
+};
 
-const collected =
-  (read: Reader): FileReader =>
-  async (file, chunks, reading) => {
-    const into = createCollector(file, reading);
-    return into.finish(await read(chunks, into));
-  };
+/** Files that users may take for a graph's file. They could be read as a list, but as a wrong one. */
+const OTHER_FILES: readonly (readonly [RegExp, string])[] = [
+  [/^(BZh\d1AY|.7zXZ|7z..'|Rar!|\(.\/.)|^.{257}ustar/s, 'an archive: unpack it first'],
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: such files begin with these characters.
+  [/^\u001f\ufffd/, 'a gzip file: unpack it first'],
+  [
+    /\0/,
+    'a binary file, or UTF-16 without a byte order mark: save it as CSV in UTF-8, or as .xlsx',
+  ],
+  [/^version https:\/\/git-lfs/, 'a Git LFS pointer instead of the file: run "git lfs pull"'],
+  [/^\s*<(!doctype html|html|head|body)\b/i, 'a web page: download the file itself'],
+  [
+    /^\s*<(\?xml|!--|!doctype)\b/i,
+    'XML, but neither GraphML nor GEXF: export the graph as one of these',
+  ],
+  [
+    /^\s*dl(\s+|,\s*)(n|nr|nm|format)\b/i,
+    "UCINET's DL format: export the graph as Pajek, or as a matrix in CSV",
+  ],
+  [/^nodedef>/i, "GUESS's GDF format: export the graph as GEXF, or its edges as CSV"],
+  [/^apiVersion: /m, 'a Kubernetes resource: rename it to .yaml'],
+];
 
-const readers = new Map<string, FileReader>([
-  ['.txt', readEdgeList],
-  ['.edges', readEdgeList],
-  ['.edgelist', readEdgeList],
-  ['.el', readEdgeList],
-  ['.csv', readEdgeList],
-  ['.tsv', readEdgeList],
-  ['.adj', readAdjacencyList],
-  ['.adjlist', readAdjacencyList],
-  ['.gexf', collected(readGexf)],
-  ['.graphml', collected(readGraphml)],
-  ['.gml', collected(readGml)],
-  ['.net', collected(readPajek)],
-  ['.mtx', readMatrixMarket],
-  ['.json', collected(readJson)],
-  ['.cyjs', collected(readJson)],
-  ['.dot', collected(readDot)],
-]);
-
-/** The extensions of graph files. Each may be followed by .gz. */
-export const GRAPH_FILE_ENDINGS: readonly string[] = [...readers.keys()];
-
-/** Checks whether `readGraphChunks` supports a file's extension. */
-export function isGraphFile(path: string): boolean {
-  return readerFor(path) !== undefined;
-}
+/** Comments and declarations of all formats. */
+const PROLOG = /^(?:\s|(?:[#%]|\/\/)[^\r\n]*|\/\*.*?\*\/|<!--.*?-->|<[?!][^>]*>)*/s;
+const START_BYTES = 1 << 16;
+const LIST_CONTROLS = ['columns', 'header', 'separator', 'missing'] as const;
 
 /**
- * Reads a graph in any format except YAML. The extension of the file determines the format.
+ * Reads a graph in any format except YAML. The content decides the format, and the extension only where the content
+ * leaves a choice.
  *
  * @param path names the file in messages; it is not opened
  * @param chunks the uncompressed bytes of the file
- * @throws GossipError with file and line if the bytes cannot be read or the graph is not supported
+ * @throws GossipError `input` with file and line if the bytes cannot be read or may mean several graphs
  */
 export async function readGraphChunks(
   path: string,
   chunks: AsyncGenerator<Uint8Array>,
   reading: Reading = {},
 ): Promise<GraphSource> {
-  const reader = readerFor(path);
-  if (reader !== undefined) return reader(path, chunks, reading);
-  throw inputError(
-    `the file extension must be one of ${GRAPH_FILE_ENDINGS.join(' ')} (each also with .gz), .yaml or .yml`,
-    { place: path },
-  );
+  const into = createCollector(path, reading);
+  try {
+    return into.finish(await read(chunks, into));
+  } finally {
+    await chunks.return(undefined);
+  }
 }
 
-function readerFor(path: string): FileReader | undefined {
-  const extension = /(\.[^./\\]+?)(?:\.gz)?$/.exec(path.toLowerCase())?.[1];
-  return extension === undefined ? undefined : readers.get(extension);
+async function read(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promise<About> {
+  const { file, reading } = into;
+  const { first, stream } = await peek(chunks, START_BYTES);
+  const bytes = joinBytes(first.map((chunk) => chunk.subarray(0, START_BYTES))).subarray(
+    0,
+    START_BYTES,
+  );
+  const start = new TextDecoder(markedEncoding(bytes)).decode(bytes);
+  if (/^PK[^\w\s,;]{2}/.test(start)) {
+    const sheet = async function* () {
+      yield await sheetAsCsv(file, stream);
+    };
+    const about = await readList(sheet(), { ...into, reading: { ...reading, separator: 'comma' } });
+    return { ...about, format: `first sheet, ${about.format}` };
+  }
+  const named = formatNamedBy(file);
+  const format = reading.inputFormat ?? formatOf(start, named);
+  const reader = format && FORMATS[format]?.[0];
+  if (reader !== undefined) {
+    const [control] = LIST_CONTROLS.filter((field) => reading[field] !== undefined);
+    if (control !== undefined)
+      into.warn(
+        `${readingFlags({ [control]: reading[control] })} has no effect: this file is no table.`,
+      );
+    return reader(stream, into);
+  }
+  const other = OTHER_FILES.find(([pattern]) => pattern.test(start));
+  if (other !== undefined && (reading.inputFormat === undefined || start.includes('\0')))
+    throw inputError(`this is ${other[1]}`, { place: file });
+  return readList(stream, into, named);
+}
+
+/** Returns the format of a text that is not a list. */
+function formatOf(start: string, named: InputFormat | undefined): InputFormat | undefined {
+  const texts = [start.trimStart(), start.replace(PROLOG, '')];
+  const formats = Object.keys(FORMATS) as InputFormat[];
+  const found = formats.find((format) => texts.some((text) => FORMATS[format]![1].test(text)));
+  if (found !== undefined || named === undefined || FORMATS[named] === undefined) return found;
+  // The reader that the extension names explains best what is wrong, unless the text is clearly something else.
+  const isWebPage = /^\s*<(!doctype html|html)\b/i.test(start);
+  return /[<{[*]/.test(start) && !isWebPage && named !== 'mtx' ? named : undefined;
+}
+
+/** The extensions by which graph files are found in a folder. Each may be followed by .gz. */
+export const GRAPH_FILE_ENDINGS: readonly string[] =
+  '.txt .edges .edgelist .el .csv .tsv .adj .adjlist .gexf .graphml .gml .net .mtx .json'.split(
+    ' ',
+  );
+
+/** Checks whether a file has one of these extensions. */
+export function isGraphFile(path: string): boolean {
+  return GRAPH_FILE_ENDINGS.includes(/(\.[^./\\]+?)(?:\.gz)?$/.exec(path.toLowerCase())?.[1] ?? '');
 }

@@ -1,50 +1,7 @@
 import { inputError, type Place } from '../../base/errors/index.ts';
-import type { Label } from '../builder.ts';
 import type { Graph } from '../graph.ts';
 
-const zero = 48;
 const longestLabel = 1000;
-const utf8 = new TextDecoder('utf-8', { fatal: true });
-
-/** Reads the label in bytes[start..end). Plain numbers are parsed without creating a string. */
-export function readLabel(
-  bytes: Uint8Array,
-  start: number,
-  end: number,
-  file: string,
-  line: number,
-): Label {
-  // 15 digits always fit in a safe integer. The builder handles longer numbers and "007".
-  if (end - start <= 15 && (bytes[start] !== zero || end === start + 1)) {
-    let value = 0;
-    let at = start;
-    for (; at < end; at++) {
-      const digit = bytes[at] - zero;
-      if (digit < 0 || digit > 9) break;
-      value = 10 * value + digit;
-    }
-    if (at === end) return value;
-  }
-  return checkLabel(decode(bytes, start, end, file, line), { file, line });
-}
-
-/** Decodes the UTF-8 text in bytes[start..end). */
-export function decode(
-  bytes: Uint8Array,
-  start: number,
-  end: number,
-  file: string,
-  line: number,
-): string {
-  try {
-    return utf8.decode(bytes.subarray(start, end));
-  } catch (cause) {
-    throw inputError('this line is not UTF-8 text; save the file as UTF-8', {
-      place: { file, line },
-      cause,
-    });
-  }
-}
 
 /**
  * Returns the label if it can be written into tables.
@@ -102,11 +59,11 @@ export function withLabels(
   return { ...graph, labels };
 }
 
-/** Labels that may look like others: numbers with extra zeros, non-ASCII characters, and lists. */
-const special = /^0\d|^\d+\.0*$|[^\x20-\x7e]|[,;|]/;
+/** Labels that may look like others: numbers with extra zeros, capitals, non-ASCII characters, and lists. */
+const special = /^0\d|^\d+\.0*$|[^\x20-\x7e]|[,;|A-Z]/;
 
 /**
- * Warns about the first two labels that look alike but are different nodes, such as "2" and "2.0", or about the first
+ * Warns about the first two labels that look alike but are different nodes, such as "2" and "2.0" or "Ann" and "ann", or about the first
  * label that is a list of others, such as "ann, bob". Returns an empty list if there is none.
  */
 export function alikeWarning(file: string, labels: readonly string[] | null): string[] {
@@ -125,8 +82,9 @@ export function alikeWarning(file: string, labels: readonly string[] | null): st
     const other = simple !== label && all.has(simple) ? simple : seen.get(simple);
     if (other !== undefined) {
       const [a, b] = [other, label].map((one) => JSON.stringify(one.slice(0, 60)));
+      const why = other.toLowerCase() === label.toLowerCase() ? 'differ only in case, and ' : '';
       return [
-        `${file}: ${a} and ${b} are read as two nodes. If they are the same node, spell it the same everywhere.`,
+        `${file}: ${a} and ${b} ${why}are read as two nodes. If they are the same node, spell it the same everywhere.`,
       ];
     }
     seen.set(simple, label);
@@ -134,10 +92,11 @@ export function alikeWarning(file: string, labels: readonly string[] | null): st
   return [];
 }
 
-/** Removes differences that are hard to see: surrounding blanks, and extra zeros around a number. */
+/** Removes differences that are hard to see: case, surrounding blanks, and extra zeros around a number. */
 function simplify(label: string): string {
   const text = label
     .normalize('NFC')
+    .toLowerCase()
     .replace(/[\s\u200b\ufeff]+/g, ' ')
     .trim();
   return text.replace(/^0*(0|[1-9]\d*)(\.0*)?$/, '$1');

@@ -1,4 +1,5 @@
 import { inputError } from '../../base/errors/index.ts';
+import type { InputFormat } from './reading.ts';
 
 const part = '[a-z0-9](?:[-a-z0-9]*[a-z0-9])?';
 const subdomain = new RegExp(`^${part}(?:\\.${part})*$`);
@@ -20,12 +21,51 @@ export function nameProblem(name: string): string | null {
   return `${reason}: use lowercase letters, digits, "-" and "."; each part between dots must begin and end with a letter or digit`;
 }
 
+/** The formats that extensions usually stand for. */
+const EXTENSIONS: Readonly<Record<string, InputFormat>> = {
+  ...{
+    txt: 'edgelist',
+    edges: 'edgelist',
+    edgelist: 'edgelist',
+    el: 'edgelist',
+    csv: 'edgelist',
+    tsv: 'edgelist',
+  },
+  ...{
+    adj: 'adjlist',
+    adjlist: 'adjlist',
+    gexf: 'gexf',
+    graphml: 'graphml',
+    gml: 'gml',
+    net: 'pajek',
+    mtx: 'mtx',
+  },
+  ...{
+    json: 'json',
+    cyjs: 'json',
+    sif: 'sif',
+    dot: 'dot',
+    gv: 'dot',
+    graph: 'metis',
+    metis: 'metis',
+  },
+};
+
+/** Returns the format that a file's extension stands for, also if .gz follows. */
+export function formatNamedBy(file: string): InputFormat | undefined {
+  const extension = /\.([^./\\]+?)(?:\.gz)?$/.exec(file.toLowerCase())?.[1] ?? '';
+  return Object.hasOwn(EXTENSIONS, extension) ? EXTENSIONS[extension] : undefined;
+}
+
 /** Derives a graph's name from its file: the name without extension in lowercase, with "-" for invalid characters. */
 export function nameFromFile(file: string): string {
+  const isKonect =
+    /(^|\/)out\.(?!(ya?ml|dat|xlsx|gz)\b)[^/]+$/i.test(file) && formatNamedBy(file) === undefined;
   const stem = file
     .replace(/^.*\//s, '')
     .replace(/\.gz$/i, '')
-    .replace(/\.[^.]*$/, '');
+    // KONECT calls its files out.NAME.
+    .replace(isKonect ? /^out\./ : /\.[^.]*$/, '');
   const name = stem
     .toLowerCase()
     .replace(/[^a-z0-9.-]/g, '-')

@@ -1,13 +1,15 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
-import { Readable } from 'node:stream';
+import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { GossipError, inputError } from '../../base/errors/index.ts';
+import { joinBytes } from './read-text.ts';
+import { peek } from './text.ts';
 
 const chunkBytes = 1 << 18;
 
 /**
- * Reads the bytes of a file, uncompressed if its name ends in .gz.
+ * Reads the bytes of a file, uncompressed if it is a gzip file.
  *
  * @throws GossipError with the file's name if it cannot be read
  */
@@ -16,35 +18,37 @@ export async function* readChunks(file: string): AsyncGenerator<Uint8Array> {
     const stats = await stat(file);
     if (stats.isDirectory()) throw inputError(`${file} is a folder, not a file`);
     if (!stats.isFile()) throw inputError(`${file} is not a regular file`);
-    yield* unpacked(file, createReadStream(file, { highWaterMark: chunkBytes }));
+    yield* unpacked(createReadStream(file, { highWaterMark: chunkBytes }));
   } catch (error) {
     throw error instanceof GossipError ? error : readError(file, error as NodeJS.ErrnoException);
   }
 }
 
-/** Reads bytes that are already in memory like readChunks. The name only determines whether they are compressed. */
+/** Reads bytes that are already in memory like readChunks. */
 export async function* chunksOf(file: string, bytes: Uint8Array): AsyncGenerator<Uint8Array> {
-  if (!isPacked(file)) return yield bytes;
   try {
-    yield* unpacked(file, Readable.from([bytes], { objectMode: false }));
+    yield* unpacked([bytes]);
   } catch (error) {
     throw readError(file, error as NodeJS.ErrnoException);
   }
 }
 
-async function* unpacked(file: string, stream: Readable): AsyncGenerator<Uint8Array> {
-  if (!isPacked(file)) return yield* stream;
-  const gunzip = createGunzip({ chunkSize: chunkBytes });
-  stream.on('error', (error) => gunzip.destroy(error));
+/** The content decides, since browsers unpack some downloads and keep their names. */
+async function* unpacked(
+  bytes: AsyncIterable<Uint8Array> | Uint8Array[],
+): AsyncGenerator<Uint8Array> {
+  const chunks = (async function* () {
+    yield* bytes;
+  })();
   try {
-    yield* stream.pipe(gunzip);
+    const { first, stream } = await peek(chunks, 1);
+    const [a, b] = joinBytes(first.map((chunk) => chunk.subarray(0, 2)));
+    if (a !== 0x1f || b !== 0x8b) return yield* stream;
+    // An error of the source also ends the loop over the last stream.
+    yield* pipeline(Readable.from(stream), createGunzip({ chunkSize: chunkBytes }), () => {});
   } finally {
-    stream.destroy();
+    await chunks.return(undefined);
   }
-}
-
-function isPacked(file: string): boolean {
-  return /\.gz$/i.test(file);
 }
 
 function readError(file: string, cause: NodeJS.ErrnoException): GossipError {

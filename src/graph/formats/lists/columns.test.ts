@@ -1,17 +1,16 @@
+import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { adjacencyText } from '../../adjacency-text.ts';
-import { messageOf, withFile } from '../temporary-file.fixture.ts';
-import { readEdgeList } from './edge-list.ts';
-
-const read = (content: string, name = 'g.txt') => withFile(name, content, readEdgeList);
+import { edgesOf, read } from '../content.fixture.ts';
+import { messageOf } from '../temporary-file.fixture.ts';
 
 test('finds the ends of edges by names that differ in a number or the last letter', async () => {
   const headers = ['protein1 protein2 score', 'V1 V2 V3', 'author1_id author2_id papers'];
   for (const header of [...headers, 'gene_a gene_b kind', 'nodeA nodeB x', 'hero1 hero2 x']) {
-    const { graph, warnings } = await read(`${header}\nann bob 7\nbob cid 8\n`);
+    const { graph, read: said } = await read(`${header}\nann bob 7\nbob cid 8\n`);
     assert.equal(graph.labels, ['ann', 'bob', 'cid'], header);
-    assert.match(warnings[0], /line 1 has the column names/);
+    assert.match(said.format, /^edge list, columns "\w+" and "\w+"$/);
   }
   for (const header of ['#id\tGene A\tGene B', '#"id"\t"Gene A"\t"Gene B"', '#\tsource\ttarget']) {
     const { graph } = await read(`${header}\n7\tann\tbob\n9\tbob\tcid\n`);
@@ -22,6 +21,10 @@ test('finds the ends of edges by names that differ in a number or the last lette
 test('prefers a pair of id columns, and rejects other ambiguous pairs', async () => {
   const { graph } = await read('name1,id1,name2,id2\nann,1,bob,2\nbob,2,cid,3\n', 'g.csv');
   assert.is(adjacencyText(graph), '1 2,2 3,3');
+  assert.is(
+    edgesOf(await read('#node1\tnode2\tnode1_id\tnode2_id\nTP53\tATM\t9.a\t9.b\n')),
+    'TP53–ATM',
+  );
   for (const content of [
     'score1,score2,team1,team2\n1,2,ann,bob\n0,1,bob,cid\n',
     'x1,y1,x2,y2\n1.5,2.5,3.5,4.5\n3.5,4.5,5.5,6.5\n',
@@ -72,32 +75,73 @@ test('reads a semicolon before braces as part of a label', async () => {
   assert.equal((await read('ann; bob; {}\nbob; cid; {}\n')).graph.labels, ['ann', 'bob', 'cid']);
 });
 
-test('requires column names if the third column may be an end', async () => {
-  const rows = ['ann knows bob\nbob knows cid\n', '2020-01-01\tann\tbob\n2020-01-02\tbob\tcid\n'];
-  for (const content of rows) {
-    assert.match(
-      await messageOf(read(content)),
-      /line 1: the third column shares labels with another/,
-    );
-  }
+test('finds times in the first column, but takes no sorted nodes for times', async () => {
+  const contacts = [
+    '1240913019\t7\t8\n1240913019\t8\t9\n1240913039\t7\t9\n',
+    '20 7 8 A B\n40 8 9 B A\n80 7 9 A A\n',
+    't,i,j\n5,7,8\n6,8,9\n7,7,9\n',
+  ];
+  for (const content of contacts) assert.is(edgesOf(await read(content)), '7–8 7–9 8–9');
+  // Users, items and ratings: a rating is sometimes the number of its item.
+  const ratings = await read('100 1 2\n100 2 2\n200 3 1\n200 1 3\n300 2 3\n');
+  assert.is(ratings.read.format, 'edge list, columns 1 and 2');
   const friends = await read('ann bob friend\ncid dan enemy\n');
-  assert.equal(friends.graph.labels, ['ann', 'bob', 'cid', 'dan']);
+  assert.is(edgesOf(friends), 'ann–bob cid–dan');
+  assert.match(friends.warnings[0], /it has no header, so columns 1 and 2 were read/);
+  assert.equal((await read('1 2 900\n2 3 901\n')).warnings, []);
 });
 
-test('warns if columns may be another end, a time or a kind of node', async () => {
-  const warned = async (content: string) => (await read(content)).warnings.join();
-  const guessed = /no line has column names, so the first two columns/;
-  assert.match(await warned('20 31 51\n20 31 52\n40 31 51\n40 51 52\n'), guessed);
-  assert.match(await warned('100 1.0 2.0\n101 2.0 3.0\n102 100 1.0\n'), guessed);
-  assert.match(await warned('1 2 3\n2 3 4\n1 5 6\n'), guessed);
-  assert.not.match(await warned('1 2 900\n2 3 901\n'), guessed);
+test('reads the columns that the user gives, by name or number, in lines of any length', async () => {
+  const content = 'when,who,whom,also\n1,ann,bob\n2,bob,cid,dan\n3,eva\n';
+  for (const columns of [
+    ['who', 'whom'],
+    [2, 3],
+    ['2', 'whom'],
+  ]) {
+    const source = await read(content, 'g.csv', { columns, header: true });
+    assert.equal([edgesOf(source), source.graph.nodeCount], ['ann–bob bob–cid', 4]);
+    assert.match(source.warnings[0], /1 line lacks a node and gave no edge, first line 4\.$/);
+  }
+  const named = await read(content, 'g.csv', { columns: ['who', 'whom', 'also'] });
+  assert.equal([edgesOf(named), named.warnings], ['ann–bob bob–cid bob–dan', []]);
+  assert.is(named.read.format, 'edge list, columns "who", "whom" and "also"');
   assert.match(
-    await warned('userId,movieId\n1,1\n1,3\n2,1\n'),
-    /"userId" and "movieId" are the ends of edges, and equal numbers in both are the same node/,
+    await messageOf(read(content, 'g.csv', { columns: ['who', 5] })),
+    /--columns: there is no column 5; use numbers from 1 to 4, or the names "when", "who"/,
   );
+});
+
+test('keeps the numbers of edges by name, and chooses the weights', async () => {
+  const table = 'source;target;Weight;km;kind\na;b;0,5;12;x\nb;c;1e3;-0.25;y\nb;a;2;;z\n';
+  assert.is(edgesOf(await read(table), 'weight'), 'a–b:2.5 b–c:1000');
+  assert.is(edgesOf(await read(table), 'km'), 'a–b:NaN b–c:-0.25');
+  assert.is(edgesOf(await read(table, 'g', { weight: 4 }), 'weight'), 'a–b:NaN b–c:-0.25');
+  assert.is(edgesOf(await read(table, 'g', { weight: 'count' }), 'weight'), 'a–b:2 b–c:1');
   assert.match(
-    await messageOf(read('id,lat,lon\n1,48.5,11.5\n2,49.6,12.5\n')),
-    /the columns are called "id", "lat", "lon": rename the two/,
+    await messageOf(read(table, 'g', { weight: 'kind' })),
+    /--weight kind: the edges have no such number; choose from Weight, km, count/,
+  );
+  assert.is(
+    edgesOf(await read("1 2 {'weight': np.float64(2.5), 'a': 'x'}\n2 3 {'weight': 3}\n"), 'weight'),
+    '1–2:2.5 2–3:3',
+  );
+  // Times of contacts and kinds of relations are no weights.
+  for (const content of [
+    '1 2 70\n1 2 80\n2 3 90\n',
+    '1 2 1082040961\n2 3 1082155839\n',
+    '1|2|-1\n2|3|0\n',
+  ])
+    assert.equal([...(await read(content)).listedEdges.attributes.keys()], ['column3']);
+});
+
+test('reads a weight as the nearest number', async () => {
+  const digits = fc.stringMatching(/^-?\d{1,18}(\.\d{1,24})?(e-?\d)?$/);
+  await fc.assert(
+    fc.asyncProperty(digits, async (text) => {
+      const { listedEdges } = await read(`source target weight\na b ${text}\n`);
+      assert.is(listedEdges.attributes.get('weight')[0], Number(text));
+    }),
+    { numRuns: 300, seed: 1 },
   );
 });
 

@@ -1,198 +1,258 @@
-import { inputError } from '../../../base/errors/index.ts';
-import { isData, type Separator } from './cells.ts';
+import { excerpt } from '../../../base/errors/index.ts';
+import type { Collector } from '../collector.ts';
+import { readingFlags } from '../reading.ts';
+import {
+  ATTRIBUTE,
+  FIRST_OF_TWO,
+  isFraction,
+  isHeader,
+  isInteger,
+  isNumber,
+  namedEnds,
+} from './names.ts';
+import type { Sample, SampleRow } from './sample.ts';
+import { hasRowNames, type Table } from './table.ts';
 
-/** The cells of a line that are the ends of its edge. */
+/** The columns of an edge list. */
 export interface Columns {
-  /** Their column indices, ascending. */
-  readonly ends: readonly [number, number];
-  /** The column names in the first line; null if the first line is an edge. */
+  /** The names in the header or in the last comment before the table; null if there are none. */
   readonly names: readonly string[] | null;
-  /** Whether other columns may also be labels, so that the choice is a guess. */
-  readonly areGuessed: boolean;
+  readonly hasHeader: boolean;
+  /** Number of cells in a row. */
+  readonly width: number;
+  /** The columns with nodes, from 0. The first is joined with each of the others. */
+  readonly ends: readonly number[];
+  /** The first rows below the header. */
+  readonly edges: readonly SampleRow[];
 }
 
-/** Names of columns that are never the ends of an edge. */
-const attribute =
-  /^(|id|key|index|unnamed: 0|weight|w|value|count|type|kind|relation|label|time\w*|created\w*|date|year|rating|sign|distance|length|cost|capacity|color)$/i;
+/**
+ * Finds the columns with nodes: those that the user gives, those that their names tell, or else by their values.
+ *
+ * @throws GossipError `input` with the flags for each meaning, if the table may mean several graphs
+ */
+export function findColumns(sample: Sample, table: Table, into: Collector): Columns {
+  const { columns, header } = into.reading;
+  const [first, ...others] = table.rows;
+  const isNamed = columns?.some(
+    (column) => first.cells.includes(`${column}`) && !isInteger(`${column}`),
+  );
+  const top =
+    header !== false && hasRowNames(table.rows) ? { ...first, cells: ['', ...first.cells] } : first;
+  const width = top.cells.length;
+  const commented = header === undefined && !isNamed ? namesAbove(sample, table, columns) : null;
+  const even = others.filter(({ cells }) => cells.length === width || columns !== undefined);
+  const hasHeader = header ?? (commented === null && (isNamed || isHeader([top, ...even])));
+  const names = hasHeader ? top.cells : commented;
+  const edges = hasHeader ? even : [top, ...even];
+  const found = { names, hasHeader, edges, width };
+  if (columns !== undefined) {
+    return { ...found, ends: columns.map((one) => columnOf(sample, found, one, 'columns')) };
+  }
 
-const integer = /^\d+$/;
-const number = /^[-+]?(\d+[.,]?\d*|\.\d+)(e[-+]?\d+)?$/i;
+  const values = top.cells.map((_, column) => new Set(edges.map(({ cells }) => cells[column])));
+  const flags = (...ends: number[]) =>
+    readingFlags({ columns: ends.map((end) => end + 1), header: hasHeader || undefined });
+  const ask = (words: string) => sample.error(first.line, words);
+  const isOnce = (cell: string) => edges.filter(({ cells }) => cells.includes(cell)).length === 1;
+  const late = edges
+    .slice(1, 10)
+    .find((row) => namedEnds([row])?.every((end) => isOnce(row.cells[end])));
+  if (late !== undefined && names === null && header === undefined && table.hasQuotes) {
+    throw sample.error(
+      late.line,
+      `this seems to be the header. If so, use --skip-lines ${late.line - 1}. If it is an edge, use --no-header`,
+    );
+  }
+  const ends =
+    names === null
+      ? endsByValues(edges, values, flags, ask, into, table.separator === ' ')
+      : endsByNames(names, edges, values, flags, ask);
+  return { ...found, ends };
+}
 
 /**
- * Finds the columns with the ends of edges from the first rows of a file. The first row has column names if some are
- * known, or if it has words above numbers.
+ * Returns the index of a column that a flag gives by its name or number.
  *
- * @throws GossipError if the ends are unclear although there are names or a column of row numbers
+ * @throws GossipError `input` if there is no such column
  */
-export function findColumns(
-  file: string,
-  line: number,
-  rows: readonly string[][],
-  separator: Separator,
-): Columns {
-  const [first, ...others] = rows;
-  const known = namedEnds(first, others);
-  if (known !== null) return { ends: known, names: first, areGuessed: false };
-  if (isNames(first, others)) {
-    const possible = [...first.keys()].filter(
+export function columnOf(
+  sample: Sample,
+  { names, edges }: Omit<Columns, 'ends'>,
+  column: string | number,
+  flag: string,
+): number {
+  const width = Math.max(names?.length ?? 0, ...edges.map(({ cells }) => cells.length));
+  const index = isInteger(`${column}`) ? Number(column) - 1 : (names?.indexOf(`${column}`) ?? -1);
+  if (index >= 0 && index < width) return index;
+  throw sample.error(
+    sample.firstLine,
+    `--${flag}: there is no column ${excerpt(`${column}`)}; use numbers from 1 to ${width}${names === null ? '' : `, or the names ${listed(names)}`}`,
+  );
+}
+
+/** Finds the names of columns in the last comment before the table, such as "# FromNodeId ToNodeId". */
+function namesAbove(
+  { comments, split }: Sample,
+  { separator, rows }: Table,
+  columns: readonly (string | number)[] = [],
+): readonly string[] | null {
+  const cells = [...split(comments.at(-1)?.text.replace(/^[#%]+ */, '') ?? '', separator)];
+  // A separator after the # belongs to it, unless the first column has no name.
+  if (cells.length > rows[0].cells.length && cells[0] === '') cells.shift();
+  if (cells.length !== rows[0].cells.length) return null;
+  const isNamed = columns.some((one) => !isInteger(`${one}`) && cells.includes(`${one}`));
+  return isNamed || namedEnds([{ cells }, ...rows]) !== null ? cells : null;
+}
+
+type Values = readonly ReadonlySet<string>[];
+type Flags = (...ends: number[]) => string;
+
+function endsByNames(
+  names: readonly string[],
+  edges: readonly SampleRow[],
+  values: Values,
+  flags: Flags,
+  ask: (words: string) => Error,
+): readonly number[] {
+  const all = [...names.keys()];
+  const named = namedEnds([{ cells: names }, ...edges]);
+  if (named !== null) {
+    // In "ego, alter1, alter2", the pair are not the ends. In "id, node1, node2" they are.
+    const [before, mark, after] = names[named[0]].split(
+      new RegExp(`(${FIRST_OF_TWO.source})`, 'i'),
+    );
+    const chosen = all.filter(
+      (column) => mark === '1' && names[column].replace(/\d+(?=\D*$)/, '') === before + after,
+    );
+    const isChoice = chosen.length > 2 || /friend|alter|nomin|choice|contact/i.test(before);
+    const nodes = values[named[0]].union(values[named[1]]);
+    const person = all.find(
       (column) =>
-        !attribute.test(first[column]) && !others.some((row) => fraction.test(row[column])),
+        column < chosen[0] &&
+        (ATTRIBUTE.test(names[column]) ? isChoice && /^id$/i.test(names[column]) : true) &&
+        (share(nodes, values[column]) >= 0.5 || (isChoice && column === 0)),
     );
-    const ends = first.length === 2 && first[0] !== '' ? [0, 1] : possible;
-    if (ends.length === 2) {
-      return { ends: [ends[0], ends[1]], names: first, areGuessed: false };
-    }
-    throw inputError(
-      `the columns are called ${first
-        .map((name) => `"${name}"`)
-        .join(', ')
-        .slice(
-          0,
-          200,
-        )}: rename the two columns with the ends of each edge to "source" and "target"`,
-      { place: { file, line } },
+    if (person === undefined) return named;
+    throw ask(
+      `the columns are called ${listed(names)}. If each line is a person and those named, use ${flags(person, ...chosen)}. If it is one edge, use ${flags(...named)}`,
     );
   }
-  const areGuessed = mayBeLabels(rows, separator);
-  if (areGuessed && countsRows(rows)) {
-    throw inputError(
-      `the first column seems to number the lines, and there are no column names: add a line such as "id${separator}source${separator}target", or remove the first column`,
-      { place: { file, line } },
-    );
-  }
-  if (areGuessed && isThirdEnd(rows)) {
-    throw inputError(
-      `the third column shares labels with another column, but the first two share none: add a line that names the columns of an edge's ends "source" and "target"`,
-      { place: { file, line } },
-    );
-  }
-  return { ends: [0, 1], names: null, areGuessed: areGuessed || hasThirdLabels(rows) };
-}
-
-/** Checks whether the first row has words above numbers, or the name of an attribute above its values. */
-function isNames(first: readonly string[], others: readonly string[][]): boolean {
-  const above = (column: number, pattern: RegExp) =>
-    others.length > 0 && others.every((row) => pattern.test(row[column]));
-  const words = (cells: readonly string[]) =>
-    cells.every((cell) => cell !== '' && !number.test(cell) && !isData(cell));
-  if (first[0] === '') {
-    // The index column of pandas has no name. Columns without names are called 0, 1, 2 …
-    const named = first.slice(1);
-    return above(0, integer) && (words(named) || named.every((cell, i) => cell === String(i)));
-  }
-  if (!words(first)) return false;
-  // Examples are "date" above dates and "type" above "Undirected".
-  const isAttribute = (name: string, column: number) =>
-    attribute.test(name) && others.length > 0 && others.every((row) => row[column] !== name);
-  return first.length === 2
-    ? above(0, number) && above(1, number)
-    : first.some((name, column) => above(column, number) || isAttribute(name, column));
-}
-
-/**
- * Checks whether the third column may have labels: words, or integers in a table. Python writes weights with a decimal
- * point.
- */
-function mayBeLabels(rows: readonly string[][], separator: Separator): boolean {
-  const third = rows.map((row) => row[2] ?? '');
-  if (third.every((cell) => cell === '' || isData(cell) || /^-?\d+[.,]\d+(e-?\d+)?$/.test(cell)))
-    return false;
-  return separator !== ' ' || third.some((cell) => !number.test(cell));
-}
-
-/**
- * Checks whether the third column is an end, as in "ann knows bob" and "2020-01-01 ann bob". Numbers may be weights.
- */
-function isThirdEnd(rows: readonly string[][]): boolean {
-  const [first, second, third] = [0, 1, 2].map((column) => new Set(rows.map((row) => row[column])));
-  return (
-    [...third].some((cell) => !number.test(cell)) &&
-    first.isDisjointFrom(second) &&
-    !(third.isDisjointFrom(first) && third.isDisjointFrom(second))
+  if (names.length === 2 && names[0] !== '') return all;
+  const possible = all.filter(
+    (column) => !ATTRIBUTE.test(names[column]) && !values[column].values().some(isFraction),
+  );
+  // SocioPatterns calls its columns t, i and j.
+  if (possible.length === 3 && names[0] === 't' && possible[0] === 0) possible.shift();
+  if (possible.length === 2) return possible;
+  const [a, b] = likeliestPair(possible.length > 2 ? possible : all, values);
+  throw ask(
+    `the columns are called ${listed(names)}, which does not tell the ends of edges. If they are ${listed([names[a], names[b]], ' and ')}, use ${flags(a, b)}`,
   );
 }
 
-/**
- * Checks whether the third column has numbers that are also ends of edges. They may be weights, or the first column may
- * be a time.
- */
-function hasThirdLabels(rows: readonly string[][]): boolean {
-  const third = new Set(rows.map((row) => row[2] ?? ''));
-  const ends = new Set(rows.flatMap((row) => row.slice(0, 2)));
-  return third.size > 1 && [...third].some((cell) => number.test(cell) && ends.has(cell));
-}
+function endsByValues(
+  edges: readonly SampleRow[],
+  values: Values,
+  flags: Flags,
+  ask: (words: string) => Error,
+  { warn }: Collector,
+  byBlanks: boolean,
+): readonly number[] {
+  const [a, b, c] = values;
+  if (c === undefined) return [0, 1];
+  if (byBlanks && b.values().every((cell) => ARROW.test(cell))) return [0, 2];
+  // Python writes weights with a decimal point.
+  if (c.values().every((cell) => /^(-?\d+[.,]\d+(e-?\d+)?|\{.*\}|)$/.test(cell))) return [0, 1];
+  const column = (index: number) => edges.map(({ cells }) => cells[index]);
+  const [firsts, seconds] = [column(0), column(1)];
+  const isText = !c.values().every((cell) => cell === '' || isNumber(cell));
+  const isApart = (one: ReadonlySet<string>, ...rest: Values) =>
+    rest.every((other) => share(one, other) <= 0.2);
+  // Weights would sometimes equal a node of their line by chance, but nodes hardly ever do.
+  const differs = (other: number, one = 2) =>
+    edges.filter(({ cells }) => cells[other] === cells[one]).length <= edges.length / 200;
+  const isLike = (other: number) =>
+    isText
+      ? a.isDisjointFrom(b) && !c.isDisjointFrom(values[other])
+      : share(c.union(values[other]), c.intersection(values[other])) >= 0.2 && differs(other);
+  const either = (why: string, ...ends: number[]) =>
+    `${why}. If so, use ${flags(...ends)}. If the first two columns are the ends of edges, use ${flags(0, 1)}`;
 
-/**
- * Checks whether the first column numbers the rows: 0, 1, 2 … as in pandas, or 1, 2, 3 … before words. A weighted path
- * or ring, 0–1–2, looks the same except for its second column.
- */
-function countsRows(rows: readonly string[][]): boolean {
-  const start = rows.some((row) => !number.test(row[2])) ? Number(rows[0][0]) : 0;
-  const steps = rows.filter(([, cell], index) => cell === String(start + index + 1));
-  return (
-    rows.length > 1 &&
-    (start === 0 || start === 1) &&
-    rows.every(([cell], index) => cell === String(start + index)) &&
-    steps.length <= rows.length / 2
-  );
-}
-
-/** Column names for the two ends of an edge. The first pair that occurs is used. */
-const knownEnds: readonly (readonly [RegExp, RegExp])[] = [
-  [/^(source|src|from|tail)$/i, /^(target|dst|dest|to|head)$/i],
-  [/^(source|src|from)[ _-]?(node)?[ _-]?(id)?$/i, /^(target|dst|to)[ _-]?(node)?[ _-]?(id)?$/i],
-  [/^(source|from)_\w+$/i, /^(target|to)_\w+$/i],
-  [/^(:?start_id\b|_start$)/i, /^(:?end_id\b|_end$)/i],
-  [/^(origin|sender)$/i, /^(dest|destination|receiver|recipient)$/i],
-];
-
-/** Matches the first of two names that are otherwise equal, such as "protein1" and "Gene A". */
-const firstOfTwo = /(?<=[a-z][ _-]?)1(?=\D*$)|(?<=[a-z][ _-]|node|id)a$/i;
-const second = new Map([
-  ['1', '2'],
-  ['a', 'b'],
-  ['A', 'B'],
-]);
-
-/** A number that cannot be a node; 1.0 can be one. */
-const fraction = /^-?\d*[.,]\d*[1-9]\d*$/;
-
-/**
- * Finds the columns of an edge's ends by their names, in the file's order, or returns null.
- *
- * @param others the rows below the names
- */
-export function namedEnds(
-  names: readonly string[],
-  others: readonly (readonly string[])[],
-): [number, number] | null {
-  for (const [source, target] of knownEnds) {
-    const a = names.findIndex((name) => source.test(name));
-    const b = names.findIndex((name) => target.test(name));
-    if (a >= 0 && b >= 0) return a < b ? [a, b] : [b, a];
+  // A weighted path, 0–1–2, looks like numbered lines except for its second column.
+  const start = isText && firsts[0] === '1' ? 1 : 0;
+  const steps = seconds.filter((cell, index) => cell === String(start + index + 1)).length;
+  const isIndex =
+    (isText || !byBlanks) && firsts.every((cell, index) => cell === String(start + index));
+  if (isIndex && edges.length > 1 && steps <= edges.length / 2)
+    throw ask(either('the first column seems to number the lines', 1, 2));
+  if (a.size > 1 && isLike(1) && isApart(a, b, c)) {
+    if (areTimes(firsts)) return [1, 2];
+    if (isText || edges.length > 4)
+      throw ask(either('columns 2 and 3 seem to be the ends of edges', 1, 2));
   }
-  return others.length === 0 ? null : pairedEnds(names, others);
+  if (isLike(0) && isApart(b, a, c) && (isText || !b.values().some(isNumber)))
+    throw ask(either('columns 1 and 3 seem to be the ends of edges', 0, 2));
+  const [x, y] = likeliestPair([...values.keys()], values);
+  if (
+    y > 2 &&
+    a.isDisjointFrom(b) &&
+    values[x].size > 10 &&
+    share(values[x], values[y]) >= 0.5 &&
+    differs(x, y)
+  )
+    throw ask(either(`columns ${x + 1} and ${y + 1} seem to be the ends of edges`, x, y));
+  const nodes = a.union(b);
+  if (
+    share(c, nodes) >= 0.5 &&
+    c.size > 1 &&
+    (isText ||
+      (2 * c.size >= nodes.size && !c.values().some(isFraction) && differs(0) && differs(1)))
+  ) {
+    const all = [...values.keys()].filter(
+      (index) => index < 3 || share(values[index], nodes) >= 0.5,
+    );
+    const words = `column 3 has nodes too. If each line is a node and those it names, use ${flags(...all)}. If the first column is a time, use ${flags(1, 2)}`;
+    if (isText)
+      throw ask(`${words}. If the first two columns are the ends of edges, use ${flags(0, 1)}`);
+    warn(
+      `columns 1 and 2 were read as the ends of edges, but ${words.replace('has', 'may have')}.`,
+    );
+  } else if (isText || isIndex) {
+    warn(
+      `it has no header, so columns 1 and 2 were read as the ends of edges. If others are, name them with --columns.`,
+    );
+  }
+  return [0, 1];
 }
 
-/** Finds names such as "protein1" and "protein2". If there are several pairs, it takes the one with ids. */
-function pairedEnds(
-  names: readonly string[],
-  others: readonly (readonly string[])[],
-): [number, number] | null {
-  const pairs = names.flatMap((name, a): [number, number][] => {
-    if (!firstOfTwo.test(name)) return [];
-    const b = names.indexOf(name.replace(firstOfTwo, (mark) => second.get(mark)!));
-    // Nodes may have names such as "node1", "node2", "node3".
-    const isNode = (cell: string) => formOf(cell) === formOf(name) || fraction.test(cell);
-    if (b < 0 || others.some((row) => isNode(row[a]) || isNode(row[b]))) return [];
-    return [a < b ? [a, b] : [b, a]];
-  });
-  const ids = pairs.filter(([a]) => /node|id/i.test(names[a]));
-  const [found, ...more] = ids.length > 0 ? ids : pairs;
-  return found === undefined || more.length > 0 ? null : found;
+/** Matches what stands between the ends in "a -> b" and "a -- b". */
+const ARROW = /^(<?[-=]+>?|→|↔|–|—|:)$/;
+
+/** Checks for ascending Unix times, or for multiples of one step, such as the 20 seconds of SocioPatterns. */
+function areTimes(cells: readonly string[]): boolean {
+  const times = cells.map(Number);
+  if (!cells.every(isInteger) || times.some((time, index) => time < times[index - 1])) return false;
+  const divisor = (a: number, b: number): number => (b > 0 ? divisor(b, a % b) : a);
+  const step = times.reduce((found, time) => divisor(time - times[0], found), 0);
+  return (times[0] >= 1e9 && times[0] < 2e9) || (step >= 10 && new Set(times).size > 2);
 }
 
-/** Removes the counting part of a name. */
-function formOf(name: string): string {
-  return name.replace(/\d+(?=\D*$)|(?<=[ _-]|node|id)[a-z]$/i, '#');
+/** Returns the share of some values that are among others. */
+function share(some: ReadonlySet<string>, others: ReadonlySet<string>): number {
+  return some.intersection(others).size / some.size;
+}
+
+/** Returns the two of the first 20 columns that have most values in common. */
+function likeliestPair(columns: readonly number[], values: Values): number[] {
+  const first = columns.slice(0, 20);
+  const common = ([a, b]: number[]) => values[a].intersection(values[b]).size;
+  return first
+    .flatMap((a, index) => first.slice(index + 1).map((b) => [a, b]))
+    .reduce((best, pair) => (common(pair) > common(best) ? pair : best));
+}
+
+function listed(names: readonly string[], between = ', '): string {
+  const shown = names.slice(0, 12).map((name) => JSON.stringify(excerpt(name)));
+  return shown.join(between) + (names.length > 12 ? ' …' : '');
 }

@@ -1,9 +1,9 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { messageOf, withFile } from '../temporary-file.fixture.ts';
-import { readEdgeList } from './edge-list.ts';
+import { read as readFile } from '../content.fixture.ts';
+import { messageOf } from '../temporary-file.fixture.ts';
 
-const read = (content: string, name = 'g.csv') => withFile(name, content, readEdgeList);
+const read = (content: string, name = 'g.csv') => readFile(content, name);
 const refused = (content: string, name?: string) => messageOf(read(content, name));
 
 test('counts comments among and after edges', async () => {
@@ -22,7 +22,7 @@ test('counts comments among and after edges', async () => {
 test('rejects texts that may be a comment or a label', async () => {
   assert.match(
     await refused('#metoo,ann\nann,bob\n#mee,bob\n'),
-    /g\.csv, line 1: "#metoo,ann" may be a comment or a label: .* put labels in quotes/,
+    /g\.csv, line 1: "#metoo,ann" may be a comment or a label\. If it is a label, use --no-comments/,
   );
   assert.match(await refused('ann,bob\n#mee,bob\n'), /line 2: "#mee,bob" may be/);
   assert.match(await refused('ann,bob #met\nbob,cid\n'), /line 1: "#met" may be/);

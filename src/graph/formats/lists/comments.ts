@@ -1,90 +1,87 @@
 import { excerpt, inputError } from '../../../base/errors/index.ts';
-import type { Separator } from './cells.ts';
+import type { Collector } from '../collector.ts';
+import { isQuoted, type Row, SURE_COMMENT, textAt } from './rows.ts';
 
-/** Distinguishes comments from labels that begin with # or %, and counts the comments. */
-export interface Comments {
-  /**
-   * Returns the cells of a line without its comment, or null if the whole line is a comment.
-   *
-   * @throws GossipError if the text may be either
-   */
-  strip(cells: readonly string[], line: number): readonly string[] | null;
-  /** Returns a warning if comments were skipped. */
-  warnings(): string[];
-}
-
-/** What is known about a file's edges. */
-export interface EdgeForm {
-  readonly separator: Separator;
-  /** Number of cells of an edge; -1 if lines differ. */
+/** What is known about the rows of a file. */
+interface RowForm {
+  readonly separator: string;
+  /** Number of cells of a row; -1 if rows differ. */
   readonly width: number;
-  readonly ends: readonly [number, number];
-  /** Whether the labels of the first edges are integers. */
-  readonly integers: boolean;
+  /** The columns with nodes, if rows have such columns. */
+  readonly ends: readonly number[];
+  /** Whether the first labels are all integers, so that "#3" is none. */
+  readonly areIntegers: boolean;
 }
 
-const begins = /^[#%]/;
-/** Texts such as "# 2019" and "#" are usually comments and hardly ever labels. */
-const spaced = /^[#%](?:[\s#%]|$)/;
-const inside = /\s[#%]/;
-const insideSpaced = /(^|\s)[#%](\s|$)/;
+/** Removes comments from rows. */
+interface Comments {
+  /**
+   * Removes the comment of a row, which may leave no cell.
+   *
+   * @throws GossipError `input` if the text may be a comment or a label
+   */
+  strip(row: Row): void;
+  /** Warns if comments were removed. */
+  finish(): void;
+}
+
+const MARK = /(?<=^|\s)[#%]/;
 
 /**
- * Creates a Comments. A line that begins with # or %, and text after a # behind an edge, are comments. If labels are
- * texts, "#ann,bob" looks like an edge. It is read as one if both ends begin with # or %; otherwise it is refused.
+ * Creates a Comments. A line that begins with # or %, and text after such a mark behind an edge, are comments. But if
+ * labels are texts, "#ann,bob" looks like an edge. It is one if both ends begin with a mark, and is refused otherwise.
  */
-export function createComments(file: string, form: EdgeForm): Comments {
-  const { separator, width, ends, integers } = form;
+export function createComments(
+  { file, reading, warn }: Pick<Collector, 'file' | 'reading' | 'warn'>,
+  { separator, width, ends, areIntegers }: RowForm,
+): Comments {
+  const byBlanks = separator === ' ';
+  const lastEnd = Math.max(0, ...ends);
   let count = 0;
   let first = '';
 
-  const pass = (text: string, line: number): void => {
-    if (count++ === 0) first = `line ${line}: ${JSON.stringify(excerpt(text))}`;
-  };
-  const unclear = (text: string, line: number): Error =>
-    inputError(
-      `${JSON.stringify(excerpt(text))} may be a comment or a label: begin comments with "# ", and put labels in quotes`,
-      { place: { file, line } },
-    );
+  /** Returns undefined if a mark at this position of a cell may begin a comment or be part of a label. */
+  function isComment(row: Row, cell: number, at: number): boolean | undefined {
+    const isSure = SURE_COMMENT.test(textAt(row, cell).slice(at));
+    const isFirst = cell === 0 && at === 0;
+    if (isFirst && isSure) return true;
+    if (reading.comments !== undefined) return reading.comments;
+    const marked = ends.filter((end) => MARK.test(textAt(row, end)));
+    if (!isSure && !areIntegers && row.count === width && marked.length === ends.length)
+      return false;
+    if (isFirst) return areIntegers || row.count !== width || undefined;
+    if (byBlanks) return isSure || areIntegers || cell > lastEnd || undefined;
+    // With other separators, a comment begins in the last cell. "Item # 3,Item # 4" and "ann,#bob" have none.
+    if (width > 0 && (cell !== width - 1 || marked.some((end) => end !== cell))) return false;
+    return isSure || (at > 0 && (areIntegers || (cell <= lastEnd && width > 0 && undefined)));
+  }
 
   return {
-    strip(cells, line) {
-      const [a, b] = ends.map((end) => cells[end] ?? '');
-      if (begins.test(cells[0])) {
-        const isEdge = cells.length === width && !integers && !spaced.test(cells[0]);
-        if (isEdge && begins.test(a) && begins.test(b)) return cells;
-        if (isEdge) throw unclear(cells.join(separator), line);
-        pass(cells.join(separator), line);
-        return null;
+    strip(row) {
+      for (let cell = 0; cell < row.count && row.mayHaveComment; cell++) {
+        const at = isQuoted(row, cell) ? -1 : textAt(row, cell).search(MARK);
+        const answer = at >= 0 && isComment(row, cell, at);
+        if (answer === false) continue;
+        const start = row.cells[3 * cell];
+        const text = JSON.stringify(
+          excerpt(row.text.slice(start + at, row.cells[3 * row.count - 2])),
+        );
+        if (answer === undefined) {
+          throw inputError(
+            `${text} may be a comment or a label. If it is a label, use --no-comments. If it is a comment, use --comments`,
+            { place: { file, line: row.line } },
+          );
+        }
+        if (count++ === 0) first = `line ${row.line}: ${text}`;
+        row.cells[3 * cell + 1] = start + textAt(row, cell).slice(0, at).trimEnd().length;
+        row.count = at === 0 && (byBlanks || cell === 0) ? cell : cell + 1;
       }
-      if (separator === ' ') {
-        const at = cells.findIndex((cell) => begins.test(cell));
-        if (at < 0) return cells;
-        const text = cells.slice(at).join(' ');
-        if (at <= ends[1] && !integers && !spaced.test(text)) throw unclear(text, line);
-        pass(text, line);
-        return cells.slice(0, at);
-      }
-      // The comment begins in the last cell of the edge and may contain separators.
-      const end = width < 0 ? cells.findIndex((cell) => insideSpaced.test(cell)) : width - 1;
-      const last = cells[end];
-      const at = last === undefined ? -1 : begins.test(last) ? 0 : last.search(inside);
-      if (at < 0) return cells;
-      const text = [last.slice(at).trimStart(), ...cells.slice(end + 1)].join(separator);
-      // Keeps labels such as "Item # 3,Item # 4", and "#ann" in the last column.
-      const other = last === a ? b : a;
-      if (inside.test(other) || (at === 0 && !spaced.test(text))) return cells;
-      if (!spaced.test(text) && !integers) {
-        if (end > ends[1]) return cells;
-        throw unclear(text, line);
-      }
-      pass(text, line);
-      return [...cells.slice(0, end), last.slice(0, at).trimEnd()];
     },
-    warnings() {
-      if (count === 0) return [];
-      const comments = count === 1 ? '1 comment' : `${count} comments`;
-      return [`${file}: skipped ${comments} among the edges (${first}).`];
+    finish() {
+      if (count === 0 || reading.comments !== undefined) return;
+      warn(
+        `skipped ${count === 1 ? '1 comment' : `${count} comments`} among the edges (${first}).`,
+      );
     },
   };
 }

@@ -4,11 +4,9 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { adjacencyText } from '../../adjacency-text.ts';
 import { graphFromEdges } from '../../csr.ts';
-import { messageOf, withFile } from '../temporary-file.fixture.ts';
-import { readEdgeList } from './edge-list.ts';
+import { edgesOf, read } from '../content.fixture.ts';
+import { messageOf } from '../temporary-file.fixture.ts';
 
-const read = (content: string | Uint8Array, name = 'g.txt') =>
-  withFile(name, content, readEdgeList);
 const refused = (content: string | Uint8Array, name = 'g.txt') => messageOf(read(content, name));
 const text = async (content: string | Uint8Array, name = 'g.txt') =>
   adjacencyText((await read(content, name)).graph);
@@ -17,8 +15,7 @@ test('reads files with comments, blank lines, CRLF and a byte order mark', async
   const content = '\ufeff# a comment {}\n%\n\n0 1\r\n\n1 2\n2   3 \n  3 2';
   const source = await read(content);
   assert.is(adjacencyText(source.graph), '0 1,1 2,2 3,3');
-  assert.equal(source.warnings.length, 1);
-  assert.match(source.warnings[0], /0 self-loops and 1 duplicate edge/);
+  assert.equal(source.warnings, []);
   assert.equal([source.name, source.adjacencyText, source.valueList], ['g', null, null]);
 });
 
@@ -55,15 +52,79 @@ test('reads mixed line ends and UTF-16', async () => {
   assert.equal((await read(Buffer.from(utf16).swap16())).graph.labels, ['Zoë', 'Al']);
 });
 
-test('warns about weights and about removed edges', async () => {
-  const source = await read("0 1 {'weight': 3}\n1 2 {'weight': 3, 'since': 1}\n1 1 {}\n1 0 {}\n");
-  assert.is(source.warnings.length, 2);
-  assert.match(source.warnings[0], /edge weight \(2\), edge since \(1\)/);
-  assert.match(source.warnings[1], /1 self-loop and 1 duplicate edge/);
+test('reads Windows-1252 with a warning', async () => {
+  const { graph, warnings } = await read(Buffer.from('J\xf6rg,\x80uro\n', 'latin1'));
+  assert.equal(graph.labels, ['Jörg', '€uro']);
+  assert.match(warnings[0], /was read as Windows-1252\. If "Jörg" is spelled wrong/);
+});
+
+test('says what was dropped and merged', async () => {
+  const { read: said, warnings } = await read("0 1 {'weight': 3}\n1 2 {}\n1 1 {}\n0 1 {}\n");
+  assert.equal(said.details, ['dropped 1 self-loop', 'merged 1 repeated edge', 'weighted']);
+  assert.equal(warnings, []);
+});
+
+test('reads arcs as edges and says so, or keeps only mutual ones', async () => {
+  const arcs = ['1 2', '2 1', '2 3', '2 3', '4 3'];
+  const files = [
+    `# Directed graph (each unordered pair of nodes is saved once): g.txt\n${arcs.join('\n')}`,
+    `% asym unweighted\n${arcs.join('\n')}`,
+    `Source Target Type\n${arcs.join(' Directed\n')} Directed`,
+    arcs.join('\n').replaceAll(' ', ' -> '),
+  ];
+  for (const content of files) {
+    const source = await read(content);
+    assert.is(edgesOf(source), '1–2 2–3 3–4');
+    assert.match(
+      source.warnings[0],
+      /is directed\. .* 2 of 4 arcs had no reverse; --direction mutual/,
+    );
+    assert.equal((await read(content, 'g', { direction: 'any' })).warnings, []);
+  }
+  for (const content of [...files, arcs.join('\n')]) {
+    const source = await read(content, 'g', { direction: 'mutual' });
+    assert.equal([edgesOf(source), source.graph.nodeCount, source.warnings], ['1–2', 4, []]);
+    assert.is(source.read.details.at(-1), 'dropped 2 arcs without a reverse');
+  }
   assert.match(
-    (await read('0 1 2.5 7\n1 2 0.5 7\n')).warnings[0],
-    /column 3 \(2\), column 4 \(2\)/,
+    (await read(arcs.join('\n'))).read.details.join(),
+    /if lines are arcs, 2 have no reverse/,
   );
+  const mixed = 'Source,Target,Type\n1,2,Undirected\n2,3,Directed\n';
+  assert.is(edgesOf(await read(mixed, 'g', { direction: 'mutual' })), '1–2');
+});
+
+test('skips the numbers of nodes and edges, titles and the separator line of Excel', async () => {
+  const files = [
+    '4 3\n1 2 0.5\n2 3 1\n3 4 2\n',
+    '4 4 3\n1 2\n2 3\n3 4\n',
+    '4\n3\n1 2\n2 3\n3 4\n',
+    '4\n1 2\n2 3\n3 4\n',
+    'My little network\n\n1 2\n2 3\n3 4\n',
+    'Survey of 2019\nsource,target\n1,2\n2,3\n3,4\n',
+    'Survey;;\nExported:;today;\n;;\nfrom;to;weight\n1;2;1\n2;3;1\n3;4;1\n',
+    'sep=;\n1;2\n2;3\n3;4\n',
+  ];
+  for (const content of files) {
+    const source = await read(content);
+    assert.equal([edgesOf(source), source.warnings], ['1–2 2–3 3–4', []], content);
+  }
+  assert.is(
+    (await read(files[5])).read.format,
+    'edge list, columns "source" and "target", from line 2',
+  );
+});
+
+test('keeps the two kinds of nodes of a bipartite KONECT file apart', async () => {
+  const source = await read('% bip unweighted\n% 3 2 2\n1 1\n1 2\n2 1\n', 'out.crime_1.2');
+  assert.equal([source.name, edgesOf(source)], ['crime-1.2', 'a1–b1 a1–b2 b1–a2']);
+});
+
+test('takes NA for a missing value among numbers and among labels in quotes', async () => {
+  for (const content of ['"from","to"\n1,2\n2,NA\nNA,3\n', '1,2\n3,NA\n4,\\N\n']) {
+    assert.is(edgesOf(await read(content)), '1–2');
+  }
+  assert.is(edgesOf(await read('"from","to"\n"ZA","NA"\n"ZA",NA\n')), 'ZA–NA');
 });
 
 test("reads networkx's data as one cell", async () => {
@@ -74,60 +135,40 @@ test("reads networkx's data as one cell", async () => {
     content.push(['c', 'd'].join(separator));
     assert.match(
       await refused(content.join('\n')),
-      /line 3: this line has 2 cells, but the first edge has 3/,
+      /line 3: this line has 2 cells, but the first has 3/,
     );
   }
 });
 
 test('rejects a line that differs from the first with its number', async () => {
-  assert.match(await refused('0 1\n# c\n\n7\n'), /g\.txt, line 4: this line has only one label/);
-  assert.match(await refused('0 1\n2;3\n'), /line 2: this line has only one label/);
-  assert.match(
-    await refused('0 1\n2 3 4\n'),
-    /line 2: this line has 3 cells, but the first edge has 2/,
-  );
+  assert.match(await refused('0 1\n# c\n\n7\n'), /g\.txt, line 4: this line has only one cell/);
+  assert.match(await refused('0 1\n2;3\n'), /line 2: this line has only one cell/);
+  assert.match(await refused('0 1\n2 3 4\n'), /line 2: this line has 3 cells, but the first has 2/);
   assert.match(await refused('ann bob 3\nNew York\tBoston\n'), /line 2: this line has a tab/);
-  assert.match(
-    await refused('Al,Bo\nCy Di\tEd\n', 'g.csv'),
-    /line 2: this line has only one label/,
-  );
-  assert.match(await refused('7\n'), /line 1: this line has only one label; .* "4 17"/);
+  assert.match(await refused('Al,Bo\nCy Di\tEd\n', 'g.csv'), /line 2: this line has only one cell/);
+  assert.match(await refused('7\n'), /line 1: this line has only one cell, .* "4 17"/);
   const far = `${'0 1\n'.repeat(100_000)}2 3 4\n`;
   assert.match(await refused(far), /line 100001: this line has 3 cells/);
-});
-
-test('warns about a first line that may not be an edge', async () => {
-  const warned = async (content: string) => (await read(content, 'g.csv')).warnings.join();
-  assert.match(
-    await warned('u,v\nann,bob\nbob,cid\n'),
-    /line 1 joins "u" and "v", which occur in no other/,
-  );
-  assert.match(await warned('3,3\n0,1\n0,2\n1,2\n'), /line 1 \("3", "3"\) was read as an edge/);
-  assert.is(await warned('ann,bob\nbob,cid\ncid,dan\n'), '');
 });
 
 test('rejects a file without edges', async () => {
   for (const content of ['', '\n\n', '# nothing\n', 'source,target\n']) {
     assert.match(await refused(content), /g\.txt: the graph is empty/);
   }
-  assert.match(await refused('# nothing\n'.repeat(10_000)), /the first 64 KiB are only comments/);
+  assert.match(await refused('# nothing\n'.repeat(100_000)), /the first 256 KiB are only comments/);
 });
 
 test('rejects invalid encodings and huge labels', async () => {
-  assert.match(
-    await refused(Uint8Array.of(97, 32, 0xff, 10)),
-    /line 1: this line is not UTF-8 text/,
-  );
+  const mixed = [Buffer.from('Zoë Al\n'), Buffer.from('Zoë Bo\n', 'latin1')];
+  assert.match(await refused(Buffer.concat(mixed)), /some of its text is UTF-8 and some is not/);
   assert.match(await refused('0 1\na\u0001 b\n'), /line 2: the label "a\\u0001" has control/);
   assert.match(await refused(`0 ${'9'.repeat(2000)}`), /line 1: a label has 2000 characters/);
 });
 
-test('reads .gz files and rejects damaged ones', async () => {
+test('reads gzip files by their content, and rejects damaged ones', async () => {
   assert.is(await text(gzipSync('0 1\n1 2\n'), 'g.txt.gz'), '0 1,1 2,2');
-  assert.match(
-    await refused('0 1\n', 'g.txt.gz'),
-    /g\.txt\.gz: the gzip file is damaged or incomplete/,
-  );
+  assert.is(await text(gzipSync('0 1\n1 2\n'), 'g.txt'), '0 1,1 2,2');
+  assert.is(await text('0 1\n1 2\n', 'g.txt.gz'), '0 1,1 2,2');
   const half = gzipSync('0 1\n1 2\n'.repeat(100)).subarray(0, 30);
   assert.match(await refused(half, 'g.txt.gz'), /the gzip file is damaged or incomplete/);
 });

@@ -1,187 +1,214 @@
-import { type GossipError, inputError } from '../../../base/errors/index.ts';
-import { createGraphBuilder, type Label } from '../../builder.ts';
-import type { GraphSource } from '../../source.ts';
-import { countUnused, fileSource, type Unused } from '../file-source.ts';
-import { checkLabel, decode, readLabel } from '../label.ts';
-import { afterLines, forEachLineOf, lineBlocks, type OnLine } from '../lines.ts';
-import { emptyError, openText } from '../read-text.ts';
-import { cellsOf, createCellBounds, dataStart, isEmpty, splitCells } from './cells.ts';
+import { excerpt } from '../../../base/errors/index.ts';
+import type { Label } from '../../builder.ts';
+import type { About, Collector } from '../collector.ts';
+import { readingFlags } from '../reading.ts';
+import { type Columns, columnOf, findColumns } from './columns.ts';
 import { createComments } from './comments.ts';
-import { findDoubts } from './doubts.ts';
-import { type EdgeListLayout, findLayout } from './layout.ts';
-import { refuseOtherFormat } from './other-formats.ts';
-import { readQuotedRows } from './quoted-rows.ts';
-import { nameOf, refuseTab } from './separator.ts';
+import { findCounts, reviewEdges } from './doubts.ts';
+import { isInteger, isNumber, MISSING } from './names.ts';
+import {
+  EDGE_DATA,
+  filledCount,
+  isEmpty,
+  isQuoted,
+  labelAt,
+  numberAt,
+  type Row,
+  textAt,
+} from './rows.ts';
+import type { Sample } from './sample.ts';
+import { separatorName, type Table } from './table.ts';
 
-const tab = 9;
-const quote = 34;
-const hash = 35;
-const percent = 37;
-const brace = 123;
+/** Matches a name in networkx's data, and its value if that is a number. */
+const DATA_ENTRY = /['"]([^'"]*)['"]\s*:\s*(?:np\.\w+\()?(-?[\d.]+(?:e[-+]?\d+)?)?/g;
 
 /**
- * Reads an edge list. Each line is an edge. Its ends are separated by blanks, tabs, commas or semicolons, the same in
- * all lines. They are the columns named source and target, otherwise the first two. Cells may be in quotes (RFC 4180).
- * Other columns, and networkx's {'weight': 3}, are counted but not used.
+ * Reads an edge list: a table with an edge in each row. Its other numbers, and those in networkx's {'weight': 3}, are
+ * attributes of the edge.
  *
- * @throws GossipError with file and line
+ * @param isBipartite whether the two ends are different kinds of nodes. Their labels then begin with "a" and "b"
  */
 export async function readEdgeList(
-  file: string,
-  chunks: AsyncGenerator<Uint8Array>,
-): Promise<GraphSource> {
-  try {
-    const text = await openText(file, chunks);
-    refuseOtherFormat(file, text.start);
-    const layout = findLayout(file, text.start);
-    if (layout === null) throw emptyError(file, text);
-    const rows = createEdgeRows(file, layout);
-    const notices = await readRows(file, text.chunks, layout, rows);
-    return rows.finish(notices);
-  } finally {
-    await chunks.return(undefined);
-  }
-}
-
-/** Reads lines byte by byte until a cell is in quotes, then reads the rest as CSV. */
-async function readRows(
-  file: string,
-  chunks: AsyncIterable<Uint8Array>,
-  layout: EdgeListLayout,
-  rows: EdgeRows,
-): Promise<string[]> {
-  const onPlain = plainReader(file, layout, rows);
-  const onSpecial: OnLine = (bytes, start, end, line) => {
-    const text = decode(bytes, start, end, file, line);
-    if (layout.separator === ' ') refuseTab(file, line, text);
-    rows.addCells(cellsOf(text, layout.separator), line);
-  };
-  const special = [hash, percent];
-  if (layout.separator === ' ') special.push(tab);
-  if (!layout.hasData) special.push(brace);
-
-  let line = 1;
-  const blocks = lineBlocks(file, chunks);
-  for await (const whole of blocks) {
-    // The first block contains all lines that determined the layout.
-    const block = line === 1 ? afterLines(whole, layout.firstLine - 1) : whole;
-    if (line === 1) line = layout.firstLine;
-    if (!layout.hasData && block.includes(quote)) {
-      const cell = await readQuotedRows(file, block, blocks, line, layout.separator, rows.addCells);
-      if (cell === null) return [];
-      return [`${file}: removed the quotes around labels, such as "${cell}".`];
-    }
-    const isSpecial = special.some((byte) => block.includes(byte));
-    line = forEachLineOf(block, line, isSpecial ? onSpecial : onPlain);
-  }
-  return [];
-}
-
-/** Reads lines without quotes and comments. `addCells` would give the same result, but more slowly. */
-function plainReader(file: string, layout: EdgeListLayout, rows: EdgeRows): OnLine {
-  const { separator, hasData } = layout;
-  // The separator before the data gives an empty cell; blanks do not.
-  const width = hasData && separator === ' ' ? layout.width - 1 : layout.width;
-  const [first, second] = layout.ends.map((end) => 2 * end);
-  const cells = createCellBounds();
-  const code = separator.charCodeAt(0);
-  return (bytes, start, end, line) => {
-    const data = hasData ? dataStart(bytes, start, end, code) : end;
-    splitCells(cells, bytes, start, data, code);
-    const { bounds, count } = cells;
-    if (count === 0 || isEmpty(cells)) return;
-    if (count !== width || (hasData && data === end)) throw rows.unevenError(count, line);
-    if (bounds[first] === bounds[first + 1]) throw rows.missingError(false, line);
-    if (bounds[second] === bounds[second + 1]) throw rows.missingError(true, line);
-    rows.add(
-      readLabel(bytes, bounds[first], bounds[first + 1], file, line),
-      readLabel(bytes, bounds[second], bounds[second + 1], file, line),
-    );
-    if (end - data > 2) rows.countData(decode(bytes, data, end, file, line));
-  };
-}
-
-/** Collects the edges of a file row by row. */
-interface EdgeRows {
-  /** Adds the edge of a row that has the right number of cells. */
-  add(a: Label, b: Label): void;
-  /**
-   * Adds the edge of a row, unless it is a comment.
-   *
-   * @param isPlain whether the row is known to have no comment
-   */
-  addCells(cells: readonly string[], line: number, isPlain?: boolean): void;
-  /** Counts the attributes in networkx's data of an edge. */
-  countData(data: string): void;
-  /** Creates the error for a row of `count` cells if the first edge has another number. */
-  unevenError(count: number, line: number): GossipError;
-  /** Creates the error for a row in which one end is empty. */
-  missingError(isSecond: boolean, line: number): GossipError;
-  /** Builds the graph. Its warnings include `notices`. */
-  finish(notices: readonly string[]): GraphSource;
-}
-
-/** Creates a collector for the edges of a file with the given layout. */
-function createEdgeRows(file: string, layout: EdgeListLayout): EdgeRows {
-  const { separator, width, ends, names } = layout;
-  const builder = createGraphBuilder();
-  const unused: Unused = new Map();
-  const comments = createComments(file, layout);
+  sample: Sample,
+  table: Table,
+  into: Collector,
+  isBipartite: boolean,
+): Promise<About> {
+  const { reading, warn } = into;
+  const { separator, hasQuotes } = table;
+  const columns = findColumns(sample, table, into);
+  const { names, hasHeader, ends, edges, width } = columns;
+  const isFree = reading.columns !== undefined;
+  const flags = readingFlags({ columns: ends.map((end) => end + 1) });
+  const missing = new Set(
+    reading.missing?.filter((text) => text !== 'none') ?? missingTexts(table, columns),
+  );
+  const areIntegers = edges.every(({ cells }) =>
+    ends.every((end) => /^\d+(\s+[#%].*)?$/.test(cells[end]) || missing.has(cells[end])),
+  );
+  const comments = createComments(into, { separator, width, ends, areIntegers });
+  const { addNumbers, weight } = findNumbers(sample, columns, into);
+  const { isDirected, isArc } = findDirection(sample, columns);
+  const counts = findCounts(sample, table, columns, into);
+  const lacking = { count: 0, line: 0 };
   let count = 0;
+  let largest = 0;
 
-  const rows: EdgeRows = {
-    add(a, b) {
-      count++;
-      builder.addEdge(a, b);
-    },
-    addCells(all, line, isPlain = false) {
-      // Excel writes lines with only separators at the end of a table.
-      if (all.every((cell) => cell === '')) return;
-      const cells = isPlain ? all : comments.strip(all, line);
-      if (cells === null) return;
-      if (cells.length !== width) throw rows.unevenError(cells.length, line);
-      const [a, b] = ends.map((end) => cells[end]);
-      if (a === '' || b === '') throw rows.missingError(a !== '', line);
-      const place = { file, line };
-      rows.add(checkLabel(a, place), checkLabel(b, place));
-      if (layout.hasData) rows.countData(cells[width - 1]);
-    },
-    countData(data) {
-      for (const [, name] of data.matchAll(/['"]([^'"]*)['"]\s*:/g)) {
-        countUnused(unused, `edge ${name}`);
-      }
-    },
-    unevenError(cells, line) {
-      const found = cells === 1 ? 'this line has only one label' : `this line has ${cells} cells`;
-      return inputError(
-        `${found}, but the first edge has ${width}, separated by ${nameOf(separator)}. If each line is a node and its neighbors, rename the file to .adjlist`,
-        { place: { file, line } },
+  function nodeAt(row: Row, column: number): Label | null {
+    if (isEmpty(row, column)) {
+      if (isFree) return null;
+      const what = names?.[column] ? `the ${excerpt(names[column])}` : `column ${column + 1}`;
+      throw sample.error(
+        row.line,
+        `${what} is empty. To read such lines as nodes without an edge, use ${flags}`,
       );
-    },
-    missingError(isSecond, line) {
-      const what = names === null ? ['first label', 'second label'] : ends.map((end) => names[end]);
-      return inputError(`the ${what[isSecond ? 1 : 0]} is empty`, {
-        place: { file, line },
-      });
-    },
-    finish(notices) {
-      for (let column = 0; column < width; column++) {
-        if (ends.includes(column) || (column === width - 1 && layout.hasData)) continue;
-        countUnused(unused, names?.[column] || `column ${column + 1}`, count);
+    }
+    const label = labelAt(row, column);
+    const mayBeMissing = typeof label === 'string' || reading.missing !== undefined;
+    if (mayBeMissing && missing.size > 0 && !isQuoted(row, column) && missing.has(`${label}`))
+      return null;
+    if (typeof label === 'number' && label > largest) largest = label;
+    return isBipartite ? `${column === ends[0] ? 'a' : 'b'}${label}` : label;
+  }
+
+  function addRow(row: Row): void {
+    if (row.count !== width && !isFree && (row.count < width || filledCount(row) > width)) {
+      const asList =
+        hasHeader || reading.inputFormat
+          ? ''
+          : 'If each line is a node and its neighbors, use --input-format adjlist. ';
+      throw sample.error(
+        row.line,
+        `this line has ${row.count === 1 ? 'only one cell' : `${row.count} cells`}, but the first has ${width} (separator: ${separatorName(separator)}). ${asList}If the ends of edges are in the same columns in all lines, use ${flags}`,
+      );
+    }
+    const source = nodeAt(row, ends[0]);
+    for (let index = 1; index < ends.length; index++) {
+      const target = nodeAt(row, ends[index]);
+      if (source !== null && target !== null) {
+        into.edge(source, target, isArc(row));
+        addNumbers(row);
+        count++;
+        continue;
       }
-      const source = fileSource(file, builder.build(), unused);
-      const doubts = findDoubts(file, layout, source.graph, count);
-      return {
-        ...source,
-        warnings: [
-          ...layout.notices,
-          ...notices,
-          ...doubts,
-          ...comments.warnings(),
-          ...source.warnings,
-        ],
-      };
+      if ((source ?? target) !== null) into.node((source ?? target)!);
+      // A person may name fewer others than there are columns.
+      if (index === 1 && (source === null || ends.length === 2) && lacking.count++ === 0)
+        lacking.line = row.line;
+    }
+  }
+
+  // "#ann,bob" before the first edge may be an edge too.
+  const marked = sample.comments.find(
+    ({ text }) =>
+      /^[#%][^\s#%]/.test(text) && sample.split(text.slice(1), separator).length === width,
+  );
+  const firstLine = ((names === null && !areIntegers && marked) || table.rows[0]).line;
+  const refusesTabs = separator === ' ' && !areIntegers && sample.separator === undefined;
+  let held: Row | undefined;
+  await sample.forEachRow({ separator, hasQuotes, firstLine }, (row) => {
+    if (hasHeader && row.line === firstLine) return;
+    comments.strip(row);
+    if (filledCount(row) === 0) return;
+    if (refusesTabs && hasTab(row)) {
+      throw sample.error(
+        row.line,
+        'this line has a tab, but the first lines have blanks between their cells. If both separate cells, use --separator blank',
+      );
+    }
+    if (row.line === counts?.line) held = { ...row, cells: row.cells.slice() };
+    else addRow(row);
+  });
+  if (counts?.isEdge(count, largest) && held !== undefined) addRow(held);
+  if (lacking.count > 0) {
+    const asNode =
+      isFree || reading.missing ? '' : ' If NA and the like are nodes, use --missing none.';
+    warn(
+      `${lacking.count === 1 ? '1 line lacks' : `${lacking.count} lines lack`} a node and gave no edge, first line ${lacking.line}.${asNode}`,
+    );
+  }
+  comments.finish();
+
+  const shown = ends.map((end) => (names?.[end] ? JSON.stringify(excerpt(names[end])) : end + 1));
+  return {
+    format: `${isBipartite ? 'bipartite ' : ''}edge list, columns ${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}${table.above.length > 0 ? `, from line ${table.rows[0].line}` : ''}`,
+    weight,
+    mayBeArcs: isDirected === undefined && !isBipartite,
+    review: (graph) => reviewEdges(table, columns, graph, into),
+  };
+}
+
+/** Checks for a tab after one of the first two cells. */
+function hasTab({ text, cells, count }: Row): boolean {
+  return (count > 1 && text[cells[1]] === '\t') || (count > 2 && text[cells[4]] === '\t');
+}
+
+/** Returns the texts that mean no node if they are not in quotes: none, unless the nodes are numbers or in quotes. */
+function missingTexts({ rows: [first] }: Table, { ends, edges }: Columns): readonly string[] {
+  const bare = edges.flatMap(({ cells, quoted }) =>
+    ends.filter((end) => !quoted[end]).map((end) => cells[end] ?? ''),
+  );
+  const nodes = [...new Set(bare)].filter((cell) => cell !== '' && !MISSING.includes(cell));
+  // Other programs quote only the cells that need it.
+  const isQuoting = [first, ...edges].some(({ cells, quoted }) =>
+    ends.some((end) => quoted[end] && /^\w+$/.test(cells[end])),
+  );
+  return nodes.every(isInteger) && (isQuoting || nodes.length > 3) ? MISSING : [];
+}
+
+/** Returns a function that adds the numbers of a row to its edge, and the name of the weights if it is an unusual one. */
+function findNumbers(sample: Sample, columns: Columns, into: Collector) {
+  const { names, ends, edges, width } = columns;
+  const asked = into.reading.weight;
+  const nameOf = (column: number) => names?.[column] || `column${column + 1}`;
+  const numbered = [...Array(width).keys()].filter(
+    (column) => !ends.includes(column) && edges.some(({ cells }) => isNumber(cells[column] ?? '')),
+  );
+  const attributes = numbered.map(nameOf);
+  const hasData = !ends.includes(width - 1) && edges[0]?.cells.at(-1)?.search(EDGE_DATA) === 0;
+  // Where pairs are repeated, the third column is rather the time of a contact.
+  const pairs = new Set(edges.map(({ cells }) => `${cells[0]}\n${cells[1]}`));
+  const isTime = pairs.size < edges.length || edges.every(({ cells }) => /^1\d{9}$/.test(cells[2]));
+  const isThird =
+    names === null &&
+    numbered[0] === 2 &&
+    (sample.konect !== undefined || (!isTime && edges.every(({ cells }) => cells[2]?.[0] !== '-')));
+  const weight = isInteger(`${asked}`)
+    ? columnOf(sample, columns, asked!, 'weight')
+    : asked === undefined && isThird
+      ? 2
+      : null;
+  return {
+    weight: weight === null ? undefined : nameOf(weight),
+    addNumbers(row: Row): void {
+      for (let index = 0; index < numbered.length; index++)
+        into.edgeAttribute(attributes[index], numberAt(row, numbered[index]));
+      if (!hasData) return;
+      const data = textAt(row, width - 1);
+      for (let entry = DATA_ENTRY.exec(data); entry !== null; entry = DATA_ENTRY.exec(data))
+        if (entry[2] !== undefined) into.edgeAttribute(entry[1], Number(entry[2]));
     },
   };
-  return rows;
+}
+
+/** Finds what KONECT, SNAP's comment, Gephi's column Type or arrows say about direction; undefined if nothing. */
+function findDirection({ comments, konect }: Sample, { names, ends, edges }: Columns) {
+  const type = names?.findIndex((name) => /^type$/i.test(name)) ?? -1;
+  const column = type >= 0 ? type : ends[1] === 2 && names === null ? 1 : -1;
+  const texts = [
+    ...comments.map(({ text }) => text.replace(/^[#%]\s*/, '')),
+    ...edges.map(({ cells }) => cells[column] ?? ''),
+  ];
+  const says = (pattern: RegExp) => texts.some((text) => pattern.test(text));
+  const isDirected =
+    konect === 'asym' || says(/^(directed( (graph|network)\b|$)|-+>$|→$)/i)
+      ? true
+      : konect !== undefined || says(/^(undirected\b|--$)/i)
+        ? false
+        : undefined;
+  return {
+    isDirected,
+    isArc: (row: Row) =>
+      isDirected === true && (type < 0 || !/^undirected$/i.test(textAt(row, type))),
+  };
 }

@@ -1,54 +1,122 @@
-import { cellsOf, type Separator } from './cells.ts';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
+import type { Collector } from '../collector.ts';
+import { SEPARATORS } from '../reading.ts';
+import { peek, textBlocks } from '../text.ts';
+import { createScanner, type Dialect, isQuoted, type Row, SURE_COMMENT, textsOf } from './rows.ts';
 
-/** A line at the beginning of a text. A placeholder without separators replaces each cell in quotes. */
-export interface SampleLine {
-  readonly text: string;
+/** A row at the beginning of a file. */
+export interface SampleRow {
+  readonly cells: readonly string[];
+  readonly quoted: readonly boolean[];
   readonly line: number;
 }
 
-/** The first lines of a text, which determine its layout. */
-export interface TextSample {
-  /** Lines that have more than separators and do not begin with # or %. */
-  readonly data: readonly SampleLine[];
-  /** Lines that begin with # or % before the first line of `data`. */
-  readonly comments: readonly SampleLine[];
-  /** Whether `data` has a cell in quotes. */
-  readonly quoted: boolean;
-  /** Splits a line into cells and removes their quotes. */
-  cells(line: SampleLine, separator: Separator): string[];
+/** A text with rows, and its beginning, from which its layout is found. */
+export interface Sample {
+  readonly file: string;
+  /** The comments before the first other line. */
+  readonly comments: readonly { readonly text: string; readonly line: number }[];
+  /** The kind of network, if the first comment names it as KONECT does. */
+  readonly konect: string | undefined;
+  /** The first line after them and after the lines that the user skips. */
+  readonly firstLine: number;
+  /** The first lines from there on, without blank lines and comments. */
+  readonly lines: readonly string[];
+  /** Whether the sample has all lines of the file. */
+  readonly isWhole: boolean;
+  /** The separator that the user gives, or the line "sep=;" of Excel. */
+  readonly separator: string | undefined;
+  /** Splits the first lines, without empty rows and comments. A row with a misplaced quote has no cells, and is the last. */
+  rows(separator: string, hasQuotes?: boolean): SampleRow[];
+  /** Splits any text as one row. */
+  split(text: string, separator: string): readonly string[];
+  /** Splits the whole file. It can be called once. */
+  forEachRow(dialect: Dialect, onRow: (row: Row) => void): Promise<void>;
+  /** Creates the error for a line. */
+  error(line: number, words: string): GossipError;
 }
 
-const mostLines = 1000;
-const quotedCell = /(?<=^[#%]?|[\t ,;])"(?:[^"]|"")*"(?=[\t ,;]|$)/gm;
-const standIn = /\ue000(\d+)\ue000/g;
-const lineEnd = /\r\n|\r|\n/;
+const MOST_CHARACTERS = 1 << 18;
+const MOST_LINES = 1000;
 
-/** Takes the first thousand lines of a text. */
-export function createSample(start: string): TextSample {
-  const quoted: string[] = [];
-  const text = start.replace(quotedCell, (cell) => `\ue000${quoted.push(cell) - 1}\ue000`);
-  const lines: SampleLine[] = [];
-  let line = 1;
-  for (const one of text.split(lineEnd, mostLines)) {
-    if (/[^\s,;]/.test(one)) lines.push({ text: one, line });
-    line++;
-    // A cell in quotes may contain line ends.
-    for (const [, index] of one.matchAll(standIn))
-      line += quoted[+index]?.split(lineEnd).length - 1;
+/**
+ * Reads the beginning of a text: 1,000 lines after its first comments, within 256 KiB.
+ *
+ * @throws GossipError `input` if it has only comments there
+ */
+export async function openSample(
+  chunks: AsyncGenerator<Uint8Array>,
+  origin: Pick<Collector, 'file' | 'reading' | 'warn'>,
+): Promise<Sample> {
+  const { file, reading } = origin;
+  const { first, isAll, stream } = await peek(textBlocks(chunks, origin), MOST_CHARACTERS);
+  const text = first.join('');
+  // The sample ends with a line, and does not depend on the size of chunks.
+  const rest = isAll ? -1 : text.slice(MOST_CHARACTERS).search(/[\r\n]/);
+  const all = text.slice(0, rest < 0 ? undefined : MOST_CHARACTERS + rest).split(/\r\n|\r|\n/);
+  const declared = /^"?sep=(.)"?[,;\t]*$/i.exec(all[0])?.[1];
+  const skipped = reading.skipLines ?? (declared === undefined ? 0 : 1);
+  const isBlank = (line: string) => !/[^\s,;]/.test(line);
+  const firstWithout = (comment: RegExp) =>
+    all.findIndex(
+      (line, index) => index >= skipped && !isBlank(line) && !comment.test(line.trimStart()),
+    );
+  // If all lines are like "#ann,#bob", they are edges.
+  const comment = reading.comments === false || firstWithout(/^[#%]/) < 0 ? SURE_COMMENT : /^[#%]/;
+  const start = firstWithout(comment);
+  if (start < 0) {
+    throw inputError(
+      isAll
+        ? 'the graph is empty: it has no nodes and no edges'
+        : `the first ${MOST_CHARACTERS >> 10} KiB are only comments and skipped lines: remove them`,
+      { place: file },
+    );
   }
-  const isComment = ({ text }: SampleLine) => /^\s*[#%]/.test(text);
-  const first = lines.findIndex((one) => !isComment(one));
-  const data = lines.filter((one) => !isComment(one));
+  const body = all.slice(start, start + MOST_LINES);
+  const isWhole = isAll && all.slice(start + MOST_LINES).every(isBlank);
+
+  function scan(lines: readonly string[], separator: string, hasQuotes = true): SampleRow[] {
+    const rows: SampleRow[] = [];
+    const push = createScanner(file, { separator, hasQuotes, firstLine: 1 }, (row) => {
+      const cells = textsOf(row);
+      const quoted = cells.map((_, cell) => isQuoted(row, cell));
+      if (!quoted[0] && comment.test(cells[0] ?? '')) return;
+      const cut = cells.findIndex((cell, at) => !quoted[at] && /(^|\s)[#%](\s|$)/.test(cell));
+      if (cut >= 0 && (separator === ' ' || cut > 0) && reading.comments !== false) {
+        cells.splice(cut, cells.length, cells[cut].replace(/(^|\s+)[#%](\s.*)?$/, ''));
+        if (separator === ' ') cells.pop();
+      }
+      if (cells.some((cell) => cell !== '')) rows.push({ cells, quoted, line: start + row.line });
+    });
+    try {
+      push(lines.join('\n'));
+      if (isWhole) push(null);
+    } catch (error) {
+      if (!(error instanceof GossipError)) throw error;
+      rows.push({ cells: [], quoted: [], line: start + error.place!.line! });
+    }
+    return rows;
+  }
+
+  const given = reading.separator ?? declared;
   return {
-    data,
-    comments: lines.slice(0, first < 0 ? lines.length : first),
-    quoted: data.some(({ text }) => text.search(standIn) >= 0),
-    cells: ({ text }, separator) =>
-      cellsOf(text, separator).map((cell) =>
-        cell.replace(
-          standIn,
-          (all, index) => quoted[index]?.slice(1, -1).replaceAll('""', '"') ?? all,
-        ),
-      ),
+    file,
+    comments: all
+      .slice(0, start)
+      .map((line, index) => ({ text: line.trim(), line: index + 1 }))
+      .filter(({ text, line }) => line > skipped && !isBlank(text)),
+    konect: /^%\s*(a?sym|bip)\b/.exec(all[0])?.[1],
+    firstLine: start + 1,
+    lines: body.filter((line) => !isBlank(line) && !comment.test(line.trimStart())),
+    isWhole,
+    separator: Object.entries(SEPARATORS).find(([name]) => name === given)?.[1] ?? given,
+    rows: (separator, hasQuotes) => scan(body, separator, hasQuotes),
+    split: (line, separator) => scan([line], separator)[0]?.cells ?? [],
+    async forEachRow(dialect, onRow) {
+      const push = createScanner(file, dialect, onRow);
+      for await (const block of stream) push(block);
+      push(null);
+    },
+    error: (line, words) => inputError(words, { place: { file, line } }),
   };
 }

@@ -2,10 +2,11 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { numberOf } from '../../graph.ts';
-import { messageOf, withFile } from '../temporary-file.fixture.ts';
-import { readEdgeList } from './edge-list.ts';
+import { read as readFile } from '../content.fixture.ts';
+import { readGraphChunks } from '../graph-chunks.ts';
+import { messageOf } from '../temporary-file.fixture.ts';
 
-const read = (content: string, name = 'g.csv') => withFile(name, content, readEdgeList);
+const read = (content: string, name = 'g.csv') => readFile(content, name);
 const refused = (content: string, name?: string) => messageOf(read(content, name));
 
 /** Returns the edges of a file as "a–b", in the order of its nodes. */
@@ -23,10 +24,7 @@ test('rejects an empty end with its line and column, but accepts other empty cel
   const table = 'Source,Target,Weight\nann,bob,1\n';
   assert.match(await refused(`${table}bob,,2\n`), /g\.csv, line 3: the Target is empty/);
   assert.match(await refused(`${table},bob,2\n`), /line 3: the Source is empty/);
-  assert.match(
-    await refused('\tann\t3\nann\tbob\t1\n', 'g.tsv'),
-    /line 1: the first label is empty/,
-  );
+  assert.match(await refused('\tann\t3\nann\tbob\t1\n', 'g.tsv'), /line 1: column 1 is empty/);
   assert.match(await refused(`${table}"bob","","2"\n`), /line 3: the Target is empty/);
   assert.equal(await edges(`${table}bob,cid,\n`), ['ann–bob', 'bob–cid']);
 });
@@ -47,10 +45,7 @@ test('finds columns by their names in any order', async () => {
   for (const [header, rows] of names) {
     const content = `${header}\n${rows}\n`;
     assert.equal(await edges(content), ['ann–bob', 'bob–cid'], header);
-    assert.match(
-      (await read(content)).warnings[0],
-      /g\.csv: line 1 has the column names; ".*" and "/,
-    );
+    assert.match((await read(content)).read.format, /^edge list, columns ".*" and ".*"$/);
   }
 });
 
@@ -60,32 +55,45 @@ test('reads words above numbers as column names, and words above words as an edg
   assert.equal(await edges('ann,bob\nbob,3\n'), ['ann–bob', 'bob–3']);
 });
 
-test('rejects ambiguous columns', async () => {
-  assert.match(
-    await refused('person,place,food,score\nann,Rome,figs,3\n'),
-    /line 1: the columns are called "person", "place", "food", "score": rename the two columns/,
-  );
-  assert.match(await refused('0,ann,bob\n1,bob,cid\n'), /line 1: the first column seems to num/);
-  assert.match(
-    await refused('0,5,7\n1,7,8\n2,8,5\n'),
-    /the first column seems to number the lines/,
-  );
+test('does not take a weighted path for numbered lines, or a small list for a matrix', async () => {
   assert.equal(await edges('0,1,7\n1,2,8\n2,3,5\n'), ['0–1', '1–2', '2–3']);
-  assert.match(await refused('a;b,c;d\nb;c,d;e\n'), /both semicolons and commas may separate/);
-  assert.match(await refused('1, 2 0.5\n2, 3 0.5\n', 'g.txt'), /both blanks and commas separate/);
+  for (const content of ['1 2 3\n2 3 1\n3 4 1\n', '1 2 3 9\n2 3 1 8\n3 4 1 7\n'])
+    assert.equal(await edges(content), ['1–2', '2–3', '3–4']);
+});
+
+test('reads labels that look like another format', async () => {
+  const content = '<b>\t{x}\n{x}\t*edges\n*edges\t->\n->\tgraph\ngraph\t[1]\n[1]\ta->b\n';
+  for (const name of ['g.tsv', 'g.txt', 'g.adjlist']) {
+    const { graph } = await read(content, name);
+    assert.equal(graph.labels, ['<b>', '{x}', '*edges', '->', 'graph', '[1]', 'a->b']);
+  }
+  assert.equal(await edges('gi|1 gi|2\ngi|2 gi|3\n'), ['gi|1–gi|2', 'gi|2–gi|3']);
+  assert.equal(await edges('graph node {}\nnode edge {}\n'), ['graph–node', 'node–edge']);
+});
+
+test('reads cells in quotes across the borders of chunks', async () => {
+  const bytes = Buffer.from('\ufeff"a, ""1"" b","é","x\r\n\r\ny"\r\n"é",b,\r\nb,c,"z"');
+  for (let size = 1; size < 9; size++) {
+    const chunks = (async function* () {
+      for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size);
+    })();
+    const { graph } = await readGraphChunks('g.csv', chunks);
+    assert.equal([graph.labels, graph.edgeCount], [['a, "1" b', 'é', 'b', 'c'], 3]);
+  }
 });
 
 test('reads separators, quotes, comments and line ends in quoted cells', async () => {
   const content = '"Doe, A","say ""hi"""\r\n"say ""hi""" , "#bob"\r\n"#bob",Cy\r\n';
   assert.equal(await edges(content), ['Doe, A–say "hi"', 'say "hi"–#bob', '#bob–Cy']);
   assert.equal(await edges('ann,bob,"two\nlines"\nbob,cid,"one"\n'), ['ann–bob', 'bob–cid']);
-  assert.match(await refused('ann,"two\nlines"\nann,cid\n'), /line 2: the label "two\\nlines"/);
+  assert.match(await refused('ann,"two\nlines"\nann,cid\n'), /line 1: the label "two\\nlines"/);
   for (const end of ['\n', '\r\n', '\r']) {
     const lines = ['ann,bob,"two', 'lines"', 'bob,cid,"one"', 'bob,,"one"'];
-    assert.match(await refused(lines.join(end)), /line 4: the second label is empty/);
+    assert.match(await refused(lines.join(end)), /line 4: column 2 is empty/);
   }
   assert.match(await refused('ann,bob\nann,"cid\n'), /line \d: misplaced quote/);
-  assert.match(await refused('ann,bob\nann,c"id"\n'), /line 2: misplaced quote/);
+  assert.match(await refused('ann,bob\nann,"c"id\n'), /line 2: misplaced quote/);
+  assert.equal(await edges('ann,bob\nann,5" disk\n'), ['ann–bob', 'ann–5" disk']);
   assert.match(await refused('ann,bob\n"ann","cid",3\n'), /line 2: this line has 3 cells/);
 });
 

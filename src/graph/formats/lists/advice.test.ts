@@ -1,0 +1,300 @@
+import { gzipSync } from 'node:zlib';
+import fc from 'fast-check';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { advised, edgesOf, read } from '../content.fixture.ts';
+import { messageOf } from '../temporary-file.fixture.ts';
+
+type Case = [content: string, cause: RegExp, ...edgesByAdvice: string[]];
+
+const ROUTES = [...'abcdefghijk'].map((stop, at) => `LH,7,${stop},${'bcdefghijkl'[at]}\n`).join('');
+
+/** Ambiguous files, and the graph that each advice of their refusal gives. */
+const REFUSED: Case[] = [
+  ['ego alter1 alter2\n1 2 3\n2 3 4\n', /a person and those named/, '1–2 1–3 2–3 2–4', '2–3 3–4'],
+  [
+    'name,friend1,friend2,friend3\nann,bob,cid,\nbob,cid,dan,eva\n',
+    /a person and those named/,
+    'ann–bob ann–cid bob–cid bob–dan bob–eva',
+    'bob–cid cid–dan',
+  ],
+  ['id,friend_1,friend_2\n1,2,3\n2,3,1\n', /a person and those named/, '1–2 1–3 2–3', '1–3 2–3'],
+  [
+    'ann bob cid\nbob cid dan\ncid ann dan\n',
+    /column 3 has nodes too/,
+    'ann–bob ann–cid bob–cid bob–dan cid–dan',
+    'bob–cid cid–dan dan–ann',
+    'ann–bob ann–cid bob–cid',
+  ],
+  [
+    'place,person,met,score\nRome,ann,bob,3\nOslo,bob,cid,4\n',
+    /If they are "person" and "met"/,
+    'ann–bob bob–cid',
+  ],
+  [
+    'score1,score2,team1,team2\n1,2,ann,bob\n0,3,bob,cid\n',
+    /If they are "team1" and "team2"/,
+    'ann–bob bob–cid',
+  ],
+  ['0,ann,bob\n1,bob,cid\n', /seems to number the lines/, 'ann–bob bob–cid', '0–ann 1–bob'],
+  ['0,5,7\n1,7,8\n2,8,5\n', /seems to number the lines/, '5–7 5–8 7–8', '0–5 1–7 2–8'],
+  [
+    'ann knows bob\nbob knows cid\n',
+    /columns 1 and 3 seem/,
+    'ann–bob bob–cid',
+    'ann–knows knows–bob',
+  ],
+  ['1 pp 2\n2 pp 3\n', /columns 1 and 3 seem/, '1–2 2–3', '1–pp pp–2'],
+  [
+    '2020-01-01\tann\tbob\n2020-01-02\tbob\tcid\n',
+    /columns 2 and 3 seem/,
+    'ann–bob bob–cid',
+    '2020-01-01–ann 2020-01-02–bob',
+  ],
+  [
+    '7 1 2\n7 2 3\n8 3 1\n8 1 2\n9 3 4\n',
+    /columns 2 and 3 seem/,
+    '1–2 1–3 2–3 3–4',
+    '1–7 1–8 2–7 3–8 3–9',
+  ],
+  [
+    ROUTES,
+    /columns 3 and 4 seem/,
+    [...'abcdefghijk'].map((stop, at) => `${stop}–${'bcdefghijkl'[at]}`).join(' '),
+    'LH–7',
+  ],
+  [
+    '1 2 3 4 5\n2 3 4 5 6\n',
+    /two rows with a column for each edge/,
+    '1–2 2–3 3–4 4–5 5–6',
+    '1–2 2–3',
+  ],
+  [
+    '0 3 0 1\n2 0 2 0\n0 1 0 5\n1 0 4 0\n',
+    /an adjacency matrix or an edge list/,
+    '0–1 0–3 1–2 2–3',
+    '0–1 0–2 0–3',
+  ],
+  [
+    '0 1 2\n1 0 3\n2 0 3\n3 1 2\n',
+    /seems to be an adjacency list/,
+    '0–1 0–2 1–3 2–3',
+    '0–1 0–2 1–3',
+  ],
+  [
+    'a,b,c\nb,c\nd,a\n',
+    /line 2: this line has 2 cells, but the first has 3/,
+    'a–b a–c a–d b–c',
+    'a–b a–d b–c',
+  ],
+  ['0 1\n1 2 0.5\n', /line 2: this line has 3 cells/, '0–1 1–2 1–0.5', '0–1 1–2'],
+  [
+    '0 1 2\n1 2\n2 3\n3 4\n',
+    /line 1: this line differs from the others/,
+    '1–2 2–3 3–4',
+    '0–1 0–2 1–2 2–3 3–4',
+  ],
+  ['source,target\nann,bob\nbob,cid,3\n', /line 3: this line has 3 cells/, 'ann–bob bob–cid'],
+  ['Source,Target\nann,bob\ncid,\n', /line 3: the Target is empty/, 'ann–bob'],
+  ['a;b,c;d\nb;c,d;e\n', /semicolons or commas/, 'a–b,c b–c,d', 'a;b–c;d b;c–d;e'],
+  ['1:2\n2:3\n', /only one cell/, '1–2 2–3'],
+  ['ann bob\ncid\tbob\n', /line 2: this line has a tab/, 'ann–bob bob–cid'],
+  [
+    '#metoo,ann\nann,bob\n',
+    /line 1: "#metoo,ann" may be a comment or a label/,
+    '#metoo–ann ann–bob',
+    'ann–bob',
+  ],
+  ['ann,bob\nbob,cid #met\n', /line 2: "#met" may be/, 'ann–bob bob–cid #met', 'ann–bob bob–cid'],
+  [
+    'Our friends, 2019\nann\tbob\nbob\tcid\ncid\tdan\n',
+    /line 1: "Our friends, 2019" differs from the next lines/,
+    'ann–bob bob–cid cid–dan',
+  ],
+  [
+    'Exported,today\nsource,target\nann,bob\nbob,cid\n',
+    /line 2: this seems to be the header/,
+    'ann–bob bob–cid',
+    'Exported–today source–target ann–bob bob–cid',
+  ],
+];
+
+/** Files that are read with a warning: their graph, then the graph that each advice gives. */
+const WARNED: Case[] = [
+  ['0,1\n1,2\n2,3\n', /line 1 was read as an edge of "0" and "1"/, '0–1 1–2 2–3', '1–2 2–3'],
+  [
+    'u,v\nann,bob\nbob,cid\n',
+    /which occur in no other line/,
+    'u–v ann–bob bob–cid',
+    'ann–bob bob–cid',
+  ],
+  [
+    '4 3\n1 2\n2 3\n1 4\n',
+    /line 1 was read as the numbers of nodes and edges/,
+    '1–2 1–4 2–3',
+    '1–2 1–4 2–3 3–4',
+  ],
+  ['34 3\n1 2\n2 3\n1 4\n', /line 1 was read as an edge/, '1–2 1–4 2–3 3–34', '1–2 1–4 2–3'],
+  [
+    '"from","to"\n"ann","bob"\n"bob",NA\n',
+    /1 line lacks a node and gave no edge, first line 3/,
+    'ann–bob',
+    'ann–bob bob–NA',
+  ],
+  ['from,to\nann,bob\nbob,NA\n', /"NA" was read as a node/, 'ann–bob bob–NA', 'ann–bob'],
+  [
+    'from,to\nann,bob\nfrom,to\nbob,cid\n',
+    /"from" and "to" were read as nodes/,
+    'ann–bob bob–cid from–to',
+    'ann–bob bob–cid',
+  ],
+  ['1 2\n2 3\n3 4\n-1 -1\n4 -1\n', /"-1" was read as a node/, '1–2 2–3 3–4 4–-1', '1–2 2–3 3–4'],
+  [
+    'userId,movieId\n1,1\n1,3\n2,1\n',
+    /equal numbers in "userId" and "movieId"/,
+    '1–2 1–3',
+    'a1–b1 a1–b3 b1–a2',
+  ],
+  ['a b,c d\nc d,e f\n', /commas were taken to separate/, 'a b–c d c d–e f', 'a–b,c c–d,e'],
+  [
+    '1 2 3\n2 3 4\n3 4 1\n',
+    /column 3 may have nodes too/,
+    '1–2 2–3 3–4',
+    '1–2 1–3 2–3 2–4 3–4',
+    '1–4 2–3 3–4',
+  ],
+];
+
+test('each advice of a refusal reads the file', async () => {
+  for (const [content, cause, ...expected] of REFUSED) {
+    const message = await messageOf(read(content));
+    assert.match(message, cause);
+    const sources = await Promise.all(advised(message).map((one) => read(content, 'g.txt', one)));
+    assert.equal(
+      sources.map((source) => edgesOf(source)),
+      expected,
+      `${message}\n${sources.map((source) => edgesOf(source)).join('\n')}`,
+    );
+  }
+});
+
+test('each advice of a warning gives the other graph, without that warning', async () => {
+  for (const [content, cause, ...expected] of WARNED) {
+    const source = await read(content);
+    assert.is(source.warnings.length, 1, content + source.warnings);
+    assert.match(source.warnings[0], cause);
+    const others = await Promise.all(
+      advised(source.warnings[0]).map((one) => read(content, 'g.txt', one)),
+    );
+    assert.equal(
+      [source, ...others].map((one) => edgesOf(one)),
+      expected,
+      content,
+    );
+    for (const { warnings } of others) assert.not.match(warnings.join(), cause);
+  }
+});
+
+test('names the cause where no flag can help', async () => {
+  const files: [RegExp, ...(string | Uint8Array)[]][] = [
+    [/a gzip file: unpack it/, gzipSync(gzipSync('1 2\n2 3\n'))],
+    [/an archive: unpack it/, 'BZh91AY&SY', `${'x'.padEnd(257, '\0')}ustar`],
+    [/a binary file, or UTF-16/, Buffer.from('ann bob\n', 'utf16le')],
+    [/a Git LFS pointer/, 'version https://git-lfs.github.com/spec/v1\noid sha256:ab\nsize 9\n'],
+    [/a web page/, '\n<!DOCTYPE html>\n<html>', '<html lang="en">'],
+    [/XML, but neither GraphML nor GEXF/, '<?xml version="1.0"?>\n<osm/>'],
+    [/a Kubernetes resource/, '# x\napiVersion: gossip.io/v1\nkind: Graph\n'],
+    [/within labels in brackets/, '(0, 0) (1, 0)\n', "('a', 'b') ('b', 'c') {}\n"],
+    [/a multiline adjacency list/, 'a 2\nb {}\nc {}\nb 1\nc {}\nc 0\n'],
+    [/the graph is empty/, '', '\n\n', '# nothing\n'],
+  ];
+  for (const [pattern, ...contents] of files) {
+    for (const content of contents) {
+      for (const name of ['g.txt', 'g.csv', 'g.adjlist', 'g'])
+        assert.match(
+          await messageOf(read(content, name)).catch(String),
+          pattern,
+          `${name}: ${content}`,
+        );
+    }
+  }
+  const refused = (content: string) => messageOf(read(content));
+  assert.match(await refused('Id,Label\n1,ann\n2,bob\n'), /a table of nodes/);
+  assert.match(await refused('a->b\nb->c\n'), /with arrows/);
+  assert.match(await refused('1, 2 0.5\n2, 3 0.5\n'), /both blanks and commas separate/);
+  assert.match(await refused(',e1,e2\nann,1,0\nbob,0,1\ncid,1,1\n'), /as many rows as columns/);
+});
+
+test('any text is read or refused, and following the advice never leads in a circle', async () => {
+  const token = fc.constantFrom(
+    ...[
+      'a',
+      'b',
+      '1',
+      '2',
+      '0',
+      '0,5',
+      'source',
+      'target',
+      'NA',
+      '->',
+      ':',
+      '{}',
+      "{'a': 1}",
+      '{',
+      '(',
+      ')',
+    ],
+    ...[
+      '"',
+      '""',
+      '#',
+      ' # ',
+      '%',
+      ',',
+      ';',
+      '|',
+      '\t',
+      ' ',
+      '\n',
+      '\r',
+      '\r\n',
+      '\ufeff',
+      'é',
+      '\0',
+    ],
+  );
+  const cell = fc.constantFrom('a', 'b', 'c', '0', '1', '2', '3', '0.5', '', '#a', 'x1', 'x2');
+  const table = fc
+    .tuple(
+      fc.array(fc.array(cell, { minLength: 1, maxLength: 4 }), { maxLength: 6 }),
+      fc.constantFrom(' ', ',', '\t'),
+    )
+    .map(([rows, between]) => rows.map((row) => row.join(between)).join('\n'));
+  const text = fc.oneof(
+    table,
+    fc.array(token, { maxLength: 40 }).map((tokens) => tokens.join('')),
+  );
+  const name = fc.constantFrom('g.txt', 'g.csv', 'g.adjlist', 'g.sif', 'g.graph');
+  async function follow(content, file, reading) {
+    const error = await read(content, file, reading).then(
+      () => null,
+      (reason) => reason,
+    );
+    if (error === null) return;
+    if (error.name !== 'GossipError') throw error;
+    for (const advice of advised(error.message)) {
+      assert.ok(
+        Object.keys(advice).some((field) => !(field in reading)),
+        `${JSON.stringify(reading)}: ${error.message}`,
+      );
+      await follow(content, file, { ...reading, ...advice });
+    }
+  }
+  await fc.assert(
+    fc.asyncProperty(text, name, (content, file) => follow(content, file, {})),
+    { numRuns: Number(process.env.GOSSIP_FUZZ ?? 1000), seed: 1 },
+  );
+});
+
+test.run();

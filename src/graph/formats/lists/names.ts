@@ -1,0 +1,80 @@
+import { EDGE_DATA } from './rows.ts';
+
+type Rows = readonly { readonly cells: readonly string[] }[];
+
+/** Checks for an integer without a sign. */
+export const isInteger = (cell: string): boolean => /^\d+$/.test(cell);
+/** Checks for a number, also with a decimal comma. */
+export const isNumber = (cell: string): boolean =>
+  /^[-+]?(\d+([.,]\d*)?|\.\d+)(e[-+]?\d+)?$/i.test(cell);
+/** Checks for a number that cannot be a node; 1.0 can be one. */
+export const isFraction = (cell: string): boolean =>
+  /^-?\d*[.,]\d+$/.test(cell) && !/[.,]0+$/.test(cell);
+
+/** What R, pandas, spreadsheets and databases write for a missing value. */
+export const MISSING = ['NA', 'NaN', 'nan', 'NULL', 'null', 'None', 'N/A', '#N/A', '\\N'];
+
+/** Names of columns that are never the ends of an edge. */
+export const ATTRIBUTE =
+  /^(|id|key|index|unnamed: 0|weight|w|value|count|type|kind|relation|label|time\w*|created\w*|date|year|rating|sign|distance|length|cost|capacity|color)$/i;
+
+/** Names of the two ends of an edge. The first pair that occurs is used. */
+const KNOWN_ENDS: readonly (readonly [RegExp, RegExp])[] = [
+  [/^(source|src|from|tail)$/i, /^(target|dst|dest|to|head)$/i],
+  [/^(source|src|from)[ _-]?(node)?[ _-]?(id)?$/i, /^(target|dst|to)[ _-]?(node)?[ _-]?(id)?$/i],
+  [/^(source|from)_\w+$/i, /^(target|to)_\w+$/i],
+  [/^(:?start_id\b|_start$)/i, /^(:?end_id\b|_end$)/i],
+  [/^(origin|sender)$/i, /^(dest|destination|receiver|recipient)$/i],
+  [/^(ego|follower|citing)$/i, /^(alter|followee|cited)$/i],
+];
+
+/** Matches the mark of the first of two names that are otherwise equal, such as "protein1" and "Gene A". */
+export const FIRST_OF_TWO = /(?<=[a-z][ _-]?)1(?=\D*$)|(?<=[a-z][ _-]|node|id)a$/i;
+const SECOND: Readonly<Record<string, string>> = { 1: '2', a: 'b', A: 'B' };
+
+/** Finds the two columns that the first row names as the ends of edges, in the file's order; null if it names none. */
+export function namedEnds([{ cells: names }, ...rows]: Rows): number[] | null {
+  for (const patterns of KNOWN_ENDS) {
+    const ends = patterns.map((pattern) => names.findIndex((name) => pattern.test(name)));
+    if (!ends.includes(-1)) return ends.sort((a, b) => a - b);
+  }
+  const formOf = (name: string) => name.replace(/\d+(?=\D*$)|(?<=[ _-]|node|id)[a-z]$/i, '#');
+  const pairs = names.flatMap((name, a) => {
+    if (rows.length === 0 || name.length > 100 || !FIRST_OF_TWO.test(name)) return [];
+    const b = names.indexOf(name.replace(FIRST_OF_TWO, (mark) => SECOND[mark]));
+    // Nodes may have names such as "node1", "node2", "node3".
+    const isNoEnd = (cell = '') => formOf(cell.slice(0, 101)) === formOf(name) || isFraction(cell);
+    if (b < 0 || rows.some(({ cells }) => isNoEnd(cells[a]) || isNoEnd(cells[b]))) return [];
+    return [a < b ? [a, b] : [b, a]];
+  });
+  const ids = pairs.filter(([a]) => /node|id/i.test(names[a]));
+  const [found, ...more] = ids.length > 0 ? ids : pairs;
+  // STRING begins with node1 and node2, and has their ids in further columns.
+  return found === undefined || (more.length > 0 && !(ids.length > 0 && found[1] === 1))
+    ? null
+    : found;
+}
+
+/** Checks whether the first row names the ends, has words above numbers, or the name of an attribute above values. */
+export function isHeader(all: Rows): boolean {
+  if (namedEnds(all) !== null) return true;
+  const [{ cells: first }, ...rows] = all;
+  const isAbove = (column: number, test: (cell: string) => boolean) =>
+    rows.length > 0 && rows.every(({ cells }) => test(cells[column] ?? ''));
+  const areWords = (cells: readonly string[]) =>
+    cells.every((cell) => cell !== '' && !isNumber(cell) && cell.search(EDGE_DATA) !== 0);
+  if (first[0] === '') {
+    // The index column of pandas has no name. Columns without names are called 0, 1, 2 …
+    const named = first.slice(1);
+    return (
+      isAbove(0, isInteger) && (areWords(named) || named.every((cell, at) => cell === String(at)))
+    );
+  }
+  if (!areWords(first)) return false;
+  if (first.length === 2) return isAbove(0, isNumber) && isAbove(1, isNumber);
+  return first.some(
+    (name, column) =>
+      isAbove(column, isNumber) ||
+      (ATTRIBUTE.test(name) && isAbove(column, (cell) => cell !== name)),
+  );
+}

@@ -1,0 +1,37 @@
+import type { About, Collector } from '../collector.ts';
+import { numberAt, textAt } from '../lists/rows.ts';
+import type { Sample } from '../lists/sample.ts';
+import { addNodes, integerAt, refuseCount } from './nodes.ts';
+
+/**
+ * Reads the format of the DIMACS and PACE challenges: "p edge NODES EDGES", then edges ("e 1 2" or "1 2") or arcs
+ * ("a 1 2"), each with an optional weight. Lines that begin with c are comments, and those with n describe nodes.
+ */
+export async function readDimacs(sample: Sample, into: Collector): Promise<About> {
+  let nodes = 0;
+  let announced = 0;
+  let count = 0;
+  await sample.forEachRow(
+    { separator: ' ', hasQuotes: false, firstLine: sample.firstLine },
+    (row) => {
+      const kind = textAt(row, 0);
+      if (/^([cn%#]|$)/.test(kind)) return;
+      if (nodes === 0) {
+        if (kind !== 'p')
+          throw sample.error(row.line, 'DIMACS begins with a line such as "p edge 34 78"');
+        nodes = integerAt(row, 2, 1);
+        announced = integerAt(row, 3, 0);
+        return;
+      }
+      const first = kind === 'e' || kind === 'a' ? 1 : 0;
+      into.edge(integerAt(row, first, 1, nodes), integerAt(row, first + 1, 1, nodes), kind === 'a');
+      if (row.count === first + 3) into.edgeAttribute('weight', numberAt(row, first + 2));
+      count++;
+    },
+  );
+  // Some files count each edge at both of its ends, and some list it at both.
+  if (![count, 2 * count, count / 2].includes(announced))
+    refuseCount(into, 'edges', announced, count);
+  addNodes(into, nodes, count);
+  return { format: 'DIMACS' };
+}

@@ -1,0 +1,51 @@
+import { excerpt } from '../../../base/errors/index.ts';
+import type { About, Collector } from '../collector.ts';
+import { numberAt, textAt } from '../lists/rows.ts';
+import { openSample } from '../lists/sample.ts';
+import { addNodes, integerAt, refuseCount } from './nodes.ts';
+
+const BANNER =
+  /^%+\s*matrixmarket\s+matrix\s+coordinate\s+(?:pattern|real|double|integer)\s+(general|symmetric)\b/i;
+
+/**
+ * Reads a Matrix Market file in coordinate format. The entries of a general matrix are arcs. One that is not square
+ * joins two kinds of nodes, whose labels are a1, a2 … for rows and b1, b2 … for columns.
+ */
+export async function readMatrixMarket(
+  chunks: AsyncGenerator<Uint8Array>,
+  into: Collector,
+): Promise<About> {
+  const sample = await openSample(chunks, into);
+  const banner = sample.comments[0] ?? { text: sample.lines[0], line: sample.firstLine };
+  const symmetry = BANNER.exec(banner.text)?.[1].toLowerCase();
+  if (symmetry === undefined) {
+    throw sample.error(
+      banner.line,
+      `${JSON.stringify(excerpt(banner.text))} is not supported; use "%%MatrixMarket matrix coordinate", then pattern, real or integer, then symmetric or general`,
+    );
+  }
+  let [rows, columns, announced, count, zeros] = [0, 0, 0, 0, 0];
+  await sample.forEachRow(
+    { separator: ' ', hasQuotes: false, firstLine: sample.firstLine },
+    (row) => {
+      if (row.count === 0 || (row.mayHaveComment && textAt(row, 0).startsWith('%'))) return;
+      if (rows === 0) {
+        [rows, columns, announced] = [0, 1, 2].map((cell) => integerAt(row, cell, 1));
+        return;
+      }
+      const from = integerAt(row, 0, 1, rows);
+      const to = integerAt(row, 1, 1, columns);
+      const value = numberAt(row, 2);
+      count++;
+      if (value === 0) return void zeros++;
+      if (rows === columns) into.edge(from, to, symmetry === 'general');
+      else into.edge(`a${from}`, `b${to}`);
+      if (row.count > 2) into.edgeAttribute('weight', value);
+    },
+  );
+  if (count !== announced) refuseCount(into, 'entries', announced, count);
+  addNodes(into, rows, count, rows === columns ? undefined : 'a');
+  if (rows !== columns) addNodes(into, columns, count, 'b');
+  if (zeros > 0) into.warn(`${zeros} of its entries are 0, and were read as no edge.`);
+  return { format: rows === columns ? 'Matrix Market' : 'Matrix Market, bipartite' };
+}

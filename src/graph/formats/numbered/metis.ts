@@ -1,0 +1,96 @@
+import type { About, Collector } from '../collector.ts';
+import { numberAt, textAt } from '../lists/rows.ts';
+import type { Sample } from '../lists/sample.ts';
+import { integerAt, refuseCount } from './nodes.ts';
+
+/** The first line of a METIS file, and where the neighbors are in the others. */
+interface Header {
+  readonly nodes: number;
+  readonly edges: number;
+  /** Number of sizes and weights of the node before its first neighbor. */
+  readonly offset: number;
+  /** 2 if each neighbor is followed by a weight. */
+  readonly step: 1 | 2;
+}
+
+function headerOf(line: string): Header | null {
+  const found = /^\s*(\d{1,10})\s+(\d{1,10})(?:\s+([01]{1,3})(?:\s+(\d{1,3}))?)?\s*$/.exec(line);
+  if (found === null) return null;
+  const [, nodes, edges, format = '', weights = '1'] = found;
+  const [hasSizes, hasWeights, hasEdgeWeights] = Array.from(format.padStart(3, '0'), Number);
+  const offset = hasSizes + hasWeights * Number(weights);
+  return { nodes: Number(nodes), edges: Number(edges), offset, step: hasEdgeWeights ? 2 : 1 };
+}
+
+/**
+ * Checks whether a text is METIS: its first nodes list each other, and its size fits the first line.
+ *
+ * @param isNamed whether the extension says so. Lines of different lengths are then enough
+ */
+export function isMetis(sample: Sample, isNamed: boolean): boolean {
+  const header = headerOf(sample.lines[0]);
+  if (header === null) return false;
+  const [first, ...rows] = sample.rows(' ');
+  const isRagged = rows.some(({ cells }) => cells.length !== rows[0].cells.length);
+  if (isNamed && isRagged) return true;
+  const { nodes, edges, offset, step } = header;
+  const neighbors = new Map(
+    rows.map(({ cells, line }) => [
+      line - first.line,
+      new Set(
+        cells.filter((_, cell) => cell >= offset && (cell - offset) % step === 0).map(Number),
+      ),
+    ]),
+  );
+  const last = (rows.at(-1)?.line ?? 0) - first.line;
+  let count = 0;
+  for (const [node, others] of neighbors) {
+    count += others.size;
+    for (const other of others) {
+      if (!(other >= 1 && other <= nodes) || other === node) return false;
+      if (other <= last && !neighbors.get(other)?.has(node)) return false;
+    }
+  }
+  if (sample.isWhole) return count > 0 && last <= nodes && count === 2 * edges;
+  return isRagged || isNamed || 2 * edges * rows.length === count * nodes;
+}
+
+/** Reads the format of METIS and of the 10th DIMACS challenge: "nodes edges", then the neighbors of each node. */
+export async function readMetis(sample: Sample, into: Collector): Promise<About> {
+  const header = headerOf(sample.lines[0]);
+  if (header === null)
+    throw sample.error(
+      sample.firstLine,
+      'METIS begins with the numbers of nodes and edges, such as "34 78"',
+    );
+  const { nodes, edges, offset, step } = header;
+  let node = 0;
+  let count = 0;
+  await sample.forEachRow(
+    { separator: ' ', hasQuotes: false, firstLine: sample.firstLine + 1 },
+    (row) => {
+      // A blank line is a node without neighbors.
+      if (
+        (row.count === 0 && node === nodes) ||
+        (row.mayHaveComment && textAt(row, 0).startsWith('%'))
+      )
+        return;
+      if (++node > nodes)
+        throw sample.error(
+          row.line,
+          `the first line announces ${nodes} nodes, but this is the line of one more`,
+        );
+      into.node(node);
+      for (let cell = offset; cell < row.count; cell += step) {
+        into.edge(node, integerAt(row, cell, 1, nodes));
+        if (step === 2) into.edgeAttribute('weight', numberAt(row, cell + 1));
+        count++;
+      }
+    },
+  );
+  if (count !== 2 * edges) refuseCount(into, 'edges', edges, count / 2);
+  // Editors remove blank lines at the end.
+  if (nodes - node > 1000) refuseCount(into, 'nodes', nodes, node);
+  while (node < nodes) into.node(++node);
+  return { format: 'METIS', mayBeArcs: true };
+}

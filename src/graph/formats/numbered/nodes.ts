@@ -1,0 +1,49 @@
+/** METIS, DIMACS and Matrix Market announce their size, and number their nodes from 1. */
+import { excerpt, inputError } from '../../../base/errors/index.ts';
+import type { Collector } from '../collector.ts';
+import { isEmpty, labelAt, type Row, textAt } from '../lists/rows.ts';
+
+/**
+ * Returns the integer in a cell.
+ *
+ * @throws GossipError `input` if it has none from `least` to `most`
+ */
+export function integerAt(
+  row: Row,
+  cell: number,
+  least: number,
+  most = Number.MAX_SAFE_INTEGER,
+): number {
+  const value = isEmpty(row, cell) ? '' : labelAt(row, cell);
+  if (typeof value === 'number' && value >= least && value <= most) return value;
+  throw inputError(
+    `found ${JSON.stringify(excerpt(textAt(row, cell)))} instead of an integer from ${least}${most === Number.MAX_SAFE_INTEGER ? '' : ` to ${most}`}`,
+    { place: { file: row.file, line: row.line } },
+  );
+}
+
+/**
+ * Adds the nodes 1 to `nodes`, since some may have no edge.
+ *
+ * @param edges number of edges that the file has listed
+ * @throws GossipError `input` if there are far more nodes: a small file must not be able to claim any amount of memory
+ */
+export function addNodes(into: Collector, nodes: number, edges: number, prefix?: string): void {
+  if (nodes > 1_000_000 && nodes > 10 * edges)
+    throw inputError(`most of the ${nodes} nodes have no edge; remove them`, { place: into.file });
+  for (let node = 1; node <= nodes; node++)
+    into.node(prefix === undefined ? node : `${prefix}${node}`);
+}
+
+/** Refuses a file that lists another number of things than it announces. */
+export function refuseCount(
+  { file }: Collector,
+  what: string,
+  announced: number,
+  found: number,
+): never {
+  throw inputError(
+    `the file announces ${announced} ${what}, but has ${found}; it may be incomplete`,
+    { place: file },
+  );
+}
