@@ -24,8 +24,11 @@ export interface NodeNames {
 const NAME = /^(name|label|alias)$/i;
 /** Maximum number of nodes in a message. */
 const MOST_SHOWN = 3;
+/** Longer names are shortened in messages. */
+const LONGEST_SHOWN = 200;
 /** Number of searches that scan all nodes. An index costs as much as many scans, and only tables need it. */
 const SCANS = 16;
+/** Number of batches in which names are compared with a text. */
 const BATCHES = 10_000;
 /** Maximum number of pieces between commas in one name of a list. */
 const MOST_PIECES = 8;
@@ -195,6 +198,9 @@ function nearestNames(text: string, known: readonly string[]): string[] {
   return [...found];
 }
 
+/** Names are whole, so that users can copy them: a key of a Lightning node has 66 characters. */
 function listed(names: readonly string[]): string {
-  return names.map((name) => JSON.stringify(excerpt(name))).join(', ');
+  return names
+    .map((name) => JSON.stringify(name.length > LONGEST_SHOWN ? excerpt(name) : name))
+    .join(', ');
 }

@@ -75,4 +75,54 @@ test('verifies and repeats a graph that is too large for the results, without it
   });
 });
 
+const GML = `graph [ node [ id 0 side 7 age 30 ] node [ id 1 side 8 age 40 ] node [ id 2 side 7 ]
+edge [ source 0 target 1 ] edge [ source 1 target 2 ] ]`;
+
+test('reads communities from a named attribute, and says which attributes exist', () =>
+  inFolder(
+    { 'g.gml': GML, 's.yaml': 'graphs: {file: g.gml, communities: side}\nalgorithm: default' },
+    async (folder) => {
+      const run = ['run', join(folder, 'g.gml'), '--results', join(folder, 'r')];
+      await said(...run, '--communities', 'side');
+      await said('study', join(folder, 's.yaml'), '--results', join(folder, 'r'));
+      const manifests = Object.entries(filesBelow(folder)).filter(([path]) =>
+        /-.*manifest.json$/.test(path),
+      );
+      assert.is(manifests.filter(([, text]) => text.includes('"communities": "7 8 7"')).length, 2);
+      const graph = await readGraph(GML, 'g.gml');
+      const { warnings } = await simulate(graph, { communities: 'side' });
+      assert.match(warnings.join(), 'communities are read from the node attribute side');
+      for (const [flags, problem] of [
+        [
+          '--communities planted',
+          /--communities NAME\); the graph g has the node attributes side, age/,
+        ],
+        ['--communities sid', /no such file; .* the graph g has the node attributes side, age/],
+        [
+          '--start values',
+          /--values NAME\); the graph g has the numeric node attributes side, age/,
+        ],
+        ['--values age', /node "2" of graph g has no value: set its attribute age/],
+        ['--values side --start random', /--values cannot be combined with --start random/],
+      ] as const) {
+        const { code, stderr } = await gossip(...run, ...flags.split(' '));
+        assert.is(code, 2);
+        assert.match(stderr, problem);
+      }
+    },
+  ));
+
+test('verifies a simulation whose source was given by name, without its file', () =>
+  inFolder(
+    { 'g.graphml': readFileSync('testing/networks/igraph.graphml', 'utf8') },
+    async (folder) => {
+      const [graph, results] = [join(folder, 'g.graphml'), join(folder, 'r')];
+      const run = ['run', graph, '--start', 'source', '--seed', '1', '--results', results];
+      assert.match(await said(...run, '--source', 'fay,ann'), '2 sources (n0,n5)');
+      await said(...run, '--source', 'n0,fay', '--resume');
+      rmSync(graph);
+      assert.match(await said('verify', results), /^30 of 30 equal/);
+    },
+  ));
+
 test.run();

@@ -90,7 +90,7 @@ export function withNodeLabels({ spec, place }: SimulationSource, graphs: readon
       );
     }
     const renamed = textsOf(graphs[0]).flatMap((text, at) =>
-      text === labels[at] ? [] : `${excerpt(text)} is the node ${excerpt(labels[at])}`,
+      text === labels[at] ? [] : `${excerpt(text)} is the node ${labels[at]}`,
     );
     const more = renamed.length > MOST_SHOWN ? ' …' : '';
     if (renamed.length > 0)
