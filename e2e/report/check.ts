@@ -51,7 +51,11 @@ try {
   await look(browser, small, 'few');
 
   const large = join(folder, 'many.html');
-  const many = ['--algorithm', openStrategies().names().join(','), '--name', 'many'];
+  // Generated graphs have no weights.
+  const algorithms = openStrategies()
+    .names()
+    .filter((name) => !name.startsWith('edge_weighted'));
+  const many = ['--algorithm', algorithms.join(','), '--name', 'many'];
   many.push('--favor', 'inside', '--factor', '1.5,3');
   await gossip('compare', graphs, ...many, ...seeded, '30', '--report', large);
   const { size } = await stat(large);

@@ -3,7 +3,7 @@ import { createSha256, type Sha256 } from '../base/runtime/sha256.ts';
 import { adjacencyText as canonicalText } from './adjacency-text.ts';
 import type { Graph } from './graph.ts';
 import type { GraphSource } from './source.ts';
-import { usedTexts } from './source.ts';
+import { usedEdgeValues, usedTexts } from './source.ts';
 
 /** Versions of the two hashes. Each increases whenever the meaning of the hashed bytes changes. */
 const version = 1;
@@ -71,9 +71,11 @@ export function sourceHash(source: GraphSource): string {
       own,
       ...(communities === undefined ? [] : [communities]),
       ...(source.usedAttributes === undefined ? [] : [Object.entries(usedTexts(source))]),
+      ...(source.usedEdgeAttributes === undefined ? [] : [{ edges: source.usedEdgeAttributes }]),
     ])}\n`,
   );
   if (own) hash.update(adjacencyText);
+  for (const [, values] of usedEdgeValues(source)) update(hash, values);
   return bytesToHex(hash.digest());
 }
 

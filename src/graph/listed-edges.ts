@@ -11,6 +11,8 @@ export interface ListedEdges {
   readonly targets: Uint32Array;
   /** Numeric attributes by name, then by edge; NaN if an edge has none. */
   readonly attributes: ReadonlyMap<string, Float64Array>;
+  /** If these are the edges of a part: the whole graph, which decides whether edges are listed in both directions. */
+  readonly whole?: { readonly graph: Graph; readonly edges: ListedEdges };
 }
 
 /** Returns the edges for which `isKept` holds. */
@@ -33,23 +35,61 @@ export function entryOf({ offsets, neighbors }: Graph, from: number, to: number)
   return firstFrom(neighbors, to, offsets[from], offsets[from + 1]);
 }
 
+/** A numeric attribute of the edges of a graph. */
+export interface EdgeValues {
+  /** A number for each entry of `graph.neighbors`, the same for both directions of an edge; NaN if it has none. */
+  readonly values: Float64Array;
+  /** Number of edges whose value is the sum of several listed ones. */
+  readonly summed: number;
+}
+
 /**
- * Returns a number for each entry of `graph.neighbors`, the same for both directions of an edge. The numbers of a
- * repeated edge are added. If the file lists every edge in both directions with the same number, it counts once.
- *
- * @param values a number for each listed edge
+ * Returns an attribute in the order of `graph.neighbors`. The numbers of a repeated edge are added. If the file lists
+ * every edge in both directions with the same number, it counts once.
  */
-export function valuesByEntry(
-  graph: Graph,
-  { sources, targets }: ListedEdges,
-  values: Float64Array,
-): Float64Array {
+export function valuesByEntry(graph: Graph, edges: ListedEdges, name: string): EdgeValues {
+  const own = sumsOf(graph, edges, name);
+  const { sums, counts, reverse } = own;
+  const { isMirrored } = edges.whole ? sumsOf(edges.whole.graph, edges.whole.edges, name) : own;
+  let summed = 0;
+  const values = sums.map((sum, entry) => {
+    const other = reverse[entry];
+    const count = counts[entry] + (isMirrored ? 0 : counts[other]);
+    if (count > 1 && entry < other) summed++;
+    const value = isMirrored ? sum : sum + sums[other];
+    return count > 0 && Number.isFinite(value) ? value : Number.NaN;
+  });
+  return { values, summed };
+}
+
+/** Adds up the listed numbers of each direction of each edge. */
+function sumsOf(graph: Graph, { sources, targets, attributes }: ListedEdges, name: string) {
+  const values = attributes.get(name) ?? new Float64Array(0);
   const sums = new Float64Array(graph.neighbors.length);
-  for (let edge = 0; edge < sources.length; edge++) {
+  const counts = new Uint32Array(sums.length);
+  for (let edge = 0; edge < values.length; edge++) {
     if (sources[edge] === targets[edge]) continue;
-    sums[entryOf(graph, sources[edge], targets[edge])] += values[edge];
+    const entry = entryOf(graph, sources[edge], targets[edge]);
+    sums[entry] += values[edge];
+    counts[entry]++;
   }
   const reverse = reverseEdges(graph);
-  if (sums.every((sum, entry) => sum === sums[reverse[entry]])) return sums;
-  return sums.map((sum, entry) => sum + sums[reverse[entry]]);
+  const isMirrored = reverse.every(
+    (other, entry) => counts[entry] > 0 && Object.is(sums[entry], sums[other]),
+  );
+  return { sums, counts, reverse, isMirrored };
+}
+
+/** Returns each edge once, from its smaller node, in ascending order, with its index in `graph.neighbors`. */
+export function ascendingEdges({ nodeCount, edgeCount, offsets, neighbors }: Graph) {
+  const sources = new Uint32Array(edgeCount);
+  const entries = new Uint32Array(edgeCount);
+  for (let node = 0, edge = 0; node < nodeCount; node++) {
+    for (let entry = offsets[node]; entry < offsets[node + 1]; entry++) {
+      if (neighbors[entry] < node) continue;
+      sources[edge] = node;
+      entries[edge++] = entry;
+    }
+  }
+  return { sources, targets: entries.map((entry) => neighbors[entry]), entries };
 }

@@ -58,7 +58,7 @@ export function pickNodes(source: GraphSource, nodes: Uint32Array): GraphSource 
         Array.from(numericAttributes, ([name, values]) => [name, pickedNumbers(name, values)]),
       ),
     }),
-    ...(listedEdges && { listedEdges: pickedEdges(listedEdges, whole.nodeCount, nodes) }),
+    ...(listedEdges && { listedEdges: pickedEdges(listedEdges, whole, nodes) }),
     // The text has other nodes, or refers to them by numbers that have changed.
     adjacencyText: null,
   };
@@ -83,11 +83,15 @@ function textsOf(graph: Graph, attributes: NodeAttributes): NodeAttributes {
   );
 }
 
-function pickedEdges(edges: ListedEdges, nodeCount: number, nodes: Uint32Array): ListedEdges {
+function pickedEdges(edges: ListedEdges, graph: Graph, nodes: Uint32Array): ListedEdges {
+  const { nodeCount } = graph;
   const places = placesOf(nodeCount, nodes);
   const isKept = (edge: number) =>
     places[edges.sources[edge]] < nodeCount && places[edges.targets[edge]] < nodeCount;
-  const kept = nodes.length === nodeCount ? edges : filterEdges(edges, isKept);
+  const kept =
+    nodes.length === nodeCount
+      ? edges
+      : { ...filterEdges(edges, isKept), whole: edges.whole ?? { graph, edges } };
   const moved = (ends: Uint32Array) => ends.map((node) => places[node]);
   return { ...kept, sources: moved(kept.sources), targets: moved(kept.targets) };
 }

@@ -1,6 +1,6 @@
 import type { Reading } from './formats/reading.ts';
 import type { Graph } from './graph.ts';
-import type { ListedEdges } from './listed-edges.ts';
+import { ascendingEdges, type ListedEdges, valuesByEntry } from './listed-edges.ts';
 
 /** How a graph was generated, so that it can be generated again. The graph itself is defined by its edges. */
 export interface Origin {
@@ -57,6 +57,8 @@ export interface GraphSource {
   readonly usedAttributes?: readonly string[];
   /** The edges with their numeric attributes, such as `weight`; absent if they have none. */
   readonly listedEdges?: ListedEdges;
+  /** The edge attributes that a Simulation uses, in alphabetical order. Only these are part of hashes and resources. */
+  readonly usedEdgeAttributes?: readonly string[];
   /** How the graph was generated, if it was. */
   readonly origin?: Origin;
   /** The graphProperties as written. */
@@ -76,12 +78,19 @@ export interface GraphSource {
   readonly warnings: readonly string[];
 }
 
-/** Returns a source of which a Simulation uses these numeric node attributes, in any order; the same one if possible. */
-export function useAttributes(source: GraphSource, names: Iterable<string>): GraphSource {
-  const { usedAttributes: before, ...rest } = source;
-  const used = [...new Set(names)].sort();
-  if (used.length > 0) return { ...rest, usedAttributes: used };
-  return before === undefined ? source : rest;
+/** The names of the numeric attributes of nodes and of edges that a Simulation uses. */
+export type UsedAttributes = Pick<GraphSource, 'usedAttributes' | 'usedEdgeAttributes'>;
+
+/** Returns a source of which just the attributes that any of `uses` names are used; the same one if possible. */
+export function useAttributes(source: GraphSource, ...uses: UsedAttributes[]): GraphSource {
+  let result = source;
+  for (const kind of ['usedAttributes', 'usedEdgeAttributes'] as const) {
+    const names = [...new Set(uses.flatMap((use) => use[kind] ?? []))].sort();
+    if (JSON.stringify(names) === JSON.stringify(source[kind] ?? [])) continue;
+    const { [kind]: _, ...rest } = result;
+    result = names.length > 0 ? { ...rest, [kind]: names } : rest;
+  }
+  return result;
 }
 
 /** Returns the values of the used node attributes as texts such as 0.5,1,0.25, by name. */
@@ -89,4 +98,15 @@ export function usedTexts({ usedAttributes = [], numericAttributes }: GraphSourc
   return Object.fromEntries(
     usedAttributes.map((name) => [name, String(numericAttributes?.get(name) ?? '')]),
   );
+}
+
+/** Returns the used edge attributes, each with a number per edge in the order of `ascendingEdges`; NaN for none. */
+export function usedEdgeValues(source: GraphSource): [name: string, values: Float64Array][] {
+  const { graph, listedEdges, usedEdgeAttributes = [] } = source;
+  if (listedEdges === undefined || usedEdgeAttributes.length === 0) return [];
+  const { entries } = ascendingEdges(graph);
+  return usedEdgeAttributes.map((name) => {
+    const { values } = valuesByEntry(graph, listedEdges, name);
+    return [name, new Float64Array(entries.length).map((_, edge) => values[entries[edge]])];
+  });
 }

@@ -155,6 +155,7 @@ const behavior = z.strictObject({
       parameters: z.record(z.string(), z.union([z.number(), z.string()])),
       measures: z.record(z.string(), numbers),
       attributes: z.record(z.string(), numbers),
+      edgeAttributes: z.record(z.string(), numbers).optional(),
       numbers: numbers.nullable(),
     })
     .optional(),
@@ -206,7 +207,7 @@ function areAmounts(values: Float64Array): boolean {
 function mismatchOf(given: Setup): [path: string[], problem: string] | undefined {
   const { graph, weights, rates, start, faults, behavior } = given;
   const { nodeCount, neighbors } = graph;
-  const { measures = {}, attributes = {}, numbers } = behavior?.learning ?? {};
+  const { measures = {}, attributes = {}, edgeAttributes = {}, numbers } = behavior?.learning ?? {};
   const learning = ['behavior', 'learning'];
   const named = (field: string, arrays: Readonly<Record<string, Float64Array>>) =>
     Object.entries(arrays).map(([name, array]) => ({
@@ -217,6 +218,7 @@ function mismatchOf(given: Setup): [path: string[], problem: string] | undefined
     { path: ['weights'], array: weights },
     ...named('measures', measures),
     ...named('attributes', attributes),
+    ...named('edgeAttributes', edgeAttributes),
   ];
   for (const { path, array } of bySlot) {
     if (!array || array.length === neighbors.length) continue;

@@ -88,8 +88,8 @@ spec:
                       type: string
                       maxLength: 512
                       x-kubernetes-validations:
-                        - rule: self.matches("^[A-Za-z0-9_-][A-Za-z0-9._-]*(/[A-Za-z0-9_-][A-Za-z0-9._-]*)*\\.(txt|edges|edgelist|el|csv|tsv|adj|adjlist|gexf|graphml|gml|net|mtx|json)(\\.gz)?$")
-                          message: the key must consist of letters, digits, "-", "_", "." and "/", no part may begin with ".", and it must end in one of .txt .edges .edgelist .el .csv .tsv .adj .adjlist .gexf .graphml .gml .net .mtx .json (each also with .gz)
+                        - rule: self.matches("^[A-Za-z0-9_-][A-Za-z0-9._-]*(/[A-Za-z0-9_-][A-Za-z0-9._-]*)*\\.(txt|edges|edgelist|el|csv|tsv|adj|adjlist|gexf|graphml|gml|net|mtx|json|cyjs|dot)(\\.gz)?$")
+                          message: the key must consist of letters, digits, "-", "_", "." and "/", no part may begin with ".", and it must end in one of .txt .edges .edgelist .el .csv .tsv .adj .adjlist .gexf .graphml .gml .net .mtx .json .cyjs .dot (each also with .gz)
                       description: key in the results storage, such as graphs/big.txt.gz; the extension determines the format
                     nodes:
                       type: integer
@@ -312,6 +312,16 @@ spec:
                   maxLength: 268435456
                 nodeAttributes:
                   description: "numeric node attributes that strategies and clock.rate can name: each a list in the order of the node numbers, such as 0.5,1,0.25"
+                  type: object
+                  maxProperties: 1000
+                  x-kubernetes-validations:
+                    - rule: self.all(key, size(key) <= 1000)
+                      message: a key has at most 1000 characters
+                  additionalProperties:
+                    type: string
+                    maxLength: 268435456
+                edgeAttributes:
+                  description: "numeric edge attributes that strategies can name, such as weight: each a list with a number per edge, sorted by the smaller node of the edge and then by its larger one"
                   type: object
                   maxProperties: 1000
                   x-kubernetes-validations:

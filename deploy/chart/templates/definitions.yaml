@@ -61,6 +61,16 @@ spec:
                   description: communities in the order of the node numbers, such as 0,0,1
                   maxLength: 268435456
                   type: string
+                edgeAttributes:
+                  additionalProperties:
+                    maxLength: 268435456
+                    type: string
+                  description: "numeric edge attributes that strategies can name, such as weight: each a list with a number per edge, sorted by the smaller node of the edge and then by its larger one"
+                  maxProperties: 1000
+                  type: object
+                  x-kubernetes-validations:
+                    - message: a key has at most 1000 characters
+                      rule: self.all(key, size(key) <= 1000)
                 generate:
                   description: generates a random graph of a family (gossip generate lists the families)
                   properties:
@@ -369,8 +379,8 @@ spec:
                       maxLength: 512
                       type: string
                       x-kubernetes-validations:
-                        - message: the key must consist of letters, digits, "-", "_", "." and "/", no part may begin with ".", and it must end in one of .txt .edges .edgelist .el .csv .tsv .adj .adjlist .gexf .graphml .gml .net .mtx .json (each also with .gz)
-                          rule: self.matches("^[A-Za-z0-9_-][A-Za-z0-9._-]*(/[A-Za-z0-9_-][A-Za-z0-9._-]*)*\\.(txt|edges|edgelist|el|csv|tsv|adj|adjlist|gexf|graphml|gml|net|mtx|json)(\\.gz)?$")
+                        - message: the key must consist of letters, digits, "-", "_", "." and "/", no part may begin with ".", and it must end in one of .txt .edges .edgelist .el .csv .tsv .adj .adjlist .gexf .graphml .gml .net .mtx .json .cyjs .dot (each also with .gz)
+                          rule: self.matches("^[A-Za-z0-9_-][A-Za-z0-9._-]*(/[A-Za-z0-9_-][A-Za-z0-9._-]*)*\\.(txt|edges|edgelist|el|csv|tsv|adj|adjlist|gexf|graphml|gml|net|mtx|json|cyjs|dot)(\\.gz)?$")
                   required:
                     - object
                     - nodes
@@ -1094,8 +1104,8 @@ spec:
                   message: "it is valid only with deployment: memory; with hosts, set nodesPerHost"
                   rule: "!has(self.parallelism) || (has(self.deployment) && self.deployment == 'memory')"
                 - fieldPath: .algorithm
-                  message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based, community_label_propagation, community_label_propagation_memory, community_label_propagation_complex_memory"
-                  rule: has(self.strategies) || !has(self.algorithm) || self.algorithm in ["default","default_memory","default_complex_memory","weighted_factor","weighted_factor_memory","weighted_factor_complex_memory","community_probabilities","community_probabilities_memory","community_probabilities_complex_memory","betweenness_weighted","betweenness_weighted_memory","betweenness_weighted_complex_memory","eigenvector_weighted","eigenvector_weighted_memory","eigenvector_weighted_complex_memory","hub_score_weighted","hub_score_weighted_memory","hub_score_weighted_complex_memory","betweenness_community_probabilities","betweenness_community_probabilities_memory","betweenness_community_probabilities_complex_memory","eigenvector_community_probabilities","eigenvector_community_probabilities_memory","eigenvector_community_probabilities_complex_memory","hub_score_community_probabilities","hub_score_community_probabilities_memory","hub_score_community_probabilities_complex_memory","community_based","community_label_propagation","community_label_propagation_memory","community_label_propagation_complex_memory"]
+                  message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based, community_label_propagation, community_label_propagation_memory, community_label_propagation_complex_memory, edge_weighted, edge_weighted_memory, edge_weighted_complex_memory"
+                  rule: has(self.strategies) || !has(self.algorithm) || self.algorithm in ["default","default_memory","default_complex_memory","weighted_factor","weighted_factor_memory","weighted_factor_complex_memory","community_probabilities","community_probabilities_memory","community_probabilities_complex_memory","betweenness_weighted","betweenness_weighted_memory","betweenness_weighted_complex_memory","eigenvector_weighted","eigenvector_weighted_memory","eigenvector_weighted_complex_memory","hub_score_weighted","hub_score_weighted_memory","hub_score_weighted_complex_memory","betweenness_community_probabilities","betweenness_community_probabilities_memory","betweenness_community_probabilities_complex_memory","eigenvector_community_probabilities","eigenvector_community_probabilities_memory","eigenvector_community_probabilities_complex_memory","hub_score_community_probabilities","hub_score_community_probabilities_memory","hub_score_community_probabilities_complex_memory","community_based","community_label_propagation","community_label_propagation_memory","community_label_propagation_complex_memory","edge_weighted","edge_weighted_memory","edge_weighted_complex_memory"]
                 - fieldPath: .protocol
                   message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. Built-in protocols: push-pull, push, pull, push-sum, flow-updating"
                   rule: has(self.protocols) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating"]

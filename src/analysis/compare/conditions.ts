@@ -7,7 +7,7 @@ import type { Connection } from '../../simulation/plan/graphs/connection.ts';
 export interface Conditions {
   /** The graph's name. */
   readonly graph: string;
-  /** Hash of everything in the graph that results depend on; null: unknown. */
+  /** Hash of everything in the graph that results depend on, except edge attributes; null: unknown. */
   readonly sha256: string | null;
   readonly nodes: number | null;
   readonly edges: number | null;

@@ -25,7 +25,9 @@ export function conditionsOf(manifest: Manifest, index: number): Conditions {
   // Manifests of format 1 do not say whether a graph has its own values, so they count as drawn.
   const guess = randomInitialization === false ? 'numbers' : 'random';
   const kind = 'start' in graph ? graph.start : ((start as Start['kind'] | undefined) ?? guess);
-  return read({ ...manifest, rules: rulesOf(manifest), graph, start: kind });
+  // Weights matter only to the algorithms that read them, so these are compared with all others on the graph.
+  const sha256 = ('unweightedSha256' in graph && graph.unweightedSha256) || graph.sha256;
+  return read({ ...manifest, rules: rulesOf(manifest), graph: { ...graph, sha256 }, start: kind });
 }
 
 /** Returns the conditions of runs without a manifest, such as those of the published system. */

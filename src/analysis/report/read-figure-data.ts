@@ -2,6 +2,7 @@ import { GossipError } from '../../base/errors/index.ts';
 import { type MeasureName, measureGraph } from '../../graph/measures/index.ts';
 import type { Storage } from '../../simulation/storage/index.ts';
 import { type ComparedGraph, type Comparison, parametersText } from '../compare/index.ts';
+import { conditionsOf } from '../compare/read-conditions.ts';
 import { findSimulations, graphOf, readRecords, type StoredSimulation } from '../results/index.ts';
 import type { FigureData } from './figures.ts';
 import { measureCompared } from './measured.ts';
@@ -77,7 +78,9 @@ async function measure(
 ) {
   const { storage, simulation } = found.get(rows[0].folder)!;
   const { folder, manifest } = simulation;
-  const index = manifest!.graphs.findIndex(({ sha256 }) => sha256 === conditions.sha256);
+  const index = manifest!.graphs.findIndex(
+    (_, at) => conditionsOf(manifest!, at).sha256 === conditions.sha256,
+  );
   try {
     const { graph } = await graphOf(storage, folder, manifest!, index);
     const options = { seed: manifest!.seed, jobs: 1 };

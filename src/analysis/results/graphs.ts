@@ -66,7 +66,10 @@ function sameGraph(
   spec: Spec,
 ): GraphSource | null {
   const { name, sha256, nodes, edges } = wanted;
-  const attributes = ('attributes' in wanted && wanted.attributes) || [];
+  const used =
+    'start' in wanted
+      ? { usedAttributes: wanted.attributes, usedEdgeAttributes: wanted.edgeAttributes }
+      : {};
   const communities = spec.communities === 'planted' ? wanted.communities : null;
   const values = 'values' in wanted ? wanted.values?.replaceAll(' ', ',') : undefined;
   // Hashing many graphs takes long, but comparing their sizes is fast.
@@ -80,7 +83,7 @@ function sameGraph(
   for (const source of byName) {
     const played = playedOf({ ...source, name }, spec);
     if (played === null) continue;
-    const renamed = useAttributes({ ...played, ...(values && { valueList: values }) }, attributes);
+    const renamed = useAttributes({ ...played, ...(values && { valueList: values }) }, used);
     if (sourceHash(renamed) === sha256) return renamed;
     if (communities === null) continue;
     // The file may not have the communities, or may have them as an attribute.

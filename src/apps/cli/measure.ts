@@ -4,7 +4,7 @@ import { Command, Option } from 'commander';
 import { type TypedColumn, writeParquetRows } from '../../analysis/results/parquet.ts';
 import { inputError, visibleLine } from '../../base/errors/index.ts';
 import { CONNECT, type Connect } from '../../graph/generators/connect.ts';
-import { type GraphSource, labelOf } from '../../graph/index.ts';
+import { type GraphSource, labelOf, useAttributes } from '../../graph/index.ts';
 import {
   type GraphMeasures,
   knownMeasures,
@@ -227,8 +227,9 @@ async function writePublished(graphs: readonly GraphSource[], flags: MeasureFlag
     for (const source of graphs) {
       const measures = await measureBy(source.graph, flags, wanted);
       for (const remark of measures.remarks) notice(`${source.name}: ${remark}`);
+      const weights = source.listedEdges?.attributes.has('weight') ? ['weight'] : [];
       yield* WRITERS.yaml({
-        ...source,
+        ...useAttributes(source, source, { usedEdgeAttributes: weights }),
         properties: { ...source.properties, ...propertiesOf(measures, wanted) },
       });
     }

@@ -3,10 +3,12 @@ import { fileURLToPath } from 'node:url';
 import { DirectedGraph, UndirectedGraph } from 'graphology';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { parse } from 'yaml';
 import { loadPluginFile } from '../../base/plugins/index.ts';
+import { parseGraphResource } from '../../graph/formats/index.ts';
 import { PROTOCOL } from '../../model/protocols/protocols.ts';
 import { createMeasurer, playRows, runsCsvOf } from '../../simulation/index.ts';
-import { plainSimulation, planResources, readResources } from '../../simulation/plan/index.ts';
+import { plainSimulation, planResources } from '../../simulation/plan/index.ts';
 import { openStrategies } from '../../simulation/plugins/index.ts';
 import { RUN_COLUMNS, runsCsv } from '../../simulation/storage/index.ts';
 import { GossipError, type Row, readGraph, type SimulateOptions, simulate } from './index.ts';
@@ -29,7 +31,12 @@ async function refusal(options: object, graph: Parameters<typeof simulate>[0] = 
 test('rows are those that gossip run writes, for every built-in algorithm', async () => {
   const algorithm = openStrategies().names();
   const fields = { seed: 7, repetitions: 2, factor: [1.5, 3], aggregate: 'mean' as const };
-  const { graphs } = await readResources([KARATE]);
+  const weight = Array.from({ length: 78 }, (_, edge) => 1 + (edge % 5));
+  const text = readFileSync(KARATE, 'utf8').replace(
+    /^spec:\n/m,
+    `$&  edgeAttributes: {weight: "${weight}"}\n`,
+  );
+  const graphs = [parseGraphResource(parse(text), KARATE, () => undefined)];
   const { planned } = await planResources({
     resources: { graphs, simulations: [plainSimulation('karate', 'test')] },
     strategies: openStrategies(),
@@ -38,7 +45,7 @@ test('rows are those that gossip run writes, for every built-in algorithm', asyn
   const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice });
   const plans = planned.map(({ plan }) => plan);
   const expected = await playRows(plans, { first: 1, end: 3 }, { measurer, jobs: 1, notice });
-  const graph = await readGraph(readFileSync(KARATE), 'karate.yaml');
+  const graph = await readGraph(Buffer.from(text), 'karate.yaml');
   const { rows } = await simulate(graph, { ...fields, algorithm });
   const csv = runsCsvOf(expected);
   const columns = csv.split('\n', 1)[0].split(',');

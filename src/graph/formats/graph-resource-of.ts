@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import { adjacencyLines } from '../adjacency-text.ts';
 import type { GraphSource } from '../source.ts';
-import { usedTexts } from '../source.ts';
+import { usedEdgeValues, usedTexts } from '../source.ts';
 import type { graphResource } from './graph-resource.ts';
 
 /** A Graph resource made by gossip. */
@@ -39,7 +39,7 @@ export function generatedResourceOf(source: GraphSource): GraphResource | null {
     spec: {
       generate: { ...parameters, family, seed, connect },
       ...(valueList !== null && { valueList }),
-      ...(source.usedAttributes !== undefined && { nodeAttributes: usedTexts(source) }),
+      ...attributeFields(source),
     },
   };
 }
@@ -52,8 +52,19 @@ export function besideList(source: GraphSource): Omit<GraphResource['spec'], 'ad
     ...(graphType !== 'undefined' && { graphType }),
     ...(valueList !== null && { valueList }),
     ...(communities !== undefined && { communities }),
-    ...(source.usedAttributes !== undefined && { nodeAttributes: usedTexts(source) }),
+    ...attributeFields(source),
     ...(origin !== undefined && { origin }),
     ...(Object.keys(properties).length > 0 && { graphProperties: { ...properties } }),
+  };
+}
+
+/** Returns the fields with the used attributes of nodes and edges. */
+function attributeFields(source: GraphSource) {
+  const ofEdges = usedEdgeValues(source).map(
+    ([name, values]) => [name, values.join(',').replaceAll('NaN', '')] as const,
+  );
+  return {
+    ...(source.usedAttributes !== undefined && { nodeAttributes: usedTexts(source) }),
+    ...(ofEdges.length > 0 && { edgeAttributes: Object.fromEntries(ofEdges) }),
   };
 }

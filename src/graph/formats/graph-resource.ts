@@ -9,7 +9,7 @@ import { fieldError, type Locate, placeOf } from './field-error.ts';
 import { GRAPH_FILE_ENDINGS } from './graph-chunks.ts';
 import { withLabels } from './label.ts';
 import { nameProblem } from './name.ts';
-import { withAttributeTexts } from './numeric-attributes.ts';
+import { type AttributeTexts, withAttributeTexts } from './numeric-attributes.ts';
 import { originSpec } from './origin.ts';
 
 const mostLines = 10_000_000;
@@ -81,6 +81,11 @@ export const graphResource = z.strictObject({
         .describe(
           'numeric node attributes that strategies and clock.rate can name: each a list in the order of the node numbers, such as 0.5,1,0.25',
         ),
+      edgeAttributes: mapOf(longestKey, z.string().max(longestList), mostEntries)
+        .optional()
+        .describe(
+          'numeric edge attributes that strategies can name, such as weight: each a list with a number per edge, sorted by the smaller node of the edge and then by its larger one',
+        ),
       origin: originSpec.optional().describe('how gossip generate made the graph'),
       graphProperties: mapOf(longestKey, z.union([text, z.number(), z.boolean()]), mostEntries)
         .optional()
@@ -114,14 +119,14 @@ export const graphResource = z.strictObject({
 
 /** A Graph resource that does not list its edges. */
 export interface UnlistedGraph
-  extends Omit<
-    GraphSource,
-    'graph' | 'attributes' | 'numericAttributes' | 'usedAttributes' | 'adjacencyText' | 'warnings'
-  > {
+  extends AttributeTexts,
+    Omit<
+      GraphSource,
+      'graph' | 'attributes' | 'numericAttributes' | 'usedAttributes' | 'adjacencyText' | 'warnings'
+    > {
   readonly nodes: number;
   /** Approximate number of edges, if the graph is generated. */
   readonly edges?: number;
-  readonly nodeAttributes?: Readonly<Record<string, string>>;
   /** The key in a storage; readGraphFile determines the format by its extension. Null if the graph is generated. */
   readonly object: string | null;
 }
@@ -142,7 +147,7 @@ export function parseGraphResource(
   const { described, spec } = parse(value, file, locate);
   const { adjacencyList, generate: asked } = spec;
   if (asked !== undefined) {
-    return withAttributeTexts(makeAsked(asked, described, locate, room), spec.nodeAttributes);
+    return withAttributeTexts(makeAsked(asked, described, locate, room), spec);
   }
   if (adjacencyList === undefined) {
     throw inputError(
@@ -155,7 +160,13 @@ export function parseGraphResource(
   const graph = withLabels(numbered, spec.nodeLabels, place);
   const adjacencyText = adjacencyList.map(withoutComma).join(',');
   const source = { ...described, graph, adjacencyText, warnings };
-  return withAttributeTexts(source, spec.nodeAttributes);
+  if (spec.edgeAttributes !== undefined && !isAscending(adjacencyList)) {
+    source.warnings = [
+      ...warnings,
+      `${file}: edgeAttributes belong to the edges sorted by their smaller node and then by their larger one, which is not the order of this adjacencyList`,
+    ];
+  }
+  return withAttributeTexts(source, spec);
 }
 
 /**
@@ -165,9 +176,14 @@ export function parseGraphResource(
  */
 export function unlistedGraph(value: unknown, file: string, locate: Locate): UnlistedGraph | null {
   const { described, spec } = parse(value, file, locate);
-  const { nodeAttributes } = spec;
+  const { nodeAttributes, edgeAttributes } = spec;
   if (spec.source !== undefined) {
-    return { ...described, ...spec.source, ...(nodeAttributes && { nodeAttributes }) };
+    return {
+      ...described,
+      ...spec.source,
+      ...(nodeAttributes && { nodeAttributes }),
+      ...(edgeAttributes && { edgeAttributes }),
+    };
   }
   if (spec.generate === undefined) return null;
   const { nodes, edges } = sizeOfAsked(spec.generate, file, locate);
@@ -180,20 +196,31 @@ export function unlistedGraph(value: unknown, file: string, locate: Locate): Unl
  * @throws GossipError if the number of nodes differs
  */
 export function graphFromObject(resource: UnlistedGraph, read: GraphSource): GraphSource {
-  const { object, nodes, nodeAttributes, ...described } = resource;
-  const { graph, attributes, numericAttributes, adjacencyText, warnings } = read;
+  const { object, nodes, nodeAttributes, edgeAttributes, ...described } = resource;
+  const { graph, attributes, numericAttributes, listedEdges, adjacencyText, warnings } = read;
   if (graph.nodeCount === nodes) {
     const beside = {
       ...(attributes && { attributes }),
       ...(numericAttributes && { numericAttributes }),
+      ...(listedEdges && { listedEdges }),
     };
     const source = { ...described, graph, ...beside, adjacencyText, warnings };
-    return withAttributeTexts(source, nodeAttributes);
+    return withAttributeTexts(source, resource);
   }
   throw inputError(
     `spec.source.nodes is ${nodes}, but ${object} has a graph of ${graph.nodeCount} nodes`,
     { place: described.file },
   );
+}
+
+/** Returns whether an adjacency list has each edge once, from its smaller node, in ascending order. */
+function isAscending(adjacencyList: readonly string[]): boolean {
+  const lines = adjacencyList
+    .flatMap((line) => line.split(','))
+    .map((line) => line.trim().split(/\s+/).map(Number))
+    .filter((nodes) => nodes.length > 1);
+  const ascends = (nodes: number[]) => nodes.every((node, i) => i === 0 || nodes[i - 1] < node);
+  return lines.every(ascends) && ascends(lines.map(([node]) => node));
 }
 
 function parse(value: unknown, file: string, locate: Locate) {

@@ -1,4 +1,6 @@
+import { excerpt, inputError } from '../../base/errors/index.ts';
 import { type Graph, labelOf } from '../graph.ts';
+import { ascendingEdges } from '../listed-edges.ts';
 import type { GraphSource, NodeAttributes, NumericAttributes } from '../source.ts';
 import { useAttributes } from '../source.ts';
 
@@ -65,12 +67,58 @@ export function createNumericAttributes(): NumericCollector {
   };
 }
 
-/** Adds the attributes of a resource to its graph: lists such as 0.5,1,0.25 in the order of the nodes, by name. */
+/** The attributes in a Graph resource: lists such as 0.5,1,0.25, by name. */
+export interface AttributeTexts {
+  /** In the order of the nodes. */
+  readonly nodeAttributes?: Readonly<Record<string, string>>;
+  /** In the order of `ascendingEdges`. An empty entry means no number. */
+  readonly edgeAttributes?: Readonly<Record<string, string>>;
+}
+
+/**
+ * Adds the attributes of a resource to its graph.
+ *
+ * @throws GossipError `input` if a list of edges has another length than the graph, or other texts than numbers
+ */
 export function withAttributeTexts(
   source: GraphSource,
-  texts: Readonly<Record<string, string>> | undefined,
+  { nodeAttributes, edgeAttributes }: AttributeTexts,
 ): GraphSource {
-  if (texts === undefined) return source;
+  return useAttributes(
+    {
+      ...source,
+      ...(nodeAttributes && { numericAttributes: nodeNumbers(source, nodeAttributes) }),
+      ...(edgeAttributes && { listedEdges: edgeNumbers(source, edgeAttributes) }),
+    },
+    {
+      usedAttributes: Object.keys(nodeAttributes ?? {}),
+      usedEdgeAttributes: Object.keys(edgeAttributes ?? {}),
+    },
+  );
+}
+
+function edgeNumbers({ graph, file }: GraphSource, texts: Readonly<Record<string, string>>) {
+  const found = Object.entries(texts).map(([name, text]) => {
+    const place = { file, field: `spec.edgeAttributes.${excerpt(name)}` };
+    const cells = text === '' && graph.edgeCount === 0 ? [] : text.split(',');
+    if (cells.length !== graph.edgeCount) {
+      throw inputError(
+        `it has ${cells.length} entries, but the graph has ${graph.edgeCount} edges: give each edge one number, sorted by its smaller node and then by its larger one`,
+        { place },
+      );
+    }
+    const values = Float64Array.from(cells, (cell) => {
+      if (isNumeric(cell)) return Number(cell);
+      if (cell.trim() === '') return Number.NaN;
+      throw inputError(`${JSON.stringify(excerpt(cell))} is not a number`, { place });
+    });
+    return [name, values] as const;
+  });
+  const { sources, targets } = ascendingEdges(graph);
+  return { sources, targets, attributes: new Map(found) };
+}
+
+function nodeNumbers(source: GraphSource, texts: Readonly<Record<string, string>>) {
   const { graph } = source;
   const found = Object.entries(texts).map(([name, text]) => {
     const values = text.split(',');
@@ -80,6 +128,5 @@ export function withAttributeTexts(
     const missing = Math.min(first, graph.nodeCount - 1);
     return [name, isWhole ? Float64Array.from(values, Number) : labelOf(graph, missing)] as const;
   });
-  const numericAttributes = new Map([...(source.numericAttributes ?? []), ...found]);
-  return useAttributes({ ...source, numericAttributes }, Object.keys(texts));
+  return new Map([...(source.numericAttributes ?? []), ...found]);
 }

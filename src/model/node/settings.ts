@@ -22,6 +22,8 @@ export interface LearningOrigin {
   readonly measures: Readonly<Record<string, Float64Array>>;
   /** The same for the numeric node attributes that it reads. */
   readonly attributes: Readonly<Record<string, Float64Array>>;
+  /** The same for the edge attributes that it reads; absent: none. */
+  readonly edgeAttributes?: Readonly<Record<string, Float64Array>>;
   /** The number of each node in the graph's file; null if node i has the number i. */
   readonly numbers: Float64Array | null;
 }

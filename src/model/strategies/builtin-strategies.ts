@@ -4,6 +4,7 @@ import communityBased from './builtin/community_based.ts';
 import communityLabelPropagation from './builtin/community_label_propagation.ts';
 import communityProbabilities from './builtin/community_probabilities.ts';
 import anyNeighbor from './builtin/default.ts';
+import edgeWeighted from './builtin/edge_weighted.ts';
 import eigenvectorCommunityProbabilities from './builtin/eigenvector_community_probabilities.ts';
 import eigenvectorWeighted from './builtin/eigenvector_weighted.ts';
 import hubScoreCommunityProbabilities from './builtin/hub_score_community_probabilities.ts';
@@ -24,4 +25,5 @@ export const BUILTIN_STRATEGIES: Readonly<Record<string, Strategy>> = {
   hub_score_community_probabilities: hubScoreCommunityProbabilities,
   community_based: communityBased,
   community_label_propagation: communityLabelPropagation,
+  edge_weighted: edgeWeighted,
 };

@@ -87,10 +87,11 @@ function attempt(strategy: Strategy, testCase: StrategyCase, fill: Fill): Outcom
         : undefined;
     },
   }) as View['measures'];
-  const attributes = Object.fromEntries(
-    (strategy.attributes ?? []).map((name) => [name, padded(node.measures.degree, fill.beyond)]),
+  const [attributes, edgeAttributes] = [strategy.attributes, strategy.edgeAttributes].map(
+    (names = []) =>
+      Object.fromEntries(names.map((name) => [name, padded(node.measures.degree, fill.beyond)])),
   );
-  const seen = { degree: node.degree, measures, attributes };
+  const seen = { degree: node.degree, measures, attributes, edgeAttributes };
   const { learning } = strategy;
   const report = (check: Check, message: string) => void problems.set(check, message);
   const learned =
@@ -114,6 +115,11 @@ function attempt(strategy: Strategy, testCase: StrategyCase, fill: Fill): Outcom
   for (const measure of strategy.measures) {
     if (!same(given[measure]!, padded(node.measures[measure], fill.beyond))) {
       problems.set('view unchanged', `weigh changes ${measure}; it must write only to out`);
+    }
+  }
+  for (const [name, values] of [attributes, edgeAttributes].flatMap(Object.entries)) {
+    if (!same(values, padded(node.measures.degree, fill.beyond))) {
+      problems.set('view unchanged', `weigh changes ${name}; it must write only to out`);
     }
   }
   if (!out.subarray(node.degree).every((value) => Object.is(value, fill.out))) {

@@ -7,13 +7,15 @@ export type Knowledge = 'nothing' | 'its neighbors' | 'the whole graph';
 
 /**
  * Returns what each node must know for a strategy. All measures except the degree are computed over the whole graph. A
- * strategy that learns knows what its neighbors tell it.
+ * strategy that learns knows what its neighbors tell it, and one with edge attributes knows its edges to them.
  */
 export function knowledge({
   measures,
   learning,
-}: Pick<Strategy, 'measures' | 'learning'>): Knowledge {
-  if (measures.length === 0) return learning === undefined ? 'nothing' : 'its neighbors';
+  edgeAttributes = [],
+}: Pick<Strategy, 'measures' | 'learning' | 'edgeAttributes'>): Knowledge {
+  if (measures.length === 0)
+    return learning === undefined && edgeAttributes.length === 0 ? 'nothing' : 'its neighbors';
   return measures.every((measure) => measure === 'degree') ? 'its neighbors' : 'the whole graph';
 }
 

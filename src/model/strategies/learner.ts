@@ -28,7 +28,13 @@ export function createLearnerOf(
 function createLearner(
   strategy: Strategy,
   { numbers, begin, tell, hear }: Learning,
-  { parameters, measures, attributes, numbers: ids }: Omit<LearningOrigin, 'strategy'>,
+  {
+    parameters,
+    measures,
+    attributes,
+    edgeAttributes = {},
+    numbers: ids,
+  }: Omit<LearningOrigin, 'strategy'>,
   { nodeCount, offsets, neighbors }: Graph,
 ): Learner {
   const numberOf = (node: number) => (ids === null ? node : ids[node]);
@@ -49,6 +55,7 @@ function createLearner(
       degree: end - first,
       measures: ofNeighbors(measures) as View['measures'],
       attributes: ofNeighbors(attributes),
+      edgeAttributes: ofNeighbors(edgeAttributes),
       node: {
         number: numberOf(node),
         neighbors: neighborNumbers.subarray(first, end),

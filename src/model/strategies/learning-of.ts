@@ -25,9 +25,10 @@ export function learningOf(
     });
   const measures = createSlots(view.measures);
   const attributes = createSlots(view.attributes);
+  const edgeAttributes = createSlots(view.edgeAttributes);
   for (let node = 0; node < nodeCount; node++) {
     look(node);
-    for (const { shown, slots } of [...measures, ...attributes]) {
+    for (const { shown, slots } of [...measures, ...attributes, ...edgeAttributes]) {
       slots.set(shown.subarray(0, view.degree), offsets[node]);
     }
   }
@@ -38,6 +39,7 @@ export function learningOf(
     parameters,
     measures: byName(measures),
     attributes: byName(attributes),
+    ...(edgeAttributes.length > 0 && { edgeAttributes: byName(edgeAttributes) }),
     numbers: graph.numbers,
   };
 }

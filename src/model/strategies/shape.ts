@@ -77,6 +77,13 @@ const learning = z.object(
   'it must be an object with numbers, begin, tell and hear',
 );
 
+function attributeNames(one: string, kind: string) {
+  const message = `it must be the name of ${one} attribute`;
+  return z
+    .array(z.string(message).min(1, message), `it must be a list of ${kind} attributes`)
+    .optional();
+}
+
 /** The shape of a strategy file's default export. */
 export const strategyShape = z.object(
   {
@@ -95,14 +102,8 @@ export const strategyShape = z.object(
       (value) => typeof value === 'function',
       'it must be a function (view, parameters, out)',
     ),
-    attributes: z
-      .array(
-        z
-          .string('it must be the name of a node attribute')
-          .min(1, 'it must be the name of a node attribute'),
-        'it must be a list of node attributes',
-      )
-      .optional(),
+    attributes: attributeNames('a node', 'node'),
+    edgeAttributes: attributeNames('an edge', 'edge'),
     learning: learning.optional(),
   },
   'it must be a strategy: an object with summary, parameters, measures and weigh',

@@ -27,7 +27,12 @@ async function weights(name: string, given: Parameters = {}, node = NODE_0): Pro
     strategy.measures.map((measure) => [measure, Float64Array.from(node[measure])]),
   ) as Record<Measure, Float64Array>;
   const out = new Float64Array(3);
-  strategy.weigh({ degree: 3, measures } as View, checkParameters(name, parameters, given), out);
+  const edgeAttributes = { weight: Float64Array.of(2.5, 0, 7) };
+  strategy.weigh(
+    { degree: 3, measures, edgeAttributes } as View,
+    checkParameters(name, parameters, given),
+    out,
+  );
   return [...out];
 }
 
@@ -58,6 +63,7 @@ const EXPECTED: [name: string, given: Parameters, weights: number[]][] = [
   ['eigenvector_community_probabilities', { weightingParamA: 0.25 }, [0.2875, 0.1375, 0.575]],
   ['hub_score_community_probabilities', { weightingParamA: 0.25 }, [0.2125, 0.4375, 0.35]],
   ['community_based', {}, [0.25, 0.25, 0.5]],
+  ['edge_weighted', {}, [2.5, 0, 7]],
 ];
 
 test('computes the same weights as by hand', async () => {

@@ -36,6 +36,8 @@ export interface View {
   readonly measures: Readonly<Record<Measure, Float64Array>>;
   /** The node attributes that its strategy lists, by name, parallel to the measures. */
   readonly attributes: Readonly<Record<string, Float64Array>>;
+  /** The edge attributes that its strategy lists, by name: the number of the edge to each neighbor. */
+  readonly edgeAttributes: Readonly<Record<string, Float64Array>>;
   /** What the node has learned in the current run. Undefined if the strategy has no `learning`. */
   readonly node: LearningNode;
 }
@@ -121,6 +123,8 @@ export interface Strategy {
    * must have a number for each node.
    */
   readonly attributes?: readonly string[];
+  /** The same for numeric edge attributes, such as `weight`. The graph must have a number for each edge. */
+  readonly edgeAttributes?: readonly string[];
   /**
    * Writes the weight of each neighbor to out[0..view.degree). Weights must be finite, not negative, and depend only on
    * the arguments. A neighbor is picked with probability proportional to its weight, or uniformly if all weights are 0.

@@ -21,6 +21,8 @@ export interface NodeMeasures {
 export interface NodeData extends NodeMeasures {
   /** Numeric node attributes of the graph's file, by name, as arrays by node. */
   readonly attributes?: Readonly<Record<string, Float64Array>>;
+  /** Numeric edge attributes, by name, as arrays by slot (position in the graph's `neighbors`). */
+  readonly edgeAttributes?: Readonly<Record<string, Float64Array>>;
 }
 
 /** A view of one node at a time. `look` moves it to another node and reuses the same arrays. */
@@ -40,7 +42,11 @@ type Fill = (node: number, out: Float64Array) => void;
  */
 export function createView(
   graph: Graph,
-  { measures, attributes = [] }: Pick<Strategy, 'measures' | 'attributes'>,
+  {
+    measures,
+    attributes = [],
+    edgeAttributes = [],
+  }: Pick<Strategy, 'measures' | 'attributes' | 'edgeAttributes'>,
   data: NodeData,
 ): MovingView {
   const { nodeCount, offsets } = graph;
@@ -48,18 +54,21 @@ export function createView(
   for (let node = 0; node < nodeCount; node++) {
     maximumDegree = Math.max(maximumDegree, offsets[node + 1] - offsets[node]);
   }
-  const fills = [
-    ...measures.map((measure) => fillOf[measure](graph, data)),
-    ...attributes.map((name) => ofNeighbors(graph, data.attributes![name])),
-  ];
-  const outs = fills.map(() => new Float64Array(maximumDegree));
+  const fills: Fill[] = [];
+  const outs: Float64Array[] = [];
+  const show = <Name extends string>(names: readonly Name[], fillFor: (name: Name) => Fill) =>
+    Object.fromEntries(
+      names.map((name) => {
+        fills.push(fillFor(name));
+        outs.push(new Float64Array(maximumDegree));
+        return [name, outs.at(-1)];
+      }),
+    );
   const view = {
     degree: 0,
-    measures: Object.fromEntries(measures.map((measure, i) => [measure, outs[i]])) as Record<
-      Measure,
-      Float64Array
-    >,
-    attributes: Object.fromEntries(attributes.map((name, i) => [name, outs[measures.length + i]])),
+    measures: show(measures, (measure) => fillOf[measure](graph, data)),
+    attributes: show(attributes, (name) => ofNeighbors(graph, data.attributes![name])),
+    edgeAttributes: show(edgeAttributes, (name) => ofEdges(graph, data.edgeAttributes![name])),
   } as MovingView['view'] & { degree: number };
   return {
     view,
@@ -87,13 +96,8 @@ const fillOf: Readonly<Record<Measure, (graph: Graph, data: NodeMeasures) => Fil
       }
     };
   },
-  communityProbability: (graph, data) => {
-    const { offsets } = graph;
-    const shares = communityProbabilities(graph, required(data, 'communities'), data.decimals);
-    return (node, out) => {
-      for (let i = offsets[node], to = 0; i < offsets[node + 1]; i++, to++) out[to] = shares[i];
-    };
-  },
+  communityProbability: (graph, data) =>
+    ofEdges(graph, communityProbabilities(graph, required(data, 'communities'), data.decimals)),
   betweenness: (graph, data) => ofNeighbors(graph, rounded(data, 'betweenness')),
   eigenvector: (graph, data) => ofNeighbors(graph, rounded(data, 'eigenvector')),
   hubScore: (graph, data) => ofNeighbors(graph, rounded(data, 'hubScore')),
@@ -104,6 +108,12 @@ function ofNeighbors({ offsets, neighbors }: Graph, values: Float64Array | Uint3
     for (let i = offsets[node], to = 0; i < offsets[node + 1]; i++, to++) {
       out[to] = values[neighbors[i]];
     }
+  };
+}
+
+function ofEdges({ offsets }: Graph, values: Float64Array): Fill {
+  return (node, out) => {
+    for (let i = offsets[node], to = 0; i < offsets[node + 1]; i++, to++) out[to] = values[i];
   };
 }
 

@@ -36,21 +36,25 @@ export function manifestOf(
     ...(protocol.sha256 !== null && {
       protocol: { file: protocol.file, sha256: protocol.sha256 },
     }),
-    graphs: plan.graphs.map(({ source, connection, sha256, decimals, start }, index) => ({
-      name: source.name,
-      file: source.file,
-      sha256,
-      nodes: source.graph.nodeCount,
-      edges: source.graph.edgeCount,
-      origin: source.origin,
-      connection: connection ?? undefined,
-      attributes: source.usedAttributes && [...source.usedAttributes],
-      measureDecimals: decimals,
-      communities: measured[index].communities?.join(' ') ?? null,
-      betweennessSample: measured[index].betweennessSample,
-      start: start.kind,
-      values: keptValues(source, plan.graphs.length),
-    })),
+    graphs: plan.graphs.map(
+      ({ source, connection, sha256, unweightedSha256, decimals, start }, index) => ({
+        name: source.name,
+        file: source.file,
+        sha256,
+        nodes: source.graph.nodeCount,
+        edges: source.graph.edgeCount,
+        origin: source.origin,
+        connection: connection ?? undefined,
+        attributes: source.usedAttributes && [...source.usedAttributes],
+        edgeAttributes: source.usedEdgeAttributes && [...source.usedEdgeAttributes],
+        unweightedSha256,
+        measureDecimals: decimals,
+        communities: measured[index].communities?.join(' ') ?? null,
+        betweennessSample: measured[index].betweennessSample,
+        start: start.kind,
+        values: keptValues(source, plan.graphs.length),
+      }),
+    ),
   };
 }
 

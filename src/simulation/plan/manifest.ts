@@ -91,6 +91,10 @@ const format2 = z
         connection: connection.optional(),
         /** The numeric node attributes that its runs use; absent: none. */
         attributes: listOf(z.string()).optional(),
+        /** The same for edge attributes. */
+        edgeAttributes: listOf(z.string()).optional(),
+        /** With edge attributes, the hash of the graph without them, by which its runs are compared with others. */
+        unweightedSha256: sha256.optional(),
         ...measured,
         /** The kind of start values. */
         start: z.enum(['values', 'numbers', 'random', 'source']),

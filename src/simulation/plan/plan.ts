@@ -25,6 +25,7 @@ import { leftOut } from '../pictures/limits.ts';
 import { executionFolder, simulationFolder } from '../storage/layout.ts';
 import { at } from './error-place.ts';
 import type { Connection } from './graphs/connection.ts';
+import { edgeAttributesOf } from './graphs/edge-attributes.ts';
 import { graphError } from './graphs/graph-error.ts';
 import { withNodeLabels } from './graphs/named-nodes.ts';
 import { attributesOf, namedAttributes, ratesOf } from './graphs/node-attributes.ts';
@@ -73,6 +74,8 @@ export interface PlannedGraph {
   readonly connection: Connection | null;
   /** SHA-256 of everything in the graph that results depend on. */
   readonly sha256: string;
+  /** The same without edge attributes; absent if the simulation uses none. */
+  readonly unweightedSha256?: string;
   /** The hash of edges and labels as integers, which are an input of every random draw. */
   readonly words: readonly number[];
   readonly start: Start;
@@ -80,6 +83,8 @@ export interface PlannedGraph {
   readonly rates: Float64Array | null;
   /** The numeric node attributes that the simulation uses, by name, as arrays by node. */
   readonly attributes: Readonly<Record<string, Float64Array>>;
+  /** The edge attributes that it uses, by name, as arrays by slot (position in the graph's `neighbors`). */
+  readonly edgeAttributes: Readonly<Record<string, Float64Array>>;
   /** Simulated faults; null: none. */
   readonly faults: FaultSettings | null;
   /** Decimals that measures are rounded to; null: full precision. */
@@ -149,6 +154,8 @@ export async function planOn(
   };
   const combinations = await at(place, () => executions(algorithm, listsOf(spec)), parameterField);
   const named = namedAttributes(spec, algorithm.strategy);
+  const usedAttributes = named.map(({ name }) => name);
+  const used = { usedAttributes, usedEdgeAttributes: algorithm.strategy.edgeAttributes };
   const prepared = graphs.map((read, index) => {
     const planted = withPlanted(read, spec);
     const { source: given, notices } = withStartValues(planted.source, spec);
@@ -157,10 +164,7 @@ export async function planOn(
       ...(connections && { connection: connections[index] }),
     };
     warnings.push(...planted.notices, ...notices, ...partsWarnings(played, spec));
-    const source = useAttributes(
-      played.source,
-      named.map(({ name }) => name),
-    );
+    const source = useAttributes(played.source, used);
     refuseName(source);
     const start = inPart(played, () => startOf(source, spec, warnings));
     if (source.hasAddedValues && keptValues(source, graphs.length) === undefined) {
@@ -174,16 +178,21 @@ export async function planOn(
     const communities = plantedOf(source, spec);
     const attributes = attributesOf(source, named);
     const rates = ratesOf(source, spec, attributes);
+    const edgeAttributes = edgeAttributesOf(played, algorithm, spec, warnings);
     const { words, sha256 } = hashesOf(source);
     return {
       ...played,
       source,
-      given,
+      given: useAttributes(given, used),
       sha256,
+      ...(source.usedEdgeAttributes && {
+        unweightedSha256: hashesOf(useAttributes(played.source, { usedAttributes })).sha256,
+      }),
       words,
       start,
       rates,
       attributes,
+      edgeAttributes,
       decimals,
       communities,
     };

@@ -28,11 +28,11 @@ export async function createRunSetup(
   doWork: DoWork,
 ): Promise<RecordingSetup> {
   const planned = plan.graphs[graphIndex];
-  const { source, attributes } = planned;
+  const { source, attributes, edgeAttributes } = planned;
   const { algorithm, aggregate, seed, spec, maxRounds } = plan;
   const parameters = plan.executions[executionIndex];
   const measures = await options.measurer.measure(planned, algorithm.strategy.measures, seed);
-  const data = { ...measures, attributes };
+  const data = { ...measures, attributes, edgeAttributes };
   const learning = learningOf(source.graph, algorithm, parameters, data);
   const { slots, fallbacks } =
     learning !== null

@@ -90,7 +90,7 @@ function fieldOf(path: readonly PropertyKey[]): string {
   if (path[0] === 'faults') return field.replace(/\.(rounds|mean|minimum)$/, '.scale');
   // Users name the measures and attributes.
   return path[1] === 'learning'
-    ? field.replace('strategy.name', 'strategy')
+    ? field.replace('strategy.name', 'strategy').replace('.edgeAttributes', '.edge_attributes')
     : wordsOf(field.replace('protocol.name', 'protocol'), '_');
 }
 
@@ -145,7 +145,14 @@ function settingsOf(json: string): object {
   );
 }
 
-function learningMessage({ strategy, parameters, measures, attributes, numbers }: LearningOrigin) {
+function learningMessage({
+  strategy,
+  parameters,
+  measures,
+  attributes,
+  edgeAttributes = {},
+  numbers,
+}: LearningOrigin) {
   const listed = (array: Float64Array) => ({ values: Array.from(array) });
   return {
     strategy: strategy.name,
@@ -158,6 +165,7 @@ function learningMessage({ strategy, parameters, measures, attributes, numbers }
     })),
     measures: mapValues(measures, listed),
     attributes: mapValues(attributes, listed),
+    edgeAttributes: mapValues(edgeAttributes, listed),
     numbers: Array.from(numbers ?? []),
   };
 }
@@ -169,6 +177,9 @@ function learningOf(learning: proto.Learning): LearningOrigin {
     parameters: mapValues(learning.parameters, ({ value }) => value.value ?? 0),
     measures: mapValues(learning.measures, arrayOf),
     attributes: mapValues(learning.attributes, arrayOf),
+    ...(Object.keys(learning.edgeAttributes).length > 0 && {
+      edgeAttributes: mapValues(learning.edgeAttributes, arrayOf),
+    }),
     numbers: numbersOf(learning.numbers),
   };
 }

@@ -8,7 +8,10 @@ import {
   unlistedGraph,
 } from '../../../graph/formats/index.ts';
 import { chunksOf } from '../../../graph/formats/read-chunks.ts';
-import type { GraphSource } from '../../../graph/index.ts';
+import { type GraphSource, useAttributes } from '../../../graph/index.ts';
+import { BUILTIN_STRATEGIES } from '../../../model/strategies/builtin-strategies.ts';
+import { parseAlgorithmName } from '../../../model/strategies/index.ts';
+import { namedAttributes } from '../../../simulation/plan/graphs/node-attributes.ts';
 import { type Assignment, playedGraph } from '../../../simulation/plan/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 
@@ -29,6 +32,12 @@ export async function readAssignedGraphs(
   readGraph: ReadGraph,
   storage: Storage,
 ): Promise<GraphSource[]> {
+  // The operator's hash has the attributes that the Simulation uses, as far as it knows: it loads no custom strategy.
+  const strategy = BUILTIN_STRATEGIES[parseAlgorithmName(spec.algorithm).base] ?? {};
+  const used = {
+    usedAttributes: namedAttributes(spec, strategy).map(({ name }) => name),
+    usedEdgeAttributes: strategy.edgeAttributes,
+  };
   const read = async ({ name, sha256 }: Assignment['graphs'][number]): Promise<GraphSource> => {
     const place = `Graph ${namespace}/${name}`;
     const resource = await readGraph(namespace, name);
@@ -39,7 +48,10 @@ export async function readAssignedGraphs(
         ? parseGraphResource(resource, place, nowhere)
         : graphFromObject(unlisted, await readObject(unlisted.object, unlisted.file, storage));
     // sha256 is null for graphs that the operator has not read.
-    if (sha256 !== null && sourceHash(playedGraph(source, spec).source) !== sha256) {
+    if (
+      sha256 !== null &&
+      sourceHash(useAttributes(playedGraph(source, spec).source, used)) !== sha256
+    ) {
       throw inputError(
         `${place} was edited after the Simulation was accepted: its SHA-256 differs. Undo the edit or create a new Simulation, so that runs on two graphs are not mixed`,
       );

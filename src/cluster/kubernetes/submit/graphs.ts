@@ -2,6 +2,7 @@ import { GossipError, inputError } from '../../../base/errors/index.ts';
 import { sourceHash } from '../../../graph/content-hash.ts';
 import { parseGraphResource } from '../../../graph/formats/index.ts';
 import { type GraphSource, useAttributes } from '../../../graph/index.ts';
+import type { UsedAttributes } from '../../../graph/source.ts';
 import { type Cluster, GRAPH, type RawGraph } from '../api/index.ts';
 import { readGraphs } from '../operator/index.ts';
 import { asInFile } from '../operator/simulation.ts';
@@ -48,8 +49,7 @@ export function labeledGraphs(
           { place: source.file },
         );
       }
-      const attributes = [before?.source, source].flatMap((one) => one?.usedAttributes ?? []);
-      const used = useAttributes(source, attributes);
+      const used = useAttributes(source, source, before?.source ?? {});
       labeled.set(source.name, { source: used, labels: { ...before?.labels, ...labels } });
     }
   }
@@ -73,8 +73,15 @@ export async function findGraph(
   }
   const place = `the namespace ${namespace} already has a Graph ${name}`;
   const hint = `rename the file or the graph, use another --namespace, or delete the existing one (kubectl delete graph ${name} -n ${namespace})`;
-  if (hashOf(found) !== sourceHash(source))
-    throw inputError(`${place}, which differs from that of ${file}: ${hint}`);
+  const existing = sourceOf(found);
+  // It may have more attributes than these Simulations use.
+  const isSame = (used: UsedAttributes) =>
+    existing !== null &&
+    sourceHash(useAttributes(existing, used)) === sourceHash(useAttributes(source, used));
+  if (!isSame(source)) {
+    const how = isSame({}) ? ' in the numbers of its nodes or edges, or lacks them' : '';
+    throw inputError(`${place}, which differs from that of ${file}${how}: ${hint}`);
+  }
   const own = found.metadata?.labels ?? {};
   for (const [label, value] of Object.entries(labels)) {
     if (own[label] === undefined || own[label] === value) continue;
@@ -83,11 +90,11 @@ export async function findGraph(
   return found;
 }
 
-/** Returns the hash of an existing Graph, or null if it is invalid or too large to generate on this machine. */
-function hashOf(graph: RawGraph): string | null {
+/** Returns an existing Graph, or null if it is invalid or too large to generate on this machine. */
+function sourceOf(graph: RawGraph): GraphSource | null {
   try {
     const value = asInFile(GRAPH, graph);
-    return sourceHash(parseGraphResource(value, 'Graph', () => undefined, { bytes: LARGEST }));
+    return parseGraphResource(value, 'Graph', () => undefined, { bytes: LARGEST });
   } catch (error) {
     if (error instanceof GossipError) return null;
     throw error;

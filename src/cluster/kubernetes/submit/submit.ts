@@ -245,9 +245,12 @@ function refuseOther(
  * accepted yet.
  */
 function otherGraph(accepted: SimulationStatus['accepted'], { graphs }: SimulationPlan) {
-  const hashOf = (graph: string) => graphs.find(({ source }) => source.name === graph)?.sha256;
-  for (const { name, sha256 } of accepted ?? [])
-    if (sha256 !== undefined && sha256 !== hashOf(name)) return `its graph ${name} differs`;
+  for (const { name, sha256 } of accepted ?? []) {
+    const own = graphs.find(({ source }) => source.name === name);
+    // The operator does not know which edge attributes a custom strategy reads.
+    if (sha256 !== undefined && ![own?.sha256, own?.unweightedSha256].includes(sha256))
+      return `its graph ${name} differs`;
+  }
   return null;
 }
 

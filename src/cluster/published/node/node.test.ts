@@ -138,6 +138,13 @@ const HUBS = graphFromEdges(
 
 for (const name of STRATEGIES.names()) {
   const { strategy } = await STRATEGIES.load(name);
+  if (strategy.edgeAttributes !== undefined) {
+    test(`published node: rejects ${name}, which reads edge attributes`, async () => {
+      const nodes = nodesOf(star(3), { ALGORITHM: name }).catch(({ message }) => message);
+      assert.match(await nodes, 'reads attributes of nodes or edges');
+    });
+    continue;
+  }
   if (strategy.learning !== undefined) {
     test(`published node: rejects ${name}, which learns from exchanges`, async () => {
       const nodes = nodesOf(star(3), { ALGORITHM: name }).catch(({ message }) => message);

@@ -46,6 +46,11 @@ export async function loadWeights(
       `ALGORITHM ${algorithm.name} learns from exchanges, which published nodes cannot do: use gossip run`,
     );
   }
+  if (strategy.attributes?.length || strategy.edgeAttributes?.length) {
+    throw inputError(
+      `ALGORITHM ${algorithm.name} reads attributes of nodes or edges, which published nodes do not have: use gossip run`,
+    );
+  }
   const measures = measuresFor(algorithm, environment);
   const combinations = combinationsOf(algorithm, environment);
   if (algorithm.parameters.favor !== undefined && environment.favor === undefined) {

@@ -14,7 +14,7 @@ interface NamedAttribute {
 /** Returns the numeric node attributes that a Simulation uses: those of its strategy, and that of its clocks. */
 export function namedAttributes(
   { clock }: Pick<SimulationSpec, 'clock'>,
-  { attributes = [] }: Strategy,
+  { attributes = [] }: Pick<Strategy, 'attributes'>,
 ): NamedAttribute[] {
   const named = attributes.map((name) => ({ name, field: 'spec.algorithm' }));
   const rate = clock?.rate ?? 1;

@@ -16,6 +16,7 @@ const TEXTS = [
 const COLLECTIONS = [
   ['metadata', 'labels'],
   ['spec', 'adjacencyList'],
+  ['spec', 'edgeAttributes'],
   ['spec', 'graphSelector', 'matchLabels'],
   ['spec', 'nodeAttributes'],
   ['spec', 'nodeLabels'],

@@ -65,6 +65,8 @@ export const STRATEGIES: Readonly<Record<string, { readonly title: string }>> = 
     .names()
     // It learns by functions, which the worker cannot send to the page.
     .filter((name) => !name.startsWith('community_label_propagation'))
+    // Generated graphs have no weights.
+    .filter((name) => !name.startsWith('edge_weighted'))
     .map((name) => [name, { title: name.replaceAll('_', ' ') }]),
 );
 

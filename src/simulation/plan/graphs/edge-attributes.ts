@@ -1,0 +1,118 @@
+/** The numbers of edges that a strategy reads, and what `edge_weighted` needs of them. */
+
+import { excerpt, shellWord } from '../../../base/errors/index.ts';
+import { components, type GraphSource, graphFromEdges, labelOf } from '../../../graph/index.ts';
+import { ascendingEdges, valuesByEntry } from '../../../graph/listed-edges.ts';
+import { firstAbove } from '../../../graph/search.ts';
+import type { SimulationSpec } from '../../../model/settings.ts';
+import type { LoadedStrategy } from '../../../model/strategies/index.ts';
+import { graphError } from './graph-error.ts';
+import type { PlayedGraph } from './parts.ts';
+
+const FIELD = { field: 'spec.algorithm' };
+
+/**
+ * Returns the edge attributes that an algorithm reads, by name, as arrays by slot (position in the graph's `neighbors`).
+ *
+ * @param warnings receives what users should know about the numbers
+ * @throws GossipError `input` if an edge has no number, or if `edge_weighted` cannot play with the weights
+ */
+export function edgeAttributesOf(
+  { source, connection }: PlayedGraph,
+  algorithm: LoadedStrategy,
+  spec: SimulationSpec,
+  warnings: string[],
+): Record<string, Float64Array> {
+  const { name: graph, file, listedEdges } = source;
+  const entries = (algorithm.strategy.edgeAttributes ?? []).map((name) => {
+    const needs = `${algorithm.name} needs the number ${quoted(name)} of each edge`;
+    if (!listedEdges?.attributes.has(name))
+      throw graphError(file, `${needs}, but ${otherNumbers(source, name)}`, FIELD);
+    if (connection?.addedEdges) {
+      throw graphError(
+        file,
+        `${needs}, but the edges that join the parts of the graph ${graph} have none: play one part with --connect largest (connect: largest), or add edges with numbers to the file`,
+        { field: 'spec.connect' },
+      );
+    }
+    const { values, summed } = valuesByEntry(source.graph, listedEdges, name);
+    const missing = values.findIndex(Number.isNaN);
+    if (missing !== -1) {
+      throw graphError(
+        file,
+        `${needs}, but ${edgeText(source, missing)} has none: give it a finite number wherever it is listed`,
+        FIELD,
+      );
+    }
+    if (summed > 0 && !(name === 'weight' && source.reading?.weight === 'count')) {
+      warnings.push(
+        `${graph}: ${summed} of ${source.graph.edgeCount} edges are listed more than once; the ${quoted(name)} of each is the sum of its numbers`,
+      );
+    }
+    return [name, values] as const;
+  });
+  const attributes = Object.fromEntries(entries);
+  if (algorithm.base === 'edge_weighted' && algorithm.sha256 === null)
+    warnings.push(...checkWeights(source, attributes.weight, spec));
+  return attributes;
+}
+
+/** Says which numbers the edges have instead of the wanted one, and how to get that. */
+function otherNumbers({ name, listedEdges, read }: GraphSource, wanted: string): string {
+  const known = [...(listedEdges?.attributes.keys() ?? [])].slice(0, 10);
+  const has = `the edges of the graph ${name} have ${known.length === 0 ? 'no numbers' : `only ${known.map(quoted).join(', ')}`}`;
+  // Resources and generated graphs are not read with flags.
+  if (read === undefined) return `${has}: list it in edgeAttributes of a Graph resource`;
+  if (wanted !== 'weight') return `${has}: add it to the file`;
+  const named = known.length === 0 ? '' : `--weight ${shellWord(known[0])} takes that number, and `;
+  return `${has}: ${named}--weight count takes how often an edge is listed, as for repeated contacts`;
+}
+
+/** Refuses weights with which no partner can be drawn, or no run can end. Returns warnings. */
+function checkWeights(source: GraphSource, weights: Float64Array, spec: SimulationSpec): string[] {
+  const { name, file, graph } = source;
+  const negative = weights.findIndex((weight) => weight < 0);
+  if (negative !== -1) {
+    throw graphError(
+      file,
+      `${edgeText(source, negative)} has the weight ${weights[negative]}, but partners are picked in proportion to weights, which must be at least 0: use other numbers (--weight NAME, --weight count), or a strategy of your own that reads signs`,
+      FIELD,
+    );
+  }
+  if (!weights.includes(0)) return [];
+  const { sources, targets, entries } = ascendingEdges(graph);
+  const hasWeight = new Uint8Array(graph.nodeCount);
+  weights.forEach((weight, slot) => {
+    if (weight > 0) hasWeight[graph.neighbors[slot]] = 1;
+  });
+  // A node without weights picks uniformly. That joins it to its neighbors only if values go both ways.
+  const isBothWays = (spec.protocol ?? 'push-pull') === 'push-pull';
+  const isUsed = (_: number, edge: number) =>
+    weights[entries[edge]] > 0 ||
+    (isBothWays
+      ? !hasWeight[sources[edge]] || !hasWeight[targets[edge]]
+      : !hasWeight[sources[edge]] && !hasWeight[targets[edge]]);
+  const { count, partOf } = components(
+    graphFromEdges(graph.nodeCount, sources.filter(isUsed), targets.filter(isUsed)),
+  );
+  const cut = entries.find((_, edge) => partOf[sources[edge]] !== partOf[targets[edge]]);
+  if (cut === undefined) return [];
+  const problem = `${edgeText(source, cut)} has the weight 0, and such edges divide the graph into ${count} parts, so values may never reach all nodes`;
+  if (spec.maxRounds !== undefined) return [`${name}: ${problem}`];
+  throw graphError(
+    file,
+    `${problem}: give these edges weights above 0, or limit the rounds with --max-rounds (maxRounds)`,
+    FIELD,
+  );
+}
+
+/** Names the edge at a slot. */
+function edgeText({ name, graph }: GraphSource, slot: number): string {
+  const from = firstAbove(graph.offsets, slot, 0, graph.nodeCount) - 1;
+  const [one, other] = [from, graph.neighbors[slot]].map((node) => quoted(labelOf(graph, node)));
+  return `the edge between ${one} and ${other} of the graph ${name}`;
+}
+
+function quoted(text: string): string {
+  return JSON.stringify(excerpt(text));
+}
