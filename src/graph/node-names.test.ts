@@ -35,6 +35,11 @@ test('finds numbered nodes', () => {
   assert.equal(texts.map(names.find), [[1], [1], [2], [0], [], [], [], [], [], []]);
 });
 
+test('finds a name whose accent is encoded in the other way', () => {
+  const { find } = namesOf(['Zo\u00eb', 'Rene\u0301']);
+  assert.equal(['Zoe\u0308', 'Ren\u00e9'].map(find), [[0], [1]]);
+});
+
 test('splits a list, but not a name with a comma', () => {
   const names = namesOf(['ann', 'bob', 'ann,bob', 'Lee, C.']);
   assert.equal(names.split('ann,bob'), ['ann,bob']);

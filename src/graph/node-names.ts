@@ -73,6 +73,14 @@ export function nodeNamesOf({
   ];
 
   function find(text: string): readonly number[] {
+    const nodes = byRules(text);
+    if (nodes.length > 0) return nodes;
+    // An accent may be one character with its letter, or two; both look the same.
+    const other = [text.normalize('NFC'), text.normalize('NFD')].find((one) => one !== text);
+    return other === undefined ? nodes : byRules(other);
+  }
+
+  function byRules(text: string): readonly number[] {
     for (const rule of rules) {
       const nodes = rule(text);
       // An empty attribute is no name.

@@ -146,5 +146,26 @@ export function numberCommunities(texts: readonly string[]): NumberedCommunities
     return `${shown} is ${number}`;
   });
   const more = numbers.size > MOST_NAMED ? ' …' : '';
-  return { communities: communities.join(), numbering: `${named.join(', ')}${more}` };
+  return {
+    communities: communities.join(),
+    numbering: `${named.join(', ')}${more}${alikeNote(numbers.keys())}`,
+  };
+}
+
+/** Points out the first two texts that differ only in case, accents' encoding, blanks or a final period. */
+function alikeNote(texts: Iterable<string>): string {
+  const seen = new Map<string, string>();
+  for (const text of texts) {
+    const simple = text
+      .normalize('NFKC')
+      .toLowerCase()
+      .replace(/\s|\.$/g, '');
+    const other = seen.get(simple);
+    if (other !== undefined) {
+      const [a, b] = [other, text].map((one) => JSON.stringify(excerpt(one)));
+      return `. ${a} and ${b} are two communities; if they are one, spell it the same everywhere`;
+    }
+    seen.set(simple, text);
+  }
+  return '';
 }

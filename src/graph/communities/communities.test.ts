@@ -56,6 +56,12 @@ test('numbers texts in the order of the nodes, not of the rows', async () => {
   }
 });
 
+test('points out communities that look alike', async () => {
+  const { communities, said } = await given('d,red\nb,blue\na,Red.\n');
+  assert.is(communities, '0,1,2');
+  assert.match(said, '"red" and "Red." are two communities');
+});
+
 test('requires exactly one community for each node', async () => {
   assert.match(await refused('d,1\nb,1\na,1\nzed,1'), /c\.csv, line 4: graph g has no node "zed"/);
   assert.match(await refused('d,1\nb,1\n'), /c\.csv: node "a" of graph g is missing/);
@@ -67,7 +73,7 @@ test('requires exactly one community for each node', async () => {
   assert.match(await refused('d,1\nb,\na,1\n'), /line 2: node "b" has no community/);
   assert.match(
     await refused('d,1\nb,1,2\na,1\n'),
-    /line 2: this line has 3 cells, separated by a comma/,
+    /line 2: this line has 3 cells, but line 1 has 2; .* separator \(.*comma/,
   );
   assert.match(await refused('d,1,2\nb,1,2\na,1,2\n'), /line 1: the first line must have column n/);
   assert.match(

@@ -72,6 +72,8 @@ export function cellsFor(whole: Table, source: GraphSource, quantity: Quantity):
     const text = columns[chosen.node][row];
     const nodes = find(text);
     const refuse = (problem: string) => inputError(problem, { place: { file, line: lines[row] } });
+    if (nodes.length === 0 && text === '')
+      throw refuse('the cell of the node is empty: name a node, or remove the line');
     if (nodes.length === 0)
       throw refuse(`graph ${name} has no node ${quoted(text)}: ${names.hintFor(text)}`);
     if (nodes.length > 1) throw refuse(`${quoted(text)} ${names.problemOf(text)}`);

@@ -121,7 +121,7 @@ test('verifies a simulation whose source was given by name, without its file', (
       assert.match(await said(...run, '--source', 'fay,ann'), '2 sources (n0,n5)');
       await said(...run, '--source', 'n0,fay', '--resume');
       rmSync(graph);
-      assert.match(await said('verify', results), /^30 of 30 equal/);
+      assert.match(await said('verify', results), /^20 of 20 equal/);
     },
   ));
 

@@ -18,6 +18,15 @@ test('an export keeps every setting of a configuration', async () => {
   );
 });
 
+test('an export keeps several named sources', async () => {
+  const plainOnes = configurations.filter(
+    (host) => playProblem(host) === null && host.graph.nodeCount >= 6,
+  );
+  const [some] = fc.sample(plainOnes, { seed: 1, numRuns: 1 });
+  const host = { ...some, start: { kind: 'source', source: { nodes: [1, 4] }, count: 2 } } as const;
+  assert.equal((await configurationOf(setupText(host), host.graph)).start, host.start);
+});
+
 /** Returns a copy without prototypes and functions. */
 function plain(value: object): unknown {
   return JSON.parse(JSON.stringify(value, (_, one) => (one === Infinity ? 'endless' : one)));
