@@ -48,16 +48,12 @@ def parts(root, graph, space):
 
 
 def types(root, graph, space):
-    """Makes the graph undirected if all its edges are, regardless of its default. 1 is true, 0 is false."""
+    """Makes all edges undirected, because arcs are read as edges and networkx refuses a mix of both."""
     attribute, default = ("directed", "edgedefault") if space == f"{{{GRAPHML}}}" else ("type", "defaultedgetype")
     edges = graph.findall(f"{space}edge") + graph.findall(f"{space}edges/{space}edge")
-    own = {edge.get(attribute, "").lower() for edge in edges}
-    if own <= {"undirected", "mutual", "false", "0"}:
-        graph.set(default, "undirected")
-        for edge in edges:
-            del edge.attrib[attribute]
-    elif "1" in own:
-        graph.set(default, "directed")
+    graph.set(default, "undirected")
+    for edge in edges:
+        edge.attrib.pop(attribute, None)
 
 
 RULES = [no_namespace, values, parts, types]
@@ -67,8 +63,6 @@ def read(data, format):
     """Returns nodes and edges, or the reason why they cannot be read."""
     try:
         graph = {"gexf": nx.read_gexf, "graphml": nx.read_graphml}[format](io.BytesIO(data))
-        if graph.is_directed() and graph.size() > 0:
-            return {"refused": "the graph is directed"}
         return {"nodes": list(graph), "edges": list(graph.edges())}
     except Exception as error:
         return {"refused": f"{type(error).__name__}: {error}"[:200]}

@@ -121,7 +121,7 @@ test('a graphology Graph is the graph that its edge list is', async () => {
   assert.is((await simulate(graph, planted)).rows.length, 30);
   const directed = new DirectedGraph();
   directed.mergeEdge('ann', 'bob');
-  assert.match(await refusal({}, directed), /^graph: 1 edges are directed, .* UndirectedGraph/);
+  assert.match((await readGraph(directed)).warnings[0], /^graph: the graph is directed\./);
 });
 
 test('the attributes of a graphology Graph are read as in files', async () => {
@@ -134,8 +134,10 @@ test('the attributes of a graphology Graph are read as in files', async () => {
   graph.mergeEdge('ann', 'bob', { weight: 3 });
   graph.mergeNode('ann', { community: 1, x: 0.5 });
   graph.mergeNode('bob', { community: null });
-  const { warnings } = await readGraph(graph);
-  assert.match(warnings[0], /ignored weights and attributes: node x \(1\), edge weight \(1\)\.$/);
+  const { attributes, listedEdges, warnings } = await readGraph(graph);
+  assert.is(attributes!.get('x')!.get('ann'), '0.5');
+  assert.equal([...listedEdges!.attributes.get('weight')!], [3]);
+  assert.equal(warnings, []);
   const planted = { algorithm: 'weighted_factor', communities: 'planted' };
   assert.match(await refusal(planted, graph), /node "bob" .* has no community/);
 });

@@ -3,13 +3,13 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { adjacencyText } from '../adjacency-text.ts';
 import { readGml } from './gml.ts';
-import { messageOf, readWith } from './temporary-file.fixture.ts';
+import { attributesOf, listedOf, messageOf, readWith } from './temporary-file.fixture.ts';
 
 const read = (content: string) => readWith(readGml, 'g.gml', content);
 const refused = (content: string) => messageOf(read(content));
 
-test('reads labels as written by networkx, and lists unused attributes', async () => {
-  const { graph, warnings } = await read(`Creator "someone [ on ] a day"
+test('reads labels as written by networkx, with attributes', async () => {
+  const source = await read(`Creator "someone [ on ] a day"
 graph
 [
   # a comment ]
@@ -19,12 +19,13 @@ graph
   edge [ source 8 target 7 weight 1.5 ]
   edge [ source 7 target 8 ]
 ]`);
-  assert.equal(graph.labels, ['Zürich & "co" &eacute;', '007']);
-  assert.is(graph.edgeCount, 1);
-  assert.match(
-    warnings.join('\n'),
-    /ignored weights and attributes: node pos \(1\), node graphics \(1\), edge weight \(1\)\.\n.* 1 duplicate edge/,
-  );
+  const zurich = 'Zürich & "co" &eacute;';
+  assert.equal(source.graph.labels, [zurich, '007']);
+  assert.is(source.graph.edgeCount, 1);
+  assert.equal(listedOf(source), [`007 ${zurich} weight=1.5`, `${zurich} 007 weight=NaN`]);
+  assert.equal(attributesOf(source).id, { [zurich]: '7', '007': '8' });
+  assert.equal(attributesOf(source).pos, { '007': '' });
+  assert.equal(source.warnings, []);
 });
 
 test('reads names as labels, as written by igraph', async () => {
@@ -41,42 +42,49 @@ test('uses ids if labels are missing or not unique', async () => {
   assert.is(adjacencyText(numbered.graph), '5 10,10');
   assert.equal(numbered.warnings, []);
   for (const label of ['label "a"', '']) {
-    const { graph, warnings } = await read(
-      `graph [ node [ id 10 label "a" ]\nnode [ id 5 ${label} ] ${edge} ]`,
-    );
+    const {
+      graph,
+      read: about,
+      attributes,
+    } = await read(`graph [ node [ id 10 label "a" ]\nnode [ id 5 ${label} ] ${edge} ]`);
     assert.equal([...graph.numbers!], [5, 10]);
     assert.match(
-      warnings[0],
-      /g\.gml, line 2: .*label.*\. Nodes are named by their ids instead\.$/,
+      about!.format,
+      /^GML, nodes named by id because (labels repeat|some have no label)$/,
     );
+    assert.is(attributes!.get('label')!.get('10'), 'a');
   }
 });
 
 test('warns about nodes outside the graph', async () => {
-  const { graph, warnings } = await read(
-    'graph [ name "a" node 3 node [ id 1 ] group [ node [ id 2 ] ] ]',
-  );
-  assert.is(graph.nodeCount, 1);
-  assert.match(
-    warnings[0],
-    /ignored weights and attributes: graph node \(1\), graph group \(1\)\.$/,
-  );
+  for (const other of ['node 3', 'group [ node [ id 2 ] ]']) {
+    const { graph, warnings } = await read(`graph [ graphics [ x 1 ] node [ id 1 ]\n${other} ]`);
+    assert.is(graph.nodeCount, 1);
+    assert.match(warnings[0], /skipped "(node|group)" in line 2/);
+  }
 });
 
-test('rejects directed graphs and invalid files with their line', async () => {
+test('reads arcs, and Windows-1252', async () => {
+  const items = 'node [ id 1 label "Zürich" ] node [ id 2 label "b" ] edge [ source 1 target 2 ]';
+  for (const text of [`graph [ directed 1 ${items} ]`, `directed 1 graph [ ${items} ]`]) {
+    const { graph, warnings } = await readWith(readGml, 'g.gml', Buffer.from(text, 'latin1'));
+    assert.equal(graph.labels, ['Zürich', 'b']);
+    assert.match(warnings[1], /the graph is directed.* 1 of 1 have no reverse/);
+  }
+});
+
+test('rejects invalid files with their line', async () => {
   const nodes = 'node [ id 1 ]\nnode [ id 2 ]';
-  assert.match(await refused(`graph [\ndirected 1\n${nodes} ]`), /line 2: the graph is directed/);
   for (const [content, message] of [
     [
       `graph [ ${nodes} edge [ source 1 target 3 ] ]`,
       /line 2: the target of this edge is "3", but no node/,
     ],
+    [`graph [ ${nodes} edge [ source 1 ] ]`, /line 2: this edge has no target/],
     [
-      `graph [ ${nodes} edge [ source 1 ] ]`,
-      /line 2: the target of this edge is null, but no node/,
+      `graph [ ${nodes} edge [ source 1 target 1 target 2 ] ]`,
+      /this edge has no target, or several/,
     ],
-    [`graph [ ${nodes} edge [ source 1 target 1 target 2 ] ]`, /the target of this edge is null/],
-    [`directed 1\ngraph [ ${nodes} ]`, /line 1: the graph is directed/],
     [`graph [ ${nodes}\nnode [ id 1 ] ]`, /line 3: duplicate node id "1"/],
     [`graph [ ${nodes}\nnode [ label "a" ] ]`, /line 3: this node has no id/],
     [`graph [ ${nodes}`, /line 2: invalid GML: the file ends too early/],

@@ -27,8 +27,8 @@ test('recognizes extensions, also with .gz and in capitals', () => {
 
 test('rejects unknown extensions, missing files and folders', async () => {
   assert.match(
-    await messageOf(readGraphFile('a.dot')),
-    /^a\.dot: the file extension must be one of \.txt \.edges .* \.graphml .*also with \.gz/,
+    await messageOf(readGraphFile('a.pdf')),
+    /^a\.pdf: the file extension must be one of \.txt \.edges .* \.graphml .*also with \.gz/,
   );
   assert.match(await messageOf(readGraphFile('nowhere/a.txt')), /a\.txt: the file does not exist/);
   await withFile('g.txt', '0 1', async (path) => {

@@ -26,8 +26,8 @@ export interface ListedEdge {
   readonly place: Place;
 }
 
-/** Numbers that identify an edge or its ends. */
-const IDS = /^(id|key|suid|channel_id|source|target|from|to)$/i;
+/** Numbers that identify an edge. */
+const IDS = /^(id|key|suid|channel_id)$/i;
 
 /**
  * Passes nodes and edges to a collector. Nodes are named by their labels if these are unique, otherwise by their ids.

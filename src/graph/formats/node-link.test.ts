@@ -3,7 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { adjacencyText } from '../adjacency-text.ts';
 import { parseNodeLink, readJson } from './node-link.ts';
-import { messageOf, readWith } from './temporary-file.fixture.ts';
+import { attributesOf, listedOf, messageOf, readWith } from './temporary-file.fixture.ts';
 
 const read = (content: unknown) =>
   readWith(readJson, 'g.json', typeof content === 'string' ? content : JSON.stringify(content));
@@ -18,17 +18,14 @@ test("reads networkx's JSON with links or edges", async () => {
   for (const graph of [{ links }, { edges: links }]) {
     const source = await read({ directed: false, multigraph: true, graph: {}, nodes, ...graph });
     assert.is(adjacencyText(source.graph), '1 5,3,5');
-    assert.match(
-      source.warnings[0],
-      /ignored weights and attributes: edge key \(2\), edge weight \(1\)\.$/,
-    );
-    assert.match(source.warnings[2], /1 duplicate edge/);
+    assert.equal(listedOf(source), ['5 1 weight=2', '1 5 weight=NaN']);
+    assert.equal(attributesOf(source), { club: { 5: 'A' } });
   }
 });
 
 test('warns about other lists', async () => {
   const { warnings } = await read({ nodes: [{ id: 0 }], links: [], groups: [], hyperedges: [[0]] });
-  assert.match(warnings[0], /ignored weights and attributes: hyperedges \(1\)\.$/);
+  assert.match(warnings[0], /skipped "hyperedges": only "links" is read/);
 });
 
 test('keeps ids as written', async () => {
@@ -73,13 +70,15 @@ test('reads numbers in links as positions if ids are texts, as in d3', async () 
   );
 });
 
-test('rejects directed graphs and other JSON with the field', async () => {
+test('rejects other JSON with the field', async () => {
   const nodes = [{ id: 'a' }, { id: 'b' }];
   const links = [{ source: 'a', target: 'b' }];
   for (const [content, message] of [
-    [{ directed: true, nodes, links }, /g\.json: "directed" is true, .*to_undirected/],
-    [{ directed: 'yes', nodes, links }, /"directed" is "yes"/],
-    [{ nodes, links: [{ source: 'a', target: 'c' }] }, /links\[0\]\.target: unknown node id "c"/],
+    [{ directed: 'yes', nodes, links }, /directed: it must be true or false/],
+    [
+      { nodes, links: [{ source: 'a', target: 'c' }] },
+      /links\[0\]: the target of this edge is "c", but no node/,
+    ],
     [{ nodes, links, edges: [] }, /the file has both "links" and "edges"/],
     [{ nodes, edges: [{ source: 'a' }] }, /edges\[0\]\.target: this field is missing/],
     [{ nodes, links: [null] }, /links\[0\]\.source: this field is missing/],
@@ -91,9 +90,10 @@ test('rejects directed graphs and other JSON with the field', async () => {
       { nodes: [1, 2] },
       /this JSON is neither a graph nor a resource: a graph has "nodes" and "links"/,
     ],
-    [[[0, 1]], /this JSON is neither a graph/],
+    ['[[0, 1], [1, 0]]', /this JSON is neither a graph/],
+    ['[[0, 1, 1], [1, 0, 0], [1, 0, 0]]', /this JSON is neither a graph/],
     ['null', /this JSON is neither a graph/],
-    ['{"nodes": [{"id": 1, "x": NaN}], "links": []}', /invalid JSON: Unexpected token/],
+    ['{"nodes": [{"id": 1, "x": nan}], "links": []}', /invalid JSON: Unexpected token/],
     [`{"id": 1.5, "a": ${'['.repeat(1e5)}${']'.repeat(1e5)}}`, /invalid JSON/],
     [{ apiVersion: 'gossip.io/v1' }, /this file is a Kubernetes resource/],
   ] as const) {
@@ -111,9 +111,9 @@ test('an attribute that is an object is not a number, whatever its fields are ca
     { id: 0, size: { toString: false } },
     { id: 1, size: [{ toString: 1 }] },
   ];
-  const { graph, warnings } = await read({ nodes, links: [{ source: 0, target: 1 }] });
+  const { graph, numericAttributes } = await read({ nodes, links: [{ source: 0, target: 1 }] });
   assert.is(adjacencyText(graph), '0 1,1');
-  assert.match(warnings[0], 'node size (2)');
+  assert.is(numericAttributes, undefined);
 });
 
 test('reads or rejects any JSON', () =>
@@ -123,12 +123,89 @@ test('reads or rejects any JSON', () =>
       fc.array(fc.jsonValue()),
       fc.array(fc.jsonValue()),
       async (json, nodes, links) => {
-        for (const content of [json, { nodes, links }]) {
+        for (const content of [
+          json,
+          { nodes, links },
+          { elements: nodes.map((data) => ({ data })) },
+          links,
+        ]) {
           await read(content).catch((error) => assert.is(error.name, 'GossipError', error));
         }
       },
     ),
     { seed: 1 },
   ));
+
+test("reads Python's NaN and Infinity as no value", async () => {
+  const source = await read(
+    '{"nodes": [{"id": "a \\" NaN", "x": NaN}, {"id": "b", "x": -Infinity}], "links": []}',
+  );
+  assert.equal(attributesOf(source), { x: { 'a " NaN': '', b: '' } });
+});
+
+test('reads arcs as edges, or only those with a reverse', () => {
+  const links = [
+    [0, 1],
+    [1, 0],
+    [1, 2],
+  ].map(([source, target]) => ({ source, target }));
+  const text = JSON.stringify({ directed: true, nodes: [{}, {}, {}], links });
+  assert.match(parseNodeLink('g.json', text)!.warnings[0], /is directed.* 1 of 3 have no reverse/);
+  assert.is(parseNodeLink('g.json', text, { direction: 'mutual' })!.graph.edgeCount, 1);
+});
+
+test('reads the same edge from the JSON of other programs', async () => {
+  const nodes = [{ data: { id: '61', name: 'a' } }, { data: { id: '62', name: 'b' } }];
+  const edges = [{ data: { id: '63', SUID: 63, source: '61', target: '62', weight: 2 } }];
+  for (const json of [
+    { elements: { nodes, edges } },
+    { elements: [...edges, ...nodes] },
+    { nodes, edges },
+    [...nodes, ...edges],
+    {
+      options: { type: 'mixed' },
+      nodes: [{ key: 'a' }, { key: 'b' }],
+      edges: [{ key: '0', source: 'a', target: 'b', undirected: true, attributes: { weight: 2 } }],
+    },
+    { nodes: [{ id: 'a' }, { id: 'b' }], edges: [{ from: 'a', to: 'b', weight: 2 }] },
+    { edges: [{ source: 'a', target: 'b', weight: 2 }] },
+    [['a', 'b', { weight: 2 }]],
+    [['a', 'b', 2]],
+  ]) {
+    const source = await read(json);
+    assert.equal(listedOf(source), ['a b weight=2'], JSON.stringify(json));
+    assert.equal(source.warnings, []);
+  }
+  assert.is(adjacencyText((await read('[[0, 1], [1, 2], [2, 5]]')).graph), '0 1,1 2,2 5,5');
+});
+
+test('reads each channel of the Lightning Network once, with its capacity as weight', async () => {
+  const lnd = await read({
+    nodes: [
+      { pub_key: '02', alias: 'ann' },
+      { pub_key: '03', alias: '' },
+    ],
+    edges: [
+      { channel_id: '7', node1_pub: '02', node2_pub: '03', capacity: '500', node1_policy: null },
+    ],
+  });
+  assert.equal(listedOf(lnd), ['02 03 capacity=500 weight=500']);
+  assert.equal(attributesOf(lnd), { alias: { '02': 'ann', '03': '' } });
+  const channels = [
+    { source: 'a', destination: 'b', short_channel_id: '1x1x0', amount_msat: 5000 },
+    { source: 'b', destination: 'a', short_channel_id: '1x1x0', amount_msat: 5000 },
+    { source: 'b', destination: 'a', short_channel_id: '2x1x0', amount_msat: '7000msat' },
+    { source: 'b', destination: 'c', short_channel_id: '3:1:0', satoshis: 9 },
+  ];
+  for (const json of [{ channels }, { result: { channels } }]) {
+    const source = await read(json);
+    assert.equal(listedOf(source), [
+      'a b capacity=5 weight=5',
+      'b a capacity=7 weight=7',
+      'b c capacity=9 weight=9',
+    ]);
+    assert.equal(source.warnings, []);
+  }
+});
 
 test.run();

@@ -293,7 +293,8 @@ function* readEdges(
     const edge: Item = Object(item);
     const place = { file, field: `${field}[${index}]` };
     const [source, target] = ends.map((end) => find(edge, end, place));
-    yield { source, target, isArc: isArc?.(edge) ?? false, values: Object.entries(edge), place };
+    const values = Object.entries(edge).filter(([name]) => name !== ends[0] && name !== ends[1]);
+    yield { source, target, isArc: isArc?.(edge) ?? false, values, place };
   }
 }
 

@@ -1,6 +1,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { labelOf } from '../graph.ts';
+import type { GraphSource } from '../source.ts';
 import { createCollector, type Reader } from './collector.ts';
 import { chunksOf, readChunks } from './read-chunks.ts';
 import type { Reading } from './reading.ts';
@@ -31,6 +33,25 @@ export async function readWith(
   const into = createCollector(name, reading);
   const bytes = typeof content === 'string' ? new TextEncoder().encode(content) : content;
   return into.finish(await reader(chunksOf(name, bytes), into));
+}
+
+/** Returns the edges as listed, such as "ann bob weight=2". */
+export function listedOf({ graph, listedEdges }: GraphSource): string[] {
+  const { sources, targets, attributes } = listedEdges!;
+  return Array.from(sources, (source, edge) =>
+    [
+      labelOf(graph, source),
+      labelOf(graph, targets[edge]),
+      ...Array.from(attributes, ([name, values]) => `${name}=${values[edge]}`),
+    ].join(' '),
+  );
+}
+
+/** Returns the attributes of nodes by name, then by label. */
+export function attributesOf({ attributes = new Map() }: GraphSource) {
+  return Object.fromEntries(
+    Array.from(attributes, ([name, texts]) => [name, Object.fromEntries(texts)]),
+  );
 }
 
 /** Returns the message of the GossipError that a promise rejects with. Fails the test if there is none. */

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { adjacencyText } from '../../adjacency-text.ts';
-import { messageOf, readWith } from '../temporary-file.fixture.ts';
+import { attributesOf, listedOf, messageOf, readWith } from '../temporary-file.fixture.ts';
 import { readGexf } from './gexf.ts';
 
 const head = `<?xml version='1.0' encoding='utf-8'?>
@@ -13,59 +13,47 @@ const refused = (content: string) => messageOf(read(content));
 const gexf = (edges: string, type = 'defaultedgetype="undirected"') =>
   `${head}\n<graph ${type}>${nodes}\n<edges>${edges}</edges></graph></gexf>`;
 
-test('reads nodes and edges, and lists unused attributes', async () => {
-  const { graph, warnings } = await read(
+test('reads nodes and edges, with labels and weights', async () => {
+  const source = await read(
     gexf(
       '<edge id="0" source="5" target="0" weight="2"/><edge id="0" source="9" target="9"/><edge id="1" source="0" target="5"/>',
     ),
   );
-  assert.is(adjacencyText(graph), '0 5,5,9');
-  assert.match(
-    warnings[0],
-    /ignored weights and attributes: node label \(1\), edge weight \(1\)\.$/,
-  );
-  assert.match(warnings[1], /1 self-loop and 1 duplicate edge/);
-  assert.is(warnings.length, 2);
+  assert.is(adjacencyText(source.graph), '0 5,5,9');
+  assert.equal(listedOf(source), ['5 0 weight=2', '9 9 weight=1', '0 5 weight=1']);
+  assert.equal(attributesOf(source), { label: { 0: '0', 5: 'five' } });
+  assert.equal(source.warnings, []);
 });
 
 test('reads a graph without edges', async () => {
   assert.is((await read(gexf(''))).graph.nodeCount, 3);
 });
 
-test('counts values by the titles of their columns', async () => {
-  const value = '<attvalues><attvalue for="0" value="x"/></attvalues>';
-  const { warnings } = await read(
-    `${head}<graph mode="static" name=""><attributes class="node"><attribute id="0" title="club"/></attributes><attributes class="edge"><attribute id="0" title="since"/></attributes><nodes><node id="a">${value}<viz:color xmlns:viz="http://www.gexf.net/1.2draft/viz" r="1"/></node></nodes><edges><edge source="a" target="a">${value}</edge></edges></graph></gexf>`,
+test('names values by the titles of their columns', async () => {
+  const value = '<attvalues><attvalue for="0" value="7"/></attvalues>';
+  const source = await read(
+    `${head}<graph mode="static" name=""><attributes class="node"><attribute id="0" title="club"/><attribute id="1" title="age"><default>3</default></attribute></attributes><attributes class="edge"><attribute id="0" title="since"/></attributes><nodes><node id="a">${value}<viz:color xmlns:viz="http://www.gexf.net/1.2draft/viz" r="1"/></node></nodes><edges><edge source="a" target="a">${value}</edge></edges></graph></gexf>`,
   );
-  assert.match(
-    warnings[0],
-    /ignored weights and attributes: node color \(1\), edge since \(1\)\.$/,
-  );
-  assert.match(
-    warnings[1],
-    /these node attributes are used only with communities: planted .*: club \(1\)\.$/,
-  );
+  assert.equal(attributesOf(source), { club: { a: '7' }, age: { a: '3' } });
+  assert.equal(listedOf(source), ['a a since=7']);
+  assert.equal(source.warnings, []);
 });
 
 test('uses the direction of an edge, or that of the graph if it has none', async () => {
   const edge = (type: string) => `<edge source="0" target="5"${type}/>`;
-  const cases: [graph: string, edges: string[], directed: number | null][] = [
-    ['', ['', ' type="undirected"', ' type="mutual"', ' type=""'], null],
-    ['defaultedgetype="mutual"', [''], null],
-    ['defaultedgetype="directed"', [' type="undirected"', ' type="Mutual"'], null],
-    ['defaultedgetype="directed"', [], null],
-    ['defaultedgetype="directed"', [''], 0],
-    ['defaultedgetype=" Directed"', [' type="undirected"', ''], 1],
-    ['defaultedgetype="undirected"', ['', '', ' type="DIRECTED"', ' type="directed"'], 2],
+  const cases: [graph: string, edge: string, isArc: boolean][] = [
+    ['', '', false],
+    ['', ' type=""', false],
+    ['defaultedgetype="mutual"', '', false],
+    ['defaultedgetype="directed"', ' type="undirected"', false],
+    ['defaultedgetype="directed"', ' type="Mutual"', false],
+    ['defaultedgetype=" Directed"', '', true],
+    ['defaultedgetype="undirected"', ' type="DIRECTED"', true],
   ];
-  for (const [graph, types, directed] of cases) {
-    const content = gexf(types.map((type) => `\n${edge(type)}`).join(''), graph);
-    if (directed === null) assert.is((await read(content)).graph.nodeCount, 3, content);
-    else {
-      const message = await refused(content);
-      assert.match(message, `g.gexf, line ${5 + directed}: this <edge> is directed`);
-      assert.match(message, 'networkx: graph.to_undirected()');
-    }
+  for (const [ofGraph, type, isArc] of cases) {
+    const { graph, warnings } = await read(gexf(edge(type), ofGraph));
+    assert.is(graph.edgeCount, 1);
+    assert.is(/the graph is directed/.test(warnings.join()), isArc, `${ofGraph} ${type}`);
   }
   assert.match(
     await refused(gexf(edge(' type="dir"'))),
@@ -83,19 +71,16 @@ test('warns that times are ignored', async () => {
   );
   assert.is(adjacencyText(graph), '1 2,2');
   assert.match(warnings[0], /g\.gexf: ignored the times of a dynamic graph/);
-  assert.match(
-    warnings[1],
-    /ignored weights and attributes: graph start \(1\), node start \(1\), node end \(1\), node spells \(1\), edge spells \(1\)\.$/,
-  );
+  assert.is(warnings.length, 1);
 });
 
-test('reads nested nodes, and counts the hierarchy as unused', async () => {
+test('reads nested nodes, and warns that the hierarchy is ignored', async () => {
   const { graph, warnings } = await read(
     `${head}<graph><nodes><node id="a"><nodes><node id="b" pid="a"/><node id="c"/></nodes><edges><edge source="b" target="c"/></edges></node></nodes><nodes><node id="d"/></nodes><edges><edge source="a" target="d"/></edges></graph></gexf>`,
   );
   assert.equal(graph.labels, ['a', 'b', 'c', 'd']);
   assert.is(adjacencyText(graph), '0 3,1 2,2,3');
-  assert.match(warnings[0], /node hierarchy \(2\), node pid \(1\)\.$/);
+  assert.match(warnings[0], /ignored the hierarchy/);
 });
 
 test('skips misplaced nodes and edges with a warning', async () => {
@@ -126,12 +111,12 @@ test('rejects incomplete nodes and edges', async () => {
   );
   assert.match(
     await refused(gexf('<edge source="0" target="7"/>')),
-    /line 4: the edge's target "7" does not exist/,
+    /line 4: the target of this edge is "7", but no node has this id/,
   );
   const node = (attributes: string) =>
     `${head}\n<graph><nodes>\n<node${attributes}/></nodes></graph></gexf>`;
   assert.match(await refused(node('')), /line 4: this <node> has no attribute "id"/);
-  assert.match(await refused(node(' id="5"/><node id="5"')), /line 4: duplicate node "5"/);
+  assert.match(await refused(node(' id="5"/><node id="5"')), /line 4: duplicate node id "5"/);
   assert.match(
     await refused(node(' id="&#10;"')),
     /line 4: the label "\\n" has control characters/,

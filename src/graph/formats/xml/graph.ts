@@ -105,21 +105,21 @@ export async function readXmlGraph(
   await readXmlPlaces(chunks, into, format, { open: onOpen, close: onClose });
   if (isNested) into.warn('ignored the hierarchy: a node is not joined with the nodes in it.');
   const defaults = [...columns.values()].filter((one) => one.default !== undefined);
-  if (isWeighted) defaults.push({ of: 'edge', title: 'weight', default: '1' });
-  let room = MOST_DEFAULTS;
-  for (const { of, title, default: text } of defaults) {
-    const lists = [
-      of === 'node' || of === 'all' ? nodes : [],
-      of === 'edge' || of === 'all' ? edges : [],
-    ];
-    room -= lists[0].length + lists[1].length;
-    if (room < 0) break;
-    for (const { values } of lists.flat()) if (!values.has(title)) values.set(title, text);
-  }
-  if (room < 0)
+  const itemsOf = ({ of }: Column): Mapped[][] => [
+    of === 'node' || of === 'all' ? nodes : [],
+    of === 'edge' || of === 'all' ? edges : [],
+  ];
+  if (defaults.flatMap(itemsOf).reduce((sum, { length }) => sum + length, 0) > MOST_DEFAULTS) {
     into.warn(
-      `ignored some defaults of attributes: at most ${MOST_DEFAULTS} values are filled in.`,
+      `ignored the defaults of attributes: they would fill in more than ${MOST_DEFAULTS} values.`,
     );
+    defaults.length = 0;
+  }
+  if (isWeighted) defaults.push({ of: 'edge', title: 'weight', default: '1' });
+  for (const one of defaults) {
+    for (const { values } of itemsOf(one).flat())
+      if (!values.has(one.title)) values.set(one.title, one.default);
+  }
   return { format: collectListed(into, format.name, nodes, edges) };
 }
 

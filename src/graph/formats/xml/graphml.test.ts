@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { adjacencyText } from '../../adjacency-text.ts';
-import { messageOf, readWith } from '../temporary-file.fixture.ts';
+import { attributesOf, listedOf, messageOf, readWith } from '../temporary-file.fixture.ts';
 import { readGraphml } from './graphml.ts';
 
 const head = `<?xml version='1.0' encoding='utf-8'?>
@@ -15,15 +15,15 @@ const refused = (content: string) => messageOf(read(content));
 const graphml = (edges: string, type = 'undirected') =>
   `${head}\n<graph edgedefault="${type}">${nodes}\n${edges}</graph></graphml>`;
 
-test('reads nodes, edges and parallel edges with the same id, and lists unused data', async () => {
-  const { graph, warnings } = await read(
+test('reads nodes, edges and parallel edges with the same id, with their data', async () => {
+  const source = await read(
     graphml(
       '<edge id="0" source="5" target="0"><data key="d0">2</data></edge><edge id="0" source="9" target="9"/><edge id="1" source="0" target="5"/>',
     ),
   );
-  assert.is(adjacencyText(graph), '0 5,5,9');
-  assert.match(warnings[0], /ignored weights and attributes: edge weight \(1\)\.$/);
-  assert.match(warnings[2], /1 self-loop and 1 duplicate edge/);
+  assert.is(adjacencyText(source.graph), '0 5,5,9');
+  assert.equal(listedOf(source), ['5 0 weight=2', '9 9 weight=NaN', '0 5 weight=NaN']);
+  assert.equal(attributesOf(source), { club: { 0: 'A' } });
 });
 
 test('reads ids that are not integers as labels, in the order of the nodes', async () => {
@@ -36,11 +36,10 @@ test('reads ids that are not integers as labels, in the order of the nodes', asy
 
 test('reads yEd files with unnamed keys, ports and groups', async () => {
   const yed = (content: string) =>
-    `<graphml xmlns:y="http://www.yworks.com/xml/graphml"><key for="port" id="p" yfiles.type="x"/><key for="node" id="d6" yfiles.type="y"/><graph edgedefault="undirected" parse.nodes="1"><data key="d0"/><node id="n0"><data key="d6"><y:ShapeNode><y:Fill/></y:ShapeNode></data>${content}</node></graph><data key="d7"><y:Resources/></data></graphml>`;
-  const { graph, warnings } = await read(yed('<port name="north"/>'));
-  assert.is(graph.nodeCount, 1);
-  assert.match(warnings[0], /ignored weights and attributes: node d6 \(1\), node port \(1\)\.$/);
-  assert.is(warnings.length, 1);
+    `<graphml xmlns:y="http://www.yworks.com/xml/graphml"><key for="port" id="p" yfiles.type="x"/><key for="node" id="d6" yfiles.type="y"/><graph edgedefault="undirected" parse.nodes="1"><data key="d0"/><node id="n0"><data key="d6"><y:ShapeNode><y:Fill/><y:NodeLabel>ann<y:LabelModel/>\t</y:NodeLabel><y:NodeLabel>b</y:NodeLabel></y:ShapeNode></data>${content}</node></graph><data key="d7"><y:Resources/></data></graphml>`;
+  const source = await read(yed('<port name="north"/>'));
+  assert.equal(attributesOf(source), { label: { n0: 'ann' } });
+  assert.equal(source.warnings, []);
   assert.match(
     await refused(yed('\n<graph id="n0:"/>')),
     /line 2: the file has a second <graph>.*without nested graphs/,
@@ -50,17 +49,15 @@ test('reads yEd files with unnamed keys, ports and groups', async () => {
 test('uses the direction of an edge, or that of the graph if it has none', async () => {
   const edge = (directed: string) => `<edge source="0" target="5" ${directed}/>`;
   for (const directed of ['true', '1', 'True', 'TRUE']) {
-    const message = await refused(graphml(`${edge('')}\n${edge(`directed="${directed}"`)}`));
-    assert.match(message, /g\.graphml, line 7: this <edge> is directed, but .*to_undirected\(\)/);
+    const { warnings } = await read(graphml(edge(`directed="${directed}"`)));
+    assert.match(warnings[0], /the graph is directed/);
   }
   for (const undirected of ['false', '0', 'False']) {
-    const { graph } = await read(graphml(edge(`directed="${undirected}"`), 'directed'));
+    const { graph, warnings } = await read(graphml(edge(`directed="${undirected}"`), 'directed'));
     assert.is(graph.edgeCount, 1, undirected);
+    assert.equal(warnings, []);
   }
-  assert.match(
-    await refused(graphml(edge(''), 'Directed')),
-    /line 6: this <edge> is directed because of edgedefault in its <graph>/,
-  );
+  assert.match((await read(graphml(edge(''), 'Directed'))).warnings[0], /the graph is directed/);
   assert.match(
     await refused(graphml(edge('directed="yes"'))),
     /this <edge> has directed="yes"; use one of /,
@@ -79,7 +76,7 @@ test('does not read elements within data', async () => {
     `${head}<graph><node id="a"><data key="d1"><node id="b"/><edge source="a" target="b"/><graph/></data></node></graph></graphml>`,
   );
   assert.is(graph.nodeCount, 1);
-  assert.match(warnings[0], /node attributes are used only .*: club \(1\)\.$/);
+  assert.equal(warnings, []);
 });
 
 test('skips misplaced nodes and edges with a warning', async () => {
@@ -116,6 +113,25 @@ test('accepts any prefix of the right namespace', async () => {
     await refused(`<graphml xmlns="${uri}" xmlns:b="b">${graph('b:')}</graphml>`),
     /this is not GraphML: <graphml> has no <graph>/,
   );
+});
+
+test('fills in the defaults of keys, up to a limit', async () => {
+  const file = (keys: string, more = '') =>
+    `<graphml>${keys}<graph><node id="a"><data key="k">1</data></node><node id="b"/>${more}<edge source="a" target="b"/></graph></graphml>`;
+  const source = await read(
+    file('<key id="k" for="all" attr.name="size"><default>5</default></key>'),
+  );
+  assert.equal(attributesOf(source), { size: { a: '1', b: '5' } });
+  assert.equal(listedOf(source), ['a b size=5']);
+  const many = (text: (i: number) => string) =>
+    Array.from({ length: 2100 }, (_, i) => text(i)).join('');
+  const { warnings } = await read(
+    file(
+      many((i) => `<key id="k${i}" for="node"><default>x</default></key>`),
+      many((i) => `<node id="${i}"/>`),
+    ),
+  );
+  assert.match(warnings[0], /ignored the defaults of attributes/);
 });
 
 test.run();
