@@ -12,8 +12,7 @@ export function read(content: string | Uint8Array, name = 'g.txt', reading?: Rea
 
 /** Returns the edges as "a–b c–d", in the order of the nodes. With an attribute, each is "a–b:3". */
 export function edgesOf({ graph, listedEdges }: GraphSource, attribute?: string): string {
-  const values =
-    attribute && valuesByEntry(graph, listedEdges!, listedEdges!.attributes.get(attribute)!);
+  const values = attribute && valuesByEntry(graph, listedEdges!, attribute).values;
   const edges: string[] = [];
   for (let node = 0; node < graph.nodeCount; node++) {
     for (let entry = graph.offsets[node]; entry < graph.offsets[node + 1]; entry++) {
