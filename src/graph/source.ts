@@ -1,5 +1,5 @@
 import type { Reading } from './formats/reading.ts';
-import type { Graph } from './graph.ts';
+import { type Graph, labelOf } from './graph.ts';
 import { ascendingEdges, type ListedEdges, valuesByEntry } from './listed-edges.ts';
 
 /** How a graph was generated, so that it can be generated again. The graph itself is defined by its edges. */
@@ -94,10 +94,18 @@ export function useAttributes(source: GraphSource, ...uses: UsedAttributes[]): G
 }
 
 /** Returns the values of the used node attributes as texts such as 0.5,1,0.25, by name. */
-export function usedTexts({ usedAttributes = [], numericAttributes }: GraphSource) {
-  return Object.fromEntries(
-    usedAttributes.map((name) => [name, String(numericAttributes?.get(name) ?? '')]),
-  );
+export function usedTexts(source: GraphSource) {
+  const { graph, usedAttributes = [], numericAttributes, attributes } = source;
+  const listOf = (name: string): string => {
+    const values = numericAttributes?.get(name) ?? '';
+    if (typeof values !== 'string') return String(values);
+    // The nodes without a number may be outside the part that is played.
+    const textOf = (node: number) => attributes?.get(name)?.get(labelOf(graph, node)) ?? '';
+    return Array.from({ length: graph.nodeCount }, (_, node) =>
+      textOf(node).replaceAll(',', ';'),
+    ).join();
+  };
+  return Object.fromEntries(usedAttributes.map((name) => [name, listOf(name)]));
 }
 
 /** Returns the used edge attributes, each with a number per edge in the order of `ascendingEdges`; NaN for none. */

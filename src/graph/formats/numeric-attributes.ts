@@ -87,7 +87,7 @@ export function withAttributeTexts(
   return useAttributes(
     {
       ...source,
-      ...(nodeAttributes && { numericAttributes: nodeNumbers(source, nodeAttributes) }),
+      ...(nodeAttributes && nodeNumbers(source, nodeAttributes)),
       ...(edgeAttributes && { listedEdges: edgeNumbers(source, edgeAttributes) }),
     },
     {
@@ -120,13 +120,20 @@ function edgeNumbers({ graph, file }: GraphSource, texts: Readonly<Record<string
 
 function nodeNumbers(source: GraphSource, texts: Readonly<Record<string, string>>) {
   const { graph } = source;
+  const attributes = new Map(source.attributes);
   const found = Object.entries(texts).map(([name, text]) => {
     const values = text.split(',');
     const wrong = values.findIndex((value) => !isNumeric(value));
     const first = wrong === -1 ? values.length : wrong;
     const isWhole = first === graph.nodeCount && values.length === first;
     const missing = Math.min(first, graph.nodeCount - 1);
+    // The texts give the numbers of a part that has no gaps.
+    if (!isWhole && values.length === graph.nodeCount)
+      attributes.set(name, new Map(values.map((value, node) => [labelOf(graph, node), value])));
     return [name, isWhole ? Float64Array.from(values, Number) : labelOf(graph, missing)] as const;
   });
-  return new Map([...(source.numericAttributes ?? []), ...found]);
+  return {
+    numericAttributes: new Map([...(source.numericAttributes ?? []), ...found]),
+    ...(attributes.size > 0 && { attributes }),
+  };
 }

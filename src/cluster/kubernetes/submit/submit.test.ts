@@ -6,7 +6,8 @@ import type { RunFlags } from '../../../apps/cli/flags/run-flags.ts';
 import { askedFor } from '../../../apps/cli/run/asked.ts';
 import { sourceHash } from '../../../graph/content-hash.ts';
 import { parseGraphResource } from '../../../graph/formats/index.ts';
-import { partsOf, simulationResource } from '../../../simulation/plan/index.ts';
+import { partsOf, planOn, simulationResource } from '../../../simulation/plan/index.ts';
+import { openStrategies } from '../../../simulation/plugins/index.ts';
 import { CONFIG_MAP } from '../api/index.ts';
 import { GRAPH, type RawGraph, SIMULATION } from '../api/kinds.ts';
 import { type ClusterFixture, clusterFixture } from '../operator/cluster.fixture.ts';
@@ -27,6 +28,14 @@ const FILES = {
       simulationYaml(which, `communities: ${which}`).replace('series: tests', 'name: clubs'),
     )
     .join('---\n'),
+  // The part of x and y has no rate for x, and no weight.
+  'gaps.json': JSON.stringify({
+    nodes: [{ id: 'x' }, ...[...'yabc'].map((id, rate) => ({ id, rate }))],
+    links: [
+      { source: 'x', target: 'y' },
+      ...[...'bc'].map((target) => ({ source: 'a', target, weight: 2 })),
+    ],
+  }),
   'ring.csv': '0,x\n1,y\n2,x\n',
   'strategies/mine.ts': `export default {
   summary: 'all alike', measures: [], parameters: {}, weigh: (_, __, out) => { out.fill(1); } };`,
@@ -266,6 +275,31 @@ test(
     const [owner] = configMap.metadata?.ownerReferences ?? [];
     assert.is(owner.uid, begun[0].uid);
     assert.is(field(cluster, 'ring-default', 'strategies'), undefined);
+  }),
+);
+
+test(
+  'a cluster plans the same part of a graph, also if only the other parts lack numbers',
+  inCluster(async (cluster, folder) => {
+    const flags = {
+      algorithm: ['edge_weighted'],
+      schedule: 'asynchronous',
+      clock: { rate: 'rate' },
+    };
+    const [{ plan }] = (await bring(cluster, folder, ['gaps.json'], flags)).all;
+    assert.equal([...plan.graphs[0].rates], [1, 2, 3]);
+    const graph = parseGraphResource(cluster.find(GRAPH, 'gaps'), 'Graph', () => undefined);
+    assert.is(graph.graph.nodeCount, 5);
+    const { spec } = partsOf(simulationResource.parse(cluster.find(SIMULATION, plan.name)).spec);
+    const again = await planOn(
+      { name: plan.name, spec, place: 'spec' },
+      [graph],
+      openStrategies(),
+      plan.seed,
+    );
+    assert.is(again.id, plan.id);
+    // The Graph is recognized as the same.
+    await bring(cluster, folder, ['gaps.json'], { ...flags, name: 'other' });
   }),
 );
 
