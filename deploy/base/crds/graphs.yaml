@@ -88,14 +88,78 @@ spec:
                       type: string
                       maxLength: 512
                       x-kubernetes-validations:
-                        - rule: self.matches("^[A-Za-z0-9_-][A-Za-z0-9._-]*(/[A-Za-z0-9_-][A-Za-z0-9._-]*)*\\.(txt|edges|edgelist|el|csv|tsv|adj|adjlist|gexf|graphml|gml|net|mtx|json|cyjs|dot)(\\.gz)?$")
-                          message: the key must consist of letters, digits, "-", "_", "." and "/", no part may begin with ".", and it must end in one of .txt .edges .edgelist .el .csv .tsv .adj .adjlist .gexf .graphml .gml .net .mtx .json .cyjs .dot (each also with .gz)
-                      description: key in the results storage, such as graphs/big.txt.gz; the extension determines the format
+                        - rule: self.matches("^[A-Za-z0-9_-][A-Za-z0-9._-]*(/[A-Za-z0-9_-][A-Za-z0-9._-]*)*$")
+                          message: the key must consist of letters, digits, "-", "_", "." and "/", and no part may begin with "."
+                      description: key in the results storage, such as graphs/big.txt.gz
                     nodes:
                       type: integer
                       minimum: 1
                       maximum: 1000000000
                       description: number of nodes
+                    inputFormat:
+                      description: format of the file
+                      type: string
+                      enum:
+                        - edgelist
+                        - bipartite
+                        - adjlist
+                        - matrix
+                        - edge-index
+                        - metis
+                        - dimacs
+                        - sif
+                        - mtx
+                        - pajek
+                        - gml
+                        - graphml
+                        - gexf
+                        - json
+                        - dot
+                    columns:
+                      description: columns with the nodes, by name or by number from 1, such as 2,3; with more than two, the first is joined with each of the others
+                      minimum: -9007199254740991
+                      maximum: 9007199254740991
+                      maxLength: 1000
+                      maxItems: 100
+                      minProperties: 1
+                      maxProperties: 0
+                      x-kubernetes-preserve-unknown-fields: true
+                    header:
+                      description: whether the first row has the names of the columns
+                      type: boolean
+                    skipLines:
+                      description: number of lines to skip at the beginning, such as a title
+                      type: integer
+                      minimum: 0
+                      maximum: 1000000
+                    separator:
+                      description: "what separates cells: tab, semicolon, comma, pipe, blank, or one character"
+                      type: string
+                      maxLength: 1000
+                    comments:
+                      description: "whether a word such as #ann begins a comment"
+                      type: boolean
+                    missing:
+                      description: cells that mean no node, such as NA,-1; none if all cells are nodes
+                      minimum: -9007199254740991
+                      maximum: 9007199254740991
+                      maxLength: 1000
+                      maxItems: 100
+                      minProperties: 1
+                      maxProperties: 0
+                      x-kubernetes-preserve-unknown-fields: true
+                    direction:
+                      description: "which arcs become edges: any, or only mutual ones, which have a reverse"
+                      type: string
+                      enum:
+                        - any
+                        - mutual
+                    weight:
+                      description: column or attribute with the weights of edges; count is how often an edge is listed
+                      minimum: -9007199254740991
+                      maximum: 9007199254740991
+                      maxLength: 1000
+                      x-kubernetes-int-or-string: true
                 generate:
                   description: generates a random graph of a family (gossip generate lists the families)
                   type: object

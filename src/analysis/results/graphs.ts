@@ -1,18 +1,39 @@
 import { stat } from 'node:fs/promises';
+import { basename } from 'node:path';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import { sourceHash } from '../../graph/content-hash.ts';
+import { pickReading, type Reading, readingFlags } from '../../graph/formats/index.ts';
 import { type GraphSource, useAttributes } from '../../graph/index.ts';
 import {
   connectionOf,
+  findFiles,
   type Manifest,
   playedGraph,
   readResources,
+  unusedReading,
 } from '../../simulation/plan/index.ts';
 import type { Storage } from '../../simulation/storage/index.ts';
 import { rebuiltGraph } from './rebuilt-graph.ts';
 
 type WantedGraph = Manifest['graphs'][number];
 type Spec = Manifest['spec'];
+
+/** Where else than in the results to look for the graphs of a manifest. */
+export interface GivenGraphs {
+  /** Files and folders. */
+  readonly paths: readonly string[];
+  /** How to read them. Default: as the manifest says. */
+  readonly reading?: Reading;
+  /** Called with the whole graphs that were taken from files. */
+  readonly onRead?: (graphs: readonly GraphSource[]) => void;
+  readonly notice?: (text: string) => void;
+}
+
+/** A graph of a manifest, and the graph of the file that it is made of. */
+interface Match {
+  readonly source: GraphSource;
+  readonly whole: GraphSource;
+}
 
 /**
  * Returns the graphs of a manifest in its order: from the given paths, or else from the results, or else from the files
@@ -24,16 +45,106 @@ export async function graphsOf(
   storage: Storage,
   folder: string,
   manifest: Manifest,
-  paths: readonly string[],
+  { paths, reading = {}, onRead, notice }: GivenGraphs,
 ): Promise<GraphSource[]> {
-  const given = paths.length === 0 ? [] : (await readResources(paths)).graphs;
+  const flags = readingFlags(reading);
+  if (flags !== '' && paths.length === 0) {
+    throw inputError(
+      `${flags} applies to graph files that are named: name the file, or remove it, since the manifest says how its graphs were read`,
+    );
+  }
+  const warnings: string[] = [];
+  const search = createSearch(await findFiles(paths, warnings), manifest.spec, reading);
+  const matches: (Match | null)[] = [];
+  for (const wanted of manifest.graphs) matches.push(await search.find(wanted));
+  const given = search.finish();
+  for (const warning of [...warnings, ...unusedReading(reading, given)]) notice?.(warning);
+
   const graphs: GraphSource[] = [];
   for (const [index, wanted] of manifest.graphs.entries()) {
-    const source = sameGraph(given, wanted, manifest.spec);
-    if (source === null) refuseOther(given, wanted, `${storage.describe()}/${folder}`);
-    graphs.push(source ?? (await graphOf(storage, folder, manifest, index)));
+    if (matches[index] === null) {
+      refuseOther(given, wanted, `${storage.describe()}/${folder}`);
+      const stored = await rebuiltGraph(storage, manifest, folder, index);
+      if (stored !== null) {
+        graphs.push(stored);
+        continue;
+      }
+      matches[index] = await matchOfFile(wanted, manifest.spec);
+    }
+    graphs.push(matches[index]?.source ?? refuseMissing(wanted, folder));
   }
+  onRead?.(matches.flatMap((match) => match?.whole ?? []));
   return graphs;
+}
+
+/** Creates a search for graphs of a manifest in files. It reads each file once with each reading. */
+function createSearch(files: readonly string[], spec: Spec, asked: Reading = {}) {
+  const results = new Map<string, readonly GraphSource[]>();
+  const errors = new Map<string, GossipError>();
+  const readable = new Set<string>();
+
+  async function read(reading: Reading): Promise<readonly GraphSource[]> {
+    const key = JSON.stringify(reading);
+    if (results.has(key)) return results.get(key)!;
+    const graphs: (readonly GraphSource[])[] = [];
+    for (const file of files) {
+      try {
+        graphs.push((await readResources([file], reading)).graphs);
+        readable.add(file);
+      } catch (error) {
+        if (!(error instanceof GossipError)) throw error;
+        if (!errors.has(file)) errors.set(file, error);
+      }
+    }
+    return results.set(key, graphs.flat()).get(key)!;
+  }
+
+  /** Finds a graph that an earlier version has misread, in the file of its name or in the only one. */
+  async function findMisread(wanted: WantedGraph): Promise<Match | null> {
+    const isNamed = (file: string) =>
+      files.length === 1 || basename(file) === basename(wanted.file);
+    for (const file of files.filter(isNamed)) {
+      for (const reading of earlierReadings(file)) {
+        const graphs = await readResources([file], reading).then(
+          (found) => found.graphs,
+          (error) => (error instanceof GossipError ? [] : Promise.reject(error)),
+        );
+        const match = sameGraph(graphs, wanted, spec);
+        if (match === null) continue;
+        readable.add(file);
+        return match;
+      }
+    }
+    return null;
+  }
+
+  return {
+    async find(wanted: WantedGraph): Promise<Match | null> {
+      const recorded = ('reading' in wanted && wanted.reading) || {};
+      const reading = readingFlags(asked) === '' ? recorded : asked;
+      const match = sameGraph(await read(reading), wanted, spec);
+      return match ?? (readingFlags(reading) === '' ? findMisread(wanted) : null);
+    },
+    /** Returns all graphs that were read. Throws the error of a file that could not be read in any way. */
+    finish(): GraphSource[] {
+      for (const [file, error] of errors) if (!readable.has(file)) throw error;
+      return [...results.values()].flat();
+    },
+  };
+}
+
+/** Returns the readings that give the graphs that earlier versions made of lists which they misread. */
+function earlierReadings(file: string): Reading[] {
+  const missing = ['none'];
+  if (/\.adj(list)?(\.gz)?$/i.test(file)) return [{ inputFormat: 'adjlist', missing }];
+  if (!/\.(txt|edges|edgelist|el|csv|tsv)(\.gz)?$/i.test(file)) return [];
+  const ways: Reading[] = [
+    {},
+    { columns: [1, 2], header: false },
+    { columns: [1, 2], header: true },
+    { columns: [2, 3] },
+  ];
+  return ways.map((way) => pickReading({ inputFormat: 'edgelist', ...way, missing }));
 }
 
 /**
@@ -50,7 +161,10 @@ export async function graphOf(
   const found =
     (await rebuiltGraph(storage, manifest, folder, index)) ??
     (await fromFile(wanted, manifest.spec));
-  if (found !== null) return found;
+  return found ?? refuseMissing(wanted, folder);
+}
+
+function refuseMissing(wanted: WantedGraph, folder: string): never {
   throw inputError(
     `the graph ${wanted.name} of ${folder} is not stored in its results, and ${wanted.file} is missing or has changed; name files or folders with the graph`,
   );
@@ -60,11 +174,7 @@ export async function graphOf(
  * Returns the graph that matches an entry of a manifest, with the name, communities and start values of the manifest. Null if no
  * graph matches.
  */
-function sameGraph(
-  graphs: readonly GraphSource[],
-  wanted: WantedGraph,
-  spec: Spec,
-): GraphSource | null {
+function sameGraph(graphs: readonly GraphSource[], wanted: WantedGraph, spec: Spec): Match | null {
   const { name, sha256, nodes, edges } = wanted;
   const used =
     'start' in wanted
@@ -84,11 +194,11 @@ function sameGraph(
     const played = playedOf({ ...source, name }, spec);
     if (played === null) continue;
     const renamed = useAttributes({ ...played, ...(values && { valueList: values }) }, used);
-    if (sourceHash(renamed) === sha256) return renamed;
+    if (sourceHash(renamed) === sha256) return { source: renamed, whole: source };
     if (communities === null) continue;
     // The file may not have the communities, or may have them as an attribute.
     const planted = { ...renamed, communities: communities.replaceAll(' ', ',') };
-    if (sourceHash(planted) === sha256) return planted;
+    if (sourceHash(planted) === sha256) return { source: planted, whole: source };
   }
   return null;
 }
@@ -113,14 +223,11 @@ function refuseOther(given: readonly GraphSource[], { name }: WantedGraph, place
 
 /** Returns the graph from the file in the manifest, or null if the file is missing or has changed. */
 export async function fromFile(wanted: WantedGraph, spec: Spec): Promise<GraphSource | null> {
-  try {
-    // An untrusted manifest may name a large folder or a pipe.
-    const found = await stat(wanted.file).catch(() => null);
-    if (!found?.isFile()) return null;
-    return sameGraph((await readResources([wanted.file])).graphs, wanted, spec);
-  } catch (error) {
-    // Results can be moved without their input files.
-    if (error instanceof GossipError) return null;
-    throw error;
-  }
+  return (await matchOfFile(wanted, spec))?.source ?? null;
+}
+
+async function matchOfFile(wanted: WantedGraph, spec: Spec): Promise<Match | null> {
+  // An untrusted manifest may name a large folder or a pipe. Results can be moved without their input files.
+  const found = await stat(wanted.file).catch(() => null);
+  return found?.isFile() ? createSearch([wanted.file], spec).find(wanted) : null;
 }

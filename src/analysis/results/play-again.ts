@@ -41,13 +41,11 @@ import {
   type Storage,
 } from '../../simulation/storage/index.ts';
 import { type Difference, firstDifference, lineDifference } from './difference.ts';
-import { graphsOf } from './graphs.ts';
+import { type GivenGraphs, graphsOf } from './graphs.ts';
 import { objectOf, type StoredRun } from './stored-run.ts';
 
 /** Options for repeating runs. */
-export interface PlayAgainOptions {
-  /** Files and folders with the graphs. Other graphs are read from the results or from the files in the manifest. */
-  readonly paths: readonly string[];
+export interface PlayAgainOptions extends GivenGraphs {
   readonly strategies: Strategies;
   /** Number of threads for betweenness. */
   readonly jobs: number;
@@ -98,8 +96,9 @@ async function comparer(
   storage: Storage,
   folder: string,
   play: RecordingPlayer['play'],
-  { paths, strategies, jobs, signal, notice }: PlayAgainOptions,
+  options: PlayAgainOptions,
 ): Promise<Compare> {
+  const { strategies, jobs, signal, notice } = options;
   const key = manifestKey(folder);
   const place = `${storage.describe()}/${key}`;
   const manifest = parseManifest(await objectOf(storage, key), place);
@@ -109,7 +108,7 @@ async function comparer(
     );
   }
   refuseUnnamedCode(manifest, strategies, `${storage.describe()}/${folder}`);
-  const graphs = await graphsOf(storage, folder, manifest, paths);
+  const graphs = await graphsOf(storage, folder, manifest, options);
   const plan = await planOfManifest(manifest, place, graphs, strategies);
   const measurer = createMeasurer({
     ...{ jobs, signal, notice, exact: true, anew: true, sample: sampleOf(manifest) },

@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import { Command, Option } from 'commander';
 import { type TypedColumn, writeParquetRows } from '../../analysis/results/parquet.ts';
 import { inputError, visibleLine } from '../../base/errors/index.ts';
+import { pickReading, type Reading } from '../../graph/formats/index.ts';
 import { CONNECT, type Connect } from '../../graph/generators/connect.ts';
 import { type GraphSource, labelOf, useAttributes } from '../../graph/index.ts';
 import {
@@ -22,17 +23,19 @@ import {
   connectionText,
   plainSimulation,
   playedGraph,
+  readLines,
   readResources,
 } from '../../simulation/plan/index.ts';
 import { guardedField, pythonFloat, writeWhole } from '../../simulation/storage/index.ts';
 import { createChoiceOption, formatExamples, integerFlag, listFlag } from './flags/flags.ts';
 import { MEASURES_FLAG, measureNames } from './flags/measure-names.ts';
-import { notice } from './terminal/print.ts';
+import { readingOptions } from './flags/reading-flags.ts';
+import { notice, printRead } from './terminal/print.ts';
 import { plainTable } from './terminal/table.ts';
 import { OUTPUT_FLAG, writeTexts } from './terminal/write-texts.ts';
 
 /** The flags of `gossip measure`. */
-interface MeasureFlags {
+interface MeasureFlags extends Reading {
   readonly only?: readonly string[];
   /** The folder with custom measures. */
   readonly measures?: string;
@@ -49,7 +52,7 @@ interface MeasureFlags {
 
 /** Creates `gossip measure PATH…`, which prints measures of graphs under the names of the published graphProperties. */
 export function measureCommand(): Command {
-  return new Command('measure')
+  const command = new Command('measure')
     .description('measure graphs: distances, centralities, communities, connectivity and more')
     .argument('<path...>', 'files and folders with graphs')
     .option('--only <a,b,…>', 'compute only these measures', listFlag)
@@ -91,7 +94,8 @@ export function measureCommand(): Command {
     )
     .option('--exact', 'compute exact values for graphs of any size')
     .option('--sample <k>', 'estimate distances and betweenness from k nodes', integerFlag(2, 1e9))
-    .option('--jobs <n>', 'number of worker threads', integerFlag(1, 1024), availableParallelism())
+    .option('--jobs <n>', 'number of worker threads', integerFlag(1, 1024), availableParallelism());
+  return readingOptions(command)
     .addHelpText(
       'after',
       formatExamples(
@@ -100,7 +104,8 @@ export function measureCommand(): Command {
       ),
     )
     .action(async (paths: string[], flags: MeasureFlags) => {
-      const { graphs: read, warnings } = await readResources(paths);
+      const { graphs: read, warnings } = await readResources(paths, pickReading(flags));
+      printRead(readLines(read));
       for (const warning of warnings) notice(warning);
       const graphs = read.map((source) => connected(source, flags));
       if (graphs.length === 0) throw inputError(`there is no graph in ${paths.join(', ')}`);

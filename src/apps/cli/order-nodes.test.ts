@@ -13,7 +13,7 @@ const LINES = (
   return neighbors.map((neighbor) => `v${node} v${neighbor}`);
 });
 
-const NOTICE = 'k: nodes play in the order in which the file names them';
+const NOTICE = "; nodes play in the file's order";
 
 test('warns that the order of lines matters, and --order-nodes name makes the rounds equal', () =>
   inFolder(

@@ -45,7 +45,7 @@ export function runCommand(done: (code: number) => void): Command {
     .description('run simulations and report how fast a value spreads')
     .argument(
       '[path...]',
-      'files and folders with graphs (edge list, adjlist, GEXF, GraphML, GML, Pajek, MatrixMarket, node-link JSON) or with Graph and Simulation resources (YAML)',
+      'files and folders with graphs (see --input-format) or with Graph and Simulation resources (YAML)',
     )
     .addHelpText(
       'after',

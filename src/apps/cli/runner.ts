@@ -3,6 +3,7 @@ import { flagOf, inputError } from '../../base/errors/index.ts';
 import type { Identity } from '../../cluster/host/client/index.ts';
 import { openHosts, stopHosts } from '../../cluster/index.ts';
 import { parseAddress } from '../../cluster/transport/address.ts';
+import { READING_FIELDS } from '../../graph/formats/index.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { DEFAULT_RESULTS, formatExamples, integerFlag, listFlag } from './flags/flags.ts';
 import { type RunFlags, runOptions, simulationFlags } from './flags/run-flags.ts';
@@ -156,7 +157,9 @@ function onPublished(paths: readonly string[], flags: RunnerFlags): Promise<numb
       'there are no hosts to run on: use --hosts host:port,…, or set the environment of the published runner (SIMULATION, NODES …)',
     );
   }
-  const others = HOSTS_ONLY.filter((name) => flags[name] !== undefined).map(flagOf);
+  const others = [...HOSTS_ONLY, ...READING_FIELDS]
+    .filter((name) => flags[name] !== undefined)
+    .map(flagOf);
   const [wrong] = [...paths, ...simulationFlags({ ...flags, maxRounds: undefined }), ...others];
   if (wrong !== undefined) {
     throw inputError(

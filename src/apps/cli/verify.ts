@@ -11,9 +11,13 @@ import {
 } from '../../analysis/results/index.ts';
 import { inputError } from '../../base/errors/index.ts';
 import { deriveKey, seedWords, sequence } from '../../base/random/index.ts';
+import { pickReading, type Reading } from '../../graph/formats/index.ts';
+import type { GraphSource } from '../../graph/index.ts';
+import { readLines } from '../../simulation/plan/index.ts';
 import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from './flags/code-folders.ts';
 import { formatExamples, integerFlag } from './flags/flags.ts';
 import { openNamedCode } from './flags/named-code.ts';
+import { readingOptions } from './flags/reading-flags.ts';
 import {
   type ChoiceFlags,
   choiceOptions,
@@ -24,9 +28,9 @@ import {
   openLocation,
   runStoppable,
 } from './results/location.ts';
-import { notice } from './terminal/print.ts';
+import { notice, printRead } from './terminal/print.ts';
 
-interface VerifyFlags extends ChoiceFlags, CodeFlags {
+interface VerifyFlags extends ChoiceFlags, CodeFlags, Reading {
   readonly sample: number;
   readonly seed?: number;
   readonly jobs: number;
@@ -38,7 +42,7 @@ export function verifyCommand(done: (code: number) => void): Command {
     .description('repeat a random sample of stored runs and compare the results')
     .argument('<where>', LOCATION_ARGUMENT)
     .argument('[path...]', 'files and folders with the graphs, if the results do not contain them');
-  return choiceOptions(command)
+  choiceOptions(command)
     .option('--sample <n>', 'number of runs to repeat', integerFlag(1, 1e6), 20)
     .option(
       '--seed <n>',
@@ -47,7 +51,8 @@ export function verifyCommand(done: (code: number) => void): Command {
     )
     .option(...STRATEGIES_FLAG)
     .option(...PROTOCOLS_FLAG)
-    .option('--jobs <n>', 'number of worker threads', integerFlag(1, 1024), availableParallelism())
+    .option('--jobs <n>', 'number of worker threads', integerFlag(1, 1024), availableParallelism());
+  return readingOptions(command)
     .addHelpText('after', formatExamples('gossip verify results --sample 100'))
     .action((where: string, paths: string[], flags: VerifyFlags) =>
       runStoppable(done, async (signal) =>
@@ -74,7 +79,12 @@ async function verify(
     notice(`repeating ${length} of ${sample.of} runs, selected with --seed ${seed}`);
   }
   let equal = 0;
+  // Many simulations may have the same graph.
+  const said = new Set<string>();
+  const isNew = (line: string) => said.size < said.add(line).size;
   const options = {
+    reading: pickReading(flags),
+    onRead: (graphs: readonly GraphSource[]) => printRead(readLines(graphs).filter(isNew)),
     ...{ paths, signal, notice, jobs: flags.jobs },
     strategies: openNamedCode(flags),
   };

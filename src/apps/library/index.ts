@@ -1,5 +1,6 @@
 /** The package `gossip` for other programs. It runs on Node, on Deno and in browsers, and imports no Node modules. */
 export { GossipError } from '../../base/errors/index.ts';
+export type { Reading } from '../../graph/formats/reading.ts';
 export type { GraphSource } from '../../graph/index.ts';
 export type { Protocol } from '../../model/protocols/protocol.ts';
 export type { Strategy } from '../../model/strategies/strategy.ts';

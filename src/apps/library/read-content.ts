@@ -1,14 +1,16 @@
 import { inputError } from '../../base/errors/index.ts';
+import type { Reading } from '../../graph/formats/reading.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import { type Found, readFound } from '../../simulation/plan/read-file.ts';
+import { type Found, readFound, unusedReading } from '../../simulation/plan/read-file.ts';
 
 /** Reads the one graph in a file's content. Throws GossipError `input` with the file and the line. */
 export async function readContent(
   content: string | Uint8Array,
   file: string,
+  reading: Reading,
 ): Promise<GraphSource> {
   const found: Found = { graphs: [], simulations: [], warnings: [] };
-  await readFound(file, chunksOf(file, content), found);
+  await readFound(file, chunksOf(file, content), found, reading);
   const [graph, ...others] = found.graphs;
   if (graph === undefined || others.length > 0) {
     throw inputError(`it has ${found.graphs.length} graphs: a text with one graph is needed`, {
@@ -18,7 +20,10 @@ export async function readContent(
   const unused = found.simulations.map(
     ({ name }) => `${file}: the Simulation ${name} is not used: pass its fields as options`,
   );
-  return { ...graph, warnings: [...found.warnings, ...unused, ...graph.warnings] };
+  return {
+    ...graph,
+    warnings: [...found.warnings, ...unused, ...unusedReading(reading, [graph]), ...graph.warnings],
+  };
 }
 
 async function* chunksOf(file: string, content: string | Uint8Array): AsyncGenerator<Uint8Array> {

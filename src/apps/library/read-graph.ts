@@ -6,6 +6,7 @@ import {
   type ListedNode,
 } from '../../graph/formats/listed-graph.ts';
 import type { Reading } from '../../graph/formats/reading.ts';
+import { namingFields, parseReading } from '../../graph/formats/reading-spec.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { refuseName } from './check-options.ts';
 
@@ -15,25 +16,41 @@ export type GraphInput = GraphSource | GraphologyGraph | string | Uint8Array;
 /**
  * Reads a graph from graphology or from the content of a file.
  *
- * @param name for content, the name of its file. Its extension tells the format, as on the command line: `.txt`, `.csv`
- * and `.tsv` are edge lists, and `.adjlist`, `.json`, `.gexf`, `.graphml`, `.gml`, `.net`, `.mtx` and `.yaml` are read as
- * well. Default: `graph.txt`. Otherwise the name of the graph
+ * @param name for content, the name of its file. As on the command line, the content decides the format, and the
+ * extension where the content leaves a choice; resources need `.yaml` or `.json`. Default: `graph.txt`. Otherwise the
+ * name of the graph
+ * @param reading how to read the content, such as `{ columns: [2, 3] }`. Default: found from the content. Only
+ * `direction` and `weight` apply to a graphology Graph
  * @throws GossipError that names the line if the graph cannot be read
  */
-export async function readGraph(input: GraphInput, name?: string): Promise<GraphSource> {
+export async function readGraph(
+  input: GraphInput,
+  name?: string,
+  reading: Reading = {},
+): Promise<GraphSource> {
   if (name !== undefined && typeof name !== 'string') throw inputError('name: it must be a text');
+  const checked = parseReading(reading, 'reading');
   if (typeof input === 'string' || input instanceof Uint8Array) {
     // Callers that pass a graph do not need the readers of all formats.
     const { readContent } = await import('./read-content.ts');
-    return readContent(input, name ?? 'graph.txt');
+    return namingFields(() => readContent(input, name ?? 'graph.txt', checked));
   }
   if (name !== undefined) refuseName(name);
-  const source = sourceOf(input, name);
+  const source = await namingFields(async () => sourceOf(input, checked, name));
   return name === undefined ? source : { ...source, name };
 }
 
-function sourceOf(input: GraphSource | GraphologyGraph, name = 'graph'): GraphSource {
-  if (isObject(input) && 'forEachEdge' in input) return readGraphology(input, name);
+function sourceOf(
+  input: GraphSource | GraphologyGraph,
+  reading: Reading,
+  name = 'graph',
+): GraphSource {
+  const isGraphology = isObject(input) && 'forEachEdge' in input;
+  const usable = isGraphology ? ['direction', 'weight'] : [];
+  const field = Object.keys(reading).find((one) => !usable.includes(one));
+  if (field !== undefined)
+    throw inputError(`reading: ${field}: it applies only to the content of a file`);
+  if (isGraphology) return readGraphology(input, name, reading);
   // The node-link objects of networkx have a field `graph`, too.
   if (isObject(input) && 'graph' in input && 'offsets' in Object(input.graph)) return input;
   throw inputError(

@@ -8,6 +8,7 @@ import { communities } from '../../graph/measures/louvain.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { SWEEPS } from '../../model/settings.ts';
 import type { Measurer } from '../../simulation/index.ts';
+import { readLines } from '../../simulation/plan/graphs/read-lines.ts';
 import type { Overrides, SimulationPlan } from '../../simulation/plan/index.ts';
 import { manifestOf } from '../../simulation/plan/manifest-of.ts';
 import { planResources } from '../../simulation/plan/plan-resources.ts';
@@ -63,7 +64,7 @@ export async function simulateWith(
     },
   };
   for (const plan of plans) await play(plan, settings);
-  const simulation = { rows, warnings: [...warnings] };
+  const simulation = { rows, read: readLines([source], plans).join(''), warnings: [...warnings] };
   if (!keepRounds) return simulation;
   const played = plans[0].graphs[0].source.graph;
   const nodes = Array.from({ length: played.nodeCount }, (_, node) => labelOf(played, node));

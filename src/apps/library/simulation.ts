@@ -56,7 +56,9 @@ export interface Row {
 export interface Simulation {
   /** One row per run, in the order of algorithm, combination of parameters and repetition. */
   readonly rows: readonly Row[];
-  /** The warnings that `gossip run` prints, one sentence each. */
+  /** The line in which `gossip run` says what it has read and plays; empty for a generated graph. */
+  readonly read: string;
+  /** Warnings, one sentence each. */
   readonly warnings: readonly string[];
 }
 

@@ -1,8 +1,8 @@
 import { excerpt, inputError } from '../../base/errors/index.ts';
 import { createGraphBuilder, integerOf } from '../builder.ts';
 import type { Graph } from '../graph.ts';
+import { droppedDetails } from './direction.ts';
 import { type Locate, placeOf } from './field-error.ts';
-import { droppedWarning } from './file-source.ts';
 
 const form = 'each line is a node and its neighbors, such as "4 2 6,"';
 
@@ -14,7 +14,7 @@ export function withoutComma(line: string): string {
 /**
  * Parses a resource's adjacencyList. Nodes are integers, and each has its own line.
  *
- * @returns the graph, and a warning if edges were removed
+ * @returns the graph, and phrases about edges that were removed
  * @throws GossipError with the line of the file and the line of the list
  */
 export function parseAdjacency(
@@ -22,7 +22,7 @@ export function parseAdjacency(
   name: string,
   file: string,
   locate: Locate,
-): { graph: Graph; warnings: string[] } {
+): { graph: Graph; details: string[] } {
   const fail = (index: number, reason: string): Error => {
     const place = placeOf(file, ['spec', 'adjacencyList', index], locate);
     // The index is hard to find in a long list, so the message also quotes the line.
@@ -62,5 +62,5 @@ export function parseAdjacency(
     }
   });
   const built = builder.build();
-  return { graph: built.graph, warnings: droppedWarning(`${file}: graph ${name}`, built) };
+  return { graph: built.graph, details: droppedDetails(built) };
 }

@@ -35,10 +35,7 @@ export function undirected(
     oneWay = 0,
     repeats = doubles,
   } = arcs === null ? {} : markArcs(graph, listed, arcs);
-  const details = [
-    ...(loops > 0 ? [`dropped ${counted(loops, 'self-loop')}`] : []),
-    ...(repeats > 0 ? [`merged ${counted(repeats, 'repeated edge')}`] : []),
-  ];
+  const details = droppedDetails({ loops, doubles: repeats });
   if (isListed !== undefined && oneWay > 0 && direction === 'mutual') {
     const edges = filterEdges(
       listed,
@@ -78,6 +75,14 @@ function markArcs(graph: Graph, { sources, targets }: ListedEdges, isArc: Uint8A
   let oneWay = isListed.length;
   for (let entry = 0; entry < isListed.length; entry++) oneWay -= isListed[entry];
   return { isListed, oneWay, repeats };
+}
+
+/** Returns phrases about the edges that building a graph has removed. */
+export function droppedDetails({ loops, doubles }: { loops: number; doubles: number }): string[] {
+  return [
+    ...(loops > 0 ? [`dropped ${counted(loops, 'self-loop')}`] : []),
+    ...(doubles > 0 ? [`merged ${counted(doubles, 'repeated edge')}`] : []),
+  ];
 }
 
 function counted(number: number, what: string): string {

@@ -56,7 +56,8 @@ test('reads a resource with all fields', () => {
     properties: { density: '0.5', n: 3 },
     adjacencyText: '7 30 2,30,2 7',
     file: 'g.yaml',
-    warnings: ['g.yaml: graph g: ignored 0 self-loops and 1 duplicate edge.'],
+    read: { format: 'Graph resource', details: ['merged 1 repeated edge'] },
+    warnings: [],
   });
 });
 

@@ -6,11 +6,11 @@ import type { GraphSource } from '../source.ts';
 import { parseAdjacency, withoutComma } from './adjacency-lines.ts';
 import { makeAsked, type Room, sizeOfAsked } from './asked-graph.ts';
 import { fieldError, type Locate, placeOf } from './field-error.ts';
-import { GRAPH_FILE_ENDINGS } from './graph-chunks.ts';
 import { withLabels } from './label.ts';
 import { nameProblem } from './name.ts';
 import { type AttributeTexts, withAttributeTexts } from './numeric-attributes.ts';
 import { originSpec } from './origin.ts';
+import { pickReading, readingSpec } from './reading-spec.ts';
 
 const mostLines = 10_000_000;
 const mostNodes = 1_000_000_000;
@@ -24,8 +24,7 @@ const longestObject = 512;
 const text = z.string().max(longestText);
 /** No segment begins with a dot, so none is "..". */
 const segment = '[A-Za-z0-9_-][A-Za-z0-9._-]*';
-const endings = GRAPH_FILE_ENDINGS.map((ending) => ending.slice(1)).join('|');
-const objectKey = `^${segment}(/${segment})*\\.(${endings})(\\.gz)?$`;
+const objectKey = `^${segment}(/${segment})*$`;
 
 /** A Graph resource (gossip.io/v1). The metadata may have any other fields that Kubernetes writes. */
 export const graphResource = z.strictObject({
@@ -51,14 +50,14 @@ export const graphResource = z.strictObject({
         .strictObject({
           object: withRules(z.string().max(longestObject), [
             {
-              message: `the key must consist of letters, digits, "-", "_", "." and "/", no part may begin with ".", and it must end in one of ${GRAPH_FILE_ENDINGS.join(' ')} (each also with .gz)`,
+              message:
+                'the key must consist of letters, digits, "-", "_", "." and "/", and no part may begin with "."',
               holds: (key) => new RegExp(objectKey).test(key),
               cel: `self.matches(${JSON.stringify(objectKey)})`,
             },
-          ]).describe(
-            'key in the results storage, such as graphs/big.txt.gz; the extension determines the format',
-          ),
+          ]).describe('key in the results storage, such as graphs/big.txt.gz'),
           nodes: z.int().min(1).max(mostNodes).describe('number of nodes'),
+          ...readingSpec.shape,
         })
         .optional()
         .describe('location of a graph that is too large for a resource (about 1.5 MiB)'),
@@ -127,7 +126,7 @@ export interface UnlistedGraph
   readonly nodes: number;
   /** Approximate number of edges, if the graph is generated. */
   readonly edges?: number;
-  /** The key in a storage; readGraphFile determines the format by its extension. Null if the graph is generated. */
+  /** The key in a storage. Null if the graph is generated. */
   readonly object: string | null;
 }
 
@@ -155,18 +154,18 @@ export function parseGraphResource(
       { place: placeOf(file, ['spec', 'source'], locate) },
     );
   }
-  const { graph: numbered, warnings } = parseAdjacency(adjacencyList, described.name, file, locate);
+  const { graph: numbered, details } = parseAdjacency(adjacencyList, described.name, file, locate);
   const place = placeOf(file, ['spec', 'nodeLabels'], locate);
   const graph = withLabels(numbered, spec.nodeLabels, place);
   const adjacencyText = adjacencyList.map(withoutComma).join(',');
-  const source = { ...described, graph, adjacencyText, warnings };
-  if (spec.edgeAttributes !== undefined && !isAscending(adjacencyList)) {
-    source.warnings = [
-      ...warnings,
-      `${file}: edgeAttributes belong to the edges sorted by their smaller node and then by their larger one, which is not the order of this adjacencyList`,
-    ];
-  }
-  return withAttributeTexts(source, spec);
+  const read = { format: 'Graph resource', details };
+  const warnings =
+    spec.edgeAttributes === undefined || isAscending(adjacencyList)
+      ? []
+      : [
+          `${file}: edgeAttributes belong to the edges sorted by their smaller node and then by their larger one, which is not the order of this adjacencyList`,
+        ];
+  return withAttributeTexts({ ...described, graph, adjacencyText, read, warnings }, spec);
 }
 
 /**
@@ -178,9 +177,13 @@ export function unlistedGraph(value: unknown, file: string, locate: Locate): Unl
   const { described, spec } = parse(value, file, locate);
   const { nodeAttributes, edgeAttributes } = spec;
   if (spec.source !== undefined) {
+    const { object, nodes } = spec.source;
+    const reading = pickReading(spec.source);
     return {
       ...described,
-      ...spec.source,
+      object,
+      nodes,
+      ...(Object.keys(reading).length > 0 && { reading }),
       ...(nodeAttributes && { nodeAttributes }),
       ...(edgeAttributes && { edgeAttributes }),
     };
@@ -200,6 +203,7 @@ export function graphFromObject(resource: UnlistedGraph, read: GraphSource): Gra
   const { graph, attributes, numericAttributes, listedEdges, adjacencyText, warnings } = read;
   if (graph.nodeCount === nodes) {
     const beside = {
+      ...(read.read && { read: read.read }),
       ...(attributes && { attributes }),
       ...(numericAttributes && { numericAttributes }),
       ...(listedEdges && { listedEdges }),

@@ -14,3 +14,12 @@ export { parseNodeLink } from './node-link.ts';
 export { originSpec } from './origin.ts';
 export { readText } from './read-text.ts';
 export { INPUT_FORMATS, type Reading, readingFlags, SEPARATORS } from './reading.ts';
+export {
+  isSwitch,
+  namingFields,
+  parseReading,
+  parseReadingTexts,
+  pickReading,
+  READING_FIELDS,
+  readingSpec,
+} from './reading-spec.ts';

@@ -6,6 +6,7 @@ export { drawSeed } from './draw-seed.ts';
 export { at } from './error-place.ts';
 export { type Connection, connectionText } from './graphs/connection.ts';
 export { type PlayedGraph, playedGraph } from './graphs/parts.ts';
+export { readLines } from './graphs/read-lines.ts';
 export {
   connectionOf,
   LARGEST_MANIFEST,
@@ -23,6 +24,7 @@ export {
   manifestOf,
   timestamp,
 } from './manifest-of.ts';
+export { withoutOrderNotice } from './notices.ts';
 export type { Overrides } from './overrides.ts';
 export {
   executionAt,
@@ -52,11 +54,13 @@ export {
   refuseUnnamedCode,
   sampleOf,
 } from './plan-of-manifest.ts';
-export { type PlannedSimulation, planResources } from './plan-resources.ts';
-export { isYaml } from './read-file.ts';
+export { type PlannedSimulation, type Planning, planResources } from './plan-resources.ts';
+export { isYaml, unusedReading } from './read-file.ts';
 export {
+  findFiles,
   type NamedBytes,
   parseResources,
+  type Resources,
   readDocuments,
   readResources,
   refuseDoubles,

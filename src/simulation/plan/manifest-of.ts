@@ -43,6 +43,7 @@ export function manifestOf(
         sha256,
         nodes: source.graph.nodeCount,
         edges: source.graph.edgeCount,
+        reading: source.reading,
         origin: source.origin,
         connection: connection ?? undefined,
         attributes: source.usedAttributes && [...source.usedAttributes],

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import { listOf } from '../../base/schema/index.ts';
-import { originSpec } from '../../graph/formats/index.ts';
+import { originSpec, type Reading, readingSpec } from '../../graph/formats/index.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { namesOf } from '../../model/strategies/index.ts';
 import type { Connection } from './graphs/connection.ts';
@@ -85,6 +85,8 @@ const format2 = z
     graphs: listOf(
       z.strictObject({
         ...graph,
+        /** How the user asked to read the file; absent if all was found from its content. */
+        reading: (readingSpec as z.ZodType<Reading>).optional(),
         /** The family and parameters that the graph was generated from, if known. Only the hash identifies the graph. */
         origin: originSpec.optional(),
         /** How it was made of a graph in several parts; absent if that was played as it is. */

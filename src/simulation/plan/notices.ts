@@ -21,16 +21,27 @@ export function noticesOf(plan: Planned): string[] {
   return [...orderNotices(plan), ...ofSpec.map((text) => `${plan.name}: ${text}`)];
 }
 
-function orderNotices({ graphs, spec: { orderNodes, schedule } }: Planned): string[] {
-  const named = graphs.filter(({ source }) => source.graph.labels !== null);
+const FILE_ORDER =
+  'nodes play in the order in which the file names them, so the order of its lines affects the rounds; to sort nodes by name instead, set orderNodes: name (--order-nodes name)';
+
+/** Whether the order of the lines in a graph's file affects the rounds. */
+export function playsInFileOrder({ graph }: GraphSource, spec: SimulationSpec): boolean {
+  return graph.labels !== null && spec.schedule === 'ascending' && spec.orderNodes !== 'name';
+}
+
+/** Returns a plan without its notice about the order of nodes, for callers that show readLines, which say it too. */
+export function withoutOrderNotice<Plan extends { readonly warnings: readonly string[] }>(
+  plan: Plan,
+): Plan {
+  return { ...plan, warnings: plan.warnings.filter((text) => !text.endsWith(FILE_ORDER)) };
+}
+
+function orderNotices({ graphs, spec }: Planned): string[] {
+  const named = graphs.filter(({ source }) => playsInFileOrder(source, spec));
   const numbered = graphs.filter(({ source }) => source.graph.labels === null);
   const notices: string[] = [];
-  if (named.length > 0 && schedule === 'ascending' && orderNodes !== 'name') {
-    notices.push(
-      `${namesOf(named)}: nodes play in the order in which the file names them, so the order of its lines affects the rounds; to sort nodes by name instead, set orderNodes: name (--order-nodes name)`,
-    );
-  }
-  if (numbered.length > 0 && orderNodes !== undefined) {
+  if (named.length > 0) notices.push(`${namesOf(named)}: ${FILE_ORDER}`);
+  if (numbered.length > 0 && spec.orderNodes !== undefined) {
     notices.push(
       `${namesOf(numbered)}: orderNodes has no effect: the labels are integers, which play in ascending order`,
     );

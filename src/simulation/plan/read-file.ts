@@ -6,8 +6,10 @@ import {
   parseGraphResource,
   parseNodeLink,
   placeOf,
+  type Reading,
   type Room,
   readGraphChunks,
+  readingFlags,
   readText,
 } from '../../graph/formats/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
@@ -38,17 +40,22 @@ export async function readFound(
   file: string,
   chunks: AsyncGenerator<Uint8Array>,
   found: Found,
+  reading: Reading,
   room?: Room,
 ): Promise<void> {
   const { graphs, simulations, warnings } = found;
   if (!isYaml(file)) {
-    graphs.push(await readGraphChunks(file, chunks));
+    graphs.push(await readGraphChunks(file, chunks, reading));
     return;
   }
   let documents: AsyncIterable<Uint8Array> = chunks;
   if (isJson(file)) {
     const text = await readText(file, chunks, LARGEST_JSON);
-    const graph = parseNodeLink(file, text);
+    const isData = /^\s*[[{]/.test(text) && (reading.inputFormat ?? 'json') === 'json';
+    const graph =
+      isData || text.includes('apiVersion')
+        ? parseNodeLink(file, text, reading)
+        : await readGraphChunks(file, bytesOf(text), reading);
     if (graph !== null) {
       graphs.push(graph);
       return;
@@ -67,6 +74,13 @@ export async function readFound(
         `${placeText(placeOf(file, [], locate))}: skipped, because its apiVersion is not ${API_VERSION}`,
       );
   }
+}
+
+/** Returns a warning if a reading was given, but none of the graphs is from a file that it applies to. */
+export function unusedReading(reading: Reading, graphs: readonly GraphSource[]): string[] {
+  const flags = readingFlags(reading);
+  if (flags === '' || graphs.some((graph) => graph.reading !== undefined)) return [];
+  return [`${flags} has no effect: it applies to graph files, not to resources`];
 }
 
 async function* bytesOf(text: string): AsyncGenerator<Uint8Array> {

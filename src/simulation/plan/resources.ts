@@ -1,11 +1,11 @@
 import { statSync } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { GossipError, inputError } from '../../base/errors/index.ts';
-import { isGraphFile } from '../../graph/formats/index.ts';
+import { isGraphFile, type Reading } from '../../graph/formats/index.ts';
 import { chunksOf, readChunks } from '../../graph/formats/read-chunks.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import { type Found, isYaml, readFound } from './read-file.ts';
+import { type Found, isYaml, readFound, unusedReading } from './read-file.ts';
 import type { SimulationSource } from './simulation.ts';
 import type { YamlDocument } from './yaml/yaml.ts';
 
@@ -18,19 +18,28 @@ export interface Resources {
 
 /** A file in memory. */
 export interface NamedBytes {
-  /** The name for messages. Its extension determines the format, also if .gz follows. */
+  /** The name for messages. It ends in .yaml, .yml or .json if the file has resources, and in .gz if it is compressed. */
   readonly name: string;
   readonly content: Uint8Array;
+  /** How to read it, if it is a graph file. */
+  readonly reading?: Reading;
 }
 
 /**
  * Reads Graph and Simulation resources (YAML, with several documents per file), and graphs of other formats. Paths are
  * files, or folders whose direct files are read in the order of their names. Throws GossipError `input` with file, line and
  * field.
+ *
+ * @param reading applies to all graph files, but not to resources
  */
-export async function readResources(paths: readonly string[]): Promise<Resources> {
+export async function readResources(
+  paths: readonly string[],
+  reading: Reading = {},
+): Promise<Resources> {
   const found = nothing();
-  for (const file of await findFiles(paths)) await readFound(file, readChunks(file), found);
+  for (const file of await findFiles(paths, found.warnings))
+    await readFound(file, readChunks(file), found, reading);
+  found.warnings.push(...unusedReading(reading, found.graphs));
   return together(found);
 }
 
@@ -45,9 +54,17 @@ export async function parseResources(
   const found = nothing();
   const errors: GossipError[] = [];
   const left = { bytes: most };
-  for (const { name, content } of files) {
+  for (const { name, content, reading = {} } of files) {
     try {
-      await readFound(name, limited(name, chunksOf(name, content), left, most), found, left);
+      const before = found.graphs.length;
+      await readFound(
+        name,
+        limited(name, chunksOf(name, content), left, most),
+        found,
+        reading,
+        left,
+      );
+      found.warnings.push(...unusedReading(reading, found.graphs.slice(before)));
     } catch (error) {
       if (!(error instanceof GossipError)) throw error;
       errors.push(error, ...error.others);
@@ -104,11 +121,18 @@ export function refuseDoubles(graphs: readonly GraphSource[]): void {
   }
 }
 
+/** The graph files that a folder stands for only if it has no others and no resources. Else simulations on a folder
+ * would get other ids than in earlier versions. */
+const OTHER_FILE = /^out\.|\.(sif|dot|gv|graph|metis|dat|cyjs|xlsx|gr|col|clq|dimacs|paj)(\.gz)?$/i;
+const MOST_NAMED = 5;
+
 /**
  * Returns the files among the paths, and the files directly in folders that can contain graphs or resources, sorted by name.
  * Throws GossipError `input` if a path does not exist, or a folder has no such file.
+ *
+ * @param warnings gets a sentence for each folder with graph files that were skipped
  */
-async function findFiles(paths: readonly string[]): Promise<string[]> {
+export async function findFiles(paths: readonly string[], warnings: string[]): Promise<string[]> {
   const files: string[] = [];
   for (const path of paths) {
     try {
@@ -116,11 +140,23 @@ async function findFiles(paths: readonly string[]): Promise<string[]> {
         files.push(path);
         continue;
       }
-      const inside = (await readdir(path))
-        .filter((name) => !name.startsWith('.'))
-        .map((name) => join(path, name))
-        .filter((file) => (isYaml(file) || isGraphFile(file)) && !isFolder(file))
-        .sort();
+      const names = (await readdir(path)).filter((name) => !name.startsWith('.')).sort();
+      const filesWhere = (holds: (name: string) => boolean) =>
+        names
+          .filter(holds)
+          .map((name) => join(path, name))
+          .filter((file) => !isFolder(file));
+      const isUsual = (name: string) => isYaml(name) || isGraphFile(name);
+      const usual = filesWhere(isUsual);
+      const others = filesWhere((name) => !isUsual(name) && OTHER_FILE.test(name));
+      const inside = usual.length > 0 ? usual : others;
+      if (usual.length > 0 && others.length > 0) {
+        const named = others.slice(0, MOST_NAMED).map((file) => basename(file));
+        const more = others.length > MOST_NAMED ? ` and ${others.length - MOST_NAMED} more` : '';
+        warnings.push(
+          `${path}: skipped ${named.join(', ')}${more}; to read such a file too, name it beside the folder`,
+        );
+      }
       if (inside.length === 0)
         throw inputError(
           'the folder contains no graph file and no YAML file: name another folder, or a file',

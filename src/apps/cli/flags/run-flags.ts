@@ -1,14 +1,15 @@
 import { availableParallelism } from 'node:os';
 import type { Command } from 'commander';
 import { flagOf, inputError } from '../../../base/errors/index.ts';
-import { nameProblem } from '../../../graph/formats/index.ts';
+import { nameProblem, type Reading } from '../../../graph/formats/index.ts';
 import type { HistoryKind, Overrides } from '../../../simulation/plan/index.ts';
 import { PROTOCOLS_FLAG, STRATEGIES_FLAG } from './code-folders.ts';
 import { createChoiceOption, integerFlag, listFlag, RESULTS_FLAG } from './flags.ts';
+import { readingOptions } from './reading-flags.ts';
 import { fieldsOf, SETTING_FLAGS, type SettingFlags, settingOptions } from './setting-flags.ts';
 
 /** The flags of `gossip run` and `gossip runner` for simulations and results, as commander parses them. */
-export interface RunFlags extends SettingFlags {
+export interface RunFlags extends SettingFlags, Reading {
   readonly name?: string;
   readonly values?: string;
   readonly strategies?: string;
@@ -37,8 +38,8 @@ export function runOptions(
       'start values: a table with the value of each node, or a node attribute; implies --start values',
     )
     .option('--name <name>', 'name of the simulation (default: from the first path)')
-    .option('--from <manifest>', 'repeat the simulation of this manifest.json')
-    .optionsGroup('Preparation:');
+    .option('--from <manifest>', 'repeat the simulation of this manifest.json');
+  readingOptions(command).optionsGroup('Preparation:');
   return preparingOptions(command)
     .optionsGroup('Results:')
     .option(...RESULTS_FLAG)

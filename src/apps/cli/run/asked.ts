@@ -1,17 +1,22 @@
 import { basename, resolve } from 'node:path';
 import { inputError } from '../../../base/errors/index.ts';
 import { readNodeData } from '../../../graph/communities/index.ts';
-import { nameFromFile } from '../../../graph/formats/index.ts';
+import { nameFromFile, pickReading } from '../../../graph/formats/index.ts';
+import type { Strategies } from '../../../model/strategies/index.ts';
 import {
   type PlannedSimulation,
+  type Planning,
   plainSimulation,
   planResources,
+  type Resources,
+  readLines,
   readResources,
   type SimulationSource,
+  withoutOrderNotice,
 } from '../../../simulation/plan/index.ts';
 import { openNamedCode } from '../flags/named-code.ts';
 import { overridesOf, type RunFlags } from '../flags/run-flags.ts';
-import { notice } from '../terminal/print.ts';
+import { notice, printRead } from '../terminal/print.ts';
 
 /**
  * Plans the Simulations of the files. If the files have none, plans one simulation on all graphs, as defined by the
@@ -26,8 +31,26 @@ export async function askedFor(
   if (paths.length === 0)
     throw inputError('no graphs: name files or folders, such as examples/karate.yaml');
   const strategies = openNamedCode(flags);
-  const { graphs, simulations, warnings } = await readResources(paths);
-  for (const warning of warnings) notice(warning);
+  const resources = await readResources(paths, pickReading(flags));
+  let planning: Planning | undefined;
+  try {
+    planning = await planAll(resources, strategies, paths, flags);
+  } finally {
+    const plans = planning?.planned.map(({ plan }) => plan);
+    printRead(readLines(resources.graphs, plans));
+    for (const warning of [...resources.warnings, ...(planning?.warnings ?? [])]) notice(warning);
+  }
+  const [problem] = planning.problems;
+  if (problem !== undefined) throw problem.error;
+  return planning.planned.map((one) => ({ ...one, plan: withoutOrderNotice(one.plan) }));
+}
+
+async function planAll(
+  { graphs, simulations }: Resources,
+  strategies: Strategies,
+  paths: readonly string[],
+  flags: RunFlags,
+): Promise<Planning> {
   if (flags.name !== undefined && simulations.length > 1) {
     throw inputError(
       `--name cannot be combined with ${simulations.length} Simulations, which have their own names`,
@@ -40,7 +63,7 @@ export async function askedFor(
   }
   const { complete, implied } = await nodeDataOf(flags);
   const overrides = overridesOf({ ...flags, ...implied });
-  const planning = await planResources({
+  return planResources({
     strategies,
     complete,
     ...(simulations.length > 0
@@ -50,10 +73,6 @@ export async function askedFor(
           overrides: { ...overrides, algorithms: flags.algorithm ?? ['default'] },
         }),
   });
-  for (const warning of planning.warnings) notice(warning);
-  const [problem] = planning.problems;
-  if (problem !== undefined) throw problem.error;
-  return planning.planned;
 }
 
 /** Returns a Simulation on all graphs. Flags override its other fields. */

@@ -2,10 +2,12 @@ import { readFile } from 'node:fs/promises';
 import { basename, dirname, resolve } from 'node:path';
 import { graphsOf } from '../../../analysis/results/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
+import { pickReading } from '../../../graph/formats/index.ts';
 import {
   type Manifest,
   parseManifest,
   planOfManifest,
+  readLines,
   refuseOtherRules,
   refuseUnnamedCode,
   type SimulationPlan,
@@ -13,6 +15,7 @@ import {
 import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
 import { openNamedCode } from '../flags/named-code.ts';
 import { type RunFlags, simulationFlags } from '../flags/run-flags.ts';
+import { notice, printRead } from '../terminal/print.ts';
 
 /** A simulation to repeat. Its results will have the same bytes. */
 export interface Repetition {
@@ -43,7 +46,12 @@ export async function repetitionOf(
   refuseUnnamedCode(manifest, strategies, dirname(file));
   const place = dirname(resolve(file));
   const results = createDirectoryStorage(dirname(place));
-  const graphs = await graphsOf(results, basename(place), manifest, paths);
+  const graphs = await graphsOf(results, basename(place), manifest, {
+    paths,
+    reading: pickReading(flags),
+    notice,
+    onRead: (read) => printRead(readLines(read)),
+  });
   const isGiven = (path: string) => paths.some((one) => resolve(path).startsWith(resolve(one)));
   if (paths.length > 0 && !graphs.some((graph) => isGiven(graph.file))) {
     throw inputError(

@@ -1,6 +1,7 @@
 import { dirname, isAbsolute, join } from 'node:path';
 import { inputError } from '../../../base/errors/index.ts';
 import { readNodeData } from '../../../graph/communities/index.ts';
+import { namingFields, pickReading } from '../../../graph/formats/index.ts';
 import { familyNamed } from '../../../graph/generators/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { at, readResources, refuseDoubles } from '../../../simulation/plan/index.ts';
@@ -30,10 +31,12 @@ export async function graphsOfStudy({ file, spec }: Study): Promise<readonly Gra
 
 /** Reads the graphs of a file or folder, and adds the communities and start values that are named. */
 async function read(
-  { file = '', communities, values }: StudyGraphs,
+  { file = '', communities, values, ...fields }: StudyGraphs,
   folder: string,
 ): Promise<readonly GraphSource[]> {
-  const { graphs, simulations, warnings } = await readResources([pathFrom(folder, file)]);
+  const { graphs, simulations, warnings } = await namingFields(() =>
+    readResources([pathFrom(folder, file)], pickReading(fields)),
+  );
   for (const warning of warnings) notice(warning);
   if (simulations.length > 0) {
     const names = simulations.map(({ name }) => name).join(', ');

@@ -10,6 +10,7 @@ import type { PlayedSimulation } from '../../../simulation/index.ts';
 import { createMeasurer } from '../../../simulation/index.ts';
 import {
   type PlannedSimulation,
+  readLines,
   timestamp,
   withRepetitions,
 } from '../../../simulation/plan/index.ts';
@@ -22,7 +23,7 @@ import { openNamedCode } from '../flags/named-code.ts';
 import { measureGraphs, measureMeanings, measureTables } from '../run/measured-graphs.ts';
 import { type PlayRequest, playAsked } from '../run/play.ts';
 import { processesOf, type WhereFlags } from '../run.ts';
-import { notice } from '../terminal/print.ts';
+import { notice, printRead } from '../terminal/print.ts';
 import { graphsOfStudy, pathFrom } from './graphs.ts';
 import {
   begunStudy,
@@ -61,7 +62,17 @@ export async function planStudy(
   const study = await readStudy(file);
   const graphs = await graphsOfStudy(study);
   const strategies = openNamedCode(flags);
-  const simulations = await simulationsOf(study, graphs, strategies);
+  let simulations: readonly PlannedSimulation[] = [];
+  try {
+    simulations = await simulationsOf(study, graphs, strategies);
+  } finally {
+    printRead(
+      readLines(
+        graphs,
+        simulations.map(({ plan }) => plan),
+      ),
+    );
+  }
   baselineOf(
     simulations.map(({ plan }) => plan),
     study.spec.baseline,

@@ -7,6 +7,7 @@ import {
   type PlannedSimulation,
   planResources,
   simulationSpec,
+  withoutOrderNotice,
 } from '../../../simulation/plan/index.ts';
 import { notice } from '../terminal/print.ts';
 import type { Study } from './spec.ts';
@@ -64,7 +65,7 @@ export async function simulationsOf(
           throw inputError(`${one.plan.name} is defined twice: name each value once`, {
             place: file,
           });
-        planned.set(one.plan.folder, one);
+        planned.set(one.plan.folder, { ...one, plan: withoutOrderNotice(one.plan) });
       }
     }
   }

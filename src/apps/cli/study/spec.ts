@@ -1,7 +1,14 @@
 import { basename } from 'node:path';
 import { z } from 'zod';
 import { inputError, type Place } from '../../../base/errors/index.ts';
-import { fieldError, nameFromFile, nameProblem, placeOf } from '../../../graph/formats/index.ts';
+import {
+  fieldError,
+  nameFromFile,
+  nameProblem,
+  pickReading,
+  placeOf,
+  readingSpec,
+} from '../../../graph/formats/index.ts';
 import { CONNECT, generateSpec } from '../../../graph/generators/index.ts';
 import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
 import {
@@ -82,6 +89,7 @@ const graphs = z
     file: text.optional(),
     communities: text.optional().describe('file or node attribute with the community of each node'),
     values: text.optional().describe('file or node attribute with the start value of each node'),
+    ...readingSpec.shape,
     generate: generated.optional(),
   })
   .refine(
@@ -95,6 +103,14 @@ const graphs = z
   .refine(({ file, values }) => values === undefined || file !== undefined, {
     path: ['values'],
     error: 'it requires file; for generated graphs, set values: true below generate',
+  })
+  .superRefine((one, context) => {
+    for (const field of one.file === undefined ? Object.keys(pickReading(one)) : [])
+      context.addIssue({
+        code: 'custom',
+        path: [field],
+        message: 'it requires file; generated graphs are not read',
+      });
   });
 export type StudyGraphs = z.output<typeof graphs>;
 

@@ -75,3 +75,8 @@ export function indented(message: string): string {
 export function notice(message: string): void {
   console.error(`gossip: ${indented(message)}`);
 }
+
+/** Prints lines that say what was read to standard error. Unlike warnings, they do not begin with the program's name. */
+export function printRead(lines: readonly string[]): void {
+  for (const line of lines) console.error(line);
+}

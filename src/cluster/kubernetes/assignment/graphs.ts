@@ -3,8 +3,10 @@ import { GossipError, inputError } from '../../../base/errors/index.ts';
 import { sourceHash } from '../../../graph/content-hash.ts';
 import {
   graphFromObject,
+  namingFields,
   parseGraphResource,
   readGraphChunks,
+  type UnlistedGraph,
   unlistedGraph,
 } from '../../../graph/formats/index.ts';
 import { chunksOf } from '../../../graph/formats/read-chunks.ts';
@@ -46,7 +48,7 @@ export async function readAssignedGraphs(
     const source =
       unlisted?.object == null
         ? parseGraphResource(resource, place, nowhere)
-        : graphFromObject(unlisted, await readObject(unlisted.object, unlisted.file, storage));
+        : graphFromObject(unlisted, await readObject(unlisted.object, unlisted, storage));
     // sha256 is null for graphs that the operator has not read.
     if (
       sha256 !== null &&
@@ -62,7 +64,11 @@ export async function readAssignedGraphs(
 }
 
 /** Reads a graph's object like a file with the same extension. */
-async function readObject(object: string, file: string, storage: Storage): Promise<GraphSource> {
+async function readObject(
+  object: string,
+  { file, reading }: UnlistedGraph,
+  storage: Storage,
+): Promise<GraphSource> {
   const place = `${storage.describe()}/${object}`;
   const bytes = await storage.get(object);
   if (bytes === null) throw inputError(`${file}: spec.source.object: ${place} does not exist`);
@@ -70,7 +76,7 @@ async function readObject(object: string, file: string, storage: Storage): Promi
   const name = `${place}/graph${/\.[^./]+(\.gz)?$/i.exec(object)?.[0] ?? ''}`;
   const named = (text: string) => text.replaceAll(name, place);
   try {
-    const source = await readGraphChunks(name, chunksOf(name, bytes));
+    const source = await namingFields(() => readGraphChunks(name, chunksOf(name, bytes), reading));
     return { ...source, warnings: source.warnings.map(named) };
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;

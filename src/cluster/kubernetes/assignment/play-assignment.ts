@@ -8,6 +8,7 @@ import {
   partOfGraph,
   placeOfRun,
   planOn,
+  readLines,
   type SimulationPlan,
   shareOf,
   sizeOfPart,
@@ -105,13 +106,14 @@ function leasesOf(
 
 async function planOf(
   assignment: Assignment,
-  { readGraph, storage, strategies, notice }: AssignmentDependencies,
+  { readGraph, onRead, storage, strategies, notice }: AssignmentDependencies,
 ): Promise<SimulationPlan> {
   const { simulation, spec } = assignment;
   const graphs = await readAssignedGraphs(assignment, readGraph, storage);
   const place = `Simulation ${simulation.namespace}/${simulation.name}`;
   const source = { name: simulation.name, spec, place };
   const plan = await planOn(source, graphs, strategies, spec.seed);
+  onRead?.(readLines(graphs, [plan]));
   for (const { warnings } of [...graphs, plan]) warnings.forEach(notice);
   return plan;
 }

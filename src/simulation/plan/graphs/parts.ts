@@ -2,10 +2,12 @@
 
 import { excerpt, GossipError } from '../../../base/errors/index.ts';
 import { deriveKey, Purpose } from '../../../base/random/index.ts';
+import type { Components } from '../../../graph/components.ts';
 import { contentHash, wordsOfHash } from '../../../graph/content-hash.ts';
 import { connect } from '../../../graph/generators/connect.ts';
 import {
   components,
+  type Graph,
   type GraphSource,
   labelOf,
   orderNodes,
@@ -26,10 +28,18 @@ export interface PlayedGraph {
   readonly connection: Connection | null;
 }
 
+const knownComponents = new WeakMap<Graph, Components>();
+
+/** Finds the parts of a graph only once, although several sources may have it. */
+export function componentsOf(graph: Graph): Components {
+  if (!knownComponents.has(graph)) knownComponents.set(graph, components(graph));
+  return knownComponents.get(graph)!;
+}
+
 // Simulations get the same graph, by which its measures are cached.
 const orderByName = oncePerSource((source) => orderNodes(source, 'name'));
 const partsOf = oncePerSource((source) => ({
-  ...components(source.graph),
+  ...componentsOf(source.graph),
   /** The graphs that were made of it, by the number of their part. */
   made: new Map<number | 'joined', PlayedGraph>(),
 }));

@@ -1,0 +1,147 @@
+import { z } from 'zod';
+import { GossipError, inputError, wordsOf } from '../../base/errors/index.ts';
+import { fieldError } from './field-error.ts';
+import { INPUT_FORMATS, type Reading, SEPARATORS } from './reading.ts';
+
+const MOST_COLUMNS = 10_000;
+const MOST_ITEMS = 100;
+const MOST_SKIPPED = 1_000_000;
+const LONGEST = 1000;
+
+const cell = z.union([z.int(), z.string().max(LONGEST)], 'it must be a name or a number');
+
+/** A list, which may also be written as in a flag: 2,3. */
+const items = z
+  .union(
+    [z.int(), z.string().max(LONGEST), z.array(cell).max(MOST_ITEMS)],
+    `it must be a list of at most ${MOST_ITEMS} items, such as a,b or [a, b]`,
+  )
+  .transform((value) =>
+    Array.isArray(value) ? value : `${value}`.split(',').map((item) => item.trim()),
+  );
+
+const COLUMN = `a column is a name, or a number from 1 to ${MOST_COLUMNS}`;
+const columnOf = (value: string | number) => (/^-?\d+$/.test(`${value}`) ? Number(value) : value);
+const isColumn = (value: string | number) =>
+  typeof value === 'string' ? value !== '' : value >= 1 && value <= MOST_COLUMNS;
+const NAMED = Object.keys(SEPARATORS).join(', ');
+const SKIPPED = `it must be an integer from 0 to ${MOST_SKIPPED}`;
+const yesOrNo = z.boolean('it must be true or false');
+
+/** A Reading as people write it. The flags, the fields of resources and studies, and the page's form follow from it. */
+export const readingSpec = z.strictObject(
+  {
+    inputFormat: z
+      .enum(INPUT_FORMATS, `it must be one of ${INPUT_FORMATS.join(', ')}`)
+      .optional()
+      .describe('format of the file'),
+    columns: items
+      .transform((all) => all.map(columnOf))
+      .refine((all) => all.every(isColumn), COLUMN)
+      .refine(
+        (all) => all.length >= 2 && all.length <= MOST_ITEMS && new Set(all).size === all.length,
+        `it must name 2 to ${MOST_ITEMS} different columns, such as 2,3 or from,to`,
+      )
+      .optional()
+      .describe(
+        'columns with the nodes, by name or by number from 1, such as 2,3; with more than two, the first is joined with each of the others',
+      ),
+    header: yesOrNo.optional().describe('whether the first row has the names of the columns'),
+    skipLines: z
+      .int(SKIPPED)
+      .min(0, SKIPPED)
+      .max(MOST_SKIPPED, SKIPPED)
+      .optional()
+      .describe('number of lines to skip at the beginning, such as a title'),
+    separator: z
+      .string()
+      .max(LONGEST)
+      .refine(
+        (text) => Object.hasOwn(SEPARATORS, text) || /^[\t !#-~]$/.test(text),
+        `it must be ${NAMED}, or one ASCII character other than "`,
+      )
+      .optional()
+      .describe(`what separates cells: ${NAMED}, or one character`),
+    comments: yesOrNo.optional().describe('whether a word such as #ann begins a comment'),
+    missing: items
+      .transform((all) => all.map(String))
+      .refine((all) => all.length > 0, 'it must name a cell, or be none')
+      .refine((all) => all.length <= MOST_ITEMS, `it must name at most ${MOST_ITEMS} cells`)
+      .optional()
+      .describe('cells that mean no node, such as NA,-1; none if all cells are nodes'),
+    direction: z
+      .enum(['any', 'mutual'], 'it must be any or mutual')
+      .optional()
+      .describe('which arcs become edges: any, or only mutual ones, which have a reverse'),
+    weight: cell
+      .transform(columnOf)
+      .refine(isColumn, COLUMN)
+      .optional()
+      .describe(
+        'column or attribute with the weights of edges; count is how often an edge is listed',
+      ),
+  },
+  { error: ({ code }) => (code === 'invalid_type' ? 'it must be an object' : undefined) },
+) satisfies z.ZodType<Reading>;
+
+/** The names of the fields of a Reading. */
+export const READING_FIELDS = Object.keys(readingSpec.shape) as (keyof Reading)[];
+
+/** Returns those fields of an object that are a Reading, without the undefined ones. */
+export function pickReading(fields: Reading): Reading {
+  const given = READING_FIELDS.filter((field) => fields[field] !== undefined);
+  return Object.fromEntries(given.map((field) => [field, fields[field]]));
+}
+
+/** Checks a Reading. Throws GossipError `input` with the field. */
+export function parseReading(value: unknown, place: string): Reading {
+  const { data, error } = readingSpec.safeParse(value);
+  if (error === undefined) return pickReading(data);
+  throw fieldError(readingSpec, error, value, place, () => undefined);
+}
+
+/** Checks a Reading whose fields are all texts, as in flags and forms. Throws as parseReading. */
+export function parseReadingTexts(texts: Readonly<Record<string, string>>, place: string): Reading {
+  const typed = Object.entries(texts).map(([field, text]) => {
+    if (isSwitch(field) && /^(true|false)$/.test(text)) return [field, text === 'true'];
+    return [field, field === 'skipLines' && /^\d+$/.test(text) ? Number(text) : text];
+  });
+  return parseReading(Object.fromEntries(typed), place);
+}
+
+/** Whether a field of a Reading is true or false. */
+export function isSwitch(field: string): boolean {
+  return readingSpec.shape[field as keyof Reading]?.unwrap() === yesOrNo;
+}
+
+/** Adds to a message that names flags of a Reading which fields they are, for users who write fields. */
+function withFieldNames(message: string): string {
+  const words = new Set(message.match(/(?<![\w-])--[a-z-]+/g));
+  const fields = READING_FIELDS.flatMap((field) => {
+    const flag = wordsOf(field, '-');
+    return [
+      [`--${flag}`, isSwitch(field) ? `${field}: true` : field],
+      [`--no-${flag}`, `${field}: false`],
+    ].filter(([word]) => words.has(word));
+  });
+  if (fields.length === 0) return message;
+  return `${message} (here, ${fields.map(([flag, field]) => `${flag} is the field ${field}`).join(', and ')})`;
+}
+
+/** Calls `read`, and applies withFieldNames to its error or its warnings. */
+export async function namingFields<Read extends { readonly warnings: readonly string[] }>(
+  read: () => Promise<Read>,
+): Promise<Read> {
+  try {
+    const result = await read();
+    return result.warnings.length === 0
+      ? result
+      : { ...result, warnings: result.warnings.map(withFieldNames) };
+  } catch (error) {
+    if (!(error instanceof GossipError) || withFieldNames(error.words) === error.words) throw error;
+    throw inputError(withFieldNames(error.words), {
+      place: error.place ?? undefined,
+      cause: error,
+    });
+  }
+}
