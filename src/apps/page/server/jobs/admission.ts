@@ -1,10 +1,15 @@
 import { Code, ConnectError } from '@connectrpc/connect';
 import { GossipError } from '../../../../base/errors/index.ts';
-import { ProblemSchema } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { ProblemSchema, type SourceFile } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { parseReadingTexts } from '../../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
 import type { NamedBytes } from '../../../../simulation/plan/index.ts';
 import type { Preparation, PreparedSimulation } from './prepare.ts';
 import { ofRequest, type Problem, problemsOf } from './problems.ts';
+
+/** The fields of a SourceFile. */
+export type UploadedFile = Pick<SourceFile, 'name' | 'content'> &
+  Partial<Pick<SourceFile, 'reading'>>;
 
 /** Limits for starting simulations; 0: no limit. */
 export interface JobLimits {
@@ -63,7 +68,7 @@ const LONGEST_NAME = 255;
 const MOST_BYTES = 32 * 2 ** 20;
 
 /** Checks the number, size and names of files, before they are read. */
-function fileProblems(files: readonly NamedBytes[]): Problem[] {
+function fileProblems(files: readonly UploadedFile[]): Problem[] {
   if (files.length > MOST_FILES)
     return [ofRequest(`${files.length} files: at most ${MOST_FILES} are accepted at once`)];
   const bytes = files.reduce((sum, { content }) => sum + content.length, 0);
@@ -129,10 +134,19 @@ function asText({ file, line, field, text }: Problem): string {
 }
 
 /** Returns the files of a request as plain objects. Throws ConnectError if they are too many, too large or misnamed. */
-export function checkedFiles(files: readonly NamedBytes[]): NamedBytes[] {
+export function checkedFiles(files: readonly UploadedFile[]): NamedBytes[] {
   const problems = fileProblems(files);
   if (problems.length > 0) throw refusal(problems);
-  return files.map(({ name, content }) => ({ name, content }));
+  try {
+    return files.map(({ name, content, reading = {} }) => ({
+      name,
+      content,
+      reading: parseReadingTexts(reading, name),
+    }));
+  } catch (error) {
+    if (!(error instanceof GossipError)) throw error;
+    throw refusal(problemsOf(error));
+  }
 }
 
 /** Returns the prepared simulations. Throws ConnectError with the problems if there are any. */

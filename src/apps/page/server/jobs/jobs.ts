@@ -3,11 +3,17 @@ import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
 import type {
   GetGraphRequest,
   SimulationService,
-  SourceFile,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
 import { timestamp } from '../../../../simulation/plan/index.ts';
-import { accepted, checkedFiles, type JobLimits, refuseBeyond, storedGraphs } from './admission.ts';
+import {
+  accepted,
+  checkedFiles,
+  type JobLimits,
+  refuseBeyond,
+  storedGraphs,
+  type UploadedFile,
+} from './admission.ts';
 import { createJob, type FollowMessage, type JobMessage, type ServerJob } from './job.ts';
 import { createNotifier } from './notifier.ts';
 import type { PreparedSimulation } from './prepare.ts';
@@ -31,7 +37,7 @@ export interface JobsOptions {
 
 /** The fields of a StartSimulationsRequest. */
 interface StartRequest {
-  readonly files: readonly Pick<SourceFile, 'name' | 'content'>[];
+  readonly files: readonly UploadedFile[];
   readonly examples: readonly string[];
   readonly graphs: readonly Pick<GetGraphRequest, 'folder' | 'graph'>[];
   readonly onlyCheck: boolean;
@@ -57,7 +63,7 @@ export interface Jobs {
    * @throws ConnectError InvalidArgument with a Problem per error, ResourceExhausted beyond the limits, Unavailable
    * during shutdown
    */
-  start(request: StartRequest): Promise<{ jobs: JobMessage[]; warnings: string[] }>;
+  start(request: StartRequest): Promise<{ jobs: JobMessage[]; warnings: string[]; read: string[] }>;
   /** Reads or generates a graph as `start` does, with the same errors. */
   read(request: ReadRequest): Promise<GraphSource>;
   /** Yields all jobs, now and after each change, until the signal aborts or the jobs are stopped. */
@@ -177,14 +183,15 @@ export function createJobs(options: JobsOptions): Jobs {
         protocols: options.protocols,
         jobs: threads,
       });
-      const { simulations, warnings } = accepted(prepared);
+      const { simulations, warnings, read } = accepted(prepared);
       refuseStopped();
       const added = simulations.filter((simulation) => same(simulation) === undefined).length;
       refuseBeyond(limits, simulations, Math.max(0, waiting().length + added - free()));
-      if (onlyCheck) return { jobs: simulations.map(checked), warnings: [...warnings] };
+      const said = { warnings: [...warnings], read: [...read] };
+      if (onlyCheck) return { jobs: simulations.map(checked), ...said };
       const started = simulations.map((simulation) => same(simulation) ?? add(simulation));
       proceed();
-      return { jobs: started.map((job) => job.message(before(job))), warnings: [...warnings] };
+      return { jobs: started.map((job) => job.message(before(job))), ...said };
     },
     async read(request) {
       refuseStopped();

@@ -7,9 +7,11 @@ import {
   type PlayedGraph,
   parseResources,
   planResources,
+  readLines,
   refuseDoubles,
   type SimulationPlan,
   type SimulationSource,
+  withoutOrderNotice,
 } from '../../../../simulation/plan/index.ts';
 import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
 import { exampleFile } from './examples.ts';
@@ -52,6 +54,8 @@ export type Preparation =
   | {
       readonly simulations: readonly PreparedSimulation[];
       readonly warnings: readonly string[];
+      /** The lines that say what was read of the uploaded files. */
+      readonly read: readonly string[];
     }
   | { readonly problems: readonly Problem[] };
 
@@ -79,13 +83,24 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
       problemsOf(error, simulation?.place),
     );
     const notices = new Set(planning.warnings);
+    const uploaded = graphs.filter(({ file }) => request.files.some(({ name }) => name === file));
+    const read = readLines(
+      uploaded,
+      planning.planned.map(({ plan }) => plan),
+    );
+    const isUploaded = uploaded.length === resources.graphs.length;
     for (const { simulation, plan } of planning.planned) {
       const error = longMeasures(plan, request.jobs, (text) => notices.add(text));
       if (error !== null) problems.push(...problemsOf(error, simulation.place));
-      for (const warning of plan.warnings) notices.add(warning);
+      for (const warning of isUploaded ? withoutOrderNotice(plan).warnings : plan.warnings)
+        notices.add(warning);
     }
     if (problems.length > 0) return { problems };
-    return { simulations: planning.planned.map(preparedOf), warnings: [...warnings, ...notices] };
+    return {
+      simulations: planning.planned.map(preparedOf),
+      warnings: [...warnings, ...notices],
+      read,
+    };
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
     return { problems: problemsOf(error) };

@@ -6,6 +6,7 @@ import type {
   StrategyChoiceSchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { MEMORY_CODES } from '../../../../cluster/host/converters/index.ts';
+import { readingSpec } from '../../../../graph/formats/index.ts';
 import { describeStrategy, type Strategies } from '../../../../model/strategies/index.ts';
 import { simulationSpec } from '../../../../simulation/plan/index.ts';
 
@@ -36,6 +37,7 @@ export function listStrategies(strategies: Strategies, notice: (text: string) =>
     answer ??= Promise.all(strategies.names().map(choiceOf)).then((choices) => ({
       strategies: choices.filter((choice) => choice !== null),
       specSchema: JSON.stringify(z.toJSONSchema(simulationSpec, { io: 'input' })),
+      readingSchema: JSON.stringify(z.toJSONSchema(readingSpec, { io: 'input' })),
     }));
     return answer;
   };

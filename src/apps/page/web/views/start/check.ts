@@ -8,9 +8,17 @@ import { startAndSee } from '../../calls/starting.ts';
 import { tokenHeaders } from '../../calls/token.ts';
 import { problemsOf, type ServerProblem } from './problems.ts';
 
+/** A file of a request. */
+export interface AskedFile {
+  readonly name: string;
+  readonly content: Uint8Array<ArrayBuffer>;
+  /** How to read it: texts as typed, by field. */
+  readonly reading?: Record<string, string>;
+}
+
 /** A request to start simulations. */
 export interface Asked {
-  readonly files: readonly { readonly name: string; readonly content: Uint8Array<ArrayBuffer> }[];
+  readonly files: readonly AskedFile[];
   readonly examples: readonly string[];
   readonly graphs: readonly { readonly folder: string; readonly graph: string }[];
 }

@@ -44,8 +44,9 @@ test('names graphs of other formats after their file', async () => {
   assert.ok((await look('___.txt', '')).problem);
 });
 
-test('reports unsupported, invalid and large files', async () => {
-  assert.match((await look('cat.png', '')).problem!, 'unsupported file type');
+test('takes files of any name for graphs, and reports invalid and large resources', async () => {
+  assert.equal((await look('contacts.dat', '')).graphs, ['contacts']);
+  assert.equal((await look('lnd.json', '{"channels": []}')).graphs, ['lnd']);
   assert.match((await look('bad.yaml', 'a: 1\nb: [\n')).problem!, /^line \d+: invalid YAML/);
   assert.match((await look('big.yaml', '', 5e6)).problem!, 'is too large');
 });

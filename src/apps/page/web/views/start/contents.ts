@@ -17,9 +17,6 @@ export interface FoundSimulation {
   readonly graph: string;
 }
 
-const GRAPH_FILE =
-  /\.(txt|edges|edgelist|el|csv|tsv|adj|adjlist|gexf|graphml|gml|net|mtx)(\.gz)?$/i;
-const YAML_FILE = /\.(yaml|yml|json)$/i;
 /** Parsing a larger file would block the page; in bytes. */
 const LARGEST_YAML = 4 * 2 ** 20;
 
@@ -29,20 +26,30 @@ type Described = Pick<File, 'name' | 'size' | 'text'>;
 /** Reads the contents of a file, which may be invalid or hostile. */
 export async function contentsOf(file: Described): Promise<Contents> {
   const nothing = { graphs: [], simulations: [] };
-  if (GRAPH_FILE.test(file.name)) return namedAfter(file.name);
-  if (!YAML_FILE.test(file.name)) {
+  if (!mayHaveResources(file.name)) return namedAfter(file.name);
+  if (/\.gz$/i.test(file.name))
     return {
       ...nothing,
-      problem: `${shown(file.name)}: unsupported file type. Use .yaml, .json, .txt, .csv, .tsv, .adjlist, .gexf, .graphml, .gml, .net or .mtx. Graph files can be compressed (.gz).`,
+      problem: `${shown(file.name)} is compressed, so it has no preview. The server checks it.`,
     };
-  }
   if (file.size > LARGEST_YAML) {
     return {
       ...nothing,
       problem: `${shown(file.name)} is too large for a preview. The server checks it.`,
     };
   }
-  return contentsOfYaml(file.name, await file.text());
+  const text = await file.text();
+  if (/\.json$/i.test(file.name) && !text.includes('apiVersion')) return namedAfter(file.name);
+  return contentsOfYaml(file.name, text);
+}
+
+function mayHaveResources(file: string): boolean {
+  return /\.(yaml|yml|json)(\.gz)?$/i.test(file);
+}
+
+/** Whether a file with a graph is a graph file, to which a reading applies, and not a resource. */
+export function takesReading(file: string): boolean {
+  return !/\.ya?ml$/i.test(file);
 }
 
 /** Returns a graph named after its file. */

@@ -57,7 +57,7 @@ export function SchemaField({
   usual?: string;
   problem?: string;
   /** Absent: the schema's description. */
-  help?: string;
+  help?: ComponentChildren;
   onInput: (text: string) => void;
 }) {
   const words = schema.type === 'boolean' ? ['true', 'false'] : schema.enum;

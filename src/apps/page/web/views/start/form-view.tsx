@@ -3,7 +3,7 @@ import type { ListStrategiesResponse } from '../../../../../base/gen/gossip/v1/s
 import { useServer } from '../../calls/server.ts';
 import { TokenField } from '../../token-field.tsx';
 import { Algorithms, ParameterFields } from './algorithms.tsx';
-import { type Asked, useCheck, useSubmit } from './check.ts';
+import { type Asked, type AskedFile, useCheck, useSubmit } from './check.ts';
 import { commandsOf, graphFile } from './command.ts';
 import { Equivalent } from './equivalent.tsx';
 import { Field, Folded, SchemaField } from './field.tsx';
@@ -12,6 +12,7 @@ import { generatedResource } from './graph/generated.ts';
 import { GraphField, Sliders } from './graph/graph-field.tsx';
 import type { GraphOptions } from './graph/graph-options.ts';
 import { GraphPreview, usePreview } from './graph/preview.tsx';
+import { ReadingFields, useReading } from './graph/reading-fields.tsx';
 import { ControlField, Intents } from './intents-view.tsx';
 import { Outcome } from './outcome.tsx';
 import { placed } from './problems.ts';
@@ -47,9 +48,15 @@ export function FormView({
   );
   const isFilledIn = problems.length === 0 && graph !== null;
   const mayStart = server?.mayStart ?? false;
-  const asked = useMemo(() => askedOf(form, yaml, given), [graphText, yaml, given]);
+  const file =
+    graph?.kind === 'file'
+      ? given.find(({ contents }) => contents.graphs.includes(graph.name))
+      : undefined;
+  const reading = useReading(file);
+  const { files } = reading;
+  const asked = useMemo(() => askedOf(form, yaml, files), [graphText, yaml, files]);
   const checked = useCheck(mayStart && isFilledIn ? asked : null, token);
-  const preview = usePreview(graph, given, mayStart, token);
+  const preview = usePreview(graph, files, mayStart, token);
   const further = Object.keys(known.spec).filter((field) => !MAIN_FIELDS.includes(field));
   const shown = refusalOf(asked) ?? checked;
   const parameters = Object.assign({}, ...form.algorithms.map((name) => known.parameters[name]));
@@ -99,6 +106,11 @@ export function FormView({
       </div>
       <GraphPreview name={graph?.name ?? ''} preview={preview} />
       <div class="filled">
+        <ReadingFields
+          reading={reading}
+          schema={strategies.readingSchema}
+          problems={shown.problems}
+        />
         <Folded
           title="Strategies"
           says={form.algorithms.join(', ') || 'none'}
@@ -180,8 +192,10 @@ export function FormView({
                 resources,
                 graph,
                 form.name.trim() || graph.name,
-                fileOf(graph.name, given) ?? graphFile(graph),
-              ).join('\n')}
+                file?.name ?? graphFile(graph),
+              )
+                .map((command) => `${command} ${reading.flags}`.trim())
+                .join('\n')}
               note={
                 graph.kind === 'stored'
                   ? `Replace ${graph.name}.yaml with the file of the graph.`
@@ -218,14 +232,8 @@ function knownOf({ strategies, specSchema }: ListStrategiesResponse): Known {
   return { spec, parameters: Object.fromEntries(parameters) };
 }
 
-function fileOf(graph: string, given: readonly Given[]): string | undefined {
-  return given.find(({ contents }) => contents.graphs.includes(graph))?.name;
-}
-
-function askedOf({ graph }: Form, yaml: string, given: readonly Given[]): Asked {
+function askedOf({ graph }: Form, yaml: string, files: readonly AskedFile[]): Asked {
   const form = { name: FORM_FILE, content: new TextEncoder().encode(yaml) };
-  const isFile = graph?.kind === 'file';
-  const files = isFile ? given.map(({ name, content }) => ({ name, content })) : [];
   return {
     files: [...files, form],
     examples: graph?.kind === 'example' ? [graph.name] : [],

@@ -36,9 +36,14 @@ export function Outcome({
 }
 
 function WouldBe({ answer }: { answer: StartSimulationsResponse }) {
-  const { jobs, warnings } = answer;
+  const { jobs, warnings, read } = answer;
   return (
     <>
+      {read.map((line) => (
+        <p key={line} class="read">
+          <bdi>{line}</bdi>
+        </p>
+      ))}
       <ul class="jobs-to-be">
         {jobs.map(({ name, algorithm, graphs, runs }) => (
           <li key={name}>

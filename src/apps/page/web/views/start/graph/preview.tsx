@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { stringify } from 'yaml';
 import type { PreviewGraphResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { type SimulationClient, useClient } from '../../../calls/client.ts';
@@ -6,8 +6,8 @@ import { tokenHeaders } from '../../../calls/token.ts';
 import { type RequestState, useRequest } from '../../../calls/use-request.ts';
 import { MAIN_MEASURES, measureText } from '../../../measures/words.ts';
 import { Sketch } from '../../../sketch/index.tsx';
+import type { AskedFile } from '../check.ts';
 import { type GraphChoice, graphParam } from '../form.ts';
-import type { Given } from '../use-contents.ts';
 import { generatedResource } from './generated.ts';
 
 /** The most useful measures of a graph that was not played yet. */
@@ -68,7 +68,7 @@ export function GraphPreview({
 /** What a preview shows. */
 type Preview = Pick<PreviewGraphResponse, 'graph' | 'measures' | 'remarks'>;
 
-/** Delay after the last move of a slider, in milliseconds. */
+/** Delay after the last move of a slider or the last key, in milliseconds. */
 const PAUSE = 120;
 
 /**
@@ -79,24 +79,29 @@ const PAUSE = 120;
  */
 export function usePreview(
   graph: GraphChoice | null,
-  given: readonly Given[],
+  files: readonly AskedFile[],
   mayRead: boolean,
   token: string,
 ): RequestState<Preview | null> {
   const client = useClient();
   const key = graph === null ? '' : graphParam(graph);
-  const [settled, setSettled] = useState(key);
+  const [settled, setSettled] = useState({ key, files });
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(key), PAUSE);
+    const timer = setTimeout(
+      () =>
+        setSettled((before) =>
+          before.key === key && before.files === files ? before : { key, files },
+        ),
+      PAUSE,
+    );
     return () => clearTimeout(timer);
-  }, [key]);
-  const files = useMemo(() => given.map(({ name, content }) => ({ name, content })), [given]);
+  }, [key, files]);
   const asked = useRequest(
     (signal) =>
       graph === null || (graph.kind !== 'stored' && !mayRead)
         ? Promise.resolve(null)
         : previewOf(client, graph, files, signal),
-    [client, settled, files, mayRead, token],
+    [client, settled, mayRead, token],
   );
   const before = useRef(asked.value);
   if (!asked.isPending) before.current = asked.value;
@@ -106,7 +111,7 @@ export function usePreview(
 async function previewOf(
   client: SimulationClient,
   graph: GraphChoice,
-  files: { name: string; content: Uint8Array<ArrayBuffer> }[],
+  files: readonly AskedFile[],
   signal: AbortSignal,
 ): Promise<Preview> {
   if (graph.kind === 'stored') {
@@ -117,7 +122,7 @@ async function previewOf(
     ]);
     return { graph: drawn.graph, measures: measured.measures, remarks: measured.remarks };
   }
-  const request = { graph: graph.name, files: [] as typeof files, examples: [] as string[] };
+  const request = { graph: graph.name, files: [] as AskedFile[], examples: [] as string[] };
   if (graph.kind === 'example') request.examples.push(graph.name);
   if (graph.kind === 'file') request.files.push(...files);
   if (graph.kind === 'generated') {

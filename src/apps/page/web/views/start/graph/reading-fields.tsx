@@ -1,0 +1,90 @@
+import { useMemo, useState } from 'preact/hooks';
+import { flagOf } from '../../../../../../base/errors/index.ts';
+import { readingFlags } from '../../../../../../graph/formats/reading.ts';
+import type { AskedFile } from '../check.ts';
+import { takesReading } from '../contents.ts';
+import { Folded, SchemaField } from '../field.tsx';
+import type { ServerProblem } from '../problems.ts';
+import { propertiesOf } from '../schema.ts';
+import type { Given } from '../use-contents.ts';
+
+type Texts = Readonly<Record<string, string>>;
+
+/** How the file of the selected graph is read. */
+export interface FileReading {
+  /** The name of the file; absent if the graph is not from a graph file. */
+  readonly file?: string;
+  /** Texts as typed, by field. */
+  readonly texts: Texts;
+  /** The same as flags of a command line. */
+  readonly flags: string;
+  /** The file of the graph with its reading. Other files are left out, since they may need another one. */
+  readonly files: readonly AskedFile[];
+  readonly onChange: (texts: Texts) => void;
+}
+
+const NONE: Texts = {};
+
+/** Keeps a reading for each opened file, and returns that of the given one. */
+export function useReading(given: Given | undefined): FileReading {
+  const [all, setAll] = useState<ReadonlyMap<string, Texts>>(new Map());
+  const texts = (given && all.get(given.name)) ?? NONE;
+  return useMemo(() => {
+    const filled = Object.entries(texts).filter(([, text]) => text !== '');
+    const reading = Object.fromEntries(filled);
+    const typed = filled.map(([field, text]) => [
+      field,
+      SWITCHES.includes(field) ? text === 'true' : text,
+    ]);
+    return {
+      file: given && takesReading(given.name) ? given.name : undefined,
+      texts,
+      flags: readingFlags(Object.fromEntries(typed)),
+      files: given ? [{ name: given.name, content: given.content, reading }] : [],
+      onChange: (changed) => setAll((before) => new Map(before).set(given!.name, changed)),
+    };
+  }, [given, texts]);
+}
+
+const SWITCHES = ['header', 'comments'];
+
+/** The controls for reading a graph file. They open by themselves if the file is refused. */
+export function ReadingFields({
+  reading: { file, texts, flags, onChange },
+  schema,
+  problems,
+}: {
+  reading: FileReading;
+  /** The JSON schema of a reading. */
+  schema: string;
+  problems: readonly ServerProblem[];
+}) {
+  if (file === undefined) return null;
+  const own = problems.filter((problem) => problem.file === file);
+  return (
+    <Folded
+      title="How to read the file"
+      says={flags || 'found from its content'}
+      isOpen={own.length > 0}
+    >
+      <div class="fields">
+        {Object.entries(propertiesOf(schema)).map(([field, one]) => (
+          <SchemaField
+            key={field}
+            name={field}
+            schema={one}
+            value={texts[field] ?? ''}
+            // Messages name the flags.
+            help={
+              <>
+                <code>{flagOf(field)}</code>: {one.description}
+              </>
+            }
+            problem={own.find((problem) => problem.field === field)?.text}
+            onInput={(text) => onChange({ ...texts, [field]: text })}
+          />
+        ))}
+      </div>
+    </Folded>
+  );
+}
