@@ -47,6 +47,16 @@ try {
   const islands = ['islands.txt', '--repetitions', '3', '--history', 'none'];
   play('largest-part', ...islands);
   play('joined-parts', ...islands, '--connect', 'edges');
+  play(
+    'weights',
+    'calls.csv',
+    '--repetitions',
+    '3',
+    '--history',
+    'none',
+    '--algorithm',
+    'edge_weighted',
+  );
   play('processes', ...friends, '--on', 'processes', '--processes', '2');
   play('whole', ...five, '--algorithm', 'default_complex_memory');
   leaveHalf(join(folder, 'whole'), join(folder, 'half-finished'));

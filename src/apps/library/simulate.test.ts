@@ -52,6 +52,35 @@ test('rows are those that gossip run writes, for every built-in algorithm', asyn
   assert.is(runsCsv(rows as Parameters<typeof runsCsv>[0], columns.slice(RUN_COLUMNS.length)), csv);
 });
 
+test('edge_weighted picks partners in proportion to the weights', async () => {
+  // The center pushes a rumor to one neighbor. Only node 1 can tell another node in the same round, which makes 3 of 5.
+  const repetitions = 4000;
+  const options = { algorithm: 'edge_weighted', protocol: 'push', start: 'source', source: 0 };
+  for (const weights of [
+    [1, 3, 6],
+    [6, 1, 3],
+    [0.3, 0.6, 0.1],
+    [0, 1, 1],
+  ]) {
+    const lines = [...weights.map((weight, leaf) => `0,${leaf + 1},${weight}`), '1,4,1e12'];
+    const graph = await readGraph(
+      Buffer.from(`source,target,weight\n${lines.join('\n')}`),
+      'g.csv',
+    );
+    const { rows } = await simulate(graph, {
+      ...options,
+      repetitions,
+      maxRounds: 1,
+      seed: 5,
+      until: { coverage: 0.55 },
+    });
+    const share = rows.filter(({ converged }) => converged).length / repetitions;
+    const expected = weights[0] / (weights[0] + weights[1] + weights[2]);
+    const error = Math.sqrt((expected * (1 - expected)) / repetitions);
+    assert.ok(Math.abs(share - expected) <= 4 * error, `${weights}: ${share}`);
+  }
+});
+
 test('custom strategies are functions or objects, with memory and parameters', async () => {
   const seen = new Set<unknown>();
   const options: SimulateOptions = {

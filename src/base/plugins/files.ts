@@ -40,7 +40,7 @@ export function openRegistry<Code>(
  * @throws GossipError if a directory cannot be read, or if the name of a file is taken or reserved
  */
 export function findPluginFiles(
-  { noun, builtin, isName, whyReserved }: PluginKind<unknown>,
+  { noun, builtin, replaceable, isName, whyReserved }: PluginKind<unknown>,
   directories: readonly string[],
 ): Map<string, string> {
   const files = new Map<string, string>();
@@ -52,7 +52,7 @@ export function findPluginFiles(
       const reserved = whyReserved?.(base);
       if (reserved) throw inputError(`${file}: ${reserved}`);
       if (!isName(base)) continue;
-      if (Object.hasOwn(builtin, base)) {
+      if (Object.hasOwn(builtin, base) && !replaceable?.includes(base)) {
         throw inputError(`${file}: ${base} is a built-in ${noun}; give the file another name`);
       }
       const other = files.get(base);

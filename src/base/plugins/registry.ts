@@ -11,6 +11,8 @@ export interface PluginKind<Code, Builtin = Code> {
   readonly noun: string;
   /** The built-in ones by name, in display order. */
   readonly builtin: Readonly<Record<string, Builtin>>;
+  /** Built-in names that users' code may have had before they were added. Such code replaces the built-in one. */
+  readonly replaceable?: readonly string[];
   /** Schema of a custom one. Its messages begin with "it must". */
   readonly shape: z.ZodType;
   /** Checks whether a custom one may have this name. Files with other names are ignored. */
@@ -67,7 +69,7 @@ export function createRegistry<Code>(
   custom: ReadonlyMap<string, PluginSource<Code>> = new Map(),
   fileOfBuiltin = (name: string) => name,
 ): Registry<Plugin<Code>> {
-  const names = [...Object.keys(builtin), ...custom.keys()];
+  const names = [...new Set([...Object.keys(builtin), ...custom.keys()])];
 
   function fileOf(name: string): string {
     if (names.includes(name)) return custom.get(name)?.file ?? fileOfBuiltin(name);
@@ -110,7 +112,7 @@ export function registryOfValues<Code>(
   const custom = new Map<string, PluginSource<Code>>();
   for (const [name, code] of values) {
     const file = `${option}.${name}`;
-    if (Object.hasOwn(kind.builtin, name)) {
+    if (Object.hasOwn(kind.builtin, name) && !kind.replaceable?.includes(name)) {
       throw inputError(`${file}: ${name} is a built-in ${kind.noun}; give yours another name`);
     }
     if (!kind.isName(name)) throw inputError(`${file}: a ${kind.noun}'s name ${kind.nameRule}`);

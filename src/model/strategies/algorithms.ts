@@ -16,6 +16,7 @@ import type { ParameterSchema, Strategy } from './strategy.ts';
 export const STRATEGY: PluginKind<Strategy> = {
   noun: 'strategy',
   builtin: BUILTIN_STRATEGIES,
+  replaceable: ['edge_weighted'],
   shape: strategyShape,
   isName: isBaseName,
   nameRule:

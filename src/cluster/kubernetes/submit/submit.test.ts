@@ -10,6 +10,7 @@ import { partsOf, planOn, simulationResource } from '../../../simulation/plan/in
 import { openStrategies } from '../../../simulation/plugins/index.ts';
 import { CONFIG_MAP } from '../api/index.ts';
 import { GRAPH, type RawGraph, SIMULATION } from '../api/kinds.ts';
+import { readAssignedGraphs } from '../assignment/graphs.ts';
 import { type ClusterFixture, clusterFixture } from '../operator/cluster.fixture.ts';
 import { type Submitted, submit } from './submit.ts';
 
@@ -36,6 +37,7 @@ const FILES = {
       ...[...'bc'].map((target) => ({ source: 'a', target, weight: 2 })),
     ],
   }),
+  'calls.csv': 'source,target,weight\nb,a,2\nb,c,0.5\nx,y,\n',
   'ring.csv': '0,x\n1,y\n2,x\n',
   'strategies/mine.ts': `export default {
   summary: 'all alike', measures: [], parameters: {}, weigh: (_, __, out) => { out.fill(1); } };`,
@@ -140,6 +142,28 @@ test(
       await refused(bring(clusterFixture(), folder, ['clubs.json', 'two.yaml'])),
       /clubs\.json: the Simulations use the graph clubs with different communities/,
     );
+  }),
+);
+
+test(
+  'creates a Graph with the weights that are used, from which runners plan the same simulations',
+  inCluster(async (cluster, folder) => {
+    const weighted = { algorithm: ['edge_weighted'], orderNodes: 'name' as const };
+    const asked = [
+      ...(await bring(cluster, folder, ['calls.csv'], weighted)).all,
+      ...(await bring(cluster, folder, ['calls.csv'])).all,
+    ];
+    const resource = cluster.find(GRAPH, 'calls');
+    assert.equal(resource.spec.edgeAttributes, { weight: '2,0.5,' });
+    for (const { simulation, plan } of asked) {
+      const graphs = plan.graphs.map(({ sha256 }) => ({ name: 'calls', sha256 }));
+      const assignment = { simulation: { namespace: 'n' }, spec: simulation.spec, graphs };
+      const read = await readAssignedGraphs(assignment, async () => resource, null);
+      assert.is((await planOn(simulation, read, openStrategies(), plan.seed)).id, plan.id);
+    }
+    const without = clusterFixture();
+    await bring(without, folder, ['calls.csv']);
+    assert.match(await refused(bring(without, folder, ['calls.csv'], weighted)), 'or lacks them');
   }),
 );
 

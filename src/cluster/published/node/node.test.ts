@@ -48,7 +48,7 @@ const VARIABLE: Readonly<Record<Measure, string>> = {
 /** Creates the nodes of a graph from environment variables like those of the published operator. */
 async function nodesOf(graph: Graph, more: Record<string, string>): Promise<PublishedNode[]> {
   const { strategy } = await STRATEGIES.load(more.ALGORITHM);
-  const { view, look } = createView(graph, strategy, measuresOf(graph));
+  const { view, look } = createView(graph, { measures: strategy.measures }, measuresOf(graph));
   const nodes: PublishedNode[] = [];
   for (let node = 0; node < graph.nodeCount; node++) {
     look(node);
