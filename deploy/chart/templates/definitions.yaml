@@ -369,18 +369,82 @@ spec:
                 source:
                   description: location of a graph that is too large for a resource (about 1.5 MiB)
                   properties:
+                    columns:
+                      description: columns with the nodes, by name or by number from 1, such as 2,3; with more than two, the first is joined with each of the others
+                      maxItems: 100
+                      maxLength: 1000
+                      maxProperties: 0
+                      maximum: 9007199254740991
+                      minProperties: 1
+                      minimum: -9007199254740991
+                      x-kubernetes-preserve-unknown-fields: true
+                    comments:
+                      description: "whether a word such as #ann begins a comment"
+                      type: boolean
+                    direction:
+                      description: "which arcs become edges: any, or only mutual ones, which have a reverse"
+                      enum:
+                        - any
+                        - mutual
+                      type: string
+                    header:
+                      description: whether the first row has the names of the columns
+                      type: boolean
+                    inputFormat:
+                      description: format of the file
+                      enum:
+                        - edgelist
+                        - bipartite
+                        - adjlist
+                        - matrix
+                        - edge-index
+                        - metis
+                        - dimacs
+                        - sif
+                        - mtx
+                        - pajek
+                        - gml
+                        - graphml
+                        - gexf
+                        - json
+                        - dot
+                      type: string
+                    missing:
+                      description: cells that mean no node, such as NA,-1; none if all cells are nodes
+                      maxItems: 100
+                      maxLength: 1000
+                      maxProperties: 0
+                      maximum: 9007199254740991
+                      minProperties: 1
+                      minimum: -9007199254740991
+                      x-kubernetes-preserve-unknown-fields: true
                     nodes:
                       description: number of nodes
                       maximum: 1000000000
                       minimum: 1
                       type: integer
                     object:
-                      description: key in the results storage, such as graphs/big.txt.gz; the extension determines the format
+                      description: key in the results storage, such as graphs/big.txt.gz
                       maxLength: 512
                       type: string
                       x-kubernetes-validations:
-                        - message: the key must consist of letters, digits, "-", "_", "." and "/", no part may begin with ".", and it must end in one of .txt .edges .edgelist .el .csv .tsv .adj .adjlist .gexf .graphml .gml .net .mtx .json .cyjs .dot (each also with .gz)
-                          rule: self.matches("^[A-Za-z0-9_-][A-Za-z0-9._-]*(/[A-Za-z0-9_-][A-Za-z0-9._-]*)*\\.(txt|edges|edgelist|el|csv|tsv|adj|adjlist|gexf|graphml|gml|net|mtx|json|cyjs|dot)(\\.gz)?$")
+                        - message: the key must consist of letters, digits, "-", "_", "." and "/", and no part may begin with "."
+                          rule: self.matches("^[A-Za-z0-9_-][A-Za-z0-9._-]*(/[A-Za-z0-9_-][A-Za-z0-9._-]*)*$")
+                    separator:
+                      description: "what separates cells: tab, semicolon, comma, pipe, blank, or one character"
+                      maxLength: 1000
+                      type: string
+                    skipLines:
+                      description: number of lines to skip at the beginning, such as a title
+                      maximum: 1000000
+                      minimum: 0
+                      type: integer
+                    weight:
+                      description: column or attribute with the weights of edges; count is how often an edge is listed
+                      maxLength: 1000
+                      maximum: 9007199254740991
+                      minimum: -9007199254740991
+                      x-kubernetes-int-or-string: true
                   required:
                     - object
                     - nodes

@@ -9,7 +9,9 @@ import { filesBelow, gossip, inFolder } from './command.fixture.ts';
 const TESTING = fileURLToPath(new URL('../../../testing/results', import.meta.url));
 const INPUTS = join(TESTING, 'inputs');
 const STRATEGIES = ['--strategies', join(INPUTS, 'strategies')];
-const GRAPHS = ['friends.txt', 'villages.yaml', 'islands.txt', 'calls.csv'].map((name) => join(INPUTS, name));
+const GRAPHS = ['friends.txt', 'villages.yaml', 'islands.txt', 'calls.csv'].map((name) =>
+  join(INPUTS, name),
+);
 const KINDS = readdirSync(TESTING)
   .filter((name) => name.startsWith('format-'))
   .flatMap((format) => readdirSync(join(TESTING, format)).map((kind) => `${format}/${kind}`));
