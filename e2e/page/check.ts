@@ -11,7 +11,7 @@ import { check, exitCode } from '../../testing/report.ts';
 import { busy } from './flows/busy.ts';
 import { compare } from './flows/compare.ts';
 import { comparisonDownloads, runDownloads } from './flows/downloads.ts';
-import { badFile, hostileFile, hostileGraph } from './flows/dropped.ts';
+import { badFile, hostileFile, hostileGraph, readFile } from './flows/dropped.ts';
 import { faults } from './flows/faults.ts';
 import { firstAnswer } from './flows/first-answer.ts';
 import { firstMinute } from './flows/first-minute.ts';
@@ -53,6 +53,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'waiting: views say that they are loading, and long names fit': waiting,
   'restart: the page says that the server is away, and goes on by itself': restart,
   'first view: under 300 kB, from this server alone, under a strict policy': firstView,
+  'read file: controls say how to read a dropped file, and a line says what was read': readFile,
   'reading only: on other addresses the form says so, and nobody starts': readingOnly,
   'token: who shows it starts, nobody else': token,
   'protocols at once on Node: gRPC, Connect and gRPC-web': (stage) =>

@@ -53,6 +53,28 @@ export function badFile(stage: Stage): Promise<string[]> {
   });
 }
 
+/** Checks the controls for reading a file, the line that says what was read, and the flags of the command. */
+export function readFile(stage: Stage): Promise<string[]> {
+  return inTab(stage, stage.url, async (tab) => {
+    const { page } = tab;
+    await page.getByRole('heading', { level: 1 }).waitFor();
+    await drop(page, 'contacts.log', '1 2 3\n2 3 4\n3 4 2\n1 8 9\n');
+    await page.getByText('How to read the file').click();
+    const columns = page.getByLabel('Columns', { exact: true });
+    await columns.fill('2');
+    await page.locator('.field .wrong', { hasText: 'different columns' }).waitFor();
+    await columns.fill('2,3');
+    await page.getByLabel('Header', { exact: true }).selectOption('false');
+    await page
+      .getByText('columns 2 and 3; 5 nodes, 4 edges, 2 parts; playing the largest')
+      .waitFor();
+    await page
+      .getByText(/gossip run contacts\.log .* --columns 2,3 --no-header/)
+      .waitFor({ state: 'attached' });
+    return lookAt(tab, 'read-file');
+  });
+}
+
 /** Checks that the content of a YAML file is only used as text, never as a path. */
 export function hostileFile(stage: Stage): Promise<string[]> {
   return inTab(stage, stage.url, async (tab) => {

@@ -123,7 +123,9 @@ function createSearch(files: readonly string[], spec: Spec, asked: Reading = {})
       const recorded = ('reading' in wanted && wanted.reading) || {};
       const reading = readingFlags(asked) === '' ? recorded : asked;
       const match = sameGraph(await read(reading), wanted, spec);
-      return match ?? (readingFlags(reading) === '' ? findMisread(wanted) : null);
+      if (match !== null || readingFlags(asked) !== '') return match;
+      // The graph may be given in another form than the one that the recorded reading is for.
+      return 'reading' in wanted ? sameGraph(await read({}), wanted, spec) : findMisread(wanted);
     },
     /** Returns all graphs that were read. Throws the error of a file that could not be read in any way. */
     finish(): GraphSource[] {

@@ -3,20 +3,27 @@ import type { ListStrategiesResponse } from '../../../../../base/gen/gossip/v1/s
 import { useServer } from '../../calls/server.ts';
 import { TokenField } from '../../token-field.tsx';
 import { Algorithms, ParameterFields } from './algorithms.tsx';
-import { type Asked, type AskedFile, useCheck, useSubmit } from './check.ts';
+import { type Asked, useCheck, useSubmit } from './check.ts';
 import { commandsOf, graphFile } from './command.ts';
 import { Equivalent } from './equivalent.tsx';
 import { Field, Folded, SchemaField } from './field.tsx';
-import { type Form, graphParam, isApplicable, MAIN_FIELDS } from './form.ts';
+import { type Form, type GraphChoice, graphParam, isApplicable, MAIN_FIELDS } from './form.ts';
 import { generatedResource } from './graph/generated.ts';
 import { GraphField, Sliders } from './graph/graph-field.tsx';
 import type { GraphOptions } from './graph/graph-options.ts';
 import { GraphPreview, usePreview } from './graph/preview.tsx';
-import { ReadingFields, useReading } from './graph/reading-fields.tsx';
+import { type FileReading, ReadingFields, useReading } from './graph/reading-fields.tsx';
 import { ControlField, Intents } from './intents-view.tsx';
 import { Outcome } from './outcome.tsx';
 import { placed } from './problems.ts';
-import { DEFAULT_REPETITIONS, FORM_FILE, type Known, resourcesOf, yamlOf } from './resources.ts';
+import {
+  DEFAULT_REPETITIONS,
+  FORM_FILE,
+  type Known,
+  type Resource,
+  resourcesOf,
+  yamlOf,
+} from './resources.ts';
 import { formFields, labelOf, propertiesOf } from './schema.ts';
 import type { Given } from './use-contents.ts';
 
@@ -48,15 +55,10 @@ export function FormView({
   );
   const isFilledIn = problems.length === 0 && graph !== null;
   const mayStart = server?.mayStart ?? false;
-  const file =
-    graph?.kind === 'file'
-      ? given.find(({ contents }) => contents.graphs.includes(graph.name))
-      : undefined;
-  const reading = useReading(file);
-  const { files } = reading;
-  const asked = useMemo(() => askedOf(form, yaml, files), [graphText, yaml, files]);
+  const reading = useReading(graph, given);
+  const asked = useMemo(() => askedOf(form, yaml, reading), [graphText, yaml, reading]);
   const checked = useCheck(mayStart && isFilledIn ? asked : null, token);
-  const preview = usePreview(graph, files, mayStart, token);
+  const preview = usePreview(graph, reading.files, mayStart, token);
   const further = Object.keys(known.spec).filter((field) => !MAIN_FIELDS.includes(field));
   const shown = refusalOf(asked) ?? checked;
   const parameters = Object.assign({}, ...form.algorithms.map((name) => known.parameters[name]));
@@ -186,29 +188,41 @@ export function FormView({
         />
         {isFilledIn && (
           <>
-            <Equivalent
-              title="Command line"
-              text={commandsOf(
-                resources,
-                graph,
-                form.name.trim() || graph.name,
-                file?.name ?? graphFile(graph),
-              )
-                .map((command) => `${command} ${reading.flags}`.trim())
-                .join('\n')}
-              note={
-                graph.kind === 'stored'
-                  ? `Replace ${graph.name}.yaml with the file of the graph.`
-                  : graph.kind === 'generated'
-                    ? `Download ${FORM_FILE} first. It contains the graph.`
-                    : undefined
-              }
-            />
+            <CommandLine resources={resources} graph={graph} name={form.name} reading={reading} />
             <Equivalent title="YAML file" text={yaml} file={FORM_FILE} />
           </>
         )}
       </section>
     </form>
+  );
+}
+
+/** The commands that run the same simulations. */
+function CommandLine({
+  resources,
+  graph,
+  name,
+  reading,
+}: {
+  resources: readonly Resource[];
+  graph: GraphChoice;
+  name: string;
+  reading: FileReading;
+}) {
+  const file = reading.files.at(0)?.name ?? graphFile(graph);
+  const commands = commandsOf(resources, graph, name.trim() || graph.name, file);
+  return (
+    <Equivalent
+      title="Command line"
+      text={commands.map((command) => `${command} ${reading.flags}`.trim()).join('\n')}
+      note={
+        graph.kind === 'stored'
+          ? `Replace ${graph.name}.yaml with the file of the graph.`
+          : graph.kind === 'generated'
+            ? `Download ${FORM_FILE} first. It contains the graph.`
+            : undefined
+      }
+    />
   );
 }
 
@@ -232,7 +246,7 @@ function knownOf({ strategies, specSchema }: ListStrategiesResponse): Known {
   return { spec, parameters: Object.fromEntries(parameters) };
 }
 
-function askedOf({ graph }: Form, yaml: string, files: readonly AskedFile[]): Asked {
+function askedOf({ graph }: Form, yaml: string, { files }: FileReading): Asked {
   const form = { name: FORM_FILE, content: new TextEncoder().encode(yaml) };
   return {
     files: [...files, form],

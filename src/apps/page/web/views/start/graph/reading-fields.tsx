@@ -4,6 +4,7 @@ import { readingFlags } from '../../../../../../graph/formats/reading.ts';
 import type { AskedFile } from '../check.ts';
 import { takesReading } from '../contents.ts';
 import { Folded, SchemaField } from '../field.tsx';
+import type { GraphChoice } from '../form.ts';
 import type { ServerProblem } from '../problems.ts';
 import { propertiesOf } from '../schema.ts';
 import type { Given } from '../use-contents.ts';
@@ -25,8 +26,11 @@ export interface FileReading {
 
 const NONE: Texts = {};
 
-/** Keeps a reading for each opened file, and returns that of the given one. */
-export function useReading(given: Given | undefined): FileReading {
+/** Keeps a reading for each opened file, and returns that of the selected graph's file. */
+export function useReading(graph: GraphChoice | null, opened: readonly Given[]): FileReading {
+  const given = opened.find(
+    ({ contents }) => graph?.kind === 'file' && contents.graphs.includes(graph.name),
+  );
   const [all, setAll] = useState<ReadonlyMap<string, Texts>>(new Map());
   const texts = (given && all.get(given.name)) ?? NONE;
   return useMemo(() => {
