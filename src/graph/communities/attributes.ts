@@ -1,27 +1,7 @@
 import { excerpt, inputError } from '../../base/errors/index.ts';
 import { labelOf } from '../graph.ts';
 import { nodeNamesOf } from '../node-names.ts';
-import type { GraphSource, NodeAttributes } from '../source.ts';
-
-/** Collects the node attributes in a file. */
-interface AttributesCollector {
-  /** Adds the value of an attribute. If a node has several values, as in a dynamic graph, none is used. */
-  add(node: string, name: string, text: string): void;
-  /** All collected attributes. An empty text means that there is no value. */
-  readonly found: NodeAttributes;
-}
-
-/** Creates a collector for one file. */
-export function createNodeAttributes(): AttributesCollector {
-  const found = new Map<string, Map<string, string>>();
-  return {
-    found,
-    add(node, name, text) {
-      const texts = found.get(name) ?? new Map<string, string>();
-      found.set(name, texts.set(node, texts.has(node) ? '' : text.trim()));
-    },
-  };
-}
+import type { GraphSource } from '../source.ts';
 
 /** A graph with communities or start values from another source. */
 export interface CompletedGraph {

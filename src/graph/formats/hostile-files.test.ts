@@ -33,7 +33,10 @@ test('reads any file as a graph or rejects it with a message', () =>
 test('rejects deeply nested values', async () => {
   const nested = `${'['.repeat(100_000)}${']'.repeat(100_000)}`;
   const graph = (more: string) => `{"nodes": [{"id": 1}], "links": [], ${more}}`;
-  assert.match(await refusal('.json', graph(`"directed": ${nested}`)), /directed: it must be true or false/);
+  assert.match(
+    await refusal('.json', graph(`"directed": ${nested}`)),
+    /directed: it must be true or false/,
+  );
   const rounded = graph(`"id": 12345678901234567890, "a": ${nested}`);
   assert.match(await refusal('.json', rounded), /a\.json: invalid JSON: .* nested too deeply/);
 });

@@ -1,4 +1,5 @@
 import { excerpt, inputError, type Place } from '../../base/errors/index.ts';
+import { integerOf, type Label } from '../builder.ts';
 import type { Collector } from './collector.ts';
 import { checkLabel } from './label.ts';
 import { isNumeric } from './numeric-attributes.ts';
@@ -43,18 +44,20 @@ export function collectListed(
 ): string {
   const labels = new Set(nodes.map(({ label }) => label));
   const isByLabel = labels.size === nodes.length && !labels.has(undefined);
-  const names = new Map<string, string>();
+  const names = new Map<string, Label>();
   for (const { id, label, values, place } of nodes) {
     if (names.has(id)) throw inputError(`duplicate node id ${quoted(id)}`, { place });
     const name = checkLabel(isByLabel ? label! : id, place);
-    names.set(id, name);
+    // The collector is faster with numbers than with their digits.
+    const integer = integerOf(name);
+    names.set(id, integer < 0 ? name : integer);
     into.node(name);
     if (isByLabel) into.nodeAttribute(name, 'id', id);
     for (const [key, value] of values)
       into.nodeAttribute(name, key, typeof (value ?? null) === 'object' ? '' : String(value));
   }
 
-  const nameOf = (edge: ListedEdge, end: 'source' | 'target'): string => {
+  const nameOf = (edge: ListedEdge, end: 'source' | 'target'): Label => {
     const name = names.get(edge[end]);
     if (name !== undefined) return name;
     throw inputError(`the ${end} of this edge is ${quoted(edge[end])}, but no node has this id`, {

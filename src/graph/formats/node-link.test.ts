@@ -179,6 +179,11 @@ test('reads the same edge from the JSON of other programs', async () => {
   assert.is(adjacencyText((await read('[[0, 1], [1, 2], [2, 5]]')).graph), '0 1,1 2,2 5,5');
 });
 
+test("names Cytoscape's nodes by id if a name is no label", async () => {
+  for (const name of ['', 'two\nlines'])
+    assert.equal((await read([{ data: { id: 'a', name } }])).graph.labels, ['a']);
+});
+
 test('reads each channel of the Lightning Network once, with its capacity as weight', async () => {
   const lnd = await read({
     nodes: [

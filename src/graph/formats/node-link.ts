@@ -67,10 +67,15 @@ function collectJson(text: string, into: Collector): About | null {
   if (json === null || json.apiVersion !== undefined) return null;
   const lists = findLists(json, file);
   const { isArc, weight } = lists;
-  for (const [key, list] of Object.entries(Array.isArray(json) ? {} : json)) {
-    if (/edge|link/i.test(key) && key !== lists.field && Array.isArray(list) && list.length > 0)
-      into.warn(`skipped ${quoted(key)}: only "${lists.field}" is read.`);
-  }
+  const skipped = Object.keys(Array.isArray(json) ? {} : json).find(
+    (key) =>
+      /edge|link/i.test(key) &&
+      key !== lists.field &&
+      Array.isArray(json[key]) &&
+      json[key].length > 0,
+  );
+  if (skipped !== undefined)
+    into.warn(`skipped ${quoted(skipped)}: only "${lists.field}" is read.`);
   const nodes = readNodes(lists, file);
   const hasWeight =
     weight !== undefined && lists.edges.some((edge) => isNumeric(Object(edge)[weight]));
@@ -255,7 +260,8 @@ function readNodes(
     const name = label && (item as Item)[label];
     return {
       id: key === undefined ? String(index) : idOf(item, key, place),
-      label: typeof name === 'string' ? name : undefined,
+      // A caption may be empty or have several lines.
+      label: typeof name === 'string' && /^\P{Cc}{1,1000}$/u.test(name) ? name : undefined,
       values: Object.entries(item).filter(([name]) => name !== key),
       place,
     };

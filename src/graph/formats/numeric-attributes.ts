@@ -4,18 +4,11 @@ import { ascendingEdges } from '../listed-edges.ts';
 import type { GraphSource, NodeAttributes, NumericAttributes } from '../source.ts';
 import { useAttributes } from '../source.ts';
 
-/** Collects the node attributes in a file whose values are numbers. */
-export interface NumericCollector {
-  /** Adds the value of an attribute for a node, counted from 0 in the order of the file. Ignores other texts. */
-  add(node: number, name: string, text: string): void;
-  /** Returns all attributes for the nodes of the graph, whose labels are given in the order of the file. */
-  finish(graph: Graph, labels: readonly string[]): NumericAttributes;
-}
-
 const NUMBER = /^\s*[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?\s*$/i;
 
 /** Checks whether the value of an attribute is a finite number. */
 export function isNumeric(value: unknown): boolean {
+  if (typeof value === 'number') return Number.isFinite(value);
   // `String` throws for an object with a field "toString".
   return typeof value !== 'object' && NUMBER.test(String(value)) && Number.isFinite(Number(value));
 }
@@ -25,7 +18,8 @@ export function numericAttributesOf(graph: Graph, attributes: NodeAttributes): N
   const found = new Map<string, Float64Array | string>();
   for (const [name, texts] of attributes) {
     if (!texts.values().some(isNumeric)) continue;
-    const values = new Float64Array(graph.nodeCount);
+    // An attribute of few nodes must not take memory for all.
+    const values = new Float64Array(Math.min(texts.size, graph.nodeCount));
     let node = 0;
     for (; node < graph.nodeCount; node++) {
       const text = texts.get(labelOf(graph, node));
@@ -35,36 +29,6 @@ export function numericAttributesOf(graph: Graph, attributes: NodeAttributes): N
     found.set(name, node === graph.nodeCount ? values : labelOf(graph, node));
   }
   return found;
-}
-
-/** Creates a collector for one file. It keeps values only up to the first node that has no number, or several. */
-export function createNumericAttributes(): NumericCollector {
-  const found = new Map<string, number[]>();
-  return {
-    add(node, name, text) {
-      if (!isNumeric(text)) return;
-      const values = found.get(name) ?? [];
-      found.set(name, values);
-      if (values.length === node) values.push(Number(text));
-      else if (values.length === node + 1) values[node] = Number.NaN;
-    },
-    finish(graph, labels) {
-      const attributes = new Map<string, Float64Array | string>();
-      if (found.size === 0) return attributes;
-      const order = Uint32Array.from(labels.keys());
-      // Integers are the numbers of the nodes, which are in ascending order.
-      if (graph.labels === null) order.sort((a, b) => Number(labels[a]) - Number(labels[b]));
-      for (const [name, values] of found) {
-        const missing = values.findIndex(Number.isNaN);
-        const first = missing === -1 ? values.length : missing;
-        attributes.set(
-          name,
-          first < labels.length ? labels[first] : Float64Array.from(order, (node) => values[node]),
-        );
-      }
-      return attributes;
-    },
-  };
 }
 
 /** The attributes in a Graph resource: lists such as 0.5,1,0.25, by name. */

@@ -10,8 +10,8 @@ import {
   type Room,
   readGraphChunks,
   readingFlags,
-  readText,
 } from '../../graph/formats/index.ts';
+import { wholeText } from '../../graph/formats/text.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { partsOf, type SimulationSource, simulationResource } from './simulation.ts';
 
@@ -50,7 +50,9 @@ export async function readFound(
   }
   let documents: AsyncIterable<Uint8Array> = chunks;
   if (isJson(file)) {
-    const text = await readText(file, chunks, LARGEST_JSON);
+    // PowerShell redirects the output of a program as UTF-16.
+    const warn = (sentence: string) => void warnings.push(`${file}: ${sentence}`);
+    const text = await wholeText(chunks, { file, warn }, LARGEST_JSON);
     const isData = /^\s*[[{]/.test(text) && (reading.inputFormat ?? 'json') === 'json';
     const graph =
       isData || text.includes('apiVersion')
