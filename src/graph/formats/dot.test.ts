@@ -39,7 +39,7 @@ test('gives nodes the defaults at their first mention', async () => {
 
 test('reads the edges of a digraph as arcs, unless they have two arrows or none', async () => {
   const text = 'digraph { a -> b -> a; b -> c; c -> d [dir=both] }';
-  assert.match((await read(text)).warnings[0], /directed.* 1 of 5 have no reverse/);
+  assert.match((await read(text)).warnings[0], /directed.* 1 of 5 arcs? had no reverse/);
   assert.is((await readWith(readDot, 'g.dot', text, { direction: 'mutual' })).graph.edgeCount, 2);
 });
 

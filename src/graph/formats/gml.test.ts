@@ -69,7 +69,7 @@ test('reads arcs, and Windows-1252', async () => {
   for (const text of [`graph [ directed 1 ${items} ]`, `directed 1 graph [ ${items} ]`]) {
     const { graph, warnings } = await readWith(readGml, 'g.gml', Buffer.from(text, 'latin1'));
     assert.equal(graph.labels, ['Zürich', 'b']);
-    assert.match(warnings[1], /the graph is directed.* 1 of 1 have no reverse/);
+    assert.match(warnings[1], /the graph is directed.* 1 of 1 arcs? had no reverse/);
   }
 });
 

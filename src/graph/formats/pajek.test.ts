@@ -49,7 +49,10 @@ test('uses numbers if labels are missing or not unique', async () => {
 
 test('reads arcs as edges, or only those with a reverse', async () => {
   const arcs = '*Vertices 3\n1 ann\n2 bob\n*Arcs\n1 2\n2 1\n1 2\n2 3\n';
-  assert.match((await read(arcs)).warnings[0], /the graph is directed.* 1 of 3 have no reverse/);
+  assert.match(
+    (await read(arcs)).warnings[0],
+    /the graph is directed.* 1 of 3 arcs? had no reverse/,
+  );
   assert.equal((await read(`${arcs}3 2`)).warnings, []);
   const { graph } = await readWith(readPajek, 'g.net', arcs, { direction: 'mutual' });
   assert.is(adjacencyText(graph), '1 2,2,3');

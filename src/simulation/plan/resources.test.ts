@@ -47,6 +47,12 @@ test('reads files in memory like files on disk', async () => {
   assert.is(simulations[0].name, 'sweep');
 });
 
+test('reads a .json file in UTF-16, as PowerShell writes it', async () => {
+  const content = Buffer.from('\ufeff{"nodes": [{"id": "Zoë"}], "links": []}', 'utf16le');
+  const { graphs } = await parseResources([named('g.json', content)], MOST);
+  assert.equal(graphs[0].graph.labels, ['Zoë']);
+});
+
 test('reads resources and node-link graphs from .json files', async () => {
   const graph = {
     apiVersion: 'gossip.io/v1',
