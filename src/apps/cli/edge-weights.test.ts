@@ -76,6 +76,24 @@ test('algorithms with and without weights are compared on the same graph', () =>
     );
   }));
 
+test('the flags that a graph without weights is refused with give it weights', () =>
+  inFolder({ 'g.csv': 'source,target,km\na,b,2\nb,c,7\na,b,3\n' }, async (folder) => {
+    const run = (results: string) => [
+      'run',
+      join(folder, 'g.csv'),
+      ...WEIGHTED,
+      '--results',
+      results,
+    ];
+    const { stderr } = await gossip(...run(join(folder, 'none')));
+    const stored = [];
+    for (const [flag, name] of stderr.matchAll(/--weight (\S+)/g)) {
+      await succeed(...run(join(folder, name)), ...flag.split(' '));
+      stored.push(JSON.parse(filesNamed(join(folder, name), 'graph.json')[0]).spec.edgeAttributes);
+    }
+    assert.equal(stored, [{ weight: '5,7' }, { weight: '2,1' }]);
+  }));
+
 test('measure --published keeps weights', () =>
   inFolder({ 'calls.csv': table('a,b,1', 'b,c,5', 'c,a,2') }, async (folder) => {
     const { stdout } = await succeed('measure', join(folder, 'calls.csv'), '--published');

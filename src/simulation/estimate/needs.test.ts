@@ -215,6 +215,7 @@ test('estimates more time for more work in every deployment', () => {
     assert.ok(seconds([graph(1000)], { executions: 9 }) > base);
     assert.ok(seconds([graph(1000)], { memory: 'complex' }) > base);
     assert.ok(seconds([graph(1000)], { measures: ['betweenness'] }) > base);
+    assert.ok(seconds([graph(1000)], { readsEdges: true }) > base);
     assert.ok(seconds([{ ...graph(1000), picturedRounds: 1000, isDrawn: true }]) > base);
   }
 });

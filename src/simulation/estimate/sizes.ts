@@ -18,8 +18,10 @@ export interface SimulationSizes {
   readonly executions: number;
   readonly repetitions: number;
   readonly memory: 'none' | 'plain' | 'complex';
-  /** Measures that its strategy needs; empty for uniform picks. */
+  /** Measures that its strategy needs. */
   readonly measures: readonly Measure[];
+  /** Whether it reads edge attributes. Without these and measures, picks count as uniform. */
+  readonly readsEdges?: boolean;
   readonly aggregate: 'minimum' | 'maximum' | 'mean';
   /** What nodes do beyond the plain exchange; absent: nothing. */
   readonly behavior?: BehaviorSizes;
@@ -74,6 +76,7 @@ export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null
     repetitions: spec.repetitions,
     memory: algorithm.memory,
     measures: algorithm.strategy.measures,
+    ...(algorithm.strategy.edgeAttributes?.length && { readsEdges: true }),
     aggregate,
     history: historyOf(plan, history),
     runsPerBlock: blockSizeOf(plan, historyOf(plan, history)),

@@ -57,7 +57,7 @@ export function runInMemory(sizes: SimulationSizes, graph: GraphSizes, rounds: n
       ? 'general'
       : sizes.memory !== 'none'
         ? 'memory'
-        : sizes.measures.length > 0
+        : isWeighted(sizes)
           ? 'weighted'
           : 'uniform';
   const [small, large] = EXCHANGE[picks];
@@ -68,6 +68,10 @@ export function runInMemory(sizes: SimulationSizes, graph: GraphSizes, rounds: n
     rounds * exchangesOf(sizes, graph) * (small + share * (large - small)) * part +
     historySeconds(sizes, nodes, rounds)
   );
+}
+
+function isWeighted({ measures, readsEdges = false }: SimulationSizes): boolean {
+  return measures.length > 0 || readsEdges;
 }
 
 /** Returns the mean number of exchanges per round. */
@@ -96,7 +100,7 @@ export function configureSeconds(
 ): Work {
   const { nodes, edges } = graph;
   const { processes, nodesPerHost } = hosts;
-  const weights = sizes.measures.length > 0 ? 2 * edges : 0;
+  const weights = isWeighted(sizes) ? 2 * edges : 0;
   const numbers = nodes + 2 * edges + weights;
   const one = CONFIGURE.call + numbers * CONFIGURE.number + (nodes / nodesPerHost) * CONFIGURE.peer;
   return { runner: processes * one, hosts: processes * one };

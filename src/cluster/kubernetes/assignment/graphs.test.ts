@@ -1,8 +1,11 @@
+import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { inFolder } from '../../../apps/cli/command.fixture.ts';
 import { parseGraphResource } from '../../../graph/formats/index.ts';
 import { simulationSpec } from '../../../model/settings.ts';
 import type { Assignment } from '../../../simulation/plan/assignment.ts';
+import { readResources } from '../../../simulation/plan/index.ts';
 import { planOn } from '../../../simulation/plan/plan.ts';
 import { openStrategies } from '../../../simulation/plugins/index.ts';
 import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
@@ -32,5 +35,29 @@ test('recognizes an accepted graph for every order of its nodes', async () => {
     assert.match(String(error), 'was edited after the Simulation was accepted');
   }
 });
+
+test('an object in the storage gives the same weighted simulation as its file', () =>
+  inFolder({ 'g.csv': 'source,target\na,b\nb,c\na,b\n' }, async (folder) => {
+    const reading = { weight: 'count' };
+    const spec = simulationSpec.parse({
+      graphSelector: { matchLabels: {} },
+      algorithm: 'edge_weighted',
+    });
+    const planOf = (graphs) => planOn({ name: 's', spec, place: 's' }, graphs, openStrategies(), 1);
+    const assignment = {
+      simulation: { namespace: 'n' },
+      spec,
+      graphs: [{ name: 'g', sha256: null }],
+    };
+    const object = { ...resource([]), spec: { source: { object: 'g.csv', nodes: 3, ...reading } } };
+    const plan = await planOf(
+      await readAssignedGraphs(assignment, async () => object, createDirectoryStorage(folder)),
+    );
+    assert.equal([...plan.graphs[0].edgeAttributes.weight], [2, 2, 1, 1]);
+    assert.is(
+      plan.id,
+      (await planOf((await readResources([join(folder, 'g.csv')], reading)).graphs)).id,
+    );
+  }));
 
 test.run();

@@ -75,7 +75,7 @@ function checkWeights(source: GraphSource, weights: Float64Array, spec: Simulati
   if (negative !== -1) {
     throw graphError(
       file,
-      `${edgeText(source, negative)} has the weight ${weights[negative]}, but partners are picked in proportion to weights, which must be at least 0: use other numbers (--weight NAME, --weight count), or a strategy of your own that reads signs`,
+      `${edgeText(source, negative)} has the weight ${weights[negative]}, but partners are picked in proportion to weights, which must be at least 0: use other numbers${source.read ? ' (--weight NAME, --weight count)' : ''}, or a strategy of your own that reads signs`,
       FIELD,
     );
   }
