@@ -10,7 +10,6 @@ export { components } from './components.ts';
 export { graphFromEdges } from './csr.ts';
 export { degreeOf, type Graph, labelOf, numberOf, reverseEdges, shareGraph } from './graph.ts';
 export { NODE_ORDERS, orderNodes, pickNodes } from './order-nodes.ts';
-export { createPairList } from './pair-list.ts';
 export { firstAbove } from './search.ts';
 export type { GraphSource, Origin } from './source.ts';
 export { useAttributes } from './source.ts';

@@ -52,8 +52,8 @@ const OTHER_FILES: readonly (readonly [RegExp, string])[] = [
   [/^apiVersion: /m, 'a Kubernetes resource: rename it to .yaml'],
 ];
 
-/** Comments and declarations of all formats. */
-const PROLOG = /^(?:\s|(?:[#%]|\/\/)[^\r\n]*|\/\*.*?\*\/|<!--.*?-->|<[?!][^>]*>)*/s;
+/** Comments and declarations of all formats. The playground's script must not contain the beginning of an XML comment. */
+const PROLOG = /^(?:\s|(?:[#%]|\/\/)[^\r\n]*|\/\*.*?\*\/|<!-{2}.*?-->|<[?!][^>]*>)*/s;
 const START_BYTES = 1 << 16;
 const LIST_CONTROLS = ['columns', 'header', 'separator', 'missing'] as const;
 
