@@ -20,46 +20,45 @@ const REFUSED: Case[] = [
   ],
   ['id,friend_1,friend_2\n1,2,3\n2,3,1\n', /a person and those named/, '1–2 1–3 2–3', '1–3 2–3'],
   [
-    'ann bob cid\nbob cid dan\ncid ann dan\n',
-    /column 3 has nodes too/,
-    'ann–bob ann–cid bob–cid bob–dan cid–dan',
-    'bob–cid cid–dan dan–ann',
-    'ann–bob ann–cid bob–cid',
+    'ann bob cid\nbob cid dan\ndan ann bob\n',
+    /in the columns 1, 2, 3/,
+    'ann–bob ann–cid ann–dan bob–cid bob–dan',
+    'ann–bob ann–dan bob–cid',
   ],
   [
     'place,person,met,score\nRome,ann,bob,3\nOslo,bob,cid,4\n',
-    /If they are "person" and "met"/,
+    /If the nodes are "person", "met"/,
     'ann–bob bob–cid',
   ],
   [
     'score1,score2,team1,team2\n1,2,ann,bob\n0,3,bob,cid\n',
-    /If they are "team1" and "team2"/,
+    /If the nodes are "team1", "team2"/,
     'ann–bob bob–cid',
   ],
-  ['0,ann,bob\n1,bob,cid\n', /seems to number the lines/, 'ann–bob bob–cid', '0–ann 1–bob'],
-  ['0,5,7\n1,7,8\n2,8,5\n', /seems to number the lines/, '5–7 5–8 7–8', '0–5 1–7 2–8'],
+  ['0,ann,bob\n1,bob,cid\n', /in the columns 2, 3/, 'ann–bob bob–cid', '0–ann 1–bob'],
+  ['0,5,7\n1,7,8\n2,8,5\n', /in the columns 2, 3/, '5–7 5–8 7–8', '0–5 1–7 2–8'],
   [
     'ann knows bob\nbob knows cid\n',
-    /columns 1 and 3 seem/,
+    /in the columns 1, 3/,
     'ann–bob bob–cid',
     'ann–knows knows–bob',
   ],
-  ['1 pp 2\n2 pp 3\n', /columns 1 and 3 seem/, '1–2 2–3', '1–pp pp–2'],
+  ['1 pp 2\n2 pp 3\n', /in the columns 1, 3/, '1–2 2–3', '1–pp pp–2'],
   [
     '2020-01-01\tann\tbob\n2020-01-02\tbob\tcid\n',
-    /columns 2 and 3 seem/,
+    /in the columns 2, 3/,
     'ann–bob bob–cid',
     '2020-01-01–ann 2020-01-02–bob',
   ],
   [
     '7 1 2\n7 2 3\n8 3 1\n8 1 2\n9 3 4\n',
-    /columns 2 and 3 seem/,
+    /in the columns 2, 3/,
     '1–2 1–3 2–3 3–4',
     '1–7 1–8 2–7 3–8 3–9',
   ],
   [
     ROUTES,
-    /columns 3 and 4 seem/,
+    /in the columns 3, 4/,
     [...'abcdefghijk'].map((stop, at) => `${stop}–${'bcdefghijkl'[at]}`).join(' '),
     'LH–7',
   ],
@@ -77,7 +76,7 @@ const REFUSED: Case[] = [
   ],
   [
     '0 1 2\n1 0 3\n2 0 3\n3 1 2\n',
-    /seems to be an adjacency list/,
+    /a list of nodes and their neighbors/,
     '0–1 0–2 1–3 2–3',
     '0–1 0–2 1–3',
   ],
@@ -90,7 +89,7 @@ const REFUSED: Case[] = [
   ['0 1\n1 2 0.5\n', /line 2: this line has 3 cells/, '0–1 1–2 1–0.5', '0–1 1–2'],
   [
     '0 1 2\n1 2\n2 3\n3 4\n',
-    /line 1: this line differs from the others/,
+    /line 1: "0 1 2" differs from the next lines/,
     '1–2 2–3 3–4',
     '0–1 0–2 1–2 2–3 3–4',
   ],
@@ -122,12 +121,7 @@ const REFUSED: Case[] = [
 /** Files that are read with a warning: their graph, then the graph that each advice gives. */
 const WARNED: Case[] = [
   ['0,1\n1,2\n2,3\n', /line 1 was read as an edge of "0" and "1"/, '0–1 1–2 2–3', '1–2 2–3'],
-  [
-    'u,v\nann,bob\nbob,cid\n',
-    /which occur in no other line/,
-    'u–v ann–bob bob–cid',
-    'ann–bob bob–cid',
-  ],
+  ['u,v\nann,bob\nbob,cid\n', /an edge of "u" and "v"/, 'u–v ann–bob bob–cid', 'ann–bob bob–cid'],
   [
     '4 3\n1 2\n2 3\n1 4\n',
     /line 1 was read as the numbers of nodes and edges/,
@@ -137,32 +131,26 @@ const WARNED: Case[] = [
   ['34 3\n1 2\n2 3\n1 4\n', /line 1 was read as an edge/, '1–2 1–4 2–3 3–34', '1–2 1–4 2–3'],
   [
     '"from","to"\n"ann","bob"\n"bob",NA\n',
-    /1 line lacks a node and gave no edge, first line 3/,
+    /line 3 lacks a node and gave no edge/,
     'ann–bob',
     'ann–bob bob–NA',
   ],
-  ['from,to\nann,bob\nbob,NA\n', /"NA" was read as a node/, 'ann–bob bob–NA', 'ann–bob'],
+  ['from,to\nann,bob\nbob,NA\n', /the nodes include "NA"/, 'ann–bob bob–NA', 'ann–bob'],
   [
     'from,to\nann,bob\nfrom,to\nbob,cid\n',
-    /"from" and "to" were read as nodes/,
+    /the nodes include "from" and "to"/,
     'ann–bob bob–cid from–to',
     'ann–bob bob–cid',
   ],
-  ['1 2\n2 3\n3 4\n-1 -1\n4 -1\n', /"-1" was read as a node/, '1–2 2–3 3–4 4–-1', '1–2 2–3 3–4'],
+  ['1 2\n2 3\n3 4\n-1 -1\n4 -1\n', /the nodes include "-1"/, '1–2 2–3 3–4 4–-1', '1–2 2–3 3–4'],
   [
     'userId,movieId\n1,1\n1,3\n2,1\n',
     /equal numbers in "userId" and "movieId"/,
     '1–2 1–3',
     'a1–b1 a1–b3 b1–a2',
   ],
-  ['a b,c d\nc d,e f\n', /commas were taken to separate/, 'a b–c d c d–e f', 'a–b,c c–d,e'],
-  [
-    '1 2 3\n2 3 4\n3 4 1\n',
-    /column 3 may have nodes too/,
-    '1–2 2–3 3–4',
-    '1–2 1–3 2–3 2–4 3–4',
-    '1–4 2–3 3–4',
-  ],
+  ['a b,c d\nc d,e f\n', /was split into "a b" and "c d"/, 'a b–c d c d–e f', 'a–b,c c–d,e'],
+  ['1 2 3\n2 3 4\n3 4 1\n', /may be in the columns 1, 2, 3/, '1–2 2–3 3–4', '1–2 1–3 2–3 2–4 3–4'],
 ];
 
 test('each advice of a refusal reads the file', async () => {
@@ -221,7 +209,7 @@ test('names the cause where no flag can help', async () => {
   const refused = (content: string) => messageOf(read(content));
   assert.match(await refused('Id,Label\n1,ann\n2,bob\n'), /a table of nodes/);
   assert.match(await refused('a->b\nb->c\n'), /with arrows/);
-  assert.match(await refused('1, 2 0.5\n2, 3 0.5\n'), /both blanks and commas separate/);
+  assert.match(await refused('1, 2 0.5\n2, 3 0.5\n'), /both blanks and commas stand between/);
   assert.match(await refused(',e1,e2\nann,1,0\nbob,0,1\ncid,1,1\n'), /as many rows as columns/);
 });
 

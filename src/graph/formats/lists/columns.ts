@@ -1,258 +1,168 @@
 import { excerpt } from '../../../base/errors/index.ts';
-import type { Collector } from '../collector.ts';
 import { readingFlags } from '../reading.ts';
-import {
-  ATTRIBUTE,
-  FIRST_OF_TWO,
-  isFraction,
-  isHeader,
-  isInteger,
-  isNumber,
-  namedEnds,
-} from './names.ts';
-import type { Sample, SampleRow } from './sample.ts';
+import { ATTRIBUTE, isFraction, isHeader, isInteger, isNumber, namedEnds } from './names.ts';
+import type { SampleRow } from './sample.ts';
 import { hasRowNames, type Table } from './table.ts';
 
-/** The columns of an edge list. */
-export interface Columns {
+/** A table and the meaning of its columns. */
+export interface Layout extends Table {
   /** The names in the header or in the last comment before the table; null if there are none. */
   readonly names: readonly string[] | null;
   readonly hasHeader: boolean;
   /** Number of cells in a row. */
   readonly width: number;
-  /** The columns with nodes, from 0. The first is joined with each of the others. */
-  readonly ends: readonly number[];
   /** The first rows below the header. */
   readonly edges: readonly SampleRow[];
+  /** The columns with nodes, from 0. The first is joined with each of the others. */
+  readonly ends: readonly number[];
 }
 
-/**
- * Finds the columns with nodes: those that the user gives, those that their names tell, or else by their values.
- *
- * @throws GossipError `input` with the flags for each meaning, if the table may mean several graphs
- */
-export function findColumns(sample: Sample, table: Table, into: Collector): Columns {
-  const { columns, header } = into.reading;
-  const [first, ...others] = table.rows;
-  const isNamed = columns?.some(
-    (column) => first.cells.includes(`${column}`) && !isInteger(`${column}`),
-  );
-  const top =
-    header !== false && hasRowNames(table.rows) ? { ...first, cells: ['', ...first.cells] } : first;
-  const width = top.cells.length;
-  const commented = header === undefined && !isNamed ? namesAbove(sample, table, columns) : null;
-  const even = others.filter(({ cells }) => cells.length === width || columns !== undefined);
-  const hasHeader = header ?? (commented === null && (isNamed || isHeader([top, ...even])));
-  const names = hasHeader ? top.cells : commented;
-  const edges = hasHeader ? even : [top, ...even];
-  const found = { names, hasHeader, edges, width };
-  if (columns !== undefined) {
-    return { ...found, ends: columns.map((one) => columnOf(sample, found, one, 'columns')) };
-  }
-
-  const values = top.cells.map((_, column) => new Set(edges.map(({ cells }) => cells[column])));
-  const flags = (...ends: number[]) =>
-    readingFlags({ columns: ends.map((end) => end + 1), header: hasHeader || undefined });
-  const ask = (words: string) => sample.error(first.line, words);
-  const isOnce = (cell: string) => edges.filter(({ cells }) => cells.includes(cell)).length === 1;
-  const late = edges
-    .slice(1, 10)
-    .find((row) => namedEnds([row])?.every((end) => isOnce(row.cells[end])));
-  if (late !== undefined && names === null && header === undefined && table.hasQuotes) {
-    throw sample.error(
-      late.line,
-      `this seems to be the header. If so, use --skip-lines ${late.line - 1}. If it is an edge, use --no-header`,
-    );
-  }
-  const ends =
-    names === null
-      ? endsByValues(edges, values, flags, ask, into, table.separator === ' ')
-      : endsByNames(names, edges, values, flags, ask);
-  return { ...found, ends };
-}
-
-/**
- * Returns the index of a column that a flag gives by its name or number.
- *
- * @throws GossipError `input` if there is no such column
- */
-export function columnOf(
-  sample: Sample,
-  { names, edges }: Omit<Columns, 'ends'>,
-  column: string | number,
-  flag: string,
-): number {
-  const width = Math.max(names?.length ?? 0, ...edges.map(({ cells }) => cells.length));
-  const index = isInteger(`${column}`) ? Number(column) - 1 : (names?.indexOf(`${column}`) ?? -1);
-  if (index >= 0 && index < width) return index;
-  throw sample.error(
-    sample.firstLine,
-    `--${flag}: there is no column ${excerpt(`${column}`)}; use numbers from 1 to ${width}${names === null ? '' : `, or the names ${listed(names)}`}`,
-  );
-}
-
-/** Finds the names of columns in the last comment before the table, such as "# FromNodeId ToNodeId". */
-function namesAbove(
-  { comments, split }: Sample,
-  { separator, rows }: Table,
-  columns: readonly (string | number)[] = [],
-): readonly string[] | null {
-  const cells = [...split(comments.at(-1)?.text.replace(/^[#%]+ */, '') ?? '', separator)];
-  // A separator after the # belongs to it, unless the first column has no name.
-  if (cells.length > rows[0].cells.length && cells[0] === '') cells.shift();
-  if (cells.length !== rows[0].cells.length) return null;
-  const isNamed = columns.some((one) => !isInteger(`${one}`) && cells.includes(`${one}`));
-  return isNamed || namedEnds([{ cells }, ...rows]) !== null ? cells : null;
-}
-
-type Values = readonly ReadonlySet<string>[];
-type Flags = (...ends: number[]) => string;
-
-function endsByNames(
-  names: readonly string[],
-  edges: readonly SampleRow[],
-  values: Values,
-  flags: Flags,
-  ask: (words: string) => Error,
-): readonly number[] {
-  const all = [...names.keys()];
-  const named = namedEnds([{ cells: names }, ...edges]);
-  if (named !== null) {
-    // In "ego, alter1, alter2", the pair are not the ends. In "id, node1, node2" they are.
-    const [before, mark, after] = names[named[0]].split(
-      new RegExp(`(${FIRST_OF_TWO.source})`, 'i'),
-    );
-    const chosen = all.filter(
-      (column) => mark === '1' && names[column].replace(/\d+(?=\D*$)/, '') === before + after,
-    );
-    const isChoice = chosen.length > 2 || /friend|alter|nomin|choice|contact/i.test(before);
-    const nodes = values[named[0]].union(values[named[1]]);
-    const person = all.find(
-      (column) =>
-        column < chosen[0] &&
-        (ATTRIBUTE.test(names[column]) ? isChoice && /^id$/i.test(names[column]) : true) &&
-        (share(nodes, values[column]) >= 0.5 || (isChoice && column === 0)),
-    );
-    if (person === undefined) return named;
-    throw ask(
-      `the columns are called ${listed(names)}. If each line is a person and those named, use ${flags(person, ...chosen)}. If it is one edge, use ${flags(...named)}`,
-    );
-  }
-  if (names.length === 2 && names[0] !== '') return all;
-  const possible = all.filter(
-    (column) => !ATTRIBUTE.test(names[column]) && !values[column].values().some(isFraction),
-  );
-  // SocioPatterns calls its columns t, i and j.
-  if (possible.length === 3 && names[0] === 't' && possible[0] === 0) possible.shift();
-  if (possible.length === 2) return possible;
-  const [a, b] = likeliestPair(possible.length > 2 ? possible : all, values);
-  throw ask(
-    `the columns are called ${listed(names)}, which does not tell the ends of edges. If they are ${listed([names[a], names[b]], ' and ')}, use ${flags(a, b)}`,
-  );
-}
-
-function endsByValues(
-  edges: readonly SampleRow[],
-  values: Values,
-  flags: Flags,
-  ask: (words: string) => Error,
-  { warn }: Collector,
-  byBlanks: boolean,
-): readonly number[] {
-  const [a, b, c] = values;
-  if (c === undefined) return [0, 1];
-  if (byBlanks && b.values().every((cell) => ARROW.test(cell))) return [0, 2];
-  // Python writes weights with a decimal point.
-  if (c.values().every((cell) => /^(-?\d+[.,]\d+(e-?\d+)?|\{.*\}|)$/.test(cell))) return [0, 1];
-  const column = (index: number) => edges.map(({ cells }) => cells[index]);
-  const [firsts, seconds] = [column(0), column(1)];
-  const isText = !c.values().every((cell) => cell === '' || isNumber(cell));
-  const isApart = (one: ReadonlySet<string>, ...rest: Values) =>
-    rest.every((other) => share(one, other) <= 0.2);
-  // Weights would sometimes equal a node of their line by chance, but nodes hardly ever do.
-  const differs = (other: number, one = 2) =>
-    edges.filter(({ cells }) => cells[other] === cells[one]).length <= edges.length / 200;
-  const isLike = (other: number) =>
-    isText
-      ? a.isDisjointFrom(b) && !c.isDisjointFrom(values[other])
-      : share(c.union(values[other]), c.intersection(values[other])) >= 0.2 && differs(other);
-  const either = (why: string, ...ends: number[]) =>
-    `${why}. If so, use ${flags(...ends)}. If the first two columns are the ends of edges, use ${flags(0, 1)}`;
-
-  // A weighted path, 0–1–2, looks like numbered lines except for its second column.
-  const start = isText && firsts[0] === '1' ? 1 : 0;
-  const steps = seconds.filter((cell, index) => cell === String(start + index + 1)).length;
-  const isIndex =
-    (isText || !byBlanks) && firsts.every((cell, index) => cell === String(start + index));
-  if (isIndex && edges.length > 1 && steps <= edges.length / 2)
-    throw ask(either('the first column seems to number the lines', 1, 2));
-  if (a.size > 1 && isLike(1) && isApart(a, b, c)) {
-    if (areTimes(firsts)) return [1, 2];
-    if (isText || edges.length > 4)
-      throw ask(either('columns 2 and 3 seem to be the ends of edges', 1, 2));
-  }
-  if (isLike(0) && isApart(b, a, c) && (isText || !b.values().some(isNumber)))
-    throw ask(either('columns 1 and 3 seem to be the ends of edges', 0, 2));
-  const [x, y] = likeliestPair([...values.keys()], values);
-  if (
-    y > 2 &&
-    a.isDisjointFrom(b) &&
-    values[x].size > 10 &&
-    share(values[x], values[y]) >= 0.5 &&
-    differs(x, y)
-  )
-    throw ask(either(`columns ${x + 1} and ${y + 1} seem to be the ends of edges`, x, y));
-  const nodes = a.union(b);
-  if (
-    share(c, nodes) >= 0.5 &&
-    c.size > 1 &&
-    (isText ||
-      (2 * c.size >= nodes.size && !c.values().some(isFraction) && differs(0) && differs(1)))
-  ) {
-    const all = [...values.keys()].filter(
-      (index) => index < 3 || share(values[index], nodes) >= 0.5,
-    );
-    const words = `column 3 has nodes too. If each line is a node and those it names, use ${flags(...all)}. If the first column is a time, use ${flags(1, 2)}`;
-    if (isText)
-      throw ask(`${words}. If the first two columns are the ends of edges, use ${flags(0, 1)}`);
-    warn(
-      `columns 1 and 2 were read as the ends of edges, but ${words.replace('has', 'may have')}.`,
-    );
-  } else if (isText || isIndex) {
-    warn(
-      `it has no header, so columns 1 and 2 were read as the ends of edges. If others are, name them with --columns.`,
-    );
-  }
-  return [0, 1];
-}
+type Named = Omit<Layout, 'ends'>;
 
 /** Matches what stands between the ends in "a -> b" and "a -- b". */
 const ARROW = /^(<?[-=]+>?|→|↔|–|—|:)$/;
 
+/**
+ * Finds the columns with nodes: those that the user gives, those that their names tell, or else the first two.
+ *
+ * @throws GossipError `input` with the flags for each meaning, if the values in the columns speak against that
+ */
+export function findLayout(table: Table): Layout {
+  const { rows, reading, comments, separator } = table;
+  const { columns, header } = reading;
+  const hasNames = header !== false && hasRowNames(rows);
+  const top = hasNames ? { ...rows[0], cells: ['', ...rows[0].cells] } : rows[0];
+  const width = top.cells.length;
+  const others = rows.slice(1).filter(({ cells }) => cells.length === width || columns);
+  const isAsked = (cells: readonly string[]) =>
+    columns?.some((column) => !isInteger(`${column}`) && cells.includes(`${column}`));
+  // SNAP names the columns in a comment: "# FromNodeId ToNodeId".
+  const comment = table.split(comments.at(-1)?.text.replace(/^[#%]+ */, '') ?? '', separator);
+  const above = comment.slice(comment.length > width && comment[0] === '' ? 1 : 0);
+  const isAbove =
+    above.length === width && (isAsked(above) || namedEnds([{ cells: above }, ...rows]));
+  const hasHeader = header ?? (isAsked(top.cells) || (!isAbove && isHeader([top, ...others])));
+  const names = hasHeader ? top.cells : isAbove ? above : null;
+  const named = { ...table, names, hasHeader, width, edges: hasHeader ? others : [top, ...others] };
+  const ends = columns?.map((column) => columnOf(named, column, 'columns'));
+  return {
+    ...named,
+    ends: ends ?? (names === null ? endsByValues(named) : endsByNames(named, names)),
+  };
+}
+
+/** Returns the index of a column that a flag gives by its name or number. Throws GossipError `input` if there is none. */
+export function columnOf(
+  { names, rows, error }: Named,
+  column: string | number,
+  flag: string,
+): number {
+  const width = Math.max(...rows.map(({ cells }) => cells.length));
+  const index = isInteger(`${column}`) ? Number(column) - 1 : (names?.indexOf(`${column}`) ?? -1);
+  if (index >= 0 && index < width) return index;
+  throw error(
+    `--${flag}: there is no column ${excerpt(`${column}`)}; use numbers from 1 to ${width}${names === null ? '' : `, or the names ${quoted(names)}`}`,
+  );
+}
+
+function endsByNames(table: Named, names: readonly string[]): readonly number[] {
+  const { edges, error } = table;
+  const all = [...names.keys()];
+  const flags = (ends: number[]) => columnFlags(ends, table.hasHeader);
+  const ends = namedEnds([{ cells: names }, ...edges]);
+  if (ends !== null) {
+    // In "ego, alter1, alter2", the pair are not the ends. In "id, node1, node2" they are.
+    const stem = /^(.+)1$/.exec(names[ends[0]])?.[1] ?? '\n';
+    const chosen = all.filter((column) => names[column].replace(/\d+$/, '') === stem);
+    const alike = alikeColumns(
+      edges,
+      all.filter((column) => !ATTRIBUTE.test(names[column])),
+    );
+    const person = alike.includes(ends[0]) && alike[0] < ends[0] ? alike[0] : undefined;
+    const isChoice =
+      /friend|alter|nomin|choice/i.test(stem) || (person !== undefined && chosen.length > 0);
+    if (ends[0] === 0 || !isChoice) return ends;
+    throw error(
+      `the columns are called ${quoted(names)}. If each line is a person and those named, use ${flags([person ?? 0, ...chosen])}. If it is one edge, use ${flags(ends)}`,
+    );
+  }
+  if (names.length === 2 && names[0] !== '') return all;
+  const possible = all.filter(
+    (column) =>
+      !ATTRIBUTE.test(names[column]) && !edges.some(({ cells }) => isFraction(cells[column])),
+  );
+  if (possible.length === 2) return possible;
+  const alike = alikeColumns(edges, possible);
+  const likely = alike.length > 0 ? alike : possible.length > 2 ? possible.slice(0, 2) : [0, 1];
+  throw error(
+    `the columns are called ${quoted(names)}, which does not tell the ends of edges. If the nodes are ${quoted(likely.map((column) => names[column]))}, use ${flags(likely)}`,
+  );
+}
+
+function endsByValues({ edges, width, separator, error, warn }: Named): readonly number[] {
+  if (width === 2) return [0, 1];
+  const [a, b, c] = [0, 1, 2].map((column) => edges.map(({ cells }) => cells[column]));
+  if (separator === ' ' && b.every((cell) => ARROW.test(cell))) return [0, 2];
+  // Python writes weights with a decimal point.
+  if (c.every((cell) => /^(-?\d+[.,]\d+(e-?\d+)?|\{.*\}|)$/.test(cell))) return [0, 1];
+  const isText = !c.every((cell) => cell === '' || isNumber(cell));
+  // A weighted path, 0–1–2, looks like numbered lines except for its second column.
+  const start = isText && a[0] === '1' ? 1 : 0;
+  const isIndex = (isText || separator !== ' ') && a.every((cell, at) => cell === `${start + at}`);
+  const steps = b.filter((cell, at) => cell === `${start + at + 1}`).length;
+  const isNumbered = isIndex && edges.length > 1 && steps <= edges.length / 2;
+  const alike = isNumbered ? [1, 2] : alikeColumns(edges, [...Array(width).keys()]);
+  if (alike.join() === '1,2' && areTimes(a)) return alike;
+  if (alike.some((column) => column > 1)) {
+    const words = `the nodes may be in the columns ${alike.map((column) => column + 1).join(', ')}. If so, use ${columnFlags(alike)}`;
+    // Weights look like nodes if there are few lines, or if the first two columns have nodes too.
+    const mayBeWeights =
+      !isText && !isNumbered && isNumber(b[0]) && (edges.length < 5 || alike[0] === 0);
+    if (!mayBeWeights) throw error(`${words}. If they are in the first two, use --columns 1,2`);
+    warn(`it has no header, so columns 1 and 2 were read, but ${words}.`);
+  } else if (isText || isIndex) {
+    warn('it has no header, so columns 1 and 2 were read. --columns chooses others.');
+  }
+  return [0, 1];
+}
+
+/**
+ * Returns the columns that seem to have nodes, or none. Such columns have many values in common, but hardly ever within
+ * a line, as weights and categories would by chance. It looks at the first 20 columns.
+ */
+function alikeColumns(edges: readonly SampleRow[], columns: readonly number[]): number[] {
+  const some = columns.slice(0, 20).map((column) => {
+    const cells = edges.map((row) => row.cells[column]);
+    const values = new Set(cells.some(isFraction) ? [] : cells.filter((cell) => cell !== ''));
+    return { column, cells, values };
+  });
+  const common = ([x, y]: typeof some): number => {
+    const size = x.values.intersection(y.values).size;
+    const equal = x.cells.filter((cell, row) => cell !== '' && cell === y.cells[row]).length;
+    return 3 * size >= x.values.union(y.values).size && equal <= edges.length / 200 ? size : 0;
+  };
+  const pairs = some.flatMap((x, at) => some.slice(at + 1).map((y) => [x, y])).filter(common);
+  const [best = []] = pairs.sort((one, other) => common(other) - common(one));
+  const found = new Set(pairs.filter((pair) => pair.some((one) => best.includes(one))).flat());
+  return some.filter((one) => found.has(one)).map(({ column }) => column);
+}
+
 /** Checks for ascending Unix times, or for multiples of one step, such as the 20 seconds of SocioPatterns. */
 function areTimes(cells: readonly string[]): boolean {
   const times = cells.map(Number);
-  if (!cells.every(isInteger) || times.some((time, index) => time < times[index - 1])) return false;
+  if (!cells.every(isInteger) || times.some((time, at) => time < times[at - 1])) return false;
   const divisor = (a: number, b: number): number => (b > 0 ? divisor(b, a % b) : a);
   const step = times.reduce((found, time) => divisor(time - times[0], found), 0);
   return (times[0] >= 1e9 && times[0] < 2e9) || (step >= 10 && new Set(times).size > 2);
 }
 
-/** Returns the share of some values that are among others. */
-function share(some: ReadonlySet<string>, others: ReadonlySet<string>): number {
-  return some.intersection(others).size / some.size;
+/** Returns the flags that choose these columns, which count from 0. */
+export function columnFlags(ends: readonly number[], hasHeader = false): string {
+  return readingFlags({ columns: ends.map((end) => end + 1), header: hasHeader || undefined });
 }
 
-/** Returns the two of the first 20 columns that have most values in common. */
-function likeliestPair(columns: readonly number[], values: Values): number[] {
-  const first = columns.slice(0, 20);
-  const common = ([a, b]: number[]) => values[a].intersection(values[b]).size;
-  return first
-    .flatMap((a, index) => first.slice(index + 1).map((b) => [a, b]))
-    .reduce((best, pair) => (common(pair) > common(best) ? pair : best));
-}
-
-function listed(names: readonly string[], between = ', '): string {
-  const shown = names.slice(0, 12).map((name) => JSON.stringify(excerpt(name)));
-  return shown.join(between) + (names.length > 12 ? ' …' : '');
+/** Lists the first of some cells for a message. */
+export function quoted(cells: readonly string[], between = ', '): string {
+  const shown = cells.slice(0, 12).map((cell) => JSON.stringify(excerpt(cell)));
+  return shown.join(between) + (cells.length > 12 ? ' …' : '');
 }

@@ -1,6 +1,6 @@
-import { excerpt, inputError } from '../../../base/errors/index.ts';
-import type { Collector } from '../collector.ts';
+import { excerpt } from '../../../base/errors/index.ts';
 import { isQuoted, type Row, SURE_COMMENT, textAt } from './rows.ts';
+import type { Sample } from './sample.ts';
 
 /** What is known about the rows of a file. */
 interface RowForm {
@@ -13,28 +13,18 @@ interface RowForm {
   readonly areIntegers: boolean;
 }
 
-/** Removes comments from rows. */
-interface Comments {
-  /**
-   * Removes the comment of a row, which may leave no cell.
-   *
-   * @throws GossipError `input` if the text may be a comment or a label
-   */
-  strip(row: Row): void;
-  /** Warns if comments were removed. */
-  finish(): void;
-}
-
 const MARK = /(?<=^|\s)[#%]/;
 
 /**
- * Creates a Comments. A line that begins with # or %, and text after such a mark behind an edge, are comments. But if
- * labels are texts, "#ann,bob" looks like an edge. It is one if both ends begin with a mark, and is refused otherwise.
+ * A line that begins with # or %, and text after such a mark behind an edge, are comments. But if labels are texts,
+ * "#ann,bob" looks like an edge. It is one if both ends have a mark, and is refused otherwise.
+ *
+ * @returns `strip` removes the comment of a row, which may leave no cell. `finish` warns if there were any
  */
 export function createComments(
-  { file, reading, warn }: Pick<Collector, 'file' | 'reading' | 'warn'>,
+  { reading, warn, error }: Sample,
   { separator, width, ends, areIntegers }: RowForm,
-): Comments {
+): { strip(row: Row): void; finish(): void } {
   const byBlanks = separator === ' ';
   const lastEnd = Math.max(0, ...ends);
   let count = 0;
@@ -67,9 +57,9 @@ export function createComments(
           excerpt(row.text.slice(start + at, row.cells[3 * row.count - 2])),
         );
         if (answer === undefined) {
-          throw inputError(
+          throw error(
             `${text} may be a comment or a label. If it is a label, use --no-comments. If it is a comment, use --comments`,
-            { place: { file, line: row.line } },
+            row.line,
           );
         }
         if (count++ === 0) first = `line ${row.line}: ${text}`;

@@ -1,141 +1,105 @@
 /** Lines of an edge list that may not be edges. */
-import { excerpt } from '../../../base/errors/index.ts';
 import type { Graph } from '../../graph.ts';
-import type { Collector } from '../collector.ts';
 import { readingFlags } from '../reading.ts';
-import type { Columns } from './columns.ts';
+import { type Layout, quoted } from './columns.ts';
 import { isInteger, isNumber, MISSING, namedEnds } from './names.ts';
-import type { Sample } from './sample.ts';
-import type { Table } from './table.ts';
+import { separatorName } from './table.ts';
 
-/** A first line that may give the numbers of nodes and edges: "34 78", or "34 34 78" as in Matrix Market. */
-interface Counts {
-  readonly line: number;
-  /**
-   * Decides by the other lines whether this one is an edge, and warns if it could be either.
-   *
-   * @param largest their largest node
-   * @throws GossipError `input` if it is neither
-   */
-  isEdge(edges: number, largest: number): boolean;
-}
-
-/** Finds such a line, and warns about other lines above the edges. */
-export function findCounts(
-  sample: Sample,
-  { above, rows }: Table,
-  { names }: Columns,
-  { reading, warn }: Collector,
-): Counts | null {
-  if (names !== null) return null;
-  const [{ line }] = [...above, ...rows];
-  const skip = `--skip-lines ${rows[0].line - 1}`;
-  const cells = (above.length > 0 ? above : [rows[0]])
-    .flatMap((row) => row.cells)
-    .filter((cell) => cell !== '');
-  if (!cells.every(isInteger)) {
-    if (above.length === 0) return null;
-    const title = JSON.stringify(excerpt(cells.join(' ')));
-    const hasWords = cells.some((cell) => /\p{L}{2}/u.test(cell));
-    if (hasWords && rows.every((row) => row.cells.slice(0, 2).every(isNumber))) return null;
-    if (!hasWords || cells.some((cell) => /[,;\t|]/.test(cell))) {
-      throw sample.error(
-        line,
-        `${title} differs from the next lines: use the same separator and columns everywhere. If it is a title, use ${skip}`,
-      );
-    }
-    warn(`skipped line ${line}, ${title}, as a title.`);
-    return null;
-  }
-  const [nodes, second, announced = second] = cells.map(Number);
-  // Some files list each edge at both of its ends, or count it there.
-  const fits = (edges: number) => [edges, edges / 2, edges * 2].includes(announced);
-  if (above.length > 0) {
-    const isEdge = (edges: number, largest: number) => {
-      if (fits(edges) || (cells.length === 1 && (nodes === edges || largest <= nodes)))
-        return false;
-      throw sample.error(
-        line,
-        `this line differs from the others, and does not give their number, ${edges}. If it is not part of the graph, use ${skip}${reading.inputFormat ? '' : '. If each line is a node and its neighbors, use --input-format adjlist'}`,
-      );
-    };
-    return { line, isEdge };
-  }
-  const labels = new Set(rows.slice(1).flatMap((row) => row.cells.slice(0, 2)));
-  const isPossible =
-    [reading.header, reading.skipLines, reading.columns].every(
-      (control) => control === undefined,
-    ) &&
-    (cells.length === 2 || (cells.length === 3 && nodes === second)) &&
-    rows.length > 3 &&
-    2 * announced >= rows.length - 1 &&
-    [...cells, ...labels].every((label) => /^(0|[1-9]\d{0,9})$/.test(label)) &&
-    labels.values().every((label) => Number(label) <= nodes);
-  const isEdge = (edges: number, largest: number) => {
-    if (!fits(edges) || largest > nodes) return true;
-    const areCounts =
-      nodes - largest <= 1 && (labels.size === nodes || edges > 100) && announced <= edges;
-    warn(
-      areCounts
-        ? `line ${line} was read as the numbers of nodes and edges. If it is an edge, use --no-header.`
-        : `line ${line} was read as an edge. If it has the numbers of nodes and edges, use --skip-lines ${line}.`,
+/**
+ * Checks the rows above a table without a header. They must be a title, or give the numbers of nodes and edges.
+ *
+ * @param count number of edges that were read
+ * @throws GossipError `input` if they may be part of the graph
+ */
+export function checkAbove(layout: Layout, count: number): void {
+  const { above, rows, names, firstLine, reading, warn, error } = layout;
+  if (above.length === 0 || names !== null) return;
+  const cells = above.flatMap((row) => row.cells).filter((cell) => cell !== '');
+  const text = cells.join(' ');
+  if (cells.every(isInteger) && (cells.length === 1 || announces(cells, count))) return;
+  const isTitle = /\p{L}{2}/u.test(text);
+  if (isTitle && rows.every(({ cells }) => isNumber(cells[0]) && isNumber(cells[1]))) return;
+  if (isTitle && !/[,;\t|]/.test(text)) warn(`skipped ${quoted([text])} as a title.`);
+  else
+    throw error(
+      `${quoted([text])} differs from the next lines. If it is not part of the graph, use --skip-lines ${firstLine - 1}${isTitle || reading.inputFormat ? '' : '. If each line is a node and its neighbors, use --input-format adjlist'}`,
+      above[0].line,
     );
-    return !areCounts;
-  };
-  return isPossible ? { line, isEdge } : null;
 }
 
-/** Warns about cells that were read as nodes, but do not look like the others. */
+/** Checks whether "34 78" or "34 34 78" gives the number of edges. Some files list or count each at both of its ends. */
+function announces(cells: readonly string[], count: number): boolean {
+  return [count, count / 2, count * 2].includes(Number(cells.at(-1)));
+}
+
+/** Checks whether the first row looks like an edge, but could be the numbers of nodes and edges of the others. */
+export function mayBeCounts({ rows, above, reading }: Layout): boolean {
+  const [first, ...others] = rows.map(({ cells }) => cells);
+  const isNode = (cell: string) => /^(0|[1-9]\d{0,9})$/.test(cell) && +cell <= +first[0];
+  return (
+    (reading.header ?? reading.skipLines ?? reading.columns ?? above[0]) === undefined &&
+    (first.length === 2 || (first.length === 3 && first[0] === first[1])) &&
+    others.length > 2 &&
+    2 * Number(first.at(-1)) >= others.length &&
+    others.every((cells) => isNode(cells[0]) && isNode(cells[1]))
+  );
+}
+
+/** Decides whether such a row has counts, from the number of the other edges and their largest node. Warns if it may. */
+export function areCounts(
+  { rows, firstLine, warn }: Layout,
+  count: number,
+  largest: number,
+): boolean {
+  const [first, ...others] = rows.map(({ cells }) => cells);
+  const nodes = Number(first[0]);
+  if (!announces(first, count) || largest > nodes) return false;
+  const hasAll =
+    count > 100 || new Set(others.flatMap((cells) => cells.slice(0, 2))).size === nodes;
+  const isSure = hasAll && nodes - largest <= 1 && Number(first.at(-1)) <= count;
+  warn(
+    isSure
+      ? `line ${firstLine} was read as the numbers of nodes and edges. If it is an edge, use --no-header.`
+      : `line ${firstLine} was read as an edge. If it has the numbers of nodes and edges, use --skip-lines ${firstLine}.`,
+  );
+  return isSure;
+}
+
+/** Warns about guesses that nothing in the file confirms, and about nodes that do not look like the others. */
 export function reviewEdges(
-  table: Table,
-  columns: Columns,
-  graph: Graph,
-  { reading, warn }: Collector,
+  layout: Layout,
+  { labels, offsets, neighbors, nodeCount }: Graph,
 ): void {
-  const { names, hasHeader, ends, edges } = columns;
-  const { labels, offsets, neighbors, nodeCount } = graph;
-  const [{ cells, line }] = table.rows;
+  const { names, hasHeader, ends, rows, separator, rival, firstLine, file, reading, warn } = layout;
+  const [{ cells }] = rows;
   const first = ends.map((end) => (names ?? cells)[end] ?? '');
-  const all = (texts: readonly string[]) =>
-    texts.map((text) => JSON.stringify(excerpt(text))).join(' and ');
-  if (names === null && table.doubt !== undefined) warn(table.doubt);
-  if (names === null && reading.header === undefined) {
-    // Text labels are numbered in the order of the file, so the first nodes are those of the first line.
-    const size = ends.length;
-    const isAlone =
-      labels !== null &&
-      nodeCount > size &&
-      neighbors.subarray(0, offsets[size]).every((node) => node < size);
-    // pandas calls columns without names 0, 1, 2 …
-    const isNumbering =
-      table.separator !== ' ' && line === 1 && cells.every((cell, index) => cell === String(index));
-    if (isAlone || isNumbering)
-      warn(
-        `line ${line} was read as an edge of ${all(first)}${isAlone ? ', which occur in no other line' : ''}. If it is a header, use --header.`,
-      );
-  }
-  const isGuess = reading.columns === undefined && reading.inputFormat === undefined;
-  if (
-    hasHeader &&
-    labels === null &&
-    isGuess &&
-    first.every(({ length }) => length > 1) &&
-    namedEnds([{ cells: names! }, ...edges]) === null
-  )
+  const both = quoted(first, ' and ');
+  const isUsual = (separator === '\t' ? /\.[ct]sv(\.gz)?$/i : /\.csv(\.gz)?$/i).test(file);
+  if (names === null && rival !== undefined && !isUsual && /[\s,;]/.test(cells.join(''))) {
+    const name = separatorName(rival);
     warn(
-      `equal numbers in ${all(first)} were read as the same node. If they are two kinds of nodes, use --input-format bipartite.`,
+      `line ${firstLine} was split into ${both}. If ${name}s separate cells, use --separator ${name}.`,
     );
-  if (labels === null || reading.missing !== undefined) return;
-  const words = labels
-    .values()
-    .filter((label) => !isInteger(label))
-    .take(3)
-    .toArray();
-  const isOdd = (label: string) =>
-    (label.length < 5 && MISSING.includes(label)) || (hasHeader && first.includes(label));
-  const odd = words.length < 3 && nodeCount >= words.length + 3 ? words : labels.filter(isOdd);
-  if (odd.length > 0)
+  }
+  // Text labels are numbered in the order of the file, so the first nodes are those of the first line.
+  const isAlone =
+    labels !== null &&
+    nodeCount > ends.length &&
+    neighbors.subarray(0, offsets[ends.length]).every((node) => node < ends.length);
+  // pandas calls columns without names 0, 1, 2 …
+  const isNumbering =
+    separator !== ' ' && firstLine === 1 && cells.every((cell, at) => cell === `${at}`);
+  if (names === null && reading.header === undefined && (isAlone || isNumbering))
+    warn(`line ${firstLine} was read as an edge of ${both}. If it is a header, use --header.`);
+  const isGuess = (reading.columns ?? reading.inputFormat ?? namedEnds(rows)) === null;
+  if (hasHeader && labels === null && isGuess && first.every(({ length }) => length > 1))
+    warn(`equal numbers in ${both} are one node. If they are two, use --input-format bipartite.`);
+
+  const words = labels?.filter((label) => !isInteger(label)) ?? [];
+  const isOdd = (word: string) => MISSING.includes(word) || (hasHeader && first.includes(word));
+  const odd = words.length < 3 && nodeCount >= words.length + 3 ? words : words.filter(isOdd);
+  if (odd.length > 0 && reading.missing === undefined)
     warn(
-      `${all(odd)} ${odd.length > 1 ? 'were read as nodes. If they are' : 'was read as a node. If it is'} none, use ${readingFlags({ missing: odd })}.`,
+      `the nodes include ${quoted(odd, ' and ')}. If that is wrong, use ${readingFlags({ missing: odd })}.`,
     );
 }

@@ -1,22 +1,11 @@
 import { excerpt } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
 import type { About, Collector } from '../collector.ts';
-import { readingFlags } from '../reading.ts';
-import { type Columns, columnOf, findColumns } from './columns.ts';
+import { columnFlags, columnOf, findLayout, type Layout, quoted } from './columns.ts';
 import { createComments } from './comments.ts';
-import { findCounts, reviewEdges } from './doubts.ts';
+import { areCounts, checkAbove, mayBeCounts, reviewEdges } from './doubts.ts';
 import { isInteger, isNumber, MISSING } from './names.ts';
-import {
-  EDGE_DATA,
-  filledCount,
-  isEmpty,
-  isQuoted,
-  labelAt,
-  numberAt,
-  type Row,
-  textAt,
-} from './rows.ts';
-import type { Sample } from './sample.ts';
+import { filledCount, isEmpty, isQuoted, labelAt, numberAt, type Row, textAt } from './rows.ts';
 import { separatorName, type Table } from './table.ts';
 
 /** Matches a name in networkx's data, and its value if that is a number. */
@@ -29,162 +18,148 @@ const DATA_ENTRY = /['"]([^'"]*)['"]\s*:\s*(?:np\.\w+\()?(-?[\d.]+(?:e[-+]?\d+)?
  * @param isBipartite whether the two ends are different kinds of nodes. Their labels then begin with "a" and "b"
  */
 export async function readEdgeList(
-  sample: Sample,
   table: Table,
   into: Collector,
   isBipartite: boolean,
 ): Promise<About> {
-  const { reading, warn } = into;
-  const { separator, hasQuotes } = table;
-  const columns = findColumns(sample, table, into);
-  const { names, hasHeader, ends, edges, width } = columns;
-  const isFree = reading.columns !== undefined;
-  const flags = readingFlags({ columns: ends.map((end) => end + 1) });
+  const layout = findLayout(table);
+  const { names, hasHeader, ends, edges, width, separator, reading, warn, error } = layout;
+  const isRagged = reading.columns !== undefined;
   const missing = new Set(
-    reading.missing?.filter((text) => text !== 'none') ?? missingTexts(table, columns),
+    reading.missing?.filter((text) => text !== 'none') ?? missingTexts(layout),
   );
-  const areIntegers = edges.every(({ cells }) =>
-    ends.every((end) => /^\d+(\s+[#%].*)?$/.test(cells[end]) || missing.has(cells[end])),
-  );
-  const comments = createComments(into, { separator, width, ends, areIntegers });
-  const { addNumbers, weight } = findNumbers(sample, columns, into);
-  const { isDirected, isArc } = findDirection(sample, columns);
-  const counts = findCounts(sample, table, columns, into);
-  const lacking = { count: 0, line: 0 };
-  let count = 0;
-  let largest = 0;
+  const isNumeric = (cell: string) => /^\d+(\s+[#%].*)?$/.test(cell) || missing.has(cell);
+  const areIntegers = edges.every(({ cells }) => ends.every((end) => isNumeric(cells[end])));
+  const comments = createComments(layout, { ...layout, areIntegers });
+  const { addNumbers, weight } = findNumbers(layout, into);
+  const { isDirected, type } = findDirection(layout);
+  let [count, largest, lacking, firstLacking] = [0, 0, 0, 0];
 
   function nodeAt(row: Row, column: number): Label | null {
     if (isEmpty(row, column)) {
-      if (isFree) return null;
+      if (isRagged) return null;
       const what = names?.[column] ? `the ${excerpt(names[column])}` : `column ${column + 1}`;
-      throw sample.error(
+      throw error(
+        `${what} is empty. To read such lines as nodes without an edge, use ${columnFlags(ends)}`,
         row.line,
-        `${what} is empty. To read such lines as nodes without an edge, use ${flags}`,
       );
     }
     const label = labelAt(row, column);
-    const mayBeMissing = typeof label === 'string' || reading.missing !== undefined;
-    if (mayBeMissing && missing.size > 0 && !isQuoted(row, column) && missing.has(`${label}`))
-      return null;
+    const mayBeMissing = typeof label === 'string' ? missing.size > 0 : reading.missing;
+    if (mayBeMissing && !isQuoted(row, column) && missing.has(`${label}`)) return null;
     if (typeof label === 'number' && label > largest) largest = label;
     return isBipartite ? `${column === ends[0] ? 'a' : 'b'}${label}` : label;
   }
 
   function addRow(row: Row): void {
-    if (row.count !== width && !isFree && (row.count < width || filledCount(row) > width)) {
-      const asList =
-        hasHeader || reading.inputFormat
-          ? ''
-          : 'If each line is a node and its neighbors, use --input-format adjlist. ';
-      throw sample.error(
-        row.line,
-        `this line has ${row.count === 1 ? 'only one cell' : `${row.count} cells`}, but the first has ${width} (separator: ${separatorName(separator)}). ${asList}If the ends of edges are in the same columns in all lines, use ${flags}`,
-      );
-    }
+    if (row.count !== width && !isRagged && (row.count < width || filledCount(row) > width))
+      throw unevenError(layout, row);
     const source = nodeAt(row, ends[0]);
+    const isArc = isDirected && (type < 0 || !/^undirected$/i.test(textAt(row, type)));
     for (let index = 1; index < ends.length; index++) {
       const target = nodeAt(row, ends[index]);
       if (source !== null && target !== null) {
-        into.edge(source, target, isArc(row));
+        into.edge(source, target, isArc);
         addNumbers(row);
         count++;
         continue;
       }
-      if ((source ?? target) !== null) into.node((source ?? target)!);
+      if (source !== null || target !== null) into.node(source ?? target!);
       // A person may name fewer others than there are columns.
-      if (index === 1 && (source === null || ends.length === 2) && lacking.count++ === 0)
-        lacking.line = row.line;
+      if (index === 1 && (source === null || ends.length === 2) && lacking++ === 0)
+        firstLacking = row.line;
     }
   }
 
   // "#ann,bob" before the first edge may be an edge too.
-  const marked = sample.comments.find(
-    ({ text }) =>
-      /^[#%][^\s#%]/.test(text) && sample.split(text.slice(1), separator).length === width,
-  );
-  const firstLine = ((names === null && !areIntegers && marked) || table.rows[0]).line;
-  const refusesTabs = separator === ' ' && !areIntegers && sample.separator === undefined;
+  const isMarked = ({ text }: { text: string }) =>
+    /^[#%][^\s#%]/.test(text) && table.split(text.slice(1), separator).length === width;
+  const marked = names === null && !areIntegers ? table.comments.find(isMarked) : undefined;
+  const firstLine = marked?.line ?? table.firstLine;
+  const refusesTabs = separator === ' ' && !areIntegers && table.givenSeparator === undefined;
+  // Only the end of the file shows whether its first line has counts.
+  const isHeld = mayBeCounts(layout);
   let held: Row | undefined;
-  await sample.forEachRow({ separator, hasQuotes, firstLine }, (row) => {
-    if (hasHeader && row.line === firstLine) return;
+  await table.forEachRow({ ...table, firstLine }, (row) => {
+    if (row.line === firstLine && isHeld) held = { ...row, cells: row.cells.slice() };
+    if (row.line === firstLine && (hasHeader || isHeld)) return;
     comments.strip(row);
-    if (filledCount(row) === 0) return;
-    if (refusesTabs && hasTab(row)) {
-      throw sample.error(
+    if (refusesTabs && hasTab(row))
+      throw error(
+        'this line has a tab, but the first has blanks. If both separate cells, use --separator blank',
         row.line,
-        'this line has a tab, but the first lines have blanks between their cells. If both separate cells, use --separator blank',
       );
-    }
-    if (row.line === counts?.line) held = { ...row, cells: row.cells.slice() };
-    else addRow(row);
+    if (filledCount(row) > 0) addRow(row);
   });
-  if (counts?.isEdge(count, largest) && held !== undefined) addRow(held);
-  if (lacking.count > 0) {
-    const asNode =
-      isFree || reading.missing ? '' : ' If NA and the like are nodes, use --missing none.';
-    warn(
-      `${lacking.count === 1 ? '1 line lacks' : `${lacking.count} lines lack`} a node and gave no edge, first line ${lacking.line}.${asNode}`,
-    );
-  }
+  checkAbove(layout, count);
+  if (held !== undefined && !areCounts(layout, count, largest)) addRow(held);
   comments.finish();
+  const asNode =
+    isRagged || reading.missing ? '' : ' If NA and the like are nodes, use --missing none.';
+  if (lacking > 0)
+    warn(
+      `line ${firstLacking} lacks a node and gave no edge${lacking > 1 ? `, as did ${lacking - 1} more` : ''}.${asNode}`,
+    );
 
-  const shown = ends.map((end) => (names?.[end] ? JSON.stringify(excerpt(names[end])) : end + 1));
+  const shown = ends.map((end) => (names?.[end] ? quoted([names[end]]) : end + 1));
+  const from = table.above.length > 0 ? `, from line ${table.firstLine}` : '';
   return {
-    format: `${isBipartite ? 'bipartite ' : ''}edge list, columns ${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}${table.above.length > 0 ? `, from line ${table.rows[0].line}` : ''}`,
+    format: `${isBipartite ? 'bipartite ' : ''}edge list, columns ${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}${from}`,
     weight,
     mayBeArcs: isDirected === undefined && !isBipartite,
-    review: (graph) => reviewEdges(table, columns, graph, into),
+    review: (graph) => reviewEdges(layout, graph),
   };
 }
 
-/** Checks for a tab after one of the first two cells. */
+/** Checks for a tab between the first three cells. */
 function hasTab({ text, cells, count }: Row): boolean {
-  return (count > 1 && text[cells[1]] === '\t') || (count > 2 && text[cells[4]] === '\t');
+  return count > 1 && text.slice(cells[1], cells[count > 2 ? 6 : 3]).includes('\t');
+}
+
+function unevenError(
+  { hasHeader, ends, width, separator, reading, error }: Layout,
+  row: Row,
+): Error {
+  const asList = 'If each line is a node and its neighbors, use --input-format adjlist. ';
+  return error(
+    `this line has ${row.count === 1 ? 'only one cell' : `${row.count} cells`}, but the first has ${width}, separated by ${separatorName(separator)}s. ${hasHeader || reading.inputFormat ? '' : asList}If the ends of edges are in the same columns in all lines, use ${columnFlags(ends)}`,
+    row.line,
+  );
 }
 
 /** Returns the texts that mean no node if they are not in quotes: none, unless the nodes are numbers or in quotes. */
-function missingTexts({ rows: [first] }: Table, { ends, edges }: Columns): readonly string[] {
+function missingTexts({ rows, ends, edges }: Layout): readonly string[] {
   const bare = edges.flatMap(({ cells, quoted }) =>
-    ends.filter((end) => !quoted[end]).map((end) => cells[end] ?? ''),
+    ends.map((end) => (quoted[end] ? '' : cells[end])),
   );
-  const nodes = [...new Set(bare)].filter((cell) => cell !== '' && !MISSING.includes(cell));
-  // Other programs quote only the cells that need it.
-  const isQuoting = [first, ...edges].some(({ cells, quoted }) =>
-    ends.some((end) => quoted[end] && /^\w+$/.test(cells[end])),
+  const nodes = [...new Set(bare)].filter((cell) => cell && !MISSING.includes(cell));
+  // R quotes all texts; other programs quote only those that need it.
+  const isOfR = rows.some((row) =>
+    ends.some((end) => row.quoted[end] && /^\w+$/.test(row.cells[end])),
   );
-  return nodes.every(isInteger) && (isQuoting || nodes.length > 3) ? MISSING : [];
+  return nodes.every(isInteger) && (isOfR || nodes.length > 3) ? MISSING : [];
 }
 
 /** Returns a function that adds the numbers of a row to its edge, and the name of the weights if it is an unusual one. */
-function findNumbers(sample: Sample, columns: Columns, into: Collector) {
-  const { names, ends, edges, width } = columns;
-  const asked = into.reading.weight;
+function findNumbers(layout: Layout, into: Collector) {
+  const { names, ends, edges, width, konect, hasQuotes, reading } = layout;
   const nameOf = (column: number) => names?.[column] || `column${column + 1}`;
-  const numbered = [...Array(width).keys()].filter(
-    (column) => !ends.includes(column) && edges.some(({ cells }) => isNumber(cells[column] ?? '')),
-  );
-  const attributes = numbered.map(nameOf);
-  const hasData = !ends.includes(width - 1) && edges[0]?.cells.at(-1)?.search(EDGE_DATA) === 0;
-  // Where pairs are repeated, the third column is rather the time of a contact.
+  const hasNumber = (column: number) => edges.some(({ cells }) => isNumber(cells[column] ?? ''));
+  const columns = [...Array(width).keys()].filter((one) => !ends.includes(one) && hasNumber(one));
+  const attributes = columns.map(nameOf);
+  // A third column is rather a time if pairs are repeated, and a kind of relation if it can be negative.
   const pairs = new Set(edges.map(({ cells }) => `${cells[0]}\n${cells[1]}`));
-  const isTime = pairs.size < edges.length || edges.every(({ cells }) => /^1\d{9}$/.test(cells[2]));
-  const isThird =
-    names === null &&
-    numbered[0] === 2 &&
-    (sample.konect !== undefined || (!isTime && edges.every(({ cells }) => cells[2]?.[0] !== '-')));
-  const weight = isInteger(`${asked}`)
-    ? columnOf(sample, columns, asked!, 'weight')
-    : asked === undefined && isThird
-      ? 2
-      : null;
+  const isOther =
+    pairs.size < edges.length || edges.some(({ cells }) => /^(-|1\d{9}$)/.test(cells[2]));
+  const isThird = names === null && columns[0] === 2 && (konect !== undefined || !isOther);
+  const weight = reading.weight ?? (isThird ? 3 : '');
   return {
-    weight: weight === null ? undefined : nameOf(weight),
+    weight: isInteger(`${weight}`) ? nameOf(columnOf(layout, weight, 'weight')) : undefined,
     addNumbers(row: Row): void {
-      for (let index = 0; index < numbered.length; index++)
-        into.edgeAttribute(attributes[index], numberAt(row, numbered[index]));
-      if (!hasData) return;
-      const data = textAt(row, width - 1);
+      for (let at = 0; at < columns.length; at++)
+        into.edgeAttribute(attributes[at], numberAt(row, columns[at]));
+      if (hasQuotes) return;
+      const data = textAt(row, row.count - 1);
       for (let entry = DATA_ENTRY.exec(data); entry !== null; entry = DATA_ENTRY.exec(data))
         if (entry[2] !== undefined) into.edgeAttribute(entry[1], Number(entry[2]));
     },
@@ -192,23 +167,15 @@ function findNumbers(sample: Sample, columns: Columns, into: Collector) {
 }
 
 /** Finds what KONECT, SNAP's comment, Gephi's column Type or arrows say about direction; undefined if nothing. */
-function findDirection({ comments, konect }: Sample, { names, ends, edges }: Columns) {
+function findDirection({ names, ends, edges, comments, konect }: Layout) {
   const type = names?.findIndex((name) => /^type$/i.test(name)) ?? -1;
-  const column = type >= 0 ? type : ends[1] === 2 && names === null ? 1 : -1;
+  const column = names === null && ends[1] === 2 ? 1 : type;
   const texts = [
     ...comments.map(({ text }) => text.replace(/^[#%]\s*/, '')),
-    ...edges.map(({ cells }) => cells[column] ?? ''),
+    ...edges.map(({ cells }) => cells[column]),
   ];
-  const says = (pattern: RegExp) => texts.some((text) => pattern.test(text));
-  const isDirected =
-    konect === 'asym' || says(/^(directed( (graph|network)\b|$)|-+>$|→$)/i)
-      ? true
-      : konect !== undefined || says(/^(undirected\b|--$)/i)
-        ? false
-        : undefined;
-  return {
-    isDirected,
-    isArc: (row: Row) =>
-      isDirected === true && (type < 0 || !/^undirected$/i.test(textAt(row, type))),
-  };
+  const says = (pattern: RegExp) => texts.some((text = '') => pattern.test(text));
+  const isDirected = konect === 'asym' || says(/^(directed( (graph|network)\b|$)|-+>$|→$)/i);
+  const isKnown = isDirected || konect !== undefined || says(/^(undirected\b|--$)/i);
+  return { type, isDirected: isKnown ? isDirected : undefined };
 }

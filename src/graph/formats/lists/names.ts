@@ -16,7 +16,7 @@ export const MISSING = ['NA', 'NaN', 'nan', 'NULL', 'null', 'None', 'N/A', '#N/A
 
 /** Names of columns that are never the ends of an edge. */
 export const ATTRIBUTE =
-  /^(|id|key|index|unnamed: 0|weight|w|value|count|type|kind|relation|label|time\w*|created\w*|date|year|rating|sign|distance|length|cost|capacity|color)$/i;
+  /^(|id|key|index|unnamed: 0|weight|w|t|value|count|type|kind|relation|label|time\w*|created\w*|date|year|rating|sign|distance|length|cost|capacity|color)$/i;
 
 /** Names of the two ends of an edge. The first pair that occurs is used. */
 const KNOWN_ENDS: readonly (readonly [RegExp, RegExp])[] = [
@@ -29,7 +29,7 @@ const KNOWN_ENDS: readonly (readonly [RegExp, RegExp])[] = [
 ];
 
 /** Matches the mark of the first of two names that are otherwise equal, such as "protein1" and "Gene A". */
-export const FIRST_OF_TWO = /(?<=[a-z][ _-]?)1(?=\D*$)|(?<=[a-z][ _-]|node|id)a$/i;
+const FIRST_OF_TWO = /(?<=[a-z][ _-]?)1(?=\D*$)|(?<=[a-z][ _-]|node|id)a$/i;
 const SECOND: Readonly<Record<string, string>> = { 1: '2', a: 'b', A: 'B' };
 
 /** Finds the two columns that the first row names as the ends of edges, in the file's order; null if it names none. */

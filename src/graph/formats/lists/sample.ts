@@ -12,8 +12,7 @@ export interface SampleRow {
 }
 
 /** A text with rows, and its beginning, from which its layout is found. */
-export interface Sample {
-  readonly file: string;
+export interface Sample extends Pick<Collector, 'file' | 'reading' | 'warn'> {
   /** The comments before the first other line. */
   readonly comments: readonly { readonly text: string; readonly line: number }[];
   /** The kind of network, if the first comment names it as KONECT does. */
@@ -25,15 +24,15 @@ export interface Sample {
   /** Whether the sample has all lines of the file. */
   readonly isWhole: boolean;
   /** The separator that the user gives, or the line "sep=;" of Excel. */
-  readonly separator: string | undefined;
+  readonly givenSeparator: string | undefined;
   /** Splits the first lines, without empty rows and comments. A row with a misplaced quote has no cells, and is the last. */
-  rows(separator: string, hasQuotes?: boolean): SampleRow[];
+  rowsBy(separator: string, hasQuotes?: boolean): SampleRow[];
   /** Splits any text as one row. */
   split(text: string, separator: string): readonly string[];
   /** Splits the whole file. It can be called once. */
   forEachRow(dialect: Dialect, onRow: (row: Row) => void): Promise<void>;
-  /** Creates the error for a line. */
-  error(line: number, words: string): GossipError;
+  /** Creates the error for a line, by default `firstLine`. */
+  error(words: string, line?: number): GossipError;
 }
 
 const MOST_CHARACTERS = 1 << 18;
@@ -46,10 +45,9 @@ const MOST_LINES = 1000;
  */
 export async function openSample(
   chunks: AsyncGenerator<Uint8Array>,
-  origin: Pick<Collector, 'file' | 'reading' | 'warn'>,
+  { file, reading, warn }: Collector,
 ): Promise<Sample> {
-  const { file, reading } = origin;
-  const { first, isAll, stream } = await peek(textBlocks(chunks, origin), MOST_CHARACTERS);
+  const { first, isAll, stream } = await peek(textBlocks(chunks, { file, warn }), MOST_CHARACTERS);
   const text = first.join('');
   // The sample ends with a line, and does not depend on the size of chunks.
   const rest = isAll ? -1 : text.slice(MOST_CHARACTERS).search(/[\r\n]/);
@@ -100,23 +98,21 @@ export async function openSample(
 
   const given = reading.separator ?? declared;
   return {
-    file,
+    ...{ file, reading, warn, isWhole, firstLine: start + 1 },
     comments: all
       .slice(0, start)
       .map((line, index) => ({ text: line.trim(), line: index + 1 }))
       .filter(({ text, line }) => line > skipped && !isBlank(text)),
     konect: /^%\s*(a?sym|bip)\b/.exec(all[0])?.[1],
-    firstLine: start + 1,
     lines: body.filter((line) => !isBlank(line) && !comment.test(line.trimStart())),
-    isWhole,
-    separator: Object.entries(SEPARATORS).find(([name]) => name === given)?.[1] ?? given,
-    rows: (separator, hasQuotes) => scan(body, separator, hasQuotes),
+    givenSeparator: Object.entries(SEPARATORS).find(([name]) => name === given)?.[1] ?? given,
+    rowsBy: (separator, hasQuotes) => scan(body, separator, hasQuotes),
     split: (line, separator) => scan([line], separator)[0]?.cells ?? [],
     async forEachRow(dialect, onRow) {
       const push = createScanner(file, dialect, onRow);
       for await (const block of stream) push(block);
       push(null);
     },
-    error: (line, words) => inputError(words, { place: { file, line } }),
+    error: (words, line = start + 1) => inputError(words, { place: { file, line } }),
   };
 }

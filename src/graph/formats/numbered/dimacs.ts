@@ -18,7 +18,7 @@ export async function readDimacs(sample: Sample, into: Collector): Promise<About
       if (/^([cn%#]|$)/.test(kind)) return;
       if (nodes === 0) {
         if (kind !== 'p')
-          throw sample.error(row.line, 'DIMACS begins with a line such as "p edge 34 78"');
+          throw sample.error('DIMACS begins with a line such as "p edge 34 78"', row.line);
         nodes = integerAt(row, 2, 1);
         announced = integerAt(row, 3, 0);
         return;

@@ -20,8 +20,8 @@ export async function readMatrixMarket(
   const symmetry = BANNER.exec(banner.text)?.[1].toLowerCase();
   if (symmetry === undefined) {
     throw sample.error(
-      banner.line,
       `${JSON.stringify(excerpt(banner.text))} is not supported; use "%%MatrixMarket matrix coordinate", then pattern, real or integer, then symmetric or general`,
+      banner.line,
     );
   }
   let [rows, columns, announced, count, zeros] = [0, 0, 0, 0, 0];

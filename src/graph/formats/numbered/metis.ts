@@ -30,7 +30,7 @@ function headerOf(line: string): Header | null {
 export function isMetis(sample: Sample, isNamed: boolean): boolean {
   const header = headerOf(sample.lines[0]);
   if (header === null) return false;
-  const [first, ...rows] = sample.rows(' ');
+  const [first, ...rows] = sample.rowsBy(' ');
   const isRagged = rows.some(({ cells }) => cells.length !== rows[0].cells.length);
   if (isNamed && isRagged) return true;
   const { nodes, edges, offset, step } = header;
@@ -59,10 +59,7 @@ export function isMetis(sample: Sample, isNamed: boolean): boolean {
 export async function readMetis(sample: Sample, into: Collector): Promise<About> {
   const header = headerOf(sample.lines[0]);
   if (header === null)
-    throw sample.error(
-      sample.firstLine,
-      'METIS begins with the numbers of nodes and edges, such as "34 78"',
-    );
+    throw sample.error('METIS begins with the numbers of nodes and edges, such as "34 78"');
   const { nodes, edges, offset, step } = header;
   let node = 0;
   let count = 0;
@@ -77,8 +74,8 @@ export async function readMetis(sample: Sample, into: Collector): Promise<About>
         return;
       if (++node > nodes)
         throw sample.error(
-          row.line,
           `the first line announces ${nodes} nodes, but this is the line of one more`,
+          row.line,
         );
       into.node(node);
       for (let cell = offset; cell < row.count; cell += step) {
