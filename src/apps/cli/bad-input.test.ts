@@ -230,7 +230,13 @@ refuses(
   'is a file',
 );
 refuses('a folder without graphs', { 'readme.md': '' }, ['.'], 'no graph');
-refuses('a file of an unknown kind', { 'graph.doc': '' }, ['graph.doc'], 'graph.doc', '.graphml');
+refuses(
+  'a file of an unknown kind',
+  { 'graph.doc': 'a\0b' },
+  ['graph.doc'],
+  'graph.doc',
+  'a binary file',
+);
 refuses('no path', {}, [], 'no graphs: name');
 refuses(
   'results below a file',

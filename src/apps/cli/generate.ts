@@ -15,7 +15,7 @@ import {
 } from '../../graph/generators/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { WRITERS } from '../../graph/writers.ts';
-import { drawSeed, isYaml, readResources } from '../../simulation/plan/index.ts';
+import { drawSeed, isYaml, readLines, readResources } from '../../simulation/plan/index.ts';
 import { createChoiceOption, formatExamples, integerFlag } from './flags/flags.ts';
 import { MEASURES_FLAG } from './flags/measure-names.ts';
 import {
@@ -31,7 +31,7 @@ import {
   parameterFlags,
   personAtTerminal,
 } from './generate/parameters.ts';
-import { notice } from './terminal/print.ts';
+import { notice, printRead } from './terminal/print.ts';
 import { writeTexts } from './terminal/write-texts.ts';
 
 /** The flags that all families share. The flags of parameters have the parameters' names. */
@@ -210,6 +210,7 @@ async function writeGraphs(
  */
 async function checkOrigins(path: string): Promise<number> {
   const { graphs } = await readResources([path]);
+  printRead(readLines(graphs));
   if (graphs.length === 0) throw inputError('there is no graph in it', { place: path });
   let code = 0;
   for (const source of graphs) {

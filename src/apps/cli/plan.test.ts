@@ -25,7 +25,7 @@ test('estimates the needs of runs in memory without storing any', async () => {
       join(folder, 'results'),
     );
     assert.is(code, 0);
-    assert.is(stderr, '');
+    assert.is(stderr, `${KARATE}: Graph resource; 34 nodes, 78 edges, 1 part\n`);
     assert.match(stdout, /^karate-default: 30 runs on a graph of 34 nodes, in memory$/m);
     assert.match(lineOf(stdout, 'results'), / 94 objects /);
     assert.match(lineOf(stdout, 'rounds'), / estimated from 3 pilot runs in memory$/);

@@ -85,7 +85,8 @@ async function verify(
   const options = {
     reading: pickReading(flags),
     onRead: (graphs: readonly GraphSource[]) => printRead(readLines(graphs).filter(isNew)),
-    ...{ paths, signal, notice, jobs: flags.jobs },
+    ...{ paths, signal, jobs: flags.jobs },
+    notice: (text: string) => void (isNew(text) && notice(text)),
     strategies: openNamedCode(flags),
   };
   for await (const difference of playAgain(place.storage, sample.items, options)) {

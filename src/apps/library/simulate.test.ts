@@ -233,6 +233,18 @@ test('errors name the option, or the line of the graph', async () => {
   assert.match(error.message, /^two\.yaml: it has 2 graphs/);
 });
 
+test('readGraph takes a reading, checks it, and names the fields of flags', async () => {
+  const table = '1 2 3\n2 3 4\n3 4 2\n';
+  const { read } = await simulate(await readGraph(table, 'g', { columns: ['2', 3] }));
+  assert.is(read, 'g: edge list, columns 2 and 3; 3 nodes, 3 edges, 1 part');
+  const refusal = (reading: object, input: Parameters<typeof readGraph>[0] = table) =>
+    readGraph(input, 'g', reading).then(() => '', String);
+  assert.match(await refusal({ colums: [2, 3] }), 'did you mean columns?');
+  assert.match(await refusal({ skipLines: -1 }), 'reading: skipLines: it must be an integer');
+  assert.match(await refusal({ columns: [2, 3], weight: 'cost' }), '--weight is the field weight');
+  assert.match(await refusal({ header: true }, await readGraph('1 2')), 'only to the content');
+});
+
 test('a signal stops it, and warnings are those of the graph and the plan', async () => {
   const reason = new Error('enough');
   const options = { repetitions: 1_000_000, signal: AbortSignal.abort(reason) };
@@ -242,12 +254,12 @@ test('a signal stops it, and warnings are those of the graph and the plan', asyn
   for (let i = 0; i < 3; i++) {
     assert.is(await simulate(PATH, short).catch((error) => error), reason);
   }
-  const { warnings } = await simulate(`${PATH}ann ann\n`, {
+  const { read, warnings } = await simulate(`${PATH}ann ann\n`, {
     seed: 1,
     redraw: 'run',
     start: 'numbers',
   });
-  assert.match(warnings.join('\n'), /graph\.txt: .*1 self-loop/);
+  assert.match(read, /^graph\.txt: .*1 self-loop/);
   assert.match(warnings.join('\n'), /redraw: run has no effect/);
   const estimated = await simulate(PATH, { algorithm: 'betweenness_weighted', sample: 2 });
   assert.match(estimated.warnings.join('\n'), /betweenness is estimated from 2 of 4 nodes/);

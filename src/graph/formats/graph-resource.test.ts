@@ -263,13 +263,13 @@ test('rejects requests of untrusted callers that need too much memory or time', 
   refuse(2 ** 22, { family: 'random-modular', nodeCount: 1000, degree: 198, ...communities }, here);
 });
 
-test('accepts only object keys within the storage that end in a known format', () => {
+test('accepts only object keys within the storage, with any extension or none', () => {
   const key = (object: unknown) => refused(elsewhere({ object, nodes: 1 }));
-  for (const good of ['a.txt', 'a-b/C_d/e.f.graphml.gz', '0.csv']) {
+  for (const good of ['a.txt', 'a-b/C_d/e.f.graphml.gz', '0.csv', 'a', 'a.gz', 'out.karate']) {
     assert.match(key(good), /only gossip on a cluster/, good);
   }
   const bad = ['../a.txt', 'a/../b.txt', '/a.txt', 'a//b.txt', './a.txt', 'a/.b.txt', 'a\\b.txt'];
-  for (const object of [...bad, 'a', 'a.yaml', 'a.gz', 'a.txt/', 'a.txt\n', 'ä.txt', '.txt', '']) {
+  for (const object of [...bad, 'a.txt/', 'a.txt\n', 'ä.txt', '.txt', '']) {
     assert.match(key(object), /spec\.source\.object: the key must consist of/, object);
   }
   assert.match(key(`${'a'.repeat(509)}.txt`), /spec\.source\.object: /);

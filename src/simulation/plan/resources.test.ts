@@ -41,7 +41,7 @@ test('reads files in memory like files on disk', async () => {
   ]);
   assert.is(plain.graphs[0].name, 'g');
   assert.equal(packed.graphs[0].graph, plain.graphs[0].graph);
-  assert.is(plain.warnings.length, 2);
+  assert.equal(plain.graphs[0].read!.details.slice(0, 1), ['dropped 1 self-loop']);
   const yaml = gzipSync(readFileSync(EXAMPLES[2]));
   const { simulations } = await parseResources([named('s.yaml.gz', yaml)], MOST);
   assert.is(simulations[0].name, 'sweep');

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import { isGraphFile, type Reading } from '../../graph/formats/index.ts';
 import { chunksOf, readChunks } from '../../graph/formats/read-chunks.ts';
@@ -134,6 +134,7 @@ const MOST_NAMED = 5;
  */
 export async function findFiles(paths: readonly string[], warnings: string[]): Promise<string[]> {
   const files: string[] = [];
+  const given = new Set(paths.map((path) => resolve(path)));
   for (const path of paths) {
     try {
       if (!(await stat(path)).isDirectory()) {
@@ -150,13 +151,8 @@ export async function findFiles(paths: readonly string[], warnings: string[]): P
       const usual = filesWhere(isUsual);
       const others = filesWhere((name) => !isUsual(name) && OTHER_FILE.test(name));
       const inside = usual.length > 0 ? usual : others;
-      if (usual.length > 0 && others.length > 0) {
-        const named = others.slice(0, MOST_NAMED).map((file) => basename(file));
-        const more = others.length > MOST_NAMED ? ` and ${others.length - MOST_NAMED} more` : '';
-        warnings.push(
-          `${path}: skipped ${named.join(', ')}${more}; to read such a file too, name it beside the folder`,
-        );
-      }
+      const skipped = inside === others ? [] : others.filter((file) => !given.has(resolve(file)));
+      if (skipped.length > 0) warnings.push(skippedWarning(path, skipped));
       if (inside.length === 0)
         throw inputError(
           'the folder contains no graph file and no YAML file: name another folder, or a file',
@@ -169,6 +165,12 @@ export async function findFiles(paths: readonly string[], warnings: string[]): P
     }
   }
   return files;
+}
+
+function skippedWarning(folder: string, files: readonly string[]): string {
+  const names = files.slice(0, MOST_NAMED).map((file) => basename(file));
+  const more = files.length > MOST_NAMED ? ` and ${files.length - MOST_NAMED} more` : '';
+  return `${folder}: skipped ${names.join(', ')}${more}; to read such a file too, name it beside the folder`;
 }
 
 /** Whether a path is a folder or a link to one. A broken link is not; reading it reports the error. */

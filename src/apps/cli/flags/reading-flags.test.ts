@@ -91,6 +91,9 @@ test('a folder stands for files of rarer kinds only if it has no others', () =>
     const mixed = await measure('a');
     assert.match(mixed.stderr, 'skipped h.sif');
     assert.not.match(mixed.stdout, '"h"');
+    const both = await gossip('measure', join(folder, 'a'), join(folder, 'a/h.sif'));
+    assert.match(both.stdout, '"h"');
+    assert.not.match(both.stderr, 'skipped');
     assert.match((await measure('b')).stdout, '"h"');
   }));
 

@@ -8,7 +8,7 @@ import type { Assignment } from '../../../simulation/plan/assignment.ts';
 import { readResources } from '../../../simulation/plan/index.ts';
 import { planOn } from '../../../simulation/plan/plan.ts';
 import { openStrategies } from '../../../simulation/plugins/index.ts';
-import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
+import { createDirectoryStorage, type Storage } from '../../../simulation/storage/index.ts';
 import { readAssignedGraphs } from './graphs.ts';
 
 const resource = (nodeLabels: string[]) => ({
@@ -59,5 +59,25 @@ test('an object in the storage gives the same weighted simulation as its file', 
       (await planOf((await readResources([join(folder, 'g.csv')], reading)).graphs)).id,
     );
   }));
+
+test('reads an object without an extension as its resource says', async () => {
+  const storage = {
+    describe: () => 'bucket',
+    get: async () => Buffer.from('1 2 3\n2 3 4\n3 4 2\n'),
+  } as unknown as Storage;
+  const assignment = {
+    simulation: { namespace: 'n' },
+    graphs: [{ name: 'g', sha256: null }],
+  } as unknown as Assignment;
+  const read = (fields: object) => {
+    const spec = { source: { object: 'graphs/contacts', nodes: 3, ...fields } };
+    return readAssignedGraphs(assignment, async () => ({ ...resource([]), spec }), storage);
+  };
+  for (const columns of ['2,3', [2, 3]]) {
+    const [{ graph, reading }] = await read({ columns });
+    assert.equal([graph.edgeCount, reading], [3, { columns: [2, 3] }]);
+  }
+  assert.match(await read({ columns: [2] }).catch(String), 'spec.source.columns: it must name 2');
+});
 
 test.run();

@@ -142,7 +142,7 @@ test('reports errors of graphs with file and line', async () => {
       '<gexf>\n<graph>\n<nodes><node id="a"/>\n<node id="a"/></nodes></graph></gexf>',
     ),
     file('half.txt.gz', gzipSync('0 1\n'.repeat(50)).subarray(0, 20)),
-    file('what.xyz', '0 1'),
+    file('what.xyz', '<html></html>'),
     file('labels.yaml', `${graph('  - "0 1,"\n  - "1,"\n')}  nodeLabels: [a]\n`),
   );
   assert.equal(
@@ -159,7 +159,7 @@ test('reports errors of graphs with file and line', async () => {
   assert.match(found[0].text, /^this line has only one label/);
   assert.match(found[1].text, /"x" is not a node/);
   assert.match(found[2].text, /^duplicate node "a"/);
-  assert.match(found[4].text, /^the file extension must be/);
+  assert.match(found[4].text, /^this is a web page/);
 });
 
 test('rejects file names with paths, control characters or duplicates', async () => {

@@ -51,14 +51,14 @@ test('takes files of any name for graphs, and reports invalid and large resource
   assert.match((await look('big.yaml', '', 5e6)).problem!, 'is too large');
 });
 
-test('finds no graphs and Simulations in arbitrary content', () =>
+test('finds no resources in arbitrary content, and leaves it to the server whether .json is a graph', () =>
   fc.assert(
     fc.asyncProperty(
       fc.constantFrom('a.yaml', 'a.json'),
       fc.string({ unit: 'binary' }),
       async (name, text) => {
         const { graphs, simulations } = await look(name, text);
-        assert.equal([graphs, simulations], [[], []]);
+        assert.equal([graphs, simulations], [name === 'a.json' ? ['a'] : [], []]);
       },
     ),
     { seed: 1 },

@@ -19,6 +19,8 @@ export interface FoundSimulation {
 
 /** Parsing a larger file would block the page; in bytes. */
 const LARGEST_YAML = 4 * 2 ** 20;
+/** A larger file cannot be uploaded; in bytes. */
+const LARGEST_JSON = 32 * 2 ** 20;
 
 /** The part of a File that the preview uses. */
 type Described = Pick<File, 'name' | 'size' | 'text'>;
@@ -32,15 +34,15 @@ export async function contentsOf(file: Described): Promise<Contents> {
       ...nothing,
       problem: `${shown(file.name)} is compressed, so it has no preview. The server checks it.`,
     };
+  const isJson = /\.json$/i.test(file.name) && file.size <= LARGEST_JSON;
+  if (isJson && !(await file.text()).includes('apiVersion')) return namedAfter(file.name);
   if (file.size > LARGEST_YAML) {
     return {
       ...nothing,
       problem: `${shown(file.name)} is too large for a preview. The server checks it.`,
     };
   }
-  const text = await file.text();
-  if (/\.json$/i.test(file.name) && !text.includes('apiVersion')) return namedAfter(file.name);
-  return contentsOfYaml(file.name, text);
+  return contentsOfYaml(file.name, await file.text());
 }
 
 function mayHaveResources(file: string): boolean {
