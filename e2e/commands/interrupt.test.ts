@@ -121,10 +121,7 @@ test('output that cannot be written gives an error message', () => {
     assert.match(stderr, /no space left on device/i);
     // Deno's console prints where the error happened.
     if (!('Deno' in globalThis))
-      assert.match(
-        stderr,
-        /^(.*: Graph resource; .*\n)?gossip: cannot write to standard output: .*\n$/,
-      );
+      assert.match(stderr, /^gossip: cannot write to standard output: .*\n$/);
   } finally {
     closeSync(full);
   }
