@@ -136,9 +136,9 @@ test('a process has the exit code of its command, and separates results from mes
     ]);
     const here = await gossip(...args, '--results', join(folder, 'here'));
     assert.equal([good.code, good.stdout], [0, here.stdout]);
-    assert.match(good.stderr, /^Results: /);
+    assert.match(good.stderr, /^.*: Graph resource; .*\nResults: /);
     assert.equal([bad.code, bad.stdout], [2, '']);
-    assert.match(bad.stderr, /^gossip: --factor/);
+    assert.match(bad.stderr, /^gossip: --factor/m);
   }));
 
 test.run();

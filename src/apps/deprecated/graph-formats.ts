@@ -1,5 +1,14 @@
 /** `gossip/graph/formats`, for programs that were written against earlier releases. */
-import { type Locate, type UnlistedGraph, unlistedGraph } from '../../graph/formats/index.ts';
+
+import {
+  graphFromObject as joinObject,
+  type Locate,
+  parseGraphResource as parseResource,
+  type Room,
+  type UnlistedGraph,
+  unlistedGraph,
+} from '../../graph/formats/index.ts';
+import type { GraphSource } from '../../graph/index.ts';
 
 export {
   /** @deprecated Internal to gossip; there is no replacement. */
@@ -8,8 +17,6 @@ export {
   type GraphResource,
   /** @deprecated Use `gossip generate` to write graphs. */
   generatedResourceOf,
-  /** @deprecated Use `readGraph` of `gossip`. */
-  graphFromObject,
   /** @deprecated Use `readGraph` of `gossip`. */
   graphResource,
   /** @deprecated Use `gossip generate` to write graphs. */
@@ -24,8 +31,6 @@ export {
   nameProblem,
   /** @deprecated Internal to gossip; there is no replacement. */
   originSpec,
-  /** @deprecated Use `readGraph` of `gossip`. */
-  parseGraphResource,
   /** @deprecated Use `readGraph` of `gossip`. */
   parseNodeLink,
   /** @deprecated Internal to gossip; there is no replacement. */
@@ -68,4 +73,35 @@ export function graphSourceObject(
 ): GraphObject | null {
   const unlisted = unlistedGraph(value, file, locate);
   return unlisted?.object == null ? null : { ...unlisted, object: unlisted.object };
+}
+
+/**
+ * Converts a Graph resource to a source.
+ *
+ * @deprecated Use `readGraph` of `gossip`.
+ */
+export function parseGraphResource(
+  value: unknown,
+  file: string,
+  locate: Locate,
+  room?: Room,
+): GraphSource {
+  return withDetailsAsWarnings(parseResource(value, file, locate, room));
+}
+
+/**
+ * Combines a Graph resource with the graph that was read from its object.
+ *
+ * @deprecated Use `readGraph` of `gossip`.
+ */
+export function graphFromObject(resource: UnlistedGraph, read: GraphSource): GraphSource {
+  return withDetailsAsWarnings(joinObject(resource, read));
+}
+
+/** Earlier programs know no field `read`, and look for dropped edges in the warnings. */
+function withDetailsAsWarnings({ read, ...source }: GraphSource): GraphSource {
+  const details = (read?.details ?? []).map(
+    (detail) => `${source.file}: graph ${source.name}: ${detail}.`,
+  );
+  return { ...source, warnings: [...details, ...source.warnings] };
 }

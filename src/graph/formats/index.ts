@@ -13,11 +13,10 @@ export { nameFromFile, nameProblem } from './name.ts';
 export { parseNodeLink } from './node-link.ts';
 export { originSpec } from './origin.ts';
 export { readText } from './read-text.ts';
-export { INPUT_FORMATS, type Reading, readingFlags, SEPARATORS } from './reading.ts';
+export { INPUT_FORMATS, type Reading, readingFlags } from './reading.ts';
 export {
   isSwitch,
   namingFields,
-  parseReading,
   parseReadingTexts,
   pickReading,
   READING_FIELDS,

@@ -56,7 +56,7 @@ test('--resume requires --seed if several simulations match', () =>
     for (const seed of ['4', '9']) await gossip(...args, '--seed', seed);
     const { code, stdout, stderr } = await gossip(...args, '--resume');
     assert.equal([code, stdout], [2, '']);
-    assert.match(stderr, /^gossip: --resume: club-default, club-default-memory in /);
+    assert.match(stderr, /^gossip: --resume: club-default, club-default-memory in /m);
     assert.match(stderr, /started with different seeds \(4, 9\); choose one with --seed\n$/);
     const said = await gossip(...args, '--resume', '--seed', '9');
     assert.is(said.code, 0, said.stderr);
