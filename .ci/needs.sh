@@ -78,5 +78,5 @@ need_cluster() {
 # need_root: the user root, to mount a small disk or to create network namespaces
 need_root() { [ "$(id -u)" = 0 ] || missing 'run this suite as root: sudo -E env "PATH=$PATH" .ci/run SUITE'; }
 
-# need_shared: the published runs and graphs, which are not in the repository: ../shared/published, sirocchi and cases
-need_shared() { ls -d ../shared/{published,sirocchi/open.csv,cases}; }
+# need_shared: the published runs and graphs, which are not in the repository: ../shared/published, sirocchi, networks and cases
+need_shared() { ls -d ../shared/{published,sirocchi/open.csv,networks,cases}; }

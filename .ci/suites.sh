@@ -60,7 +60,7 @@ suite_storage() {
   check 'a full disk' node e2e/storage/full-disk.ts
 }
 
-suite files all 1 'deno python' 'graph files, families and pictures, compared with networkx, pandas and Pillow'
+suite files all 2 'deno python shared' 'public networks, graph files, families and pictures, compared with networkx, pandas and Pillow'
 suite_files() {
   on_node_and_deno 'tests of graphs' e2e/graphs/
   check 'graph files of networkx, csv and pandas are read correctly or rejected' node e2e/graphs/graph-files.ts

@@ -26,9 +26,6 @@ type Totals = Map<string, Record<Verdict, number>>;
 
 /** Maximum percentage of unambiguous files that may be rejected in formats that are not exact. */
 const MOST_REFUSED = 5;
-/** Messages that do not concern missing nodes and edges. */
-const usual =
-  /ignored weights and attributes|node attributes are used only|: ignored \d+ self-loop/;
 
 const [files = '2000', seed = '1'] = process.argv.slice(2);
 const folder = temporaryFolder();
@@ -71,7 +68,10 @@ async function judge(expected: Expected): Promise<{ verdict: Verdict; reason: st
     const { graphs, warnings } = await readResources([join(folder, expected.file)]);
     const difference = differ(graphs[0], expected);
     if (difference === null) return { verdict: 'same', reason: '' };
-    const notice = warnings.find((warning: string) => !usual.test(warning));
+    // A first line that was taken for a header shows in the line that says what was read.
+    const { format = '' } = graphs[0].read ?? {};
+    const isNamed = expected.unclear !== null && format.includes('"');
+    const [notice = isNamed ? format : undefined] = warnings;
     if (notice === undefined) return { verdict: 'WRONG', reason: difference };
     return { verdict: refusal, reason: `${difference}; said: ${notice}` };
   } catch (error) {

@@ -1,4 +1,4 @@
-import { inputError } from '../../base/errors/index.ts';
+import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { GraphSource } from '../source.ts';
 import { type About, type Collector, createCollector, type Reader } from './collector.ts';
 import { readDot } from './dot.ts';
@@ -81,18 +81,9 @@ export async function readGraphChunks(
 async function read(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promise<About> {
   const { file, reading } = into;
   const { first, stream } = await peek(chunks, START_BYTES);
-  const bytes = joinBytes(first.map((chunk) => chunk.subarray(0, START_BYTES))).subarray(
-    0,
-    START_BYTES,
-  );
-  const start = new TextDecoder(markedEncoding(bytes)).decode(bytes);
-  if (/^PK[^\w\s,;]{2}/.test(start)) {
-    const sheet = async function* () {
-      yield await sheetAsCsv(file, stream);
-    };
-    const about = await readList(sheet(), { ...into, reading: { ...reading, separator: 'comma' } });
-    return { ...about, format: `first sheet, ${about.format}` };
-  }
+  const bytes = joinBytes(first.map((chunk) => chunk.subarray(0, START_BYTES)));
+  const start = new TextDecoder(markedEncoding(bytes)).decode(bytes.subarray(0, START_BYTES));
+  if (/^PK[^\w\s,;]{2}/.test(start)) return readSheet(await sheetAsCsv(file, stream), into);
   const named = formatNamedBy(file);
   const format = reading.inputFormat ?? formatOf(start, named);
   const reader = format && FORMATS[format]?.[0];
@@ -108,6 +99,24 @@ async function read(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promis
   if (other !== undefined && (reading.inputFormat === undefined || start.includes('\0')))
     throw inputError(`this is ${other[1]}`, { place: file });
   return readList(stream, into, named);
+}
+
+/** Reads the first sheet of a workbook, and says so in errors, because the graph may be on another. */
+async function readSheet(csv: Uint8Array, into: Collector): Promise<About> {
+  async function* chunks(): AsyncGenerator<Uint8Array> {
+    yield csv;
+  }
+  try {
+    const reading = { ...into.reading, separator: 'comma' };
+    const about = await readList(chunks(), { ...into, reading });
+    return { ...about, format: `first sheet, ${about.format}` };
+  } catch (cause) {
+    if (!(cause instanceof GossipError)) throw cause;
+    throw inputError(`in the first sheet, ${cause.words}`, {
+      place: cause.place ?? into.file,
+      cause,
+    });
+  }
 }
 
 /** Returns the format of a text that is not a list. */

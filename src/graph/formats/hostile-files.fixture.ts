@@ -6,6 +6,9 @@ const GRAPHS: Readonly<Record<string, readonly string[]>> = {
   '.txt': ["ann bob {'weight': 1}\nbob cid {}\n", '# a comment\n1 2 0.5\n2 3 1.0\n'],
   '.csv': ['source,target,weight\n"ann","b ""b"" c",1\ncid,ann,2\n', 'a;b\r\nb;c\r\n'],
   '.adjlist': ['#write.py\n1 2 3\n2 3\n3\n', 'ann;bob;cid\nbob\ncid\n'],
+  '.tsv': ['\ta\tb\tc\na\t0\t1\t2\nb\t1\t0\t0\nc\t2\t0\t0\n', '20\t1\t2\n40\t2\t3\n60\t3\t1\n'],
+  '.graph': ['% a\n3 2 1\n2 7\n1 7 3 8\n2 8\n', 'c a\np sp 3 2\na 1 2 7\na 2 3 8\n'],
+  '.sif': ['ann pp bob cid\nbob\n'],
   '.graphml': [
     `<?xml version="1.0" encoding="UTF-8"?><!DOCTYPE graphml>
 <graphml xmlns="http://graphml.graphdrawing.org/xmlns"><key id="d" for="node" attr.name="x"/>

@@ -41,9 +41,8 @@ test('rejects deeply nested values', async () => {
   assert.match(await refusal('.json', rounded), /a\.json: invalid JSON: .* nested too deeply/);
 });
 
-test('rejects a table with hardly any edges', async () => {
-  const message = await refusal('.csv', `a,b\n${'""\n'.repeat(1_000_000)}`);
-  assert.match(message, /^a\.csv, line 10002: more than 10000 lines .* are empty or comments/);
+test('reads a table with hardly any edges', async () => {
+  assert.is(await refusal('.csv', `a,b\n${'""\n'.repeat(1_000_000)}`), '');
 });
 
 test('compares long labels that look like numbers in linear time', async () => {

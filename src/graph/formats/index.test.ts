@@ -25,17 +25,30 @@ test('recognizes extensions, also with .gz and in capitals', () => {
   }
 });
 
-test('rejects unknown extensions, missing files and folders', async () => {
-  assert.match(
-    await messageOf(readGraphFile('a.pdf')),
-    /^a\.pdf: the file extension must be one of \.txt \.edges .* \.graphml .*also with \.gz/,
-  );
+test('rejects missing files and folders', async () => {
   assert.match(await messageOf(readGraphFile('nowhere/a.txt')), /a\.txt: the file does not exist/);
   await withFile('g.txt', '0 1', async (path) => {
     const folder = path.replace(/g\.txt$/, 'folder.txt');
     mkdirSync(folder);
     assert.match(await messageOf(readGraphFile(folder)), /folder\.txt is a folder/);
   });
+});
+
+test('finds the format by the content, whatever the extension is', async () => {
+  const files = {
+    'edge list': '# a comment\n1 2\n',
+    GraphML: '<?xml version="1.0"?>\n<!-- a -->\n<graphml><graph><node id="1"/></graph></graphml>',
+    GEXF: '<gexf><graph><nodes><node id="1"/></nodes></graph></gexf>',
+    GML: '# a\nCreator "b"\ngraph\n[ node [ id 1 ] ]',
+    Pajek: '% a\n*Vertices 2\n*Edges\n1 2\n',
+    DOT: '/* a */ digraph "G" {\n1 -> 2 }',
+    JSON: '{"nodes": [{"id": 1}], "links": []}',
+    'Matrix Market': '%%MatrixMarket matrix coordinate pattern general\n2 2 1\n1 2\n',
+  };
+  for (const [format, content] of Object.entries(files)) {
+    for (const name of ['g', 'g.dat', 'g.txt', 'g.gml', 'g.net', 'g.mtx', 'g.json', 'g.graphml'])
+      assert.match((await read(name, content)).read.format, format, name);
+  }
 });
 
 test('reads the same graph from every format', async () => {

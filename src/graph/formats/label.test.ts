@@ -40,6 +40,8 @@ test('warns about different labels that look the same', () => {
   const pairs = [
     ['2', '2.0'],
     ['007', '7'],
+    ['cid.', 'cid'],
+    ['ｃｉｄ', 'cid'],
     ['01', '001'],
     ['bob\u00a0', 'bob'],
     ['Zürich', 'Zu\u0308rich'],

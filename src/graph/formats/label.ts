@@ -59,12 +59,12 @@ export function withLabels(
   return { ...graph, labels };
 }
 
-/** Labels that may look like others: numbers with extra zeros, capitals, non-ASCII characters, and lists. */
-const special = /^0\d|^\d+\.0*$|[^\x20-\x7e]|[,;|A-Z]/;
+/** Labels that may look like others: numbers with extra zeros, capitals, a last point, non-ASCII characters, and lists. */
+const special = /^0\d|^\d+\.0*$|[^\x20-\x7e]|[,;|A-Z]|\.$/;
 
 /**
- * Warns about the first two labels that look alike but are different nodes, such as "2" and "2.0" or "Ann" and "ann", or about the first
- * label that is a list of others, such as "ann, bob". Returns an empty list if there is none.
+ * Warns about the first two labels that look alike but are different nodes, such as "2" and "2.0" or "Ann" and "ann",
+ * or about the first label that is a list of others, such as "ann, bob". Returns an empty list if there is none.
  */
 export function alikeWarning(file: string, labels: readonly string[] | null): string[] {
   const candidates = labels?.filter((label) => special.test(label)) ?? [];
@@ -73,7 +73,11 @@ export function alikeWarning(file: string, labels: readonly string[] | null): st
   const seen = new Map<string, string>();
   for (const label of candidates) {
     const parts = label.split(/[,;|]/).map((part) => part.trim());
-    if (parts.length > 1 && parts.every((part) => all.has(part))) {
+    // A no-break space does not separate cells.
+    const isJoined =
+      label.includes('\u00a0') &&
+      label.split('\u00a0').some((part) => part && all.has(part) && part !== label.trim());
+    if (isJoined || (parts.length > 1 && parts.every((part) => all.has(part)))) {
       return [
         `${file}: ${JSON.stringify(label.slice(0, 60))} is read as one node. If it is a list of nodes, write one line for each.`,
       ];
@@ -92,12 +96,13 @@ export function alikeWarning(file: string, labels: readonly string[] | null): st
   return [];
 }
 
-/** Removes differences that are hard to see: case, surrounding blanks, and extra zeros around a number. */
+/** Removes differences that are hard to see: case, width, surrounding blanks, a last point, and extra zeros around a number. */
 function simplify(label: string): string {
   const text = label
-    .normalize('NFC')
+    .normalize('NFKC')
     .toLowerCase()
     .replace(/[\s\u200b\ufeff]+/g, ' ')
-    .trim();
+    .trim()
+    .replace(/\.$/, '');
   return text.replace(/^0*(0|[1-9]\d*)(\.0*)?$/, '$1');
 }

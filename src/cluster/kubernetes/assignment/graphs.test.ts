@@ -46,7 +46,6 @@ test('an object in the storage gives the same weighted simulation as its file', 
     const planOf = (graphs) => planOn({ name: 's', spec, place: 's' }, graphs, openStrategies(), 1);
     const assignment = {
       simulation: { namespace: 'n' },
-      spec: simulationSpec.parse({ graphSelector: { matchLabels: {} } }),
       spec,
       graphs: [{ name: 'g', sha256: null }],
     };

@@ -82,6 +82,7 @@ test('finds times in the first column, but takes no sorted nodes for times', asy
     't,i,j\n5,7,8\n6,8,9\n7,7,9\n',
   ];
   for (const content of contacts) assert.is(edgesOf(await read(content)), '7–8 7–9 8–9');
+  assert.is(edgesOf(await read('20 7 8\n20 8 9\n40 7 9\n60 3 4\n')), '3–4 7–8 7–9 8–9');
   // Users, items and ratings: a rating is sometimes the number of its item.
   const ratings = await read('100 1 2\n100 2 2\n200 3 1\n200 1 3\n300 2 3\n');
   assert.is(ratings.read.format, 'edge list, columns 1 and 2');

@@ -112,7 +112,10 @@ function endsByValues({ edges, width, separator, error, warn }: Named): readonly
   const steps = b.filter((cell, at) => cell === `${start + at + 1}`).length;
   const isNumbered = isIndex && edges.length > 1 && steps <= edges.length / 2;
   const alike = isNumbered ? [1, 2] : alikeColumns(edges, [...Array(width).keys()]);
-  if (alike.join() === '1,2' && areTimes(a)) return alike;
+  const isTimed = areTimes(a);
+  // After a time, one node that both columns have is enough.
+  const isLinked = b.some((cell) => c.includes(cell)) && b.every((cell, at) => cell !== c[at]);
+  if (isTimed && (alike.length > 0 ? alike.join() === '1,2' : isLinked)) return [1, 2];
   if (alike.some((column) => column > 1)) {
     const words = `the nodes may be in the columns ${alike.map((column) => column + 1).join(', ')}. If so, use ${columnFlags(alike)}`;
     // Weights look like nodes if there are few lines, or if the first two columns have nodes too.
@@ -120,7 +123,7 @@ function endsByValues({ edges, width, separator, error, warn }: Named): readonly
       !isText && !isNumbered && isNumber(b[0]) && (edges.length < 5 || alike[0] === 0);
     if (!mayBeWeights) throw error(`${words}. If they are in the first two, use --columns 1,2`);
     warn(`it has no header, so columns 1 and 2 were read, but ${words}.`);
-  } else if (isText || isIndex) {
+  } else if (isText || isIndex || isTimed) {
     warn('it has no header, so columns 1 and 2 were read. --columns chooses others.');
   }
   return [0, 1];

@@ -75,7 +75,7 @@ export function reviewEdges(
   const first = ends.map((end) => (names ?? cells)[end] ?? '');
   const both = quoted(first, ' and ');
   const isUsual = (separator === '\t' ? /\.[ct]sv(\.gz)?$/i : /\.csv(\.gz)?$/i).test(file);
-  if (names === null && rival !== undefined && !isUsual && /[\s,;]/.test(cells.join(''))) {
+  if (names === null && rival !== undefined && !isUsual && /[\s,;|]/.test(cells.join(''))) {
     const name = separatorName(rival);
     warn(
       `line ${firstLine} was split into ${both}. If ${name}s separate cells, use --separator ${name}.`,

@@ -20,7 +20,7 @@ test('reads files with comments, blank lines, CRLF and a byte order mark', async
 });
 
 test('reads labels with blanks if tabs, commas or semicolons separate them', async () => {
-  for (const separator of ['\t', ',', ', ', ' ,', ';', ' ; ']) {
+  for (const separator of ['\t', ',', ', ', ' ,', ';', ' ; ', '|', '| ']) {
     const lines = [
       ['New York', 'Los Angeles'],
       ['Los Angeles', 'Bo'],

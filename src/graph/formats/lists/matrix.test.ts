@@ -43,6 +43,10 @@ test('rejects a matrix whose rows and columns differ', async () => {
   assert.match(await refused(',a,b\nx,0,1\ny,1,0\n'), /must have the same names/);
   assert.match(await refused(',a,b\na,0,1\na,1,0\n'), /line 3: "a" has two rows or no column/);
   assert.match(await refused(',a,a\na,0,1\na,1,0\n'), /need 2 different names/);
+  assert.match(
+    await messageOf(read(',a,b,c\na,0,1,1\nb,1,0,x\nc,1,0,0\n')),
+    /line 3: the entry "x"/,
+  );
   assert.match(await refused('0 1 0\n1 0 0\n0 0\n'), /line 3: .* 3 rows of 3 entries/);
   assert.match(await refused(',a,b\na,0,yes\nb,1,0\n'), /line 2: the entry "yes" is not a number/);
 });

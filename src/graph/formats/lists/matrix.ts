@@ -35,12 +35,13 @@ function matrixOf({ rows, reading }: Table) {
 export function isMatrix(table: Table): boolean {
   const { columns, rows, size, offset, entries } = matrixOf(table);
   const { length } = entries;
-  if (size + offset < 3 || !entries.every((row) => row.length === size && row.every(isEntry)))
-    return false;
-  if (rows.length > 1 && length <= size && rows.every((name) => columns.includes(name)))
-    return true;
+  // With the same words for rows and columns it is a matrix, even if a cell is wrong or a row has totals.
+  const named = rows.filter((name) => !isNumber(name) && columns.includes(name));
+  const cells = entries.flat();
+  if (named.length > 1 && 2 * cells.filter(isEntry).length > cells.length) return true;
+  if (size + offset < 3 || cells.length !== size * length || !cells.every(isEntry)) return false;
   const isSquare = length > 0 && (table.isWhole ? length === size : length <= size);
-  const areBits = entries.flat().every((cell) => !Number(cell) || Number(cell) === 1);
+  const areBits = cells.every((cell) => !Number(cell) || Number(cell) === 1);
   if (
     areBits &&
     !isSquare &&
@@ -56,7 +57,8 @@ export function isMatrix(table: Table): boolean {
   const isSymmetric = entries.every((row, i) => entries.every((other, j) => row[j] === other[i]));
   const isHollow = entries.every((row, i) => !Number(row[i]));
   const isWide = size > 4 || entries.some(([a, b]) => Number(a) % 1 || Number(b) % 1);
-  if (areBits || (isWide && (isSymmetric || isHollow))) return true;
+  const isLabeled = rows.length > 0 && rows.every((name, at) => name === columns[at]);
+  if (areBits || isLabeled || (isWide && (isSymmetric || isHollow))) return true;
   if (
     namedEnds(table.rows) !== null ||
     !(size > 4 || isHollow || (isSymmetric && entries[0][0] === entries[1][1]))

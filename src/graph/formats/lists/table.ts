@@ -46,7 +46,7 @@ export function findTable(sample: Sample): Table {
   const present = Object.values(SEPARATORS)
     .filter((one) => lines.slice(0, MOST_ABOVE).some((line) => line.includes(one)))
     .filter((one) => one !== ',' || !lines.some(hasDecimalComma))
-    .filter((one) => one !== '|' || !lines.every((line) => /^[^\s|]*\|\S* +[^\s|]*\|/.test(line)))
+    .filter((one) => one !== '|' || !lines.every((line) => /^[^\s|]*\|\S+ +[^\s|]*\|/.test(line)))
     .map(tableOf)
     .filter(({ rows }) => rows[0].cells.length > 1);
   const even = present.filter(({ rows }) => hasRowNames(rows) || isEven(rows));

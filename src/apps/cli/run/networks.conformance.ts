@@ -1,0 +1,47 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { temporaryFolder } from '../../../../testing/temporary-folder.ts';
+import { advisedFlags } from '../../../graph/formats/content.fixture.ts';
+import { gossip } from '../command.fixture.ts';
+
+/** Plays a file, and returns the nodes and edges that the command says it has read, and the nodes that played. */
+export async function play(file: string, ...flags: string[]) {
+  const output = ['--repetitions', '1', '--format', 'json', '--results', temporaryFolder()];
+  const start = flags.includes('--start') ? [] : ['--start', 'source'];
+  const { code, stdout, stderr } = await gossip('run', file, ...start, ...output, ...flags);
+  const [row] = code === 0 ? JSON.parse(stdout).rows : [];
+  const read = /; (\d+) nodes, (\d+) edges, /.exec(stderr)?.slice(1) ?? [];
+  return { code, stderr, counts: [...read, String(row?.nodes)] };
+}
+
+/**
+ * Adds a test for each row of a folder's expected.tsv. Its column `right` says what the plain command must do: `read`
+ * the graph, `ask` for flags that read it, either, or give a `note` with the flags for the other graph.
+ */
+export function testNetworks(test: Test, folder: string): void {
+  const [, ...rows] = readFileSync(join(folder, 'expected.tsv'), 'utf8').trimEnd().split('\n');
+  for (const [name, nodes, edges, largest, right] of rows.map((row) => row.split('\t'))) {
+    test(`${name}: ${right}`, async () => {
+      const file = join(folder, name);
+      const expected = [nodes, edges, largest];
+      const plain = await play(file);
+      const isAsked = right === 'ask' || (right === 'read or ask' && plain.code !== 0);
+      assert.is(plain.code, isAsked ? 2 : 0, plain.stderr);
+      if (!isAsked && right !== 'note') return assert.equal(plain.counts, expected);
+      const advice = advisedFlags(plain.stderr);
+      const counts = right === 'note' ? [plain.counts] : [];
+      assert.ok(advice.length > 0, plain.stderr);
+      for (const flags of advice) {
+        const advised = await play(file, ...flags);
+        assert.is(advised.code, 0, advised.stderr);
+        counts.push(advised.counts);
+      }
+      assert.ok(
+        counts.map(String).includes(String(expected)),
+        `${plain.stderr}: ${counts.join(' or ')}`,
+      );
+    });
+  }
+}
