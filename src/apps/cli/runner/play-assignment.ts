@@ -26,7 +26,6 @@ import { openNamedCode } from '../flags/named-code.ts';
 import { credentialsOf, guardToken, type TlsFlags } from '../flags/tls-flags.ts';
 import { openWithRetries } from '../retrying-storage.ts';
 import { onSignals } from '../terminal/interruption.ts';
-import { printRead } from '../terminal/print.ts';
 import { createPodReport } from './pod-report.ts';
 import { traceRunner } from './trace.ts';
 
@@ -98,7 +97,6 @@ async function play(
     signal,
   });
   return playAssignment(assignment, {
-    onRead: printRead,
     readGraph: (namespace, name) => graphs.read(namespace, name, signal),
     storage: trace?.storage(storage) ?? storage,
     strategies: openNamedCode({

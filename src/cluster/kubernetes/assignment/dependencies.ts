@@ -8,8 +8,6 @@ import type { ProgressTracker } from './progress.ts';
 /** What playing an assignment needs. */
 export interface AssignmentDependencies {
   readonly readGraph: ReadGraph;
-  /** Called with the lines that say which graphs were read. */
-  readonly onRead?: (lines: readonly string[]) => void;
   /** The storage for the assignment's results. */
   readonly storage: Storage;
   readonly strategies: Strategies;

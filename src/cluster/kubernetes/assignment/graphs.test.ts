@@ -67,6 +67,7 @@ test('reads an object without an extension as its resource says', async () => {
   } as unknown as Storage;
   const assignment = {
     simulation: { namespace: 'n' },
+    spec: simulationSpec.parse({ graphSelector: { matchLabels: {} } }),
     graphs: [{ name: 'g', sha256: null }],
   } as unknown as Assignment;
   const read = (fields: object) => {

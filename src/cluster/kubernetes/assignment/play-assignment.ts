@@ -106,14 +106,14 @@ function leasesOf(
 
 async function planOf(
   assignment: Assignment,
-  { readGraph, onRead, storage, strategies, notice }: AssignmentDependencies,
+  { readGraph, storage, strategies, notice }: AssignmentDependencies,
 ): Promise<SimulationPlan> {
   const { simulation, spec } = assignment;
   const graphs = await readAssignedGraphs(assignment, readGraph, storage);
   const place = `Simulation ${simulation.namespace}/${simulation.name}`;
   const source = { name: simulation.name, spec, place };
   const plan = await planOn(source, graphs, strategies, spec.seed);
-  onRead?.(readLines(graphs, [plan]));
+  readLines(graphs, [plan]).forEach(notice);
   for (const { warnings } of [...graphs, plan]) warnings.forEach(notice);
   return plan;
 }
