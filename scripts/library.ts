@@ -79,8 +79,6 @@ export async function buildLibrary(folder: string): Promise<string[]> {
     // esbuild then refuses Node modules.
     platform: 'browser',
     target: 'es2024',
-    // This build includes the streams that browsers lack.
-    alias: { 'csv-parse': 'csv-parse/browser/esm' },
     plugins: [zodInParts],
   });
   writeTypes(join(folder, LIBRARY, 'types'));

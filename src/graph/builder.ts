@@ -1,7 +1,7 @@
 import { inputError } from '../base/errors/index.ts';
 import { type BuiltGraph, buildFromEdges } from './csr.ts';
 import type { Graph } from './graph.ts';
-import { createPairList, type PairList } from './pair-list.ts';
+import { type CompactPairs, createCompactPairs } from './pair-list.ts';
 import { firstFrom } from './search.ts';
 
 export { type BuiltGraph, graphFromEdges } from './csr.ts';
@@ -35,24 +35,26 @@ const mostTexts = 2 ** 24 - 1;
 
 /**
  * Creates a builder of graphs. If all labels are non-negative integers in their usual form (no sign, no leading zero,
- * at most 2^53 - 1), they are the nodes' numbers, in ascending order. This takes 16 bytes per edge until `build`, which
- * is enough for tens of millions of edges. If any other label occurs, all labels are texts. Nodes are then numbered
+ * at most 2^53 - 1), they are the nodes' numbers, in ascending order. This takes 8 to 16 bytes per edge until `build`,
+ * which is enough for tens of millions of edges. If any other label occurs, all labels are texts. Nodes are then numbered
  * from 0 in the order in which they first occur, and there may be at most 16,777,215 of them.
  */
 export function createGraphBuilder(): GraphBuilder {
   // Pairs hold the integers themselves while `texts` is null, later indices of texts.
-  let pairs = createPairList();
+  let pairs = createCompactPairs();
   let texts: Map<string, number> | null = null;
+  let largest = -1;
 
   function list(): NumberedEdges {
     const collected = pairs;
     const labels = texts === null ? null : [...texts.keys()];
-    pairs = createPairList();
+    pairs = createCompactPairs();
     texts = null;
     const { nodeCount, numbers, nodeOf } =
       labels === null
-        ? orderNumbers(collected)
+        ? orderNumbers(collected, largest)
         : { nodeCount: labels.length, numbers: null, nodeOf: (index: number) => index };
+    largest = -1;
     return { nodes: { nodeCount, numbers, labels }, ...edgesOf(collected, nodeOf) };
   }
 
@@ -61,6 +63,7 @@ export function createGraphBuilder(): GraphBuilder {
     addNode(label) {
       if (texts === null) {
         const integer = integerOf(label);
+        if (integer > largest) largest = integer;
         if (integer >= 0) return pairs.push(integer, nobody);
         texts = toTexts(pairs);
       }
@@ -70,6 +73,7 @@ export function createGraphBuilder(): GraphBuilder {
       if (texts === null) {
         const first = integerOf(a);
         const second = integerOf(b);
+        largest = Math.max(largest, first, second);
         if (first >= 0 && second >= 0) return pairs.push(first, second);
         texts = toTexts(pairs);
       }
@@ -104,13 +108,16 @@ function indexOf(texts: Map<string, number>, text: string): number {
   return texts.size - 1;
 }
 
-function toTexts(pairs: PairList): Map<string, number> {
+function toTexts(pairs: CompactPairs): Map<string, number> {
   const texts = new Map<string, number>();
   pairs.map((id) => (id === nobody ? nobody : indexOf(texts, String(id))));
   return texts;
 }
 
-function edgesOf(pairs: PairList, nodeOf: (id: number) => number): Omit<NumberedEdges, 'nodes'> {
+function edgesOf(
+  pairs: CompactPairs,
+  nodeOf: (id: number) => number,
+): Omit<NumberedEdges, 'nodes'> {
   const sources = new Uint32Array(pairs.length);
   const targets = new Uint32Array(pairs.length);
   let edges = 0;
@@ -137,17 +144,13 @@ interface NodeNumbers {
  * needs no more memory than sorting, ids are looked up in it, otherwise by binary search. A Map cannot be used, because
  * it holds at most 2^24 entries.
  */
-function orderNumbers(pairs: PairList): NodeNumbers {
-  let largest = -1;
-  for (const chunk of pairs.chunks()) {
-    for (let i = 0; i < chunk.length; i++) if (chunk[i] > largest) largest = chunk[i];
-  }
+function orderNumbers(pairs: CompactPairs, largest: number): NodeNumbers {
   return largest < 4 * pairs.length + 1024 && largest < 2 ** 32 - 1
     ? orderByTable(pairs, largest)
     : orderBySorting(pairs);
 }
 
-function orderByTable(pairs: PairList, largest: number): NodeNumbers {
+function orderByTable(pairs: CompactPairs, largest: number): NodeNumbers {
   const table = new Uint32Array(largest + 1);
   for (const chunk of pairs.chunks()) {
     for (let i = 0; i < chunk.length; i++) if (chunk[i] >= 0) table[chunk[i]] = 1;
@@ -166,7 +169,7 @@ function orderByTable(pairs: PairList, largest: number): NodeNumbers {
   return { nodeCount, numbers, nodeOf: (id) => table[id] };
 }
 
-function orderBySorting(pairs: PairList): NodeNumbers {
+function orderBySorting(pairs: CompactPairs): NodeNumbers {
   const ids = new Float64Array(2 * pairs.length);
   let length = 0;
   for (const chunk of pairs.chunks()) {

@@ -74,8 +74,12 @@ export function subgraph(graph: Graph, nodes: Uint32Array): Graph {
   return edges.toGraph(nodes.length);
 }
 
-function grown(array: Uint32Array<ArrayBuffer>): Uint32Array<ArrayBuffer> {
-  const larger = new Uint32Array(Math.ceil(array.length * 1.5));
-  larger.set(array);
+/** Returns a longer copy of an array. */
+export function grown<T extends Uint8Array | Int32Array | Uint32Array | Float64Array>(
+  array: T,
+  length = Math.ceil(array.length * 1.5),
+): T {
+  const larger = new (array.constructor as new (length: number) => T)(length);
+  larger.set(array as never);
   return larger;
 }

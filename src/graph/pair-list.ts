@@ -1,34 +1,47 @@
-/** A growing list of pairs of numbers. Takes 16 bytes per pair, and never copies its entries to grow. */
-export interface PairList {
+/** A growing list of pairs of numbers. It never copies its entries to grow. */
+export interface PairList<Chunk = Float64Array> {
   readonly length: number;
   push(a: number, b: number): void;
   /** Replaces both numbers of every pair, a before b, in order. */
   map(change: (value: number) => number): void;
   /** Returns the pairs in order, in chunks of [a, b, a, b, …], and removes them from the list. */
-  drain(): Generator<Float64Array>;
+  drain(): Generator<Chunk>;
   /** Returns the same chunks, but keeps the pairs. */
-  chunks(): Generator<Float64Array>;
+  chunks(): Generator<Chunk>;
 }
 
 const smallest = 1 << 10;
 const largest = 1 << 21;
 
-/** Creates an empty list. */
+/** Pairs in 8 bytes each as long as their numbers are integers of 32 bits, and from then on in 16. */
+export type CompactPairs = PairList<Int32Array | Float64Array>;
+
+/** Creates an empty list that takes 16 bytes per pair. */
 export function createPairList(): PairList {
-  let full: Float64Array[] = [];
-  let last = new Float64Array(smallest);
+  return createCompactPairs(true) as PairList;
+}
+
+/** Creates an empty list. */
+export function createCompactPairs(isWide = false): CompactPairs {
+  const chunkOf = (length: number) => (isWide ? new Float64Array(length) : new Int32Array(length));
+  let full: (Int32Array | Float64Array)[] = [];
+  let last = chunkOf(smallest);
   let used = 0;
   let length = 0;
 
-  const list: PairList = {
+  const list: CompactPairs = {
     get length() {
       return length;
     },
     push(a, b) {
       if (used === last.length) {
         full.push(last);
-        last = new Float64Array(Math.min(largest, 2 * last.length));
+        last = chunkOf(Math.min(largest, 2 * last.length));
         used = 0;
+      }
+      if (!isWide && ((a | 0) !== a || (b | 0) !== b)) {
+        isWide = true;
+        last = Float64Array.from(last);
       }
       last[used] = a;
       last[used + 1] = b;
@@ -47,7 +60,7 @@ export function createPairList(): PairList {
     *drain() {
       const chunks = [...full, last.subarray(0, used)].reverse();
       full = [];
-      last = new Float64Array(smallest);
+      last = chunkOf(smallest);
       used = 0;
       length = 0;
       while (chunks.length > 0) yield chunks.pop()!;

@@ -10,7 +10,7 @@ export function firstAbove(
   end: number,
 ): number {
   while (start < end) {
-    const middle = Math.floor((start + end) / 2);
+    const middle = start + ((end - start) >>> 1);
     if (ascending[middle] > value) end = middle;
     else start = middle + 1;
   }

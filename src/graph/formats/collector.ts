@@ -1,5 +1,6 @@
 import { excerpt, inputError } from '../../base/errors/index.ts';
 import { createGraphBuilder, type Label } from '../builder.ts';
+import { grown } from '../edge-list.ts';
 import type { Graph } from '../graph.ts';
 import type { GraphSource } from '../source.ts';
 import { undirected } from './direction.ts';
@@ -51,11 +52,17 @@ export type Reader = (chunks: AsyncGenerator<Uint8Array>, into: Collector) => Pr
 /** Each takes 8 bytes per edge. */
 const MOST_EDGE_ATTRIBUTES = 32;
 
+/** The numbers of one attribute for the first `length` edges. */
+interface Column {
+  values: Float64Array;
+  length: number;
+}
+
 /** Creates a collector for one file. */
 export function createCollector(file: string, reading: Reading = {}): Collector {
   const builder = createGraphBuilder();
   const attributes = new Map<string, Map<string, string>>();
-  const numbers = new Map<string, Float64Array>();
+  const columns = new Map<string, Column>();
   const warnings: string[] = [];
   let arcs: Uint8Array = new Uint8Array(0);
   let count = 0;
@@ -73,37 +80,37 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
     edge(source, target, isArc = false) {
       builder.addEdge(source, target);
       if (isArc) {
-        if (count >= arcs.length) arcs = resized(arcs, 2 * count + 16, 0);
+        if (count >= arcs.length) arcs = grown(arcs, 2 * count + 16);
         arcs[count] = 1;
       }
       count++;
     },
     edgeAttribute(name, value) {
-      let values = numbers.get(name);
-      if (values === undefined && numbers.size === MOST_EDGE_ATTRIBUTES) return;
-      if (values === undefined || count > values.length) {
-        values = resized(values ?? new Float64Array(0), 2 * count, Number.NaN);
-        numbers.set(name, values);
+      let column = columns.get(name);
+      if (column === undefined) {
+        if (columns.size === MOST_EDGE_ATTRIBUTES) return;
+        column = { values: new Float64Array(0), length: 0 };
+        columns.set(name, column);
       }
-      values[count - 1] = value;
+      extend(column, count, 2 * count);
+      column.values[count - 1] = value;
     },
     finish(about) {
       const { nodes, sources, targets } = builder.list();
       if (nodes.nodeCount === 0)
         throw inputError('the graph is empty: it has no nodes and no edges', { place: file });
-      for (const [name, values] of numbers) numbers.set(name, resized(values, count, Number.NaN));
+      const numbers = new Map<string, Float64Array>();
+      for (const [name, column] of columns) {
+        extend(column, count, count);
+        numbers.set(name, column.values.subarray(0, count));
+      }
       const weight = chooseWeight(file, numbers, count, about.weight ?? reading.weight);
       const listed = { sources, targets, attributes: numbers };
-      const {
-        edges,
-        graph: built,
-        details,
-      } = undirected(nodes.nodeCount, listed, {
-        ...{ isArc: arcs.length > 0 ? arcs : null, mayBeArcs: about.mayBeArcs ?? false },
-        ...{ direction: reading.direction, warn },
-      });
+      const isArc = arcs.length > 0 ? arcs : null;
+      const direction = { isArc, mayBeArcs: about.mayBeArcs, direction: reading.direction, warn };
+      const { edges, details, ...built } = undirected(nodes.nodeCount, listed, direction);
       if (weight !== undefined) details.push(weightText(weight));
-      const graph = { ...built, numbers: nodes.numbers, labels: nodes.labels };
+      const graph = { ...built.graph, ...nodes };
       about.review?.(graph);
       const numericAttributes = numericAttributesOf(graph, attributes);
       return {
@@ -151,10 +158,10 @@ function chooseWeight(
   return name;
 }
 
-function resized<T extends Uint8Array | Float64Array>(array: T, length: number, fill: number): T {
-  const copy = new (array.constructor as new (length: number) => T)(length);
-  copy.set(array.subarray(0, length) as never);
-  return copy.fill(fill, array.length) as T;
+/** Adds NaN for the edges up to `length`. If they do not fit, it makes room for `room`. */
+function extend(column: Column, length: number, room: number): void {
+  if (length > column.values.length) column.values = grown(column.values, room);
+  while (column.length < length) column.values[column.length++] = Number.NaN;
 }
 
 function weightText(name: string): string {

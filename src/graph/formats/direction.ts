@@ -8,7 +8,7 @@ interface Direction extends Pick<Reading, 'direction'> {
   /** 1 for each listed edge that the file calls directed; null if there is none. */
   readonly isArc: Uint8Array | null;
   /** Whether the file does not say if its edges are directed. */
-  readonly mayBeArcs: boolean;
+  readonly mayBeArcs?: boolean;
   warn(sentence: string): void;
 }
 

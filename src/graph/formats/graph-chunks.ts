@@ -129,14 +129,3 @@ function formatOf(start: string, named: InputFormat | undefined): InputFormat | 
   const isWebPage = /^\s*<(!doctype html|html)\b/i.test(start);
   return /[<{[*]/.test(start) && !isWebPage && named !== 'mtx' ? named : undefined;
 }
-
-/** The extensions by which graph files are found in a folder. Each may be followed by .gz. */
-export const GRAPH_FILE_ENDINGS: readonly string[] =
-  '.txt .edges .edgelist .el .csv .tsv .adj .adjlist .gexf .graphml .gml .net .mtx .json'.split(
-    ' ',
-  );
-
-/** Checks whether a file has one of these extensions. */
-export function isGraphFile(path: string): boolean {
-  return GRAPH_FILE_ENDINGS.includes(/(\.[^./\\]+?)(?:\.gz)?$/.exec(path.toLowerCase())?.[1] ?? '');
-}

@@ -6,9 +6,9 @@ import * as assert from 'uvu/assert';
 import { adjacencyLines } from '../adjacency-text.ts';
 import { contentHash } from '../content-hash.ts';
 import { graphFromEdges } from '../csr.ts';
-import { isGraphFile } from './graph-chunks.ts';
 import { readGraphFile } from './graph-file.ts';
 import { parseGraphResource } from './graph-resource.ts';
+import { isGraphFile } from './name.ts';
 import { messageOf, withFile } from './temporary-file.fixture.ts';
 
 const read = (name: string, content: string | Uint8Array) => withFile(name, content, readGraphFile);

@@ -1,6 +1,6 @@
 export type { Room } from './asked-graph.ts';
 export { fieldError, type Locate, placeOf } from './field-error.ts';
-export { isGraphFile, readGraphChunks } from './graph-chunks.ts';
+export { readGraphChunks } from './graph-chunks.ts';
 export {
   graphFromObject,
   graphResource,
@@ -9,7 +9,7 @@ export {
   unlistedGraph,
 } from './graph-resource.ts';
 export { type GraphResource, generatedResourceOf, graphResourceOf } from './graph-resource-of.ts';
-export { nameFromFile, nameProblem } from './name.ts';
+export { isGraphFile, nameFromFile, nameProblem } from './name.ts';
 export { parseNodeLink } from './node-link.ts';
 export { originSpec } from './origin.ts';
 export { readText } from './read-text.ts';

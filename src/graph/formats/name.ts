@@ -57,6 +57,16 @@ export function formatNamedBy(file: string): InputFormat | undefined {
   return Object.hasOwn(EXTENSIONS, extension) ? EXTENSIONS[extension] : undefined;
 }
 
+/**
+ * Checks whether a file in a folder counts as a graph. Further extensions would change the graphs that existing folders
+ * stand for, and with them the ids of simulations.
+ */
+export function isGraphFile(path: string): boolean {
+  return /\.(txt|edges|edgelist|el|[ct]sv|adj|adjlist|gexf|graphml|gml|net|mtx|json)(\.gz)?$/i.test(
+    path,
+  );
+}
+
 /** Derives a graph's name from its file: the name without extension in lowercase, with "-" for invalid characters. */
 export function nameFromFile(file: string): string {
   const isKonect =

@@ -57,8 +57,8 @@ export const readingSpec = z.strictObject(
       .string()
       .max(LONGEST)
       .refine(
-        (text) => Object.hasOwn(SEPARATORS, text) || /^[\t !#-~]$/.test(text),
-        `it must be ${NAMED}, or one ASCII character other than "`,
+        (text) => Object.hasOwn(SEPARATORS, text) || /^[\t !#-/:-~]$/.test(text),
+        `it must be ${NAMED}, or one ASCII character other than " and digits`,
       )
       .optional()
       .describe(`what separates cells: ${NAMED}, or one character`),

@@ -115,7 +115,7 @@ test('reports all invalid files, and all invalid fields of a file', async () => 
     [error, ...error.others].map(({ field }) => field),
     ['spec.foo', 'spec.repetitions', 'spec.factor[1]', 'spec.tolerance', null],
   );
-  assert.match(error.others.at(-1)!.message, /^b\.txt, line 1: this line has only one label/);
+  assert.match(error.others.at(-1)!.message, /^b\.txt, line 1: this line has only one cell/);
 });
 
 test('skips folders in a folder, and links to folders', async () => {

@@ -81,9 +81,9 @@ export async function readEdgeList(
   const isHeld = mayBeCounts(layout);
   let held: Row | undefined;
   await table.forEachRow({ ...table, firstLine }, (row) => {
-    if (row.line === firstLine && isHeld) held = { ...row, cells: row.cells.slice() };
+    if (row.line === firstLine && isHeld) held = structuredClone(row);
     if (row.line === firstLine && (hasHeader || isHeld)) return;
-    comments.strip(row);
+    if (row.mayHaveComment) comments.strip(row);
     if (refusesTabs && hasTab(row))
       throw error(
         'this line has a tab, but the first has blanks. If both separate cells, use --separator blank',

@@ -1,11 +1,15 @@
 import { inputError } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
+import { grown } from '../../edge-list.ts';
+import { parseDecimal } from '../decimal.ts';
 import { checkLabel } from '../label.ts';
 
 /** A line split into cells. The same object is used for all lines, so that reading allocates nothing. */
 export interface Row {
   readonly file: string;
   text: string;
+  /** The characters of `text`, with 255 for those above. Reading them here is twice as fast. */
+  codes: Uint8Array;
   /** The line in which the row begins, from 1. */
   line: number;
   /** Number of line ends within its quotes. */
@@ -44,8 +48,6 @@ const SPACE = 32;
 const QUOTE = 34;
 const HASH = 35;
 const PERCENT = 37;
-const COMMA = 44;
-const POINT = 46;
 const ZERO = 48;
 const BRACE = 123;
 const OTHER = -1;
@@ -66,7 +68,16 @@ export function createScanner(
 ): (block: string | null) => void {
   const between = separator.charCodeAt(0);
   const cells = new Int32Array(96);
-  const row: Row = { file, text: '', line: 0, breaks: 0, count: 0, cells, mayHaveComment: true };
+  const row: Row = {
+    file,
+    text: '',
+    codes: new Uint8Array(0),
+    line: 0,
+    breaks: 0,
+    count: 0,
+    cells,
+    mayHaveComment: true,
+  };
   let line = 1;
   let open = '';
   return (block) => {
@@ -74,72 +85,94 @@ export function createScanner(
     if (block === null) return;
     // With a line end after each row, no loop needs to look for the end of the text.
     const text = open + block + (isLineEnd(block.charCodeAt(block.length - 1)) ? '' : '\n');
-    row.text = text;
+    const codes = codesOf(text, row.codes);
+    Object.assign(row, { text, codes });
     row.mayHaveComment = text.includes('#') || text.includes('%');
     open = '';
     for (let at = 0; at < text.length; line++) {
       row.line = line;
       row.count = row.breaks = 0;
-      const end = line < firstLine ? lineEnd(text, at) : scanRow(row, at, between, hasQuotes);
+      const end = line < firstLine ? lineEnd(codes, at) : scanRow(row, at, between, hasQuotes);
       if (end < 0) {
         open = text.slice(at);
         return;
       }
       if (line >= firstLine) onRow(row);
       line += row.breaks;
-      at = end + (text.charCodeAt(end) === RETURN && text.startsWith('\n', end + 1) ? 2 : 1);
+      at = end + (codes[end] === RETURN && codes[end + 1] === LINE_FEED ? 2 : 1);
     }
   };
 }
 
+/** Returns the codes of a text and a 0 after them, in the given array if that is long enough. */
+function codesOf(text: string, used: Uint8Array): Uint8Array {
+  const codes = used.length > text.length ? used : new Uint8Array(text.length + 4096);
+  // ASCII is its own UTF-8.
+  if (new TextEncoder().encodeInto(text, codes.subarray(0, text.length)).read < text.length)
+    for (let at = 0; at < text.length; at++) codes[at] = Math.min(255, text.charCodeAt(at));
+  return codes.fill(0, text.length, text.length + 1);
+}
+
 /** Splits the row that begins at `at`. Returns its end, or -1 if a quote is not closed in this block. */
 function scanRow(row: Row, at: number, between: number, hasQuotes: boolean): number {
-  const { text } = row;
-  const byBlanks = between === SPACE;
+  const { codes } = row;
   for (; ; at++) {
-    let code = text.charCodeAt(at);
-    while (isPadding(code, between)) code = text.charCodeAt(++at);
-    if (isLineEnd(code) && (byBlanks || row.count === 0)) return at;
-    const start = at;
     // Most cells are small integers, which are parsed on the way. 9 digits fit in 32 bits, and "007" is a text.
+    const start = at;
+    let code = codes[at];
     let value = 0;
-    for (; code >= ZERO && code <= ZERO + 9; code = text.charCodeAt(++at))
+    for (; code >= ZERO && code <= ZERO + 9; code = codes[++at])
       value = (10 * value + code - ZERO) | 0;
-    const digits = at - start;
-    if (digits > 0 && (code === between || isLineEnd(code) || (byBlanks && code === TAB))) {
-      addCell(
-        row,
-        start,
-        at,
-        digits > 9 || (digits > 1 && text.charCodeAt(start) === ZERO) ? OTHER : value,
-      );
-    } else if (digits === 0 && code === QUOTE && hasQuotes) {
-      at = text.indexOf('"', at + 1);
-      while (at > 0 && text.charCodeAt(at + 1) === QUOTE) at = text.indexOf('"', at + 2);
-      if (at < 0) return -1;
-      addCell(row, start + 1, at, QUOTED);
-      row.breaks += lineEndsIn(text, start, at);
-      code = text.charCodeAt(++at);
-      if (!byBlanks) while (isPadding(code, between)) code = text.charCodeAt(++at);
-      if (code !== between && !isLineEnd(code) && !isPadding(code, between)) throw quoteError(row);
-    } else {
-      if (digits === 0 && isRestOfLine(row, at, byBlanks)) at = lineEnd(text, at);
-      else if (byBlanks)
-        while (!isLineEnd(code) && !isPadding(code, SPACE)) code = text.charCodeAt(++at);
-      else while (code !== between && !isLineEnd(code)) code = text.charCodeAt(++at);
-      let end = at;
-      while (end > start && isPadding(text.charCodeAt(end - 1), between)) end--;
-      addCell(row, start, end, OTHER);
-      code = text.charCodeAt(at);
+    if (at - start > 9 || (at - start > 1 && codes[start] === ZERO)) value = OTHER;
+    if (at > start || (code > PERCENT && code !== BRACE)) {
+      for (; code > SPACE && code !== between; code = codes[++at]) value = OTHER;
     }
-    if (isLineEnd(code)) return at;
+    const isEnd = code === between || isLineEnd(code) || (code === TAB && between === SPACE);
+    if (at > start && isEnd) addCell(row, start, at, value);
+    else at = scanCell(row, start, between, hasQuotes);
+    if (at < 0 || isLineEnd(codes[at])) return at;
   }
 }
 
+/** Adds a cell that is empty, or has blanks, quotes or a comment. Returns the separator or line end after it, or -1. */
+function scanCell(row: Row, at: number, between: number, hasQuotes: boolean): number {
+  const { text, codes } = row;
+  const byBlanks = between === SPACE;
+  const begin = at;
+  while (isPadding(codes[at], between)) at++;
+  if (isLineEnd(codes[at]) && (byBlanks || row.count === 0)) return at;
+  // The cell may be plain after its padding, so scanRow tries again.
+  if (at > begin) return at - 1;
+  const start = at;
+  if (codes[at] === QUOTE && hasQuotes) {
+    at = text.indexOf('"', at + 1);
+    while (at > 0 && codes[at + 1] === QUOTE) at = text.indexOf('"', at + 2);
+    if (at < 0) return -1;
+    addCell(row, start + 1, at, QUOTED);
+    row.breaks += lineEndsIn(codes, start, at++);
+    if (!byBlanks) while (isPadding(codes[at], between)) at++;
+    if (codes[at] === between || isLineEnd(codes[at]) || isPadding(codes[at], between)) return at;
+    throw quoteError(row);
+  }
+  if (isRestOfLine(row, at, byBlanks)) at = lineEnd(codes, at);
+  else
+    while (
+      codes[at] !== between &&
+      !isLineEnd(codes[at]) &&
+      !(byBlanks && isPadding(codes[at], SPACE))
+    )
+      at++;
+  let end = at;
+  while (end > start && isPadding(codes[end - 1], between)) end--;
+  addCell(row, start, end, OTHER);
+  return at;
+}
+
 /** Checks for networkx's data, or a comment, whose quotes and separators mean nothing. */
-function isRestOfLine({ text, count }: Row, at: number, byBlanks: boolean): boolean {
-  const code = text.charCodeAt(at);
-  if (code === BRACE) return count > 1 && text.slice(at, lineEnd(text, at)).search(EDGE_DATA) === 0;
+function isRestOfLine({ text, codes, count }: Row, at: number, byBlanks: boolean): boolean {
+  const code = codes[at];
+  if (code === BRACE)
+    return count > 1 && text.slice(at, lineEnd(codes, at)).search(EDGE_DATA) === 0;
   return (
     (code === HASH || code === PERCENT) &&
     (byBlanks || count === 0) &&
@@ -162,26 +195,22 @@ function isLineEnd(code: number): boolean {
   return code === LINE_FEED || code === RETURN;
 }
 
-function lineEnd(text: string, at: number): number {
-  while (!isLineEnd(text.charCodeAt(at))) at++;
+function lineEnd(codes: Uint8Array, at: number): number {
+  while (!isLineEnd(codes[at])) at++;
   return at;
 }
 
-function lineEndsIn(text: string, start: number, end: number): number {
+function lineEndsIn(codes: Uint8Array, start: number, end: number): number {
   let count = 0;
   for (let at = start; at < end; at++) {
-    if (isLineEnd(text.charCodeAt(at)) && !text.startsWith('\r\n', at)) count++;
+    if (codes[at] === LINE_FEED || (codes[at] === RETURN && codes[at + 1] !== LINE_FEED)) count++;
   }
   return count;
 }
 
 function addCell(row: Row, start: number, end: number, value: number): void {
   const at = 3 * row.count++;
-  if (at === row.cells.length) {
-    const larger = new Int32Array(2 * at);
-    larger.set(row.cells);
-    row.cells = larger;
-  }
+  if (at === row.cells.length) row.cells = grown(row.cells, 2 * at);
   row.cells[at] = start;
   row.cells[at + 1] = end;
   row.cells[at + 2] = value;
@@ -213,7 +242,9 @@ export function textAt(row: Row, cell: number): string {
 
 /** Returns the texts of all cells. */
 export function textsOf(row: Row): string[] {
-  return Array.from({ length: row.count }, (_, cell) => textAt(row, cell));
+  const texts: string[] = [];
+  for (let cell = 0; cell < row.count; cell++) texts.push(textAt(row, cell));
+  return texts;
 }
 
 /**
@@ -231,24 +262,9 @@ export function labelAt(row: Row, cell: number): Label {
 /** Returns the finite number in a cell, or NaN. A comma is a decimal comma, except in quotes: "1,234" is ambiguous. */
 export function numberAt(row: Row, cell: number): number {
   if (isEmpty(row, cell)) return Number.NaN;
-  const { text, cells } = row;
-  const end = cells[3 * cell + 1];
-  let digits = 0;
-  let divisor = 0;
-  let at = cells[3 * cell];
-  for (; at < end; at++) {
-    const code = text.charCodeAt(at);
-    if (code >= ZERO && code <= ZERO + 9) {
-      digits = 10 * digits + (code - ZERO);
-      divisor *= 10;
-    } else if (divisor === 0 && code === POINT) divisor = 1;
-    else break;
-  }
-  // Both numbers are exact, so their quotient is rounded correctly.
-  if (at === end && digits < 2 ** 53 && divisor <= 1e22 && divisor !== 1)
-    return digits / (divisor || 1);
-  const hasComma =
-    !isQuoted(row, cell) && (text.charCodeAt(at) === COMMA || at === cells[3 * cell]);
-  const value = Number(hasComma ? textAt(row, cell).replace(',', '.') : textAt(row, cell));
+  const plain = parseDecimal(row.codes, row.cells[3 * cell], row.cells[3 * cell + 1]);
+  if (!Number.isNaN(plain)) return plain;
+  const text = textAt(row, cell);
+  const value = Number(isQuoted(row, cell) ? text.trim() || 'NaN' : text.replace(',', '.'));
   return Number.isFinite(value) ? value : Number.NaN;
 }

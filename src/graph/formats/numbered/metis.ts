@@ -51,7 +51,8 @@ export function isMetis(sample: Sample, isNamed: boolean): boolean {
       if (other <= last && !neighbors.get(other)?.has(node)) return false;
     }
   }
-  if (sample.isWhole) return count > 0 && last <= nodes && count === 2 * edges;
+  if (count === 0) return false;
+  if (sample.isWhole) return last <= nodes && count === 2 * edges;
   return isRagged || isNamed || 2 * edges * rows.length === count * nodes;
 }
 

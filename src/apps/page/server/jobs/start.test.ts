@@ -156,7 +156,7 @@ test('reports errors of graphs with file and line', async () => {
       ['labels.yaml', 8, 'spec.nodeLabels'],
     ],
   );
-  assert.match(found[0].text, /^this line has only one label/);
+  assert.match(found[0].text, /^this line has only one cell/);
   assert.match(found[1].text, /"x" is not a node/);
   assert.match(found[2].text, /^duplicate node "a"/);
   assert.match(found[4].text, /^this is a web page/);

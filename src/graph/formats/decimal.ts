@@ -1,0 +1,53 @@
+const MINUS = 45;
+const POINT = 46;
+const ZERO = 48;
+/** Integers below this can take another digit and stay exact. */
+const ROOM = 9e14;
+
+/**
+ * Parses a number such as -0.25 in ASCII codes, as `Number` would. With `Number`, a list of edges with weights takes
+ * twice as long to read.
+ *
+ * @returns NaN if it has another form, more than 15 digits before the point, or more than 22 after it
+ */
+export function parseDecimal(codes: Uint8Array, start: number, end: number): number {
+  const isNegative = codes[start] === MINUS;
+  // The number is (digits + rest) / divisor. `rest` is below 1, and has the digits that do not fit.
+  let digits = 0;
+  let divisor = 0;
+  let rest = 0;
+  let scale = 1;
+  for (let at = isNegative ? start + 1 : start; at < end; at++) {
+    const digit = codes[at] - ZERO;
+    if (codes[at] === POINT && divisor === 0) divisor = 1;
+    else if (digit < 0 || digit > 9) return Number.NaN;
+    else if (digits < ROOM) {
+      digits = 10 * digits + digit;
+      divisor *= 10;
+    } else {
+      rest = 10 * rest + digit;
+      scale *= 10;
+    }
+  }
+  const isPlain = divisor === 0 ? scale === 1 && codes[end - 1] !== MINUS : divisor > 1;
+  if (!isPlain || divisor * scale > 1e22) return Number.NaN;
+  // The quotient of two exact numbers is rounded correctly. With a rest, what the rounding lost is added to it.
+  let value = digits / (divisor || 1);
+  if (rest > 0) value += (remainder(digits, value, divisor) + rest / scale) / divisor;
+  return isNegative ? -value : value;
+}
+
+/** Returns dividend - quotient * divisor exactly, by splitting both factors into halves (Dekker 1971). */
+function remainder(dividend: number, quotient: number, divisor: number): number {
+  const a = upperHalf(quotient);
+  const b = upperHalf(divisor);
+  const product = quotient * divisor;
+  const lost =
+    a * b - product + a * (divisor - b) + (quotient - a) * b + (quotient - a) * (divisor - b);
+  return dividend - product - lost;
+}
+
+function upperHalf(number: number): number {
+  const scaled = 134_217_729 * number;
+  return scaled - (scaled - number);
+}
