@@ -1,7 +1,7 @@
 import { stringify } from 'yaml';
 import { inputError } from '../base/errors/index.ts';
 import { adjacencyLine } from './adjacency-text.ts';
-import { besideList } from './formats/graph-resource-of.ts';
+import { besideList } from './formats/resource/graph-resource-of.ts';
 import { degreeOf, type Graph, numberOf } from './graph.ts';
 import type { GraphSource } from './source.ts';
 

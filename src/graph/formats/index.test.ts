@@ -7,8 +7,8 @@ import { adjacencyLines } from '../adjacency-text.ts';
 import { contentHash } from '../content-hash.ts';
 import { graphFromEdges } from '../csr.ts';
 import { readGraphFile } from './graph-file.ts';
-import { parseGraphResource } from './graph-resource.ts';
 import { isGraphFile } from './name.ts';
+import { parseGraphResource } from './resource/graph-resource.ts';
 import { messageOf, withFile } from './temporary-file.fixture.ts';
 
 const read = (name: string, content: string | Uint8Array) => withFile(name, content, readGraphFile);

@@ -1,17 +1,15 @@
-export type { Room } from './asked-graph.ts';
+/**
+ * Reads graph files. graph-chunks.ts chooses a reader by the content, unless the user's Reading names the format. Each
+ * reader passes nodes and edges to collector.ts, which handles direction, weights and attributes for all of them.
+ *
+ * lists/ reads texts with rows of cells, whose layout is guessed from a sample; numbered/ those that announce their
+ * size. Formats that list nodes and edges apart share listed-graph.ts. resource/ reads Graph resources.
+ */
+
 export { fieldError, type Locate, placeOf } from './field-error.ts';
 export { readGraphChunks } from './graph-chunks.ts';
-export {
-  graphFromObject,
-  graphResource,
-  parseGraphResource,
-  type UnlistedGraph,
-  unlistedGraph,
-} from './graph-resource.ts';
-export { type GraphResource, generatedResourceOf, graphResourceOf } from './graph-resource-of.ts';
 export { isGraphFile, nameFromFile, nameProblem } from './name.ts';
 export { parseNodeLink } from './node-link.ts';
-export { originSpec } from './origin.ts';
 export { readText } from './read-text.ts';
 export { INPUT_FORMATS, type Reading, readingFlags } from './reading.ts';
 export {
@@ -22,3 +20,17 @@ export {
   READING_FIELDS,
   readingSpec,
 } from './reading-spec.ts';
+export type { Room } from './resource/asked-graph.ts';
+export {
+  graphFromObject,
+  graphResource,
+  parseGraphResource,
+  type UnlistedGraph,
+  unlistedGraph,
+} from './resource/graph-resource.ts';
+export {
+  type GraphResource,
+  generatedResourceOf,
+  graphResourceOf,
+} from './resource/graph-resource-of.ts';
+export { originSpec } from './resource/origin.ts';

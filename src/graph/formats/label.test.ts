@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { parseGraphResource } from './graph-resource.ts';
 import { alikeWarning } from './label.ts';
+import { parseGraphResource } from './resource/graph-resource.ts';
 
 function read(adjacencyList: string[], nodeLabels: string[]) {
   const metadata = { name: 'g' };

@@ -2,15 +2,16 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { temporaryFolder } from '../../../../testing/temporary-folder.ts';
 import { advisedFlags } from '../../../graph/formats/content.fixture.ts';
-import { gossip } from '../command.fixture.ts';
+import { gossip, inFolder } from '../command.fixture.ts';
 
 /** Plays a file, and returns the nodes and edges that the command says it has read, and the nodes that played. */
 export async function play(file: string, ...flags: string[]) {
-  const output = ['--repetitions', '1', '--format', 'json', '--results', temporaryFolder()];
+  const output = ['--repetitions', '1', '--format', 'json'];
   const start = flags.includes('--start') ? [] : ['--start', 'source'];
-  const { code, stdout, stderr } = await gossip('run', file, ...start, ...output, ...flags);
+  const { code, stdout, stderr } = await inFolder({}, (results) =>
+    gossip('run', file, ...start, ...output, ...flags, '--results', results),
+  );
   const [row] = code === 0 ? JSON.parse(stdout).rows : [];
   const read = /; (\d+) nodes, (\d+) edges, /.exec(stderr)?.slice(1) ?? [];
   return { code, stderr, counts: [...read, String(row?.nodes)] };

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
-import { adjacencyText } from '../adjacency-text.ts';
-import { sourceHash } from '../content-hash.ts';
+import { adjacencyText } from '../../adjacency-text.ts';
+import { sourceHash } from '../../content-hash.ts';
 import { graphFromObject, parseGraphResource, unlistedGraph } from './graph-resource.ts';
 import { graphResourceOf } from './graph-resource-of.ts';
 
@@ -284,7 +284,7 @@ test('accepts only object keys within the storage, with any extension or none', 
 });
 
 test('has the same karate club as networkx', () => {
-  const path = new URL('../../../examples/karate.yaml', import.meta.url);
+  const path = new URL('../../../../examples/karate.yaml', import.meta.url);
   const { graph, labels, name } = read(parse(readFileSync(path, 'utf8')));
   assert.equal([name, labels], ['karate', { series: 'examples' }]);
   assert.equal([graph.nodeCount, graph.edgeCount, graph.numbers], [34, 78, null]);

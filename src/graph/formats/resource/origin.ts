@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { mapOf } from '../../base/schema/index.ts';
+import { mapOf } from '../../../base/schema/index.ts';
 
 const LONGEST = 10_000;
 const MOST_PARAMETERS = 100;

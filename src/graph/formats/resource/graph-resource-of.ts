@@ -1,7 +1,7 @@
 import type { z } from 'zod';
-import { adjacencyLines } from '../adjacency-text.ts';
-import type { GraphSource } from '../source.ts';
-import { usedEdgeValues, usedTexts } from '../source.ts';
+import { adjacencyLines } from '../../adjacency-text.ts';
+import type { GraphSource } from '../../source.ts';
+import { usedEdgeValues, usedTexts } from '../../source.ts';
 import type { graphResource } from './graph-resource.ts';
 
 /** A Graph resource made by gossip. */

@@ -1,8 +1,8 @@
-import { excerpt, inputError } from '../../base/errors/index.ts';
-import { createGraphBuilder, integerOf } from '../builder.ts';
-import type { Graph } from '../graph.ts';
-import { droppedDetails } from './direction.ts';
-import { type Locate, placeOf } from './field-error.ts';
+import { excerpt, inputError } from '../../../base/errors/index.ts';
+import { createGraphBuilder, integerOf } from '../../builder.ts';
+import type { Graph } from '../../graph.ts';
+import { droppedDetails } from '../direction.ts';
+import { type Locate, placeOf } from '../field-error.ts';
 
 const form = 'each line is a node and its neighbors, such as "4 2 6,"';
 

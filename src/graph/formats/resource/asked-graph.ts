@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { GossipError, inputError, type Place } from '../../base/errors/index.ts';
+import { GossipError, inputError, type Place } from '../../../base/errors/index.ts';
 import {
   describe,
   familyNamed,
@@ -10,9 +10,9 @@ import {
   requestFrom,
   type Size,
   sizeOf,
-} from '../generators/index.ts';
-import type { GraphSource } from '../source.ts';
-import { fieldError, type Locate, placeOf } from './field-error.ts';
+} from '../../generators/index.ts';
+import type { GraphSource } from '../../source.ts';
+import { fieldError, type Locate, placeOf } from '../field-error.ts';
 
 /** The `spec.generate` of a Graph resource. */
 type Asked = z.output<typeof generateSpec>;

@@ -1,16 +1,16 @@
 import { z } from 'zod';
-import { inputError } from '../../base/errors/index.ts';
-import { byName, mapOf, withRules } from '../../base/schema/index.ts';
-import { generateSpec, MOST_EDGES } from '../generators/index.ts';
-import type { GraphSource } from '../source.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { byName, mapOf, withRules } from '../../../base/schema/index.ts';
+import { generateSpec, MOST_EDGES } from '../../generators/index.ts';
+import type { GraphSource } from '../../source.ts';
+import { fieldError, type Locate, placeOf } from '../field-error.ts';
+import { withLabels } from '../label.ts';
+import { nameProblem } from '../name.ts';
+import { type AttributeTexts, withAttributeTexts } from '../numeric-attributes.ts';
+import { pickReading, readingSpec } from '../reading-spec.ts';
 import { parseAdjacency, withoutComma } from './adjacency-lines.ts';
 import { makeAsked, type Room, sizeOfAsked } from './asked-graph.ts';
-import { fieldError, type Locate, placeOf } from './field-error.ts';
-import { withLabels } from './label.ts';
-import { nameProblem } from './name.ts';
-import { type AttributeTexts, withAttributeTexts } from './numeric-attributes.ts';
 import { originSpec } from './origin.ts';
-import { pickReading, readingSpec } from './reading-spec.ts';
 
 const mostLines = 10_000_000;
 const mostNodes = 1_000_000_000;
