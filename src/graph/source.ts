@@ -28,6 +28,9 @@ export type NodeAttributes = ReadonlyMap<string, ReadonlyMap<string, string>>;
  */
 export type NumericAttributes = ReadonlyMap<string, Float64Array | string>;
 
+/** The `read.format` of a graph that a resource lists. */
+export const RESOURCE_FORMAT = 'Graph resource';
+
 /** A graph and its description in a Graph resource or in a file of another format. */
 export interface GraphSource {
   /**

@@ -24,6 +24,11 @@ export function excerpt(text: string): string {
   return text.length > 60 ? `${text.slice(0, 60)}…` : text;
 }
 
+/** Returns the beginning of untrusted text in quotes, for a message. */
+export function quoted(text: string): string {
+  return JSON.stringify(excerpt(text));
+}
+
 /** Quotes a word for a shell if necessary. */
 export function shellWord(word: string): string {
   return /^[\w./,:=@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;

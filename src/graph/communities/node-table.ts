@@ -1,6 +1,6 @@
 /** Matches the rows of a table, such as one of communities or of start values, with the nodes of a graph. */
 
-import { excerpt, inputError } from '../../base/errors/index.ts';
+import { excerpt, inputError, quoted } from '../../base/errors/index.ts';
 import { isNumeric } from '../formats/numeric-attributes.ts';
 import { labelOf } from '../graph.ts';
 import { nodeNamesOf } from '../node-names.ts';
@@ -25,11 +25,6 @@ export interface NodeCells {
   readonly lines: readonly number[];
   /** What users should check. */
   readonly notices: readonly string[];
-}
-
-/** Quotes a label or a cell for a message. */
-export function quoted(text: string): string {
-  return JSON.stringify(excerpt(text));
 }
 
 /**

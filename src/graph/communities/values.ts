@@ -1,11 +1,11 @@
 /** Start values from a node attribute or a table. They become the graph's valueList. */
 
-import { inputError, type Place } from '../../base/errors/index.ts';
+import { inputError, type Place, quoted } from '../../base/errors/index.ts';
 import { isNumeric } from '../formats/numeric-attributes.ts';
 import { nodeNamesOf } from '../node-names.ts';
 import type { GraphSource } from '../source.ts';
 import { attributeTexts, type CompletedGraph } from './attributes.ts';
-import { cellsFor, type Quantity, quoted } from './node-table.ts';
+import { cellsFor, type Quantity } from './node-table.ts';
 import type { Table } from './table.ts';
 
 /** Maximum absolute value of a start value. The sum over all nodes must be finite. */

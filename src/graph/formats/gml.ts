@@ -1,6 +1,6 @@
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, quoted } from '../../base/errors/index.ts';
 import type { About, Collector } from './collector.ts';
-import { addValue, collectListed, quoted } from './listed-graph.ts';
+import { addValue, collectListed } from './listed-graph.ts';
 import { wholeText } from './text.ts';
 
 const mostBytes = 64 << 20;

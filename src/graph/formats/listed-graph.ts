@@ -1,4 +1,4 @@
-import { excerpt, inputError, type Place } from '../../base/errors/index.ts';
+import { inputError, type Place, quoted } from '../../base/errors/index.ts';
 import { integerOf, type Label } from '../builder.ts';
 import type { Collector } from './collector.ts';
 import { checkLabel } from './label.ts';
@@ -76,9 +76,4 @@ export function collectListed(
 /** Adds the value of an attribute. One that has several, as in a dynamic graph, has none. */
 export function addValue(values: Map<string, unknown>, name: string, value: unknown): void {
   values.set(name, values.has(name) ? null : value);
-}
-
-/** Returns the beginning of a user's text in quotes, for a message. */
-export function quoted(text: string): string {
-  return JSON.stringify(excerpt(text));
 }

@@ -1,7 +1,7 @@
-import { inputError, type Place } from '../../base/errors/index.ts';
+import { inputError, type Place, quoted } from '../../base/errors/index.ts';
 import type { GraphSource } from '../source.ts';
 import { type About, type Collector, createCollector } from './collector.ts';
-import { collectListed, type ListedEdge, type ListedNode, quoted } from './listed-graph.ts';
+import { collectListed, type ListedEdge, type ListedNode } from './listed-graph.ts';
 import { isNumeric } from './numeric-attributes.ts';
 import type { Reading } from './reading.ts';
 import { wholeText } from './text.ts';

@@ -1,6 +1,6 @@
-import { inputError, type Place } from '../../base/errors/index.ts';
+import { inputError, type Place, quoted } from '../../base/errors/index.ts';
 import type { About, Collector } from './collector.ts';
-import { collectListed, type ListedEdge, quoted } from './listed-graph.ts';
+import { collectListed, type ListedEdge } from './listed-graph.ts';
 import { isNumeric } from './numeric-attributes.ts';
 import { wholeText } from './text.ts';
 

@@ -1,5 +1,5 @@
 import { RULES, VERSION } from '../../base/runtime/version.ts';
-import { keptValues } from './graphs/start.ts';
+import { storedValues } from './graphs/start.ts';
 import type { Manifest } from './manifest.ts';
 import { type Part, partOfGraph } from './part.ts';
 import type { SimulationPlan } from './plan.ts';
@@ -53,7 +53,7 @@ export function manifestOf(
         communities: measured[index].communities?.join(' ') ?? null,
         betweennessSample: measured[index].betweennessSample,
         start: start.kind,
-        values: keptValues(source, plan.graphs.length),
+        values: storedValues(source, plan.graphs.length),
       }),
     ),
   };

@@ -33,7 +33,7 @@ import { inPart, partsWarnings, playedGraph } from './graphs/parts.ts';
 import { oncePerSource } from './graphs/per-source.ts';
 import { plantedOf, withPlanted } from './graphs/planted.ts';
 import { selectGraphs } from './graphs/select-graphs.ts';
-import { keptValues, startOf, withStartValues } from './graphs/start.ts';
+import { startOf, storedValues, withStartValues } from './graphs/start.ts';
 import { behaviorOf } from './model/behavior-of.ts';
 import { faultsOf, isWithoutEffect } from './model/faults-of.ts';
 import { untilOf } from './model/until-of.ts';
@@ -167,7 +167,7 @@ export async function planOn(
     const source = useAttributes(played.source, used);
     refuseName(source);
     const start = inPart(played, () => startOf(source, spec, warnings));
-    if (source.hasAddedValues && keptValues(source, graphs.length) === undefined) {
+    if (source.hasAddedValues && storedValues(source, graphs.length) === undefined) {
       warnings.push(
         `${source.name}: its start values are too long for the manifest, so gossip verify and --from work only if the graph is small enough to be stored; values with fewer digits take less room`,
       );

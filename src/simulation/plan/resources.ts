@@ -18,7 +18,7 @@ export interface Resources {
 
 /** A file in memory. */
 export interface NamedBytes {
-  /** The name for messages. It ends in .yaml, .yml or .json if the file has resources, and in .gz if it is compressed. */
+  /** The name for messages. It ends in .yaml, .yml or .json if the file has resources. */
   readonly name: string;
   readonly content: Uint8Array;
   /** How to read it, if it is a graph file. */
@@ -121,8 +121,7 @@ export function refuseDoubles(graphs: readonly GraphSource[]): void {
   }
 }
 
-/** The graph files that a folder stands for only if it has no others and no resources. Else simulations on a folder
- * would get other ids than in earlier versions. */
+/** The graph files that a folder stands for only if it has no resources, and none for which `isGraphFile` holds. */
 const OTHER_FILE = /^out\.|\.(sif|dot|gv|graph|metis|dat|cyjs|xlsx|gr|col|clq|dimacs|paj)(\.gz)?$/i;
 const MOST_NAMED = 5;
 

@@ -13,9 +13,9 @@ import { createChoiceOption } from './flags.ts';
 /** How help shows the values of the flags. */
 const VALUES: Partial<Record<keyof Reading, string>> = {
   inputFormat: 'format',
-  columns: 'a,b,…',
+  columns: 'columns',
   skipLines: 'n',
-  missing: 'a,b,…',
+  missing: 'cells',
   weight: 'column',
 };
 

@@ -1,6 +1,6 @@
+import { quoted } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
 import type { About, Collector } from '../collector.ts';
-import { quoted } from './columns.ts';
 import { createComments } from './comments.ts';
 import { isInteger } from './names.ts';
 import { type Dialect, filledCount, isEmpty, labelAt, type Row } from './rows.ts';
@@ -69,7 +69,7 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
       const half = labels?.find((label) => !isInteger(label) && !withLine.has(label));
       if (reading.inputFormat !== undefined) return;
       if (half !== undefined)
-        warn(`${quoted([half])} has no line. If it is part of a label, separate labels with tabs.`);
+        warn(`${quoted(half)} has no line. If it is part of a label, separate labels with tabs.`);
       else if (count !== nodeCount)
         warn(`it has ${count} lines for ${nodeCount} nodes. ${AS_EDGES}.`);
     },
@@ -111,7 +111,7 @@ function findSeparator(sample: Sample, hasQuotes: boolean): string {
   if (rival === undefined && !isOdd && !/[|:]/.test(separator)) return separator;
   const other = separatorName((rival ?? present.find((one) => one !== found))?.separator ?? ' ');
   sample.warn(
-    `the first node is ${quoted([cells[0]])}. If ${other}s separate labels, use --separator ${other}.`,
+    `the first node is ${quoted(cells[0])}. If ${other}s separate labels, use --separator ${other}.`,
   );
   return separator;
 }

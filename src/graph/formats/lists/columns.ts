@@ -1,4 +1,4 @@
-import { excerpt } from '../../../base/errors/index.ts';
+import { excerpt, quoted } from '../../../base/errors/index.ts';
 import { readingFlags } from '../reading.ts';
 import { ATTRIBUTE, isFraction, isHeader, isInteger, isNumber, namedEnds } from './names.ts';
 import type { SampleRow } from './sample.ts';
@@ -61,7 +61,7 @@ export function columnOf(
   const index = isInteger(`${column}`) ? Number(column) - 1 : (names?.indexOf(`${column}`) ?? -1);
   if (index >= 0 && index < width) return index;
   throw error(
-    `--${flag}: there is no column ${excerpt(`${column}`)}; use numbers from 1 to ${width}${names === null ? '' : `, or the names ${quoted(names)}`}`,
+    `--${flag}: there is no column ${excerpt(`${column}`)}; use numbers from 1 to ${width}${names === null ? '' : `, or the names ${quotedList(names)}`}`,
   );
 }
 
@@ -83,7 +83,7 @@ function endsByNames(table: Named, names: readonly string[]): readonly number[] 
       /friend|alter|nomin|choice/i.test(stem) || (person !== undefined && chosen.length > 0);
     if (ends[0] === 0 || !isChoice) return ends;
     throw error(
-      `the columns are called ${quoted(names)}. If each line is a person and those named, use ${flags([person ?? 0, ...chosen])}. If it is one edge, use ${flags(ends)}`,
+      `the columns are called ${quotedList(names)}. If each line is a person and those named, use ${flags([person ?? 0, ...chosen])}. If it is one edge, use ${flags(ends)}`,
     );
   }
   if (names.length === 2 && names[0] !== '') return all;
@@ -95,7 +95,7 @@ function endsByNames(table: Named, names: readonly string[]): readonly number[] 
   const alike = alikeColumns(edges, possible);
   const likely = alike.length > 0 ? alike : possible.length > 2 ? possible.slice(0, 2) : [0, 1];
   throw error(
-    `the columns are called ${quoted(names)}, which does not tell the ends of edges. If the nodes are ${quoted(likely.map((column) => names[column]))}, use ${flags(likely)}`,
+    `the columns are called ${quotedList(names)}, which does not tell the ends of edges. If the nodes are ${quotedList(likely.map((column) => names[column]))}, use ${flags(likely)}`,
   );
 }
 
@@ -165,7 +165,7 @@ export function columnFlags(ends: readonly number[], hasHeader = false): string 
 }
 
 /** Lists the first of some cells for a message. */
-export function quoted(cells: readonly string[], between = ', '): string {
-  const shown = cells.slice(0, 12).map((cell) => JSON.stringify(excerpt(cell)));
+export function quotedList(cells: readonly string[], between = ', '): string {
+  const shown = cells.slice(0, 12).map((cell) => quoted(cell));
   return shown.join(between) + (cells.length > 12 ? ' …' : '');
 }

@@ -1,7 +1,8 @@
 /** Lines of an edge list that may not be edges. */
+import { quoted } from '../../../base/errors/index.ts';
 import type { Graph } from '../../graph.ts';
 import { readingFlags } from '../reading.ts';
-import { type Layout, quoted } from './columns.ts';
+import { type Layout, quotedList } from './columns.ts';
 import { isInteger, isNumber, MISSING, namedEnds } from './names.ts';
 import { separatorName } from './table.ts';
 
@@ -19,10 +20,10 @@ export function checkAbove(layout: Layout, count: number): void {
   if (cells.every(isInteger) && (cells.length === 1 || announces(cells, count))) return;
   const isTitle = /\p{L}{2}/u.test(text);
   if (isTitle && rows.every(({ cells }) => isNumber(cells[0]) && isNumber(cells[1]))) return;
-  if (isTitle && !/[,;\t|]/.test(text)) warn(`skipped ${quoted([text])} as a title.`);
+  if (isTitle && !/[,;\t|]/.test(text)) warn(`skipped ${quoted(text)} as a title.`);
   else
     throw error(
-      `${quoted([text])} differs from the next lines. If it is not part of the graph, use --skip-lines ${firstLine - 1}${isTitle || reading.inputFormat ? '' : '. If each line is a node and its neighbors, use --input-format adjlist'}`,
+      `${quoted(text)} differs from the next lines. If it is not part of the graph, use --skip-lines ${firstLine - 1}${isTitle || reading.inputFormat ? '' : '. If each line is a node and its neighbors, use --input-format adjlist'}`,
       above[0].line,
     );
 }
@@ -73,7 +74,7 @@ export function reviewEdges(
   const { names, hasHeader, ends, rows, separator, rival, firstLine, file, reading, warn } = layout;
   const [{ cells }] = rows;
   const first = ends.map((end) => (names ?? cells)[end] ?? '');
-  const both = quoted(first, ' and ');
+  const both = quotedList(first, ' and ');
   const isUsual = (separator === '\t' ? /\.[ct]sv(\.gz)?$/i : /\.csv(\.gz)?$/i).test(file);
   if (names === null && rival !== undefined && !isUsual && /[\s,;|]/.test(cells.join(''))) {
     const name = separatorName(rival);
@@ -100,6 +101,6 @@ export function reviewEdges(
   const odd = words.length < 3 && nodeCount >= words.length + 3 ? words : words.filter(isOdd);
   if (odd.length > 0 && reading.missing === undefined)
     warn(
-      `the nodes include ${quoted(odd, ' and ')}. If that is wrong, use ${readingFlags({ missing: odd })}.`,
+      `the nodes include ${quotedList(odd, ' and ')}. If that is wrong, use ${readingFlags({ missing: odd })}.`,
     );
 }

@@ -1,7 +1,7 @@
-import { excerpt } from '../../../base/errors/index.ts';
+import { excerpt, quoted } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
 import type { About, Collector } from '../collector.ts';
-import { columnFlags, columnOf, findLayout, type Layout, quoted } from './columns.ts';
+import { columnFlags, columnOf, findLayout, type Layout } from './columns.ts';
 import { createComments } from './comments.ts';
 import { areCounts, checkAbove, mayBeCounts, reviewEdges } from './doubts.ts';
 import { isInteger, isNumber, MISSING } from './names.ts';
@@ -101,7 +101,7 @@ export async function readEdgeList(
       `line ${firstLacking} lacks a node and gave no edge${lacking > 1 ? `, as did ${lacking - 1} more` : ''}.${asNode}`,
     );
 
-  const shown = ends.map((end) => (names?.[end] ? quoted([names[end]]) : end + 1));
+  const shown = ends.map((end) => (names?.[end] ? quoted(names[end]) : end + 1));
   const from = table.above.length > 0 ? `, from line ${table.firstLine}` : '';
   return {
     format: `${isBipartite ? 'bipartite ' : ''}edge list, columns ${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}${from}`,

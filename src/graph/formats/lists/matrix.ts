@@ -1,7 +1,7 @@
+import { quoted } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
 import type { About, Collector } from '../collector.ts';
 import { checkLabel } from '../label.ts';
-import { quoted } from './columns.ts';
 import { isNumber, namedEnds } from './names.ts';
 import { filledCount, isEmpty, labelAt, numberAt, SURE_COMMENT, textAt } from './rows.ts';
 import type { Table } from './table.ts';
@@ -97,13 +97,13 @@ export async function readMatrix(table: Table, into: Collector): Promise<About> 
     const node = offset === 1 ? textAt(row, 0) : names[size - unread.size];
     if (!unread.delete(node))
       throw error(
-        `${quoted([node])} has two rows or no column: rows and columns must have the same names`,
+        `${quoted(node)} has two rows or no column: rows and columns must have the same names`,
         row.line,
       );
     for (let cell = offset; cell < offset + size; cell++) {
       const value = numberAt(row, cell);
       if (Number.isNaN(value) && !NO_ENTRY.test(textAt(row, cell)))
-        throw error(`the entry ${quoted([textAt(row, cell)])} is not a number`, row.line);
+        throw error(`the entry ${quoted(textAt(row, cell))} is not a number`, row.line);
       if (!value) continue;
       into.edge(node, names[cell - offset], true);
       into.edgeAttribute('weight', value);

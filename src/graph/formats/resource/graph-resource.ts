@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { inputError } from '../../../base/errors/index.ts';
 import { byName, mapOf, withRules } from '../../../base/schema/index.ts';
 import { generateSpec, MOST_EDGES } from '../../generators/index.ts';
-import type { GraphSource } from '../../source.ts';
+import { type GraphSource, RESOURCE_FORMAT } from '../../source.ts';
 import { fieldError, type Locate, placeOf } from '../field-error.ts';
 import { withLabels } from '../label.ts';
 import { nameProblem } from '../name.ts';
@@ -158,7 +158,7 @@ export function parseGraphResource(
   const place = placeOf(file, ['spec', 'nodeLabels'], locate);
   const graph = withLabels(numbered, spec.nodeLabels, place);
   const adjacencyText = adjacencyList.map(withoutComma).join(',');
-  const read = { format: 'Graph resource', details };
+  const read = { format: RESOURCE_FORMAT, details };
   const warnings =
     spec.edgeAttributes === undefined || isAscending(adjacencyList)
       ? []

@@ -1,6 +1,5 @@
-import { excerpt, inputError } from '../../../base/errors/index.ts';
+import { excerpt, inputError, quoted } from '../../../base/errors/index.ts';
 import type { Collector } from '../collector.ts';
-import { quoted } from '../listed-graph.ts';
 import { readXml, type XmlElement } from './xml.ts';
 
 /** The XML elements and attributes of a graph format. */

@@ -1,9 +1,10 @@
 /** The numbers of edges that a strategy reads, and what `edge_weighted` needs of them. */
 
-import { excerpt, shellWord } from '../../../base/errors/index.ts';
+import { quoted, shellWord } from '../../../base/errors/index.ts';
 import { components, type GraphSource, graphFromEdges, labelOf } from '../../../graph/index.ts';
 import { ascendingEdges, valuesByEntry } from '../../../graph/listed-edges.ts';
 import { firstAbove } from '../../../graph/search.ts';
+import { RESOURCE_FORMAT } from '../../../graph/source.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import type { LoadedStrategy } from '../../../model/strategies/index.ts';
 import { graphError } from './graph-error.ts';
@@ -58,14 +59,19 @@ export function edgeAttributesOf(
 }
 
 /** Says which numbers the edges have instead of the wanted one, and how to get that. */
-function otherNumbers({ name, listedEdges, read }: GraphSource, wanted: string): string {
+function otherNumbers(source: GraphSource, wanted: string): string {
+  const { name, listedEdges } = source;
   const known = [...(listedEdges?.attributes.keys() ?? [])].slice(0, 10);
   const has = `the edges of the graph ${name} have ${known.length === 0 ? 'no numbers' : `only ${known.map(quoted).join(', ')}`}`;
-  // Resources and generated graphs are not read with flags.
-  if (read === undefined) return `${has}: list it in edgeAttributes of a Graph resource`;
+  if (!takesFlags(source)) return `${has}: list it in edgeAttributes of a Graph resource`;
   if (wanted !== 'weight') return `${has}: add it to the file`;
   const named = known.length === 0 ? '' : `--weight ${shellWord(known[0])} takes that number, and `;
   return `${has}: ${named}--weight count takes how often an edge is listed, as for repeated contacts`;
+}
+
+/** Resources and generated graphs are not read with flags. */
+function takesFlags({ read }: GraphSource): boolean {
+  return read !== undefined && read.format !== RESOURCE_FORMAT;
 }
 
 /** Refuses weights with which no partner can be drawn, or no run can end. Returns warnings. */
@@ -75,7 +81,7 @@ function checkWeights(source: GraphSource, weights: Float64Array, spec: Simulati
   if (negative !== -1) {
     throw graphError(
       file,
-      `${edgeText(source, negative)} has the weight ${weights[negative]}, but partners are picked in proportion to weights, which must be at least 0: use other numbers${source.read ? ' (--weight NAME, --weight count)' : ''}, or a strategy of your own that reads signs`,
+      `${edgeText(source, negative)} has the weight ${weights[negative]}, but partners are picked in proportion to weights, which must be at least 0: use other numbers${takesFlags(source) ? ' (--weight NAME, --weight count)' : ''}, or a strategy of your own that reads signs`,
       FIELD,
     );
   }
@@ -111,8 +117,4 @@ function edgeText({ name, graph }: GraphSource, slot: number): string {
   const from = firstAbove(graph.offsets, slot, 0, graph.nodeCount) - 1;
   const [one, other] = [from, graph.neighbors[slot]].map((node) => quoted(labelOf(graph, node)));
   return `the edge between ${one} and ${other} of the graph ${name}`;
-}
-
-function quoted(text: string): string {
-  return JSON.stringify(excerpt(text));
 }

@@ -25,7 +25,7 @@ export function withStartValues(source: GraphSource, spec: SimulationSpec): Comp
 }
 
 /** Maximum number of characters of start values in a manifest, which is half of its limit. */
-const MOST_KEPT = 2 ** 25;
+const MOST_STORED = 2 ** 25;
 
 /**
  * Returns the start values that a manifest keeps of a graph, separated by blanks: those that its file does not give.
@@ -33,9 +33,9 @@ const MOST_KEPT = 2 ** 25;
  *
  * @param graphs the number of graphs in the manifest
  */
-export function keptValues({ hasAddedValues, valueList }: GraphSource, graphs: number) {
-  const isKept = hasAddedValues && valueList!.length * graphs <= MOST_KEPT;
-  return isKept ? valueList!.replaceAll(',', ' ') : undefined;
+export function storedValues({ hasAddedValues, valueList }: GraphSource, graphs: number) {
+  const isStored = hasAddedValues && valueList!.length * graphs <= MOST_STORED;
+  return isStored ? valueList!.replaceAll(',', ' ') : undefined;
 }
 
 /**

@@ -158,7 +158,7 @@ test('reports errors of graphs with file and line', async () => {
   );
   assert.match(found[0].text, /^this line has only one cell/);
   assert.match(found[1].text, /"x" is not a node/);
-  assert.match(found[2].text, /^duplicate node "a"/);
+  assert.match(found[2].text, /^duplicate node id "a"/);
   assert.match(found[4].text, /^this is a web page/);
 });
 

@@ -63,7 +63,9 @@ test('returns the same simulation, runs and statistics as gossip run', () =>
     assert.equal(got.simulation, listed);
     assert.equal(got.manifest, new TextDecoder().decode((await storage.get(manifestKey(folder)))!));
     const { sha256 } = plan.graphs[0];
-    assert.equal(got.graphs.map(plain), [{ name: 'karate', nodes: 34, edges: 78, sha256 }]);
+    assert.equal(got.graphs.map(plain), [
+      { name: 'karate', nodes: 34, edges: 78, sha256, leftOutNodes: 0, addedEdges: 0 },
+    ]);
     assert.equal(
       got.executions.map(({ execution, parameters }) => `${execution} ${parameters}`),
       [1, 2].map((n) => `${n} factor=${n * 1.5} priorPartnerFactor=0.5 favor=outside`),
