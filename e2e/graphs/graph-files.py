@@ -47,7 +47,7 @@ def unclear(graph, separator, quotes, named=False):
         return "the first line looks like names of columns"
     if not named and all(map(all, numbers)) and int(edges[0][1]) == len(edges) - 1 > 2:
         return "the first line looks like the numbers of nodes and edges"
-    if some(r"^(NA|NaN|nan|NULL|null|None|N/A)$") and sum(label.isdigit() for label in set(labels)) > 3:
+    if some(r"^(NA|NaN|nan|NULL|null|None|N/A|-)$") and sum(label.isdigit() for label in set(labels)) > 3:
         return "a label among numbers looks like a missing value"
     return None
 

@@ -22,7 +22,7 @@ type Expected = readonly [nodes: number, edges: number] | RegExp;
 
 /** The expected result for each graph file. */
 const GRAPHS: Readonly<Record<string, Expected>> = {
-  't06-empty-target.csv': /line 3: the Target is empty/,
+  't06-empty-target.csv': /line 3: column "Target" is empty/,
   'z13-empty-first.tsv': /line 1: column 1 is empty/,
   't05-pandas-index.csv': [3, 3],
   't11-tuple.txt': /line 1: .*brackets/,

@@ -2,7 +2,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { filesBelow, gossip, inFolder } from './command.fixture.ts';
+import { filesBelow, gossip, inFolder, KARATE } from './command.fixture.ts';
 
 const table = (...lines: string[]) => `source,target,weight\n${lines.join('\n')}\n`;
 const CALLS = table('a,b,1', 'b,c,5', 'c,d,0.5', 'd,e,2', 'e,a,9', 'b,d,3', 'x,y,');
@@ -131,6 +131,11 @@ for (const [what, text, message, flags = []] of REFUSED) {
       assert.match(stderr, message);
     }));
 }
+
+test('advises no flags for a Graph resource, on which they have no effect', async () => {
+  const { stderr } = await gossip('plan', KARATE, ...WEIGHTED);
+  assert.match(stderr, /have no numbers: list it in edgeAttributes of a Graph resource\n$/);
+});
 
 test('weights of 0 play if values can get around them, or with a limit of rounds; sums are noted', () => {
   const files = {

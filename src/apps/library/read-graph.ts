@@ -36,21 +36,21 @@ export async function readGraph(
     return namingFields(() => readContent(input, name ?? 'graph.txt', checked));
   }
   if (name !== undefined) refuseName(name);
-  const source = await namingFields(async () => sourceOf(input, checked, name));
+  const source = await sourceOf(input, checked, name);
   return name === undefined ? source : { ...source, name };
 }
 
-function sourceOf(
+async function sourceOf(
   input: GraphSource | GraphologyGraph,
   reading: Reading,
   name = 'graph',
-): GraphSource {
+): Promise<GraphSource> {
   const isGraphology = isObject(input) && 'forEachEdge' in input;
   const usable = isGraphology ? ['direction', 'weight'] : [];
   const field = Object.keys(reading).find((one) => !usable.includes(one));
   if (field !== undefined)
     throw inputError(`reading: ${field}: it applies only to the content of a file`);
-  if (isGraphology) return readGraphology(input, name, reading);
+  if (isGraphology) return namingFields(async () => readGraphology(input, name, reading));
   // The node-link objects of networkx have a field `graph`, too.
   if (isObject(input) && 'graph' in input && 'offsets' in Object(input.graph)) return input;
   throw inputError(

@@ -172,8 +172,24 @@ function columnsFor(
     others.length === 1 || columns[column].every((one, row) => row === 0 || test(one));
   const isName = (one: string) => find(one).length === 1;
   const ofGraph = names.indexOf('graph');
+  // R and pandas number the rows in a column without a name, so other columns with each node once come first.
+  const [node, ...rivals] = others.filter(
+    (column) =>
+      names[column] !== '' &&
+      allAre(isLabel)(column) &&
+      new Set(columns[column]).size === lines.length,
+  );
+  const rival = rivals.find((column) =>
+    columns[column].some((one, row) => row > 0 && one !== columns[node][row]),
+  );
+  if (rival !== undefined && called.length === 0) {
+    throw inputError(
+      `${quoted(names[node])} or ${quoted(names[rival])} may be the nodes: call the right column "node"`,
+      { place },
+    );
+  }
   return {
-    node: others.find(allAre(isLabel)) ?? others.find(allAre(isName)) ?? others[0],
+    node: node ?? others.find(allAre(isLabel)) ?? others.find(allAre(isName)) ?? others[0],
     cell,
     graph: ofGraph < 0 || ofGraph === cell ? null : ofGraph,
     first: 1,

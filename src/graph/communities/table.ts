@@ -1,8 +1,9 @@
 import { inputError } from '../../base/errors/index.ts';
 import { createScanner, textsOf } from '../formats/lists/rows.ts';
 import { separatorName } from '../formats/lists/table.ts';
-import { readChunks } from '../formats/read-chunks.ts';
+import { chunksOf, readChunks } from '../formats/read-chunks.ts';
 import { joinText, peek, textBlocks } from '../formats/text.ts';
+import { sheetAsCsv } from '../formats/xlsx.ts';
 
 /** The cells of a file. */
 export interface Table {
@@ -21,7 +22,7 @@ const LARGEST_JSON = 2 ** 28;
 const COMMENT = /^[#%]([\s#%]|$)/;
 
 /**
- * Reads a table. A JSON object becomes a table with two columns.
+ * Reads a table, also the first sheet of an .xlsx. A JSON object becomes a table with two columns.
  *
  * @param noun what the table has for each node, such as "community"
  * @throws GossipError `input` with the file and the line
@@ -54,8 +55,9 @@ export async function readTable(file: string, noun: string): Promise<Table> {
 
   let separator = ',';
   try {
+    const bytes = /\.xlsx$/i.test(file) ? chunksOf(file, await sheetAsCsv(file, chunks)) : chunks;
     // A name in the wrong encoding is no node, and is refused as such.
-    const { first, stream } = await peek(textBlocks(chunks, { file, warn() {} }), 1 << 16);
+    const { first, stream } = await peek(textBlocks(bytes, { file, warn() {} }), 1 << 16);
     const start = first.join('');
     if (/^\s*\{/.test(start)) readJsonPairs(file, await joinText(file, stream, LARGEST_JSON), add);
     else {

@@ -15,6 +15,16 @@ const given = (text: string, edges = 'a b\nb =c\n', notice = (_: string) => {}) 
     });
   });
 
+test('does not take the numbers of rows for nodes', async () => {
+  const path = '1 2\n2 3\n';
+  assert.is(await given('"","person","value"\n"1",3,10\n"2",2,20\n"3",1,30\n', path), '30,20,10');
+  assert.is(await given(',age,value\n1,2,10\n2,2,20\n3,1,30\n', path), '10,20,30');
+  assert.match(
+    await messageOf(given('nr,pupil,value\n1,3,10\n2,2,20\n3,1,30\n', path)),
+    /"nr" or "pupil" may be the nodes/,
+  );
+});
+
 test('reads a table of values as people and programs write it', async () => {
   for (const text of [
     'a,1.5\nb,-2\n=c,1250\n',

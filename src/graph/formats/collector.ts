@@ -1,4 +1,4 @@
-import { excerpt, inputError } from '../../base/errors/index.ts';
+import { excerpt, inputError, quoted } from '../../base/errors/index.ts';
 import { createGraphBuilder, type Label } from '../builder.ts';
 import { grown } from '../edge-list.ts';
 import type { Graph } from '../graph.ts';
@@ -109,9 +109,10 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
       const isArc = arcs.length > 0 ? arcs : null;
       const direction = { isArc, mayBeArcs: about.mayBeArcs, direction: reading.direction, warn };
       const { edges, details, ...built } = undirected(nodes.nodeCount, listed, direction);
-      if (weight !== undefined) details.push(weightText(weight));
+      if (weight !== undefined) details.push(...weightText(weight, numbers, columns.has(weight)));
       const graph = { ...built.graph, ...nodes };
       about.review?.(graph);
+      zeroWarning(graph, numbers).forEach(warn);
       const numericAttributes = numericAttributesOf(graph, attributes);
       return {
         name: nameFromFile(file),
@@ -141,11 +142,11 @@ function chooseWeight(
   asked: string | number | undefined,
 ): string | undefined {
   const names = [...numbers.keys()];
-  // Newman's GML files and d3 call the weight "value".
+  // Newman's GML files and d3 call the weight "value", and R's tables "Freq".
   const name =
     asked?.toString() ??
     names.find((one) => /^weight$/i.test(one)) ??
-    names.find((one) => one === 'value');
+    names.find((one) => one === 'value' || one === 'Freq');
   if (name === undefined) return undefined;
   const values = numbers.get(name) ?? (name === 'count' ? new Float64Array(edges).fill(1) : null);
   if (values === null) {
@@ -164,7 +165,33 @@ function extend(column: Column, length: number, room: number): void {
   while (column.length < length) column.values[column.length++] = Number.NaN;
 }
 
-function weightText(name: string): string {
-  if (name === 'weight') return 'weighted';
-  return `weighted by ${/^column\d+$/.test(name) ? `column ${name.slice(6)}` : JSON.stringify(excerpt(name))}`;
+/** Says where the weights are from, unless they are all 1 in the file. */
+function weightText(
+  name: string,
+  numbers: ReadonlyMap<string, Float64Array>,
+  isInFile: boolean,
+): string[] {
+  if (!isInFile) return ['weighted by how often an edge is listed'];
+  if (numbers.get(name)!.every((weight) => weight === 1)) return [];
+  const column = /^column(\d+)$/.exec(name)?.[1];
+  return [
+    name === 'weight' ? 'weighted' : `weighted by ${column ? `column ${column}` : quoted(name)}`,
+  ];
+}
+
+/** Warns if 0 may mean that there is no edge, as in a table of all pairs. */
+function zeroWarning(
+  { nodeCount, edgeCount }: Graph,
+  numbers: ReadonlyMap<string, Float64Array>,
+): string[] {
+  const isComplete = nodeCount > 3 && 2 * edgeCount === nodeCount * (nodeCount - 1);
+  const [name] =
+    [...numbers].find(
+      ([one, values]) =>
+        (isComplete || one === 'weight') && values.includes(0) && values.some((value) => value > 0),
+    ) ?? [];
+  if (name === undefined) return [];
+  return [
+    `${quoted(name)} is 0 for some edges. If this means that there is no edge, remove them from the file.`,
+  ];
 }

@@ -56,7 +56,7 @@ export function undirected(
       `arcs read as edges, ${oneWay === 0 ? 'each with' : `${oneWay} without`} a reverse`,
     );
   } else if (oneWay > 0 && oneWay < graph.edgeCount) {
-    details.push(`if lines are arcs, ${oneWay} have no reverse (--direction mutual drops these)`);
+    details.push(`${counted(oneWay, 'edge')} listed one way only (--direction mutual drops these)`);
   }
   return { graph, edges: listed, details };
 }

@@ -40,6 +40,7 @@ test('warns about different labels that look the same', () => {
   const pairs = [
     ['2', '2.0'],
     ['007', '7'],
+    ['1e+05', '100000'],
     ['cid.', 'cid'],
     ['ｃｉｄ', 'cid'],
     ['01', '001'],

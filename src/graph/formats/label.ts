@@ -60,7 +60,7 @@ export function withLabels(
 }
 
 /** Labels that may look like others: numbers with extra zeros, capitals, a last point, non-ASCII characters, and lists. */
-const special = /^0\d|^\d+\.0*$|[^\x20-\x7e]|[,;|A-Z]|\.$/;
+const special = /^0\d|^\d+\.0*$|^[\d.]+e\+\d+$|[^\x20-\x7e]|[,;|A-Z]|\.$/;
 
 /**
  * Warns about the first two labels that look alike but are different nodes, such as "2" and "2.0" or "Ann" and "ann",
@@ -104,5 +104,7 @@ function simplify(label: string): string {
     .replace(/[\s\u200b\ufeff]+/g, ' ')
     .trim()
     .replace(/\.$/, '');
+  // R writes 100000 as 1e+05.
+  if (/^\d(\.\d+)?e\+\d+$/.test(text)) return String(Number(text));
   return text.replace(/^0*(0|[1-9]\d*)(\.0*)?$/, '$1');
 }

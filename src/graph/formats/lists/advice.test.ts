@@ -11,6 +11,18 @@ const ROUTES = [...'abcdefghijk'].map((stop, at) => `LH,7,${stop},${'bcdefghijkl
 
 /** Ambiguous files, and the graph that each advice of their refusal gives. */
 const REFUSED: Case[] = [
+  [
+    'ID,Wahl1,Wahl2,Wahl3\n1,2,3,4\n2,1,3,4\n',
+    /a person and those named/,
+    '1–2 1–3 1–4 2–3 2–4',
+    '1–3 2–3',
+  ],
+  [
+    'who,first,second\n1,2,3\n2,3,1\n3,1,4\n4,1,2\n',
+    /If the nodes are "who", "first", "second"/,
+    '1–2 1–3 1–4 2–3 2–4 3–4',
+  ],
+  ['1 2 0.5\n2 3\n3 4 2\n', /but line \d has/, '1–2 1–0.5 2–3 3–4', '1–2 2–3 3–4'],
   ['ego alter1 alter2\n1 2 3\n2 3 4\n', /a person and those named/, '1–2 1–3 2–3 2–4', '2–3 3–4'],
   [
     'name,friend1,friend2,friend3\nann,bob,cid,\nbob,cid,dan,eva\n',
@@ -23,6 +35,7 @@ const REFUSED: Case[] = [
     'ann bob cid\nbob cid dan\ndan ann bob\n',
     /in the columns 1, 2, 3/,
     'ann–bob ann–cid ann–dan bob–cid bob–dan',
+    'bob–cid bob–ann cid–dan',
     'ann–bob ann–dan bob–cid',
   ],
   [
@@ -82,7 +95,7 @@ const REFUSED: Case[] = [
   ],
   [
     'a,b,c\nb,c\nd,a\n',
-    /line 2: this line has 2 cells, but the first has 3/,
+    /line 2: this line has 2 cells, but line 1 has 3/,
     'a–b a–c a–d b–c',
     'a–b a–d b–c',
   ],
@@ -94,7 +107,7 @@ const REFUSED: Case[] = [
     '0–1 0–2 1–2 2–3 3–4',
   ],
   ['source,target\nann,bob\nbob,cid,3\n', /line 3: this line has 3 cells/, 'ann–bob bob–cid'],
-  ['Source,Target\nann,bob\ncid,\n', /line 3: the Target is empty/, 'ann–bob'],
+  ['Source,Target\nann,bob\ncid,\n', /line 3: column "Target" is empty/, 'ann–bob'],
   ['a;b,c;d\nb;c,d;e\n', /semicolons or commas/, 'a–b,c b–c,d', 'a;b–c;d b;c–d;e'],
   ['1:2\n2:3\n', /only one cell/, '1–2 2–3'],
   ['ann bob\ncid\tbob\n', /line 2: this line has a tab/, 'ann–bob bob–cid'],
@@ -120,6 +133,14 @@ const REFUSED: Case[] = [
 
 /** Files that are read with a warning: their graph, then the graph that each advice gives. */
 const WARNED: Case[] = [
+  ['4 3\n3 2\n2 1\n1 4\n', /line 1 was read as an edge/, '1–2 1–4 2–3 3–4', '1–2 1–4 2–3'],
+  [
+    'who,whom,from,to\nann,bob,2001,2005\nbob,cid,2003,2005\n',
+    /other columns have more values in common/,
+    '2001–2005 2003–2005',
+    'ann–bob bob–cid',
+  ],
+  ['from,to\nann,bob\nbob,-\n', /the nodes include "-"/, 'ann–bob bob–-', 'ann–bob'],
   ['0,1\n1,2\n2,3\n', /line 1 was read as an edge of "0" and "1"/, '0–1 1–2 2–3', '1–2 2–3'],
   ['u,v\nann,bob\nbob,cid\n', /an edge of "u" and "v"/, 'u–v ann–bob bob–cid', 'ann–bob bob–cid'],
   [
@@ -150,7 +171,13 @@ const WARNED: Case[] = [
     'a1–b1 a1–b3 b1–a2',
   ],
   ['a b,c d\nc d,e f\n', /was split into "a b" and "c d"/, 'a b–c d c d–e f', 'a–b,c c–d,e'],
-  ['1 2 3\n2 3 4\n3 4 1\n', /may be in the columns 1, 2, 3/, '1–2 2–3 3–4', '1–2 1–3 2–3 2–4 3–4'],
+  [
+    '1 2 3\n2 3 4\n3 4 1\n',
+    /may be in the columns 1, 2, 3/,
+    '1–2 2–3 3–4',
+    '1–2 1–3 2–3 2–4 3–4',
+    '1–4 2–3 3–4',
+  ],
 ];
 
 test('each advice of a refusal reads the file', async () => {

@@ -66,37 +66,39 @@ export function columnOf(
 }
 
 function endsByNames(table: Named, names: readonly string[]): readonly number[] {
-  const { edges, error } = table;
+  const { edges, error, warn } = table;
   const all = [...names.keys()];
-  const flags = (ends: number[]) => columnFlags(ends, table.hasHeader);
-  const ends = namedEnds([{ cells: names }, ...edges]);
-  if (ends !== null) {
-    // In "ego, alter1, alter2", the pair are not the ends. In "id, node1, node2" they are.
-    const stem = /^(.+)1$/.exec(names[ends[0]])?.[1] ?? '\n';
-    const chosen = all.filter((column) => names[column].replace(/\d+$/, '') === stem);
-    const alike = alikeColumns(
-      edges,
-      all.filter((column) => !ATTRIBUTE.test(names[column])),
-    );
-    const person = alike.includes(ends[0]) && alike[0] < ends[0] ? alike[0] : undefined;
-    const isChoice =
-      /friend|alter|nomin|choice/i.test(stem) || (person !== undefined && chosen.length > 0);
-    if (ends[0] === 0 || !isChoice) return ends;
+  const use = (ends: number[]) => `use ${columnFlags(ends, table.hasHeader)}`;
+  const ifNodes = (ends: number[]) =>
+    `If the nodes are ${quotedList(ends.map((end) => names[end]))}, ${use(ends)}`;
+  const isPossible = (column: number) =>
+    !ATTRIBUTE.test(names[column]) && !edges.some(({ cells }) => isFraction(cells[column]));
+  const possible = names.length === 2 && names[0] !== '' ? all : all.filter(isPossible);
+  const ends = namedEnds([{ cells: names }, ...edges]) ?? possible;
+  const alike = alikeColumns(
+    edges,
+    all.filter((column) => isPossible(column) || /^id$/i.test(names[column])),
+  );
+  const called = `the columns are called ${quotedList(names)}`;
+  if (ends.length !== 2) {
+    const likely = alike.length > 0 ? alike : possible.length > 2 ? possible.slice(0, 2) : [0, 1];
     throw error(
-      `the columns are called ${quotedList(names)}. If each line is a person and those named, use ${flags([person ?? 0, ...chosen])}. If it is one edge, use ${flags(ends)}`,
+      `${called}, which does not tell the ends of edges. ${ifNodes(likely)}, or name others`,
     );
   }
-  if (names.length === 2 && names[0] !== '') return all;
-  const possible = all.filter(
-    (column) =>
-      !ATTRIBUTE.test(names[column]) && !edges.some(({ cells }) => isFraction(cells[column])),
-  );
-  if (possible.length === 2) return possible;
-  const alike = alikeColumns(edges, possible);
-  const likely = alike.length > 0 ? alike : possible.length > 2 ? possible.slice(0, 2) : [0, 1];
-  throw error(
-    `the columns are called ${quotedList(names)}, which does not tell the ends of edges. If the nodes are ${quotedList(likely.map((column) => names[column]))}, use ${flags(likely)}`,
-  );
+  // In "ego, alter1, alter2", the pair are not the ends. In "id, node1, node2" they are.
+  const stem = /^(.+)1$/.exec(names[ends[0]])?.[1] ?? '\n';
+  const chosen = all.filter((column) => names[column].replace(/\d+$/, '') === stem);
+  const isAlike = alike.includes(ends[0]) && alike[0] < ends[0];
+  const person = isAlike ? alike[0] : names.findIndex((name) => name !== '');
+  const isChoice = chosen.length > 2 || /friend|alter|nomin|choice/i.test(stem);
+  if (person < chosen[0] && (isChoice || (isAlike && isPossible(person))))
+    throw error(
+      `${called}. If each line is a person and those named, ${use([person, ...chosen])}. If it is one edge, ${use(ends)}`,
+    );
+  if (alike.length > 0 && alikeColumns(edges, ends).length === 0)
+    warn(`other columns have more values in common than those that were read. ${ifNodes(alike)}.`);
+  return ends;
 }
 
 function endsByValues({ edges, width, separator, error, warn }: Named): readonly number[] {
@@ -117,7 +119,7 @@ function endsByValues({ edges, width, separator, error, warn }: Named): readonly
   const isLinked = b.some((cell) => c.includes(cell)) && b.every((cell, at) => cell !== c[at]);
   if (isTimed && (alike.length > 0 ? alike.join() === '1,2' : isLinked)) return [1, 2];
   if (alike.some((column) => column > 1)) {
-    const words = `the nodes may be in the columns ${alike.map((column) => column + 1).join(', ')}. If so, use ${columnFlags(alike)}`;
+    const words = `the nodes may be in the columns ${alike.map((column) => column + 1).join(', ')}. If so, use ${columnFlags(alike)}${alike[1] === 1 ? '. If the first is a time, use --columns 2,3' : ''}`;
     // Weights look like nodes if there are few lines, or if the first two columns have nodes too.
     const mayBeWeights =
       !isText && !isNumbered && isNumber(b[0]) && (edges.length < 5 || alike[0] === 0);

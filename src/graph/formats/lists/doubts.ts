@@ -34,11 +34,12 @@ function announces(cells: readonly string[], count: number): boolean {
 }
 
 /** Checks whether the first row looks like an edge, but could be the numbers of nodes and edges of the others. */
-export function mayBeCounts({ rows, above, reading }: Layout): boolean {
+export function mayBeCounts({ rows, above, ends, reading }: Layout): boolean {
   const [first, ...others] = rows.map(({ cells }) => cells);
   const isNode = (cell: string) => /^(0|[1-9]\d{0,9})$/.test(cell) && +cell <= +first[0];
   return (
-    (reading.header ?? reading.skipLines ?? reading.columns ?? above[0]) === undefined &&
+    (reading.header ?? reading.skipLines ?? above[0]) === undefined &&
+    ends.join() === '0,1' &&
     (first.length === 2 || (first.length === 3 && first[0] === first[1])) &&
     others.length > 2 &&
     2 * Number(first.at(-1)) >= others.length &&
@@ -55,8 +56,9 @@ export function areCounts(
   const [first, ...others] = rows.map(({ cells }) => cells);
   const nodes = Number(first[0]);
   if (!announces(first, count) || largest > nodes) return false;
-  const hasAll =
-    count > 100 || new Set(others.flatMap((cells) => cells.slice(0, 2))).size === nodes;
+  // In a small file, the numbers may fit by chance.
+  const labels = new Set(others.flatMap((cells) => cells.slice(0, 2)));
+  const hasAll = count > 100 || (labels.size === nodes && others[0].some((cell) => +cell <= 1));
   const isSure = hasAll && nodes - largest <= 1 && Number(first.at(-1)) <= count;
   warn(
     isSure
@@ -96,11 +98,11 @@ export function reviewEdges(
   if (hasHeader && labels === null && isGuess && first.every(({ length }) => length > 1))
     warn(`equal numbers in ${both} are one node. If they are two, use --input-format bipartite.`);
 
-  const words = labels?.filter((label) => !isInteger(label)) ?? [];
+  const words = labels?.filter((label) => !isNumber(label) || label[0] === '-') ?? [];
   const isOdd = (word: string) => MISSING.includes(word) || (hasHeader && first.includes(word));
   const odd = words.length < 3 && nodeCount >= words.length + 3 ? words : words.filter(isOdd);
   if (odd.length > 0 && reading.missing === undefined)
     warn(
-      `the nodes include ${quotedList(odd, ' and ')}. If that is wrong, use ${readingFlags({ missing: odd })}.`,
+      `the nodes include ${quotedList(odd, ' and ')}. If that is wrong, use ${readingFlags({ missing: odd })} to skip such cells.`,
     );
 }

@@ -64,6 +64,26 @@ test('says what was dropped and merged', async () => {
   assert.equal(warnings, []);
 });
 
+test('warns of numbers that may mean something else', async () => {
+  const warned = async (content: string) => (await read(content)).warnings.join();
+  const zero = /is 0 for some edges\. If this means that there is no edge/;
+  assert.match(await warned('Var1,Var2,Freq\na,b,1\nb,c,0\nc,a,2\n'), zero);
+  assert.match(await warned('a b 0.0\nb c 0.5\n'), zero);
+  assert.match(await warned('ego,alter,knows\na,b,1\na,c,0\na,d,0\nb,c,1\nb,d,0\nc,d,1\n'), zero);
+  assert.is(await warned('a b 0\nb c 0\n'), '');
+  assert.is(await warned('source,target,layer\na,b,0\nb,c,1\n'), '');
+  assert.match(
+    await warned('Von;Nach;weight\na;b;1.200\nb;c;950\n'),
+    /the point in 1\.200 was read as a decimal/,
+  );
+});
+
+test('finds the numbers of nodes and edges also if the user gives the columns', async () => {
+  for (const content of ['4 3\n1 2\n2 3\n3 4\n', '4 3\n1 2 0.5\n2 3 1.5\n3 4 1.5\n'])
+    assert.is(edgesOf(await read(content, 'g', { columns: [1, 2] })), '1–2 2–3 3–4');
+  assert.is(edgesOf(await read('4 3\n0 1\n1 2\n0 3\n', 'g', { columns: [1, 2] })), '0–1 0–3 1–2');
+});
+
 test('reads arcs as edges and says so, or keeps only mutual ones', async () => {
   const arcs = ['1 2', '2 1', '2 3', '2 3', '4 3'];
   const files = [
@@ -86,10 +106,7 @@ test('reads arcs as edges and says so, or keeps only mutual ones', async () => {
     assert.equal([edgesOf(source), source.graph.nodeCount, source.warnings], ['1–2', 4, []]);
     assert.is(source.read.details.at(-1), 'dropped 2 arcs without a reverse');
   }
-  assert.match(
-    (await read(arcs.join('\n'))).read.details.join(),
-    /if lines are arcs, 2 have no reverse/,
-  );
+  assert.match((await read(arcs.join('\n'))).read.details.join(), /2 edges listed one way only/);
   const mixed = 'Source,Target,Type\n1,2,Undirected\n2,3,Directed\n';
   assert.is(edgesOf(await read(mixed, 'g', { direction: 'mutual' })), '1–2');
 });
@@ -135,7 +152,7 @@ test("reads networkx's data as one cell", async () => {
     content.push(['c', 'd'].join(separator));
     assert.match(
       await refused(content.join('\n')),
-      /line 3: this line has 2 cells, but the first has 3/,
+      /line 3: this line has 2 cells, but line 1 has 3/,
     );
   }
 });
@@ -143,7 +160,7 @@ test("reads networkx's data as one cell", async () => {
 test('rejects a line that differs from the first with its number', async () => {
   assert.match(await refused('0 1\n# c\n\n7\n'), /g\.txt, line 4: this line has only one cell/);
   assert.match(await refused('0 1\n2;3\n'), /line 2: this line has only one cell/);
-  assert.match(await refused('0 1\n2 3 4\n'), /line 2: this line has 3 cells, but the first has 2/);
+  assert.match(await refused('0 1\n2 3 4\n'), /line 2: this line has 3 cells, but line 1 has 2/);
   assert.match(await refused('ann bob 3\nNew York\tBoston\n'), /line 2: this line has a tab/);
   assert.match(await refused('Al,Bo\nCy Di\tEd\n', 'g.csv'), /line 2: this line has only one cell/);
   assert.match(await refused('7\n'), /line 1: this line has only one cell, .* "4 17"/);

@@ -1,4 +1,4 @@
-import { excerpt, quoted } from '../../../base/errors/index.ts';
+import { quoted } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
 import type { About, Collector } from '../collector.ts';
 import { columnFlags, columnOf, findLayout, type Layout } from './columns.ts';
@@ -35,12 +35,13 @@ export async function readEdgeList(
   const { isDirected, type } = findDirection(layout);
   let [count, largest, lacking, firstLacking] = [0, 0, 0, 0];
 
+  const shown = (column: number) => (names?.[column] ? quoted(names[column]) : column + 1);
+
   function nodeAt(row: Row, column: number): Label | null {
     if (isEmpty(row, column)) {
       if (isRagged) return null;
-      const what = names?.[column] ? `the ${excerpt(names[column])}` : `column ${column + 1}`;
       throw error(
-        `${what} is empty. To read such lines as nodes without an edge, use ${columnFlags(ends)}`,
+        `column ${shown(column)} is empty. To read such lines as nodes without an edge, use ${columnFlags(ends)}`,
         row.line,
       );
     }
@@ -101,10 +102,10 @@ export async function readEdgeList(
       `line ${firstLacking} lacks a node and gave no edge${lacking > 1 ? `, as did ${lacking - 1} more` : ''}.${asNode}`,
     );
 
-  const shown = ends.map((end) => (names?.[end] ? quoted(names[end]) : end + 1));
+  const all = ends.map(shown);
   const from = table.above.length > 0 ? `, from line ${table.firstLine}` : '';
   return {
-    format: `${isBipartite ? 'bipartite ' : ''}edge list, columns ${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}${from}`,
+    format: `${isBipartite ? 'bipartite ' : ''}edge list, columns ${all.slice(0, -1).join(', ')} and ${all.at(-1)}${from}`,
     weight,
     mayBeArcs: isDirected === undefined && !isBipartite,
     review: (graph) => reviewEdges(layout, graph),
@@ -117,12 +118,12 @@ function hasTab({ text, cells, count }: Row): boolean {
 }
 
 function unevenError(
-  { hasHeader, ends, width, separator, reading, error }: Layout,
+  { hasHeader, ends, width, firstLine, separator, reading, error }: Layout,
   row: Row,
 ): Error {
   const asList = 'If each line is a node and its neighbors, use --input-format adjlist. ';
   return error(
-    `this line has ${row.count === 1 ? 'only one cell' : `${row.count} cells`}, but the first has ${width}, separated by ${separatorName(separator)}s. ${hasHeader || reading.inputFormat ? '' : asList}If the ends of edges are in the same columns in all lines, use ${columnFlags(ends)}`,
+    `this line has ${row.count === 1 ? 'only one cell' : `${row.count} cells`}, but line ${firstLine} has ${width}, separated by ${separatorName(separator)}s. ${hasHeader || reading.inputFormat ? '' : asList}If the ends of edges are in the same columns in all lines, use ${columnFlags(ends)}`,
     row.line,
   );
 }
@@ -147,6 +148,17 @@ function findNumbers(layout: Layout, into: Collector) {
   const hasNumber = (column: number) => edges.some(({ cells }) => isNumber(cells[column] ?? ''));
   const columns = [...Array(width).keys()].filter((one) => !ends.includes(one) && hasNumber(one));
   const attributes = columns.map(nameOf);
+  const pointed = columns.flatMap((one) =>
+    edges.map(({ cells }) => cells[one]).filter((cell) => cell?.includes('.')),
+  );
+  if (
+    layout.separator === ';' &&
+    pointed.length > 0 &&
+    pointed.every((cell) => /^[1-9]\d{0,2}\.\d{3}$/.test(cell))
+  )
+    layout.warn(
+      `the point in ${pointed[0]} was read as a decimal point. If it is none, remove it.`,
+    );
   // A third column is rather a time if pairs are repeated, and a kind of relation if it can be negative.
   const pairs = new Set(edges.map(({ cells }) => `${cells[0]}\n${cells[1]}`));
   const isOther =

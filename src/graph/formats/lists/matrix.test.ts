@@ -38,6 +38,11 @@ test('reads the entries of an asymmetric matrix as arcs', async () => {
   assert.is(edgesOf(await read(content, 'g', { direction: 'mutual' })), '0–1');
 });
 
+test('takes no edge list with many numbers for a matrix', async () => {
+  const source = await read('#node1 node2 x y z\na b 0 0 0.5\nb a 0 0 0.5\nb c 0 1 0.5\n');
+  assert.is(edgesOf(source), 'a–b b–c');
+});
+
 test('rejects a matrix whose rows and columns differ', async () => {
   const refused = (content: string) => messageOf(read(content, 'g', { inputFormat: 'matrix' }));
   assert.match(await refused(',a,b\nx,0,1\ny,1,0\n'), /must have the same names/);

@@ -36,9 +36,9 @@ export function isMatrix(table: Table): boolean {
   const { columns, rows, size, offset, entries } = matrixOf(table);
   const { length } = entries;
   // With the same words for rows and columns it is a matrix, even if a cell is wrong or a row has totals.
-  const named = rows.filter((name) => !isNumber(name) && columns.includes(name));
+  const named = new Set(columns.some(isEntry) ? [] : columns).intersection(new Set(rows));
   const cells = entries.flat();
-  if (named.length > 1 && 2 * cells.filter(isEntry).length > cells.length) return true;
+  if (named.size > 1 && 2 * cells.filter(isEntry).length > cells.length) return true;
   if (size + offset < 3 || cells.length !== size * length || !cells.every(isEntry)) return false;
   const isSquare = length > 0 && (table.isWhole ? length === size : length <= size);
   const areBits = cells.every((cell) => !Number(cell) || Number(cell) === 1);

@@ -12,11 +12,23 @@ export const isFraction = (cell: string): boolean =>
   /^-?\d*[.,]\d+$/.test(cell) && !/[.,]0+$/.test(cell);
 
 /** What R, pandas, spreadsheets and databases write for a missing value. */
-export const MISSING = ['NA', 'NaN', 'nan', 'NULL', 'null', 'None', 'N/A', '#N/A', '\\N'];
+export const MISSING = [
+  'NA',
+  'NaN',
+  'nan',
+  'NULL',
+  'null',
+  'None',
+  'N/A',
+  'n/a',
+  '#N/A',
+  '-',
+  '\\N',
+];
 
 /** Names of columns that are never the ends of an edge. */
 export const ATTRIBUTE =
-  /^(|id|key|index|unnamed: 0|weight|w|t|value|count|type|kind|relation|label|time\w*|created\w*|date|year|rating|sign|distance|length|cost|capacity|color)$/i;
+  /^(|id|key|index|unnamed: 0|weight|w|t|value|count|type|kind|relation|label|time\w*|created\w*|date|day|year|rating|sign|distance|length|cost|capacity|color)$/i;
 
 /** Names of the two ends of an edge. The first pair that occurs is used. */
 const KNOWN_ENDS: readonly (readonly [RegExp, RegExp])[] = [
@@ -24,7 +36,7 @@ const KNOWN_ENDS: readonly (readonly [RegExp, RegExp])[] = [
   [/^(source|src|from)[ _-]?(node)?[ _-]?(id)?$/i, /^(target|dst|to)[ _-]?(node)?[ _-]?(id)?$/i],
   [/^(source|from)_\w+$/i, /^(target|to)_\w+$/i],
   [/^(:?start_id\b|_start$)/i, /^(:?end_id\b|_end$)/i],
-  [/^(origin|sender)$/i, /^(dest|destination|receiver|recipient)$/i],
+  [/^(origin|sender|caller|von)$/i, /^(dest|destination|receiver|recipient|callee|nach)$/i],
   [/^(ego|follower|citing)$/i, /^(alter|followee|cited)$/i],
 ];
 

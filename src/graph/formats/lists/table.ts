@@ -32,7 +32,8 @@ export function findTable(sample: Sample): Table {
   const tableOf = (separator: string): Table => {
     const all = sample.rowsBy(separator, hasQuotes);
     if (all.length === 0) all.push({ cells: [], quoted: [], line: sample.firstLine });
-    const isFixed = reading.skipLines !== undefined || reading.header === false;
+    const isEdge = reading.columns !== undefined && all[0].cells.every(isNumber);
+    const isFixed = reading.skipLines !== undefined || reading.header === false || isEdge;
     const rows = all.splice(isFixed ? 0 : countAbove(all, reading.header));
     const error: Sample['error'] = (words, line = rows[0].line) => sample.error(words, line);
     return { ...sample, separator, hasQuotes, above: all, rows, firstLine: rows[0].line, error };

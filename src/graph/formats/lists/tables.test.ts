@@ -22,10 +22,10 @@ async function edges(content: string, name?: string): Promise<string[]> {
 
 test('rejects an empty end with its line and column, but accepts other empty cells', async () => {
   const table = 'Source,Target,Weight\nann,bob,1\n';
-  assert.match(await refused(`${table}bob,,2\n`), /g\.csv, line 3: the Target is empty/);
-  assert.match(await refused(`${table},bob,2\n`), /line 3: the Source is empty/);
+  assert.match(await refused(`${table}bob,,2\n`), /g\.csv, line 3: column "Target" is empty/);
+  assert.match(await refused(`${table},bob,2\n`), /line 3: column "Source" is empty/);
   assert.match(await refused('\tann\t3\nann\tbob\t1\n', 'g.tsv'), /line 1: column 1 is empty/);
-  assert.match(await refused(`${table}"bob","","2"\n`), /line 3: the Target is empty/);
+  assert.match(await refused(`${table}"bob","","2"\n`), /line 3: column "Target" is empty/);
   assert.equal(await edges(`${table}bob,cid,\n`), ['ann–bob', 'bob–cid']);
 });
 

@@ -41,7 +41,7 @@ export function edgeAttributesOf(
     if (missing !== -1) {
       throw graphError(
         file,
-        `${needs}, but ${edgeText(source, missing)} has none: give it a finite number wherever it is listed`,
+        `${needs}, but ${edgeText(source, missing)} has none: give it a finite number without thousands separators wherever it is listed`,
         FIELD,
       );
     }
