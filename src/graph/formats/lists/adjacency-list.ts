@@ -52,13 +52,14 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
   const hasColons = lines.every((line) => /^[^\s:]+:(\s|$)/.test(line));
   const withLine = new Set<Label>();
   let count = 0;
+  let isRepeated = false;
   await readNeighbors(sample, dialect, 1, into, (row, length) => {
     // Lines of Graph resources end in a comma, "4 2 6,". People write "4: 2 6".
     const { text, cells } = row;
     const last = 3 * length - 2;
     if (/^\d,$/.test(text.slice(cells[last] - 2, cells[last]))) cells[last]--;
     if (hasColons && text[cells[1] - 1] === ':') cells[1]--;
-    if (cells[2] < 0) withLine.add(labelAt(row, 0));
+    if (cells[2] < 0 && withLine.size === withLine.add(labelAt(row, 0)).size) isRepeated = true;
     count++;
   });
   return {
@@ -70,8 +71,7 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
       if (reading.inputFormat !== undefined) return;
       if (half !== undefined)
         warn(`${quoted(half)} has no line. If it is part of a label, separate labels with tabs.`);
-      else if (count !== nodeCount)
-        warn(`it has ${count} lines for ${nodeCount} nodes. ${AS_EDGES}.`);
+      else if (count !== nodeCount || isRepeated) warn(`not each node has one line. ${AS_EDGES}.`);
     },
   };
 }

@@ -77,7 +77,9 @@ export function reviewEdges(
   const [{ cells }] = rows;
   const first = ends.map((end) => (names ?? cells)[end] ?? '');
   const both = quotedList(first, ' and ');
-  const isUsual = (separator === '\t' ? /\.[ct]sv(\.gz)?$/i : /\.csv(\.gz)?$/i).test(file);
+  const isUsual = /\.tsv(\.gz)?$/i.test(file)
+    ? separator === '\t'
+    : /\.csv(\.gz)?$/i.test(file) && rival !== ',';
   if (names === null && rival !== undefined && !isUsual && /[\s,;|]/.test(cells.join(''))) {
     const name = separatorName(rival);
     warn(

@@ -53,8 +53,7 @@ export async function readEdgeList(
   }
 
   function addRow(row: Row): void {
-    if (row.count !== width && !isRagged && (row.count < width || filledCount(row) > width))
-      throw unevenError(layout, row);
+    if (row.count !== width && !isRagged) throw unevenError(layout, row);
     const source = nodeAt(row, ends[0]);
     const isArc = isDirected && (type < 0 || !/^undirected$/i.test(textAt(row, type)));
     for (let index = 1; index < ends.length; index++) {
