@@ -26,6 +26,7 @@ const FILES: readonly (readonly [name: string, line: Line])[] = [
   ['numbers.csv', (a, b) => `${a},${b}\n`],
   ['numbers.txt', (a, b) => `${a} ${b}\n`],
   ['weights.csv', (a, b) => `${a},${b},${a % 10}.5\n`],
+  ['doubles.txt', (a, b) => `${a} ${b} ${(a + 1) / (b + 7)}\n`],
   ['windows.csv', (a, b) => `${a},${b}\r\n`],
   ['networkx.txt', (a, b) => `${a} ${b} {'weight': ${a % 10}}\n`],
   ['names.csv', (a, b) => `name ${a},name ${b}\n`],

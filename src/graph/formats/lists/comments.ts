@@ -1,4 +1,4 @@
-import { excerpt } from '../../../base/errors/index.ts';
+import { quoted } from '../../../base/errors/index.ts';
 import { isQuoted, type Row, SURE_COMMENT, textAt } from './rows.ts';
 import type { Sample } from './sample.ts';
 
@@ -39,11 +39,12 @@ export function createComments(
     const marked = ends.filter((end) => MARK.test(textAt(row, end)));
     if (!isSure && !areIntegers && row.count === width && marked.length === ends.length)
       return false;
-    if (isFirst) return areIntegers || row.count !== width || undefined;
-    if (byBlanks) return isSure || areIntegers || cell > lastEnd || undefined;
+    if (isFirst) return areIntegers || row.count !== width ? true : undefined;
+    if (byBlanks) return isSure || areIntegers || cell > lastEnd ? true : undefined;
     // With other separators, a comment begins in the last cell. "Item # 3,Item # 4" and "ann,#bob" have none.
     if (width > 0 && (cell !== width - 1 || marked.some((end) => end !== cell))) return false;
-    return isSure || (at > 0 && (areIntegers || (cell <= lastEnd && width > 0 && undefined)));
+    if (isSure || at === 0) return isSure;
+    return areIntegers || (ends.includes(cell) ? undefined : false);
   }
 
   return {
@@ -53,9 +54,7 @@ export function createComments(
         const answer = at >= 0 && isComment(row, cell, at);
         if (answer === false) continue;
         const start = row.cells[3 * cell];
-        const text = JSON.stringify(
-          excerpt(row.text.slice(start + at, row.cells[3 * row.count - 2])),
-        );
+        const text = quoted(row.text.slice(start + at, row.cells[3 * row.count - 2]));
         if (answer === undefined) {
           throw error(
             `${text} may be a comment or a label. If it is a label, use --no-comments. If it is a comment, use --comments`,

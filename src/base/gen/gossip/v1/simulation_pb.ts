@@ -2315,7 +2315,7 @@ export const StartSimulationsRequestSchema: GenMessage<StartSimulationsRequest> 
  */
 export type SourceFile = Message<"gossip.v1.SourceFile"> & {
   /**
-   * It ends in .yaml, .yml or .json if the file has resources, and in .gz if it is compressed.
+   * It ends in .yaml, .yml or .json if the file has resources.
    *
    * @generated from field: string name = 1;
    */
