@@ -79,6 +79,7 @@ test('warns about lines that do not look like an adjacency list', async () => {
   const warned = async (content: string) => (await read(content)).warnings.join();
   assert.match(await warned('1 2 5\n2 3 7\n3 4 1\n'), /not each node has one line\. If/);
   assert.match(await warned('1 2 3\n1 3 2\n2 3 1\n3\n'), /not each node has one line/);
+  assert.match(await warned('ann lea lea\nlea lea\n'), /"lea" is its own neighbor/);
   assert.not.match(await warned('1 2 3\n2 3 1\n3\n'), /lines/);
 });
 

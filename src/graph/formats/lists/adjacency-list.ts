@@ -50,6 +50,8 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
   const marked = sample.comments.find(({ text, line }) => line > 1 && /^[#%][^\s#%]/.test(text));
   const dialect = { separator, hasQuotes, firstLine: marked?.line ?? sample.firstLine };
   const hasColons = lines.every((line) => /^[^\s:]+:(\s|$)/.test(line));
+  const rows = sample.rowsBy(separator, hasQuotes).map(({ cells }) => cells);
+  const loop = rows.find((cells) => cells.includes(cells[0], 1));
   const withLine = new Set<Label>();
   let count = 0;
   let isRepeated = false;
@@ -72,6 +74,8 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
       if (half !== undefined)
         warn(`${quoted(half)} has no line. If it is part of a label, separate labels with tabs.`);
       else if (count !== nodeCount || isRepeated) warn(`not each node has one line. ${AS_EDGES}.`);
+      else if (loop && !isInteger(loop[0]))
+        warn(`${quoted(loop[0])} is its own neighbor. Check that no label contains the separator.`);
     },
   };
 }
