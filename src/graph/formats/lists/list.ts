@@ -105,7 +105,7 @@ function refuseOtherTable(table: Table, isGuess: boolean): void {
   if (/^(id|node),(label|name)$/i.test(first.join()))
     throw error('this is a table of nodes: use the table of edges');
   if (
-    all.length === 2 &&
+    all.length <= 2 &&
     first.length > 4 &&
     all.flat().every((cell) => isNumber(cell) && !isFraction(cell))
   )

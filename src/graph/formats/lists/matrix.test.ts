@@ -38,6 +38,13 @@ test('reads the entries of an asymmetric matrix as arcs', async () => {
   assert.is(edgesOf(await read(content, 'g', { direction: 'mutual' })), '0–1');
 });
 
+test('asks about two rows of which only the first fits in the sample', async () => {
+  const nodes = [...Array(60_000).keys()];
+  const content = `${nodes.join(' ')}\n${nodes.map((node) => node + 1).join(' ')}\n`;
+  assert.match(await messageOf(read(content)), /use --input-format edge-index/);
+  assert.is((await read(content, 'g', { inputFormat: 'edge-index' })).graph.edgeCount, 60_000);
+});
+
 test('takes no edge list with many numbers for a matrix', async () => {
   const source = await read('#node1 node2 x y z\na b 0 0 0.5\nb a 0 0 0.5\nb c 0 1 0.5\n');
   assert.is(edgesOf(source), 'a–b b–c');
