@@ -138,7 +138,7 @@ export const badGraphs: readonly Bad[] = [
     { source: { object: 'a.txt', nodes: 0 } },
     /spec\.source\.nodes: .*>= 1|greater than or equal to 1/,
   ],
-  ...['../a.txt', '/a.txt', 'a/../../b.txt', 'a//b.txt', '.a.txt', 'a.parquet', 'a.txt\nb'].map(
+  ...['../a.txt', '/a.txt', 'a/../../b.txt', 'a//b.txt', '.a.txt', 'a b.txt', 'a.txt\nb'].map(
     (object): Bad => [
       `the object ${JSON.stringify(object)}`,
       { source: { object, nodes: 2 } },
@@ -166,7 +166,7 @@ export const badSimulations: readonly Bad[] = [
   ['no repetition', { repetitions: 0 }, /spec\.repetitions: .*greater than or equal to 1/],
   ['too many repetitions', { repetitions: 1_000_001 }, /spec\.repetitions: .*less than or equal/],
   ['a seed beyond 2^53', { seed: 2 ** 53 }, /spec\.seed: .*less than or equal/],
-  ['a number as a list', { factor: 1.5 }, /spec\.factor: .*type array/],
+  ['a text in a list', { factor: ['1.5'] }, /spec\.factor\[0\]: .*type number/],
   ['an empty list', { factor: [] }, /spec\.factor: .*at least 1 items/],
   ['a long list', { factor: Array(1001).fill(1) }, /spec\.factor: Too many/],
   ['a factor of 0', { factor: [0] }, /spec\.factor\[0\]: .*greater than 0/],
