@@ -36,7 +36,7 @@ const file = (name: string, text: string): string => {
 };
 const triads = file('triads.txt', 'ada bob\nbob cleo\ncleo ada\ncleo dan\ndan eve\neve cleo\n');
 const wheel = file('a-wheel.edges', '7 1\n7 2\n7 3\n7 9\n1 2\n2 3\n3 9\n9 1\n');
-const calls = file('calls.csv', 'who,whom,km\nx,y,1\na,b,2\nb,c,5\nc,a,0.5\nc,d,3\nd,e,1\n');
+const calls = file('calls.csv', 'who,whom,weight\nx,y,1\na,b,2\nb,c,5\nc,a,0.5\nc,d,3\nd,e,1\n');
 const ring = Array.from({ length: 1000 }, (_, node) => `${node} ${(node + 1) % 1000}`);
 const large = Array.from({ length: 200_000 }, (_, node) => `${node} ${node + 1}`);
 
@@ -68,15 +68,12 @@ try {
   await check('the part of two named sources, with weights', () =>
     sameAsInMemory(
       'calls',
-      [
-        calls,
-        '--weight',
-        'km',
-        '--algorithm',
-        'default,edge_weighted',
-        '--repetitions',
-        '5',
-      ].concat(['--start', 'source', '--source', 'a,e']),
+      [calls, '--algorithm', 'default,edge_weighted', '--repetitions', '5'].concat([
+        '--start',
+        'source',
+        '--source',
+        'a,e',
+      ]),
       ['--nodes-per-host', '3'],
     ),
   );
