@@ -135,10 +135,10 @@ export function outcomeMean(
 /** Returns an outcome of a run; null: the run did not get that far, or it is unknown; undefined: it has no such outcome. */
 export function outcomeIn(
   run: SummarizedRun,
-  { name, summary }: RunOutcome,
+  { name, summary, implied }: RunOutcome,
 ): number | null | undefined {
   if (summary?.kind === 'censored' && !run.converged) return null;
-  return run[name] === undefined ? summary?.implied?.(run) : run[name];
+  return run[name] === undefined && summary?.isImplied ? implied?.(run) : run[name];
 }
 
 function meanOver(runs: readonly SummarizedRun[], outcome: RunOutcome): OutcomeMean {

@@ -1,3 +1,4 @@
+export { binomialTail, quantileInterval, shareInterval } from './binomial.ts';
 export { addTo, countIn, createHistogram, type Histogram, quantileOf } from './histogram.ts';
 export { normalQuantile } from './normal.ts';
 export {

@@ -59,8 +59,18 @@ export interface OutcomeDeclaration {
   readonly existsWith?: string;
   /** Computes it, for a run that has it. */
   of(run: Measurements): number | null;
+  /** Returns its value in a run whose row lacks it, if other cells determine it; null: they do not. */
+  implied?(row: ImplyingRow): number | null;
   /** How tables of several runs show it; absent: they do not. */
   readonly summary?: OutcomeSummary;
+}
+
+/** The cells of a row from which outcomes follow that it lacks. */
+interface ImplyingRow {
+  readonly converged: boolean;
+  readonly exchanges: number | null;
+  readonly residue?: number;
+  readonly reached?: number;
 }
 
 /** How an outcome is summarized over runs. A summary is null if the outcome is null in one of them. */
@@ -78,13 +88,17 @@ export interface OutcomeSummary {
   /** Replace the outcome's heading and definition where the summary needs other words. */
   readonly heading?: string;
   readonly definition?: string;
-  /** Returns its value in a run whose row lacks it; null: unknown. */
-  implied?(row: { readonly exchanges: number | null }): number | null;
+  /** Whether a run whose row lacks it counts with its implied value. */
+  readonly isImplied?: true;
 }
 
 const COUNT = { type: 'integer', min: 0, lessIsBetter: true } as const;
 const AMOUNT = { type: 'number', min: 0, lessIsBetter: true, storedDecimals: 4 } as const;
 const SHARE = { ...AMOUNT, unit: 'share of nodes', max: 1 } as const;
+
+/** Returns 1 - share, with the decimals of stored shares. */
+const restOf = (share?: number) =>
+  share === undefined ? undefined : Number((1 - share).toFixed(SHARE.storedDecimals));
 
 const WITH_INTEREST = {
   exists: (spec: SimulationSpec) => spec.interest !== undefined,
@@ -175,13 +189,14 @@ const TABLE = {
     exists: (spec, _, isPlain) => !isPlain || spec.faults !== undefined,
     existsWith: '`protocol`, `fanOut`, `interest` or `faults`',
     of: (run) => run.counts.messages,
+    // The plain exchange has a request and a reply.
+    implied: ({ exchanges }) => (exchanges === null ? null : 2 * exchanges),
     summary: {
       kind: 'mean',
       decimals: 1,
       scale: 'per node',
       heading: 'messages per node',
-      // The plain exchange has a request and a reply.
-      implied: ({ exchanges }) => (exchanges === null ? null : 2 * exchanges),
+      isImplied: true,
     },
   },
   residue: {
@@ -190,6 +205,7 @@ const TABLE = {
     definition: 'share of nodes that never got the rumor',
     ...WITH_INTEREST,
     of: (run) => 1 - run.holding / run.nodes,
+    implied: ({ reached, converged }) => restOf(reached) ?? (converged ? 0 : null),
     summary: { kind: 'interval', decimals: 4 },
   },
   traffic: {
@@ -232,6 +248,7 @@ const TABLE = {
     exists: (spec) => spec.faults !== undefined,
     existsWith: '`faults`',
     of: (run) => run.counts.lost,
+    implied: () => 0,
   },
   reached: {
     ...SHARE,
@@ -241,6 +258,7 @@ const TABLE = {
     exists: (spec) => (spec.faults ?? spec.until?.coverage ?? spec.until?.fixed) !== undefined,
     existsWith: '`faults`, or `until` with `coverage` or `fixed`',
     of: (run) => run.holding / run.nodes,
+    implied: ({ residue, converged }) => restOf(residue) ?? (converged ? 1 : null),
     summary: { kind: 'mean', decimals: 1, scale: 'percent' },
   },
   sum_up: partOfSum('up', 'what nodes that are up hold of the sum of all values'),

@@ -1,0 +1,56 @@
+/** Exact intervals from the binomial distribution: of a share, and of a quantile. */
+import { incompleteBeta } from './student.ts';
+import type { Interval } from './summary.ts';
+
+/** Computes the probability of at least `hits` successes in `trials` independent trials. */
+export function binomialTail(hits: number, trials: number, probability: number): number {
+  if (hits <= 0) return 1;
+  if (hits > trials) return 0;
+  return incompleteBeta(probability, 1 - probability, hits, trials - hits + 1);
+}
+
+/**
+ * Computes the exact confidence interval of a share (C. J. Clopper and E. S. Pearson, Biometrika 26, 1934). Each end is
+ * wrong with a probability of at most (1 - level) / 2.
+ */
+export function shareInterval(hits: number, trials: number, level = 0.95): Interval {
+  const lowest = (count: number) => {
+    let [low, high] = [0, count / trials];
+    while (high - low > 1e-13) {
+      const middle = (low + high) / 2;
+      if (binomialTail(count, trials, middle) < (1 - level) / 2) low = middle;
+      else high = middle;
+    }
+    return low;
+  };
+  return { low: lowest(hits), high: 1 - lowest(trials - hits) };
+}
+
+/**
+ * Computes the confidence interval of a quantile from order statistics, which holds for any distribution (W. J. Conover,
+ * Practical Nonparametric Statistics, 3rd edition, 3.2). An end is infinite if there are too few values for it.
+ *
+ * @param probability of the quantile, above 0 and below 1
+ */
+export function quantileInterval(
+  values: ArrayLike<number>,
+  probability: number,
+  level = 0.95,
+): Interval {
+  const sorted = Float64Array.from(values).sort();
+  const { length } = sorted;
+  /** Counts the smallest values that all lie below the quantile, except with a probability of (1 - level) / 2. */
+  const surelyBelow = (share: number) => {
+    let [low, high] = [0, length];
+    while (low < high) {
+      const middle = Math.ceil((low + high) / 2);
+      if (binomialTail(middle, length, share) >= (1 + level) / 2) low = middle;
+      else high = middle - 1;
+    }
+    return low;
+  };
+  return {
+    low: sorted[surelyBelow(probability) - 1] ?? Number.NEGATIVE_INFINITY,
+    high: sorted[length - surelyBelow(1 - probability)] ?? Number.POSITIVE_INFINITY,
+  };
+}
