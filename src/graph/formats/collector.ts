@@ -5,7 +5,7 @@ import type { Graph } from '../graph.ts';
 import type { GraphSource } from '../source.ts';
 import { undirected } from './direction.ts';
 import { alikeWarning } from './label.ts';
-import { nameFromFile } from './name.ts';
+import { nameFromGraphFile } from './name.ts';
 import { numericAttributesOf } from './numeric-attributes.ts';
 import type { Reading } from './reading.ts';
 
@@ -115,7 +115,7 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
       zeroWarning(graph, numbers).forEach(warn);
       const numericAttributes = numericAttributesOf(graph, attributes);
       return {
-        name: nameFromFile(file),
+        name: nameFromGraphFile(file),
         labels: {},
         graph,
         graphType: 'undefined',

@@ -8,7 +8,7 @@
 
 export { fieldError, type Locate, placeOf } from './field-error.ts';
 export { readGraphChunks } from './graph-chunks.ts';
-export { isGraphFile, nameFromFile, nameProblem } from './name.ts';
+export { isGraphFile, nameFromFile, nameFromGraphFile, nameProblem } from './name.ts';
 export { parseNodeLink } from './node-link.ts';
 export { readText } from './read-text.ts';
 export { INPUT_FORMATS, type Reading, readingFlags } from './reading.ts';

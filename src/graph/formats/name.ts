@@ -67,15 +67,20 @@ export function isGraphFile(path: string): boolean {
   );
 }
 
-/** Derives a graph's name from its file: the name without extension in lowercase, with "-" for invalid characters. */
+/** Derives a name from a file or a folder: its name without extension in lowercase, with "-" for invalid characters. */
 export function nameFromFile(file: string): string {
+  return nameWithout(/\.[^.]*$/, file);
+}
+
+/** Derives a graph's name from its file like `nameFromFile`. KONECT calls its files out.NAME, which gives NAME. */
+export function nameFromGraphFile(file: string): string {
   const isKonect =
     /(^|\/)out\.(?!(ya?ml|dat|xlsx|gz)\b)[^/]+$/i.test(file) && formatNamedBy(file) === undefined;
-  const stem = file
-    .replace(/^.*\//s, '')
-    .replace(/\.gz$/i, '')
-    // KONECT calls its files out.NAME.
-    .replace(isKonect ? /^out\./ : /\.[^.]*$/, '');
+  return isKonect ? nameWithout(/^out\./, file) : nameFromFile(file);
+}
+
+function nameWithout(affix: RegExp, file: string): string {
+  const stem = file.replace(/^.*\//s, '').replace(/\.gz$/i, '').replace(affix, '');
   const name = stem
     .toLowerCase()
     .replace(/[^a-z0-9.-]/g, '-')

@@ -1,9 +1,11 @@
+import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { inputError } from '../../../base/errors/index.ts';
 import { readNodeData } from '../../../graph/communities/index.ts';
-import { nameFromFile, pickReading } from '../../../graph/formats/index.ts';
+import { nameFromFile, nameFromGraphFile, pickReading } from '../../../graph/formats/index.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
 import {
+  isYaml,
   type PlannedSimulation,
   type Planning,
   plainSimulation,
@@ -77,7 +79,9 @@ async function planAll(
 
 /** Returns a Simulation on all graphs. Flags override its other fields. */
 function simulationOf([first]: readonly string[], { name }: RunFlags): SimulationSource {
-  return plainSimulation(name ?? nameFromFile(basename(resolve(first))), 'the command line');
+  const nameFrom =
+    isYaml(first) || statSync(first).isDirectory() ? nameFromFile : nameFromGraphFile;
+  return plainSimulation(name ?? nameFrom(basename(resolve(first))), 'the command line');
 }
 
 /** Values of --communities that name neither a file nor an attribute. */

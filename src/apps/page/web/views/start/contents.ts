@@ -1,5 +1,5 @@
 import { isMap, LineCounter, parseAllDocuments } from 'yaml';
-import { nameFromFile } from '../../../../../graph/formats/name.ts';
+import { nameFromGraphFile } from '../../../../../graph/formats/name.ts';
 
 /** The contents of a file, for a preview. The server checks whether they are valid. */
 export interface Contents {
@@ -57,7 +57,7 @@ export function takesReading(file: string): boolean {
 /** Returns a graph named after its file. */
 function namedAfter(file: string): Contents {
   try {
-    return { graphs: [nameFromFile(file)], simulations: [] };
+    return { graphs: [nameFromGraphFile(file)], simulations: [] };
   } catch (error) {
     return { graphs: [], simulations: [], problem: (error as Error).message };
   }
