@@ -6,9 +6,10 @@ import {
   InspectResponseSchema,
   WatchResponseSchema,
 } from '../../base/gen/gossip/v1/host_pb.ts';
+import { VERSION } from '../../base/runtime/version.ts';
 import { clientOf, driverOf, settings, withHosts } from '../../cluster/host/server/host.fixture.ts';
 import { timedTest, within } from '../../cluster/transport/within.fixture.ts';
-import { gossip, startGossip } from './command.fixture.ts';
+import { gossip, inFolder, KARATE, startGossip } from './command.fixture.ts';
 import { roundText } from './inspect.ts';
 
 const TOKEN = 'a secret';
@@ -83,6 +84,39 @@ timedTest('prints nodes with values, weights and last exchanges as a table and a
       assert.ok(nodes.some(({ neighbors }) => neighbors.some(({ weight }) => weight === 0.5)));
     },
     TOKEN,
+  ),
+);
+
+timedTest('after a runner has ended, shows its last run at the end of that run', () =>
+  inFolder({}, (results) =>
+    withHosts(
+      1,
+      async ([{ port }]) => {
+        const address = `127.0.0.1:${port}`;
+        const flags = ['--seed', '1', '--repetitions', '3', '--format', 'csv', '--hosts', address];
+        const runner = await gossip('runner', KARATE, ...flags, '--results', results);
+        assert.is(runner.code, 0, runner.stderr);
+        const [header, ...rows] = runner.stdout
+          .trim()
+          .split('\n')
+          .map((line) => line.split(','));
+        const last = (column: string) => Number(rows[2][header.indexOf(column)]);
+        const { stdout } = await gossip('inspect', address, '--format', 'json');
+        const { repetition, round, nodes } = fromJson(InspectResponseSchema, JSON.parse(stdout), {
+          ignoreUnknownFields: true,
+        });
+        assert.equal([repetition, round], [3, last('num_rounds')]);
+        const participations = nodes.reduce((sum, node) => sum + node.participations, 0);
+        assert.is(participations, 2 * last('exchanges'));
+        assert.ok(nodes.every(({ lastExchange }) => lastExchange?.round === round));
+        // The page draws the rounds that hosts send to watchers.
+        for await (const watched of clientOf({ port }).watch({})) {
+          assert.equal([watched.repetition, watched.round], [repetition, round]);
+          break;
+        }
+      },
+      { version: VERSION.gossip },
+    ),
   ),
 );
 

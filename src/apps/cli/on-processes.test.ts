@@ -77,6 +77,30 @@ function checkTimings(text: string, processes: number): void {
   assert.ok(sent > 2000, String(sent));
 }
 
+test('timings.csv has the bytes of each run, also if runs share processes', () =>
+  inFolder({}, async (folder) => {
+    for (const atOnce of ['1', '5']) {
+      const results = join(folder, atOnce);
+      const flags = ['--seed', '7', '--repetitions', '8', '--results', results];
+      const on = ['--on', 'processes', '--processes', '2', '--runs-at-once', atOnce];
+      const { code, stderr } = await gossip('run', KARATE, ...flags, ...on);
+      assert.is(code, 0, stderr);
+      const column = (file: string, name: string) => {
+        const [, text] = Object.entries(filesBelow(results)).find(([path]) => path.endsWith(file))!;
+        const [header, ...rows] = text
+          .trim()
+          .split('\n')
+          .map((line) => line.split(','));
+        return rows.map((row) => Number(row[header.indexOf(name)]));
+      };
+      const exchanges = column('/runs.csv', 'exchanges');
+      const each = column('/timings.csv', 'bytes').map((bytes, run) => bytes / exchanges[run]);
+      assert.is(each.length, 8);
+      // Each node is a host, so each exchange has a request and a reply. Fields that are 0 take no bytes.
+      assert.ok(Math.min(...each) > 30 && Math.max(...each) < 1.25 * Math.min(...each), `${each}`);
+    }
+  }));
+
 const FAULTS = `
   faults:
     loss: 0.1

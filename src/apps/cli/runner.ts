@@ -137,6 +137,7 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
     runsAtOnce,
     retries,
     notice,
+    playsAhead: flags.stop === true,
     start: (count, signal) => openHosts(hosts.slice(0, count), identity, signal),
   });
   const code = await play(paths, flags, processesOf);

@@ -19,6 +19,11 @@ export interface ProcessSettings extends Sharing {
   readonly start?: (count: number, signal: AbortSignal) => Promise<Processes>;
   /** How long a host may take to answer a check that it is alive, in milliseconds. */
   readonly signOfLife?: number;
+  /**
+   * Whether hosts may play beyond the end of a run, which saves calls (default: true). Hosts that people look at
+   * afterwards must not, since they would show rounds that are no part of the run.
+   */
+  readonly playsAhead?: boolean;
 }
 
 /** Processes with hosts. They are replaced together if one of them fails. */
@@ -58,8 +63,8 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
     const processes = await start(count, abort.signal);
     if (abort.signal.aborted) await processes.kill();
     abort.signal.throwIfAborted();
-    const { nodesPerHost, signOfLife } = settings;
-    const hosts = createRemoteHosts(processes.remotes, nodesPerHost, signOfLife);
+    const { nodesPerHost, signOfLife, playsAhead } = settings;
+    const hosts = createRemoteHosts(processes.remotes, nodesPerHost, signOfLife, playsAhead);
     return { processes, hosts, setup: null, free: [], playing: 0, failure: null };
   }
 

@@ -58,7 +58,7 @@ async function hostWith(faults: TransportFaults, attempts: number) {
     get traffic() {
       return faulty.traffic;
     },
-    send: (peer, request, done) => faulty.send(peer, request, done, DEADLINE),
+    send: (peer, request, done, _, cost) => faulty.send(peer, request, done, DEADLINE, cost),
   };
   const transport = createReliable(impatient, { attempts, pause: 1, longestPause: 20 });
   const host = createSimulationHost(transport);

@@ -44,11 +44,13 @@ const BYTES_AT_ONCE = 2 ** 26;
  * rounds in progress.
  *
  * @param nodesPerHost number of nodes of each host; the hosts are distributed evenly over the processes
+ * @param playsAhead see RunsSettings
  */
 export function createRemoteHosts(
   processes: readonly RemoteProcess[],
   nodesPerHost: number,
   signOfLife = SIGN_OF_LIFE,
+  playsAhead = true,
 ): HostsInProcesses {
   let shares: readonly (readonly NodeRange[])[] = [];
   // Later than every epoch so far, even if the clock of an earlier runner was ahead of ours.
@@ -99,6 +101,7 @@ export function createRemoteHosts(
       const settings: RunsSettings = {
         configuration,
         shares,
+        playsAhead,
         rounds: { runs: 0, rounds: 0 },
         play: play(BigInt(epoch), watcher),
         nameOf: (index) => `the host at ${processes[index].client.address}`,

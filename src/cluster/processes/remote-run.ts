@@ -17,11 +17,11 @@ import {
 } from '../../model/index.ts';
 import { countsOf, NO_COUNTS } from '../../model/node/counters.ts';
 
-/** The cost of the exchanges between hosts in a run, including rounds that were played beyond its end. */
+/** The cost of the exchanges between hosts in a run. */
 interface HostTraffic {
-  /** Bytes that hosts sent each other, without TCP's overhead. With several runs at a time only their sum is exact. */
+  /** Bytes that hosts sent each other, without TCP's overhead and without the rounds that they played ahead. */
   readonly bytes: number;
-  /** Exchanges that were retried. With several runs at a time only their sum is exact. */
+  /** Exchanges that were retried. */
   readonly retries: number;
   /** Histogram of how long exchanges took, in microseconds. */
   readonly latencies: Histogram;
@@ -45,6 +45,8 @@ export interface RunsSettings {
   /** The nodes of each process. */
   readonly shares: readonly (readonly NodeRange[])[];
   readonly rounds: RoundsPlayed;
+  /** Whether hosts may play rounds before it is known that the run needs them. */
+  readonly playsAhead: boolean;
   /** Makes all processes play rounds and returns the response of each. Throws GossipError `failed` if one fails. */
   play(
     request: { lane: number; repetition: number; firstRound: number; rounds: number },
@@ -67,11 +69,12 @@ const MOST_ROUNDS = 64;
 const MORE_ROUNDS = 1 / 8;
 
 /**
- * Creates the concurrent run with the index `lane`. Hosts play several rounds per call, even a few beyond the end of a
- * run: a call costs more than a round of few nodes, and rounds after convergence change no result.
+ * Creates the concurrent run with the index `lane`. Hosts that play ahead play several rounds per call, even a few beyond
+ * the end of a run: a call costs more than a round of few nodes, and rounds after convergence change no result.
  */
 export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun {
-  const { configuration, shares, rounds: past } = settings;
+  const { configuration, shares, rounds: past, playsAhead } = settings;
+  const most = playsAhead ? MOST_ROUNDS : 1;
   const { aggregate, graph, behavior, until } = configuration;
   const hasInterest = (behavior?.interest ?? null) !== null;
   const order = createOrder(configuration);
@@ -84,7 +87,7 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
   let start: number[] = [];
   let participations: Uint32Array = new Uint32Array(0);
   let damage: Damage = { isDown: () => false, sums: null };
-  let rounds = new Map<number, JoinedRound>();
+  let rounds = new Map<number, JoinedRound & { readonly bytes: number }>();
   let next = FIRST_ROUNDS;
   let played = 0;
   let traffic: HostTraffic = { bytes: 0, retries: 0, latencies: createHistogram() };
@@ -108,10 +111,14 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
     traffic = sum(traffic, responses);
     for (let index = 0; index < next; index++) {
       const parts = responses.map((response) => response.rounds[index]);
-      rounds.set(firstRound + index, join(parts, shares, graph.nodeCount));
+      const bytes = responses.reduce(
+        (all, { traffic }) => all + Number(traffic?.roundBytes[index] ?? 0),
+        0,
+      );
+      rounds.set(firstRound + index, { ...join(parts, shares, graph.nodeCount), bytes });
     }
     const more = past.runs === 0 ? 2 * next : Math.ceil((past.rounds / past.runs) * MORE_ROUNDS);
-    next = Math.min(MOST_ROUNDS, more);
+    next = Math.min(most, more);
   }
 
   return {
@@ -130,7 +137,7 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
       rounds = new Map();
       traffic = { bytes: 0, retries: 0, latencies: createHistogram() };
       const expected = past.runs === 0 ? FIRST_ROUNDS : Math.floor(past.rounds / past.runs);
-      next = Math.min(MOST_ROUNDS, expected);
+      next = Math.min(most, expected);
       beginning = beginningOf(configuration, repetition);
       values = beginning.values;
       participations = new Uint32Array(values.length);
@@ -168,7 +175,13 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
     async damage() {
       return damage;
     },
-    traffic: () => traffic,
+    traffic() {
+      const ahead = [...rounds].filter(([round]) => round > played);
+      return {
+        ...traffic,
+        bytes: ahead.reduce((left, [, { bytes }]) => left - bytes, traffic.bytes),
+      };
+    },
   };
 }
 

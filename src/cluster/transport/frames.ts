@@ -43,11 +43,11 @@ export function writeHello(frames: BinaryWriter, token: string): void {
   write(frames, { body: { case: 'hello', value: { token, version: VERSION } } });
 }
 
-/** Appends a request. */
-export function writeRequest(frames: BinaryWriter, id: number, request: ExchangeRequest): void {
+/** Appends a request, and returns its size as `sizeOf` does. */
+export function writeRequest(frames: BinaryWriter, id: number, request: ExchangeRequest): number {
   const further = [...(request.further ?? [])];
   const value = { ...request, further, epoch: BigInt(request.epoch) };
-  write(frames, { id, body: { case: 'request', value } });
+  return write(frames, { id, body: { case: 'request', value } });
 }
 
 /** Appends a reply with the partner's half. */
@@ -65,8 +65,15 @@ export function writeRefusal(frames: BinaryWriter, id: number, error: TransportE
   write(frames, { id, body: { case: 'refusal', value: { reason, text } } });
 }
 
-function write(frames: BinaryWriter, frame: MessageInitShape<typeof PeerFrameSchema>): void {
-  frames.bytes(toBinary(PeerFrameSchema, create(PeerFrameSchema, frame)));
+function write(frames: BinaryWriter, frame: MessageInitShape<typeof PeerFrameSchema>): number {
+  const bytes = toBinary(PeerFrameSchema, create(PeerFrameSchema, frame));
+  frames.bytes(bytes);
+  return sizeOf(bytes);
+}
+
+/** Returns the number of bytes that a frame takes in a stream, with its length. */
+export function sizeOf({ length }: Uint8Array): number {
+  return length + (length < 2 ** 7 ? 1 : length < 2 ** 14 ? 2 : 3);
 }
 
 /**

@@ -2,9 +2,10 @@ import type { Socket } from 'node:net';
 import type { PeerFrame } from '../../base/gen/gossip/v1/peer_pb.ts';
 import type { Address } from './address.ts';
 import { createConnection } from './connection.ts';
-import { readFrame, refusalOf, replyOf, writeHello, writeRequest } from './frames.ts';
+import { readFrame, refusalOf, replyOf, sizeOf, writeHello, writeRequest } from './frames.ts';
 import {
   type Done,
+  type ExchangeCost,
   type ExchangeRequest,
   garbage,
   type Traffic,
@@ -18,7 +19,7 @@ const LONGEST_PAUSE = 1000;
 /** A peer with at most one current link, which is opened when needed. */
 export interface Peer {
   /** @param expires the tick at which the exchange fails with `timeout` */
-  send(request: ExchangeRequest, done: Done, expires: number): void;
+  send(request: ExchangeRequest, done: Done, expires: number, cost?: ExchangeCost): void;
   /** Like Link.expire, for all links. */
   expire(tick: number, patience: number): boolean;
   /** Closes the current link, if any. */
@@ -50,9 +51,9 @@ export function createPeer(name: string, address: Address, settings: LinkSetting
   }
 
   return {
-    send(request, done, expires) {
+    send(request, done, expires, cost) {
       const current = link ?? renew();
-      current.send(request, done, expires);
+      current.send(request, done, expires, cost);
     },
     expire(tick, patience) {
       let busy = false;
@@ -75,7 +76,7 @@ export interface PeerLink {
   /** Whether the peer has answered any exchange. */
   readonly answered: boolean;
   /** @param expires the tick at which the exchange fails with `timeout` */
-  send(request: ExchangeRequest, done: Done, expires: number): void;
+  send(request: ExchangeRequest, done: Done, expires: number, cost?: ExchangeCost): void;
   /**
    * Fails exchanges that have expired at this tick. Also closes the link if the peer was silent for `patience` ticks.
    * Returns whether exchanges are still pending.
@@ -100,6 +101,7 @@ export interface LinkSettings {
 interface Pending {
   readonly done: Done;
   readonly expires: number;
+  readonly cost: ExchangeCost | undefined;
 }
 
 /**
@@ -123,7 +125,7 @@ function openLink(
   let heard = now();
 
   const connection = createConnection(traffic, {
-    onFrame: (bytes) => receive(readFrame(bytes)),
+    onFrame: (bytes) => receive(readFrame(bytes), sizeOf(bytes)),
     onClosed({ reason, message, retryable, refusal }) {
       lose();
       clearTimeout(timer);
@@ -145,9 +147,10 @@ function openLink(
     connection.attach(settings.open(address));
   }
 
-  function receive({ id, body }: PeerFrame): void {
+  function receive({ id, body }: PeerFrame, size: number): void {
     heard = now();
-    const { done } = pending.get(id) ?? {};
+    const { done, cost } = pending.get(id) ?? {};
+    if (cost) cost.bytes += size;
     if (body.case === 'reply') {
       answered = true;
       pending.delete(id);
@@ -174,11 +177,12 @@ function openLink(
     get answered() {
       return answered;
     },
-    send(request, done, expires) {
+    send(request, done, expires, cost) {
       lastId = lastId === 0xffffffff ? 1 : lastId + 1;
-      writeRequest(connection.frames, lastId, request);
+      const size = writeRequest(connection.frames, lastId, request);
+      if (cost) cost.bytes += size;
       connection.flush();
-      pending.set(lastId, { done, expires });
+      pending.set(lastId, { done, expires, cost });
       if (expires < nextExpiry) nextExpiry = expires;
     },
     expire(tick, patience) {

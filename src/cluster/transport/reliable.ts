@@ -26,7 +26,7 @@ export function createReliable(inner: Transport, reliability: Reliability = {}):
     get traffic(): Traffic {
       return { ...inner.traffic, retries: inner.traffic.retries + retries };
     },
-    send(peer, request, done, deadline) {
+    send(peer, request, done, deadline, cost) {
       let attempt = 1;
       const attemptIt = () =>
         inner.send(
@@ -38,6 +38,7 @@ export function createReliable(inner: Transport, reliability: Reliability = {}):
             else again();
           },
           deadline,
+          cost,
         );
       const again = () => {
         const timer = setTimeout(
@@ -45,6 +46,7 @@ export function createReliable(inner: Transport, reliability: Reliability = {}):
             waiting.delete(timer);
             attempt++;
             retries++;
+            if (cost) cost.retries++;
             attemptIt();
           },
           Math.min(longestPause, pause * 2 ** (attempt - 1)),

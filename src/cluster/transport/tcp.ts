@@ -90,12 +90,12 @@ export function createTcp(settings: TcpSettings = {}): TcpTransport {
       incoming = begun;
       return addressOf(server);
     },
-    send(name, request, done, own = deadline) {
+    send(name, request, done, own = deadline, cost) {
       try {
         if (closing !== null) throw new TransportError('closed', 'the transport is closed', false);
         ticking ??= setInterval(onTick, TICK);
         const peer = peers.get(name) ?? peerOf(name);
-        peer.send(request, done, tick + 1 + Math.ceil(own / TICK));
+        peer.send(request, done, tick + 1 + Math.ceil(own / TICK), cost);
       } catch (thrown) {
         process.nextTick(done, asError(thrown));
       }

@@ -61,6 +61,13 @@ export interface Traffic {
   retries: number;
 }
 
+/** What some exchanges have cost, as their initiator counts it. */
+export interface ExchangeCost {
+  /** Bytes of requests and their answers: frames with their lengths, without TCP's overhead. */
+  bytes: number;
+  retries: number;
+}
+
 /**
  * How hosts exchange. A peer is identified by its address, `host:port`. Many exchanges with a peer can be pending, and
  * they can finish in any order. Errors are values: `send` never throws.
@@ -77,8 +84,15 @@ export interface Transport {
    *
    * @param deadline in milliseconds, after which the exchange fails with `timeout`. It is checked at intervals. By
    * default the transport's.
+   * @param cost the cost of this exchange is added to it before `done` is called
    */
-  send(peer: string, request: ExchangeRequest, done: Done, deadline?: number): void;
+  send(
+    peer: string,
+    request: ExchangeRequest,
+    done: Done,
+    deadline?: number,
+    cost?: ExchangeCost,
+  ): void;
   /** Closes the connection to a peer, if any. Pending exchanges fail with `closed`, and the next one reconnects. */
   disconnect(peer: string): void;
   /**

@@ -15,6 +15,13 @@ import {
 import type { Configured } from './configuration.ts';
 import { exchangedOf, linkToPeers, readInto } from './peers.ts';
 import { createPlayedRounds, type HostRound, joinRound } from './rounds.ts';
+import { createTrafficMeter, type RunTraffic } from './run-traffic.ts';
+
+/** Rounds with their traffic. */
+export interface RoundsWithTraffic {
+  readonly rounds: readonly HostRound[];
+  readonly traffic: RunTraffic;
+}
 
 /** One of the runs that a process plays at a time. It is reused for later repetitions. Messages name it by `lane`. */
 export interface ConcurrentRun {
@@ -27,7 +34,7 @@ export interface ConcurrentRun {
   /** Begins a run. Throws GossipError `input` if the request is invalid. */
   begin(request: Pick<ResetRequest, 'repetition' | 'start'>): void;
   /** Plays rounds. If the request has start values, it begins the run first. Rejects if an exchange fails. */
-  play(request: PlayRequest): Promise<HostRound[]>;
+  play(request: PlayRequest): Promise<RoundsWithTraffic>;
   /** Like SimulationHost.history, for a node of this process. */
   history(node: number): Float64Array;
   /** Answers an exchange of a peer. */
@@ -42,8 +49,6 @@ export interface ConcurrentRunSettings {
   readonly transport: Transport;
   /** Called when a run begins. */
   readonly onBegin: () => void;
-  /** Called when an exchange is answered, with the time at which it was sent (performance.now()). */
-  readonly onReply: (sentAt: number) => void;
 }
 
 const MOST_ROUNDS = 1024;
@@ -56,7 +61,7 @@ const MOST_EARLY = 100_000;
  * @param index its index, from 0
  */
 export function createConcurrentRun(index: number, settings: ConcurrentRunSettings): ConcurrentRun {
-  const { configured, transport, onBegin, onReply } = settings;
+  const { configured, transport, onBegin } = settings;
   const { graph } = configured;
   const played = createPlayedRounds(configured);
   const filter = createDuplicateFilter();
@@ -71,12 +76,13 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
   let early: ((refusal?: TransportError) => void)[] = [];
   /** Exchanges that are waiting for their turn. */
   const waiting = new Set<(result: ExchangeResult) => void>();
+  let meter = createTrafficMeter(1, 0);
   const link = linkToPeers(transport, configured, {
     lane: index,
     run: () => run,
     repetition: () => repetition,
     createMessage: () => shards.createMessage(),
-    onReply,
+    meter: () => meter,
     fail: (error) => fail(error),
   });
   const shards: Shards = createShards(configured, link);
@@ -162,6 +168,8 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
       }
       if (firstRound !== next) throw inputError(`the next round is ${next}, not ${firstRound}`);
       unfinished = firstRound;
+      const traffic = createTrafficMeter(firstRound, rounds);
+      meter = traffic;
       const parts = await new Promise<ShardRound[][]>((resolve, reject) => {
         fail = reject;
         shards.play(firstRound, firstRound + rounds - 1).then(resolve, reject);
@@ -177,7 +185,7 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
         ),
       );
       played.add(joined);
-      return joined;
+      return { rounds: joined, traffic };
     },
     history: played.valuesOf,
     answer: (request) => filter.answer(request, apply),

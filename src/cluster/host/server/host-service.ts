@@ -13,8 +13,9 @@ import { COUNTERS } from '../../../model/node/counters.ts';
 import { slowReader } from '../../http/connect/index.ts';
 import { AGGREGATE_CODES } from '../converters/index.ts';
 import { LARGEST_CONFIGURE } from './access.ts';
+import type { RoundsWithTraffic } from './concurrent-run.ts';
 import type { HostRound } from './rounds.ts';
-import type { RoundsWithTraffic, SimulationHost } from './simulation-host.ts';
+import type { SimulationHost } from './simulation-host.ts';
 
 /** Properties of the process that the service needs in addition to the nodes. */
 export interface HostProcess {
@@ -121,11 +122,14 @@ function playedOf({
   rounds,
   traffic,
 }: RoundsWithTraffic): MessageInitShape<typeof PlayResponseSchema> {
-  const { sentBytes, retries, latencies } = traffic;
+  const { costs, latencies } = traffic;
+  const sum = (name: 'bytes' | 'retries') =>
+    BigInt(costs.reduce((all, cost) => all + cost[name], 0));
   return {
     traffic: {
-      sentBytes: BigInt(sentBytes),
-      retries: BigInt(retries),
+      sentBytes: sum('bytes'),
+      roundBytes: costs.map(({ bytes }) => BigInt(bytes)),
+      retries: sum('retries'),
       latencies: Array.from(latencies),
     },
     rounds: rounds.map(({ epoch: _, ranges: __, repetition: ___, ...round }) => ({

@@ -10,6 +10,7 @@ import {
   TransportError,
 } from '../../transport/index.ts';
 import type { Configured } from './configuration.ts';
+import type { TrafficMeter } from './run-traffic.ts';
 
 /** The current run, and listeners for its exchanges. */
 export interface CurrentRun {
@@ -20,8 +21,8 @@ export interface CurrentRun {
   repetition(): number;
   /** Creates an empty message of the length that these nodes exchange. */
   createMessage(): Message;
-  /** Called when an exchange is answered, with the time at which it was sent (performance.now()). */
-  onReply(sentAt: number): void;
+  /** Returns the meter of the rounds in progress. */
+  meter(): TrafficMeter;
   /** Called when an exchange fails for good. */
   fail(error: GossipError): void;
 }
@@ -44,7 +45,13 @@ export function linkToPeers(transport: Transport, to: Configured, current: Curre
       if (result instanceof TransportError) current.fail(unsettled(request, result));
       else done(result);
     };
-    transport.send(peer, request, onResult, EXCHANGE_DEADLINE);
+    transport.send(
+      peer,
+      request,
+      onResult,
+      EXCHANGE_DEADLINE,
+      current.meter().costOf(request.round),
+    );
   }
 
   const nameOf = (meeting: Meeting) => ({
@@ -59,7 +66,7 @@ export function linkToPeers(transport: Transport, to: Configured, current: Curre
       const sentAt = performance.now();
       const request = { ...nameOf(meeting), ...exchangedOf(message), pickOnly: false };
       send(peerOf(meeting.partner), request, (answer) => {
-        current.onReply(sentAt);
+        current.meter().onReply(sentAt);
         const reply = readInto(current.createMessage(), answer);
         if (reply instanceof TransportError) current.fail(unsettled(request, reply));
         else onReply(reply);

@@ -1,50 +1,30 @@
 import { countIn, createHistogram, type Histogram } from '../../../base/statistics/index.ts';
-import type { Transport } from '../../transport/index.ts';
+import type { ExchangeCost } from '../../transport/index.ts';
 
-/** The cost of exchanges with other hosts. */
+/** The cost of the exchanges with other hosts that the nodes of this process initiated in some rounds of one run. */
 export interface RunTraffic {
-  /** Bytes sent to peers, including answers. */
-  readonly sentBytes: number;
-  /** Exchanges that were retried. */
-  readonly retries: number;
-  /** Histogram of the latency of exchanges that this process initiated, in microseconds. */
+  /** One entry per round, in order. */
+  readonly costs: readonly ExchangeCost[];
+  /** Histogram of their latencies, in microseconds. */
   readonly latencies: Histogram;
 }
 
-/** Measures the traffic of a transport: latencies per run, and everything else for all runs together. */
-export interface TrafficMeter {
-  /** Must be called with the index of a concurrent run when it begins. */
-  begin(run: number): void;
-  /** Must be called when an exchange of a run is answered, with the time at which it was sent (performance.now()). */
-  onReply(run: number, sentAt: number): void;
-  /**
-   * Returns the latencies of a run since the last call for it, and the other numbers since the last call
-   * for any run.
-   */
-  take(run: number): RunTraffic;
+/** Measures the traffic of some rounds of one run. Other runs may share the transport. */
+export interface TrafficMeter extends RunTraffic {
+  /** Returns the entry of `costs` to which the exchanges of a round add. */
+  costOf(round: number): ExchangeCost | undefined;
+  /** Must be called when an exchange is answered, with the time at which it was sent (performance.now()). */
+  onReply(sentAt: number): void;
 }
 
-/** Creates a meter for a transport. */
-export function createTrafficMeter(transport: Transport): TrafficMeter {
-  const histograms: Histogram[] = [];
-  let before = { sentBytes: 0, retries: 0 };
+/** Creates a meter for a number of rounds. */
+export function createTrafficMeter(firstRound: number, rounds: number): TrafficMeter {
+  const costs = Array.from({ length: rounds }, () => ({ bytes: 0, retries: 0 }));
+  const latencies = createHistogram();
   return {
-    begin(run) {
-      histograms[run] = createHistogram();
-    },
-    onReply(run, sentAt) {
-      countIn(histograms[run], (performance.now() - sentAt) * 1000);
-    },
-    take(run) {
-      const { sentBytes, retries } = transport.traffic;
-      const taken = {
-        sentBytes: sentBytes - before.sentBytes,
-        retries: retries - before.retries,
-        latencies: histograms[run],
-      };
-      before = { sentBytes, retries };
-      histograms[run] = createHistogram();
-      return taken;
-    },
+    costs,
+    latencies,
+    costOf: (round) => costs[round - firstRound],
+    onReply: (sentAt) => countIn(latencies, (performance.now() - sentAt) * 1000),
   };
 }

@@ -19,16 +19,13 @@ import {
   type Transport,
 } from '../../transport/index.ts';
 import { exchangeOf, explanationOf, nameOf, neighborsOf } from '../converters/index.ts';
-import { type ConcurrentRun, createConcurrentRun } from './concurrent-run.ts';
+import {
+  type ConcurrentRun,
+  createConcurrentRun,
+  type RoundsWithTraffic,
+} from './concurrent-run.ts';
 import { type Configured, parseConfiguration } from './configuration.ts';
 import { type HostRound, indexOf } from './rounds.ts';
-import { createTrafficMeter, type RunTraffic } from './run-traffic.ts';
-
-/** Rounds with their traffic. */
-export interface RoundsWithTraffic {
-  readonly rounds: readonly HostRound[];
-  readonly traffic: RunTraffic;
-}
 
 /** The nodes of one process: one or more hosts of a simulation, controlled by its runner. */
 export interface SimulationHost {
@@ -70,7 +67,6 @@ export function createSimulationHost(
   transport: Transport,
   code: NodeCode = openCode(),
 ): SimulationHost {
-  const meter = createTrafficMeter(transport);
   const watchers = new Set<(round: HostRound) => void>();
   let configured: Configured | null = null;
   let runs: readonly ConcurrentRun[] = [];
@@ -117,18 +113,16 @@ export function createSimulationHost(
           configured: next,
           transport,
           onBegin() {
-            meter.begin(index);
             latest = runs[index];
           },
-          onReply: (sentAt) => meter.onReply(index, sentAt),
         }),
       );
     },
     reset: (request) => runOf(request).begin(request),
     async play(request) {
-      const rounds = await runOf(request).play(request);
-      for (const round of rounds) for (const watcher of watchers) watcher(round);
-      return { rounds, traffic: meter.take(request.lane) };
+      const played = await runOf(request).play(request);
+      for (const round of played.rounds) for (const watcher of watchers) watcher(round);
+      return played;
     },
     history: (node) => runWith(node).history(node),
     inspect: () => ({

@@ -48,11 +48,11 @@ export function createFaulty(inner: Transport, faults: TransportFaults): Transpo
     get traffic() {
       return inner.traffic;
     },
-    send(peer, request, done, deadline = DEADLINE) {
+    send(peer, request, done, deadline = DEADLINE, cost) {
       let fault = draw();
       const amount = draw();
       const wait = amount * (faults.longestDelay ?? 20);
-      const send = (answer: Done) => inner.send(peer, request, answer, deadline);
+      const send = (answer: Done) => inner.send(peer, request, answer, deadline, cost);
       const hits = (rate: number) => {
         const hit = fault >= 0 && fault < rate;
         fault -= rate;

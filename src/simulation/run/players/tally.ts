@@ -34,9 +34,9 @@ export interface RunTiming {
    */
   readonly latencyP50: number | null;
   readonly latencyP99: number | null;
-  /** Bytes that hosts sent each other, without TCP's overhead. With several runs at a time only their sum is exact. */
+  /** Bytes that hosts sent each other in the rounds of this run, without TCP's overhead. */
   readonly bytes: number;
-  /** Exchanges that were retried. With several runs at a time only their sum is exact. */
+  /** Exchanges that were retried. */
   readonly retries: number;
   /** How often the whole run was repeated after a failure. */
   readonly replays: number;
