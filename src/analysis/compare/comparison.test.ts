@@ -256,7 +256,7 @@ test('compares another outcome as it compares rounds, whether less or more is be
   const lists = Object.entries({ default: SLOW, fast: FAST, alike: ALIKE });
   const loads = lists.map(([algorithm, values]) => withOutcome(algorithm, 'max_load', values));
   assert.equal(
-    verdicts(compare(loads, { outcome: OUTCOME.max_load }).graphs[0]),
+    verdicts(compare(loads, { rankedBy: OUTCOME.max_load }).graphs[0]),
     verdicts(byRounds),
   );
 
@@ -268,7 +268,7 @@ test('compares another outcome as it compares rounds, whether less or more is be
       values.map((value) => value / 32),
     );
   const [{ rows, fastest }] = compare([reaching('default', FAST), reaching('far', SLOW)], {
-    outcome: OUTCOME.reached,
+    rankedBy: OUTCOME.reached,
   }).graphs;
   assert.equal([rows[0].algorithm, rows[0].ranks, fastest], ['far', { first: 1, last: 1 }, [0]]);
   const { ratio, interval, superiority, isSame } = rows[0].contrast!;
@@ -292,7 +292,7 @@ test('over several graphs, the best is first also if more is better', () => {
       `g${factor}`,
     ),
   ]);
-  const [best] = compare(samples, { outcome: OUTCOME.reached }).series[0].rows;
+  const [best] = compare(samples, { rankedBy: OUTCOME.reached }).series[0].rows;
   assert.equal(
     [best.algorithm, best.ranks, best.range],
     ['far', { first: 1, last: 1 }, { low: 2, high: 32 }],
@@ -313,12 +313,12 @@ test('rumors can be ranked by their residue, but no runs by an outcome that they
       FAST.map((n) => n / 32),
     ),
   ];
-  const [best] = compare(rumors, { outcome: OUTCOME.residue }).graphs[0].rows;
+  const [best] = compare(rumors, { rankedBy: OUTCOME.residue }).graphs[0].rows;
   assert.equal([best.algorithm, best.contrast!.ratio], ['far', 164 / 83]);
-  const [{ rows }] = compare(THREE, { outcome: OUTCOME.residue }).graphs;
+  const [{ rows }] = compare(THREE, { rankedBy: OUTCOME.residue }).graphs;
   assert.ok(rows.every(({ ranks, contrast }) => ranks === null && contrast === null));
   assert.throws(
-    () => compare(THREE, { outcome: OUTCOME.useful }),
+    () => compare(THREE, { rankedBy: OUTCOME.useful }),
     /neither less nor more is better/,
   );
 });

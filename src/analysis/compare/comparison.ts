@@ -7,6 +7,7 @@ import { baselineOf, type ComparedBy, groupSamples } from './groups.ts';
 import type { Sample } from './samples.ts';
 import { findSlowdowns, type Slowdown } from './slowdowns.ts';
 import { baselineName } from './texts/names.ts';
+import { type Question, type Trend, trendOf } from './trend/trend.ts';
 
 /** Maximum of samples² × runs per graph. It takes a few seconds to compare. */
 const MOST_WORK = 1e9;
@@ -23,24 +24,37 @@ export interface Comparison {
   readonly series: readonly ComparedSeries[];
   /** The effects of faults on algorithms that also ran without them; absent: none. */
   readonly slowdowns?: readonly Slowdown[];
+  /** The outcome against a variable; absent if the ranking by rounds is the answer. */
+  readonly trend?: Trend;
+  /** Whether texts show the ranking by rounds: the tables of `graphs` and `series`, and their sentences. */
+  readonly isRanked: boolean;
+}
+
+/** What a comparison is asked for. */
+export interface ComparisonRequest extends Question, Partial<Omit<ComparedBy, 'outcome'>> {
+  /** Whether to show the ranking by rounds also beside a trend. */
+  readonly details?: boolean;
+  readonly rankedBy?: ComparedBy['outcome'];
 }
 
 /**
  * Compares samples. Only samples of the same graph and the same conditions are compared with each other.
  *
- * @param by the default baseline is `default`, or else the first algorithm; the default outcome is the rounds
- * @throws GossipError `input` if there is no sample, none of the baseline, or too many
+ * @param by the default baseline is `default`, or else the first algorithm
+ * @throws GossipError `input` if there is no sample, none of the baseline, or too many, or if they cannot answer the
+ *   question
  */
-export function compare(samples: readonly Sample[], by: Partial<ComparedBy> = {}): Comparison {
+export function compare(samples: readonly Sample[], by: ComparisonRequest = {}): Comparison {
   if (samples.length === 0) throw inputError('there are no finished runs to compare');
-  const { outcome = OUTCOME.num_rounds, preferred } = by;
+  const outcome = by.rankedBy ?? OUTCOME.num_rounds;
   const algorithms = samples.map(({ algorithm: name }) => ({ algorithm: { name } }));
   const baseline = baselineOf(algorithms, by.baseline);
   const tables = [...Map.groupBy(samples, ({ conditions }) => conditionsKey(conditions)).values()];
   tables.forEach(refuseMany);
-  const groups = groupSamples(samples, { outcome, baseline, preferred });
+  const groups = groupSamples(samples, { outcome, baseline, preferred: by.preferred });
   const graphs = groups.map(compareOnGraph);
   const slowdowns = findSlowdowns(tables, outcome);
+  const trend = trendOf(samples, by);
   return {
     baseline: baselineName(graphs, baseline),
     graphs,
@@ -48,6 +62,9 @@ export function compare(samples: readonly Sample[], by: Partial<ComparedBy> = {}
       (some) => (some.length > 1 && compareOverGraphs(groups, some)) || [],
     ),
     ...(slowdowns.length > 0 && { slowdowns }),
+    ...(trend && { trend }),
+    // One table beside the trend is worth its room, unless another outcome was asked for.
+    isRanked: !trend || by.details === true || (graphs.length === 1 && by.outcome === undefined),
   };
 }
 

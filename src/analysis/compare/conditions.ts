@@ -1,3 +1,4 @@
+import type { Origin } from '../../graph/index.ts';
 import type { Connection } from '../../simulation/plan/graphs/connection.ts';
 
 /**
@@ -13,6 +14,8 @@ export interface Conditions {
   readonly edges: number | null;
   /** How the graph was made of one in several parts; absent if it was not. */
   readonly connection?: Connection;
+  /** The family and parameters that the graph was generated from; absent: none are known. */
+  readonly origin?: Origin;
   /** Values by readable name: schedule, aggregate, start … Empty: unknown. */
   readonly fields: Readonly<Record<string, string>>;
   /** The population that intervals apply to: "further runs on the same graph with the same start values". */

@@ -11,7 +11,7 @@
 export { PLAIN_TEXTS } from './behavior-texts.ts';
 export type { ComparedGraph, ComparedRow } from './compared-graph.ts';
 export type { ComparedSeries } from './compared-series.ts';
-export { type Comparison, compare } from './comparison.ts';
+export { type Comparison, type ComparisonRequest, compare } from './comparison.ts';
 export { baselineOf } from './groups.ts';
 export { comparisonMessage } from './message.ts';
 export {
@@ -33,3 +33,4 @@ export {
 export { type SummaryRow, summaryRows } from './summary-rows.ts';
 export { differingBehavior, endText } from './texts/names.ts';
 export { type OutcomeColumn, outcomeColumns } from './texts/outcome-columns.ts';
+export { statisticOf } from './trend/statistic.ts';

@@ -20,14 +20,19 @@ interface Played extends Pick<Manifest, 'spec' | 'schedule' | 'seed'> {
 
 /** Returns the conditions of a stored simulation's runs on one of its graphs. */
 export function conditionsOf(manifest: Manifest, index: number): Conditions {
-  const { start, randomInitialization } = manifest.spec;
   const graph = manifest.graphs[index];
-  // Manifests of format 1 do not say whether a graph has its own values, so they count as drawn.
-  const guess = randomInitialization === false ? 'numbers' : 'random';
-  const kind = 'start' in graph ? graph.start : ((start as Start['kind'] | undefined) ?? guess);
+  const start = startOn(manifest, index);
   // Weights matter only to the algorithms that read them, so these are compared with all others on the graph.
   const sha256 = ('unweightedSha256' in graph && graph.unweightedSha256) || graph.sha256;
-  return read({ ...manifest, rules: rulesOf(manifest), graph: { ...graph, sha256 }, start: kind });
+  return read({ ...manifest, rules: rulesOf(manifest), graph: { ...graph, sha256 }, start });
+}
+
+/** Returns the kind of start values on a graph of a stored simulation. */
+export function startOn({ spec, graphs }: Manifest, index: number): Start['kind'] {
+  const graph = graphs[index];
+  // Manifests of format 1 do not say whether a graph has its own values, so they count as drawn.
+  const guess = spec.randomInitialization === false ? 'numbers' : 'random';
+  return 'start' in graph ? graph.start : (spec.start ?? guess);
 }
 
 /** Returns the conditions of runs without a manifest, such as those of the published system. */
@@ -64,6 +69,7 @@ function read({ spec, schedule, seed, rules, graph, start }: Played): Conditions
   return {
     ...{ graph: graph.name, sha256: graph.sha256, nodes: graph.nodes, edges: graph.edges },
     ...(graph.connection && { connection: graph.connection }),
+    ...(graph.origin && { origin: graph.origin }),
     fields: {
       ...{ schedule, aggregate },
       ...(clock !== undefined && { 'clock rate': String(clock.rate) }),

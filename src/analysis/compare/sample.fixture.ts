@@ -17,6 +17,8 @@ export function sampleOf(
       algorithm,
       execution: 1,
       parameters: '',
+      parameterValues: {},
+      settings: {},
       behavior: PLAIN_TEXTS,
       knows: 'nothing',
       seed: 1,

@@ -1,12 +1,13 @@
+import { type SettingValues, settingValues } from '../../model/setting-values.ts';
 import type { Knowledge, Parameters } from '../../model/strategies/index.ts';
 import { knowledge } from '../../model/strategies/index.ts';
 import type { PlayedSimulation } from '../../simulation/index.ts';
-import type { Manifest } from '../../simulation/plan/index.ts';
+import { type Manifest, rulesOf } from '../../simulation/plan/index.ts';
 import type { OutcomeName } from '../../simulation/record/outcomes.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import { type BehaviorTexts, behaviorTexts, PLAIN_TEXTS } from './behavior-texts.ts';
 import type { Conditions } from './conditions.ts';
-import { conditionsOf, unknownConditions } from './read-conditions.ts';
+import { conditionsOf, startOn, unknownConditions } from './read-conditions.ts';
 
 /** The fields of a run that are compared. */
 export type ComparedRun = Pick<PartialRunRow, 'run' | 'converged' | 'value' | OutcomeName>;
@@ -21,6 +22,10 @@ export interface Sample {
   readonly execution: number;
   /** Parameters as text: "factor=1.5 favor=inside". */
   readonly parameters: string;
+  /** The same by name. */
+  readonly parameterValues: Parameters;
+  /** All settings that apply to its runs, and the version of the rules. */
+  readonly settings: SettingValues;
   /** What nodes do in an exchange. */
   readonly behavior: BehaviorTexts;
   /** What each node must know; null: unknown. */
@@ -76,11 +81,18 @@ export function describeSample(
 ): DescribedSample {
   const { graph, execution } = run;
   const index = manifest?.graphs.findIndex(({ name }) => name === graph) ?? -1;
+  const isKnown = manifest !== null && index >= 0;
+  const parameterValues = manifest?.executions[execution - 1] ?? parametersOf(run);
   return {
-    conditions:
-      manifest === null || index < 0 ? unknownConditions(graph) : conditionsOf(manifest, index),
+    conditions: isKnown ? conditionsOf(manifest, index) : unknownConditions(graph),
     ...{ folder, algorithm, execution, knows },
-    parameters: parametersText(manifest?.executions[execution - 1] ?? parametersOf(run)),
+    ...{ parameters: parametersText(parameterValues), parameterValues },
+    settings: isKnown
+      ? {
+          ...settingValues({ ...manifest.spec, start: startOn(manifest, index) }),
+          rules: rulesOf(manifest),
+        }
+      : { ...settingValues({}), schedule: 'unknown', aggregate: 'unknown', start: 'unknown' },
     // The published system only has the plain exchange.
     behavior: manifest === null ? PLAIN_TEXTS : behaviorTexts(manifest.spec),
     seed: manifest?.seed ?? null,

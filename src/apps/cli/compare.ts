@@ -1,8 +1,15 @@
 import { Command } from 'commander';
-import { compare, samplesPlayed } from '../../analysis/compare/index.ts';
+import { samplesPlayed } from '../../analysis/compare/index.ts';
 import { inputError } from '../../base/errors/index.ts';
 import { openStorage } from '../../simulation/storage/index.ts';
 import { COMPARISON_FORMATS, type ComparisonFormat, printComparison } from './compare/print.ts';
+import {
+  answer,
+  checkQuestion,
+  QUESTION,
+  type QuestionFlags,
+  questionOptions,
+} from './compare/question.ts';
 import { readSamples, resultsIn } from './compare/stored.ts';
 import {
   checkWritten,
@@ -18,7 +25,7 @@ import { runStoppable } from './results/location.ts';
 import { play } from './run/play.ts';
 import { notice } from './terminal/print.ts';
 
-interface CompareFlags extends Omit<RunFlags, 'format'>, WrittenFlags {
+interface CompareFlags extends Omit<RunFlags, 'format'>, QuestionFlags, WrittenFlags {
   readonly format: ComparisonFormat;
   readonly simulation?: readonly string[];
   readonly graph?: readonly string[];
@@ -27,13 +34,14 @@ interface CompareFlags extends Omit<RunFlags, 'format'>, WrittenFlags {
 /** Flags that apply to stored results. All others require new runs. */
 const OF_RESULTS = [
   ...['algorithm', 'baseline', 'format', 'graph', 'simulation', 'strategies'],
+  ...QUESTION,
   ...WRITTEN,
 ];
 
-/** Creates `gossip compare [RESULTS…|PATH…]`, which ranks algorithms by their rounds, with confidence intervals. */
+/** Creates `gossip compare [RESULTS…|PATH…]`, which compares algorithms and settings, with confidence intervals. */
 export function compareCommand(done: (code: number) => void): Command {
   const command = new Command('compare')
-    .description('rank algorithms by speed, with confidence intervals')
+    .description('compare algorithms and settings by any outcome, with confidence intervals')
     .argument(
       '[where...]',
       'results to compare (folders, s3://bucket[/prefix]), or graphs to run on first, as for gossip run',
@@ -45,12 +53,14 @@ export function compareCommand(done: (code: number) => void): Command {
       'after',
       formatExamples(
         'gossip compare results --baseline default',
+        'gossip compare results --outcome rounds:p90 --by loss --figures figures',
         'gossip compare graph.txt --algorithm default,default_memory --report report.html',
       ),
     );
-  return runOptions(writtenOptions(command), COMPARISON_FORMATS).action(
+  return runOptions(writtenOptions(questionOptions(command)), COMPARISON_FORMATS).action(
     (where: string[], flags: CompareFlags) =>
       runStoppable(done, async (signal) => {
+        checkQuestion(flags);
         checkWritten(flags);
         const places = [];
         for (const one of where) places.push(await resultsIn(one, signal));
@@ -72,13 +82,10 @@ export function compareCommand(done: (code: number) => void): Command {
           );
         }
         const { samples, failed } = await readSamples(results, flags, signal);
-        const comparison = compare(samples, { baseline: flags.baseline });
+        const storages = results.map(({ storage }) => storage);
+        const comparison = await answer(samples, flags, storages);
         printComparison(comparison, flags.format);
-        await writeAsked(
-          comparison,
-          flags,
-          results.map(({ storage }) => storage),
-        );
+        await writeAsked(comparison, flags, storages);
         return failed === 0 ? 0 : 1;
       }),
   );
@@ -106,9 +113,10 @@ function playAndCompare(
     { ...flags, format: 'table' },
     () => null,
     async (simulations, { baseline }) => {
-      const comparison = compare(simulations.flatMap(samplesPlayed), { baseline });
-      printComparison(comparison, flags.format);
       const storage = await openStorage(flags.results ?? DEFAULT_RESULTS, process.env, { notice });
+      const samples = simulations.flatMap(samplesPlayed);
+      const comparison = await answer(samples, { ...flags, baseline }, [storage]);
+      printComparison(comparison, flags.format);
       await writeAsked(comparison, flags, [storage], drawnSeed(simulations, flags));
     },
   );

@@ -1,6 +1,7 @@
 import { Command } from 'commander';
 import { inputError } from '../../base/errors/index.ts';
 import { COMPARISON_FORMATS } from './compare/print.ts';
+import { QUESTION, questionOptions } from './compare/question.ts';
 import { WRITTEN, writtenOptions } from './compare/written.ts';
 import { createChoiceOption, formatExamples, RESULTS_FLAG } from './flags/flags.ts';
 import { refuseElsewhere } from './flags/on-kubernetes-flags.ts';
@@ -26,7 +27,7 @@ export function studyCommand(done: (code: number) => void): Command {
     )
     .argument('[file]', 'study file (YAML), or the .study.json of its results to repeat it')
     .option(...RESULTS_FLAG);
-  writtenOptions(preparingOptions(command))
+  writtenOptions(questionOptions(preparingOptions(command)))
     .option('--dry-run', 'estimate runs, time and storage without running anything')
     .addOption(
       createChoiceOption('--format <format>', 'output format', COMPARISON_FORMATS).default('table'),
@@ -78,7 +79,7 @@ export function studyCommand(done: (code: number) => void): Command {
 /** Rejects flags that need finished runs. */
 function refuseWithDryRun(flags: StudyFlags): void {
   const { format } = flags;
-  const written = WRITTEN.find((flag) => flags[flag] !== undefined);
+  const written = [...QUESTION, ...WRITTEN].find((flag) => flags[flag] !== undefined);
   if (written !== undefined)
     throw inputError(`--${written} cannot be combined with --dry-run, which runs nothing`);
   if (!['table', 'json'].includes(format))

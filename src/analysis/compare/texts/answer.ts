@@ -5,6 +5,7 @@ import type { ComparedSeries } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
 import type { Slowdown } from '../slowdowns.ts';
 import { hasRumors, residueOf } from '../summarize.ts';
+import { trendTitle } from '../trend/texts.ts';
 import { createNames, listText, type Names } from './names.ts';
 import { aboutRuns, withInterval } from './numbers.ts';
 import { columnOf } from './outcome-columns.ts';
@@ -18,6 +19,14 @@ const MOST_SLOWDOWNS = 6;
  * Returns the answer in paragraphs: the fastest algorithm, the uncertainty, and the runs or graphs that it applies to.
  */
 export function answerOf(comparison: Comparison): string[] {
+  const { trend, isRanked } = comparison;
+  if (trend === undefined) return rankingOf(comparison);
+  const ranking = isRanked ? rankingOf({ ...comparison, slowdowns: [] }) : [];
+  const answer = [...trend.findings, ...ranking];
+  return answer.length > 0 ? answer : [`${trendTitle(trend)}: see the table.`];
+}
+
+function rankingOf(comparison: Comparison): string[] {
   const { graphs, series, baseline, slowdowns = [] } = comparison;
   const names = createNames(comparison);
   const over = series.map((one) => overGraphs(one, baseline, names));

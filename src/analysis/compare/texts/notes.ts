@@ -2,6 +2,7 @@ import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import { DIFFERENCE_LEVEL } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
 import { hasRumors } from '../summarize.ts';
+import { ratioCaption, trendCaption } from '../trend/texts.ts';
 import { createNames, endText, listText, type Names } from './names.ts';
 import { type Detail, outcomesOf } from './tables.ts';
 
@@ -10,10 +11,14 @@ import { type Detail, outcomesOf } from './tables.ts';
  * name.
  */
 export function problemsOf(comparison: Comparison): string[] {
-  const { graphs } = comparison;
+  const { graphs, trend, isRanked } = comparison;
   const names = createNames(comparison);
   return [
-    ...graphs.flatMap((graph, index) => onGraph(graph, names.graphName(index), comparison, names)),
+    ...(trend?.problems ?? []),
+    ...graphs.flatMap((graph, index) => [
+      ...(isRanked ? onGraph(graph, names.graphName(index), comparison, names) : []),
+      ...missingRuns(graph, names.graphName(index), names),
+    ]),
     ...ofNames(graphs),
     ...ofVersions(graphs),
   ];
@@ -36,13 +41,6 @@ function onGraph(
       ? 'some runs stopped at the maximum number of rounds, so there are no mean rounds.'
       : 'some runs did not converge, so there is no mean, no speed-up and no rank.',
   );
-  for (const row of rows) {
-    if (row.planned !== null && row.runs < row.planned) {
-      texts.push(
-        `${place}: ${names.rowName(row)}: only ${row.runs} of ${row.planned} runs are finished.`,
-      );
-    }
-  }
   say(
     ({ contrast }) => contrast !== null && contrast.pairs === null && contrast.means !== null,
     `runs are not paired with those of ${baseline}, since fewer than 5 are known to use the same random numbers. Welch's t-test compares them.`,
@@ -64,6 +62,14 @@ function onGraph(
     );
   }
   return texts;
+}
+
+function missingRuns({ rows }: ComparedGraph, place: string, { rowName }: Names): string[] {
+  return rows
+    .filter(({ runs, planned }) => planned !== null && runs < planned)
+    .map(
+      (row) => `${place}: ${rowName(row)}: only ${row.runs} of ${row.planned} runs are finished.`,
+    );
 }
 
 function ofNames(graphs: readonly ComparedGraph[]): string[] {
@@ -107,6 +113,15 @@ function endOf(graphs: readonly ComparedGraph[]): string {
 
 /** Explains the columns of tables with this level of detail. */
 export function captionOf(comparison: Comparison, detail: Detail = 3): string[] {
+  const { trend, isRanked } = comparison;
+  return [
+    ...(trend === undefined ? [] : [...trendCaption(trend), ...ratioCaption(trend)]),
+    ...(isRanked ? rankingCaption(comparison, detail) : createNames(comparison).connections),
+  ];
+}
+
+/** Explains the columns of the tables of the ranking by rounds. */
+export function rankingCaption(comparison: Comparison, detail: Detail = 3): string[] {
   const { graphs, series, baseline } = comparison;
   const { parameters, conditions, connections } = createNames(comparison);
   const texts = [...connections];

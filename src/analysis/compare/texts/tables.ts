@@ -2,6 +2,7 @@ import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { SeriesRow } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
 import { hasRumors, outcomeMean, residueOf } from '../summarize.ts';
+import { trendTable } from '../trend/texts.ts';
 import { createNames } from './names.ts';
 import { probabilityText, rankText, SAME_RUNS, withInterval } from './numbers.ts';
 import { type OutcomeColumn, outcomeColumns } from './outcome-columns.ts';
@@ -34,8 +35,17 @@ const RANK: Column<SeriesRow | ComparedRow> = {
 const RUNS: Column<ComparedRow> = { head: 'runs', cell: ({ runs }) => `${runs}` };
 const ROUNDS: Column<ComparedRow> = { head: 'rounds (95 % CI)', cell: roundsText, detail: 1 };
 
-/** Returns the tables of a comparison: first one per series of graphs, then one per graph. */
+/** Returns the tables of a comparison: that of its trend, and those of its ranking if it shows them. */
 export function tablesOf(comparison: Comparison, detail: Detail = 3): TextTable[] {
+  const { trend, isRanked } = comparison;
+  return [
+    ...(trend === undefined ? [] : [trendTable(trend)]),
+    ...(isRanked ? rankingTables(comparison, detail) : []),
+  ];
+}
+
+/** Returns the tables of the ranking by rounds: first one per series of graphs, then one per graph. */
+export function rankingTables(comparison: Comparison, detail: Detail = 3): TextTable[] {
   const { graphs, series, baseline } = comparison;
   const names = createNames(comparison);
   const speedUpHead = `speed-up over ${baseline} (95 % CI)`;

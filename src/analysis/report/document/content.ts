@@ -1,12 +1,7 @@
 import type { Comparison } from '../../compare/index.ts';
-import {
-  answerOf,
-  captionOf,
-  problemsOf,
-  type TextTable,
-  tablesOf,
-} from '../../compare/texts/index.ts';
+import { answerOf, captionOf, problemsOf, type TextTable } from '../../compare/texts/index.ts';
 import { createNames } from '../../compare/texts/names.ts';
+import { rankingTables } from '../../compare/texts/tables.ts';
 import type { Figures } from '../figures.ts';
 import { breakable, drawnFigure, type Html, html, tableOf } from './html.ts';
 import { methodsOf } from './methods.ts';
@@ -21,7 +16,7 @@ export function contentOf(
   const { graphs, series } = comparison;
   const [first, ...further] = answerOf(comparison);
   const [lead, ...rest] = first.split(/(?<=\.) (?=[A-Z])/);
-  const tables = tablesOf(comparison);
+  const tables = rankingTables(comparison);
   const sections = [
     ...series.map((_, index) => figures.series[index]),
     ...graphs.map((_, index) => figures.graphs[index]),

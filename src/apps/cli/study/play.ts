@@ -1,10 +1,5 @@
 import { dirname } from 'node:path';
-import {
-  baselineOf,
-  type Comparison,
-  compare,
-  samplesPlayed,
-} from '../../../analysis/compare/index.ts';
+import { baselineOf, type Comparison, samplesPlayed } from '../../../analysis/compare/index.ts';
 import type { MeasureName } from '../../../graph/measures/index.ts';
 import type { PlayedSimulation } from '../../../simulation/index.ts';
 import { createMeasurer } from '../../../simulation/index.ts';
@@ -17,6 +12,7 @@ import {
 import { openStorageToWrite, type Storage } from '../../../simulation/storage/index.ts';
 import type { ComparisonFormat } from '../compare/print.ts';
 import { printComparison } from '../compare/print.ts';
+import { answer, checkQuestion, type QuestionFlags } from '../compare/question.ts';
 import { checkWritten, type WrittenFlags, writeAsked } from '../compare/written.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import { openNamedCode } from '../flags/named-code.ts';
@@ -38,7 +34,7 @@ import { simulationsOf } from './simulations.ts';
 import { readStudy, type Study } from './spec.ts';
 
 /** The flags of `gossip study`. */
-export interface StudyFlags extends WhereFlags, WrittenFlags {
+export interface StudyFlags extends WhereFlags, QuestionFlags, WrittenFlags {
   readonly results?: string;
   readonly strategies?: string;
   readonly protocols?: string;
@@ -84,7 +80,9 @@ export async function planStudy(
 export async function playStudy(planned: PlannedStudy, flags: StudyFlags): Promise<number> {
   const { study } = planned;
   const { until, history, baseline } = study.spec;
-  const written = { ...writtenBy(study), ...flags };
+  const { outcome, by, panels, details } = study.spec;
+  const written = { ...writtenBy(study), outcome, by, panels, details, ...flags };
+  checkQuestion(written);
   checkWritten(written);
   const storage = await storageOf(flags);
   const manifest = await begin(planned, storage, flags);
@@ -94,8 +92,8 @@ export async function playStudy(planned: PlannedStudy, flags: StudyFlags): Promi
     simulation: { ...simulation, spec: { ...simulation.spec, repetitions } },
     plan: withRepetitions(plan, repetitions),
   }));
-  const print: PlayRequest['print'] = async (simulations, answer) => {
-    const comparison = await printStudy(simulations, { ...answer, measures }, flags);
+  const print: PlayRequest['print'] = async (simulations, { baseline }) => {
+    const comparison = await printStudy(simulations, { baseline, measures, storage }, written);
     await writeAsked(comparison, written, [storage]);
     if (until === undefined) return;
     notice(untilText(until, repetitions, comparison));
@@ -113,6 +111,7 @@ export async function playStudy(planned: PlannedStudy, flags: StudyFlags): Promi
 
 /** Repeats the study of a manifest, which writes the same bytes. Returns the exit code. */
 export async function repeatStudy(file: string, flags: StudyFlags): Promise<number> {
+  checkQuestion(flags);
   checkWritten(flags);
   const { manifest, simulations } = await repetitionOfStudy(file, flags);
   const { measures } = manifest;
@@ -123,7 +122,9 @@ export async function repeatStudy(file: string, flags: StudyFlags): Promise<numb
     asked: simulations.map(({ plan }) => ({ plan, drawn: false })),
     manifests: simulations.map((one) => one.manifest),
     print: async (played, { baseline }) =>
-      writeAsked(await printStudy(played, { baseline, measures }, flags), flags, [storage]),
+      writeAsked(await printStudy(played, { baseline, measures, storage }, flags), flags, [
+        storage,
+      ]),
   };
   const baseline = manifest.baseline ?? undefined;
   return playAsked(playing, { ...flags, format: 'table', baseline });
@@ -187,15 +188,18 @@ interface Asked {
   readonly baseline: string;
   /** The measures to print for each graph. */
   readonly measures: readonly MeasureName[];
+  readonly storage: Storage;
 }
 
 /** Prints and returns the comparison of a study's simulations. */
 async function printStudy(
   simulations: readonly PlayedSimulation[],
-  { baseline, measures }: Asked,
-  { format, jobs }: { readonly format: ComparisonFormat; readonly jobs: number },
+  { baseline, measures, storage }: Asked,
+  flags: StudyFlags,
 ): Promise<Comparison> {
-  const comparison = compare(simulations.flatMap(samplesPlayed), { baseline });
+  const { format, jobs } = flags;
+  const samples = simulations.flatMap(samplesPlayed);
+  const comparison = await answer(samples, { ...flags, baseline }, [storage]);
   printComparison(comparison, format);
   if (measures.length === 0) return comparison;
   if (format === 'table') {

@@ -189,6 +189,10 @@ const studySpec = z
     seed: oneOrMore(seed).optional(),
     ...singles,
     measures: oneOrMore(z.enum(MEASURE_NAMES, 'it must be a measure of gossip measure')).optional(),
+    outcome: text.optional().describe('what to compare, such as messages or rounds:p90'),
+    by: text.optional().describe('the setting or graph measure to draw the outcome against'),
+    panels: oneOrMore(text).optional(),
+    details: z.boolean().optional(),
     report: text.optional().describe('file for an HTML report with figures, tables and methods'),
     figures: text.optional().describe('folder for the figures, as SVG and PDF'),
     table: text

@@ -1,0 +1,242 @@
+/** What `--outcome` names: an outcome of runs, and how several runs are summarized in one number. */
+import { inputError, nearest, quoted, wordsOf } from '../../../base/errors/index.ts';
+import {
+  FEWEST_FOR_INTERVAL,
+  type Interval,
+  mean,
+  meanInterval,
+  pairedMeans,
+  quantile,
+  quantileInterval,
+  ratioProbability,
+  separateMeans,
+  shareInterval,
+  type TwoMeans,
+} from '../../../base/statistics/index.ts';
+import { OUTCOME, OUTCOMES, type RunOutcome } from '../../../simulation/record/outcomes.ts';
+import type { ComparedRun, Sample } from '../samples.ts';
+import { outcomeIn } from '../summarize.ts';
+
+/** An outcome with its summary over runs. */
+export interface Statistic {
+  /** As users write it: "rounds", "rounds:p90", "reached_all". */
+  readonly name: string;
+  /** The part of the name before the colon. */
+  readonly outcome: string;
+  readonly kind: 'mean' | 'quantile' | 'share';
+  /** The probability of a quantile; else null. */
+  readonly probability: number | null;
+  /** Its name on an axis: "mean rounds". */
+  readonly label: string;
+  /** What the outcome is in one run. */
+  readonly definition: string;
+  readonly unit: string;
+  readonly lessIsBetter: boolean | null;
+  /** Number of decimals in texts. */
+  readonly decimals: number;
+}
+
+/** The value of a statistic in some runs. */
+export interface Estimate {
+  /** Null if it is unknown or infinite, since runs did not get that far or lack the outcome. */
+  readonly value: number | null;
+  /** Null with too few runs, and if `isAlike`, except for a share. */
+  readonly interval: Interval | null;
+  readonly runs: number;
+  /** Number of runs that did not get far enough to have the outcome. */
+  readonly unfinished: number;
+  /** Whether there are several runs, and all have the same value. */
+  readonly isAlike: boolean;
+}
+
+interface Source extends Pick<RunOutcome, 'heading' | 'definition' | 'unit' | 'lessIsBetter'> {
+  readonly min?: number;
+  readonly max?: number;
+  readonly decimals: number;
+  /** Whether it is 1 or 0, so that its mean is a share of runs. */
+  readonly isShare?: true;
+  /** Returns its value in a run; Infinity: the run did not get that far; NaN: unknown. */
+  of(run: ComparedRun, sample: Sample): number;
+}
+
+function sourceOf(outcome: RunOutcome): Source {
+  const { summary, isNullable, implied, storedDecimals } = outcome;
+  const never = isNullable || summary?.kind === 'censored' ? Infinity : Number.NaN;
+  return {
+    ...outcome,
+    decimals: outcome.max === 1 ? storedDecimals! : 2,
+    of(run) {
+      const value = outcomeIn(run, outcome);
+      return value === undefined ? (implied?.(run) ?? Number.NaN) : (value ?? never);
+    },
+  };
+}
+
+const SHARE = { unit: 'share of runs', lessIsBetter: false, decimals: 3, isShare: true } as const;
+const messages = sourceOf(OUTCOME.messages);
+const reached = sourceOf(OUTCOME.reached);
+
+const SOURCES: ReadonlyMap<string, Source> = new Map<string, Source>([
+  ...OUTCOMES.map((outcome): [string, Source] => [
+    outcome.name === 'num_rounds' ? 'rounds' : outcome.name,
+    sourceOf(outcome),
+  ]),
+  [
+    'messages_per_node',
+    {
+      ...{ ...messages, heading: 'messages per node', unit: 'messages per node' },
+      definition: `${messages.definition}, per node`,
+      of: (run, sample) => messages.of(run, sample) / (sample.conditions.nodes ?? Number.NaN),
+    },
+  ],
+  [
+    'reached_all',
+    {
+      ...{ ...SHARE, heading: 'share of runs that reach all nodes' },
+      definition: 'whether all nodes hold the final value at the end',
+      of: (run, sample) => Number(reached.of(run, sample) === 1),
+    },
+  ],
+  [
+    'converged',
+    {
+      ...{ ...SHARE, heading: 'share of runs that converge' },
+      definition: 'whether the run meets its rule for the end within the maximum number of rounds',
+      of: (run) => Number(run.converged),
+    },
+  ],
+]);
+
+/** The names of the outcomes that statistics summarize. */
+export const STATISTIC_OUTCOMES: readonly string[] = [...SOURCES.keys()];
+
+/**
+ * Parses an outcome, optionally followed by `:mean`, `:median` or a percentile such as `:p90`.
+ *
+ * @param field the flag or field that has the text, for messages
+ * @throws GossipError `input` if the text is not of this form
+ */
+export function statisticOf(text: string, field = '--outcome'): Statistic {
+  const [written, summary = 'mean', ...more] = text.trim().split(':');
+  const outcome = columnName(written).replace(/^num_rounds$/, 'rounds');
+  const source = SOURCES.get(outcome);
+  const refuse = (why: string) => inputError(`${field} ${quoted(text)}: ${why}`);
+  if (source === undefined) {
+    const near = nearest(outcome, STATISTIC_OUTCOMES);
+    throw refuse(
+      `there is no such outcome; use ${near ?? `one of ${STATISTIC_OUTCOMES.join(', ')}`}`,
+    );
+  }
+  const { heading, definition, unit, lessIsBetter, decimals, isShare } = source;
+  const common = { outcome, definition, unit, lessIsBetter, decimals };
+  if (summary === 'mean' && more.length === 0) {
+    const label = isShare ? heading : `mean ${heading}`;
+    return { ...common, name: outcome, kind: isShare ? 'share' : 'mean', probability: null, label };
+  }
+  if (isShare) throw refuse(`a share of runs has no quantiles; use ${outcome}`);
+  const percent = summary === 'median' ? 50 : Number(/^p(\d\d?(\.\d{1,3})?)$/.exec(summary)?.[1]);
+  if (!(percent > 0) || more.length > 0)
+    throw refuse(`use ${outcome} for the mean, ${outcome}:median, or ${outcome}:p90`);
+  return {
+    ...{ ...common, kind: 'quantile', probability: percent / 100 },
+    name: `${outcome}:${percent === 50 ? 'median' : `p${percent}`}`,
+    label: percent === 50 ? `median ${heading}` : `${percent} % quantile of ${heading}`,
+  };
+}
+
+/** Returns a flag or a field as the name of its column: "fan_out" for "fan-out" and "fanOut". */
+export function columnName(name: string): string {
+  return wordsOf(name, '_').replace(/[-.]/g, '_');
+}
+
+/** Returns the outcome in each run of the samples; Infinity: the run did not get that far; NaN: unknown. */
+export function valuesIn(samples: readonly Sample[], { outcome }: Statistic): number[] {
+  const { of } = SOURCES.get(outcome)!;
+  return samples.flatMap((sample) => sample.runs.map((run) => of(run, sample)));
+}
+
+/**
+ * Estimates a statistic from all runs of the samples. The interval is Student's for a mean, and exact for a share and a
+ * quantile. With several graphs, it applies to further runs on these graphs.
+ */
+export function estimateOf(
+  samples: readonly Sample[],
+  statistic: Statistic,
+  level = 0.95,
+): Estimate {
+  const values = valuesIn(samples, statistic);
+  const { kind, probability, outcome } = statistic;
+  const runs = values.length;
+  const value = probability === null ? mean(values) : quantile(values, probability);
+  const unfinished = values.filter((one) => one === Infinity).length;
+  if (!Number.isFinite(value) || values.some(Number.isNaN))
+    return { value: null, interval: null, runs, unfinished, isAlike: false };
+  const isAlike = runs > 1 && values.every((one) => one === values[0]);
+  const known = { value, runs, unfinished, isAlike };
+  if (kind === 'share')
+    return { ...known, interval: shareInterval(Math.round(value * runs), runs, level) };
+  const interval =
+    probability === null
+      ? meanInterval(values, level)
+      : quantileInterval(values, probability, level);
+  if (isAlike || interval === null || !Number.isFinite(interval.high - interval.low))
+    return { ...known, interval: null };
+  const { min = -Infinity, max = Infinity } = SOURCES.get(outcome)!;
+  return {
+    ...known,
+    interval: { low: Math.max(min, interval.low), high: Math.min(max, interval.high) },
+  };
+}
+
+/**
+ * Returns the means of two lists of samples for a test, paired if their runs have the same random numbers; null if the
+ * statistic is no mean, or with too few runs.
+ */
+export function meansIn(
+  one: readonly Sample[],
+  other: readonly Sample[],
+  statistic: Statistic,
+): TwoMeans | null {
+  const [above, below] = [valuesIn(one, statistic), valuesIn(other, statistic)];
+  if (statistic.kind !== 'mean' || Math.min(above.length, below.length) < FEWEST_FOR_INTERVAL)
+    return null;
+  const isPaired =
+    one.length === other.length && one.every((sample, at) => hasSameDraws(sample, other[at]));
+  return isPaired ? pairedMeans(above, below) : separateMeans(above, below);
+}
+
+function hasSameDraws(one: Sample, other: Sample): boolean {
+  return (
+    one.seed !== null &&
+    one.seed === other.seed &&
+    one.conditions.sha256 === other.conditions.sha256 &&
+    one.runs.length === other.runs.length &&
+    one.runs.every(({ run }, at) => run === other.runs[at].run)
+  );
+}
+
+/**
+ * Tests whether a statistic differs between two lists of samples that both have a value: means by a t-test, shares and
+ * quantiles by whether their intervals overlap.
+ *
+ * @param level the significance level, such as 0.05
+ */
+export function differs(
+  one: readonly Sample[],
+  other: readonly Sample[],
+  statistic: Statistic,
+  level: number,
+): boolean {
+  if (statistic.kind !== 'mean') {
+    const [a, b] = [one, other].map((samples) => {
+      const { probability } = statistic;
+      if (probability === null) return estimateOf(samples, statistic, 1 - level).interval!;
+      return quantileInterval(valuesIn(samples, statistic), probability, 1 - level);
+    });
+    return a.high < b.low || b.high < a.low;
+  }
+  const means = meansIn(one, other, statistic);
+  if (means === null || means.numerator === means.denominator) return false;
+  // Without any spread, all runs differ in the same direction, so the sign test applies.
+  return (ratioProbability(means) ?? 0.5 ** Math.min(...means.freedoms)) < level;
+}

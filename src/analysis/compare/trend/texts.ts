@@ -1,0 +1,124 @@
+/** A trend in words and as a table. */
+import { withInterval } from '../texts/numbers.ts';
+import type { TextTable } from '../texts/tables.ts';
+import type { Estimate, Statistic } from './statistic.ts';
+import type { Trend, TrendPoint } from './trend.ts';
+import { type Level, type Levels, levelText, type Variable } from './variables.ts';
+
+/** With more levels of `by` than this, a table has a row for each. */
+const MOST_COLUMNS = 5;
+
+/** Returns "5.40 (5.20 to 5.61)", "7.00 in all 20 runs" or "3 of 20 runs unfinished". */
+export function estimateText(estimate: Estimate, { decimals }: Statistic): string {
+  const { value, interval, runs, unfinished, isAlike } = estimate;
+  if (value === null)
+    return unfinished > 0 ? `${unfinished} of ${runs} runs unfinished` : 'unknown';
+  const text = withInterval(value, interval, (number) =>
+    number.toFixed(Math.abs(value) < 1000 ? decimals : 0),
+  );
+  return isAlike && interval === null ? `${text} (all ${runs} runs)` : text;
+}
+
+/** Returns "Mean rounds by loss". */
+export function trendTitle({ statistic: { label }, by }: Trend): string {
+  return `${label[0].toUpperCase()}${label.slice(1)}${by === null ? '' : ` by ${by.label}`}`;
+}
+
+/** Returns all points of a trend. */
+export function pointsIn({ panels }: Trend): TrendPoint[] {
+  return panels.flatMap(({ lines }) => lines.flatMap(({ points }) => points));
+}
+
+const INTERVALS = {
+  mean: "Student's t",
+  share: 'exact, by Clopper and Pearson',
+  quantile: 'exact, from order statistics',
+};
+
+/** Says what the numbers of a trend are, and from which runs. Its table and its figure both need this. */
+export function trendCaption(trend: Trend): string[] {
+  const { outcome, definition, kind } = trend.statistic;
+  const points = pointsIn(trend);
+  const range = (counts: readonly number[]) => {
+    const [least, most] = [Math.min(...counts), Math.max(...counts)];
+    return least === most ? `${least}` : `${least} to ${most}`;
+  };
+  const graphs = range(points.map((point) => point.graphs));
+  const runs = range(points.map((point) => point.runs));
+  const bare = points.some(
+    ({ value, interval, isAlike }) => value !== null && !interval && !isAlike,
+  );
+  return [
+    `${outcome}: ${definition}.`,
+    [
+      `Each value is from ${runs} run${runs === '1' ? '' : 's'}${graphs === '1' ? '' : ` on ${graphs} graphs`}`,
+      points.some(({ interval }) => interval !== null)
+        ? `, with its 95 % confidence interval (${INTERVALS[kind]}) for further runs on the same graph${graphs === '1' ? '' : 's'}.`
+        : '.',
+      bare ? ' Values without an interval have too few runs for one.' : '',
+    ].join(''),
+    ...trend.setting,
+  ];
+}
+
+/** Returns the table of a trend: a row for each line, and a column for each level of `by`. */
+export function trendTable(trend: Trend): TextTable {
+  const { statistic, by, ofPanels, ofLines, degradations } = trend;
+  const isWide = by !== null && by.levels.length <= MOST_COLUMNS;
+  const variables = [...ofPanels, ...ofLines, ...(by === null || isWide ? [] : [by])];
+  const cell = (point?: TrendPoint) => (point === undefined ? '-' : estimateText(point, statistic));
+  const ratios = isWide ? degradations.filter((one) => isOf(one, by, statistic)) : [];
+  const rows = trend.panels.flatMap((panel) =>
+    ranked(panel.lines, trend).flatMap(({ levels: own, points }) => {
+      const levels = { ...panel.levels, ...own };
+      const named = (more: Levels = {}) =>
+        variables.map(({ name }) => levelCell({ ...levels, ...more }[name]));
+      if (!isWide)
+        return points.map((point) => [...named(by ? { [by.name]: point.at! } : {}), cell(point)]);
+      const cells = by.levels.map((level) => cell(points.find(({ at }) => at === level)));
+      const change = ratios.find((one) =>
+        Object.entries(one.levels).every(([name, level]) => levels[name] === level),
+      );
+      const ratio = change === undefined ? '-' : withInterval(change.ratio, change.interval);
+      return [[...named(), ...cells, ...(ratios.length > 0 ? [ratio] : [])]];
+    }),
+  );
+  const head = [
+    ...variables.map(({ label }) => label),
+    ...(isWide ? by.levels.map((level) => levelText(by, level)) : [statistic.label]),
+    ...(ratios.length > 0 ? ['ratio'] : []),
+  ];
+  return {
+    ...{ title: `${trendTitle(trend)} (95 % CI)`, head, rows },
+    isNumber: head.map((_, column) => variables[column]?.isNumeric ?? true),
+  };
+}
+
+/** Explains the column of ratios, if the table has it. */
+export function ratioCaption(trend: Trend): string[] {
+  if (trendTable(trend).head.at(-1) !== 'ratio' || trend.by?.fault === undefined) return [];
+  const { by, statistic } = trend;
+  const ends = by.isNumeric ? [by.levels.at(-1)!, by.levels[0]] : ['yes', 'no'];
+  return [
+    `ratio: ${ends.map((level) => `${statistic.label} with ${levelText(by, level)}`).join(' / ')}.${statistic.kind === 'mean' ? ' Its interval is adjusted for all ratios (Fieller, Bonferroni).' : ''}`,
+  ];
+}
+
+function isOf(one: Trend['degradations'][number], by: Variable, { name }: Statistic): boolean {
+  return one.fault === by.name && one.statistic === name;
+}
+
+/** Without `by`, orders lines from the best to the worst. */
+export function ranked<Line extends { readonly points: readonly TrendPoint[] }>(
+  lines: readonly Line[],
+  { by, statistic }: Trend,
+): readonly Line[] {
+  const sign = statistic.lessIsBetter === false ? -1 : 1;
+  const rank = ({ points: [{ value }] }: Line) =>
+    value === null ? Number.MAX_VALUE : sign * value;
+  return by === null ? lines.toSorted((a, b) => rank(a) - rank(b)) : lines;
+}
+
+function levelCell(level?: Level): string {
+  return typeof level === 'number' ? `${Number(level.toPrecision(6))}` : (level ?? '-');
+}

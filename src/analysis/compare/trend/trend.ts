@@ -1,0 +1,240 @@
+/** One outcome against one variable: the data of the figure and the table that answer a study's question. */
+import { inputError, nearest, quoted } from '../../../base/errors/index.ts';
+import type { Sample } from '../samples.ts';
+import { type Degradation, findingsOf } from './findings.ts';
+import { settingSentences } from './setting-sentences.ts';
+import {
+  columnName,
+  type Estimate,
+  estimateOf,
+  type Statistic,
+  statisticOf,
+  valuesIn,
+} from './statistic.ts';
+import {
+  type Design,
+  designOf,
+  type Level,
+  type Levels,
+  levelsText,
+  type MeasuredGraphs,
+  type Placed,
+  samplesIn,
+  splitBy,
+  type Variable,
+} from './variables.ts';
+
+/** What users ask of a comparison. Gossip chooses what is absent, from what varies. */
+export interface Question {
+  /** An outcome, such as "messages" or "rounds:p90". */
+  readonly outcome?: string;
+  /** The variable on the horizontal axis. */
+  readonly by?: string;
+  /** The variables that get a panel for each level; "none": one panel. */
+  readonly panels?: readonly string[];
+  /** The values of `by`, if it is a measure of graphs. */
+  readonly measured?: MeasuredGraphs['values'];
+}
+
+/** A statistic against a variable. Each sample is in a point, and a point's samples differ only in their graph. */
+export interface Trend {
+  readonly statistic: Statistic;
+  /** Null if lines have one point each. */
+  readonly by: Variable | null;
+  /** The variables in which panels differ, and those in which the lines of a panel differ. */
+  readonly ofPanels: readonly Variable[];
+  readonly ofLines: readonly Variable[];
+  readonly panels: readonly TrendPanel[];
+  readonly degradations: readonly Degradation[];
+  /** What the runs say, in paragraphs. */
+  readonly findings: readonly string[];
+  /** Sentences on the graphs and on the settings that do not vary. */
+  readonly setting: readonly string[];
+  /** Sentences on what makes points hard to compare. */
+  readonly problems: readonly string[];
+}
+
+/** A panel of a trend. */
+export interface TrendPanel {
+  /** Empty if it is the only one. */
+  readonly title: string;
+  readonly levels: Levels;
+  readonly lines: readonly TrendLine[];
+}
+
+/** A line of a panel. Lines with the same levels have the same name in all panels. */
+export interface TrendLine {
+  /** Empty if no variable tells lines apart. */
+  readonly name: string;
+  readonly levels: Levels;
+  /** In the order of the levels of `by`. If `by` does not apply to the line, its one estimate stands at each level. */
+  readonly points: readonly TrendPoint[];
+}
+
+/** A point of a line. */
+export interface TrendPoint extends Estimate {
+  /** The level of `by`; null without it. */
+  readonly at: Level | null;
+  /** Number of graphs whose runs it summarizes. */
+  readonly graphs: number;
+}
+
+/** A panel with more lines is hard to read, and so is a figure with more panels. */
+const FEW_LINES = 6;
+const FEW_PANELS = 12;
+/** Maximum number of panels. */
+const MOST_PANELS = 100;
+
+/**
+ * Answers a question. Returns null if nothing was asked and no number or fault varies, since the ranking by rounds is
+ * then the answer.
+ *
+ * @throws GossipError `input` if the runs lack the outcome, or do not differ in a variable that is named
+ */
+export function trendOf(given: readonly Sample[], question: Question): Trend | null {
+  const { samples, design, notes } = designFor(given, question);
+  const by =
+    question.by === undefined ? defaultBy(design) : variableOf(design, question.by, '--by');
+  const rest = design.variables.filter((variable) => variable !== by);
+  const ofPanels =
+    question.panels
+      ?.filter((name) => name !== 'none')
+      .map((name) => variableOf({ ...design, variables: rest }, name, '--panels')) ??
+    defaultPanels(design.placed, rest, by);
+  const ofLines = rest.filter((variable) => !ofPanels.includes(variable));
+  const splits = splitBy(design.placed, ofPanels);
+  if ((question.outcome ?? question.by ?? question.panels) === undefined) {
+    const isLegible = splits.length <= FEW_PANELS && countLines(splits, ofLines) <= 2 * FEW_LINES;
+    if (by === null || !(isLegible || by.role === 'fault')) return null;
+  }
+  if (splits.length > MOST_PANELS) {
+    throw inputError(
+      `the figure would have ${splits.length} panels, but at most ${MOST_PANELS} fit: name fewer variables with --panels, or select runs with --graph or --simulation`,
+    );
+  }
+  const statistic = statisticFor(samples, question.outcome);
+  const panels = splits.map(({ levels, placed }): TrendPanel => {
+    const lines = splitBy(placed, ofLines).map((line) => ({
+      ...{ name: levelsText(line.levels, ofLines), levels: line.levels },
+      points: pointsOf(line.placed, by, statistic),
+    }));
+    return { title: levelsText(levels, ofPanels), levels, lines };
+  });
+  const { problems, ...found } = findingsOf(design, statistic, by, ofPanels);
+  return {
+    ...{ statistic, by, ofPanels, ofLines, panels, ...found },
+    setting: settingSentences(design),
+    problems: [...notes, ...problems],
+  };
+}
+
+/** Returns the design in which graphs differ as the question needs it, without graphs that lack the measure. */
+function designFor(samples: readonly Sample[], { by, panels = [], measured }: Question) {
+  const names = [by ?? '', ...panels].map(columnName);
+  const design = designOf(samples, names.includes('graph') ? 'graph' : 'family');
+  const isKnown = design.variables.some(({ name }) => name === names[0]);
+  if (isKnown || measured === undefined) return { samples, design, notes: [] };
+  const has = ({ conditions }: Sample) => typeof measured.get(conditions.sha256) === 'number';
+  const lacking = new Set(samples.flatMap((one) => (has(one) ? [] : one.conditions.graph)));
+  const known = samples.filter(has);
+  if (known.length === 0) throw inputError(`--by ${by}: no graph has a value of this measure`);
+  return {
+    samples: known,
+    design: designOf(known, { name: names[0], values: measured }),
+    notes: [...lacking].map((graph) => `${graph} is left out, since it has no value of ${by}.`),
+  };
+}
+
+function variableOf({ variables, shared }: Design, given: string, flag: string): Variable {
+  const name = columnName(given).replace(/^faults_/, '');
+  const named = (all: readonly Variable[]) =>
+    all.find((one) => one.name === name) ?? all.find(({ fault }) => fault === name);
+  const variable = named(variables);
+  if (variable !== undefined) return variable;
+  const names = variables.map((one) => one.name);
+  const same = named(shared);
+  const why = same ? `all runs have the value ${same.levels[0]}` : 'the runs do not differ in this';
+  const near = same ? null : nearest(name, names);
+  const fix =
+    names.length === 0 ? 'remove it, or vary a setting' : `use ${near ?? names.join(' or ')}`;
+  throw inputError(`${flag} ${quoted(given)}: ${why}; ${fix}`);
+}
+
+/** Chooses a fault, or else a number, that varies within every line. */
+function defaultBy({ variables, placed }: Design): Variable | null {
+  const isSwept = ({ isNumeric, levels, name, role }: Variable) =>
+    // Two graphs, or two values of a strategy's parameter, are better served by their ranking.
+    isNumeric && (levels.length > 2 || (role !== 'graph' && name in placed[0].sample.settings));
+  const candidates = [
+    ...variables.filter(({ role, isNumeric }) => role === 'fault' && isNumeric),
+    ...variables.filter(({ fault }) => fault !== undefined),
+    ...variables.filter(isSwept),
+  ];
+  const isCrossed = (by: Variable) => {
+    const others = variables.filter((one) => one !== by);
+    const counts = splitBy(placed, others).map((line) => splitBy(line.placed, [by]).length);
+    // With several kinds of faults, each has its own line.
+    return by.role === 'fault' ? counts.some((count) => count > 1) : isMostly(counts);
+  };
+  return candidates.find(isCrossed) ?? null;
+}
+
+function isMostly(counts: readonly number[]): boolean {
+  return 2 * counts.filter((count) => count > 1).length >= counts.length;
+}
+
+/** Chooses panels for the graphs, and then for further variables until each panel has few lines. */
+function defaultPanels(
+  placed: readonly Placed[],
+  variables: readonly Variable[],
+  by: Variable | null,
+): Variable[] {
+  // Single points are compared under the same conditions.
+  if (by === null) return variables.filter(({ role }) => role !== 'compared');
+  const ofGraphs = variables.filter(({ role }) => role === 'graph');
+  const others = variables.filter(({ role }) => role !== 'graph');
+  const panels: Variable[] = [];
+  const isCrowded = () => {
+    const ofLines = variables.filter((one) => !panels.includes(one));
+    return countLines(splitBy(placed, panels), ofLines) > FEW_LINES;
+  };
+  const rank = ({ role, isNumeric }: Variable) => (role !== 'compared' ? 0 : isNumeric ? 1 : 2);
+  for (const variable of [...ofGraphs, ...others.toSorted((a, b) => rank(a) - rank(b))]) {
+    const isWanted = (variable.role === 'graph' && others.length > 0) || isCrowded();
+    const isLast = panels.length === variables.length - 1;
+    if (isWanted && !isLast && splitBy(placed, [...panels, variable]).length <= FEW_PANELS)
+      panels.push(variable);
+  }
+  return panels;
+}
+
+function countLines(
+  panels: readonly { readonly placed: readonly Placed[] }[],
+  ofLines: readonly Variable[],
+): number {
+  return Math.max(...panels.map(({ placed }) => splitBy(placed, ofLines).length));
+}
+
+function statisticFor(samples: readonly Sample[], outcome?: string): Statistic {
+  const has = (setting: string) => samples.some(({ settings }) => setting in settings);
+  // Rounds say little if runs end before all nodes have the value, or in a fixed round.
+  const usual = has('interest_k') ? 'residue' : has('until_fixed') ? 'reached' : 'rounds';
+  const statistic = statisticOf(outcome ?? usual);
+  if (!valuesIn(samples, statistic).every(Number.isNaN)) return statistic;
+  throw inputError(
+    `--outcome ${statistic.name}: these runs do not have this outcome; docs/results.md says which runs do`,
+  );
+}
+
+function pointsOf(
+  placed: readonly Placed[],
+  by: Variable | null,
+  statistic: Statistic,
+): TrendPoint[] {
+  return splitBy(placed, by === null ? [] : [by]).flatMap((point) => {
+    const estimate = { ...estimateOf(samplesIn(point), statistic), graphs: point.placed.length };
+    const levels =
+      by === null ? [null] : by.name in point.levels ? [point.levels[by.name]] : by.levels;
+    return levels.map((at) => ({ at, ...estimate }));
+  });
+}

@@ -1,0 +1,243 @@
+/** Everything in which samples differ. Lines, panels and choices are identified by these variables, and by nothing else. */
+import { wordsOf } from '../../../base/errors/index.ts';
+import { faultSpec } from '../../../model/faults/fault-spec.ts';
+import { settingsWhere } from '../../../model/settings.ts';
+import type { Conditions } from '../conditions.ts';
+import type { Sample } from '../samples.ts';
+import { columnName } from './statistic.ts';
+
+/** A value of a variable. */
+export type Level = number | string;
+
+/** Values by the names of their variables. A variable is absent where it does not apply, as `factor` for `default`. */
+export type Levels = Readonly<Record<string, Level>>;
+
+/** Something in which samples differ: a setting or its field, a parameter, or a property of the graph. */
+export interface Variable {
+  /** The name of its column: "fan_out". */
+  readonly name: string;
+  /** Its name in texts: "fan-out". */
+  readonly label: string;
+  /** Samples compete with each other if they differ only in variables that are `compared`. */
+  readonly role: 'graph' | 'fault' | 'condition' | 'compared';
+  /** Ascending if all are numbers; else in the order of the samples. */
+  readonly levels: readonly Level[];
+  readonly isNumeric: boolean;
+  /** The fault, such as "crash", if this variable says whether there is one and how much of it. */
+  readonly fault?: string;
+}
+
+/** A sample with its values of the variables. */
+export interface Placed {
+  readonly sample: Sample;
+  readonly levels: Levels;
+}
+
+/** The variables of some samples. Samples with the same levels are on different graphs. */
+export interface Design {
+  readonly variables: readonly Variable[];
+  readonly placed: readonly Placed[];
+  /** What has the same value wherever it applies. */
+  readonly shared: readonly Variable[];
+}
+
+/** A measure of graphs, with its values by the hashes of the graphs. */
+export interface MeasuredGraphs {
+  readonly name: string;
+  readonly values: ReadonlyMap<string | null, number | null>;
+}
+
+const FAULTS = Object.keys(faultSpec.shape);
+const CONDITIONS = settingsWhere(({ role }) => role === 'condition').map(([name]) =>
+  columnName(name),
+);
+/** The fields that say how many nodes a fault affects. They are 0 without it. */
+const AMOUNTS = ['share', 'count', 'rate'];
+
+/**
+ * Finds the variables of samples.
+ *
+ * @param graphs what tells graphs apart: their family with its parameters, so that graphs that differ only in their seed
+ *   have the same levels; their name; or their family and a measure
+ */
+export function designOf(
+  samples: readonly Sample[],
+  graphs: 'family' | 'graph' | MeasuredGraphs = 'family',
+): Design {
+  const cells = samples.map((): Record<string, Level> => ({}));
+  const found = new Map<string, Pick<Variable, 'role' | 'fault'>>();
+  /** Adds variables. A name that is taken gets a prefix. */
+  function add(all: readonly Levels[], roleOf: (name: string) => Variable['role'], prefix = '') {
+    for (const name of new Set(all.flatMap(Object.keys))) {
+      const own = found.has(name) ? `${prefix}_${name}` : name;
+      found.set(own, { role: roleOf(name) });
+      for (const [index, levels] of all.entries())
+        if (Object.hasOwn(levels, name)) cells[index][own] = levels[name];
+    }
+  }
+  const settings = samples.map(({ algorithm, settings }) => ({ algorithm, ...settings }));
+  const markers = [...FAULTS, 'interest', 'until'].map((group) => [group, mark(settings, group)]);
+  add(settings, roleOfSetting);
+  for (const [group, name] of markers)
+    if (name !== null && FAULTS.includes(group!)) found.set(name, { role: 'fault', fault: group! });
+  add(
+    samples.map(({ parameterValues }) => named(parameterValues)),
+    () => 'compared',
+    'parameter',
+  );
+  add(graphLevels(samples, graphs), () => 'graph', 'graph');
+  // Separate commands draw their own seeds, which alone should not split a line.
+  for (const name of ['seed', 'folder', 'execution'] as const) {
+    const keys = samples.map(({ conditions: { graph, sha256 } }, index) =>
+      JSON.stringify([sha256 ?? graph, cells[index]]),
+    );
+    if (new Set(keys).size === keys.length) break;
+    add(
+      samples.map((sample) => ({ [name]: String(sample[name] ?? 'unknown') })),
+      () => 'compared',
+      'simulation',
+    );
+  }
+  const all = [...found].map(([name, kind]): Variable => {
+    const levels = [...new Set(cells.flatMap((one) => one[name] ?? []))];
+    const isNumeric = levels.every((level) => typeof level === 'number');
+    if (isNumeric) levels.sort((a, b) => Number(a) - Number(b));
+    const label = name === 'fan_out' ? 'fan-out' : name.replaceAll('_', ' ');
+    return { name, label, ...kind, levels, isNumeric };
+  });
+  const variables = all.filter(({ levels }) => levels.length > 1);
+  return {
+    variables,
+    placed: samples.map((sample, index) => ({ sample, levels: pick(cells[index], variables) })),
+    shared: all.filter(({ levels }) => levels.length === 1),
+  };
+}
+
+function roleOfSetting(name: string): Variable['role'] {
+  const isOf = (setting: string) => name === setting || name.startsWith(`${setting}_`);
+  if (FAULTS.some(isOf)) return 'fault';
+  return [...CONDITIONS, 'max_rounds', 'rules'].some(isOf) ? 'condition' : 'compared';
+}
+
+/**
+ * Completes the fields of a nested setting that only some samples have, so that these differ in a value and not just in
+ * what applies. Returns the field that says whether a sample has the setting; null if none has it.
+ */
+function mark(all: readonly Record<string, Level>[], group: string): string | null {
+  if (all.some((levels) => group in levels)) return group;
+  const fieldsOf = (levels: Levels) =>
+    Object.keys(levels).filter((name) => name.startsWith(`${group}_`));
+  // Without a rule of its own, a run still ends somehow.
+  const having = all.filter((levels) => group === 'until' || fieldsOf(levels).length > 0);
+  const fields = new Set(having.flatMap(fieldsOf));
+  if (fields.size === 0) return null;
+  const amounts = AMOUNTS.map((field) => `${group}_${field}`).filter((name) =>
+    having.every((levels) => name in levels),
+  );
+  const amount =
+    amounts.find((name) => having.some((levels) => levels[name] !== having[0][name])) ?? amounts[0];
+  for (const levels of having) for (const name of fields) levels[name] ??= 'none';
+  if (amount === undefined && having.length === all.length) return null;
+  for (const levels of all) {
+    if (amount !== undefined) levels[amount] ??= 0;
+    else levels[group] = having.includes(levels) ? 'yes' : 'no';
+  }
+  return amount ?? group;
+}
+
+function graphLevels(
+  samples: readonly Sample[],
+  graphs: 'family' | 'graph' | MeasuredGraphs,
+): Levels[] {
+  const all = samples.map(({ conditions }) => conditions);
+  const byName = Map.groupBy(all, ({ graph }) => graph);
+  const nameOf = ({ graph, sha256 }: Conditions) =>
+    byName.get(graph)!.some((other) => other.sha256 !== sha256)
+      ? `${graph} (${sha256?.slice(0, 8) ?? 'no hash'})`
+      : graph;
+  const hasFamilies = all.some(({ origin }) => origin !== undefined);
+  return all.map((conditions): Levels => {
+    const { origin, sha256 } = conditions;
+    if (typeof graphs === 'object')
+      return { family: origin?.family ?? 'files', [graphs.name]: graphs.values.get(sha256)! };
+    if (graphs === 'graph' || !hasFamilies) return { graph: nameOf(conditions) };
+    if (origin === undefined) return { family: nameOf(conditions) };
+    const { family, parameters, near } = origin;
+    return { family, ...named({ ...parameters, ...(near && { [near.measure]: near.value }) }) };
+  });
+}
+
+/** Returns parameters under the names of their columns. */
+function named(parameters: Readonly<Record<string, Level | boolean>>): Levels {
+  return Object.fromEntries(
+    Object.entries(parameters).map(([name, value]) => [
+      wordsOf(name, '_'),
+      typeof value === 'boolean' ? String(value) : value,
+    ]),
+  );
+}
+
+/** Returns the levels of these variables. */
+export function pick(levels: Levels, variables: readonly Variable[]): Levels {
+  return Object.fromEntries(
+    variables.flatMap(({ name }) => (Object.hasOwn(levels, name) ? [[name, levels[name]]] : [])),
+  );
+}
+
+/** The samples that have the same levels of some variables. */
+export interface Split {
+  readonly levels: Levels;
+  readonly placed: readonly Placed[];
+}
+
+/**
+ * Splits samples by some variables, in the order of their levels. A sample to which a variable does not apply belongs to
+ * all its levels: the runs without a crash are the control for each round of the crash.
+ */
+export function splitBy(placed: readonly Placed[], variables: readonly Variable[]): Split[] {
+  const groups = [
+    ...Map.groupBy(placed, ({ levels }) => JSON.stringify(pick(levels, variables))).values(),
+  ].map((some) => ({ levels: pick(some[0].levels, variables), placed: some }));
+  const partial = groups.filter(({ levels }) => Object.keys(levels).length < variables.length);
+  const isWithin = (part: Split, whole: Split) =>
+    part !== whole &&
+    Object.entries(part.levels).every(([name, level]) => whole.levels[name] === level);
+  const order = (one: Split, other: Split) =>
+    variables
+      .map(
+        ({ name, levels }) => levels.indexOf(one.levels[name]) - levels.indexOf(other.levels[name]),
+      )
+      .find((difference) => difference !== 0) ?? 0;
+  return groups
+    .filter((group) => !partial.includes(group) || !groups.some((whole) => isWithin(group, whole)))
+    .map((whole) => ({
+      levels: whole.levels,
+      placed: [whole, ...partial.filter((part) => isWithin(part, whole))].flatMap(
+        (group) => group.placed,
+      ),
+    }))
+    .sort(order);
+}
+
+/** Returns the samples of a split. */
+export function samplesIn({ placed }: Split): Sample[] {
+  return placed.map(({ sample }) => sample);
+}
+
+/** The variables whose levels need no name. */
+const PLAIN = ['algorithm', 'protocol', 'family', 'graph', 'folder'];
+
+/** Returns a level in words: "push", "fan-out 2", "no churn". */
+export function levelText({ name, label }: Variable, level: Level): string {
+  if (name === 'interest') return level === 'no' ? 'no loss of interest' : 'loss of interest';
+  if (FAULTS.includes(name) && name !== 'loss') return level === 'no' ? `no ${label}` : label;
+  const value = typeof level === 'number' ? Number(level.toPrecision(6)) : level;
+  return PLAIN.includes(name) ? String(value) : `${label} ${value}`;
+}
+
+/** Returns levels in words, in the order of the variables: "push, fan-out 2". */
+export function levelsText(levels: Levels, variables: readonly Variable[]): string {
+  return variables
+    .flatMap((one) => (Object.hasOwn(levels, one.name) ? levelText(one, levels[one.name]) : []))
+    .join(', ');
+}

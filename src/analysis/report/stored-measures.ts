@@ -1,0 +1,85 @@
+/** Finds the stored simulations of a comparison, and measures their graphs. */
+import { GossipError } from '../../base/errors/index.ts';
+import {
+  type GraphMeasures,
+  MEASURES,
+  type MeasureName,
+  measureGraph,
+} from '../../graph/measures/index.ts';
+import type { Storage } from '../../simulation/storage/index.ts';
+import type { Sample } from '../compare/index.ts';
+import { conditionsOf } from '../compare/read-conditions.ts';
+import { columnName } from '../compare/trend/statistic.ts';
+import { findSimulations, graphOf, type StoredSimulation } from '../results/index.ts';
+
+/** A simulation and its storage. */
+export interface Found {
+  readonly storage: Storage;
+  readonly simulation: StoredSimulation;
+}
+
+/** Finds each folder in the first storage that has it. */
+export async function findFolders(
+  folders: Iterable<string>,
+  storages: readonly Storage[],
+): Promise<Map<string, Found>> {
+  const found = new Map<string, Found>();
+  for (const folder of new Set(folders)) {
+    for (const storage of storages) {
+      const wanted = { folder, simulations: null, algorithms: null };
+      for await (const simulation of findSimulations(storage, wanted, () => {})) {
+        if (!found.has(folder)) found.set(folder, { storage, simulation });
+      }
+    }
+  }
+  return found;
+}
+
+/** Measures a graph of a simulation that has a manifest; null if the graph no longer exists. */
+export async function measureStored(
+  { storage, simulation: { folder, manifest } }: Found,
+  conditions: Sample['conditions'],
+  names: readonly MeasureName[],
+  notice: (text: string) => void,
+): Promise<GraphMeasures['findings'] | null> {
+  const index = manifest!.graphs.findIndex(
+    (_, at) => conditionsOf(manifest!, at).sha256 === conditions.sha256,
+  );
+  try {
+    const { graph } = await graphOf(storage, folder, manifest!, index);
+    const options = { seed: manifest!.seed, jobs: 1 };
+    const { findings, remarks } = await measureGraph(graph, options, names);
+    for (const remark of remarks) notice(`${conditions.graph}: ${remark}`);
+    return findings;
+  } catch (error) {
+    if (!(error instanceof GossipError)) throw error;
+    notice(`${conditions.graph} cannot be measured: ${error.message}`);
+    return null;
+  }
+}
+
+/** Returns the measure that a flag names, in any spelling; undefined if it names none. */
+export function measureNamed(name: string): MeasureName | undefined {
+  return (Object.keys(MEASURES) as MeasureName[]).find(
+    (measure) => columnName(measure) === columnName(name),
+  );
+}
+
+/** Returns a measure of the samples' graphs by their hashes; undefined if there is no measure of this name. */
+export async function storedMeasure(
+  samples: readonly Sample[],
+  name: string,
+  storages: readonly Storage[],
+  notice: (text: string) => void,
+): Promise<Map<string | null, number | null> | undefined> {
+  const measure = measureNamed(name);
+  if (measure === undefined) return undefined;
+  const values = new Map<string | null, number | null>([[null, null]]);
+  for (const { conditions, folder } of samples) {
+    if (values.has(conditions.sha256)) continue;
+    const found = (await findFolders([folder], storages)).get(folder)!;
+    const findings = await measureStored(found, conditions, [measure], notice);
+    values.set(conditions.sha256, findings?.get(measure)?.value ?? null);
+  }
+  return values;
+}

@@ -1,0 +1,60 @@
+import type { Command } from 'commander';
+import {
+  type Comparison,
+  type ComparisonRequest,
+  compare,
+  type Sample,
+  statisticOf,
+} from '../../../analysis/compare/index.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
+import { listFlag } from '../flags/flags.ts';
+import { notice } from '../terminal/print.ts';
+
+/** Names of the flags in QuestionFlags. Studies have fields of the same names. */
+export const QUESTION = ['outcome', 'by', 'panels', 'details'] as const;
+
+/** The flags that say what a comparison answers. */
+export type QuestionFlags = Pick<ComparisonRequest, (typeof QUESTION)[number]>;
+
+/** Adds the options of QuestionFlags. */
+export function questionOptions(command: Command): Command {
+  return command
+    .option(
+      '--outcome <name>',
+      'what to compare, such as rounds, messages, residue or reached_all; add :median or :p90 for a quantile over runs (default: rounds, or residue with --interest)',
+    )
+    .option(
+      '--by <setting>',
+      'the setting or graph measure to draw it against, such as loss (default: a fault or number that varies)',
+    )
+    .option(
+      '--panels <a,b,…>',
+      'the settings that get a panel for each value, such as family; or none (default: chosen for legibility)',
+      listFlag,
+    )
+    .option('--details', 'also rank by rounds, for each graph and set of conditions');
+}
+
+/** Checks before any run what can be checked of a question. Throws GossipError `input`. */
+export function checkQuestion({ outcome }: QuestionFlags): void {
+  if (outcome !== undefined) statisticOf(outcome);
+}
+
+/** Compares samples as the flags ask. If --by names a measure, the graphs are read from these storages. */
+export async function answer(
+  samples: readonly Sample[],
+  flags: QuestionFlags & { readonly baseline?: string },
+  storages: readonly Storage[],
+): Promise<Comparison> {
+  const { outcome, by, panels, details, baseline } = flags;
+  const measured =
+    by === undefined
+      ? undefined
+      : await (await import('../../../analysis/report/stored-measures.ts')).storedMeasure(
+          samples,
+          by,
+          storages,
+          notice,
+        );
+  return compare(samples, { outcome, by, panels, details, baseline, measured });
+}
