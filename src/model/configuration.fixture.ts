@@ -177,6 +177,7 @@ export const configurations: fc.Arbitrary<HostConfiguration> = fc
       ...rest,
       ...(faults !== null && { faults }),
       ...(until !== null && { until }),
+      ...(seed % 3 !== 0 && { endsCutOff: true as const }),
       weights: weighted ? randomWeights(graph, seed) : null,
       ...(rated && { rates: Float64Array.from({ length: graph.nodeCount }, (_, i) => i % 3) }),
     };

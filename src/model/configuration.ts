@@ -36,6 +36,8 @@ export interface HostConfiguration extends ChoiceSettings {
   readonly faults?: FaultSettings;
   /** When a run ends; by default when all nodes that are up agree. */
   readonly until?: Until;
+  /** Whether a run also ends when its nodes are cut off from each other for good, and no value can change any more. */
+  readonly endsCutOff?: true;
 }
 
 /** When a run ends, unless all nodes that are up agree once. */

@@ -27,6 +27,7 @@ export {
   type Beginning,
   beginningOf,
   countHolding,
+  isOver,
   type PlayedPart,
   type Progress,
   progressOf,

@@ -195,6 +195,7 @@ const setup: z.ZodType<Setup> = z.strictObject({
       kind('rounds', { rounds: count }),
     ])
     .optional(),
+  endsCutOff: z.literal(true).optional(),
 });
 
 function areAmounts(values: Float64Array): boolean {

@@ -137,7 +137,7 @@ export function outcomeIn(
   run: SummarizedRun,
   { name, summary, implied }: RunOutcome,
 ): number | null | undefined {
-  if (summary?.kind === 'censored' && !run.converged) return null;
+  if (summary?.kind === 'censored' && !run.converged && !run.cut_off) return null;
   return run[name] === undefined && summary?.isImplied ? implied?.(run) : run[name];
 }
 
@@ -157,10 +157,10 @@ function meanOver(runs: readonly SummarizedRun[], outcome: RunOutcome): OutcomeM
 
 /** Returns only the fields of a run that a summary needs, to save memory. */
 export function summarizedRun(run: SummarizedRun): SummarizedRun {
-  const { num_rounds, converged, exchanges } = run;
+  const { num_rounds, converged, exchanges, cut_off } = run;
   const outcomes: Record<string, number | null | undefined> = {};
   for (const { name } of SUMMARIZED) outcomes[name] = run[name];
-  return { num_rounds, converged, exchanges, ...outcomes };
+  return { num_rounds, converged, exchanges, cut_off, ...outcomes };
 }
 
 /** Returns a run's rounds, or Infinity if it did not converge. */

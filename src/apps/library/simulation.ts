@@ -12,7 +12,7 @@ export interface Row {
   /** The repetition, from 1. */
   readonly run: number;
   readonly seed: number;
-  /** Rounds until all nodes agree, or until another rule (`until`) or the limit ended the run. */
+  /** Rounds until all nodes agree, or until another rule (`until`), the limit or a cut-off ended the run. */
   readonly num_rounds: number;
   readonly converged: boolean;
   /** The value that all nodes that are up hold at the end; null if they do not agree. */
@@ -26,6 +26,12 @@ export interface Row {
   readonly t99: number | null;
   /** Exchanges per round of the busiest node. */
   readonly max_load: number;
+  /**
+   * Above 0 if the run ended unconverged because nodes were cut off for good and no value could change any more: the share
+   * of all nodes that have crashed or are outside the largest part. Only with a crash without `recover`, or if a graph is
+   * played in several parts.
+   */
+  readonly cut_off?: number;
   /** The id of the simulation, as in the name of its results folder; null for custom strategies and protocols. */
   readonly id: string | null;
   /** The version of Gossip. */

@@ -75,12 +75,12 @@ const MORE_ROUNDS = 1 / 8;
 export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun {
   const { configuration, shares, rounds: past, playsAhead } = settings;
   const most = playsAhead ? MOST_ROUNDS : 1;
-  const { aggregate, graph, behavior, until } = configuration;
+  const { aggregate, graph, behavior } = configuration;
   const hasInterest = (behavior?.interest ?? null) !== null;
   const order = createOrder(configuration);
   const faults = createFaults(configuration);
   const keepsBalance = hasBalance(configuration);
-  const ending = until === undefined ? null : createEnding(until, aggregate);
+  const ending = createEnding(configuration);
   let repetition = 0;
   let beginning: Beginning = { values: new Float64Array(0), final: 0, allowed: 0 };
   let values = beginning.values;
@@ -146,7 +146,7 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
     },
     async play(round) {
       if (!rounds.has(round)) await fetch(round);
-      const { spreading, ...left } = rounds.get(round)!;
+      const { spreading, isStuck, ...left } = rounds.get(round)!;
       values = left.values;
       participations = left.participations;
       played = round;
@@ -155,7 +155,8 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
         ...([aggregate, values, beginning, hasInterest ? spreading : null] as const),
         ofRound,
       );
-      const progress = ending?.judge(byDefault, values, beginning) ?? byDefault;
+      const progress =
+        ending?.judge(byDefault, { values, beginning, faults: ofRound, isStuck }) ?? byDefault;
       damage = {
         isDown: (node) => ofRound?.isDown(node) ?? false,
         sums: keepsBalance ? { held: left.held, missing: left.missing } : null,

@@ -46,7 +46,7 @@ export function createEngine(
   configuration: HostConfiguration,
   hasBehavior = chooseLoop(configuration, 1) === 'general',
 ): Engine {
-  const { graph, aggregate, until } = configuration;
+  const { graph, aggregate } = configuration;
   const { nodeCount } = graph;
   const reverse =
     hasBehavior || configuration.memory !== 'none' ? reverseEdges(graph) : new Uint32Array(0);
@@ -64,7 +64,7 @@ export function createEngine(
   const faults = createFaults(configuration);
   const loss = hasBehavior ? undefined : configuration.faults?.loss;
   const losses = loss === undefined ? null : createLosses(loss, configuration);
-  const ending = until === undefined ? null : createEnding(until, aggregate);
+  const ending = createEnding(configuration);
   let ofRound: RoundFaults | null = null;
   let beginning: Beginning = { values: nodes.values, final: 0, allowed: 0 };
 
@@ -75,6 +75,12 @@ export function createEngine(
       if (behavior.isSpreading(node) && !ofRound?.isDown(node)) spreading++;
     }
     return spreading;
+  }
+
+  function isStuck(): boolean {
+    if (behavior === null || !configuration.behavior?.interest) return false;
+    for (let node = 0; node < nodeCount; node++) if (!behavior.isStuck(node, ofRound)) return false;
+    return true;
   }
 
   /** Returns the progress by the default rule: a run ends when all nodes that are up agree. */
@@ -96,7 +102,9 @@ export function createEngine(
     losses,
     progress() {
       const progress = progressByDefault();
-      return ending?.judge(progress, nodes.values, beginning) ?? progress;
+      if (ending === null) return progress;
+      const { values } = nodes;
+      return ending.judge(progress, { values, beginning, faults: ofRound, isStuck: isStuck() });
     },
     damage: () => damageOf(ofRound, behavior?.balance ?? null, nodeCount),
     beginFaults(round) {

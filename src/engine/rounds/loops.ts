@@ -32,6 +32,7 @@ const LOOPS: Readonly<Record<'lanes' | 'fast', readonly Supported[]>> = {
       schedule: [...IN_TURN, 'synchronous'],
       memory: MEMORIES,
       until: ANY,
+      endsCutOff: ANY,
     },
     {
       ...SHARED,
@@ -39,6 +40,7 @@ const LOOPS: Readonly<Record<'lanes' | 'fast', readonly Supported[]>> = {
       schedule: IN_TURN,
       memory: ['none'],
       until: ANY,
+      endsCutOff: ANY,
       faults: { loss: ANY },
     },
   ],

@@ -108,6 +108,45 @@ export function createNaive(configuration: HostConfiguration) {
     return { converged, holding };
   }
 
+  const isLeft = (node: number) => !ofRound?.isGone(node);
+
+  /** Whether no node that spreads the rumor will ever tell it to another, or lose interest. */
+  function isStuck(): boolean {
+    const countsAlone = interest?.after === 'blind' && behavior?.protocol.speakers !== 'partner';
+    return nodes
+      .filter(({ index, value, hasLost }) => isLeft(index) && value === final && !hasLost)
+      .every(({ sides }) => !sides.some(({ neighbor }) => countsAlone || isLeft(neighbor)));
+  }
+
+  function withCutOff(progress: Progress): Progress {
+    const { until, endsCutOff } = configuration;
+    if (!endsCutOff || progress.converged || until?.kind === 'rounds') return progress;
+    const left = nodes.filter(({ index }) => isLeft(index));
+    if (left.some(({ index }) => ofRound?.mayForget(index))) return progress;
+    // For each node, the values of all nodes from which it can still hear.
+    const heard = nodes.map(({ index }) => {
+      const found = new Set([index]);
+      for (const node of isLeft(index) ? found : []) {
+        for (const { neighbor } of nodes[node].sides) if (isLeft(neighbor)) found.add(neighbor);
+      }
+      return [...found].map((node) => nodes[node].value);
+    });
+    const cutOff = nodes.length - Math.max(0, ...left.map(({ index }) => heard[index].length));
+    const most = mean ? tolerance * range : 0;
+    const isAbove = (some: number[], others: number[]) =>
+      Math.min(...some) - Math.max(...others) > most;
+    const isSettled = heard.every((values) => Math.max(...values) - Math.min(...values) <= most);
+    const isAll = until?.kind === 'agreement' && until.among === 'all';
+    const asked = heard.filter((_, node) => isAll || isLeft(node));
+    const mayHold = heard.filter((one) => !isAbove(one, [final]) && !isAbove([final], one));
+    const isHopeless =
+      until?.kind === 'coverage'
+        ? mayHold.length / nodes.length < until.share
+        : asked.length === 0 || asked.some((one) => asked.some((other) => isAbove(one, other)));
+    const isCutOff = interest === null ? isSettled && isHopeless : isStuck();
+    return isCutOff && cutOff > 0 ? { ...progress, cutOff } : progress;
+  }
+
   function pickOne({ sides }: NaiveNode, { k0, k1 }: Key, counter: number): NaiveSide {
     const starts = Float64Array.from(sides, (side) => side.start);
     const byStart = (u: number) =>
@@ -220,9 +259,9 @@ export function createNaive(configuration: HostConfiguration) {
       rumors: count(({ rumors }) => rumors),
       lost: count(({ fate }) => +(fate !== 'delivered')),
       arrivals,
-      ...progressAfterRound(),
+      ...withCutOff(progressAfterRound()),
     };
   }
 
-  return { nodes, picks, reset, play };
+  return { nodes, picks, reset, play, isStuck };
 }

@@ -10,6 +10,10 @@ export type Fate = 'delivered' | 'request lost' | 'reply lost';
 /** The faults of one round. */
 export interface RoundFaults {
   isDown(node: number): boolean;
+  /** Whether a node is down for good. */
+  isGone(node: number): boolean;
+  /** Whether a node may get its start value back in a later round. */
+  mayForget(node: number): boolean;
   /** Whether a node gets its start value back in this round. Another outage may still keep it down. */
   isRestarted(node: number): boolean;
   /** Whether a node is among the selected nodes of a partition that is in effect. */
@@ -34,6 +38,12 @@ export interface FaultsConfiguration
   extends Pick<HostConfiguration, 'faults' | 'behavior' | 'seed' | 'graphWords'> {
   readonly graph: { readonly nodeCount: number };
 }
+
+/** The bits of a node's state in a round. */
+const DOWN = 1;
+const GONE = 2;
+const RESTARTED = 4;
+const MAY_FORGET = 8;
 
 /** Creates the faults of a simulation; null if it has none. */
 export function createFaults(simulation: FaultsConfiguration): Faults | null {
@@ -77,13 +87,15 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
     },
     ofRound(round) {
       const key = losses.keyOf(round);
-      const down = new Uint8Array(nodeCount);
-      const restarted = new Uint8Array(nodeCount);
+      const bits = new Uint8Array(nodeCount);
       goTo(round);
-      for (const state of states) {
+      for (const [index, state] of states.entries()) {
+        const { forgets } = outages[index];
         for (let node = 0; node < nodeCount; node++) {
-          if (state.isDown(node)) down[node] = 1;
-          if (state.isRestarted(node)) restarted[node] = 1;
+          if (state.isDown(node)) bits[node] |= state.willChange(node) ? DOWN : DOWN | GONE;
+          if (!forgets) continue;
+          if (state.isRestarted(node)) bits[node] |= RESTARTED;
+          if (state.willChange(node)) bits[node] |= MAY_FORGET;
         }
       }
       const cuts = partitions.flatMap(({ from, until, isOneWay }, index) =>
@@ -94,11 +106,14 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
           isOneWay ? side[sender] > side[receiver] : side[sender] !== side[receiver],
         );
       return {
-        isDown: (node) => down[node] === 1,
-        isRestarted: (node) => restarted[node] === 1,
+        isDown: (node) => (bits[node] & DOWN) !== 0,
+        isGone: (node) => (bits[node] & GONE) !== 0,
+        mayForget: (node) => (bits[node] & MAY_FORGET) !== 0,
+        isRestarted: (node) => (bits[node] & RESTARTED) !== 0,
         isCutOff: (node) => cuts.some(({ side }) => side[node] === 1),
         fateOf(place, initiator, partner) {
-          if (down[partner] === 1 || isCut(initiator, partner) || isLost(losses, key, place, 0)) {
+          const isDown = (bits[partner] & DOWN) !== 0;
+          if (isDown || isCut(initiator, partner) || isLost(losses, key, place, 0)) {
             return 'request lost';
           }
           if (!canLoseReplies) return 'delivered';

@@ -8,6 +8,8 @@ export interface OutageState {
   /** Goes to a round (from 1), which must not be before the last one. */
   advance(round: number): void;
   isDown(node: number): boolean;
+  /** Whether a node will go down or come back in a later round. */
+  willChange(node: number): boolean;
   /** Whether a node came back in this round and has forgotten its state. */
   isRestarted(node: number): boolean;
 }
@@ -49,6 +51,7 @@ export function createOutage(outage: Outage, nodeCount: number): OutageState {
       }
     },
     isDown: (node) => changes[node] % 2 === 1,
+    willChange: (node) => next[node] < Infinity,
     isRestarted: (node) => restarted[node] === 1,
   };
 }

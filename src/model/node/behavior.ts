@@ -34,6 +34,11 @@ export interface Behavior {
   restart(node: number): void;
   /** Whether a node still spreads the rumor; always false without interest. */
   isSpreading(node: number): boolean;
+  /**
+   * Whether the rumor is stuck at a node for good: the node is gone or does not spread it, or it can neither tell it to
+   * anybody nor lose interest.
+   */
+  isStuck(node: number, faults: RoundFaults | null): boolean;
   /** Writes the request of a node to the neighbor in `slot`. It is IDLE if the node has nothing to ask or tell. */
   ask(node: number, slot: number, round: number, request: Message): void;
   /** Writes the reply of a partner to the neighbor in `slot`, by its state before it hears the request. */
@@ -143,6 +148,16 @@ export function createBehavior(
     counters,
     createMessage: () => createMessage(numbers.message, learner?.tells ?? 0),
     isSpreading,
+    isStuck(node, faults) {
+      if (!isSpreading(node) || faults?.isGone(node)) return true;
+      const { offsets, neighbors } = graph;
+      // Such a node also counts the requests that nobody answers.
+      const isBlind = interest?.after === 'blind' && speakers !== 'partner';
+      for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
+        if (isBlind || !faults?.isGone(neighbors[slot])) return false;
+      }
+      return true;
+    },
     restart,
     restartAll(faults) {
       for (let node = 0; node < nodeCount; node++) if (faults.isRestarted(node)) restart(node);

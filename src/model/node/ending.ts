@@ -1,24 +1,29 @@
-import type { Until } from '../configuration.ts';
-import { type Aggregate, spread } from './aggregate.ts';
-import type { Beginning, Progress } from './progress.ts';
+import type { HostConfiguration } from '../configuration.ts';
+import { spread } from './aggregate.ts';
+import { createCutOff, type RunState } from './cut-off.ts';
+import type { Progress } from './progress.ts';
 
-/** Applies the rule for the end of runs. */
+/** Applies the rules for the end of runs. */
 export interface Ending {
   begin(): void;
   /** Returns the progress after the next round. `progress` is that of the default rule. */
-  judge(progress: Progress, values: Float64Array, beginning: Beginning): Progress;
+  judge(progress: Progress, state: RunState): Progress;
 }
 
-/** Creates the rule. */
-export function createEnding(until: Until, aggregate: Aggregate): Ending {
+/** Creates the rules of a configuration; null if it has only the default rule. */
+export function createEnding(configuration: HostConfiguration): Ending | null {
+  const { until, aggregate, endsCutOff } = configuration;
+  if (until === undefined && !endsCutOff) return null;
+  const cutOff = endsCutOff && until?.kind !== 'rounds' ? createCutOff(configuration) : null;
   let round = 0;
   /** Number of rounds in a row after which nodes agreed. */
   let agreed = 0;
 
-  function isOver({ converged, holding }: Progress, values: Float64Array, allowed: number) {
+  function hasConverged({ converged, holding }: Progress, { values, beginning }: RunState) {
+    if (until === undefined) return converged;
     if (until.kind === 'rounds') return round >= until.rounds;
     if (until.kind === 'coverage') return holding / values.length >= until.share;
-    const most = aggregate === 'mean' ? allowed : 0;
+    const most = aggregate === 'mean' ? beginning.allowed : 0;
     const agree = until.among === 'up' ? converged : spread(values) <= most;
     agreed = agree ? agreed + 1 : 0;
     return agreed >= until.rounds;
@@ -28,10 +33,14 @@ export function createEnding(until: Until, aggregate: Aggregate): Ending {
     begin() {
       round = 0;
       agreed = 0;
+      cutOff?.begin();
     },
-    judge(progress, values, { allowed }) {
+    judge(progress, state) {
       round++;
-      return { ...progress, converged: isOver(progress, values, allowed) };
+      const { holding } = progress;
+      const converged = hasConverged(progress, state);
+      const nodes = converged || cutOff === null ? 0 : cutOff.count(state);
+      return nodes === 0 ? { converged, holding } : { converged, holding, cutOff: nodes };
     },
   };
 }

@@ -80,6 +80,13 @@ async function compare(
         const sum = part.reduce((all, one) => all + one[count], 0);
         assert.is(sum, played[count], `${where}: ${count}`);
       }
+      if (configuration.behavior?.interest) {
+        assert.is(
+          part.every(({ isStuck }) => isStuck),
+          naive.isStuck(),
+          where,
+        );
+      }
       const arrivals = part.flatMap((one) => one.arrivals).sort((a, b) => a - b);
       assert.equal(arrivals, played.arrivals, where);
       assert.equal(
@@ -107,7 +114,7 @@ async function compare(
 
 test('the configurations include every optional setting, and its absence', () => {
   const sample = fc.sample(configurations, { seed: 1, numRuns: 100 });
-  for (const setting of ['rates', 'behavior', 'faults', 'until'] as const) {
+  for (const setting of ['rates', 'behavior', 'faults', 'until', 'endsCutOff'] as const) {
     const { length } = sample.filter((configuration) => setting in configuration);
     assert.ok(length >= 20 && length <= 80, `${length} of 100 have ${setting}`);
   }

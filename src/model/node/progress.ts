@@ -18,6 +18,8 @@ export interface Played extends Readonly<Counts> {
 export interface PlayedPart extends Played {
   /** Number of these nodes that spread a rumor after the round; 0 if nodes cannot lose interest. */
   readonly spreading: number;
+  /** Whether the rumor is stuck at all of these nodes; see Behavior. */
+  readonly isStuck: boolean;
 }
 
 /** Adds up the parts of a round. */
@@ -25,6 +27,7 @@ export function addParts(parts: readonly PlayedPart[]): PlayedPart {
   return {
     ...parts.reduce(addCounts, { ...NO_COUNTS }),
     spreading: parts.reduce((sum, { spreading }) => sum + spreading, 0),
+    isStuck: parts.every(({ isStuck }) => isStuck),
     arrivals: parts.flatMap(({ arrivals }) => arrivals).sort((a, b) => a - b),
   };
 }
@@ -35,6 +38,13 @@ export interface Progress {
   readonly converged: boolean;
   /** Number of nodes that hold the final value; for mean, of nodes within the tolerance. */
   readonly holding: number;
+  /** Present if the run is over because it is cut off: the number of nodes that are gone or outside the largest part. */
+  readonly cutOff?: number;
+}
+
+/** Checks whether a run is over, whatever its limit of rounds. */
+export function isOver({ converged, cutOff }: Progress): boolean {
+  return converged || cutOff !== undefined;
 }
 
 /** The start of a run and the values at which it ends. */

@@ -1,7 +1,8 @@
 import { inputError } from '../../base/errors/index.ts';
 import { RULES, VERSION } from '../../base/runtime/index.ts';
 import { manifestKey, type Storage } from '../storage/index.ts';
-import { type Manifest, manifestText, parseManifest, rulesOf } from './manifest.ts';
+import { endsCutOff, type Manifest, manifestText, parseManifest, rulesOf } from './manifest.ts';
+import type { SimulationPlan } from './plan.ts';
 import { decisive } from './simulation-id.ts';
 
 /**
@@ -16,9 +17,42 @@ export async function claim(storage: Storage, folder: string, wanted: Manifest):
   const place = `${storage.describe()}/${key}`;
   const found = parseManifest(bytes ?? new Uint8Array(), place);
   refuseOtherRules(found, place);
-  if (isSameSimulation(found, wanted)) return found;
+  if (!isSameSimulation(found, wanted)) {
+    throw inputError(
+      `${storage.describe()}/${folder} holds results of another simulation; choose another --results or --name`,
+    );
+  }
+  if (endsCutOff(found) === endsCutOff(wanted)) return found;
   throw inputError(
-    `${storage.describe()}/${folder} holds results of another simulation; choose another --results or --name`,
+    `${storage.describe()}/${folder} holds the same simulation with another rule: its runs ${endsCutOff(found) ? 'end' : 'go on'} when nodes are cut off for good; choose another --results`,
+  );
+}
+
+/**
+ * Returns plans with the rule for cut-off runs that they were started with. If one was started without the rule, those
+ * that have not begun go without it too, so that the simulations of one command can be compared.
+ *
+ * @throws GossipError `input` if a stored manifest is invalid
+ */
+export async function withStoredEnds(
+  plans: readonly SimulationPlan[],
+  storage: Storage,
+  notice: (text: string) => void,
+): Promise<readonly SimulationPlan[]> {
+  const stored = new Map<SimulationPlan, boolean>();
+  for (const plan of plans.filter((one) => one.endsCutOff)) {
+    const key = manifestKey(plan.folder);
+    const bytes = await storage.get(key);
+    if (bytes === null) continue;
+    stored.set(plan, endsCutOff(parseManifest(bytes, `${storage.describe()}/${key}`)));
+  }
+  const earlier = plans.find((plan) => stored.get(plan) === false);
+  if (earlier === undefined) return plans;
+  notice(
+    `${earlier.name} was started by an earlier version and keeps its rule: runs whose nodes are cut off for good go on to maxRounds. With another --results, they end once no value can change`,
+  );
+  return plans.map((plan) =>
+    plan.endsCutOff && !stored.get(plan) ? { ...plan, endsCutOff: false } : plan,
   );
 }
 

@@ -1,6 +1,6 @@
 export { type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 export { type Assignment, parseAssignment } from './assignment.ts';
-export { claim, isSameSimulation, refuseOtherRules } from './claim-manifest.ts';
+export { claim, isSameSimulation, refuseOtherRules, withStoredEnds } from './claim-manifest.ts';
 export type { DeploymentSpec } from './deployment.ts';
 export { drawSeed } from './draw-seed.ts';
 export { at } from './error-place.ts';
@@ -9,6 +9,7 @@ export { type PlayedGraph, playedGraph } from './graphs/parts.ts';
 export { readLines } from './graphs/read-lines.ts';
 export {
   connectionOf,
+  endsCutOff,
   LARGEST_MANIFEST,
   type Manifest,
   parseManifest,

@@ -22,6 +22,7 @@ export function manifestOf(
   return {
     format: 2,
     rules: RULES,
+    ...(plan.endsCutOff && { endsCutOff: true }),
     versions: VERSION,
     simulation: plan.name,
     id: plan.id,

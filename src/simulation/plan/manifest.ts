@@ -76,6 +76,8 @@ const format2 = z
     format: z.literal(2),
     /** The version of the rules for its runs (RULES). */
     rules: z.int().min(1),
+    /** Whether its runs end when they are cut off. Absent if they cannot be, or if they then go on to maxRounds. */
+    endsCutOff: z.literal(true).optional(),
     ...identity,
     history: z.enum(['rounds', 'changes', 'summaries', 'none']),
     /** Number of runs on a graph per object; null if each run has its own objects, as in the published system. */
@@ -188,6 +190,11 @@ export function connectionOf(graph: Manifest['graphs'][number]): Connection | nu
 /** Returns the version of the rules for a manifest's runs. */
 export function rulesOf(manifest: Manifest): number {
   return manifest.format === 1 ? 1 : manifest.rules;
+}
+
+/** Checks whether the runs of a manifest end when they are cut off. */
+export function endsCutOff(manifest: Manifest): boolean {
+  return manifest.format !== 1 && manifest.endsCutOff === true;
 }
 
 /** Returns the number of runs on a graph per object; null if each run has its own objects. */

@@ -72,7 +72,7 @@ function uselessFields({ spec, graphs }: Planned): string[] {
   const { crash } = faults ?? {};
   if (until?.among === 'all' && crash !== undefined && crash.recover === undefined) {
     notices.push(
-      'until waits for all nodes, but crashed nodes never come back, so runs may only end after maxRounds: remove until (--until), or add recover to the crash',
+      'until waits for all nodes, but crashed nodes never come back, so runs may never converge: remove until (--until), or add recover to the crash',
     );
   }
   return notices;

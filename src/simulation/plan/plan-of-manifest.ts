@@ -6,7 +6,7 @@ import { type GraphSource, orderNodes } from '../../graph/index.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import type { CodeKind } from '../storage/index.ts';
 import { codeKey, simulationFolder } from '../storage/index.ts';
-import { connectionOf, type Manifest } from './manifest.ts';
+import { connectionOf, endsCutOff, type Manifest } from './manifest.ts';
 import { planOn, type SimulationPlan } from './plan.ts';
 import { simulationId } from './simulation-id.ts';
 
@@ -46,7 +46,8 @@ export async function planOfManifest(
   );
   const plan = await planOn(simulation, graphs, played, manifest.seed, connections);
   const id = simulationId(plan.spec, plan.executions, plan, manifest.graphs);
-  if (id === manifest.id) return { ...plan, id, folder: simulationFolder(plan.name, id) };
+  const folder = simulationFolder(plan.name, id);
+  if (id === manifest.id) return { ...plan, id, folder, endsCutOff: endsCutOff(manifest) };
   throw inputError(
     `its id ${manifest.id} does not match its content (${id}): someone edited the file, or gossip ${manifest.versions.gossip} computes ids differently. Restore the file, or use that version`,
     { place },

@@ -36,7 +36,7 @@ import { selectGraphs } from './graphs/select-graphs.ts';
 import { startOf, storedValues, withStartValues } from './graphs/start.ts';
 import { behaviorOf } from './model/behavior-of.ts';
 import { faultsOf, isWithoutEffect } from './model/faults-of.ts';
-import { untilOf } from './model/until-of.ts';
+import { canBeCutOff, untilOf } from './model/until-of.ts';
 import { noticesOf } from './notices.ts';
 import type { SimulationSource } from './simulation.ts';
 import { simulationId } from './simulation-id.ts';
@@ -59,6 +59,11 @@ export interface SimulationPlan {
   readonly behavior: BehaviorOrigin | null;
   /** When runs end; null: when all nodes that are up agree. */
   readonly until: Until | null;
+  /**
+   * Whether runs end when they are cut off. False if they cannot be, and for simulations that were stored without this
+   * rule. It is no part of the id, so that the same command finds and resumes those.
+   */
+  readonly endsCutOff: boolean;
   readonly executions: readonly Parameters[];
   readonly graphs: readonly PlannedGraph[];
   readonly warnings: readonly string[];
@@ -249,6 +254,7 @@ export async function planOn(
     protocol,
     behavior,
     until,
+    endsCutOff: planned.some(({ source }) => canBeCutOff(full, source.graph)),
     executions: combinations,
     graphs: planned,
     warnings,
@@ -267,6 +273,7 @@ export function plannedSetup(plan: SimulationPlan, planned: PlannedGraph): Setup
     ...(behavior !== null && { behavior }),
     ...(faults !== null && { faults }),
     ...(until !== null && { until }),
+    ...(plan.endsCutOff && canBeCutOff(spec, source.graph) && { endsCutOff: true }),
   };
 }
 

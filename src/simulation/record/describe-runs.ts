@@ -1,6 +1,6 @@
 import { wordsOf } from '../../base/errors/index.ts';
 import { isInteger, settingsWhere, settingText } from '../../model/settings.ts';
-import { connectionOf, type Manifest } from '../plan/manifest.ts';
+import { connectionOf, endsCutOff, type Manifest } from '../plan/manifest.ts';
 import { type Cell, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { outcomesOf } from './record-of.ts';
 
@@ -63,7 +63,7 @@ export function describeRuns(manifest: Manifest): RunsDescription {
   const own = Object.entries(executions[0] ?? {})
     .filter(([name, value]) => !BUILT_IN.includes(name) || isWord(name, value))
     .map(([name]) => name);
-  const counted = outcomesOf(spec)
+  const counted = outcomesOf(spec, endsCutOff(manifest))
     .filter(({ exists }) => exists)
     .map(({ name, type }): Column => ({ name, type }));
   const settings = settingsOf(spec);

@@ -14,6 +14,8 @@ export interface Measurements {
   readonly rounds: number;
   /** Number of nodes that hold the final value at the end. */
   readonly holding: number;
+  /** If the run was cut off, the number of nodes that are down for good or outside the largest part; else 0. */
+  readonly cutOff: number;
   /** The first round in which 50, 90, 99 % of the nodes hold the final value; null: never. */
   readonly t50: number | null;
   readonly t90: number | null;
@@ -53,8 +55,14 @@ export interface OutcomeDeclaration {
    *
    * @param builtIn the simulation's protocol; undefined for a custom one
    * @param isPlain whether the protocol and all settings of nodes have their defaults
+   * @param endsCutOff whether its runs end when they are cut off
    */
-  exists?(spec: SimulationSpec, builtIn: Protocol | undefined, isPlain: boolean): boolean;
+  exists?(
+    spec: SimulationSpec,
+    builtIn: Protocol | undefined,
+    isPlain: boolean,
+    endsCutOff: boolean,
+  ): boolean;
   /** The same condition in words, as Markdown for the docs. */
   readonly existsWith?: string;
   /** Computes it, for a run that has it. */
@@ -264,6 +272,18 @@ const TABLE = {
   sum_up: partOfSum('up', 'what nodes that are up hold of the sum of all values'),
   sum_down: partOfSum('down', 'what nodes that are down hold of the sum of all values'),
   sum_missing: partOfSum('missing', 'what faults have removed from the sum; negative: added'),
+  cut_off: {
+    ...SHARE,
+    heading: 'cut off',
+    definition:
+      'share of all nodes that have crashed or are outside the largest part, in a run that was cut off; 0 in other runs',
+    // One node of a million must not be rounded to 0.
+    storedDecimals: 12,
+    exists: (_spec, _builtIn, _isPlain, endsCutOff) => endsCutOff,
+    existsWith:
+      '`crash` without `recover`, or a graph that is played in several parts; not with `fixed`',
+    of: (run) => run.cutOff / run.nodes,
+  },
 } as const satisfies Record<string, OutcomeDeclaration>;
 
 type Table = typeof TABLE;

@@ -25,10 +25,11 @@ export type PlayedAlgorithm = Pick<
 >;
 
 /** Returns the outcomes that the runs of a simulation have, in the order of runs.csv. */
-export function outcomesOf(spec: SimulationSpec): RunOutcome[] {
+export function outcomesOf(spec: SimulationSpec, endsCutOff = false): RunOutcome[] {
   const builtIn: Readonly<Record<string, Protocol>> = BUILTIN_PROTOCOLS;
   const protocol = builtIn[spec.protocol ?? 'push-pull'];
-  return OUTCOMES.filter(({ exists }) => exists?.(spec, protocol, !isBeyondPlain(spec)) ?? true);
+  const isPlain = !isBeyondPlain(spec);
+  return OUTCOMES.filter(({ exists }) => exists?.(spec, protocol, isPlain, endsCutOff) ?? true);
 }
 
 /** Returns the record of a run. */

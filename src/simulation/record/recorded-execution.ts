@@ -38,7 +38,7 @@ export function recordedExecution(
     aggregate: plan.aggregate,
     seed: plan.seed,
     played,
-    outcomes: outcomesOf(plan.spec),
+    outcomes: outcomesOf(plan.spec, plan.endsCutOff),
     summarize: () => summaryOf(plan, manifest, graphIndex, played),
   };
 }

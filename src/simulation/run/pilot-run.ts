@@ -86,7 +86,7 @@ async function tryRuns(
     const played = await playRun(host, { ...setup.run, maxRounds }, run);
     rounds.push(played.rounds);
     left -= played.rounds;
-    if (!played.converged && maxRounds < plan.maxRounds) unfinished++;
+    if (!played.converged && played.cutOff === 0 && maxRounds < plan.maxRounds) unfinished++;
   }
   await host.stop();
   return { rounds, unfinished };

@@ -13,6 +13,7 @@ import {
   type SimulationPlan,
   sizeOfPart,
   wholeOf,
+  withStoredEnds,
 } from '../plan/index.ts';
 import { piecesOf, type RecordedRounds, type RecordedRun } from '../record/history.ts';
 import { recordOf } from '../record/record-of.ts';
@@ -61,7 +62,10 @@ export async function runSimulations(
   const threads = options.processes === null ? Math.min(options.jobs, toPlay) : 1;
   const useThreads = threads > 1 && work(plans, partOf) > FEW_EXCHANGES;
   const finished: { plan: SimulationPlan; manifest: Manifest; rows: RunRow[] }[] = [];
-  for (const plan of plans) {
+  // The plans of repeated manifests have the rule of these.
+  const isRepeated = (options.manifests?.length ?? 0) > 0;
+  const ruled = isRepeated ? plans : await withStoredEnds(plans, options.storage, options.notice);
+  for (const plan of ruled) {
     finished.push({ plan, manifest: await measured(plan, partOf(plan), options), rows: [] });
   }
   options.onMeasured?.();

@@ -16,7 +16,12 @@ import {
   submit,
 } from '../../../cluster/kubernetes/submit/index.ts';
 import { countRuns, type PlayedSimulation } from '../../../simulation/index.ts';
-import { type Manifest, type PlannedSimulation, withSeed } from '../../../simulation/plan/index.ts';
+import {
+  endsCutOff,
+  type Manifest,
+  type PlannedSimulation,
+  withSeed,
+} from '../../../simulation/plan/index.ts';
 import {
   openStorageToWrite,
   type RunRow,
@@ -135,7 +140,7 @@ async function readFinished(
     manifest = simulation.manifest;
     for await (const row of readRows(storage, simulation, null)) rows.push(row as RunRow);
   }
-  return { plan, manifest: manifest!, rows };
+  return { plan: { ...plan, endsCutOff: endsCutOff(manifest!) }, manifest: manifest!, rows };
 }
 
 /**

@@ -5,7 +5,7 @@ import {
   type RoundExchanges,
   type Steps,
 } from '../../../engine/index.ts';
-import type { HostConfiguration, Progress } from '../../../model/index.ts';
+import { type HostConfiguration, isOver, type Progress } from '../../../model/index.ts';
 import { createYield } from './yield.ts';
 
 /** The settings of a run. */
@@ -42,19 +42,19 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
   let steps: Steps | null = null;
   let recorder: NodeRecorder | null = null;
   let round = 0;
-  let isOver = false;
+  let hasEnded = false;
   let last: Promise<unknown> = Promise.resolve();
 
   /** A run has at least one round, even if all values are equal. */
-  const endsAfter = (played: number, { converged }: Progress) =>
-    played > 0 && (converged || played >= maxRounds);
+  const endsAfter = (played: number, progress: Progress) =>
+    played > 0 && (isOver(progress) || played >= maxRounds);
 
   function begin(node: number | null): Steps {
     steps ??= createSteps(host);
     steps.reset(repetition, node);
     recorder = node === null ? null : createNodeRecorder(steps, node);
     round = 0;
-    isOver = false;
+    hasEnded = false;
     return steps;
   }
 
@@ -63,11 +63,11 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
     const isHere = steps !== null && round <= target && (node === null || recorder?.node === node);
     const playing = isHere ? steps! : begin(node ?? recorder?.node ?? null);
     const yieldIfDue = createYield(signal);
-    for (await yieldIfDue(); round < target && !isOver; await yieldIfDue()) {
+    for (await yieldIfDue(); round < target && !hasEnded; await yieldIfDue()) {
       const progress = playing.play(round + 1);
       round++;
       recorder?.record(round);
-      isOver = endsAfter(round, progress);
+      hasEnded = endsAfter(round, progress);
     }
     return round === target ? playing : null;
   }

@@ -28,6 +28,7 @@ export function configureRequest(configuration: HostConfiguration, epoch: number
     redraw,
     tolerance,
     until,
+    endsCutOff,
     aggregate,
     schedule,
     rates,

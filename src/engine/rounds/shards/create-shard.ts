@@ -98,10 +98,12 @@ export function createShard(
     const index = node - first;
     const round = roundOf[index]++;
     behavior.endRound(node, node + 1, round);
+    const spreads = behavior.isSpreading(node);
     rounds!.leave(index, round, {
       value: values[node],
       participations: records.participations[index],
-      isSpreading: behavior.isSpreading(node) && !plan(round).faults?.isDown(node),
+      isSpreading: spreads && !plan(round).faults?.isDown(node),
+      isStuck: !spreads || behavior.isStuck(node, plan(round).faults),
       held: balance?.heldBy(node) ?? 0,
       missing: balance?.missingAt(node) ?? 0,
     });

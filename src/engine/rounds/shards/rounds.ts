@@ -6,6 +6,7 @@ interface LeavingNode {
   readonly value: number;
   readonly participations: number;
   readonly isSpreading: boolean;
+  readonly isStuck: boolean;
   /** See Balance; 0 without one. */
   readonly held: number;
   readonly missing: number;
@@ -36,6 +37,7 @@ export function createRounds(
     round: from + index,
     arrivals: [] as number[],
     spreading: 0,
+    isStuck: true,
     values: new Float64Array(own),
     participations: new Uint32Array(own),
     held: new Float64Array(hasBalance ? own : 0),
@@ -46,11 +48,12 @@ export function createRounds(
     arrive(round, place) {
       rounds[round - from].arrivals.push(place);
     },
-    leave(node, round, { value, participations, isSpreading, held, missing }) {
+    leave(node, round, { value, participations, isSpreading, isStuck, held, missing }) {
       const ended = rounds[round - from];
       ended.values[node] = value;
       ended.participations[node] = participations;
       if (isSpreading) ended.spreading++;
+      if (!isStuck) ended.isStuck = false;
       if (hasBalance) {
         ended.held[node] = held;
         ended.missing[node] = missing;

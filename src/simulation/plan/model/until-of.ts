@@ -1,5 +1,7 @@
+import type { Graph } from '../../../graph/index.ts';
 import type { Until } from '../../../model/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
+import { componentsOf } from '../graphs/parts.ts';
 import { refusal } from './faults-of.ts';
 
 /**
@@ -30,6 +32,17 @@ export function untilOf({
   if (coverage !== undefined) return { kind: 'coverage', share: coverage };
   if (fixed !== undefined) return { kind: 'rounds', rounds: fixed };
   return among === 'up' && rounds === 1 ? null : { kind: 'agreement', among, rounds };
+}
+
+/** Checks whether nodes of a graph can be cut off from each other for good, in runs that have no fixed end. */
+export function canBeCutOff(spec: SimulationSpec, graph: Graph): boolean {
+  if (spec.until?.fixed !== undefined) return false;
+  return hasLastingCrash(spec) || componentsOf(graph).count > 1;
+}
+
+/** Checks whether nodes crash and never come back. */
+export function hasLastingCrash({ faults }: Pick<SimulationSpec, 'faults'>): boolean {
+  return faults?.crash !== undefined && faults.crash.recover === undefined;
 }
 
 /** Returns a sentence part that says when runs end, such as "until all nodes agree". */

@@ -1,6 +1,6 @@
 import { nextTurn } from '../../../base/runtime/next-turn.ts';
 import type { Host, Lanes } from '../../../engine/index.ts';
-import { type Aggregate, type Damage, finalValue, spread } from '../../../model/index.ts';
+import { type Aggregate, type Damage, finalValue, isOver, spread } from '../../../model/index.ts';
 import { addCounts, type Counts, NO_COUNTS } from '../../../model/node/counters.ts';
 import { createTally, type RunResult, type RunTally } from './tally.ts';
 
@@ -19,7 +19,7 @@ export interface RunSettings {
 export type OnRound = (round: number, values: Float64Array, over: boolean) => void;
 
 /**
- * Plays one repetition on a configured host: rounds until the values agree, or maxRounds. A run has at least one round.
+ * Plays one repetition on a configured host: rounds until the run is over, or maxRounds. A run has at least one round.
  *
  * @throws the signal's reason if it aborts
  */
@@ -46,10 +46,10 @@ export async function playRun(
     if (played.arrivals.length > 0) {
       await tally.addTimes(played.arrivals, (place) => host.timeOf!(round, place));
     }
-    const over = progress.converged || round === settings.maxRounds;
+    const over = isOver(progress) || round === settings.maxRounds;
     onRound?.(round, await host.values(), over);
     if (isYieldDue()) await yieldNow(signal);
-  } while (!progress.converged && tally.rounds < settings.maxRounds);
+  } while (!isOver(progress) && tally.rounds < settings.maxRounds);
   const damage = await host.damage?.();
   values = await host.values();
   if (damage) values = valuesUp(values, damage);
@@ -59,6 +59,7 @@ export async function playRun(
   for (const count of await host.participations()) busiest = Math.max(busiest, count);
   return tally.end({
     converged: progress.converged,
+    cutOff: progress.cutOff,
     value: progress.converged && agree ? finalValue(settings.aggregate, values) : null,
     counts,
     busiest,
@@ -131,9 +132,9 @@ export async function playLanes(
       const holding = rounds.holding[lane];
       run.counts.useful += rounds.useful[lane];
       run.tally.add(holding, holding);
-      const isOver = holding === nodeCount || run.tally.rounds === maxRounds;
-      run.onRound?.(run.tally.rounds, lanes.valuesOf(lane), isOver);
-      if (isOver) over.push(lane);
+      const isLast = holding === nodeCount || run.tally.rounds === maxRounds;
+      run.onRound?.(run.tally.rounds, lanes.valuesOf(lane), isLast);
+      if (isLast) over.push(lane);
     }
     const busiest = over.length > 0 ? lanes.busiest(over) : [];
     for (const [index, lane] of over.entries()) {

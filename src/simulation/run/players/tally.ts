@@ -49,6 +49,8 @@ interface RunEnd extends Pick<RunResult, 'converged' | 'value'> {
   /** Participations of the busiest node. */
   readonly busiest: number;
   readonly damage?: Damage;
+  /** See Progress. */
+  readonly cutOff?: number;
 }
 
 /** Measures a run round by round. */
@@ -105,12 +107,13 @@ export function createTally(nodes: number, holding: number, height: number): Run
         if (holding >= size) times[index] ??= await timeOf(arrivals[size - before - 1]);
       }
     },
-    end: ({ converged, value, counts, busiest, damage }) => ({
+    end: ({ converged, value, counts, busiest, damage, cutOff = 0 }) => ({
       rounds: tally.rounds,
       converged,
       value,
       nodes,
       holding,
+      cutOff,
       t50,
       t90,
       t99,

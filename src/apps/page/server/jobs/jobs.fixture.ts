@@ -85,11 +85,12 @@ export function simulationYaml(name: string, graph: string, ...lines: string[]):
     .join('')}`;
 }
 
-/** For tests: a graph in two parts. Its runs never converge. */
+/** For tests: a graph in two parts. Its nodes never agree. */
 export const PARTS = file('parts.txt', '0 1\n2 3\n');
 /** For tests: a Simulation on this graph that runs forever. */
 export function endless(name: string) {
-  return file(`${name}.yaml`, simulationYaml(name, 'parts', 'maxRounds: 1000000000', 'seed: 1'));
+  const lines = ['maxRounds: 1000000000', 'until: {fixed: 1000000000}', 'seed: 1'];
+  return file(`${name}.yaml`, simulationYaml(name, 'parts', ...lines));
 }
 
 /** For tests: follows a simulation until it ends, and returns its last state. */
