@@ -26,3 +26,15 @@ export interface Conditions {
 export function conditionsKey({ graph, sha256, fields }: Conditions): string {
   return JSON.stringify([sha256 ?? `name ${graph}`, fields]);
 }
+
+/** The fields of conditions that describe the faults of runs, and their end. */
+export interface EndFields {
+  readonly faults?: string;
+  readonly end?: string;
+}
+
+/** Returns what runs do whose nodes are cut off for good; null if no crash can do that to them. */
+export function cutOffRuleOf({ faults = '', end = '' }: EndFields): 'end' | 'go on' | null {
+  if (end.includes(', or until')) return 'end';
+  return /crash \((?![^)]*recover)/.test(faults) && !end.includes('fixed end') ? 'go on' : null;
+}

@@ -27,10 +27,12 @@ export {
   type RunsSummary,
   roundsOf,
   type SummarizedRun,
+  stoppedOf,
   summarize,
   summarizedRun,
 } from './summarize.ts';
 export { type SummaryRow, summaryRows } from './summary-rows.ts';
-export { differingBehavior, endText } from './texts/names.ts';
+export { cutOffCells, cutOffSentences, endsText, limitHints } from './texts/ends.ts';
+export { differingBehavior } from './texts/names.ts';
 export { type OutcomeColumn, outcomeColumns } from './texts/outcome-columns.ts';
 export { statisticOf } from './trend/statistic.ts';

@@ -86,9 +86,9 @@ function speedUpMessage({
   };
 }
 
-function unendedText({ runs, converged }: ComparedRow, isReach: boolean): string {
+function unendedText({ runs, converged, meanRounds }: ComparedRow, isReach: boolean): string {
   if (isReach) return 'nodes can lose interest, so runs are compared by what they reach';
-  return converged < runs
+  return meanRounds === null
     ? `${runs - converged} of its ${runs} runs did not converge, so it has no mean`
     : 'some runs of the baseline did not converge, so the baseline has no mean';
 }

@@ -6,7 +6,7 @@ import {
   settingsWhere,
   settingText,
 } from '../../model/settings.ts';
-import { type Manifest, rulesOf } from '../../simulation/plan/index.ts';
+import { endsCutOff, type Manifest, rulesOf } from '../../simulation/plan/index.ts';
 import { describeEnd } from '../../simulation/plan/model/until-of.ts';
 import { beginningOf } from './beginning.ts';
 import type { Conditions } from './conditions.ts';
@@ -14,6 +14,7 @@ import type { Conditions } from './conditions.ts';
 /** The data that conditions are read from. */
 interface Played extends Pick<Manifest, 'spec' | 'schedule' | 'seed'> {
   readonly rules: number;
+  readonly isCutOffEnded: boolean;
   readonly graph: Omit<Conditions, 'graph' | 'fields' | 'furtherRuns'> & { readonly name: string };
   readonly start: Start['kind'];
 }
@@ -24,7 +25,8 @@ export function conditionsOf(manifest: Manifest, index: number): Conditions {
   const start = startOn(manifest, index);
   // Weights matter only to the algorithms that read them, so these are compared with all others on the graph.
   const sha256 = ('unweightedSha256' in graph && graph.unweightedSha256) || graph.sha256;
-  return read({ ...manifest, rules: rulesOf(manifest), graph: { ...graph, sha256 }, start });
+  const rules = { rules: rulesOf(manifest), isCutOffEnded: endsCutOff(manifest) };
+  return read({ ...manifest, ...rules, graph: { ...graph, sha256 }, start });
 }
 
 /** Returns the kind of start values on a graph of a stored simulation. */
@@ -60,7 +62,7 @@ export function otherConditions(spec: Manifest['spec']): Record<string, string> 
   );
 }
 
-function read({ spec, schedule, seed, rules, graph, start }: Played): Conditions {
+function read({ spec, schedule, seed, rules, isCutOffEnded, graph, start }: Played): Conditions {
   const { aggregate, tolerance, redraw } = spec;
   const { sources = 1, clock } = spec;
   const source = String(spec.source ?? 'random');
@@ -76,7 +78,9 @@ function read({ spec, schedule, seed, rules, graph, start }: Played): Conditions
       ...(aggregate === 'mean' && { tolerance: String(tolerance) }),
       start: `${start}${start === 'source' ? ` ${which}` : ''}${isDrawn && redraw === 'run' ? ' each run' : ''}`,
       ...(spec.faults !== undefined && { faults: describeFields(spec.faults) }),
-      ...((spec.faults ?? spec.until ?? spec.interest) !== undefined && { end: describeEnd(spec) }),
+      ...((isCutOffEnded || (spec.faults ?? spec.until ?? spec.interest) !== undefined) && {
+        end: describeEnd(spec, isCutOffEnded),
+      }),
       ...otherConditions(spec),
       // Another seed draws other start values, which alone can make runs slower or faster.
       ...(isDrawn && redraw === 'graph' && { 'seed of the start': String(seed) }),

@@ -14,7 +14,12 @@ export interface Slowdown
 }
 
 /** The default rules for the end of runs. They mean the same if the value reaches all nodes. */
-const USUAL_ENDS = [undefined, describeEnd({}), describeEnd({ faults: {} })];
+const USUAL_ENDS = [
+  undefined,
+  describeEnd({}),
+  describeEnd({ faults: {} }),
+  describeEnd({ faults: {} }, true),
+];
 
 /**
  * Compares samples that differ only in whether they have faults. Intervals are adjusted for all of these comparisons. A

@@ -30,11 +30,13 @@ export interface RunsSummary {
   readonly runs: number;
   /** Number of runs that converged. */
   readonly converged: number;
-  /** Mean rounds; null if a run did not converge. */
+  /** Number of runs that ended without converging because they were cut off; absent: none. Their rounds count like others. */
+  readonly cutOff?: number;
+  /** Mean rounds; null if a run stopped at its limit of rounds. */
   readonly meanRounds: number | null;
   /** 95 % confidence interval of the mean (Student's t); null with fewer than 5 runs. */
   readonly interval: Interval | null;
-  /** Median rounds. Runs that did not converge count as infinite; null if the median is infinite. */
+  /** Median rounds. Runs that stopped at their limit count as infinite; null if the median is infinite. */
   readonly medianRounds: number | null;
   /** Lower bound of the mean: a run that did not converge counts with its last round. */
   readonly lowerBound: number;
@@ -87,10 +89,12 @@ export function summarize(runs: readonly SummarizedRun[]): RunsSummary {
     time100,
     ...outcomes
   } = means;
+  const cutOff = runs.filter((run) => run.cut_off).length;
   const middle = median(runs.map(roundsOf));
   return {
     runs: runs.length,
     converged: runs.filter((run) => run.converged).length,
+    ...(cutOff > 0 && { cutOff }),
     meanRounds: num_rounds!.mean,
     interval: num_rounds!.interval,
     medianRounds: Number.isFinite(middle) ? middle : null,
@@ -163,7 +167,12 @@ export function summarizedRun(run: SummarizedRun): SummarizedRun {
   return { num_rounds, converged, exchanges, cut_off, ...outcomes };
 }
 
-/** Returns a run's rounds, or Infinity if it did not converge. */
+/** Returns the number of runs that stopped at their limit of rounds. */
+export function stoppedOf(row: Pick<RunsSummary, 'runs' | 'converged' | 'cutOff'>): number {
+  return row.runs - row.converged - (row.cutOff ?? 0);
+}
+
+/** Returns a run's rounds, or Infinity if it stopped at its limit. */
 export function roundsOf(run: SummarizedRun): number {
   return outcomeIn(run, OUTCOME.num_rounds) ?? Number.POSITIVE_INFINITY;
 }

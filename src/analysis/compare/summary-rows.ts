@@ -139,7 +139,7 @@ function rowOf(
     ...(Object.keys(conditions).length > 0 && { conditions }),
     lateFaults: lateFaultsOf(plan.spec.faults, runs),
     seed: plan.seed,
-    end: describeEnd(plan.spec),
+    end: describeEnd(plan.spec, plan.endsCutOff),
     maxRounds: plan.maxRounds,
     ...(start.kind === 'source' &&
       plan.aggregate === 'mean' &&

@@ -66,7 +66,7 @@ export function figuresOf(compared: Comparison, { spreads, measures }: FigureDat
       const isReach = hasRumors(graph);
       const costs = costsOf(graph, isReach, rowName);
       const figures: (Figure | null)[] = [
-        graph.rows.every(({ converged }) => converged === 0)
+        graph.rows.every(({ converged, cutOff }) => converged === 0 && !cutOff)
           ? null
           : {
               name: file('rounds'),

@@ -14,7 +14,7 @@ import { manifestOf } from '../../simulation/plan/manifest-of.ts';
 import { planResources } from '../../simulation/plan/plan-resources.ts';
 import { plainSimulation } from '../../simulation/plan/simulation.ts';
 import { describeRuns } from '../../simulation/record/describe-runs.ts';
-import type { CommonOutcomeCells } from '../../simulation/record/outcomes.ts';
+import { type CommonOutcomeCells, cutOffText } from '../../simulation/record/outcomes.ts';
 import { outcomesOf, playedAlgorithm, recordOf } from '../../simulation/record/record-of.ts';
 import { definedScores, estimateNotice, measureNodes } from '../../simulation/run/node-measures.ts';
 import { playRun } from '../../simulation/run/players/play-run.ts';
@@ -64,6 +64,8 @@ export async function simulateWith(
     },
   };
   for (const plan of plans) await play(plan, settings);
+  const cutOff = rows.filter((row) => row.cut_off).length;
+  if (cutOff > 0) notice(`${cutOffText(cutOff, rows.length)}; their rows have cut_off above 0`);
   const simulation = { rows, read: readLines([source], plans).join(''), warnings: [...warnings] };
   if (!keepRounds) return simulation;
   const played = plans[0].graphs[0].source.graph;

@@ -84,6 +84,8 @@ test('a run is cut off in the round of its last change, and only if it would nev
   let cutOff = 0;
   fc.assert(
     fc.property(configurations, fc.nat(5), ({ rates: _, ...given }, count) => {
+      // Plans refuse interest together with until.
+      if (given.behavior?.interest && given.until) return;
       if (given.aggregate === 'mean' || given.graph.nodeCount === 1) return;
       const configuration: HostConfiguration = {
         ...given,

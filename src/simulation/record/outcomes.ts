@@ -328,3 +328,10 @@ export const OUTCOME = Object.fromEntries(
 
 /** The outcomes that all simulations have. */
 export const COMMON_OUTCOMES = OUTCOMES.filter(({ exists }) => exists === undefined);
+
+/** Says how many runs were cut off, and what that means. It has no period. */
+export function cutOffText(cutOff: number, runs: number): string {
+  const [some, all] = [cutOff, runs].map((count) => count.toLocaleString('en-US'));
+  const [were, they] = cutOff === 1 ? ['was', 'it'] : ['were', 'they'];
+  return `${some} of ${all} ${runs === 1 ? 'run' : 'runs'} ${were} cut off: crashes or a graph in several parts put nodes out of reach for good, so ${they} ended without converging once no value could change`;
+}

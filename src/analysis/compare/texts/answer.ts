@@ -6,6 +6,7 @@ import type { Comparison } from '../comparison.ts';
 import type { Slowdown } from '../slowdowns.ts';
 import { hasRumors, residueOf } from '../summarize.ts';
 import { trendTitle } from '../trend/texts.ts';
+import { includedSentences } from './ends.ts';
 import { createNames, listText, type Names } from './names.ts';
 import { aboutRuns, withInterval } from './numbers.ts';
 import { columnOf } from './outcome-columns.ts';
@@ -63,11 +64,12 @@ function onGraph(graph: ComparedGraph, index: number, baseline: string, names: N
   const { rows, fastest, fastestKnowingNothing: simple } = graph;
   if (hasRumors(graph)) return reachText(graph, place, names);
   if (rows.length === 1) return alone(rows[0], place, names);
+  const ended = rows.some(({ cutOff }) => cutOff) ? 'converged or were cut off' : 'converged';
   if (fastest.length === 0) {
-    return `On ${place}, the fastest algorithm is unknown: none has at least 5 runs that all converged.`;
+    return `On ${place}, the fastest algorithm is unknown: none has at least 5 runs that all ${ended}.`;
   }
   const isPart = rows.some(({ ranks }) => ranks === null);
-  const which = isPart ? ', among algorithms with at least 5 runs that all converged' : '';
+  const which = isPart ? `, among algorithms with at least 5 runs that all ${ended}` : '';
   const texts = [`On ${place}${which}, ${leadText(graph, fastest, baseline, names)}`];
   const [best] = fastest;
   if (fastest.length === 1) texts.push(costText(rows[best]));
@@ -76,7 +78,7 @@ function onGraph(graph: ComparedGraph, index: number, baseline: string, names: N
       `Among algorithms that need no knowledge of the graph, ${leadText(graph, simple, baseline, names)}`,
     );
   }
-  return texts.join(' ');
+  return [...texts, ...includedSentences(rows)].join(' ');
 }
 
 /** Returns "a is fastest: 5.40 rounds, …" or "a and b may each be the fastest: …". */
@@ -128,7 +130,10 @@ function alone(row: ComparedRow, place: string, names: Names): string {
   const name = names.rowName(row);
   return meanRounds === null
     ? `On ${place}, ${runs - converged} of ${runs} runs of ${name} did not converge.`
-    : `On ${place}, ${name} takes ${withInterval(meanRounds, interval)} rounds.`;
+    : [
+        `On ${place}, ${name} takes ${withInterval(meanRounds, interval)} rounds.`,
+        ...includedSentences([row]),
+      ].join(' ');
 }
 
 /** States which row of a table reaches most nodes, and which sends the fewest messages. */

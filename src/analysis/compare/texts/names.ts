@@ -169,12 +169,3 @@ export function baselineName(graphs: readonly ComparedGraph[], algorithm: string
   const [text = ''] = texts;
   return texts.size !== 1 || text === '' ? algorithm : `${algorithm} (${text})`;
 }
-
-/** Describes when the runs of rows end: "all nodes agree". */
-export function endText(rows: readonly Behaving[]): string {
-  const rumors = rows.filter(({ behavior }) => behavior.interest !== PLAIN_TEXTS.interest);
-  if (rumors.length === 0) return 'all nodes agree';
-  return rumors.length === rows.length
-    ? 'no node spreads the rumor'
-    : 'all nodes agree, or until no node spreads the rumor if nodes can lose interest';
-}

@@ -1,9 +1,10 @@
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import { DIFFERENCE_LEVEL } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
-import { hasRumors } from '../summarize.ts';
+import { hasRumors, stoppedOf } from '../summarize.ts';
 import { ratioCaption, trendCaption } from '../trend/texts.ts';
-import { createNames, endText, listText, type Names } from './names.ts';
+import { cutOffSentences, endsText, limitHints, RUMOR_END, USUAL_END } from './ends.ts';
+import { createNames, listText, type Names } from './names.ts';
 import { type Detail, outcomesOf } from './tables.ts';
 
 /**
@@ -19,6 +20,12 @@ export function problemsOf(comparison: Comparison): string[] {
       ...(isRanked ? onGraph(graph, names.graphName(index), comparison, names) : []),
       ...missingRuns(graph, names.graphName(index), names),
     ]),
+    ...cutOffSentences(graphs.flatMap(({ rows }) => rows)),
+    ...limitHints(
+      graphs.flatMap(({ rows, conditions }) =>
+        rows.map((row) => ({ ...conditions.fields, ...row })),
+      ),
+    ),
     ...ofNames(graphs),
     ...ofVersions(graphs),
   ];
@@ -36,7 +43,7 @@ function onGraph(
     if (some.length > 0) texts.push(`${place}: ${listText(some.map(names.rowName))}: ${text}`);
   };
   say(
-    ({ runs, converged }) => converged < runs,
+    (row) => stoppedOf(row) > 0,
     hasRumors({ rows })
       ? 'some runs stopped at the maximum number of rounds, so there are no mean rounds.'
       : 'some runs did not converge, so there is no mean, no speed-up and no rank.',
@@ -92,9 +99,6 @@ function ofNames(graphs: readonly ComparedGraph[]): string[] {
   });
 }
 
-/** When runs end if their conditions do not say it. */
-const USUAL_END = 'until all nodes agree';
-
 function ofVersions(graphs: readonly ComparedGraph[]): string[] {
   const versions = new Set(
     graphs.flatMap(({ rows }) => rows.flatMap(({ version }) => version ?? [])),
@@ -107,8 +111,11 @@ function ofVersions(graphs: readonly ComparedGraph[]): string[] {
 
 /** Returns when runs end. */
 function endOf(graphs: readonly ComparedGraph[]): string {
-  const ends = new Set(graphs.map(({ conditions }) => conditions.fields.end ?? USUAL_END));
-  return ends.size === 1 ? [...ends][0] : 'until a run ends';
+  return endsText(
+    graphs.flatMap(({ conditions, rows }) =>
+      rows.map(({ rumor }) => conditions.fields.end ?? (rumor ? RUMOR_END : USUAL_END)),
+    ),
+  );
 }
 
 /** Explains the columns of tables with this level of detail. */
@@ -129,7 +136,7 @@ export function rankingCaption(comparison: Comparison, detail: Detail = 3): stri
   if (conditions !== '') texts.push(`Conditions: ${conditions}.`);
   if (parameters !== '') texts.push(`Parameters of algorithms that use them: ${parameters}.`);
   texts.push(
-    `rounds: mean number of rounds ${graphs.some(hasRumors) ? `until ${endText(rows)}` : endOf(graphs)}.${detail < 3 || graphs.every(hasRumors) ? '' : ' SD: standard deviation of the rounds.'}`,
+    `rounds: mean number of rounds ${endOf(graphs)}.${detail < 3 || graphs.every(hasRumors) ? '' : ' SD: standard deviation of the rounds.'}`,
   );
   const outcomes = graphs.map(outcomesOf);
   const rumor = outcomes.find((one) => one.rumor.length > 0)?.rumor;

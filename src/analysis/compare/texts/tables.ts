@@ -3,6 +3,7 @@ import type { SeriesRow } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
 import { hasRumors, outcomeMean, residueOf } from '../summarize.ts';
 import { trendTable } from '../trend/texts.ts';
+import { cutOffCells } from './ends.ts';
 import { createNames } from './names.ts';
 import { probabilityText, rankText, SAME_RUNS, withInterval } from './numbers.ts';
 import { type OutcomeColumn, outcomeColumns } from './outcome-columns.ts';
@@ -141,8 +142,10 @@ function tableOf<Row>(
   };
 }
 
-function roundsText({ meanRounds, interval, runs, converged }: ComparedRow): string {
-  if (meanRounds !== null) return withInterval(meanRounds, interval);
+function roundsText(row: ComparedRow): string {
+  const { meanRounds, interval, runs, converged } = row;
+  if (meanRounds !== null)
+    return [withInterval(meanRounds, interval), ...cutOffCells(row)].join(', ');
   return `${runs - converged} of ${runs} not converged`;
 }
 

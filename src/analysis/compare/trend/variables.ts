@@ -2,7 +2,7 @@
 import { wordsOf } from '../../../base/errors/index.ts';
 import { faultSpec } from '../../../model/faults/fault-spec.ts';
 import { settingsWhere } from '../../../model/settings.ts';
-import type { Conditions } from '../conditions.ts';
+import { type Conditions, cutOffRuleOf } from '../conditions.ts';
 import type { Sample } from '../samples.ts';
 import { columnName } from './statistic.ts';
 
@@ -86,6 +86,14 @@ export function designOf(
     'parameter',
   );
   add(graphLevels(samples, graphs), () => 'graph', 'graph');
+  // Simulations of earlier versions have the same settings, but other rounds.
+  const rules = samples.map(({ conditions }) => cutOffRuleOf(conditions.fields));
+  if (rules.includes('end') && rules.includes('go on')) {
+    add(
+      rules.map((rule): Levels => (rule === null ? {} : { cut_off_runs: rule })),
+      () => 'condition',
+    );
+  }
   // Separate commands draw their own seeds, which alone should not split a line.
   for (const name of ['seed', 'folder', 'execution'] as const) {
     const keys = samples.map(({ conditions: { graph, sha256 } }, index) =>

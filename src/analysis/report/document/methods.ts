@@ -44,7 +44,13 @@ function runsText({ graphs }: Comparison): string {
       ? 'one graph'
       : `${graphs.length} ${sets.size === 1 ? 'graphs' : 'combinations of graph and conditions'}`;
   const endless = rows.reduce((sum, { runs, converged }) => sum + runs - converged, 0);
-  const end = endless === 0 ? 'all of which converged' : `${endless} of which did not converge`;
+  const cutOff = rows.reduce((sum, row) => sum + (row.cutOff ?? 0), 0);
+  const why =
+    cutOff === 0
+      ? ''
+      : `; in ${cutOff}, nodes were cut off for good, and the rounds were counted until no value could change`;
+  const end =
+    endless === 0 ? 'all of which converged' : `${endless} of which did not converge${why}`;
   const which =
     samples === '1' ? 'one algorithm configuration' : `each of ${samples} algorithm configurations`;
   return `${each} runs of ${which} on ${where} (${all.toLocaleString('en-US')} runs in total, ${end})`;

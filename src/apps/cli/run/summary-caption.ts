@@ -1,6 +1,8 @@
 import {
+  cutOffSentences,
   differingBehavior,
-  endText,
+  endsText,
+  limitHints,
   outcomeColumns,
   type SummaryRow,
 } from '../../../analysis/compare/index.ts';
@@ -23,6 +25,8 @@ export function captionOf(rows: readonly SummaryRow[], baseline: string): string
   return [
     ...connectionSentences(graphs),
     columns(rows),
+    ...cutOffSentences(graphs),
+    ...limitHints(graphs),
     ...speedUps(compared, rows, baseline),
     ...intervals(graphs),
     ...overGraphs(series),
@@ -33,10 +37,9 @@ export function captionOf(rows: readonly SummaryRow[], baseline: string): string
 }
 
 function columns(rows: readonly SummaryRow[]): string {
-  const ends = new Set(rows.map(({ end }) => end));
   const { time100, reached, t99, messages, max_load, ...others } = outcomeColumns(rows);
   return [
-    `rounds: mean number of rounds ${ends.size > 1 ? `until ${endText(rows)}` : [...ends][0]}.`,
+    `rounds: mean number of rounds ${endsText(rows.map(({ end }) => end))}.`,
     ...[time100, ...Object.values(others)].map((column) => column?.caption),
     rows.some(({ size }) => size) &&
       'size: estimated number of nodes, the number of sources / the mean; in parentheses, the estimates that single nodes can have with this tolerance.',

@@ -1,8 +1,10 @@
 import {
+  cutOffCells,
   type OutcomeColumn,
   outcomeColumns,
   PLAIN_TEXTS,
   type SummaryRow,
+  stoppedOf,
 } from '../../../analysis/compare/index.ts';
 import { withInterval } from '../../../analysis/compare/texts/numbers.ts';
 import type { Interval } from '../../../base/statistics/index.ts';
@@ -163,8 +165,8 @@ const SIZE: Column = {
 
 function roundsText(row: SummaryRow): string {
   const { runs, converged, meanRounds, medianRounds, lowerBound, interval, ranges } = row;
-  if (converged === runs) {
-    return numberText(meanRounds, interval, ranges?.meanRounds);
+  if (stoppedOf(row) === 0) {
+    return [numberText(meanRounds, interval, ranges?.meanRounds), ...cutOffCells(row)].join('\n');
   }
   const missing = `${runs - converged} of ${runs} not converged`;
   if (lowerBound === null) return missing;

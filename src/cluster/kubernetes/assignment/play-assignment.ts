@@ -16,6 +16,7 @@ import {
 } from '../../../simulation/plan/index.ts';
 import { createMeasurer } from '../../../simulation/run/measures.ts';
 import { runSimulations } from '../../../simulation/run/run.ts';
+import { csvRecords, runsCsvKey, type Storage } from '../../../simulation/storage/index.ts';
 import { onProcesses } from '../../processes/on-processes.ts';
 import type { AssignmentDependencies } from './dependencies.ts';
 import { readAssignedGraphs } from './graphs.ts';
@@ -29,6 +30,8 @@ export interface PlayedAssignment {
   readonly folder: string;
   /** Number of finished runs of this runner's share, whichever worker played them. */
   readonly runs: number;
+  /** Number of runs of the whole simulation that were cut off, once it is complete; absent: none. */
+  readonly cutOff?: number;
 }
 
 const PATIENCE = 5000;
@@ -82,7 +85,8 @@ export async function playAssignment(
       },
     });
     isComplete = true;
-    return { folder: plan.folder, runs: finished.now().ofShare };
+    const cutOff = plan.endsCutOff ? await countCutOff(storage, plan.folder) : 0;
+    return { folder: plan.folder, runs: finished.now().ofShare, ...(cutOff > 0 && { cutOff }) };
   } finally {
     failed.abort(new Error('the player is closed'));
     await hosts?.end();
@@ -90,6 +94,17 @@ export async function playAssignment(
       ?.end(isComplete)
       .catch((error) => notice(`cannot delete leases: ${error.message}`));
   }
+}
+
+/** Counts the runs that were cut off, whoever played them; 0 until the simulation is complete. */
+async function countCutOff(storage: Storage, folder: string): Promise<number> {
+  const table = await storage.get(runsCsvKey(folder));
+  if (table === null) return 0;
+  const records = csvRecords(new TextDecoder().decode(table));
+  const column = records.next().value?.indexOf('cut_off') ?? -1;
+  let cutOff = 0;
+  for (const record of records) if (Number(record?.[column]) > 0) cutOff++;
+  return cutOff;
 }
 
 /** Creates the leases by which workers share the runs; undefined if there are no other workers. */

@@ -37,7 +37,7 @@ export interface PlayProgress {
 
 const ending = z.union([
   z.object({ error: words, code: z.enum(['input', 'failed']), reason: words.optional() }),
-  z.object({ folder: words, runs: count }),
+  z.object({ folder: words, runs: count, cutOff: count.optional() }),
 ]);
 
 /** The last message of a runner or worker: its results, or why it failed. */

@@ -37,16 +37,18 @@ export function untilOf({
 /** Checks whether nodes of a graph can be cut off from each other for good, in runs that have no fixed end. */
 export function canBeCutOff(spec: SimulationSpec, graph: Graph): boolean {
   if (spec.until?.fixed !== undefined) return false;
-  return hasLastingCrash(spec) || componentsOf(graph).count > 1;
-}
-
-/** Checks whether nodes crash and never come back. */
-export function hasLastingCrash({ faults }: Pick<SimulationSpec, 'faults'>): boolean {
-  return faults?.crash !== undefined && faults.crash.recover === undefined;
+  const crash = spec.faults?.crash;
+  return (crash !== undefined && crash.recover === undefined) || componentsOf(graph).count > 1;
 }
 
 /** Returns a sentence part that says when runs end, such as "until all nodes agree". */
-export function describeEnd({
+export function describeEnd(spec: Parameters<typeof describeGoal>[0], endsCutOff = false): string {
+  if (!endsCutOff) return describeGoal(spec);
+  const cutOff = spec.interest ? 'only nodes that are cut off do' : 'no value can change';
+  return `${describeGoal(spec)}, or until ${cutOff}`;
+}
+
+function describeGoal({
   until = {},
   interest,
   faults,

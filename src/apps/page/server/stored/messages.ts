@@ -77,6 +77,7 @@ export function summaryMessage(
     execution: uint32(execution),
     runs: summary.runs,
     converged: summary.converged,
+    cutOff: summary.cutOff,
     mean: summary.meanRounds ?? undefined,
     interval: intervalMessage(interval),
     median: summary.medianRounds ?? undefined,

@@ -1,3 +1,4 @@
+import { cutOffText } from '../../../../simulation/record/outcomes.ts';
 import { graphOf, graphsOf, hasEnded, isComplete, isDeleting, isFailed } from '../jobs.ts';
 import { namesOf } from '../names.ts';
 import { onHosts } from '../objects/blueprint.ts';
@@ -12,7 +13,9 @@ export function ending(play: Play): Decision | null {
   const { observed, hosts, player, noun } = play;
   const { ending, missing, crash } = observed.lookups;
   if (player !== undefined && isComplete(player)) {
-    if (ending === undefined && play.status.results === undefined) return needsLookup('ending');
+    // Only the last message of a pod says how many runs were cut off.
+    const isNeeded = play.status.results === undefined || mayBeCutOff(observed);
+    if (ending === undefined && isNeeded) return needsLookup('ending');
     return graphDone(play);
   }
   if (player !== undefined && isFailed(player)) {
@@ -34,6 +37,13 @@ export function ending(play: Play): Decision | null {
     return failed(play, { reason: 'HostsFailed', message: `${noun} failed: ${missing}` });
   }
   return null;
+}
+
+/** Checks whether nodes crash, or a graph in several parts would be played as it is. */
+function mayBeCutOff({ simulation: { requested } }: Observation): boolean {
+  if (typeof requested === 'string') return false;
+  const { faults, connect, maxRounds } = requested.spec;
+  return (faults?.crash ?? maxRounds) !== undefined || connect === 'none';
 }
 
 function graphDone(play: Play): Decision {
@@ -58,7 +68,10 @@ function graphDone(play: Play): Decision {
   const many = graphs.total === 1 ? 'a graph' : `${graphs.total} graphs`;
   const what = played === undefined ? many : `${played.total} runs on ${many}`;
   const where = changes.results === undefined ? '' : `; results in ${changes.results}`;
-  const why = { reason: 'Complete', message: `played ${what}${where}` };
+  const { ending } = observed.lookups;
+  const cutOff = ending && 'cutOff' in ending ? ending.cutOff : 0;
+  const note = cutOff && played ? `; ${cutOffText(cutOff, played.total)}` : '';
+  const why = { reason: 'Complete', message: `played ${what}${note}${where}` };
   const completionTime = observed.now.toISOString();
   const over = statusIn(observed, 'Complete', why, { ...changes, completionTime });
   return decided(observed, over, { removals, again: 0 });

@@ -112,7 +112,9 @@ function StatisticsTable({ all, baseline, caption, isMean, params }: AllRunsProp
                   {measure !== null && (
                     <MeasureCell folder={place.folder} graph={place.graph} measure={measure} />
                   )}
-                  <td class="number">{runsText(summary?.runs ?? 0, summary?.converged ?? 0)}</td>
+                  <td class="number">
+                    {runsText(summary?.runs ?? 0, summary?.converged ?? 0, summary?.cutOff)}
+                  </td>
                   <td class="number">
                     {summary?.mean === undefined
                       ? '–'

@@ -64,11 +64,16 @@ export function captionOf(all: readonly Pick<Compared, 'summary'>[], isMean: boo
   return texts;
 }
 
-/** Returns the number of runs, and how many of them did not converge. */
-export function runsText(runs: number, converged: number): string {
-  return converged === runs
-    ? count(runs)
-    : `${count(runs)}, ${count(runs - converged)} not converged`;
+/** Returns the number of runs, and how many of them stopped at their limit or were cut off. */
+export function runsText(runs: number, converged: number, cutOff = 0): string {
+  const stopped = runs - converged - cutOff;
+  return [
+    count(runs),
+    stopped > 0 && `${count(stopped)} not converged`,
+    cutOff > 0 && `${count(cutOff)} cut off`,
+  ]
+    .filter(Boolean)
+    .join(', ');
 }
 
 /** Returns the distinct graphs of the executions. */

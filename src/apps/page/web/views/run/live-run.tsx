@@ -187,7 +187,7 @@ function RunRows({ folder, runs }: { folder: string; runs: readonly Run[] }) {
             {runs
               .slice(-MOST_ROWS)
               .reverse()
-              .map(({ graph, execution, run, rounds, converged, t99, maxLoad }) => (
+              .map(({ graph, execution, run, rounds, converged, t99, maxLoad, outcomes }) => (
                 <tr key={`${graph}/${execution}/${run}`}>
                   <td>
                     <Name text={graph} />
@@ -199,7 +199,9 @@ function RunRows({ folder, runs }: { folder: string; runs: readonly Run[] }) {
                     </a>
                   </td>
                   <td class="number">
-                    {converged ? count(rounds) : `${count(rounds)} (not converged)`}
+                    {converged
+                      ? count(rounds)
+                      : `${count(rounds)} (${outcomes.cut_off ? 'cut off' : 'not converged'})`}
                   </td>
                   <td class="number">{t99 ?? '–'}</td>
                   <td class="number">{decimal(maxLoad)}</td>

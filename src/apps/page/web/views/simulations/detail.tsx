@@ -1,4 +1,5 @@
 import { lazy, Suspense } from 'preact/compat';
+import { cutOffText } from '../../../../../simulation/record/outcomes.ts';
 import { useCall } from '../../calls/use-request.ts';
 import { download } from '../../charts/download.ts';
 import { count, decimal } from '../../format.ts';
@@ -35,6 +36,7 @@ export function Detail({
     executions.find((one) => one.execution === number)?.parameters ?? '';
   // Measures one graph at a time: a simulation can have hundreds.
   const measured = graph || (graphs.length === 1 ? graphs[0].name : '');
+  const total = (field: 'runs' | 'cutOff') => summaries.reduce((sum, one) => sum + one[field], 0);
   return (
     <div class="detail">
       <Scroll label="Statistics">
@@ -98,7 +100,10 @@ export function Detail({
                     <Name text={parameters || '–'} />
                   </td>
                   <td class="number">{count(summary.runs)}</td>
-                  <td class="number">{count(summary.converged)}</td>
+                  <td class="number">
+                    {count(summary.converged)}
+                    <Beside number={summary.cutOff} what="cut off" />
+                  </td>
                   <td class="number">
                     {decimal(summary.mean)}
                     {summary.interval && (
@@ -134,6 +139,11 @@ export function Detail({
           </tbody>
         </table>
       </Scroll>
+      {total('cutOff') > 0 && (
+        <p class="quiet">
+          {cutOffText(total('cutOff'), total('runs'))}. The rounds include these runs.
+        </p>
+      )}
       {measured !== '' && (
         <Suspense fallback={null}>
           <GraphMeasures key={measured} folder={folder} graph={measured} />

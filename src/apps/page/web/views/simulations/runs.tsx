@@ -81,7 +81,13 @@ export function Runs({ folder, graph, execution }: RunsPlace) {
                     {cellOf(run, outcome)}
                   </td>
                 ))}
-                <td>{run.converged ? 'yes' : <span class="wrong">no</span>}</td>
+                <td>
+                  {run.converged ? (
+                    'yes'
+                  ) : (
+                    <span class="wrong">{run.outcomes.cut_off ? 'no, cut off' : 'no'}</span>
+                  )}
+                </td>
               </tr>
             )}
           />

@@ -1,7 +1,8 @@
 import type { Summary } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { count, decimal } from '../../format.ts';
 
-type Summarized = Pick<Summary, 'graph' | 'execution' | 'runs' | 'converged' | 'mean'>;
+type Summarized = Pick<Summary, 'graph' | 'execution' | 'runs' | 'converged' | 'mean'> &
+  Partial<Pick<Summary, 'cutOff'>>;
 
 /** Returns the mean number of rounds, or the range of several executions or graphs: "3.13 to 16.50". */
 export function roundsText(summaries: readonly Summarized[]): string {
@@ -12,7 +13,9 @@ export function roundsText(summaries: readonly Summarized[]): string {
   }
   if (means.length === 0) return '';
   const [least, most] = [Math.min(...means), Math.max(...means)].map((mean) => decimal(mean));
-  return least === most ? least : `${least} to ${most}`;
+  const cutOff = summaries.reduce((sum, summary) => sum + (summary.cutOff ?? 0), 0);
+  const rounds = least === most ? least : `${least} to ${most}`;
+  return cutOff === 0 ? rounds : `${rounds}, ${count(cutOff)} cut off`;
 }
 
 /** Returns how many times as fast a simulation is as its baseline; empty if that is not one number. */

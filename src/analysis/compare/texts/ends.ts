@@ -1,0 +1,51 @@
+/** Sentences on when runs ended, and why some did not converge. */
+import { cutOffText } from '../../../simulation/record/outcomes.ts';
+import { cutOffRuleOf, type EndFields } from '../conditions.ts';
+import { type RunsSummary, stoppedOf } from '../summarize.ts';
+
+/** When runs end if their conditions do not say it, without and with nodes that lose interest. */
+export const USUAL_END = 'until all nodes agree';
+export const RUMOR_END = 'until no node spreads the rumor';
+
+/** Describes the ends of all rows as one sentence part, such as "until all nodes agree". */
+export function endsText(ends: readonly string[]): string {
+  const all = [...new Set(ends)];
+  if (all.length === 1) return all[0];
+  return all.every((end) => end === USUAL_END || end === RUMOR_END)
+    ? `${USUAL_END}, or ${RUMOR_END} if nodes can lose interest`
+    : `until a run ends, by the rule of its simulation: ${all.join('; ')}`;
+}
+
+type Ended = Pick<RunsSummary, 'runs' | 'converged' | 'cutOff'>;
+
+/** Returns what a table adds to rounds that include cut-off runs, such as "3 of 30 cut off"; else nothing. */
+export function cutOffCells({ runs, cutOff }: Ended): string[] {
+  return cutOff ? [`${cutOff} of ${runs} cut off`] : [];
+}
+
+function totalOf(rows: readonly Ended[]) {
+  const sum = (field: keyof Ended) => rows.reduce((all, row) => all + (row[field] ?? 0), 0);
+  return { runs: sum('runs'), cutOff: sum('cutOff') };
+}
+
+/** Returns a sentence to follow a statement on the rounds of these rows, if some of their runs were cut off. */
+export function includedSentences(rows: readonly Ended[]): string[] {
+  const { runs, cutOff } = totalOf(rows);
+  return cutOff === 0
+    ? []
+    : [`This includes runs that were cut off and did not converge: ${cutOff} of ${runs}.`];
+}
+
+/** Returns sentences that explain the cut-off runs of these rows, if there are any. */
+export function cutOffSentences(rows: readonly Ended[]): string[] {
+  const { runs, cutOff } = totalOf(rows);
+  return cutOff === 0 ? [] : [`${cutOffText(cutOff, runs)}. The rounds include these runs.`];
+}
+
+/** Returns why runs with crashes may have reached their limit of rounds, if they were played without the rule for that. */
+export function limitHints(rows: readonly (Ended & EndFields)[]): string[] {
+  if (!rows.some((row) => stoppedOf(row) > 0 && cutOffRuleOf(row) === 'go on')) return [];
+  return [
+    'Crashes may have cut nodes off from each other in the runs that did not converge: the earlier version that started them let such runs go on to the maximum number of rounds. Simulations in a new folder of results end them once no value can change.',
+  ];
+}
