@@ -38,8 +38,10 @@ export interface Setting {
   readonly column?: string | null;
   /** Returns a value as text for columns and comparisons. Default: its fields with their names. */
   text?(value: never): string;
-  /** How many values a study may give it. Default: a list, whose values are all played. */
-  readonly inStudy?: 'one' | 'none';
+  /** Why flags and studies can give it only one value. Default: they take a list, whose values are all played. */
+  readonly whyOne?: string;
+  /** False if studies have no such field. */
+  readonly isInStudy?: false;
   /** False if `simulate` has no such option. */
   readonly isInLibrary?: false;
 }
@@ -98,7 +100,7 @@ export const SETTINGS = {
     defaultText: '30, but 1 in a Simulation resource',
     role: 'other',
     column: null,
-    inStudy: 'one',
+    whyOne: 'fewer repetitions are the first runs of more, so give the largest number',
   },
   randomInitialization: {
     schema: z.boolean(),
@@ -106,7 +108,6 @@ export const SETTINGS = {
     defaultText: 'true if the graph has no valueList',
     role: 'condition',
     column: null,
-    inStudy: 'one',
     isInLibrary: false,
   },
   visualize: {
@@ -114,7 +115,8 @@ export const SETTINGS = {
     help: 'write pictures of each run: every round as GEXF, all rounds as GIF and PNG',
     role: 'other',
     column: null,
-    inStudy: 'none',
+    whyOne: 'pictures do not change the runs',
+    isInStudy: false,
     isInLibrary: false,
   },
   factor: {
@@ -184,7 +186,6 @@ export const SETTINGS = {
     schema: z.number().gt(0).lt(1).default(0.001),
     help: 'with aggregate: mean, a run has converged when max - min has fallen to this share of its start',
     role: 'condition',
-    inStudy: 'one',
   },
   schedule: {
     schema: z.enum(SCHEDULES).default('ascending'),
@@ -199,7 +200,6 @@ export const SETTINGS = {
     isInId: false,
     flag: 'by',
     column: null,
-    inStudy: 'one',
   },
   connect: {
     schema: z.enum(CONNECT),
@@ -209,7 +209,6 @@ export const SETTINGS = {
     isInId: false,
     flag: 'how',
     column: null,
-    inStudy: 'one',
   },
   start: {
     schema: z.enum(['values', 'numbers', 'random', 'source']),
@@ -244,8 +243,6 @@ export const SETTINGS = {
     help: 'when a run ends',
     defaultText: 'when all nodes that are up agree',
     role: 'condition',
-    // The field of this name in a study says when it has enough runs.
-    inStudy: 'none',
   },
   redraw: {
     schema: z.enum(['graph', 'run']).default('graph'),
@@ -271,14 +268,12 @@ export const SETTINGS = {
     help: 'stop a run after this many rounds, even if it has not converged',
     defaultText: '10000',
     role: 'other',
-    inStudy: 'one',
   },
   measureDecimals: {
     schema: z.int().min(1).max(15),
     help: 'decimals that measures are rounded to',
     defaultText: '4 up to 1,000 nodes, full precision above',
     role: 'other',
-    inStudy: 'one',
   },
   simulationProperties: {
     schema: mapOf(1000, text, 1000).default({}),
@@ -286,7 +281,7 @@ export const SETTINGS = {
     role: 'other',
     flag: null,
     column: null,
-    inStudy: 'one',
+    whyOne: 'properties do not change the runs',
     isInLibrary: false,
   },
 } as const satisfies Readonly<Record<string, Setting>>;

@@ -1,5 +1,5 @@
 import { Command, CommanderError } from 'commander';
-import { GossipError, nearest } from '../../base/errors/index.ts';
+import { GossipError, MOST_ERRORS, nearest } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { watchFlags } from './flags/watch-flags.ts';
 import { notice } from './terminal/print.ts';
@@ -38,7 +38,9 @@ export async function runProgram(
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : BAD_INPUT;
     if (error instanceof GossipError) {
-      notice(error.message);
+      const errors = [error, ...error.others];
+      for (const { message } of errors.slice(0, MOST_ERRORS)) notice(message);
+      if (errors.length > MOST_ERRORS) notice(`these are the first ${MOST_ERRORS} problems`);
       return error.code === 'input' ? BAD_INPUT : FAILED;
     }
     console.error(error);

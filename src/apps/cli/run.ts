@@ -52,6 +52,7 @@ export function runCommand(done: (code: number) => void): Command {
       formatExamples(
         'gossip run graph.txt',
         'gossip run graph.txt --algorithm default,default_memory --repetitions 100',
+        'gossip run graph.txt --protocol push,pull --fan-out 1..3 --loss 0,0.1,0.3',
         'gossip run graph.yaml simulation.yaml --results s3://simulations',
       ),
     );

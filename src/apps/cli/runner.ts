@@ -168,6 +168,10 @@ function onPublished(paths: readonly string[], flags: RunnerFlags): Promise<numb
     );
   }
   const { maxRounds = null, port = PUBLISHED_PORT, format } = flags;
+  if (typeof maxRounds === 'object' && maxRounds !== null)
+    throw inputError(
+      '--max-rounds takes one value without --hosts, since the environment defines one simulation',
+    );
   // The published runner always writes to this bucket.
   const results =
     flags.results ?? (process.env.MINIO_ENDPOINT ? PUBLISHED_RESULTS : DEFAULT_RESULTS);

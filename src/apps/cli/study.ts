@@ -4,6 +4,7 @@ import { COMPARISON_FORMATS } from './compare/print.ts';
 import { QUESTION, questionOptions } from './compare/question.ts';
 import { WRITTEN, writtenOptions } from './compare/written.ts';
 import { createChoiceOption, formatExamples, RESULTS_FLAG } from './flags/flags.ts';
+import { openNamedCode } from './flags/named-code.ts';
 import { refuseElsewhere } from './flags/on-kubernetes-flags.ts';
 import { preparingOptions } from './flags/run-flags.ts';
 import { personAtTerminal } from './generate/parameters.ts';
@@ -11,7 +12,8 @@ import { whereOptions } from './run.ts';
 import { estimateStudy } from './study/estimate.ts';
 import { initStudy } from './study/init.ts';
 import { isStudyManifest } from './study/manifest.ts';
-import { planStudy, playStudy, repeatStudy, type StudyFlags } from './study/play.ts';
+import { playStudy, repeatStudy, type StudyFlags } from './study/play.ts';
+import { planStudy } from './study/simulations.ts';
 import { notice } from './terminal/print.ts';
 
 interface DryRun {
@@ -50,7 +52,7 @@ export function studyCommand(done: (code: number) => void): Command {
           `created ${file}; run it with gossip study ${file}, or estimate its time with --dry-run`,
         );
         // Reports invalid answers now instead of at the first run.
-        await planStudy(file, {});
+        await planStudy(file, openNamedCode({}));
       }),
   );
   return whereOptions(command).action(
@@ -70,7 +72,7 @@ export function studyCommand(done: (code: number) => void): Command {
           throw inputError('--on kubernetes requires the YAML file of a study, not its manifest');
         return done(await repeatStudy(file, flags));
       }
-      const planned = await planStudy(file, flags);
+      const planned = await planStudy(file, openNamedCode(flags));
       done(await (flags.dryRun ? estimateStudy : playStudy)(planned, flags));
     },
   );

@@ -49,6 +49,21 @@ export function inputError(words: string, options?: GossipErrorOptions): GossipE
   return new GossipError('input', words, options);
 }
 
+/** Maximum number of errors to report for one input. */
+export const MOST_ERRORS = 20;
+
+/** Throws the first of some errors, with the different ones among the rest in `others`. Does nothing if there are none. */
+export function throwAll(errors: readonly GossipError[]): void {
+  const all = errors.flatMap((error) => [error, ...error.others]);
+  const [first, ...others] = new Map(all.map((one) => [one.message, one])).values();
+  if (first === undefined) return;
+  const { code, words, place, field, reason } = first;
+  throw new GossipError(code, words, {
+    ...{ place: place ?? undefined, field: field ?? undefined, reason: reason ?? undefined },
+    ...{ cause: first, others },
+  });
+}
+
 /** A place in the input. */
 export interface Place {
   /** Path or name of the file or another source. */

@@ -1,13 +1,16 @@
 import type { z } from 'zod';
-import { type GossipError, inputError, nearest, type Place } from '../../base/errors/index.ts';
+import {
+  type GossipError,
+  inputError,
+  MOST_ERRORS,
+  nearest,
+  type Place,
+} from '../../base/errors/index.ts';
 
 /** Returns the line of a field in its file, if known. */
 export type Locate = (path: (string | number)[]) => number | undefined;
 
 type Path = readonly PropertyKey[];
-
-/** Maximum number of errors to report for one resource. */
-const mostErrors = 20;
 
 /** Returns the place of a field. If the field is missing, the line is its parent's. */
 export function placeOf(file: string, path: Path, locate: Locate): Place {
@@ -48,7 +51,7 @@ export function fieldError(
   const ordered = [...error.issues.filter(isUnknown), ...error.issues.filter((i) => !isUnknown(i))];
   const [first, ...others] = ordered
     .flatMap((issue) => findings(schema, issue, value))
-    .slice(0, mostErrors)
+    .slice(0, MOST_ERRORS)
     .map(({ path, text }) => ({ text, place: placeOf(file, path, locate) }));
   return inputError(first.text, {
     place: first.place,
@@ -79,7 +82,7 @@ function findings(
       const all = known.length === 0 ? '' : ` Known fields: ${known.join(', ')}`;
       return near === null ? `.${all}` : `: did you mean ${near}?${all}`;
     };
-    return issue.keys.slice(0, mostErrors).map((key) => ({
+    return issue.keys.slice(0, MOST_ERRORS).map((key) => ({
       path: [...path, key],
       text: (Object.hasOwn(RESERVED, key) && RESERVED[key]) || `unknown field${meant(key)}`,
     }));

@@ -55,7 +55,13 @@ export {
   refuseUnnamedCode,
   sampleOf,
 } from './plan-of-manifest.ts';
-export { type PlannedSimulation, type Planning, planResources } from './plan-resources.ts';
+export {
+  type PlannedSimulation,
+  type Planning,
+  type PlanProblem,
+  type PlanRequest,
+  planResources,
+} from './plan-resources.ts';
 export { isYaml, unusedReading } from './read-file.ts';
 export {
   findFiles,

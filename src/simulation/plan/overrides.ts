@@ -13,6 +13,8 @@ export interface Overrides {
   readonly fields: Readonly<Record<string, unknown>>;
   /** Parameters to add to the spec, by name. Each algorithm gets only those that it uses. */
   readonly parameters: Readonly<Record<string, unknown>>;
+  /** Values of `favor`. An algorithm that has this parameter is played with each, and gets it as a suffix. */
+  readonly sides?: readonly SimulationSpec['favor'][];
   /** Returns the name of a field in messages, such as --max-rounds. */
   readonly written: (field: string) => string;
 }
@@ -43,8 +45,7 @@ function specWith(spec: SimulationSpec, { fields, parameters, written }: Overrid
   const given: Record<string, unknown> = {
     ...spec,
     ...fields,
-    // One fault replaces only the same fault of the Simulation.
-    ...(fields.faults !== undefined && { faults: { ...spec.faults, ...Object(fields.faults) } }),
+    ...(fields.faults !== undefined && { faults: faultsWith(spec.faults, Object(fields.faults)) }),
     parameters: { ...spec.parameters, ...parameters },
   };
   const result = simulationSpec.safeParse(given);
@@ -59,6 +60,12 @@ function specWith(spec: SimulationSpec, { fields, parameters, written }: Overrid
   const wrong = isNamed ? inner.reduce((group, name) => Object(group)[name], value) : value;
   const name = [written(field), ...(isNamed ? [inner.join('.')] : [])].join(': ');
   throw inputError(`${name}: ${JSON.stringify(wrong, nameNumber)}: ${message}`);
+}
+
+/** One fault replaces only the same fault of the Simulation, and an undefined one removes it. */
+function faultsWith(own: SimulationSpec['faults'], given: object): object {
+  const faults = Object.entries({ ...own, ...given });
+  return Object.fromEntries(faults.filter(([, fault]) => fault !== undefined));
 }
 
 /** JSON has no BigInt, and writes null for NaN and Infinity. */
@@ -97,19 +104,27 @@ export function refuseUnused(overrides: Overrides, all: readonly Chosen[]): void
   ];
   for (const [name, field] of given) {
     if (algorithms.some((algorithm) => uses(algorithm, name))) continue;
-    throw inputError(`${written(field)}: ${unknownParameter(name, together(algorithms))}`);
+    throw inputError(`${written(field)}: ${unknownParameter(name, together(algorithms))}`, {
+      field: `spec.${field}`,
+    });
   }
 }
 
-/** Returns the Simulation without overriding parameters that its algorithm does not use. */
+/** Returns the Simulation without overriding parameters that its algorithm does not use, once for each side. */
 export function withUsedParameters(
   { simulation, algorithm }: Chosen,
-  { parameters: added }: Overrides,
-): SimulationSource {
+  { parameters: added, sides = [] }: Overrides,
+): SimulationSource[] {
   const { spec } = simulation;
   const isUsed = (name: string) => !Object.hasOwn(added, name) || uses(algorithm, name);
   const used = Object.entries(spec.parameters).filter(([name]) => isUsed(name));
-  return { ...simulation, spec: { ...spec, parameters: Object.fromEntries(used) } };
+  const one = { ...simulation, spec: { ...spec, parameters: Object.fromEntries(used) } };
+  if (sides.length < 2 || !uses(algorithm, 'favor')) return [one];
+  return sides.map((favor) => ({
+    ...one,
+    name: `${one.name}-${favor}`,
+    spec: { ...one.spec, favor },
+  }));
 }
 
 /**

@@ -28,6 +28,8 @@ export interface PlanRequest {
   };
   readonly strategies: Strategies;
   readonly overrides?: Overrides;
+  /** The seed of Simulations that have none, if several requests must share it. Default: a new one. */
+  readonly drawnSeed?: number;
   /**
    * Adds separately given data, such as communities, to a selected graph. Throws GossipError `input` if it does not match.
    */
@@ -90,10 +92,9 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
   const warnings = problems.length === 0 ? unusedFields(all, overrides) : [];
 
   const graphs = resources.graphs.toSorted(({ name: a }, { name: b }) => (a < b ? -1 : 1));
-  const drawnSeed = drawSeed();
+  const { drawnSeed = drawSeed() } = request;
   const planned = new Map<string, PlannedSimulation>();
-  for (const chosen of all) {
-    const simulation = withUsedParameters(chosen, overrides);
+  for (const simulation of all.flatMap((chosen) => withUsedParameters(chosen, overrides))) {
     const { seed = drawnSeed } = simulation.spec;
     await attempt(simulation, async () => {
       const selected = selectGraphs(simulation, graphs, resources.unread).map(complete);

@@ -1,4 +1,10 @@
-import { inputError, placeText } from '../../base/errors/index.ts';
+import {
+  GossipError,
+  inputError,
+  MOST_ERRORS,
+  placeText,
+  throwAll,
+} from '../../base/errors/index.ts';
 import {
   fieldError,
   type Locate,
@@ -66,16 +72,23 @@ export async function readFound(
   }
   // Loaded lazily, because threads that only play need no YAML parser.
   const { readYaml } = await import('./yaml/yaml.ts');
+  const errors: GossipError[] = [];
   for (const { value, locate, warnings: odd } of await readYaml(file, documents)) {
     warnings.push(...odd);
-    const kind = kindOf(value, file, locate);
-    if (kind === 'Graph') graphs.push(parseGraphResource(value, file, locate, room));
-    else if (kind === 'Simulation') simulations.push(parseSimulation(value, file, locate));
-    else
-      warnings.push(
-        `${placeText(placeOf(file, [], locate))}: skipped, because its apiVersion is not ${API_VERSION}`,
-      );
+    try {
+      const kind = kindOf(value, file, locate);
+      if (kind === 'Graph') graphs.push(parseGraphResource(value, file, locate, room));
+      else if (kind === 'Simulation') simulations.push(parseSimulation(value, file, locate));
+      else
+        warnings.push(
+          `${placeText(placeOf(file, [], locate))}: skipped, because its apiVersion is not ${API_VERSION}`,
+        );
+    } catch (error) {
+      if (!(error instanceof GossipError)) throw error;
+      if (errors.push(error) > MOST_ERRORS) break;
+    }
   }
+  throwAll(errors);
 }
 
 /** Returns a warning if a reading was given, but none of the graphs is from a file that it applies to. */

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
-import { GossipError, inputError } from '../../base/errors/index.ts';
+import { GossipError, inputError, MOST_ERRORS, throwAll } from '../../base/errors/index.ts';
 import { isGraphFile, type Reading } from '../../graph/formats/index.ts';
 import { chunksOf, readChunks } from '../../graph/formats/read-chunks.ts';
 import type { GraphSource } from '../../graph/index.ts';
@@ -28,7 +28,7 @@ export interface NamedBytes {
 /**
  * Reads Graph and Simulation resources (YAML, with several documents per file), and graphs of other formats. Paths are
  * files, or folders whose direct files are read in the order of their names. Throws GossipError `input` with file, line and
- * field.
+ * field, and with the problems of other files in `others`.
  *
  * @param reading applies to all graph files, but not to resources
  */
@@ -37,8 +37,16 @@ export async function readResources(
   reading: Reading = {},
 ): Promise<Resources> {
   const found = nothing();
-  for (const file of await findFiles(paths, found.warnings))
-    await readFound(file, readChunks(file), found, reading);
+  const errors: GossipError[] = [];
+  for (const file of await findFiles(paths, found.warnings)) {
+    try {
+      await readFound(file, readChunks(file), found, reading);
+    } catch (error) {
+      if (!(error instanceof GossipError)) throw error;
+      if (errors.push(error) > MOST_ERRORS) break;
+    }
+  }
+  throwAll(errors);
   found.warnings.push(...unusedReading(reading, found.graphs));
   return together(found);
 }
@@ -67,15 +75,11 @@ export async function parseResources(
       found.warnings.push(...unusedReading(reading, found.graphs.slice(before)));
     } catch (error) {
       if (!(error instanceof GossipError)) throw error;
-      errors.push(error, ...error.others);
+      errors.push(error);
     }
   }
-  const [first, ...others] = errors;
-  if (first === undefined) return together(found);
-  throw new GossipError(first.code, first.words, {
-    ...{ cause: first, place: first.place ?? undefined, field: first.field ?? undefined },
-    others,
-  });
+  throwAll(errors);
+  return together(found);
 }
 
 /** Passes chunks on, and throws when all files together have too many bytes. */

@@ -76,7 +76,7 @@ export async function writeAsked(
 /** Returns the --seed flag that repeats these simulations, or nothing if the command line already has it. */
 export function drawnSeed(
   simulations: readonly PlayedSimulation[],
-  { seed, from }: { readonly seed?: number; readonly from?: string },
+  { seed, from }: { readonly seed?: unknown; readonly from?: string },
 ): string[] {
   const seeds = new Set(simulations.map(({ plan }) => plan.seed));
   return seed === undefined && from === undefined && seeds.size === 1

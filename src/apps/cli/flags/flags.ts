@@ -59,6 +59,25 @@ export function numberFlag(text: string): number {
   throw new InvalidArgumentError('It must be one number.');
 }
 
+/** Matches a range such as 1..10: its two ends, and a "?" if a value is to be drawn from it. */
+export const RANGE = /^([^.?]+(?:\.\d+)?)\.\.([^?]+)(\?)?$/;
+
+/** Maximum number of values of one setting. */
+export const MOST_VALUES = 1000;
+
+/** Returns the integers of a range such as 1..3, or the problem with it; null if the value is no range. */
+export function rangeOf(value: unknown): number[] | string | null {
+  const [, first, last, drawn] = (typeof value === 'string' && RANGE.exec(value.trim())) || [];
+  const [from, to] = [Number(first), Number(last)];
+  if (Number.isNaN(from + to)) return null;
+  if (drawn !== undefined) return 'only graphs draw values from a range: remove the "?"';
+  if (!Number.isSafeInteger(from) || !Number.isSafeInteger(to))
+    return 'a range stands for the integers between its ends: list other numbers one by one';
+  const length = Math.abs(to - from) + 1;
+  if (length > MOST_VALUES) return `a setting can have at most ${MOST_VALUES} values`;
+  return Array.from({ length }, (_, index) => from + index * Math.sign(to - from));
+}
+
 /** Returns the text with examples that ends the help of a command, for `addHelpText('after', …)`. */
 export function formatExamples(...commandLines: readonly string[]): string {
   return ['\nExamples:', ...commandLines].join('\n  ');

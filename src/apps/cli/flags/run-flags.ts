@@ -2,11 +2,11 @@ import { availableParallelism } from 'node:os';
 import type { Command } from 'commander';
 import { flagOf, inputError } from '../../../base/errors/index.ts';
 import { nameProblem, type Reading } from '../../../graph/formats/index.ts';
-import type { HistoryKind, Overrides } from '../../../simulation/plan/index.ts';
+import type { HistoryKind } from '../../../simulation/plan/index.ts';
 import { PROTOCOLS_FLAG, STRATEGIES_FLAG } from './code-folders.ts';
 import { createChoiceOption, integerFlag, listFlag, RESULTS_FLAG } from './flags.ts';
 import { readingOptions } from './reading-flags.ts';
-import { fieldsOf, SETTING_FLAGS, type SettingFlags, settingOptions } from './setting-flags.ts';
+import { SETTING_FLAGS, type SettingFlags, settingOptions } from './setting-flags.ts';
 
 /** The flags of `gossip run` and `gossip runner` for simulations and results, as commander parses them. */
 export interface RunFlags extends SettingFlags, Reading {
@@ -31,7 +31,9 @@ export function runOptions(
   command: Command,
   formats: readonly string[] = ['table', 'json', 'csv'],
 ): Command {
-  command.optionsGroup('Simulation (flags override the fields of Simulation resources):');
+  command.optionsGroup(
+    'Simulation (flags override Simulation resources, and take lists: a,b or 1..3):',
+  );
   settingOptions(command)
     .option(
       '--values <which>',
@@ -70,33 +72,19 @@ export function preparingOptions(command: Command): Command {
     .option('--jobs <n>', 'number of worker threads', integerFlag(1, 1024), availableParallelism());
 }
 
-/**
- * Returns what the flags override in Simulations.
- *
- * @throws GossipError `input` for an invalid --name
- */
-export function overridesOf(flags: RunFlags): Overrides {
-  return {
-    name: nameOf(flags),
-    algorithms: flags.algorithm,
-    fields: fieldsOf(flags),
-    parameters: flags.parameter ?? {},
-    written: (field) => (field === 'parameters' ? '--parameter' : written(field)),
-  };
-}
-
 /** Returns the given flags that define a simulation, as written on the command line ("--max-rounds"). */
 export function simulationFlags(flags: RunFlags): string[] {
   const names = [...SETTING_FLAGS, 'values', 'name', 'sample', 'history'] as (keyof RunFlags)[];
-  return names.filter((name) => flags[name] !== undefined).map(written);
+  return names.filter((name) => flags[name] !== undefined).map(writtenFlag);
 }
 
-/** Returns a flag as written on the command line. */
-function written(name: string): string {
-  return flagOf(name.replace('faults.', ''));
+/** Returns the flag for a field of a spec, as written on the command line. */
+export function writtenFlag(field: string): string {
+  return field === 'parameters' ? '--parameter' : flagOf(field.replace('faults.', ''));
 }
 
-function nameOf({ name }: RunFlags): string | undefined {
+/** Returns the value of --name. Throws GossipError `input` if it is invalid. */
+export function nameOf({ name }: RunFlags): string | undefined {
   const problem = name === undefined ? null : nameProblem(name);
   if (problem !== null) throw inputError(`--name: ${JSON.stringify(name)} ${problem}`);
   return name;

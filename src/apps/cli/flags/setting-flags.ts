@@ -14,14 +14,32 @@ import {
   valuesOf,
 } from '../../../model/settings.ts';
 import { valueOfText } from '../../../model/strategies/parameters.ts';
-import { integerFlag, listFlag, numberFlag, numbersFlag, wordFlag } from './flags.ts';
+import {
+  integerFlag,
+  listFlag,
+  MOST_VALUES,
+  numberFlag,
+  numbersFlag,
+  rangeOf,
+  wordFlag,
+} from './flags.ts';
 
-/** These flags, as commander parses them. The schema of the spec checks their values later. */
-export interface SettingFlags extends Partial<Omit<SimulationSpec, 'algorithm' | 'communities'>> {
+/**
+ * These flags, as commander parses them: a flag with several values has an array. The schema of the spec checks the
+ * values later.
+ */
+export interface SettingFlags
+  extends OneOrMore<Omit<SimulationSpec, 'algorithm' | 'communities' | 'clock'>> {
   readonly algorithm?: readonly string[];
   readonly parameter?: Record<string, (number | string)[]>;
+  /** These two may name a file or an attribute with commas, so they are split later. */
   readonly communities?: string;
+  readonly clock?: SimulationSpec['clock'];
 }
+
+type OneOrMore<Fields> = {
+  readonly [Name in keyof Fields]?: Fields[Name] | readonly NonNullable<Fields[Name]>[];
+};
 
 /** A flag with its value, its help and its parser. */
 type Flag = readonly [flag: string, help: string, parse: (text: string, before: never) => unknown];
@@ -33,7 +51,7 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
   interest: [
     [
       '--interest <after,by,k>',
-      'nodes lose interest in a rumor after feedback or blind, by counter or coin: feedback,counter,2 (default: never)',
+      'nodes lose interest in a rumor after feedback or blind, by counter or coin: feedback,counter,2 (one rule; default: never)',
       interestFlag,
     ],
   ],
@@ -46,25 +64,30 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
   ],
   // A Simulation resource can describe more faults.
   faults: [
-    ['--loss <p>', 'lose each message with this probability (default: 0)', numberFlag],
+    [
+      '--loss <p>',
+      'lose each message with this probability (default: 0)',
+      severalNumbers(numberFlag),
+    ],
     [
       '--crash <nodes@round>',
-      'stop nodes for good from this round on: a share such as 0.1@5, or a number such as 3@5',
-      crashFlag,
+      'stop nodes for good from this round on: a share such as 0.1@5, or a number such as 3@5; 0 is no crash',
+      several(crashFlag),
     ],
     [
       '--partition <nodes@from-until>',
-      'cut off a share or a number of nodes in these rounds: 0.5@5-25 cuts off half, and reconnects them in round 25',
-      partitionFlag,
+      'cut off a share or a number of nodes in these rounds: 0.5@5-25 cuts off half, and reconnects them in round 25; 0 is no partition',
+      several(partitionFlag),
     ],
   ],
   until: [
     [
       '--until <rule>',
       'when runs end: all (all nodes agree, also those that are down), rounds=3 (nodes agree 3 rounds in a row), coverage=0.99 (this share holds the final value), or fixed=50 (after 50 rounds) (default: all nodes that are up agree)',
-      untilFlag,
+      several(untilFlag),
     ],
   ],
+  source: [['--source <nodes>', flagHelp(SETTINGS.source), String]],
   communities: [
     [
       '--communities <which>',
@@ -89,43 +112,95 @@ export function settingOptions(command: Command): Command {
   return command;
 }
 
-/** Returns the fields of a spec that the flags set, except for the algorithms and their custom parameters. */
-export function fieldsOf(flags: SettingFlags): Record<string, unknown> {
-  const given = (names: readonly string[]) =>
-    Object.entries(flags).filter(([name, value]) => names.includes(name) && value !== undefined);
-  const faults = given(namesOf('faults'));
-  const fields = given(WITH_FLAGS.map(([name]) => name)).filter(([name]) => name !== 'algorithm');
-  return {
-    ...Object.fromEntries(fields),
-    ...(faults.length > 0 && { faults: Object.fromEntries(faults) }),
-  };
+/**
+ * Returns the fields of a spec that the flags set, except for the algorithms and their custom parameters. Each fault is a
+ * field of its own, such as faults.loss.
+ */
+export function fieldsOf(flags: object): Record<string, unknown> {
+  const faults = namesOf('faults');
+  return Object.fromEntries(
+    SETTING_FLAGS.filter((name) => name !== 'algorithm' && name !== 'parameter')
+      .map((name) => [faults.includes(name) ? `faults.${name}` : name, Object(flags)[name]])
+      .filter(([, value]) => value !== undefined),
+  );
 }
 
 function namesOf(setting: SettingName): string[] {
   return SYNTAX[setting]?.map(([flag]) => new Option(flag).attributeName()) ?? [setting];
 }
 
+function flagHelp(setting: Setting): string {
+  return helpOf(setting).replace(/^with (\w+): /, 'with --$1 ');
+}
+
 /** Returns the flag that follows from the schema of a setting. */
 function plainFlag(name: string, setting: Setting): Flag {
   const values = valuesOf(setting);
   const named = flagOf(name);
+  const { whyOne } = setting;
   const flag = (value: string) => `${named} <${setting.flag ?? value}>`;
-  const help = helpOf(setting).replace(/^with (\w+): /, 'with --$1 ');
+  const help = flagHelp(setting);
+  const each = (parse: Parse, list = several) => (whyOne ? onlyOne(parse, whyOne) : list(parse));
   if (values instanceof z.ZodEnum) {
     const words = values.options.map(String);
     return [
       flag(name[0]),
       help.replace(/\(default: /, `(${words.join(', ')}; default: `),
-      wordFlag(words),
+      Object.assign(each(wordFlag(words)), { words }),
     ];
   }
   if (values instanceof z.ZodBoolean) {
-    return [`${named} [boolean]`, help, (text) => wordFlag(['true', 'false'])(text) === 'true'];
+    const parse = (text: string) => wordFlag(['true', 'false'])(text) === 'true';
+    return [`${named} [boolean]`, help, each(parse)];
   }
-  if (isList(values)) return [flag('x,…'), help, numbersFlag];
-  if (!(values instanceof z.ZodNumber)) return [flag('name'), help, String];
-  if (!values.isInt) return [flag('x'), help, numberFlag];
-  return [flag('n'), help, integerFlag(values.minValue!, values.maxValue!)];
+  if (isList(values)) return [flag('x,…'), help, sweepFlag];
+  if (!(values instanceof z.ZodNumber)) return [flag('name'), help, each(String)];
+  if (!values.isInt) return [flag('x'), help, each(numberFlag, severalNumbers)];
+  return [flag('n'), help, each(integerFlag(values.minValue!, values.maxValue!), severalNumbers)];
+}
+
+/** Parses one value of a flag. */
+type Parse = (text: string) => unknown;
+
+/** Returns a parser for a comma-separated list. One value stays that value. */
+function several(parse: Parse, split: (text: string) => string[] = listFlag) {
+  return (text: string): unknown => {
+    const items = split(text);
+    if (items.includes(''))
+      throw new InvalidArgumentError('It has an empty item: remove the extra comma.');
+    const values = items.map((item) => parse(item));
+    if (values.length > MOST_VALUES)
+      throw new InvalidArgumentError(`A setting can have at most ${MOST_VALUES} values.`);
+    if (new Set(values.map((value) => JSON.stringify(value))).size < values.length)
+      throw new InvalidArgumentError('A value is given twice: name each value once.');
+    return values.length === 1 ? values[0] : values;
+  };
+}
+
+/** Returns a parser like `several`, whose items may also be ranges. */
+function severalNumbers(parse: Parse) {
+  return several(parse, withRanges);
+}
+
+function onlyOne(parse: Parse, why: string): Parse {
+  return (text) => {
+    if (!/,|\.\./.test(text)) return parse(text);
+    throw new InvalidArgumentError(`It takes one value: ${why}.`);
+  };
+}
+
+/** Splits a list, and replaces each range with its integers. */
+function withRanges(text: string): string[] {
+  return listFlag(text).flatMap((item) => {
+    const range = rangeOf(item) ?? [item];
+    if (typeof range !== 'string') return range.map(String);
+    throw new InvalidArgumentError(`${range[0].toUpperCase()}${range.slice(1)}.`);
+  });
+}
+
+/** Parses the values of a strategy's parameter, which are always a list. */
+function sweepFlag(text: string, before?: readonly number[]): number[] {
+  return numbersFlag(withRanges(text).join(), before);
 }
 
 /** Parses a flag name=value[,value…] into a record of lists. A repeated flag adds to them. */
@@ -137,26 +212,30 @@ function parameterFlag(
   if (!name || !values || others.length > 0) {
     throw new InvalidArgumentError('It must be name=value or name=value,value.');
   }
-  const more = values.split(',').map((item) => valueOfText(item.trim()));
+  const more = withRanges(values).map(valueOfText);
   return { ...before, [name]: [...(Object.hasOwn(before, name) ? before[name] : []), ...more] };
 }
 
 /** Parses a flag after,by,k. The schema of the spec checks the words. */
 function interestFlag(text: string): { after: string; by: string; k: number } {
   const [after, by, k, ...others] = text.split(',').map((part) => part.trim());
-  if (!k || others.length > 0) {
-    throw new InvalidArgumentError('It must have three parts, such as feedback,counter,2.');
+  if (!k || others.length > 0 || rangeOf(k) !== null) {
+    throw new InvalidArgumentError(
+      'It must have three parts, such as feedback,counter,2. A study can compare several rules: interest: {k: 1..4}.',
+    );
   }
   return { after, by, k: Number(k) };
 }
 
 function crashFlag(text: string): Record<string, number> {
+  if (text === '0') return { count: 0 };
   const [, nodes, at] = /^([\d.]+)@(\d+)$/.exec(text.trim()) ?? [];
   if (at === undefined) throw new InvalidArgumentError('It must be nodes@round, such as 0.1@5.');
   return { ...selected(nodes), at: Number(at) };
 }
 
 function partitionFlag(text: string): Record<string, number> {
+  if (text === '0') return { count: 0 };
   const [, nodes, from, until] = /^([\d.]+)@(\d+)-(\d+)$/.exec(text.trim()) ?? [];
   if (until === undefined) {
     throw new InvalidArgumentError('It must be nodes@from-until, such as 0.5@5-25.');

@@ -8,6 +8,7 @@ import {
   type ParameterType,
   traitsOf,
 } from '../../../graph/generators/index.ts';
+import { RANGE } from '../flags/flags.ts';
 
 /** A parameter of a family and its command-line option. */
 export interface ParameterFlag {
@@ -165,7 +166,7 @@ function parseSweep(flag: ParameterFlag, text: string | true): Sweep {
     if (value === null) throw wrong('true or false');
     return { flag, values: [value], range: null };
   }
-  const range = /^([^.?]+(?:\.\d+)?)\.\.([^?]+)(\?)?$/.exec(String(text));
+  const range = RANGE.exec(String(text));
   const texts = range === null ? String(text).split(',') : [range[1], range[2]];
   const values = texts.map(Number);
   // Number('') is 0, so empty items need their own check.

@@ -3,7 +3,7 @@ import { inputError } from '../../../base/errors/index.ts';
 import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
 import { type PlayedSimulation, runsCsvOf } from '../../../simulation/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import { guardedField } from '../../../simulation/storage/index.ts';
+import { guardedField, type Storage } from '../../../simulation/storage/index.ts';
 import { measureNames } from '../flags/measure-names.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { forReader, notice } from '../terminal/print.ts';
@@ -87,4 +87,15 @@ export async function printAnswer(
     return;
   }
   console.log(summaryTable(rows, baseline, process.stdout.columns, measured));
+}
+
+/** Maximum number of simulations that a message names. */
+export const MOST_NAMED = 6;
+
+/** Prints where the results of simulations are. */
+export function printResults(storage: Storage, plans: readonly SimulationPlan[]): void {
+  const place = storage.describe();
+  const folders = plans.map(({ folder }) => `${place}/${folder}`);
+  const isFew = folders.length <= MOST_NAMED;
+  console.error(`Results: ${isFew ? folders.join(', ') : `${folders.length} folders in ${place}`}`);
 }

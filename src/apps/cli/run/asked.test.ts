@@ -11,7 +11,7 @@ test('only a graph file out.NAME gives the name NAME', () =>
       'out.2024/path.txt': PATH,
       'out.club': PATH,
       'out.old.yaml': graphYaml('star', ['0 1 2', '1', '2']),
-      'out.new.yaml': 'graphs: out.club\nalgorithm: default\n',
+      'out.new.yaml': 'graphs: out.club\n',
     },
     async (folder) => {
       const results = ['--results', join(folder, 'results')];

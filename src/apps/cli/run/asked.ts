@@ -1,28 +1,30 @@
 import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, throwAll } from '../../../base/errors/index.ts';
 import { readNodeData } from '../../../graph/communities/index.ts';
 import { nameFromFile, nameFromGraphFile, pickReading } from '../../../graph/formats/index.ts';
+import type { GraphSource } from '../../../graph/index.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
 import {
   isYaml,
   type PlannedSimulation,
   type Planning,
   plainSimulation,
-  planResources,
   type Resources,
   readLines,
   readResources,
   type SimulationSource,
-  withoutOrderNotice,
 } from '../../../simulation/plan/index.ts';
+import { listFlag } from '../flags/flags.ts';
 import { openNamedCode } from '../flags/named-code.ts';
-import { overridesOf, type RunFlags } from '../flags/run-flags.ts';
+import { nameOf, type RunFlags, writtenFlag } from '../flags/run-flags.ts';
+import { fieldsOf } from '../flags/setting-flags.ts';
 import { notice, printRead } from '../terminal/print.ts';
+import { LISTED, planCombinations } from './combinations.ts';
 
 /**
  * Plans the Simulations of the files. If the files have none, plans one simulation on all graphs, as defined by the
- * flags.
+ * flags. Flags with several values give a simulation for each combination.
  *
  * @throws GossipError `input` if a simulation cannot run
  */
@@ -42,9 +44,8 @@ export async function askedFor(
     printRead(readLines(resources.graphs, plans));
     for (const warning of [...resources.warnings, ...(planning?.warnings ?? [])]) notice(warning);
   }
-  const [problem] = planning.problems;
-  if (problem !== undefined) throw problem.error;
-  return planning.planned.map((one) => ({ ...one, plan: withoutOrderNotice(one.plan) }));
+  throwAll(planning.problems.map(({ error }) => error));
+  return planning.planned;
 }
 
 async function planAll(
@@ -64,17 +65,33 @@ async function planAll(
     );
   }
   const { complete, implied } = await nodeDataOf(flags);
-  const overrides = overridesOf({ ...flags, ...implied });
-  return planResources({
+  const name = nameOf(flags);
+  const given = Object.entries(fieldsOf({ ...flags, ...implied, clock: clocksOf(flags, graphs) }));
+  const isListed = ([path]: [string, unknown]) => LISTED.some((one) => one === path.split('.')[0]);
+  const isOfFlags = simulations.length === 0;
+  return planCombinations({
     strategies,
     complete,
-    ...(simulations.length > 0
-      ? { resources: { graphs, simulations }, overrides }
-      : {
-          resources: { graphs, simulations: [simulationOf(paths, flags)] },
-          overrides: { ...overrides, algorithms: flags.algorithm ?? ['default'] },
-        }),
+    resources: { graphs, simulations: isOfFlags ? [simulationOf(paths, flags)] : simulations },
+    values: Object.fromEntries(given.filter(isListed)),
+    groups: [
+      {
+        name,
+        algorithms: flags.algorithm ?? (isOfFlags ? ['default'] : undefined),
+        fields: Object.fromEntries(given.filter((entry) => !isListed(entry))),
+        parameters: flags.parameter ?? {},
+        written: writtenFlag,
+      },
+    ],
   });
+}
+
+/** Returns the values of --clock. Commas separate them, unless they are part of the name of an attribute. */
+function clocksOf({ clock }: RunFlags, graphs: readonly GraphSource[]) {
+  const text = `${clock?.rate}`;
+  if (!text.includes(',') || graphs.some((graph) => graph.numericAttributes?.has(text)))
+    return clock;
+  return listFlag(text).map((rate) => ({ rate: rate === '1' ? 1 : rate }));
 }
 
 /** Returns a Simulation on all graphs. Flags override its other fields. */
@@ -88,7 +105,8 @@ function simulationOf([first]: readonly string[], { name }: RunFlags): Simulatio
 const WORDS = ['louvain', 'planted'];
 
 const CHOICES = {
-  communities: 'louvain, planted, or a file or a node attribute with the community of each node',
+  communities:
+    'louvain, planted, both of them, or one file or node attribute with the community of each node',
   values: 'a table or a node attribute with the value of each node',
 };
 
@@ -99,8 +117,9 @@ const CHOICES = {
  * @throws GossipError `input` if a file is invalid, or if --start would not use the values
  */
 async function nodeDataOf({ communities: which, values, start = 'values' }: RunFlags) {
-  const communities = which === undefined || WORDS.includes(which) ? undefined : which;
-  if (values !== undefined && start !== 'values')
+  const words = which === undefined ? undefined : listFlag(which);
+  const communities = words?.every((word) => WORDS.includes(word)) ? undefined : which;
+  if (values !== undefined && ![start].flat().includes('values'))
     throw inputError(`--values cannot be combined with --start ${start}: remove one of them`);
   const complete = await readNodeData(
     { communities, values },
@@ -111,7 +130,7 @@ async function nodeDataOf({ communities: which, values, start = 'values' }: RunF
     },
   );
   const implied = {
-    ...(communities !== undefined && { communities: 'planted' }),
+    communities: communities === undefined ? words : 'planted',
     ...(values !== undefined && { start }),
   };
   return { complete, implied };

@@ -33,7 +33,7 @@ import { deploymentFlags, type KubernetesFlags } from '../flags/on-kubernetes-fl
 import type { RunFlags } from '../flags/run-flags.ts';
 import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
 import { createProgress } from '../terminal/progress.ts';
-import { answerSettings, printAnswer } from './answer.ts';
+import { answerSettings, printAnswer, printResults } from './answer.ts';
 
 /** The field manager of the objects that this command creates in the cluster. */
 const FIELD_MANAGER = 'gossip-run';
@@ -86,8 +86,10 @@ export async function playOnKubernetes(
       progress.stop();
       interruption.stop();
       await print(finished, answer);
-      const folders = finished.map(({ plan }) => `${storage.describe()}/${plan.folder}`);
-      console.error(`Results: ${folders.join(', ')}`);
+      printResults(
+        storage,
+        finished.map(({ plan }) => plan),
+      );
     }
     progress.stop();
     return exitCode(ended);

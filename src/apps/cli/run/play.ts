@@ -15,7 +15,7 @@ import { openStorageToWrite } from '../../../simulation/storage/index.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { type WatchedRuns, watchRuns } from '../terminal/progress.ts';
-import { answerSettings, printAnswer } from './answer.ts';
+import { answerSettings, printAnswer, printResults } from './answer.ts';
 import { askedFor } from './asked.ts';
 import { resumePlans } from './resume.ts';
 
@@ -118,21 +118,20 @@ export async function playAsked(
         `gossip: skipped ${found} of ${countRuns(plans)} runs, which were already finished`,
       );
     await print(simulations, answer);
-    const place = storage.describe();
-    const folders = plans.map(({ folder }) => `${place}/${folder}`);
-    console.error(`Results: ${folders.join(', ')}`);
+    printResults(storage, plans);
   }
 
   return watchRuns(
     countRuns(plans),
     results,
     playAll,
-    () => `. ${playing.goingOn ?? goingOn(plans)}`,
+    () => `. ${playing.goingOn ?? goingOn(plans, flags)}`,
   );
 }
 
 /** Returns a sentence on how to run what is missing. */
-function goingOn(plans: readonly SimulationPlan[]): string {
+function goingOn(plans: readonly SimulationPlan[], { seed }: RunFlags): string {
+  if (Array.isArray(seed)) return 'To continue, run the same command again.';
   const seeds = new Set(plans.map(({ seed }) => seed));
   if (seeds.size === 1) return `To continue, run the same command with --seed ${plans[0].seed}.`;
   return 'To continue, use gossip run --from MANIFEST.json with the same --results for each simulation.';

@@ -6,6 +6,7 @@ import {
   withSeed,
 } from '../../../simulation/plan/index.ts';
 import { manifestKey, type Storage } from '../../../simulation/storage/index.ts';
+import { MOST_NAMED } from './answer.ts';
 
 /** A simulation to resume. */
 type Asked = Pick<PlannedSimulation, 'plan' | 'drawn'>;
@@ -30,9 +31,9 @@ export async function resumePlans(
     .reduce((some, others) => some.filter((seed) => others.includes(seed)), drawn[0]?.seeds ?? []);
   if (drawn.length > 0 && (common === undefined || more.length > 0)) {
     const all = [...new Set(drawn.flatMap(({ seeds }) => seeds))].sort((a, b) => a - b);
-    const names = asked.filter(({ drawn }) => drawn).map(({ plan }) => plan.name);
+    const names = namesOf(asked.filter(({ drawn }) => drawn));
     throw inputError(
-      `--resume: ${names.join(', ')} in ${storage.describe()} started with different seeds (${all.join(', ')}); choose one with --seed`,
+      `--resume: ${names} in ${storage.describe()} started with different seeds (${all.join(', ')}); choose one with --seed`,
     );
   }
   return asked.map(({ plan, drawn }) =>
@@ -68,12 +69,18 @@ async function seedIn(folder: string, storage: Storage): Promise<number | null> 
   }
 }
 
+function namesOf(asked: readonly Asked[]): string {
+  const names = asked.slice(0, MOST_NAMED).map(({ plan }) => plan.name);
+  const more = asked.length - names.length;
+  return `${names.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+}
+
 function createNotFoundError(
   asked: readonly Asked[],
   begun: readonly { others: number }[],
   storage: Storage,
 ): Error {
-  const names = asked.map(({ plan }) => plan.name).join(', ');
+  const names = namesOf(asked);
   const others = begun.reduce((sum, { others }) => sum + others, 0);
   const hint =
     others === 0

@@ -7,7 +7,8 @@ import {
 } from '../../../simulation/estimate/index.ts';
 import { needsOfEach, roomOf, waysOf } from '../plan/needs.ts';
 import { plainTable } from '../terminal/table.ts';
-import type { PlannedStudy, StudyFlags } from './play.ts';
+import type { StudyFlags } from './play.ts';
+import type { PlannedStudy } from './simulations.ts';
 
 const BAD_INPUT = 2;
 

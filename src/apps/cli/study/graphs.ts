@@ -1,10 +1,10 @@
 import { dirname, isAbsolute, join } from 'node:path';
-import { inputError } from '../../../base/errors/index.ts';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
 import { readNodeData } from '../../../graph/communities/index.ts';
-import { namingFields, pickReading } from '../../../graph/formats/index.ts';
+import { type Locate, namingFields, pickReading, placeOf } from '../../../graph/formats/index.ts';
 import { familyNamed } from '../../../graph/generators/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
-import { at, readResources, refuseDoubles } from '../../../simulation/plan/index.ts';
+import { readResources, refuseDoubles } from '../../../simulation/plan/index.ts';
 import { askedGraphs, makeGraphs, refuseName } from '../generate/graphs.ts';
 import { type GivenParameters, parameterFlags } from '../generate/parameters.ts';
 import { notice } from '../terminal/print.ts';
@@ -13,20 +13,34 @@ import type { GeneratedGraphs, Study, StudyGraphs } from './spec.ts';
 /**
  * Reads and generates the graphs of a study. Paths are relative to the folder of the study.
  *
- * @throws GossipError `input`
+ * @param errors gets the problems of all graphs that are left out
  */
-export async function graphsOfStudy({ file, spec }: Study): Promise<readonly GraphSource[]> {
+export async function graphsOfStudy(
+  { file, spec }: Study,
+  locate: Locate,
+  errors: GossipError[],
+): Promise<readonly GraphSource[]> {
   const all: GraphSource[] = [];
-  for (const [index, one] of spec.graphs.entries()) {
-    const place = { file, field: `graphs[${index}]` };
-    if (one.generate !== undefined) {
-      const { generate } = one;
-      all.push(...(await at({ ...place, field: `${place.field}.generate` }, () => made(generate))));
-    } else all.push(...(await read(one, dirname(file))));
+  const before = errors.length;
+  async function attempt(path: readonly (string | number)[], make: () => unknown) {
+    try {
+      await make();
+    } catch (error) {
+      if (!(error instanceof GossipError)) throw error;
+      const place = placeOf(file, path, locate);
+      for (const one of [error, ...error.others]) errors.push(inputError(one.message, { place }));
+    }
   }
-  refuseDoubles(all);
-  if (all.length > 0) return all;
-  throw inputError('these files have no graph', { place: { file, field: 'graphs' } });
+  for (const [index, { generate, ...one }] of spec.graphs.entries()) {
+    await attempt(['graphs', index, ...(generate ? ['generate'] : [])], async () =>
+      all.push(...(await (generate ? made(generate) : read(one, dirname(file))))),
+    );
+  }
+  await attempt(['graphs'], () => {
+    refuseDoubles(all);
+    if (all.length === 0 && errors.length === before) throw inputError('these files have no graph');
+  });
+  return all;
 }
 
 /** Reads the graphs of a file or folder, and adds the communities and start values that are named. */

@@ -55,7 +55,8 @@ function studyText(file: string, answers: Answers | null): string {
   const algorithms = itemsOf(answers?.algorithms || DEFAULT_ALGORITHMS);
   const exactness = answers?.exactness ?? '';
   return `# Run this study with gossip study ${basename(file)}. Run it again to continue after an interruption.
-# The fields are those of a Simulation. Most take a list, and the study runs each value.
+# The fields are those of a Simulation. They take lists such as [a, b] and ranges such as 1..3,
+# also inside of maps, and the study runs every combination.
 
 graphs:
 ${graphs.join('\n')}
@@ -66,6 +67,11 @@ baseline: ${quoted(algorithms.includes('default') ? 'default' : algorithms[0])}
 
 # The order in which nodes initiate exchanges: ascending, shuffled, random, synchronous.
 schedule: [ascending]
+
+# What nodes tell each other, with how many partners per turn, and with which faults.
+# protocol: [push, pull, push-pull]
+# fanOut: 1..3
+# faults: {loss: [0, 0.1, 0.3]}
 
 # The random seed.
 seed: 1

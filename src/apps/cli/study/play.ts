@@ -1,26 +1,20 @@
 import { dirname } from 'node:path';
-import { baselineOf, type Comparison, samplesPlayed } from '../../../analysis/compare/index.ts';
+import { type Comparison, samplesPlayed } from '../../../analysis/compare/index.ts';
 import type { MeasureName } from '../../../graph/measures/index.ts';
 import type { PlayedSimulation } from '../../../simulation/index.ts';
 import { createMeasurer } from '../../../simulation/index.ts';
-import {
-  type PlannedSimulation,
-  readLines,
-  timestamp,
-  withRepetitions,
-} from '../../../simulation/plan/index.ts';
+import { timestamp, withRepetitions } from '../../../simulation/plan/index.ts';
 import { openStorageToWrite, type Storage } from '../../../simulation/storage/index.ts';
 import type { ComparisonFormat } from '../compare/print.ts';
 import { printComparison } from '../compare/print.ts';
 import { answer, checkQuestion, type QuestionFlags } from '../compare/question.ts';
 import { checkWritten, type WrittenFlags, writeAsked } from '../compare/written.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
-import { openNamedCode } from '../flags/named-code.ts';
 import { measureGraphs, measureMeanings, measureTables } from '../run/measured-graphs.ts';
 import { type PlayRequest, playAsked } from '../run/play.ts';
 import { processesOf, type WhereFlags } from '../run.ts';
-import { notice, printRead } from '../terminal/print.ts';
-import { graphsOfStudy, pathFrom } from './graphs.ts';
+import { notice } from '../terminal/print.ts';
+import { pathFrom } from './graphs.ts';
 import {
   begunStudy,
   keepStudy,
@@ -30,8 +24,8 @@ import {
   studyKey,
 } from './manifest.ts';
 import { enoughRepetitions, untilText } from './repetitions.ts';
-import { simulationsOf } from './simulations.ts';
-import { readStudy, type Study } from './spec.ts';
+import type { PlannedStudy } from './simulations.ts';
+import type { Study } from './spec.ts';
 
 /** The flags of `gossip study`. */
 export interface StudyFlags extends WhereFlags, QuestionFlags, WrittenFlags {
@@ -42,38 +36,6 @@ export interface StudyFlags extends WhereFlags, QuestionFlags, WrittenFlags {
   readonly sample?: number;
   readonly jobs: number;
   readonly format: ComparisonFormat;
-}
-
-/** A study and its simulations. With `until`, these have the maximum number of repetitions. */
-export interface PlannedStudy {
-  readonly study: Study;
-  readonly simulations: readonly PlannedSimulation[];
-}
-
-/** Reads and plans a study. Throws GossipError `input` if one of its simulations cannot run. */
-export async function planStudy(
-  file: string,
-  flags: Pick<StudyFlags, 'strategies' | 'protocols'>,
-): Promise<PlannedStudy> {
-  const study = await readStudy(file);
-  const graphs = await graphsOfStudy(study);
-  const strategies = openNamedCode(flags);
-  let simulations: readonly PlannedSimulation[] = [];
-  try {
-    simulations = await simulationsOf(study, graphs, strategies);
-  } finally {
-    printRead(
-      readLines(
-        graphs,
-        simulations.map(({ plan }) => plan),
-      ),
-    );
-  }
-  baselineOf(
-    simulations.map(({ plan }) => plan),
-    study.spec.baseline,
-  );
-  return { study, simulations };
 }
 
 /** Runs what is missing of a study, prints its results, and returns the exit code. */

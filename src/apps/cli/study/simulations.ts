@@ -1,118 +1,167 @@
-import { inputError } from '../../../base/errors/index.ts';
+import { GossipError, inputError, throwAll } from '../../../base/errors/index.ts';
+import { placeOf } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
-import { describeFields } from '../../../model/settings.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
 import {
-  at,
+  type Overrides,
   type PlannedSimulation,
-  planResources,
-  simulationSpec,
-  withoutOrderNotice,
+  type Planning,
+  plainSimulation,
+  readLines,
 } from '../../../simulation/plan/index.ts';
-import { notice } from '../terminal/print.ts';
-import type { Study } from './spec.ts';
-import { LISTED, SINGLE, type StudySpec } from './spec.ts';
+import { LISTED, planCombinations } from '../run/combinations.ts';
+import { notice, printRead } from '../terminal/print.ts';
+import { graphsOfStudy } from './graphs.ts';
+import {
+  meantField,
+  parseStudy,
+  readStudy,
+  type Study,
+  type StudyFile,
+  type StudySpec,
+} from './spec.ts';
 
-const DEFAULT_REPETITIONS = 30;
 /** A fixed seed, so that a study file alone determines the results. */
 const DEFAULT_SEED = 1;
 
-/** Maximum number of simulations, since planning each takes time. */
-const MOST = 10_000;
+/** A study and its simulations. With `until`, these have the maximum number of repetitions. */
+export interface PlannedStudy {
+  readonly study: Study;
+  readonly simulations: readonly PlannedSimulation[];
+}
 
 /**
- * Plans the simulations of a study. They have the same ids and folders as if gossip run --name ran each of the
- * conditions. With `until`, each has the maximum number of repetitions.
+ * Reads a study and plans its simulations. They have the same ids and folders as those of gossip run with the same lists.
  *
- * @throws GossipError `input` if one cannot run
+ * One problem may hide another. So after a problem, the study is planned again without the field that has it.
+ *
+ * @throws GossipError `input` with all problems
  */
-export async function simulationsOf(
+export async function planStudy(file: string, strategies: Strategies): Promise<PlannedStudy> {
+  const read = await readStudy(file);
+  const fields = { ...read.fields };
+  const errors: GossipError[] = [];
+  const removed: string[] = [];
+  let graphs: readonly GraphSource[] | undefined;
+  for (;;) {
+    const found: GossipError[] = [];
+    const attempt = async <T>(make: () => T | Promise<T>) => {
+      try {
+        return await make();
+      } catch (error) {
+        if (!(error instanceof GossipError)) throw error;
+        const { words, place, field, others } = error;
+        found.push(
+          inputError(words, { place: place ?? undefined, field: field ?? undefined }),
+          ...others,
+        );
+        return undefined;
+      }
+    };
+    const study = await attempt(() => parseStudy({ ...read, fields }));
+    if (study) graphs ??= await graphsOfStudy(study, read.locate, errors);
+    const planning =
+      study && (await attempt(() => simulationsOf(study, graphs!, strategies, found)));
+    if (study && planning && errors.length + found.length === 0) {
+      const { planned: simulations, warnings } = planning;
+      printRead(
+        readLines(
+          graphs!,
+          simulations.map(({ plan }) => plan),
+        ),
+      );
+      for (const warning of warnings) notice(warning);
+      return { study, simulations };
+    }
+    const placed = found.map((error) => (study ? inStudy(error, read) : error));
+    // The absence of a field causes problems that the file does not have.
+    const isCaused = ({ words, field }: GossipError) =>
+      removed.some((name) => `${field} ${words}`.includes(name));
+    for (const error of placed) if (!study || !isCaused(error)) errors.push(error);
+    const wrong = Object.keys(fields).filter((name) =>
+      placed.some(({ field }) => field === name || /^\w+/.exec(field ?? '')?.[0] === name),
+    );
+    for (const name of wrong) delete fields[name];
+    removed.push(...wrong.map(meantField));
+    if (fields.graphs === undefined) {
+      // The other fields can be checked without graphs.
+      fields.graphs = 'none';
+      graphs = [];
+    } else if (wrong.length === 0) break;
+  }
+  if (graphs?.length) printRead(readLines(graphs, []));
+  const lineOf = ({ place }: GossipError) => (place?.file === file && place.line) || Infinity;
+  return throwAll(errors.toSorted((a, b) => lineOf(a) - lineOf(b) || 0)) as never;
+}
+
+/** Gives a problem of planning the line of the field that causes it. */
+function inStudy(error: GossipError, { file, fields, locate }: StudyFile): GossipError {
+  const { place, words, message } = error;
+  const path = error.field?.replace(/^spec\./, '') ?? '';
+  const own = words.startsWith(`${path}: `) ? words.slice(path.length + 2) : words;
+  const text = place === null || place.file === file ? own : message;
+  const keys = [...path.matchAll(/\[(\d+)\]|[^.[]+/g)].map(([key, index]) =>
+    index ? +index : key,
+  );
+  if (Object.hasOwn(fields, keys[0])) {
+    const isListed = Array.isArray(fields[keys[0]]);
+    // One value stands for a list of one.
+    const known = isListed || typeof keys[1] !== 'number' ? keys : keys.toSpliced(1, 1);
+    return inputError(text, { place: placeOf(file, known, locate) });
+  }
+  // A default is the problem, or a parameter of one algorithm.
+  const named = text.match(/\w+/g)?.find((word) => Object.hasOwn(fields, word));
+  const other = /^(parameters|factor|favor|prior|weighting)/.test(path) ? 'algorithm' : named;
+  if (path === '' || other === undefined) return inputError(text, { place: file });
+  return inputError(other === named ? text : `${path}: ${text}`, {
+    place: placeOf(file, [other], locate),
+  });
+}
+
+/** Plans the simulations of a study, and adds their problems to `errors`. */
+async function simulationsOf(
   { name, file, spec }: Study,
   graphs: readonly GraphSource[],
   strategies: Strategies,
-): Promise<readonly PlannedSimulation[]> {
-  const planned = new Map<string, PlannedSimulation>();
-  const repetitions = spec.until?.atMost ?? spec.repetitions ?? DEFAULT_REPETITIONS;
-  const groups = await groupsOf(spec, file, strategies);
-  const common = Object.fromEntries(SINGLE.map((field) => [field, spec[field]]));
-  const said = new Set<string>();
-  const combinations = LISTED.reduce((all, field) => all * (spec[field]?.length ?? 1), 1);
-  if (combinations * spec.algorithm.length > MOST) {
-    const place = { file, field: 'algorithm' };
-    throw inputError(`the study has more than ${MOST} simulations: use fewer values`, { place });
-  }
-  for (const conditions of conditionsOf(spec)) {
-    const several = LISTED.filter((field) => (spec[field]?.length ?? 0) > 1);
-    const words = several.flatMap((field) => nameWords(field, conditions[field]));
-    for (const { algorithms, fields, parameters } of groups) {
-      const given = Object.entries({ ...common, ...conditions, ...fields, repetitions });
-      const planning = await planResources({
-        resources: { graphs, simulations: [{ name, place: file, spec: PLAIN }] },
-        strategies,
-        overrides: {
-          name: [name, ...words].join('-'),
-          algorithms,
-          fields: Object.fromEntries(given.filter(([, value]) => value !== undefined)),
-          parameters,
-          written: (field) => `${file}: ${field}`,
-        },
-      });
-      const [problem] = planning.problems;
-      if (problem !== undefined) throw problem.error;
-      for (const warning of planning.warnings) said.add(warning);
-      for (const one of planning.planned) {
-        if (planned.has(one.plan.folder))
-          throw inputError(`${one.plan.name} is defined twice: name each value once`, {
-            place: file,
-          });
-        planned.set(one.plan.folder, { ...one, plan: withoutOrderNotice(one.plan) });
+  errors: GossipError[],
+): Promise<Planning | undefined> {
+  const names = spec.algorithm.flatMap(({ algorithm }) => algorithm);
+  async function check(field: string, all: readonly string[], load: (name: string) => unknown) {
+    for (const [index, one] of all.entries()) {
+      try {
+        await load(one);
+      } catch (error) {
+        if (!(error instanceof GossipError)) throw error;
+        const hint = one.includes(',')
+          ? `; write a list as [${one.split(/ *, */).join(', ')}]`
+          : '';
+        const isItem = field !== 'algorithm' || all.length === spec.algorithm.length;
+        errors.push(
+          inputError(`${error.message}${hint}`, { field: isItem ? `${field}[${index}]` : field }),
+        );
       }
     }
   }
-  for (const warning of said) notice(warning);
-  return [...planned.values()];
-}
-
-const PLAIN = simulationSpec.parse({ graphSelector: { matchLabels: {} } });
-
-/** Returns all combinations of values. */
-function conditionsOf(spec: StudySpec): Record<string, unknown>[] {
-  let all: Record<string, unknown>[] = [{ seed: DEFAULT_SEED }];
-  for (const field of LISTED) {
-    const values: readonly unknown[] = spec[field] ?? [];
-    if (values.length === 0) continue;
-    all = all.flatMap((some) => {
-      // Only start: source uses the field source.
-      const isLeftOut =
-        field === 'source' && spec.start?.includes('source') && some.start !== 'source';
-      return isLeftOut ? [some] : values.map((value) => ({ ...some, [field]: value }));
-    });
+  await check('algorithm', names, (one) => strategies.load(one));
+  await check('protocol', spec.protocol ?? [], (one) => strategies.protocols.load(one));
+  if (spec.baseline !== undefined && !names.includes(spec.baseline)) {
+    const choices = [...new Set(names)].join(', ');
+    const words = `${spec.baseline} is not an algorithm of the study: choose one of ${choices}`;
+    errors.push(inputError(words, { field: 'baseline' }));
   }
-  return all;
-}
-
-/** Returns the words that identify a value in the name of a simulation. */
-function nameWords(field: string, value: unknown): string[] {
-  if (value === undefined) return [];
-  const text =
-    field === 'faults'
-      ? describeFields(value!)
-      : typeof value === 'object'
-        ? Object.values(value!).join('-')
-        : String(value);
-  const word = text
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
-    .replace(/^-|-$/g, '');
-  return [typeof value === 'number' || field === 'clock' ? `${field.toLowerCase()}-${word}` : word];
-}
-
-/** Algorithms that run with the same parameters. */
-interface Group {
-  readonly algorithms: readonly string[];
-  /** Parameters that are fields of a Simulation, and all others. */
-  readonly fields: Given;
-  readonly parameters: Given;
+  if (errors.length > 0) return undefined;
+  const groups = await groupsOf(spec, strategies, errors);
+  if (graphs.length === 0) return undefined;
+  const { ends: until, seed = DEFAULT_SEED } = spec;
+  const planning = await planCombinations({
+    resources: { graphs, simulations: [plainSimulation(name, file)] },
+    strategies,
+    values: { ...Object.fromEntries(LISTED.map((field) => [field, spec[field]])), until, seed },
+    groups,
+  });
+  const different = new Map(planning.problems.map(({ error }) => [error.message, error]));
+  errors.push(...different.values());
+  return planning;
 }
 
 type Given = Readonly<Record<string, unknown>>;
@@ -124,18 +173,23 @@ type WithParameters = Pick<StudySpec, (typeof FIELDS)[number] | 'parameters'>;
  * Groups the algorithms of a study. Algorithms without their own parameters form one group, and each other algorithm is
  * a group by itself. Parameters of the whole study apply to all algorithms that have them.
  *
- * @throws GossipError `input` if no algorithm has one of these parameters
+ * @param errors gets a problem for each of these parameters that no algorithm has
  */
 async function groupsOf(
   spec: StudySpec,
-  file: string,
   strategies: Strategies,
-): Promise<readonly Group[]> {
+  errors: GossipError[],
+): Promise<readonly Overrides[]> {
+  const { until, repetitions = until?.atMost, simulationProperties } = spec;
+  const common = {
+    ...(repetitions && { repetitions }),
+    ...(simulationProperties && { simulationProperties }),
+  };
   const used = new Set<string>();
   async function usedBy(algorithms: readonly string[], given: Given): Promise<Given> {
     const names: string[] = [];
     for (const algorithm of algorithms) {
-      const loaded = await at({ file, field: 'algorithm' }, () => strategies.load(algorithm));
+      const loaded = await strategies.load(algorithm);
       names.push(...Object.keys(loaded.parameters));
     }
     const entries = Object.entries(given).filter(([name]) => names.includes(name));
@@ -144,26 +198,27 @@ async function groupsOf(
   }
   const isPlain = (one: WithParameters) =>
     Object.keys({ ...fieldsOf(one), ...one.parameters }).length === 0;
-  const plain = spec.algorithm.filter(isPlain).map(({ algorithm }) => algorithm);
-  const groups: Group[] = [];
+  const plain = spec.algorithm.filter(isPlain).flatMap(({ algorithm }) => algorithm);
+  const groups: Overrides[] = [];
   for (const { algorithms, own } of [
     ...(plain.length > 0 ? [{ algorithms: plain, own: { parameters: {} } }] : []),
     ...spec.algorithm
       .filter((one) => !isPlain(one))
-      .map((own) => ({ algorithms: [own.algorithm], own })),
+      .map((own) => ({ algorithms: own.algorithm, own })),
   ]) {
     groups.push({
       algorithms,
-      fields: { ...(await usedBy(algorithms, fieldsOf(spec))), ...fieldsOf(own) },
+      fields: { ...common, ...(await usedBy(algorithms, fieldsOf(spec))), ...fieldsOf(own) },
       parameters: { ...(await usedBy(algorithms, spec.parameters)), ...own.parameters },
+      written: (field) => field,
     });
   }
   const given = Object.keys({ ...fieldsOf(spec), ...spec.parameters });
-  const unused = given.find((name) => !used.has(name));
-  if (unused === undefined) return groups;
-  throw inputError('none of the algorithms has this parameter: remove it', {
-    place: { file, field: unused },
-  });
+  for (const name of given.filter((one) => !used.has(one))) {
+    const field = Object.hasOwn(spec.parameters, name) ? `parameters.${name}` : name;
+    errors.push(inputError('none of the algorithms has this parameter: remove it', { field }));
+  }
+  return groups;
 }
 
 function fieldsOf(from: WithParameters): Given {

@@ -1,8 +1,9 @@
 import { basename } from 'node:path';
 import { z } from 'zod';
-import { inputError, type Place } from '../../../base/errors/index.ts';
+import { type GossipError, inputError, nearest, type Place } from '../../../base/errors/index.ts';
 import {
   fieldError,
+  type Locate,
   nameFromFile,
   nameProblem,
   pickReading,
@@ -11,51 +12,24 @@ import {
 } from '../../../graph/formats/index.ts';
 import { CONNECT, generateSpec } from '../../../graph/generators/index.ts';
 import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
+import { faultSpec, untilSpec } from '../../../model/faults/fault-spec.ts';
 import {
   type NamesWith,
-  namesWhere,
   SETTINGS,
-  type SettingName,
   type SettingValue,
   simulationSpec,
   valuesOf,
 } from '../../../model/settings.ts';
 import { readDocuments } from '../../../simulation/plan/index.ts';
 import { TABLE_FILE } from '../compare/written.ts';
-
-/**
- * Returns the schema of a field that takes one value or a list. Its output is always a list.
- *
- * @param shorthand the field of an item that a plain text sets
- */
-function oneOrMore<T>(item: z.ZodType<T>, shorthand?: string): z.ZodType<readonly T[], unknown> {
-  const schema = z.unknown().transform((value, context): T[] => {
-    const isList = Array.isArray(value);
-    const items: readonly unknown[] = isList ? value : [value];
-    if (items.length === 0) context.addIssue('the list is empty: add at least one item');
-    if (items.length > LONGEST) context.addIssue(`it has more than ${LONGEST} items`);
-    return items.slice(0, LONGEST).flatMap((one, index) => {
-      const whole = typeof one === 'string' && shorthand !== undefined ? { [shorthand]: one } : one;
-      const { success, data, error } = item.safeParse(whole);
-      if (success) return [data];
-      for (const issue of error.issues) {
-        const path = [...(isList ? [index] : []), ...(whole === one ? issue.path : [])];
-        context.issues.push({ ...issue, path, input: whole } as z.core.$ZodRawIssue);
-      }
-      return [];
-    });
-  });
-  // Messages about unknown fields use this to find the known ones.
-  return Object.assign(schema, { unwrap: () => item });
-}
-
-const LONGEST = 1000;
+import { rangeOf } from '../flags/flags.ts';
+import { LISTED } from '../run/combinations.ts';
+import { oneOrMore, parseAt, variedOf, withFieldsOf } from './lists.ts';
 
 const { shape } = simulationSpec;
 /** The names of all measures of graphs. */
 export const MEASURE_NAMES = Object.keys(MEASURES) as [MeasureName, ...MeasureName[]];
 const text = z.string().min(1).max(1000);
-const numbers = oneOrMore(z.number()).optional();
 /** A seed for graphs. The limit leaves room for the seeds of further graphs. */
 const seed = z
   .int()
@@ -114,16 +88,31 @@ const graphs = z
   });
 export type StudyGraphs = z.output<typeof graphs>;
 
+/** Returns the schema of a setting that is swept within one simulation. */
+const numbers = ({ schema }: Pick<(typeof SETTINGS)['factor'], 'schema'>) =>
+  variedOf(schema.out.element).optional();
+
 /** Fields of a Simulation that are parameters of algorithms. */
 const parameterFields = {
-  factor: numbers,
-  favor: shape.favor,
-  priorPartnerFactor: numbers,
-  weightingParamA: numbers,
-  parameters: shape.parameters,
+  factor: numbers(SETTINGS.factor),
+  favor: variedOf(shape.favor).optional(),
+  priorPartnerFactor: numbers(SETTINGS.priorPartnerFactor),
+  weightingParamA: numbers(SETTINGS.weightingParamA),
+  parameters: shape.parameters.transform((given, context) => {
+    const expanded = Object.entries(given).map(([name, value]) => {
+      const values = [value].flat().flatMap((one): (number | string)[] => {
+        const range = rangeOf(one) ?? [one];
+        if (typeof range !== 'string') return range;
+        context.addIssue({ code: 'custom', path: [name], message: range });
+        return [];
+      });
+      return [name, values[0] === value ? value : values];
+    });
+    return Object.fromEntries(expanded) as typeof given;
+  }),
 };
 
-const algorithm = z.strictObject({ algorithm: text, ...parameterFields });
+const algorithm = z.strictObject({ algorithm: oneOrMore(text), ...parameterFields });
 
 /** Returns the schema of a percentage. Its output is a fraction: "2 %" becomes 0.02. */
 const percent = (example: string) =>
@@ -137,7 +126,7 @@ const percent = (example: string) =>
 const FEWEST = 20;
 const runs = z.int().min(FEWEST, `it must be at least ${FEWEST}`).max(1_000_000);
 /** The accuracy that determines the number of repetitions. */
-const until = z
+const accuracy = z
   .strictObject({
     ratioCI: percent('2 %').describe('maximum half width of the interval of a ratio'),
     confidence: percent('95 %').default(0.95),
@@ -148,46 +137,56 @@ const until = z
     path: ['atLeast'],
     error: 'it must not be above atMost',
   });
-export type Accuracy = z.output<typeof until>;
+export type Accuracy = z.output<typeof accuracy>;
 
-/** The order of these settings is in the names of stored simulations. All others follow in the order of the table. */
-const FIRST = [
-  'schedule',
-  'aggregate',
-  'start',
-  'source',
-  'redraw',
-  'communities',
-  'seed',
-] as const;
-/** The settings that may have several values. All algorithms run with each combination. */
-export const LISTED = [
-  ...new Set([...FIRST, ...namesWhere(({ role, inStudy }) => role !== 'parameter' && !inStudy)]),
-] as Exclude<SettingName, NamesWith<{ role: 'parameter' } | { inStudy: string }>>[];
-/** The settings that have the same value in all simulations. */
-export const SINGLE = namesWhere(({ inStudy }) => inStudy === 'one') as NamesWith<{
-  inStudy: 'one';
-}>[];
+const ends = variedOf(untilSpec);
+/** The field `until` says when a study has enough runs, and when runs end, as in a Simulation. */
+const until = withFieldsOf(
+  z.object({ ...accuracy.shape, ...untilSpec.shape }),
+  z.unknown().transform((value, context) => {
+    if (Array.isArray(value)) return { ends: parseAt(ends, value, [], context) };
+    if (typeof value !== 'object' || value === null) {
+      context.addIssue('it must be a map such as {ratioCI: 2 %} or {coverage: 0.99}');
+      return {};
+    }
+    const hasEnds = Object.keys(value).some((field) => Object.hasOwn(untilSpec.shape, field));
+    const { end, enough } = hasEnds
+      ? Object.groupBy(Object.entries(value), ([field]) =>
+          Object.hasOwn(accuracy.shape, field) ? 'enough' : 'end',
+        )
+      : { enough: Object.entries(value) };
+    return {
+      ends: end && parseAt(ends, Object.fromEntries(end), [], context),
+      accuracy: enough && parseAt(accuracy, Object.fromEntries(enough), [], context),
+    };
+  }),
+);
 
 const lists = Object.fromEntries(
-  LISTED.map((name) => [name, oneOrMore(valuesOf(SETTINGS[name])).optional()]),
+  LISTED.map((name) => [name, variedOf(valuesOf(SETTINGS[name])).optional()]),
 ) as { [Name in (typeof LISTED)[number]]: z.ZodOptional<z.ZodType<readonly SettingValue<Name>[]>> };
-const singles = Object.fromEntries(
-  SINGLE.map((name) => [name, valuesOf(SETTINGS[name]).optional()]),
-) as { [Name in (typeof SINGLE)[number]]: z.ZodOptional<z.ZodType<SettingValue<Name>>> };
+
+/** Returns the schema of a setting that has the same value in all simulations. */
+function single<Name extends NamesWith<{ whyOne: string }>>(name: Name) {
+  const { whyOne } = SETTINGS[name];
+  const isOne = (value: unknown) => !Array.isArray(value) && rangeOf(value) === null;
+  const values = valuesOf(SETTINGS[name]) as z.ZodType<SettingValue<Name>>;
+  return z.unknown().refine(isOne, `it takes one value: ${whyOne}`).pipe(values).optional();
+}
 
 /** The fields of a study file: algorithms, graphs and conditions. They have the names of Simulation fields. */
 const studySpec = z
   .strictObject({
     name: text.optional(),
     graphs: oneOrMore(graphs, 'file'),
-    algorithm: oneOrMore(algorithm, 'algorithm'),
+    algorithm: oneOrMore(algorithm, 'algorithm').prefault('default'),
     ...parameterFields,
     baseline: text.optional(),
-    until: until.optional(),
     ...lists,
-    seed: oneOrMore(seed).optional(),
-    ...singles,
+    until: until.optional(),
+    seed: variedOf(seed).optional(),
+    repetitions: single('repetitions'),
+    simulationProperties: single('simulationProperties'),
     measures: oneOrMore(z.enum(MEASURE_NAMES, 'it must be a measure of gossip measure')).optional(),
     outcome: text.optional().describe('what to compare, such as messages or rounds:p90'),
     by: text.optional().describe('the setting or graph measure to draw the outcome against'),
@@ -201,15 +200,20 @@ const studySpec = z
       .describe('file for the tables, as .tex, .md or .csv'),
     history: z.enum(['rounds', 'changes', 'summaries', 'none']).default('none'),
   })
-  .refine(({ repetitions, until }) => repetitions === undefined || until === undefined, {
+  .refine(({ repetitions, until }) => repetitions === undefined || until?.accuracy === undefined, {
     path: ['repetitions'],
     error: 'until already determines the number: remove one of them',
   })
-  .refine(({ interest, until }) => interest === undefined || until === undefined, {
+  .refine(({ interest, until }) => interest === undefined || until?.accuracy === undefined, {
     path: ['until'],
     error: 'it needs speed-ups, which do not exist if nodes lose interest: set repetitions instead',
   });
-export type StudySpec = z.output<typeof studySpec>;
+type Parsed = z.output<typeof studySpec>;
+/** The fields of a study. `until` is its accuracy, and `ends` are the rules for the end of its runs. */
+export type StudySpec = Omit<Parsed, 'until'> & {
+  readonly until?: Accuracy;
+  readonly ends?: readonly SettingValue<'until'>[];
+};
 
 /** A study as read from its file. */
 export interface Study {
@@ -218,8 +222,15 @@ export interface Study {
   readonly spec: StudySpec;
 }
 
-/** Reads a study file. Throws GossipError `input` with the file, line and field of the problem. */
-export async function readStudy(file: string): Promise<Study> {
+/** The content of a study file, not yet validated. */
+export interface StudyFile {
+  readonly file: string;
+  readonly fields: Readonly<Record<string, unknown>>;
+  readonly locate: Locate;
+}
+
+/** Reads a study file. Throws GossipError `input` if it is none. */
+export async function readStudy(file: string): Promise<StudyFile> {
   const [{ value, locate }, ...more] = await readDocuments(file);
   const place = placeOf(file, [], locate);
   if (more.length > 0)
@@ -230,18 +241,42 @@ export async function readStudy(file: string): Promise<Study> {
       { place },
     );
   }
-  const parsed = studySpec.safeParse(value);
-  if (!parsed.success) throw fieldError(studySpec, parsed.error, value, file, locate);
-  const { name = nameFromFile(basename(file)) } = parsed.data;
+  return { file, fields: { ...value }, locate };
+}
+
+/** Returns the field of studies that a user may have meant. */
+export function meantField(written: string): string {
+  if (Object.hasOwn(faultSpec.shape, written)) return 'faults';
+  return nearest(written, Object.keys(studySpec.shape)) ?? written;
+}
+
+/** Validates a study. Throws GossipError `input` with the file, line and field of each problem. */
+export function parseStudy({ file, fields, locate }: StudyFile): Study {
+  const parsed = studySpec.safeParse(fields);
+  if (!parsed.success) {
+    const error = fieldError(studySpec, parsed.error, fields, file, locate);
+    const [first, ...others] = [error, ...error.others].map(withFaultHint);
+    throw inputError(first.words, { place: first.place!, others });
+  }
+  const { until, ...others } = parsed.data;
+  const data = { ...others, until: until?.accuracy, ends: until?.ends };
+  const { name = nameFromFile(basename(file)) } = data;
   const problem = nameProblem(name);
   if (problem === null) {
     const field = placeOf(file, ['communities'], locate);
-    const spec = withValues(withPlanted(parsed.data, field), placeOf(file, ['start'], locate));
+    const spec = withValues(withPlanted(data, field), placeOf(file, ['start'], locate));
     return { name, file, spec };
   }
   throw inputError(`${JSON.stringify(name)} ${problem}`, {
     place: placeOf(file, ['name'], locate),
   });
+}
+
+/** Flags such as --loss are fields of `faults` in a file. */
+function withFaultHint(error: GossipError): GossipError {
+  const { field, place } = error;
+  if (!Object.hasOwn(faultSpec.shape, field ?? '')) return error;
+  return inputError(`it is a fault: write faults: {${field}: …}`, { place: place! });
 }
 
 /** Selects planted communities if a graph has a file with communities, as gossip run --communities FILE does. */

@@ -96,7 +96,7 @@ export function simulationResourceOf(
 ): RawSimulation & { readonly spec: object } {
   if (name.length > LONGEST_NAME) {
     throw inputError(
-      `the name ${name} has ${name.length} characters, but Kubernetes allows at most ${LONGEST_NAME}: use a shorter --name`,
+      `the name ${name} has ${name.length} characters, but Kubernetes allows at most ${LONGEST_NAME}: use a shorter --name, or vary fewer settings in one command`,
     );
   }
   const graphSelector = { matchLabels: { ...matchLabels } };

@@ -1,0 +1,130 @@
+/** Schemas for the fields of a study, in which every value may also be a list or a range. */
+
+import { z } from 'zod';
+import { isList } from '../../../base/schema/index.ts';
+import { MOST_VALUES, rangeOf } from '../flags/flags.ts';
+import { AMOUNTS, combinationsOf, countCombinations } from '../run/combinations.ts';
+
+type Values<T> = z.ZodType<readonly T[], unknown>;
+
+const TOO_MANY = `it has more than ${MOST_VALUES} values: use fewer`;
+
+/** Returns the schema of a field that takes one item or a list. An item may stand for several values. */
+function eachOf<T>(
+  item: Values<T>,
+  isSingle = (value: unknown) => !Array.isArray(value),
+): Values<T> {
+  const schema = z.unknown().transform((value, context): T[] => {
+    const items = isSingle(value) ? [value] : (value as unknown[]);
+    if (items.length === 0) context.addIssue('the list is empty: add at least one item');
+    const all: T[] = [];
+    for (const [index, one] of items.entries()) {
+      all.push(...(parseAt(item, one, isSingle(value) ? [] : [index], context) ?? []));
+      if (Math.max(all.length, index + 1) <= MOST_VALUES) continue;
+      context.addIssue(TOO_MANY);
+      break;
+    }
+    return all;
+  });
+  return withFieldsOf(item, schema);
+}
+
+/** Parses a part of a value, and adds its problems to those of the whole. */
+export function parseAt<T>(
+  schema: z.ZodType<T>,
+  input: unknown,
+  path: readonly PropertyKey[],
+  context: z.RefinementCtx,
+): T | undefined {
+  const { data, error } = schema.safeParse(input);
+  for (const issue of error?.issues ?? []) {
+    // A text that stands for a map has no fields.
+    const inner = typeof input === 'string' ? [] : issue.path;
+    context.issues.push({ ...issue, path: [...path, ...inner], input } as z.core.$ZodRawIssue);
+  }
+  return data;
+}
+
+/** Lets messages about unknown fields of a schema find the known ones in another. */
+export function withFieldsOf<S extends z.ZodType>(known: z.ZodType, schema: S): S {
+  return Object.assign(schema, { unwrap: () => known });
+}
+
+/**
+ * Returns the schema of a field that takes one value or a list. Its output is always a list.
+ *
+ * @param shorthand the field of an item that a plain text sets
+ */
+export function oneOrMore<T>(item: z.ZodType<T>, shorthand?: string): Values<T> {
+  const whole = (one: unknown) =>
+    typeof one === 'string' && shorthand !== undefined ? { [shorthand]: one } : one;
+  const listed = z.preprocess(whole, item).transform((one) => [one]);
+  return eachOf(withFieldsOf(item, listed));
+}
+
+/**
+ * Returns the schema of a setting in a study, whose output is the list of its values. Numbers may be ranges. A map stands
+ * for every combination of the values of its fields, and gets no defaults yet.
+ *
+ * @param mayBeZero whether 0 is a value too
+ */
+export function variedOf<T>(schema: z.ZodType<T>, mayBeZero = false): Values<T> {
+  if (schema instanceof z.ZodOptional || schema instanceof z.ZodDefault)
+    return variedOf(schema.unwrap() as z.ZodType<T>, mayBeZero).optional() as Values<T>;
+  if (schema instanceof z.ZodObject) return eachOf(variedMap(schema)) as Values<T>;
+  const isNumber = schema instanceof z.ZodNumber;
+  const item = z.unknown().transform((value, context): T[] => {
+    const range = (isNumber ? rangeOf(value) : null) ?? [value];
+    const values = typeof range === 'string' ? [] : range;
+    const wrong = values
+      .map((one) => (one === 0 && isNumber && mayBeZero ? undefined : schema.safeParse(one).error))
+      .find((error) => error !== undefined);
+    if (typeof range === 'string') context.addIssue(range);
+    if (wrong !== undefined) context.addIssue(formOf(schema, value) ?? wrong.issues[0].message);
+    return values as T[];
+  });
+  // If one value is a list, only a list of lists has several.
+  return isList(schema)
+    ? eachOf(item, (value) => !Array.isArray(value) || !value.some(Array.isArray))
+    : eachOf(item);
+}
+
+function variedMap({ shape }: z.ZodObject): Values<unknown> {
+  const fields = Object.entries(shape).map(([name, field]) => [
+    name,
+    variedOf(field, AMOUNTS.includes(name)),
+  ]);
+  const form = `it must be a map such as {${fields[0][0]}: …}, with the fields ${Object.keys(shape).join(', ')}`;
+  const map = z.strictObject(Object.fromEntries(fields) as Record<string, Values<unknown>>, form);
+  const combined = map.transform((lists, context) => {
+    if (countCombinations(lists) <= MOST_VALUES) return combinationsOf(lists);
+    context.addIssue(TOO_MANY);
+    return [];
+  });
+  return withFieldsOf(map, combined);
+}
+
+/** Returns how to write the values of a schema; null if its own message says it. */
+function formOf(schema: z.ZodType, value: unknown): string | null {
+  const asList =
+    typeof value === 'string' && /^[^,]{1,40}(,[^,]{1,40}){1,9}$/.test(value)
+      ? `; write a list as [${value.split(/ *, */).join(', ')}]`
+      : '';
+  if (schema instanceof z.ZodEnum) return `it must be one of ${schema.options.join(', ')}${asList}`;
+  if (schema instanceof z.ZodBoolean) return `it must be true or false${asList}`;
+  if (schema instanceof z.ZodString && typeof value !== 'string') return 'it must be a name';
+  if (!(schema instanceof z.ZodNumber)) return null;
+  const { minValue: least, maxValue: most, isInt } = schema;
+  const has = (bound: number | null) => schema.safeParse(bound).success;
+  const isBounded = most! < Number.MAX_SAFE_INTEGER;
+  const bounds = [
+    `${has(least) ? (isBounded ? 'from' : 'of at least') : 'above'} ${least}`,
+    ...(isBounded
+      ? [
+          `${has(least) ? (has(most) ? 'to' : 'to below') : has(most) ? 'and at most' : 'and below'} ${most}`,
+        ]
+      : []),
+  ];
+  const several = isInt ? 'a list such as [1, 2] or a range such as 1..3' : 'a list of them in [ ]';
+  return `it must be ${isInt ? 'an integer' : 'a number'} ${bounds.join(' ')}${asList || `, or ${several}`}`;
+}
