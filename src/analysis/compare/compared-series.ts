@@ -5,12 +5,13 @@ import {
   meanProbability,
   sameRatioProbability,
 } from '../../base/statistics/index.ts';
+import { type Combination, combinationOf } from './combination.ts';
 import { levelOf, type Ranks, ranksOf, ratioOverGraphs } from './contrast.ts';
 import type { GroupMember, SampleGroup } from './groups.ts';
 import type { Sample } from './samples.ts';
 
 /** The results of one algorithm with its parameters over several graphs, which are a sample of similar graphs. */
-export interface SeriesRow extends Pick<Sample, 'algorithm' | 'parameters' | 'behavior' | 'knows'> {
+export interface SeriesRow extends Combination, Pick<Sample, 'knows'> {
   /** Null with fewer than 5 graphs. */
   readonly ranks: Ranks | null;
   readonly isBaseline: boolean;
@@ -19,6 +20,8 @@ export interface SeriesRow extends Pick<Sample, 'algorithm' | 'parameters' | 'be
   /** Student's t interval over the log ratios, adjusted for all rows; null with fewer than 5 graphs. */
   readonly interval: Interval | null;
   readonly probability: number | null;
+  /** The ratio on each graph of the series. */
+  readonly ratios: readonly number[];
   /** The lowest and the highest ratio on one graph. */
   readonly range: Interval;
   /** Whether the ratios differ significantly between graphs, at DIFFERENCE_LEVEL; null: this cannot be tested. */
@@ -47,7 +50,7 @@ export function compareOverGraphs(
 ): ComparedSeries | null {
   const some = graphs.map((graph) => groups[graph]);
   const sign = some[0].outcome.lessIsBetter ? 1 : -1;
-  const candidates = [...Map.groupBy(some.flatMap(distinct), nameOf).values()]
+  const candidates = [...Map.groupBy(some.flatMap(distinct), keyOf).values()]
     .filter(
       (members) => members.length === graphs.length && members.every(({ contrast }) => contrast),
     )
@@ -61,14 +64,14 @@ export function compareOverGraphs(
     return (meanProbability(logs) ?? 1) < levelOf(comparisons);
   });
   const rows = candidates.map(({ members }, index): SeriesRow => {
-    const { algorithm, parameters, behavior, knows } = members[0].sample;
+    const { algorithm, parameters, behavior, settings, knows } = members[0].sample;
     const isBaseline = members.every(isOwnBaseline);
     const contrasts = members.map((member) => (isOwnBaseline(member) ? null : member.contrast));
     const ratios = contrasts.map((contrast) => contrast?.ratio ?? 1);
     const means = contrasts.flatMap((contrast) => contrast?.means ?? []);
     const probability = means.length < members.length ? null : sameRatioProbability(means);
     return {
-      ...{ algorithm, parameters, behavior, knows, isBaseline },
+      ...{ algorithm, parameters, behavior, settings, knows, isBaseline, ratios },
       ranks: graphs.length < FEWEST_FOR_INTERVAL ? null : ranks[index],
       ...ratioOverGraphs(ratios, comparisons),
       range: { low: Math.min(...ratios), high: Math.max(...ratios) },
@@ -89,20 +92,22 @@ export function seriesOf(groups: readonly SampleGroup[]): number[][] {
 
 /** Counts the comparisons that results over the groups of a series are adjusted for. */
 export function comparisonsOver(groups: readonly SampleGroup[]): number {
-  return new Set(groups.flatMap(({ members }) => members.map(nameOf))).size - 1;
+  return new Set(groups.flatMap(({ members }) => members.map(keyOf))).size - 1;
 }
 
 function isOwnBaseline({ sample, baseline }: GroupMember): boolean {
   return sample === baseline;
 }
 
-/** Returns one member per name: the baseline, or else the seed with the best mean. */
+/** Returns one member per combination: a baseline, and of several seeds the lowest, since the best would flatter it. */
 function distinct({ members }: SampleGroup): GroupMember[] {
-  return [...Map.groupBy(members, nameOf).values()].map(
-    (some) => some.find(isOwnBaseline) ?? some[0],
-  );
+  const order = (a: GroupMember, b: GroupMember) =>
+    Number(isOwnBaseline(b)) - Number(isOwnBaseline(a)) ||
+    (a.sample.seed ?? 0) - (b.sample.seed ?? 0) ||
+    b.sample.runs.length - a.sample.runs.length;
+  return [...Map.groupBy(members, keyOf).values()].map((some) => some.toSorted(order)[0]);
 }
 
-function nameOf({ sample: { algorithm, parameters, behavior } }: GroupMember): string {
-  return `${algorithm} ${parameters} ${JSON.stringify(behavior)}`;
+function keyOf({ sample }: GroupMember): string {
+  return combinationOf(sample);
 }

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { OUTCOME } from '../../simulation/record/outcomes.ts';
-import { behaviorTexts } from './behavior-texts.ts';
+import { behaviorTexts } from './combination.ts';
 import { compare } from './comparison.ts';
 import { sampleOf } from './sample.fixture.ts';
 import { answerOf, captionOf, problemsOf, tablesOf } from './texts/index.ts';

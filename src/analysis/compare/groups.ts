@@ -1,7 +1,7 @@
 import { inputError } from '../../base/errors/index.ts';
 import { mean } from '../../base/statistics/index.ts';
 import type { RunOutcome } from '../../simulation/record/outcomes.ts';
-import { isPlain } from './behavior-texts.ts';
+import { isPlain } from './combination.ts';
 import { type Conditions, conditionsKey } from './conditions.ts';
 import { type Contrast, contrastOf } from './contrast.ts';
 import type { Sample } from './samples.ts';

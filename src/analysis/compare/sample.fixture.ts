@@ -1,4 +1,4 @@
-import { PLAIN_TEXTS } from './behavior-texts.ts';
+import { PLAIN_TEXTS } from './combination.ts';
 import type { Sample } from './samples.ts';
 
 /** For tests: returns a sample whose runs took these rounds; 0 means that a run did not converge. */

@@ -1,11 +1,11 @@
-import { type SettingValues, settingValues } from '../../model/setting-values.ts';
+import { settingValues } from '../../model/setting-values.ts';
 import type { Knowledge, Parameters } from '../../model/strategies/index.ts';
 import { knowledge } from '../../model/strategies/index.ts';
 import type { PlayedSimulation } from '../../simulation/index.ts';
 import { type Manifest, rulesOf } from '../../simulation/plan/index.ts';
 import type { OutcomeName } from '../../simulation/record/outcomes.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
-import { type BehaviorTexts, behaviorTexts, PLAIN_TEXTS } from './behavior-texts.ts';
+import { behaviorTexts, type Combination, PLAIN_TEXTS } from './combination.ts';
 import type { Conditions } from './conditions.ts';
 import { conditionsOf, startOn, unknownConditions } from './read-conditions.ts';
 
@@ -13,21 +13,14 @@ import { conditionsOf, startOn, unknownConditions } from './read-conditions.ts';
 export type ComparedRun = Pick<PartialRunRow, 'run' | 'converged' | 'value' | OutcomeName>;
 
 /** The runs of one algorithm with one combination of parameters on one graph. */
-export interface Sample {
+export interface Sample extends Combination {
   readonly conditions: Conditions;
   /** Folder of the simulation. */
   readonly folder: string;
-  readonly algorithm: string;
   /** Number of the combination of parameters in its simulation, from 1. */
   readonly execution: number;
-  /** Parameters as text: "factor=1.5 favor=inside". */
-  readonly parameters: string;
-  /** The same by name. */
+  /** Its parameters by name. */
   readonly parameterValues: Parameters;
-  /** All settings that apply to its runs, and the version of the rules. */
-  readonly settings: SettingValues;
-  /** What nodes do in an exchange. */
-  readonly behavior: BehaviorTexts;
   /** What each node must know; null: unknown. */
   readonly knows: Knowledge | null;
   /** Seed of all runs; null: unknown, so the runs are not paired with others. */

@@ -1,12 +1,14 @@
 import { describeEnd } from '../../simulation/plan/model/until-of.ts';
 import type { RunOutcome } from '../../simulation/record/outcomes.ts';
+import { type Combination, combinationOf } from './combination.ts';
 import { conditionsKey } from './conditions.ts';
 import { type Contrast, contrastOf } from './contrast.ts';
 import type { Sample } from './samples.ts';
 
 /** The effect of simulated faults on an algorithm. `ratio` is how many times worse it is with them than without. */
 export interface Slowdown
-  extends Pick<Sample, 'algorithm' | 'parameters' | 'behavior' | 'seed' | 'folder'>,
+  extends Combination,
+    Pick<Sample, 'seed' | 'folder'>,
     Pick<Contrast, 'ratio' | 'interval'> {
   /** The index of the table without faults. */
   readonly graph: number;
@@ -46,20 +48,11 @@ export function findSlowdowns(
   return pairs.flatMap(({ sample, control }) => {
     const contrast = contrastOf(sample, control.sample, outcome, pairs.length);
     if (contrast === null) return [];
-    const { algorithm, parameters, behavior, seed, folder, conditions } = sample;
+    const { algorithm, parameters, behavior, settings, seed, folder, conditions } = sample;
     const { ratio, interval } = contrast;
     const { faults } = conditions.fields;
-    return {
-      algorithm,
-      parameters,
-      behavior,
-      seed,
-      folder,
-      ratio,
-      interval,
-      faults,
-      graph: control.graph,
-    };
+    const row = { algorithm, parameters, behavior, settings, seed, folder };
+    return { ...row, ratio, interval, faults, graph: control.graph };
   });
 }
 
@@ -67,12 +60,7 @@ function isCompleteWithFaults({ conditions, runs }: Sample): boolean {
   return conditions.fields.faults !== undefined && runs.every(({ reached }) => reached === 1);
 }
 
-function keyWithoutFaults({ conditions, algorithm, parameters, behavior }: Sample): string {
-  const { faults: _, end: __, ...fields } = conditions.fields;
-  return JSON.stringify([
-    conditionsKey({ ...conditions, fields }),
-    algorithm,
-    parameters,
-    behavior,
-  ]);
+function keyWithoutFaults(sample: Sample): string {
+  const { faults: _, end: __, ...fields } = sample.conditions.fields;
+  return conditionsKey({ ...sample.conditions, fields }) + combinationOf(sample);
 }

@@ -11,7 +11,7 @@ import type { Connection, SimulationPlan, SimulationSpec } from '../../simulatio
 import { describeEnd } from '../../simulation/plan/model/until-of.ts';
 import { OUTCOME } from '../../simulation/record/outcomes.ts';
 import { beginningOf, type StartTexts } from './beginning.ts';
-import type { BehaviorTexts } from './behavior-texts.ts';
+import type { BehaviorTexts } from './combination.ts';
 import { comparisonsOver, seriesOf } from './compared-series.ts';
 import { ratioOverGraphs } from './contrast.ts';
 import { baselineOf, type GroupMember, groupSamples } from './groups.ts';

@@ -1,6 +1,6 @@
 import { parseHTML } from 'linkedom';
 import { visibleLine } from '../../base/errors/index.ts';
-import { isPlain } from '../compare/behavior-texts.ts';
+import { isPlain } from '../compare/combination.ts';
 import type { ComparedSeries, Comparison } from '../compare/index.ts';
 import { hasRumors } from '../compare/summarize.ts';
 import { createNames, type Named } from '../compare/texts/names.ts';

@@ -1,5 +1,5 @@
 import { type Cell, guardedField } from '../../../simulation/storage/index.ts';
-import { isPlain } from '../behavior-texts.ts';
+import { isPlain } from '../combination.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { Comparison } from '../comparison.ts';
 import { answerOf } from './answer.ts';

@@ -1,13 +1,16 @@
 import { connectionSentences } from '../../../simulation/plan/graphs/connection.ts';
-import { type BehaviorTexts, PLAIN_TEXTS } from '../behavior-texts.ts';
+import {
+  type BehaviorTexts,
+  type Combination,
+  combinationOf,
+  otherSettings,
+  PLAIN_TEXTS,
+} from '../combination.ts';
 import type { ComparedGraph } from '../compared-graph.ts';
 import type { ComparedSeries } from '../compared-series.ts';
 
 /** The data that a row's name is built from. */
-export interface Named {
-  readonly algorithm: string;
-  readonly parameters: string;
-  readonly behavior: BehaviorTexts;
+export interface Named extends Combination {
   readonly seed?: number | null;
   readonly folder?: string;
 }
@@ -35,10 +38,11 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
   const isTwice = (keyOf: (row: Named) => string) =>
     graphs.some((graph) => new Set(graph.rows.map(keyOf)).size < graph.rows.length);
   const namesOf = namedBehavior(graphs);
-  const nameOf = (row: Named) =>
-    `${row.algorithm} ${row.parameters} ${behaviorParts(row.behavior, namesOf(row.behavior)).join(' ')}`;
-  const hasSeeds = isTwice(nameOf);
-  const hasFolders = isTwice((row) => `${nameOf(row)} ${row.seed}`);
+  const hasSeeds = isTwice(combinationOf);
+  const hasFolders = isTwice((row) => `${combinationOf(row)} ${row.seed}`);
+  const others = rows.map(otherSettings);
+  const isShared = ([name, value]: Part) =>
+    others.every((parts) => parts.some((part) => part[0] === name && part[1] === value));
 
   const fields = graphs.map(({ conditions }) => Object.entries(conditions.fields));
   const conditions = new Map(
@@ -61,6 +65,9 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
         ...partsOf(row.parameters)
           .filter(([name]) => !parameters.has(name))
           .map((part) => part.join('=')),
+        ...otherSettings(row)
+          .filter((part) => !isShared(part))
+          .map(conditionText),
       ];
       if (hasSeeds && row.seed !== undefined) apart.push(`seed ${row.seed ?? 'unknown'}`);
       if (hasFolders && row.folder !== undefined) apart.push(row.folder);

@@ -1,6 +1,6 @@
 import type { Interval } from '../../../base/statistics/index.ts';
 import type { OutcomeName, RunOutcome } from '../../../simulation/record/outcomes.ts';
-import { type BehaviorTexts, isPlain } from '../behavior-texts.ts';
+import { type BehaviorTexts, isPlain } from '../combination.ts';
 import { outcomeMean, type RunsSummary, SUMMARIZED } from '../summarize.ts';
 import { withInterval } from './numbers.ts';
 
