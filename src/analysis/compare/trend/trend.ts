@@ -1,7 +1,8 @@
 /** One outcome against one variable: the data of the figure and the table that answer a study's question. */
 import { inputError, nearest, quoted } from '../../../base/errors/index.ts';
 import type { Sample } from '../samples.ts';
-import { type Degradation, findingsOf } from './findings.ts';
+import { leadText, trendProblems } from './findings.ts';
+import { type Degradation, robustnessOf } from './robustness.ts';
 import { settingSentences } from './setting-sentences.ts';
 import {
   columnName,
@@ -92,25 +93,10 @@ const MOST_PANELS = 100;
  * @throws GossipError `input` if the runs lack the outcome, or do not differ in a variable that is named
  */
 export function trendOf(given: readonly Sample[], question: Question): Trend | null {
-  const { samples, design, notes } = designFor(given, question);
-  const by =
-    question.by === undefined ? defaultBy(design) : variableOf(design, question.by, '--by');
-  const rest = design.variables.filter((variable) => variable !== by);
-  const ofPanels =
-    question.panels
-      ?.filter((name) => name !== 'none')
-      .map((name) => variableOf({ ...design, variables: rest }, name, '--panels')) ??
-    defaultPanels(design.placed, rest, by);
-  const ofLines = rest.filter((variable) => !ofPanels.includes(variable));
-  const splits = splitBy(design.placed, ofPanels);
-  if ((question.outcome ?? question.by ?? question.panels) === undefined) {
+  const { samples, design, notes, by, ofPanels, ofLines, splits } = layoutOf(given, question);
+  if (!isAsked(question)) {
     const isLegible = splits.length <= FEW_PANELS && countLines(splits, ofLines) <= 2 * FEW_LINES;
     if (by === null || !(isLegible || by.role === 'fault')) return null;
-  }
-  if (splits.length > MOST_PANELS) {
-    throw inputError(
-      `the figure would have ${splits.length} panels, but at most ${MOST_PANELS} fit: name fewer variables with --panels, or select runs with --graph or --simulation`,
-    );
   }
   const statistic = statisticFor(samples, question.outcome);
   const panels = splits.map(({ levels, placed }): TrendPanel => {
@@ -120,12 +106,53 @@ export function trendOf(given: readonly Sample[], question: Question): Trend | n
     }));
     return { title: levelsText(levels, ofPanels), levels, lines };
   });
-  const { problems, ...found } = findingsOf(design, statistic, by, ofPanels);
+  const robustness = robustnessOf(design, statistic, ofPanels);
   return {
-    ...{ statistic, by, ofPanels, ofLines, panels, ...found },
+    ...{ statistic, by, ofPanels, ofLines, panels },
+    degradations: robustness.flatMap(({ degradations }) => degradations),
+    findings: [leadText(design, statistic, by), ...robustness.map(({ text }) => text)].filter(
+      Boolean,
+    ),
     setting: settingSentences(design),
-    problems: [...notes, ...problems],
+    problems: [...notes, ...trendProblems(design, statistic, by)],
   };
+}
+
+/**
+ * Assigns the variables of samples to the axis, to panels and to lines. It needs no runs, so it can check a question
+ * before any is played.
+ *
+ * @throws GossipError `input` if the samples do not differ in a variable that is named
+ */
+export function layoutOf(samples: readonly Sample[], question: Question) {
+  const found = designFor(samples, question);
+  const { design } = found;
+  const by =
+    question.by === undefined
+      ? defaultBy(design, question.panels)
+      : variableOf(design, question.by, '--by');
+  const rest = design.variables.filter((variable) => variable !== by);
+  const named = question.panels
+    ?.filter((name) => name !== 'none')
+    .map((name) => variableOf(design, name, '--panels'));
+  if (by !== null && named?.includes(by)) {
+    throw inputError(
+      `--panels ${by.name}: this is the horizontal axis; name another variable here or with --by`,
+    );
+  }
+  const ofPanels =
+    named === undefined ? defaultPanels(design.placed, rest, by) : [...new Set(named)];
+  const splits = splitBy(design.placed, ofPanels);
+  if (splits.length > MOST_PANELS && isAsked(question)) {
+    throw inputError(
+      `the figure would have ${splits.length} panels, but at most ${MOST_PANELS} fit: name fewer variables with --panels, or use --panels none`,
+    );
+  }
+  return { ...found, by, ofPanels, ofLines: rest.filter((one) => !ofPanels.includes(one)), splits };
+}
+
+function isAsked({ outcome, by, panels }: Question): boolean {
+  return (outcome ?? by ?? panels) !== undefined;
 }
 
 /** Returns the design in which graphs differ as the question needs it, without graphs that lack the measure. */
@@ -161,7 +188,7 @@ function variableOf({ variables, shared }: Design, given: string, flag: string):
 }
 
 /** Chooses a fault, or else a number, that varies within every line. */
-function defaultBy({ variables, placed }: Design): Variable | null {
+function defaultBy({ variables, placed }: Design, panels: readonly string[] = []): Variable | null {
   const isSwept = ({ isNumeric, levels, name, role }: Variable) =>
     // Two graphs, or two values of a strategy's parameter, are better served by their ranking.
     isNumeric && (levels.length > 2 || (role !== 'graph' && name in placed[0].sample.settings));
@@ -176,7 +203,9 @@ function defaultBy({ variables, placed }: Design): Variable | null {
     // With several kinds of faults, each has its own line.
     return by.role === 'fault' ? counts.some((count) => count > 1) : isMostly(counts);
   };
-  return candidates.find(isCrossed) ?? null;
+  return (
+    candidates.find((one) => !panels.map(columnName).includes(one.name) && isCrossed(one)) ?? null
+  );
 }
 
 function isMostly(counts: readonly number[]): boolean {

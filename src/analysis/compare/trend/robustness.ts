@@ -1,0 +1,145 @@
+/** How a statistic changes with a fault, as a ratio to the same line without it. */
+import {
+  type Interval,
+  ratioInterval,
+  sameRatioProbability,
+  type TwoMeans,
+} from '../../../base/statistics/index.ts';
+import { leadersOf, levelOf } from '../contrast.ts';
+import { listText } from '../texts/names.ts';
+import { withInterval } from '../texts/numbers.ts';
+import { estimateOf, meansIn, type Statistic, statisticOf } from './statistic.ts';
+import { endsOf, FEW, nameText, placeText } from './texts.ts';
+import {
+  type Design,
+  type Levels,
+  levelsText,
+  levelText,
+  pick,
+  splitBy,
+  type Variable,
+} from './variables.ts';
+
+/** How a statistic changes with a fault. */
+export interface Degradation {
+  /** The variable of the fault. Its highest level is compared with its lowest, which is usually no fault. */
+  readonly fault: string;
+  /** The name of the statistic. */
+  readonly statistic: string;
+  /** The levels of all other variables. */
+  readonly levels: Levels;
+  /** The statistic with the fault / the statistic without it. */
+  readonly ratio: number;
+  /** 95 % confidence interval, adjusted for all ratios of this fault; null unless it is a ratio of means. */
+  readonly interval: Interval | null;
+  /** The means that the interval is computed from. */
+  readonly means: TwoMeans | null;
+}
+
+/** Returns the ratios of each fault that varies, and a paragraph on which combination degrades least. */
+export function robustnessOf(
+  design: Design,
+  asked: Statistic,
+  ofPanels: readonly Variable[],
+): { readonly degradations: Degradation[]; readonly text: string }[] {
+  // The residue without faults is often 0, to which there is no ratio.
+  const statistic = asked.name === 'residue' ? statisticOf('reached') : asked;
+  return design.variables.flatMap((fault) => {
+    const degradations = fault.fault === undefined ? [] : degradationsOf(design, statistic, fault);
+    if (degradations.length === 0 || statistic.lessIsBetter === null) return [];
+    return { degradations, text: describe(design, statistic, fault, degradations, ofPanels) };
+  });
+}
+
+function degradationsOf(
+  { variables, placed }: Design,
+  statistic: Statistic,
+  fault: Variable,
+): Degradation[] {
+  const others = variables.filter((one) => one !== fault);
+  const pairs = splitBy(placed, others).flatMap(({ levels, placed: line }) => {
+    const [control, faulty] = endsOf(fault).map((level) =>
+      line.flatMap((one) => (one.levels[fault.name] === level ? one.sample : [])),
+    );
+    if (control.length === 0 || faulty.length === 0) return [];
+    const [below, above] = [control, faulty].map((some) => estimateOf(some, statistic).value);
+    if (above === null || below === null || !(below > 0)) return [];
+    return [{ levels, ratio: above / below, means: meansIn(faulty, control, statistic) }];
+  });
+  return pairs.map((pair) => ({
+    ...{ fault: fault.name, statistic: statistic.name, ...pair },
+    interval: pair.means && ratioInterval(pair.means, levelOf(pairs.length)),
+  }));
+}
+
+function groupBy(some: readonly Degradation[], variables: readonly Variable[]): Degradation[][] {
+  return [...Map.groupBy(some, ({ levels }) => JSON.stringify(pick(levels, variables))).values()];
+}
+
+/** Combinations compete on each graph, and within each panel of a compared variable, as they do in the figure. */
+function describe(
+  { variables }: Design,
+  { label, lessIsBetter }: Statistic,
+  fault: Variable,
+  degradations: readonly Degradation[],
+  ofPanels: readonly Variable[],
+): string {
+  const compared = variables.filter(({ role }) => role === 'compared');
+  const ofPlaces = variables.filter((one) => one.role !== 'compared' && one !== fault);
+  const panels = ofPanels.filter(({ role }) => role === 'compared');
+  const isSplit =
+    panels.length < compared.length && groupBy(degradations, panels).length <= FEW + 1;
+  const strata = isSplit ? panels : [];
+  const competing = compared.filter((one) => !strata.includes(one));
+  const sentences = groupBy(degradations, strata).flatMap((stratum) => {
+    const at = strata.length === 0 ? '' : ` at ${levelsText(stratum[0].levels, strata)}`;
+    const places = groupBy(stratum, ofPlaces).map((some) => {
+      const leaders = leastOf(some, lessIsBetter!);
+      const names = leaders.map(({ levels }) => nameText(levels, competing)).sort();
+      return { leaders, names, isAlone: some.length === 1 };
+    });
+    const groups = [...Map.groupBy(places, ({ names, isAlone }) => `${isAlone}${names}`).values()];
+    return groups
+      .sort((a, b) => b.length - a.length)
+      .slice(0, FEW)
+      .map((group) => {
+        const [{ names, isAlone }] = group;
+        const ratios = group.flatMap(({ leaders }) => leaders);
+        const placeOf = ({ levels }: Degradation) => ` ${placeText(levels, ofPlaces)}`.trimEnd();
+        const [low, high] = [Math.min, Math.max].map((end) =>
+          end(...ratios.map(({ ratio }) => ratio)).toFixed(2),
+        );
+        const where =
+          group.length === places.length
+            ? ''
+            : group.length === 1
+              ? placeOf(ratios[0])
+              : ` in ${group.length} of ${places.length} cases`;
+        const factors =
+          names.length === 1 && group.length <= FEW
+            ? listText(ratios.map((one) => withInterval(one.ratio, one.interval) + placeOf(one)))
+            : `${low === high ? low : `${low} to ${high}`}${where}`;
+        if (isAlone) return `the ratio${names[0] && ` of ${names[0]}`}${at} is ${factors}`;
+        return names.length === 1
+          ? `${names[0]} degrades least${at}, with a ratio of ${factors}`
+          : `${listText(names)} may each degrade least${at}, with ratios of ${factors}`;
+      });
+  });
+  const [lowest, highest] = endsOf(fault);
+  const control =
+    lowest === 0 || lowest === 'no' ? `without ${fault.fault}` : `with ${levelText(fault, lowest)}`;
+  const faulty = levelText(fault, highest);
+  const scope = degradations.some(({ means }) => means === null) ? ', in these runs' : '';
+  return `With ${faulty}${scope}, ${sentences.join('; ')}. A ratio is the ${label} with ${faulty}, divided by the ${label} ${control}.`;
+}
+
+/** Returns those that no other beats significantly. Ratios without a test are taken as they are. */
+function leastOf(some: readonly Degradation[], lessIsBetter: boolean): Degradation[] {
+  const ranked = some.toSorted((a, b) => (lessIsBetter ? 1 : -1) * (a.ratio - b.ratio));
+  const leaders = leadersOf([...ranked.keys()], (one, other) => {
+    const [a, b] = [ranked[one], ranked[other]];
+    if (a.means === null || b.means === null) return a.ratio !== b.ratio;
+    return (sameRatioProbability([a.means, b.means]) ?? 1) < levelOf(some.length - 1);
+  });
+  return leaders.map((index) => ranked[index]);
+}
