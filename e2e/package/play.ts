@@ -15,6 +15,13 @@ const ALGORITHMS = [
 ];
 export const FLAGS = `--seed 7 --repetitions 2 --factor 1.5,3 --algorithm ${ALGORITHMS.join()}`;
 
+/** The command fills the settings that do not apply, and appends columns. The library has the rows as they are stored. */
+const FILLED = {
+  ...{ factor: 1, prior_partner_factor: 1, weighting_param_a: 1 },
+  ...{ favor: 'none', source: 'none', betweenness_sample: -1, power: -1 },
+};
+const FIRST_APPENDED = 'messages';
+
 /**
  * Plays the graph in a YAML text by the installed package, and compares with what `gossip run` printed as CSV.
  *
@@ -33,8 +40,8 @@ export async function compareRows(yaml: string, csv: string): Promise<string> {
   if (rows.length !== expected.length)
     throw new Error(`${rows.length} rows, not ${expected.length}`);
   for (const [index, cells] of expected.entries()) {
-    for (const [place, column] of columns.entries()) {
-      const found = rows[index][column] ?? null;
+    for (const [place, column] of columns.slice(0, columns.indexOf(FIRST_APPENDED)).entries()) {
+      const found = rows[index][column] ?? FILLED[column] ?? null;
       // Only a file has a hash, and so an id.
       if (column === 'id' && found === null && rows[index].algorithm === 'low_degree_memory')
         continue;

@@ -14,6 +14,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { asStored } from '../../src/apps/cli/command.fixture.ts';
 import { createDirectoryStorage } from '../../src/simulation/storage/index.ts';
 import { startMinio } from '../../testing/minio.ts';
 import { differences, objectsOf } from '../../testing/objects.ts';
@@ -86,7 +87,8 @@ function inLittleMemory(): void {
       const { stdout, memory } = gossip(['results', results, ...more]);
       const wrong: string[] = [];
       if (memory > MOST) wrong.push(`more than ${MOST} MiB`);
-      if (more[1] === 'csv' && stdout !== expected) wrong.push('it differs from runs.csv');
+      if (more[1] === 'csv' && asStored(stdout, expected) !== expected)
+        wrong.push('it differs from runs.csv');
       if (more[1] === 'json' && JSON.parse(stdout).length !== RUNS) wrong.push('runs are missing');
       report(
         `${RUNS} runs from ${from}, ${more[1] ?? 'the list'}: ${memory.toFixed(0)} MiB`,

@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
+import { asStored } from '../../../src/apps/cli/command.fixture.ts';
 import { runLink, saidAt } from '../run-screen.ts';
 import { CLUBS, inTab, type Stage } from '../stage.ts';
 import { distinctOf, folderOf, holdingOf, storedRun } from '../stored.ts';
@@ -62,7 +63,8 @@ export async function comparisonDownloads(stage: Stage): Promise<string[]> {
     const said = byName.map(([, ...record]) => record);
     if (`${said}` !== `${expected}`) wrong.push(`rounds of runs: ${said}, not ${expected}`);
     const runs = `${await downloaded(page, 'Download all runs as CSV')}`;
-    if (runs !== (await runsCsvOf(stage.results, folders))) wrong.push(`runs of all: ${runs}`);
+    const stored = await runsCsvOf(stage.results, folders);
+    if (asStored(runs, stored) !== stored) wrong.push(`runs of all: ${runs}`);
     return wrong;
   });
 }

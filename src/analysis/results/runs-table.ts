@@ -2,6 +2,7 @@ import { inputError } from '../../base/errors/index.ts';
 import { type Measures, measureBy } from '../../graph/measures/index.ts';
 import { type Column, describeRuns, mergeColumns } from '../../simulation/index.ts';
 import { CONNECTION_COLUMNS } from '../../simulation/record/describe-runs.ts';
+import { type TidyRuns, tidyRow } from '../../simulation/record/tidy-runs.ts';
 import {
   type DescribedRow,
   guardedField,
@@ -25,22 +26,27 @@ export interface RunsTable {
 }
 
 /**
- * Returns the finished runs of several simulations, in their order. For runs of the published system, the columns that
- * describe simulations are empty.
+ * Returns the finished runs of several simulations, in their order. Without `tidy`, settings that a simulation lacks
+ * are empty.
  *
  * @param graphs names of the graphs to read; null: all
+ * @param tidy fills the cells of these simulations; the caller adds its appended columns
  */
 export function runsTable(
   storage: Storage,
   simulations: readonly StoredSimulation[],
   graphs: readonly string[] | null,
+  tidy?: TidyRuns,
 ): RunsTable {
   const descriptions = simulations.map(({ manifest }) => manifest && describeRuns(manifest));
   const columns = mergeColumns(descriptions.map((one) => one?.columns ?? []));
   async function* rows(): AsyncGenerator<DescribedRow> {
     for (const [index, simulation] of simulations.entries()) {
       for await (const row of readRows(storage, simulation, graphs)) {
-        yield { ...row, ...descriptions[index]?.cellsOf(row.graph, row.execution) };
+        const { graph, execution } = row;
+        yield tidy === undefined
+          ? { ...row, ...descriptions[index]?.cellsOf(graph, execution) }
+          : Object.assign(tidyRow(row), tidy.cellsOf(index, graph, execution));
       }
     }
   }

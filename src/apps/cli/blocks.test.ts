@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { filesBelow, gossip, inFolder, KARATE } from './command.fixture.ts';
+import { asStored, filesBelow, gossip, inFolder, KARATE } from './command.fixture.ts';
 
 const SWEEP = [
   ...['run', KARATE, '--seed', '3', '--repetitions', '100', '--name', 'club'],
@@ -54,7 +54,7 @@ test('lists, reads, verifies and exports runs in blocks', () =>
     // Without runs.csv, rows are read from the blocks.
     rmSync(join(results, csv));
     const read = await gossip('results', results, '--format', 'csv');
-    assert.is(read.stdout, files[csv]);
+    assert.is(asStored(read.stdout, files[csv]), files[csv]);
   }));
 
 test('resumes a simulation with missing blocks and writes the same bytes', () =>

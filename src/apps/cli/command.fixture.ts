@@ -181,3 +181,25 @@ spec:
       series: tests
 ${spec.map((line) => `  ${line}\n`).join('')}`;
 }
+
+/** The settings that a stored runs.csv can leave empty. */
+const FILLED = /factor$|^(weighting_param_a|favor|source|measure_decimals|betweenness_sample)$/;
+
+/**
+ * Returns exported runs without what exports add to their stored runs.csv: the appended columns, and the cells of settings
+ * that are empty there.
+ */
+export function asStored(exported: string, stored: string): string {
+  const [own, other] = [exported, stored].map((text) =>
+    text.split('\n').map((line) => line.split(/,(?=(?:[^"]*"[^"]*")*[^"]*$)/)),
+  );
+  const [header] = other;
+  const lines = own.map((cells, line) =>
+    cells
+      .slice(0, header.length)
+      .map((cell, place) =>
+        FILLED.test(header[place]) && other[line]?.[place] === '' ? '' : cell,
+      ),
+  );
+  return lines.map((cells) => cells.join(',')).join('\n');
+}

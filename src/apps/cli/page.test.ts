@@ -21,7 +21,7 @@ import { openStrategies } from '../../simulation/plugins/index.ts';
 import { openStorage } from '../../simulation/storage/index.ts';
 import { exportedHandlers } from '../page/web/offline/handlers.ts';
 import { runsCsv } from '../page/web/views/simulations/runs-csv.ts';
-import { gossip, graphYaml, inFolder, KARATE } from './command.fixture.ts';
+import { asStored, gossip, graphYaml, inFolder, KARATE } from './command.fixture.ts';
 import { gather, openSource } from './page/gather.ts';
 
 const PROTOCOLS = fileURLToPath(new URL('../../../examples/protocols', import.meta.url));
@@ -117,10 +117,9 @@ test('an exported page gives the same answers and runs as the stored results', (
         toJson(ListRunsResponseSchema, await offline.listRuns({ folder })),
         toJson(ListRunsResponseSchema, await stored.listRuns({ folder })),
       );
-      assert.is(
-        await runsCsv(offline, [{ folder, graph: '', execution: 0 }]),
-        readFileSync(join(results, folder, 'runs.csv'), 'utf8'),
-      );
+      const table = readFileSync(join(results, folder, 'runs.csv'), 'utf8');
+      const downloaded = await runsCsv(offline, [{ folder, graph: '', execution: 0 }]);
+      assert.is(asStored(downloaded, table), table);
       const at = { folder, graph: 'karate' };
       assert.equal(
         toJson(GetGraphResponseSchema, await offline.getGraph(at)),

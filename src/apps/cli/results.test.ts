@@ -6,6 +6,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { publishedObjects } from '../../analysis/results/storage.fixture.ts';
 import {
+  asStored,
   commandLine,
   filesBelow,
   gossip,
@@ -68,19 +69,21 @@ test('prints or writes all runs as one table, CSV or JSON', () =>
       path.endsWith('runs.csv'),
     );
     const own = tables.flatMap(([, text]) => text.trimEnd().split('\n').slice(1));
-    assert.is(tables[0][1].split('\n')[0], header);
-    const unknown = ','.repeat(header.split(',').length - 11);
-    assert.equal(rows, [
-      ...own,
-      `sim-wf,holme-n10,weighted_factor,3.0,,,1,1,,2,true${unknown}`,
-      `sim-wf,holme-n10,weighted_factor,3.0,,,1,2,,2,true${unknown}`,
+    const stored = [tables[0][1].split('\n')[0], ...own].join('\n');
+    assert.is(asStored([header, ...rows.slice(0, own.length)].join('\n'), stored), stored);
+    const rest =
+      'true,,,,,,,,unknown,unknown,-1,-1,unknown,none,ascending,minimum,unknown,none,unknown,-1,-1,-1,-1,' +
+      ',0,0,1,never lost,none,none,0,push-pull,1,louvain,0,1';
+    assert.equal(rows.slice(own.length), [
+      `sim-wf,holme-n10,weighted_factor,3.0,1.0,1.0,1,1,-1,2,${rest}`,
+      `sim-wf,holme-n10,weighted_factor,3.0,1.0,1.0,1,2,-1,2,${rest}`,
     ]);
     const json = JSON.parse(await said('results', results, '--format', 'json'));
     assert.equal(
       json.map((row: object) => Object.keys(row).join()),
       rows.map(() => header),
     );
-    assert.equal([json[0].seed, json.at(-1).seed, json.at(-1).factor], [5, null, 3]);
+    assert.equal([json[0].seed, json.at(-1).seed, json.at(-1).factor], [5, -1, 3]);
     const table = await said('results', results, '--format', 'table');
     assert.match(table, /^sim-wf .* unknown .* yes( +-){7}/m);
 
@@ -100,17 +103,19 @@ test('prints or writes all runs as one table, CSV or JSON', () =>
     assert.is(chosen.stdout.split('\n').length, 4);
     assert.is(chosen.stderr, 'gossip: --simulation: nothing matches x\n');
     const onKarate = await said('results', results, '--format', 'csv', '--graph', 'karate');
-    assert.equal(onKarate.trimEnd().split('\n').slice(1), own);
+    assert.equal(onKarate.trimEnd().split('\n').slice(1), rows.slice(0, own.length));
   }));
 
 test('--with-measures adds measures of graphs to the runs', () =>
   inResults(async (results) => {
     const measured = ['--with-measures', 'density,diameter'];
     const text = await said('results', results, '--format', 'csv', ...measured);
+    // They follow the columns of the stored tables.
+    const place = text.split(',').indexOf('betweenness_sample') + 1;
     const ends = text
       .trimEnd()
       .split('\n')
-      .map((line) => line.split(',').slice(-2));
+      .map((line) => line.split(',').slice(place, place + 2));
     // The karate club has 78 edges and 34 nodes. Published runs do not describe their graph.
     const karate = [String(78 / (17 * 33)), '5'];
     assert.equal(ends, [
@@ -121,7 +126,7 @@ test('--with-measures adds measures of graphs to the runs', () =>
     const measures = fileURLToPath(new URL('../../../examples/measures', import.meta.url));
     const own = ['--with-measures', 'leafShare', '--measures', measures];
     const beside = await said('results', results, '--format', 'csv', ...own);
-    assert.match(beside, /,leafShare\n.*,0\.0294\d+\n/);
+    assert.match(beside, /,leafShare,.*\n.*,-1,0\.0294\d+,/);
     const { code, stderr } = await gossip('results', results, '--with-measures', 'density');
     assert.is(code, 2);
     assert.match(stderr, /--with-measures requires --format/);

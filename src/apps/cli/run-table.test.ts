@@ -35,18 +35,18 @@ async function playAll(folder: string): Promise<string> {
 function groups(rows: readonly Record<string, unknown>[]): Record<string, number> {
   const counts: Record<string, number> = {};
   for (const { favor, schedule, power } of rows) {
-    const group = [favor, schedule, power].map((cell) => cell ?? '-').join(' ');
+    const group = [favor, schedule, power].join(' ');
     counts[group] = (counts[group] ?? 0) + 1;
   }
   return counts;
 }
 
 const EXPECTED = {
-  'inside ascending -': 4,
-  'outside ascending -': 4,
-  'outside synchronous -': 4,
-  '- ascending 1': 4,
-  '- ascending 2': 4,
+  'inside ascending -1': 4,
+  'outside ascending -1': 4,
+  'outside synchronous -1': 4,
+  'none ascending 1': 4,
+  'none ascending 2': 4,
 };
 
 test('tables of runs distinguish experiments that differ in any field', () =>

@@ -181,16 +181,16 @@ test('defaults to 30 repetitions from flags and 1 from a Simulation, and flags o
     assert.is((await rows()).length, 30);
     const [only, ...none] = await rows(join(folder, 'sim.yaml'));
     assert.is(none.length, 0);
-    assert.match(only, /^sim,valued,default,,,,1,1,11,/);
+    assert.match(only, /^sim,valued,default,1\.0,1\.0,1\.0,1,1,11,/);
     const flags = ['--repetitions', '2', '--seed', '12', '--algorithm', 'default,default_memory'];
     const four = await rows(join(folder, 'sim.yaml'), ...flags);
     assert.equal(
       four.map((row) => row.split(',').slice(0, 9).join(',')),
       [
-        'sim-default,valued,default,,,,1,1,12',
-        'sim-default,valued,default,,,,1,2,12',
-        'sim-default-memory,valued,default_memory,,0.5,,1,1,12',
-        'sim-default-memory,valued,default_memory,,0.5,,1,2,12',
+        'sim-default,valued,default,1.0,1.0,1.0,1,1,12',
+        'sim-default,valued,default,1.0,1.0,1.0,1,2,12',
+        'sim-default-memory,valued,default_memory,1.0,0.5,1.0,1,1,12',
+        'sim-default-memory,valued,default_memory,1.0,0.5,1.0,1,2,12',
       ],
     );
   }));

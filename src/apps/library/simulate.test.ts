@@ -7,9 +7,10 @@ import { parse } from 'yaml';
 import { loadPluginFile } from '../../base/plugins/index.ts';
 import { parseGraphResource } from '../../graph/formats/index.ts';
 import { PROTOCOL } from '../../model/protocols/protocols.ts';
-import { createMeasurer, playRows, runsCsvOf } from '../../simulation/index.ts';
+import { createMeasurer, playRows } from '../../simulation/index.ts';
 import { plainSimulation, planResources } from '../../simulation/plan/index.ts';
 import { openStrategies } from '../../simulation/plugins/index.ts';
+import { storedCsvOf } from '../../simulation/record/rows.ts';
 import { RUN_COLUMNS, runsCsv } from '../../simulation/storage/index.ts';
 import { GossipError, type Row, readGraph, type SimulateOptions, simulate } from './index.ts';
 
@@ -47,9 +48,13 @@ test('rows are those that gossip run writes, for every built-in algorithm', asyn
   const expected = await playRows(plans, { first: 1, end: 3 }, { measurer, jobs: 1, notice });
   const graph = await readGraph(Buffer.from(text), 'karate.yaml');
   const { rows } = await simulate(graph, { ...fields, algorithm });
-  const csv = runsCsvOf(expected);
-  const columns = csv.split('\n', 1)[0].split(',');
-  assert.is(runsCsv(rows as Parameters<typeof runsCsv>[0], columns.slice(RUN_COLUMNS.length)), csv);
+  const tables = expected.map(({ manifest, rows }) => storedCsvOf(manifest, rows));
+  const left = [...rows] as Parameters<typeof runsCsv>[0][];
+  for (const [index, csv] of tables.entries()) {
+    const columns = csv.split('\n', 1)[0].split(',').slice(RUN_COLUMNS.length);
+    assert.is(runsCsv(left.splice(0, expected[index].rows.length), columns), csv);
+  }
+  assert.equal(left, []);
 });
 
 test('edge_weighted picks partners in proportion to the weights', async () => {

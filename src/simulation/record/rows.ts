@@ -10,10 +10,18 @@ import {
   sizeOfPart,
   wholeOf,
 } from '../plan/index.ts';
-import { csvField, type RunRow, runsCsv, runsCsvKey, type Storage } from '../storage/index.ts';
-import { type Cells, describeRuns, mergeColumns, type RunsDescription } from './describe-runs.ts';
+import {
+  guardedField,
+  type PartialRunRow,
+  type RunRow,
+  runsCsv,
+  runsCsvKey,
+  type Storage,
+} from '../storage/index.ts';
+import { type Cells, type Column, describeRuns } from './describe-runs.ts';
 import { recordedExecution, runPlaceAt } from './recorded-execution.ts';
 import { createRecorder, readStoredRows } from './recorder.ts';
+import { tidyRow, tidyRuns } from './tidy-runs.ts';
 
 /** Number of rows that are looked up at a time. */
 const LOOKUPS = 16;
@@ -44,40 +52,43 @@ export async function complete(
     await writeAverage(plan, manifest, execution, rows, storage);
   }
   if (!(await findRows(plan, wholeOf(plan), rows, storage, size))) return;
-  await storage.put(runsCsvKey(plan.folder), tableOf(manifest, rows), { contentType: 'text/csv' });
+  await storage.put(runsCsvKey(plan.folder), storedCsvOf(manifest, rows), {
+    contentType: 'text/csv',
+  });
 }
 
 /** Returns the text of a simulation's runs.csv. Format 1 has no columns that describe the simulation. */
-function tableOf(manifest: Manifest, rows: readonly RunRow[]): string {
-  return manifest.format === 1 ? runsCsv(rows) : runsCsvOf([{ manifest, rows }]);
+export function storedCsvOf(manifest: Manifest, rows: readonly RunRow[]): string {
+  if (manifest.format === 1) return runsCsv(rows);
+  const { columns, cellsOf } = describeRuns(manifest);
+  const names = columns.map(({ name }) => name);
+  return runsCsv(rows, names, ({ graph, execution }) => cellsOf(graph, execution));
 }
 
 /**
- * Returns the rows of several simulations as one runs.csv.
+ * Returns the rows of several simulations as one tidy CSV table, for people: texts cannot be taken for formulas.
  *
- * @param ofGraphs columns to append, with a function that returns the cells of a graph (by name)
- * @param textField returns the field of a text
+ * @param ofGraphs further columns, with a function that returns the cells of a graph (by name)
  */
 export function runsCsvOf(
   simulations: readonly { readonly manifest: Manifest; readonly rows: readonly RunRow[] }[],
-  ofGraphs?: { readonly columns: readonly string[]; cellsOn(graph: string): Cells },
-  textField = csvField,
+  ofGraphs: { readonly columns: readonly string[]; cellsOn(graph: string): Cells },
 ): string {
-  const descriptions = simulations.map(({ manifest }) => describeRuns(manifest));
-  const columns = mergeColumns(descriptions.map((description) => description.columns));
-  let cellsOf: RunsDescription['cellsOf'] = () => ({});
-  function* all(): Generator<RunRow> {
-    for (const [index, { rows }] of simulations.entries()) {
-      cellsOf = descriptions[index].cellsOf;
-      yield* rows;
+  const manifests = simulations.map(({ manifest }) => manifest);
+  const { described, appended, cellsOf } = tidyRuns(manifests, ofGraphs.columns);
+  let simulation = 0;
+  function* all(): Generator<PartialRunRow> {
+    for (; simulation < simulations.length; simulation++) {
+      for (const row of simulations[simulation].rows) yield tidyRow(row);
     }
   }
-  const names = [...columns.map(({ name }) => name), ...(ofGraphs?.columns ?? [])];
-  const cellsOfRow = ({ graph, execution }: RunRow) => {
-    const cells = cellsOf(graph, execution);
-    return ofGraphs === undefined ? cells : { ...cells, ...ofGraphs.cellsOn(graph) };
+  const namesOf = (columns: readonly Column[]) => columns.map(({ name }) => name);
+  const cellsOfRow = ({ graph, execution }: PartialRunRow) => {
+    const cells = cellsOf(simulation, graph, execution);
+    return ofGraphs.columns.length === 0 ? cells : { ...cells, ...ofGraphs.cellsOn(graph) };
   };
-  return runsCsv(all(), names, cellsOfRow, textField);
+  const names = [...namesOf(described), ...ofGraphs.columns, ...namesOf(appended)];
+  return runsCsv(all(), names, cellsOfRow, guardedField);
 }
 
 /**

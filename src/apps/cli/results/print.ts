@@ -16,6 +16,7 @@ import { writeParquet } from '../../../analysis/results/parquet.ts';
 import { inputError, visibleLine } from '../../../base/errors/index.ts';
 import { knownMeasures, loadMeasures } from '../../../graph/measures/index.ts';
 import { connectionNote } from '../../../simulation/plan/graphs/connection.ts';
+import { tidyRuns } from '../../../simulation/record/tidy-runs.ts';
 import { type DescribedRow, RUN_COLUMNS, writeWhole } from '../../../simulation/storage/index.ts';
 import { measureNames } from '../flags/measure-names.ts';
 import { notice } from '../terminal/print.ts';
@@ -62,9 +63,11 @@ export async function writeRuns(
     simulations.push(withoutCommunities(found));
   }
   const { storage } = location;
-  const plain = runsTable(storage, simulations, flags.graph ?? null);
   const known = knownMeasures(flags.measures);
   const names = measureNames('--with-measures', flags.withMeasures ?? [], known);
+  const manifests = simulations.map(({ manifest }) => manifest);
+  const tidy = format === 'table' ? undefined : tidyRuns(manifests, names);
+  const plain = runsTable(storage, simulations, flags.graph ?? null, tidy);
   const read =
     names.length === 0
       ? plain
@@ -72,7 +75,8 @@ export async function writeRuns(
           jobs: availableParallelism(),
           notice,
         });
-  const table = { ...read, rows: until(signal, read.rows) };
+  const columns = [...read.columns, ...(tidy?.appended ?? [])];
+  const table = { ...read, columns, rows: until(signal, read.rows) };
   if (format === 'parquet') {
     if (output === undefined) throw inputError('--format parquet requires --output <file>');
     await writeWhole(output, (temporary) => writeParquet(temporary, table));

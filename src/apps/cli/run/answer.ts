@@ -3,7 +3,7 @@ import { inputError } from '../../../base/errors/index.ts';
 import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
 import { type PlayedSimulation, runsCsvOf } from '../../../simulation/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import { guardedField, type Storage } from '../../../simulation/storage/index.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
 import { measureNames } from '../flags/measure-names.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { forReader, notice } from '../terminal/print.ts';
@@ -70,7 +70,7 @@ export async function printAnswer(
   }
   if (format === 'csv') {
     process.stdout.write(
-      forReader(runsCsvOf(simulations, { columns: measures, cellsOn: valuesOn }, guardedField)),
+      forReader(runsCsvOf(simulations, { columns: measures, cellsOn: valuesOn })),
     );
     return;
   }

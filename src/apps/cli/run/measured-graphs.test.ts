@@ -42,7 +42,9 @@ test('adds the measures of the graph to each row of JSON and CSV', () =>
       [null, null],
     ]);
     const csv = (await said(folder, ...args, '--format', 'csv')).trimEnd().split('\n');
-    const ends = csv.map((line) => line.split(',').slice(-2));
+    // They follow the columns of the stored table.
+    const place = csv[0].split(',').indexOf('betweenness_sample') + 1;
+    const ends = csv.map((line) => line.split(',').slice(place, place + 2));
     const [nine, twelve] = [
       ['4', `${1 / 4}`],
       ['6', `${2 / 11}`],

@@ -2,6 +2,7 @@ import { mean } from '../../../base/statistics/index.ts';
 import { readPublishedEnvironment } from '../../../cluster/published/runner/environment.ts';
 import { playPublishedNodes } from '../../../cluster/published/runner/run.ts';
 import { timestamp } from '../../../simulation/plan/index.ts';
+import { tidyRow } from '../../../simulation/record/tidy-runs.ts';
 import {
   guardedField,
   openStorageToWrite,
@@ -43,7 +44,7 @@ export async function playPublished({
     });
     end();
     if (format === 'csv')
-      process.stdout.write(forReader(runsCsv(rows, [], undefined, guardedField)));
+      process.stdout.write(forReader(runsCsv(rows.map(tidyRow), [], undefined, guardedField)));
     else if (format === 'json') console.log(JSON.stringify(rows, null, 2));
     else for (const line of linesOf(rows, variables.REPETITIONS)) console.log(line);
     console.error(`Results: ${storage.describe()}/${folder}`);

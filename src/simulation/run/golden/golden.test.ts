@@ -31,20 +31,19 @@ const hash = (text: string) => createHash('sha256').update(text).digest('hex').s
 
 async function trace(schedule: string, aggregate: string): Promise<Record<string, Trace>> {
   return inFolder({}, async (folder) => {
-    const { code, stdout, stderr } = await gossip(
-      ...['run', KARATE, '--seed', '42', '--repetitions', '3', '--format', 'csv'],
+    const { code, stderr } = await gossip(
+      ...['run', KARATE, '--seed', '42', '--repetitions', '3'],
       ...['--algorithm', ALGORITHMS.join(','), '--favor', 'outside', '--schedule', schedule],
       ...['--aggregate', aggregate, '--results', folder],
     );
     assert.is(code, 0, stderr);
+    const files = Object.entries(filesBelow(folder));
     // The name of the simulation and the columns that describe it do not matter.
-    const rows = stdout
-      .trim()
-      .split('\n')
-      .slice(1)
+    const rows = files
+      .filter(([path]) => path.endsWith('/runs.csv'))
+      .flatMap(([, text]) => text.trim().split('\n').slice(1))
       .map((row) => row.split(',').slice(0, RUN_COLUMNS.length).join(','))
       .map((row) => row.replace(/^[^,]*,karate,([^,]*)/, 'karate-$1,karate,$1'));
-    const files = Object.entries(filesBelow(folder));
     return Object.fromEntries(
       ALGORITHMS.map((algorithm) => {
         const own = rows.filter((row) => row.split(',')[2] === algorithm);

@@ -2,6 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { memoryStorage, publishedObjects } from '../../../../analysis/results/storage.fixture.ts';
 import { csvRecords, runsCsvKey, type Storage } from '../../../../simulation/storage/index.ts';
+import { asStored, gossip } from '../../../cli/command.fixture.ts';
 import { runsCsv } from '../../web/views/simulations/runs-csv.ts';
 import { inResults, playInto, reader } from './reading.fixture.ts';
 
@@ -22,7 +23,7 @@ async function stored(storage: Storage, folder: string): Promise<string> {
 }
 
 for (const history of ['rounds', 'none'] as const) {
-  test(`the downloaded CSV equals runs.csv, with --history ${history}`, () =>
+  test(`the downloaded CSV has all of runs.csv, with --history ${history}`, () =>
     inResults(async (storage) => {
       // Some runs do not converge, which tests that unknown cells stay empty.
       const spec = { ...SWEEP, maxRounds: 5 };
@@ -31,10 +32,11 @@ for (const history of ['rounds', 'none'] as const) {
       const expected = await stored(storage, plan.folder);
       assert.match(expected, ',true,');
       assert.match(expected, ',false,');
-      assert.is(await runsCsv(client, [all(plan.folder)]), expected);
+      const downloaded = await runsCsv(client, [all(plan.folder)]);
+      assert.is(asStored(downloaded, expected), expected);
 
       const second = { folder: plan.folder, graph: 'karate', execution: 2 };
-      const lines = expected.split('\n');
+      const lines = downloaded.split('\n');
       assert.is(
         await runsCsv(client, [second]),
         [lines[0], ...lines.slice(7)].join('\n'),
@@ -58,13 +60,28 @@ test('the CSV of several simulations has the columns of all', () =>
     assert.equal(
       [...groups].map(([group, { length }]) => [group, length]),
       [
-        ['weighted_factor ascending 1.5 ', 6],
-        ['weighted_factor ascending 3.0 ', 6],
-        ['weighted_factor synchronous 1.5 ', 6],
-        ['weighted_factor synchronous 3.0 ', 6],
-        ['default ascending  first, "one"', 6],
+        ['weighted_factor ascending 1.5 none', 6],
+        ['weighted_factor ascending 3.0 none', 6],
+        ['weighted_factor synchronous 1.5 none', 6],
+        ['weighted_factor synchronous 3.0 none', 6],
+        ['default ascending 1.0 first, "one"', 6],
       ],
     );
+  }));
+
+test('the CSV of mixed simulations is that of gossip results', () =>
+  inResults(async (storage) => {
+    const folders: string[] = [];
+    for (const [algorithm, spec] of [
+      ['weighted_factor', { ...SWEEP, maxRounds: 5 }],
+      ['default', { faults: { loss: 0.1, crash: { count: 2, at: 2 } }, maxRounds: 20 }],
+      ['default_memory', { start: 'source', protocol: 'push', interest: { k: 2 } }],
+    ] as const) {
+      folders.push((await playInto(storage, algorithm, { spec })).plan.folder);
+    }
+    const { stdout } = await gossip('results', storage.describe(), '--format', 'csv');
+    const downloaded = await runsCsv(reader(storage), folders.sort().map(all));
+    assert.is(downloaded, stdout);
   }));
 
 test('runs of the published system have the known columns', async () => {

@@ -14,10 +14,12 @@ import type {
   GraphSummarySchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
-import { describeRuns } from '../../../../simulation/index.ts';
+import { type Column, describeRuns } from '../../../../simulation/index.ts';
 import type { Connection } from '../../../../simulation/plan/graphs/connection.ts';
+import { absentCell, tidyRow, tidyRuns } from '../../../../simulation/record/tidy-runs.ts';
 import {
   csvRecords,
+  type DescribedRow,
   manifestKey,
   type PartialRunRow,
   RUN_COLUMNS,
@@ -51,11 +53,11 @@ export function getSimulation(
     const { folder, manifest, graphs } = simulation;
     const summaries: ReturnType<typeof summaryMessage>[] = [];
     const executions = new Map(manifestExecutions(simulation));
-    const { columns, cellsOf } = createRunCells(simulation);
+    const { columns, tidyColumns, cellsOf } = createRunCells(simulation);
     for await (const { first, runs } of groupsOf(rowsOf(simulation, null))) {
       const { graph, execution } = first;
       const summary = summaryMessage(graph, execution, summarize(runs));
-      summaries.push({ ...summary, cells: cellsOf(first) });
+      summaries.push({ ...summary, ...cellsOf(first) });
       if (!executions.has(execution)) {
         executions.set(execution, { execution, parameters: parametersOfRun(first) });
       }
@@ -71,7 +73,8 @@ export function getSimulation(
         })),
       executions: [...executions.values()].sort((a, b) => a.execution! - b.execution!),
       summaries,
-      columns: [...columns],
+      columns,
+      tidyColumns,
       curve: await firstCurve(storage, simulation),
     };
   }
@@ -189,25 +192,32 @@ function evenlySpaced(points: readonly number[]): number[] {
   return Array.from({ length: MOST_POINTS }, (_, index) => points[Math.round(index * step)]);
 }
 
-/** The columns and cells of runs.csv for a simulation. */
-interface RunCells {
-  /** The names of the columns, in order. */
-  readonly columns: readonly string[];
-  /** Returns the cells of a run, parallel to the columns. */
-  cellsOf(row: PartialRunRow): string[];
-}
-
-/** Returns the columns and cells of a simulation. Runs of the published system have only the basic columns. */
-function createRunCells({ manifest }: StoredSimulation): RunCells {
+/** Returns the columns of a simulation's runs, and the cells of a run: as in runs.csv, and as in exports. */
+function createRunCells({ manifest }: StoredSimulation) {
   const description = manifest && describeRuns(manifest);
-  const further = description?.columns.map(({ name }) => name) ?? [];
+  const tidy = tidyRuns([manifest]);
+  const further = [...tidy.described, ...tidy.appended];
+  const namesOf = (columns: readonly Column[]) => columns.map(({ name }) => name);
+  // Formats and parses a line, so that numbers have the same format as in the file.
+  const textsOf = (row: DescribedRow, columns: readonly Column[]) => {
+    const [cells] = csvRecords(runsCsvLine(row, namesOf(columns)));
+    return cells!.map(wellFormed);
+  };
   return {
-    columns: [...RUN_COLUMNS, ...further].map(wellFormed),
-    cellsOf(row) {
-      const described = { ...row, ...description?.cellsOf(row.graph, row.execution) };
-      // Formats and parses a line, so that numbers have the same format as in the file.
-      const [cells] = csvRecords(runsCsvLine(described, further));
-      return cells!.map(wellFormed);
+    columns: [...RUN_COLUMNS, ...namesOf(tidy.described)].map(wellFormed),
+    tidyColumns: [
+      ...RUN_COLUMNS.map((name) => ({ name })),
+      ...further.map((column) => ({
+        name: wellFormed(column.name),
+        absent: `${absentCell(column) ?? ''}`,
+      })),
+    ],
+    cellsOf(row: PartialRunRow) {
+      const { graph, execution } = row;
+      return {
+        cells: textsOf({ ...row, ...description?.cellsOf(graph, execution) }, tidy.described),
+        tidyCells: textsOf({ ...tidyRow(row), ...tidy.cellsOf(0, graph, execution) }, further),
+      };
     },
   };
 }

@@ -71,7 +71,9 @@ test('returns the same simulation, runs and statistics as gossip run', () =>
       [1, 2].map((n) => `${n} factor=${n * 1.5} priorPartnerFactor=0.5 favor=outside`),
     );
     const expected = summaryRows([finished]).map((row, index) => told(row, 'karate', index + 1));
-    const summaries = got.summaries.map(({ cells: _, ...summary }) => plain(summary));
+    const summaries = got.summaries.map(({ cells: _, tidyCells: __, ...summary }) =>
+      plain(summary),
+    );
     assert.equal(summaries, expected.map(plain));
     assert.ok(got.summaries[0].interval!.low < got.summaries[0].mean!);
 

@@ -36,36 +36,51 @@ const OWN_CELLS = new Map<string, (run: Run) => Cell>([
   ['run', ({ run }) => run],
   ['converged', ({ converged }) => converged],
   ['value', ({ value }) => value ?? null],
-  ...OUTCOMES.map(({ name }) => [name, (run: Run) => outcomeIn(run, name)] as const),
+  ...OUTCOMES.map(
+    ({ name, implied }) =>
+      [name, (run: Run) => outcomeIn(run, name) ?? implied?.(implyingRow(run)) ?? null] as const,
+  ),
 ]);
 
-/** Returns the runs of several simulations as one CSV text, with the columns of all of them. */
+function implyingRow(run: Run) {
+  return {
+    converged: run.converged,
+    exchanges: outcomeIn(run, 'exchanges'),
+    residue: outcomeIn(run, 'residue') ?? undefined,
+    reached: outcomeIn(run, 'reached') ?? undefined,
+  };
+}
+
+/** Returns the runs of several simulations as one CSV text, with the columns and cells of `gossip results`. */
 export async function runsCsv(
   client: Pick<SimulationClient, 'listRuns' | 'getSimulation'>,
   places: readonly RunsPlace[],
 ): Promise<string> {
-  const columns = new Set<string>();
+  const stored = new Set<string>();
+  const absent = new Map<string, string>();
   const listed: { run: Run; shared: ReadonlyMap<string, string> }[] = [];
   for (const place of places) {
     const runs = await allRuns(client, place);
     // Requested after the runs, so that it includes the execution of each of them.
     const details = await client.getSimulation({ folder: place.folder });
-    for (const column of details.columns) columns.add(column);
+    for (const column of details.columns) stored.add(column);
+    for (const column of details.tidyColumns) absent.set(column.name, column.absent);
     const cells = new Map(
       details.summaries.map((summary) => [
         keyOf(summary),
-        new Map(details.columns.map((column, index) => [column, summary.cells[index]])),
+        new Map(details.tidyColumns.map(({ name }, index) => [name, summary.tidyCells[index]])),
       ]),
     );
     for (const run of runs) listed.push({ run, shared: cells.get(keyOf(run))! });
   }
 
+  const columns = new Set([...stored, ...absent.keys()]);
   function* records(): Generator<Cell[]> {
     yield [...columns];
     for (const { run, shared } of listed) {
       yield Array.from(columns, (column) => {
         const own = OWN_CELLS.get(column);
-        return own === undefined ? (shared.get(column) ?? null) : own(run);
+        return own === undefined ? (shared.get(column) ?? absent.get(column)!) : own(run);
       });
     }
   }

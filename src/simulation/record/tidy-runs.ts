@@ -1,0 +1,163 @@
+/**
+ * Runs as Gossip exports them. A stored runs.csv has only the columns that its simulation sets, and pandas drops rows with
+ * an empty cell from groups. So exports fill every setting, and append the columns that stored tables lack.
+ */
+import { wordsOf } from '../../base/errors/index.ts';
+import { settingValues } from '../../model/setting-values.ts';
+import { SETTINGS, type SimulationSpec, settingText } from '../../model/settings.ts';
+import type { Manifest } from '../plan/manifest.ts';
+import type { Cell, PartialRunRow } from '../storage/runs-csv.ts';
+import { type Cells, type Column, describeRuns, mergeColumns } from './describe-runs.ts';
+import { OUTCOME, OUTCOMES } from './outcomes.ts';
+
+/** The columns of the runs of several simulations after RUN_COLUMNS, and the cells of their settings. */
+export interface TidyRuns {
+  /** The columns that stored tables have too. */
+  readonly described: readonly Column[];
+  /** The further ones. They come after all others, so that these keep their places. */
+  readonly appended: readonly Column[];
+  /** Returns the cells for the runs of a simulation (by index) on a graph and of an execution (from 1). None is null. */
+  cellsOf(simulation: number, graph: string, execution: number): Cells;
+}
+
+/** Stands for a number that does not apply or is unknown. No built-in setting can be negative. */
+const NO_NUMBER = -1;
+
+const SELECTING = ['crash', 'churn', 'partition', 'pause'] as const;
+
+/** The values that have no effect, and what cannot be known without a manifest. */
+const ABSENT: ReadonlyMap<string, number | string> = new Map<string, number | string>([
+  ...['factor', 'prior_partner_factor', 'weighting_param_a'].map((name) => [name, 1] as const),
+  ...SELECTING.flatMap((fault) => [`${fault}_share`, `${fault}_count`]).map(
+    (name) => [name, 0] as const,
+  ),
+  ...['crash_rate', 'sources', 'left_out_nodes', 'added_edges'].map((name) => [name, 0] as const),
+  ...['id', 'version', 'graph_hash', 'start', 'redraw'].map((name) => [name, 'unknown'] as const),
+]);
+
+/** Returns what a column holds for a simulation to which it does not apply; null for an outcome. */
+export function absentCell({ name, type }: Column): Cell {
+  if (Object.hasOwn(OUTCOME, name)) return null;
+  return ABSENT.get(name) ?? (type === 'text' ? 'none' : NO_NUMBER);
+}
+
+/** All that the published system plays. */
+const PUBLISHED = { schedule: 'ascending', aggregate: 'minimum' } as const;
+
+/**
+ * Returns the settings of a simulation by column: as texts, and field by field.
+ *
+ * @param spec by default that of the published system
+ */
+export function settingCells(spec: Partial<SimulationSpec> = PUBLISHED): Cells {
+  const texts = (['interest', 'faults', 'until'] as const).map((name) => [
+    name,
+    settingText(SETTINGS[name], spec[name]),
+  ]);
+  const cells: Record<string, Cell> = {
+    ...Object.fromEntries(texts),
+    sources: 0,
+    ...settingValues(spec),
+    clock_rate: settingText(SETTINGS.clock, spec.clock),
+  };
+  // A fault that chooses its nodes in another way does not have a share or count of 0.
+  for (const name of SELECTING) {
+    const fault = spec.faults?.[name];
+    if (fault === undefined) continue;
+    const isChosen = (fault.count ?? fault.nodes ?? cells[`${name}_community`]) !== undefined;
+    cells[`${name}_share`] ??= isChosen ? NO_NUMBER : 1;
+    cells[`${name}_count`] ??= NO_NUMBER;
+  }
+  return cells;
+}
+
+/** Returns the family and the parameters of a generated graph. */
+function originCells(graph: Manifest['graphs'][number] | undefined): Cells {
+  const origin = graph && 'origin' in graph ? graph.origin : undefined;
+  if (origin === undefined) return {};
+  const parameters = Object.entries(origin.parameters).map(([name, value]) => [
+    `family_${wordsOf(name, '_')}`,
+    typeof value === 'number' ? value : String(value),
+  ]);
+  return { family: origin.family, ...Object.fromEntries(parameters) };
+}
+
+const INTEGERS = ['fan_out', 'sources', 'interest_k', 'max_rounds', 'measure_decimals'];
+
+/** Returns the columns that these cells need. */
+export function columnsOf(cells: Cells): Column[] {
+  return Object.entries(cells).map(([name, cell]) => ({
+    name,
+    type: typeof cell !== 'number' ? 'text' : INTEGERS.includes(name) ? 'integer' : 'number',
+  }));
+}
+
+const IMPLIED = OUTCOMES.filter(({ implied }) => implied !== undefined);
+
+/**
+ * Describes the runs of several simulations.
+ *
+ * @param manifests null for a simulation of the published system
+ * @param measures the names of columns that the caller adds. A setting whose name a measure or a custom parameter has is
+ * appended as `setting_…`.
+ */
+export function tidyRuns(
+  manifests: readonly (Manifest | null)[],
+  measures: readonly string[] = [],
+): TidyRuns {
+  const descriptions = manifests.map((manifest) => manifest && describeRuns(manifest));
+  const described = mergeColumns(descriptions.map((one) => one?.columns ?? []));
+  const parameters = manifests.flatMap((manifest) => Object.keys(manifest?.executions[0] ?? {}));
+  const foreign = new Set([...measures, ...parameters]);
+  const renamed = (cells: Cells): Cells =>
+    Object.fromEntries(
+      Object.entries(cells).map(([name, cell]) => [
+        foreign.has(name) ? `setting_${name}` : name,
+        cell,
+      ]),
+    );
+  const settings = manifests.map((manifest) => renamed(settingCells(manifest?.spec)));
+  const taken = new Set([...measures, ...described.map(({ name }) => name)]);
+  const appended = mergeColumns([
+    IMPLIED.map(({ name, type }) => ({ name, type })),
+    ...manifests.flatMap((manifest, index) => [
+      columnsOf(settings[index]),
+      ...(manifest?.graphs ?? []).map((graph) => columnsOf(renamed(originCells(graph)))),
+    ]),
+  ]).filter(({ name }) => !taken.has(name));
+  /** Rows come in order, so the cells of the last one mostly serve the next. */
+  let last = { key: '', cells: {} as Cells };
+
+  return {
+    described,
+    appended,
+    cellsOf(simulation, graph, execution) {
+      const key = `${simulation} ${execution} ${graph}`;
+      if (key === last.key) return last.cells;
+      const stored = descriptions[simulation]?.cellsOf(graph, execution) ?? {};
+      const entry = manifests[simulation]?.graphs.find(({ name }) => name === graph);
+      const known = { ...settings[simulation], ...renamed(originCells(entry)) };
+      const cells: Record<string, Cell> = {};
+      for (const column of [...described, ...appended]) {
+        const given = stored[column.name] ?? known[column.name] ?? '';
+        const cell = given === '' ? absentCell(column) : given;
+        if (cell !== null) cells[column.name] = cell;
+      }
+      last = { key, cells };
+      return last.cells;
+    },
+  };
+}
+
+/** Returns a row with all of its settings, and with the outcomes that follow from its others. */
+export function tidyRow(row: PartialRunRow): PartialRunRow {
+  const tidy: Record<string, Cell | undefined> = { ...row };
+  for (const column of OF_ROWS) tidy[column.name] ??= absentCell(column);
+  for (const { name, implied } of IMPLIED) tidy[name] ??= implied!(row);
+  return tidy as PartialRunRow;
+}
+
+/** The settings in a row. */
+const OF_ROWS = ['factor', 'prior_partner_factor', 'weighting_param_a', 'seed'].map(
+  (name): Column => ({ name, type: 'number' }),
+);
