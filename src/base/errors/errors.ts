@@ -52,16 +52,33 @@ export function inputError(words: string, options?: GossipErrorOptions): GossipE
 /** Maximum number of errors to report for one input. */
 export const MOST_ERRORS = 20;
 
-/** Throws the first of some errors, with the different ones among the rest in `others`. Does nothing if there are none. */
-export function throwAll(errors: readonly GossipError[]): void {
-  const all = errors.flatMap((error) => [error, ...error.others]);
-  const [first, ...others] = new Map(all.map((one) => [one.message, one])).values();
-  if (first === undefined) return;
-  const { code, words, place, field, reason } = first;
-  throw new GossipError(code, words, {
+/** Returns an error with another list of `others`. */
+function withOthers(error: GossipError, others: readonly GossipError[]): GossipError {
+  const { code, words, place, field, reason } = error;
+  return new GossipError(code, words, {
     ...{ place: place ?? undefined, field: field ?? undefined, reason: reason ?? undefined },
-    ...{ cause: first, others },
+    ...{ cause: error, others },
   });
+}
+
+/** Returns the result of `make`. If it throws a GossipError, adds each of its problems to `errors` and returns undefined. */
+export async function collectErrors<T>(
+  errors: GossipError[],
+  make: () => T | Promise<T>,
+): Promise<T | undefined> {
+  try {
+    return await make();
+  } catch (error) {
+    if (!(error instanceof GossipError)) throw error;
+    errors.push(withOthers(error, []), ...error.others);
+    return undefined;
+  }
+}
+
+/** Returns the first of some errors, with the different ones among the rest in `others`. */
+export function joinErrors(errors: readonly GossipError[]): GossipError {
+  const [first, ...others] = new Map(errors.map((one) => [one.message, one])).values();
+  return withOthers(first, others);
 }
 
 /** A place in the input. */

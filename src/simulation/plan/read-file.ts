@@ -1,9 +1,10 @@
 import {
-  GossipError,
+  collectErrors,
+  type GossipError,
   inputError,
+  joinErrors,
   MOST_ERRORS,
   placeText,
-  throwAll,
 } from '../../base/errors/index.ts';
 import {
   fieldError,
@@ -75,7 +76,7 @@ export async function readFound(
   const errors: GossipError[] = [];
   for (const { value, locate, warnings: odd } of await readYaml(file, documents)) {
     warnings.push(...odd);
-    try {
+    await collectErrors(errors, () => {
       const kind = kindOf(value, file, locate);
       if (kind === 'Graph') graphs.push(parseGraphResource(value, file, locate, room));
       else if (kind === 'Simulation') simulations.push(parseSimulation(value, file, locate));
@@ -83,12 +84,10 @@ export async function readFound(
         warnings.push(
           `${placeText(placeOf(file, [], locate))}: skipped, because its apiVersion is not ${API_VERSION}`,
         );
-    } catch (error) {
-      if (!(error instanceof GossipError)) throw error;
-      if (errors.push(error) > MOST_ERRORS) break;
-    }
+    });
+    if (errors.length > MOST_ERRORS) break;
   }
-  throwAll(errors);
+  if (errors.length > 0) throw joinErrors(errors);
 }
 
 /** Returns a warning if a reading was given, but none of the graphs is from a file that it applies to. */

@@ -1,7 +1,13 @@
 import { statSync } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
-import { GossipError, inputError, MOST_ERRORS, throwAll } from '../../base/errors/index.ts';
+import {
+  collectErrors,
+  GossipError,
+  inputError,
+  joinErrors,
+  MOST_ERRORS,
+} from '../../base/errors/index.ts';
 import { isGraphFile, type Reading } from '../../graph/formats/index.ts';
 import { chunksOf, readChunks } from '../../graph/formats/read-chunks.ts';
 import type { GraphSource } from '../../graph/index.ts';
@@ -39,14 +45,10 @@ export async function readResources(
   const found = nothing();
   const errors: GossipError[] = [];
   for (const file of await findFiles(paths, found.warnings)) {
-    try {
-      await readFound(file, readChunks(file), found, reading);
-    } catch (error) {
-      if (!(error instanceof GossipError)) throw error;
-      if (errors.push(error) > MOST_ERRORS) break;
-    }
+    await collectErrors(errors, () => readFound(file, readChunks(file), found, reading));
+    if (errors.length > MOST_ERRORS) break;
   }
-  throwAll(errors);
+  if (errors.length > 0) throw joinErrors(errors);
   found.warnings.push(...unusedReading(reading, found.graphs));
   return together(found);
 }
@@ -63,7 +65,7 @@ export async function parseResources(
   const errors: GossipError[] = [];
   const left = { bytes: most };
   for (const { name, content, reading = {} } of files) {
-    try {
+    await collectErrors(errors, async () => {
       const before = found.graphs.length;
       await readFound(
         name,
@@ -73,12 +75,9 @@ export async function parseResources(
         left,
       );
       found.warnings.push(...unusedReading(reading, found.graphs.slice(before)));
-    } catch (error) {
-      if (!(error instanceof GossipError)) throw error;
-      errors.push(error);
-    }
+    });
   }
-  throwAll(errors);
+  if (errors.length > 0) throw joinErrors(errors);
   return together(found);
 }
 

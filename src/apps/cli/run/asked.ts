@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { inputError, throwAll } from '../../../base/errors/index.ts';
+import { inputError, joinErrors } from '../../../base/errors/index.ts';
 import { readNodeData } from '../../../graph/communities/index.ts';
 import { nameFromFile, nameFromGraphFile, pickReading } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
@@ -44,8 +44,8 @@ export async function askedFor(
     printRead(readLines(resources.graphs, plans));
     for (const warning of [...resources.warnings, ...(planning?.warnings ?? [])]) notice(warning);
   }
-  throwAll(planning.problems.map(({ error }) => error));
-  return planning.planned;
+  if (planning.problems.length === 0) return planning.planned;
+  throw joinErrors(planning.problems.map(({ error }) => error));
 }
 
 async function planAll(
@@ -106,7 +106,7 @@ const WORDS = ['louvain', 'planted'];
 
 const CHOICES = {
   communities:
-    'louvain, planted, both of them, or one file or node attribute with the community of each node',
+    'louvain, planted, or a file or a node attribute with the community of each node; only the two words can be listed',
   values: 'a table or a node attribute with the value of each node',
 };
 

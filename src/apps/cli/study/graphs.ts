@@ -1,5 +1,5 @@
 import { dirname, isAbsolute, join } from 'node:path';
-import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { collectErrors, type GossipError, inputError } from '../../../base/errors/index.ts';
 import { readNodeData } from '../../../graph/communities/index.ts';
 import { type Locate, namingFields, pickReading, placeOf } from '../../../graph/formats/index.ts';
 import { familyNamed } from '../../../graph/generators/index.ts';
@@ -23,13 +23,10 @@ export async function graphsOfStudy(
   const all: GraphSource[] = [];
   const before = errors.length;
   async function attempt(path: readonly (string | number)[], make: () => unknown) {
-    try {
-      await make();
-    } catch (error) {
-      if (!(error instanceof GossipError)) throw error;
-      const place = placeOf(file, path, locate);
-      for (const one of [error, ...error.others]) errors.push(inputError(one.message, { place }));
-    }
+    const found: GossipError[] = [];
+    await collectErrors(found, make);
+    const place = placeOf(file, path, locate);
+    for (const { message } of found) errors.push(inputError(message, { place }));
   }
   for (const [index, { generate, ...one }] of spec.graphs.entries()) {
     await attempt(['graphs', index, ...(generate ? ['generate'] : [])], async () =>

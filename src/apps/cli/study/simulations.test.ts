@@ -33,6 +33,7 @@ test('reports problems of form, of graphs and of planning at once, by line', () 
       'sources: 2..3',
       'baseline: other',
       'until: {coverage: 2, rounz: 1}',
+      'outcome: runds',
     ],
     /^s\.yaml, line 1: graphs\[1\]: nowhere\.txt: there is no such file/,
     /line 2: algorithm\[1\]: unknown algorithm "defualt"/,
@@ -45,6 +46,7 @@ test('reports problems of form, of graphs and of planning at once, by line', () 
     /line 11: baseline: other is not an algorithm of the study/,
     /line 12: until\.rounz: unknown field: did you mean rounds\?/,
     /line 12: until\.coverage: it must be a number above 0 and at most 1/,
+    /line 13: outcome: .*runds/,
   ));
 
 test('reports a problem of many combinations once', () =>

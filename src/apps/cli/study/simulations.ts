@@ -1,4 +1,10 @@
-import { GossipError, inputError, throwAll } from '../../../base/errors/index.ts';
+import { statisticOf } from '../../../analysis/compare/index.ts';
+import {
+  collectErrors,
+  type GossipError,
+  inputError,
+  joinErrors,
+} from '../../../base/errors/index.ts';
 import { placeOf } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
@@ -9,6 +15,7 @@ import {
   plainSimulation,
   readLines,
 } from '../../../simulation/plan/index.ts';
+import { listFlag } from '../flags/flags.ts';
 import { LISTED, planCombinations } from '../run/combinations.ts';
 import { notice, printRead } from '../terminal/print.ts';
 import { graphsOfStudy } from './graphs.ts';
@@ -45,23 +52,12 @@ export async function planStudy(file: string, strategies: Strategies): Promise<P
   let graphs: readonly GraphSource[] | undefined;
   for (;;) {
     const found: GossipError[] = [];
-    const attempt = async <T>(make: () => T | Promise<T>) => {
-      try {
-        return await make();
-      } catch (error) {
-        if (!(error instanceof GossipError)) throw error;
-        const { words, place, field, others } = error;
-        found.push(
-          inputError(words, { place: place ?? undefined, field: field ?? undefined }),
-          ...others,
-        );
-        return undefined;
-      }
-    };
-    const study = await attempt(() => parseStudy({ ...read, fields }));
+    // The other fields can be checked without graphs.
+    const given = graphs?.length === 0 ? { ...fields, graphs: 'none' } : fields;
+    const study = await collectErrors(found, () => parseStudy({ ...read, fields: given }));
     if (study) graphs ??= await graphsOfStudy(study, read.locate, errors);
     const planning =
-      study && (await attempt(() => simulationsOf(study, graphs!, strategies, found)));
+      study && (await collectErrors(found, () => simulationsOf(study, graphs!, strategies, found)));
     if (study && planning && errors.length + found.length === 0) {
       const { planned: simulations, warnings } = planning;
       printRead(
@@ -78,20 +74,17 @@ export async function planStudy(file: string, strategies: Strategies): Promise<P
     const isCaused = ({ words, field }: GossipError) =>
       removed.some((name) => `${field} ${words}`.includes(name));
     for (const error of placed) if (!study || !isCaused(error)) errors.push(error);
-    const wrong = Object.keys(fields).filter((name) =>
-      placed.some(({ field }) => field === name || /^\w+/.exec(field ?? '')?.[0] === name),
-    );
+    const named = placed.flatMap(({ field }) => [field, field?.split(/[.[]/)[0]]);
+    const wrong = Object.keys(fields).filter((name) => named.includes(name));
+    if (graphs === undefined && fields.graphs === undefined) wrong.push('graphs');
+    if (wrong.length === 0) break;
     for (const name of wrong) delete fields[name];
     removed.push(...wrong.map(meantField));
-    if (fields.graphs === undefined) {
-      // The other fields can be checked without graphs.
-      fields.graphs = 'none';
-      graphs = [];
-    } else if (wrong.length === 0) break;
+    if (wrong.includes('graphs')) graphs = [];
   }
   if (graphs?.length) printRead(readLines(graphs, []));
   const lineOf = ({ place }: GossipError) => (place?.file === file && place.line) || Infinity;
-  return throwAll(errors.toSorted((a, b) => lineOf(a) - lineOf(b) || 0)) as never;
+  throw joinErrors(errors.toSorted((a, b) => lineOf(a) - lineOf(b) || 0));
 }
 
 /** Gives a problem of planning the line of the field that causes it. */
@@ -126,24 +119,21 @@ async function simulationsOf(
   errors: GossipError[],
 ): Promise<Planning | undefined> {
   const names = spec.algorithm.flatMap(({ algorithm }) => algorithm);
-  async function check(field: string, all: readonly string[], load: (name: string) => unknown) {
-    for (const [index, one] of all.entries()) {
-      try {
-        await load(one);
-      } catch (error) {
-        if (!(error instanceof GossipError)) throw error;
-        const hint = one.includes(',')
-          ? `; write a list as [${one.split(/ *, */).join(', ')}]`
-          : '';
-        const isItem = field !== 'algorithm' || all.length === spec.algorithm.length;
-        errors.push(
-          inputError(`${error.message}${hint}`, { field: isItem ? `${field}[${index}]` : field }),
-        );
-      }
-    }
+  async function check(field: string, value: string, load: (value: string) => unknown) {
+    const found: GossipError[] = [];
+    await collectErrors(found, () => load(value));
+    const hint =
+      value.includes(',') && field !== 'outcome'
+        ? `; write a list as [${listFlag(value).join(', ')}]`
+        : '';
+    for (const { message } of found) errors.push(inputError(`${message}${hint}`, { field }));
   }
-  await check('algorithm', names, (one) => strategies.load(one));
-  await check('protocol', spec.protocol ?? [], (one) => strategies.protocols.load(one));
+  for (const [index, { algorithm }] of spec.algorithm.entries())
+    for (const one of algorithm)
+      await check(`algorithm[${index}]`, one, (it) => strategies.load(it));
+  for (const [index, one] of spec.protocol?.entries() ?? [])
+    await check(`protocol[${index}]`, one, (it) => strategies.protocols.load(it));
+  if (spec.outcome !== undefined) await check('outcome', spec.outcome, statisticOf);
   if (spec.baseline !== undefined && !names.includes(spec.baseline)) {
     const choices = [...new Set(names)].join(', ');
     const words = `${spec.baseline} is not an algorithm of the study: choose one of ${choices}`;

@@ -1,6 +1,12 @@
 import { basename } from 'node:path';
 import { z } from 'zod';
-import { type GossipError, inputError, nearest, type Place } from '../../../base/errors/index.ts';
+import {
+  type GossipError,
+  inputError,
+  joinErrors,
+  nearest,
+  type Place,
+} from '../../../base/errors/index.ts';
 import {
   fieldError,
   type Locate,
@@ -255,8 +261,7 @@ export function parseStudy({ file, fields, locate }: StudyFile): Study {
   const parsed = studySpec.safeParse(fields);
   if (!parsed.success) {
     const error = fieldError(studySpec, parsed.error, fields, file, locate);
-    const [first, ...others] = [error, ...error.others].map(withFaultHint);
-    throw inputError(first.words, { place: first.place!, others });
+    throw joinErrors([error, ...error.others].map(withFaultHint));
   }
   const { until, ...others } = parsed.data;
   const data = { ...others, until: until?.accuracy, ends: until?.ends };
