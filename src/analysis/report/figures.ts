@@ -12,6 +12,7 @@ import { drawLoad } from './charts/load.ts';
 import { differing, drawMeasures, FITTED } from './charts/measures.ts';
 import { type FigurePalette, LIGHT_DARK, SERIES, VARIABLES } from './charts/palette.ts';
 import { drawOverGraphs, drawSpeedUps } from './charts/speed-ups.ts';
+import { trendFigure } from './charts/trend.ts';
 import type { ComparedMeasure } from './measured.ts';
 import type { Spread } from './spread.ts';
 
@@ -23,6 +24,8 @@ export interface FigureData {
 
 /** The figures of a comparison, by series of graphs and by graph. */
 export interface Figures {
+  /** The figures that answer the question. */
+  readonly answers: readonly Figure[];
   readonly series: readonly (readonly Figure[])[];
   readonly graphs: readonly (readonly Figure[])[];
 }
@@ -36,6 +39,7 @@ export function figuresOf(compared: Comparison, { spreads, measures }: FigureDat
   const rowName = (row: Named) => visibleLine(given.rowName(row));
   const names = { ...given, rowName };
   return {
+    answers: comparison.trend === undefined ? [] : [trendFigure(comparison.trend)],
     series: series.map((one, index) => {
       const measured = differing(measures, one);
       const name = series.length === 1 ? 'over-graphs' : `over-graphs-${index + 1}`;
@@ -145,16 +149,16 @@ export interface PageFigure {
 
 /** Draws the curves of all runs by round, and the rounds by each measure of the graphs. */
 export function pageFigures(comparison: Comparison, figureData: FigureData): PageFigure[] {
-  const { series, graphs } = figuresOf(comparison, figureData);
-  return [...series, ...graphs]
+  const { answers, series, graphs } = figuresOf(comparison, figureData);
+  const others = [...series, ...graphs]
     .flat()
-    .filter(({ name }) => /-(curves|measures)$/.test(name))
-    .map((figure) => ({
-      title: figure.title,
-      caption: figure.caption,
-      wide: drawn(figure, false),
-      narrow: drawn(figure, true),
-    }));
+    .filter(({ name }) => /-(curves|measures)$/.test(name));
+  return [...answers, ...others].map((figure) => ({
+    title: figure.title,
+    caption: figure.caption,
+    wide: drawn(figure, false),
+    narrow: drawn(figure, true),
+  }));
 }
 
 function drawn({ draw }: Figure, isNarrow: boolean): string {

@@ -95,7 +95,8 @@ export function textWidth(text: string, size: number): number {
 export function wrapName(name: string, size: number, width: number, most: number): string[] {
   const letters = Math.max(4, Math.floor(width / (size * LETTER_WIDTH)));
   const lines: string[] = [''];
-  for (const part of name.split(/(?<=[ _])/)) {
+  const pieces = new RegExp(`.{1,${Math.min(letters, 1000)}} ?`, 'gsu');
+  for (const part of name.split(/(?<=[ _])/).flatMap((word) => word.match(pieces) ?? [])) {
     const longer = `${lines.at(-1)}${part}`;
     if (longer.trimEnd().length <= letters) lines[lines.length - 1] = longer;
     else if (lines.at(-1) === '') lines[lines.length - 1] = part;

@@ -38,6 +38,7 @@ ${
 }
 </header>
 <main>
+${figures.answers.map((figure) => drawnFigure(figure, document))}
 ${sections.map(
   ({ id, table, drawn }) => html`<section id="${id}">
 <h2>${breakable(table.title)}</h2>

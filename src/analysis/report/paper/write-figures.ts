@@ -28,10 +28,10 @@ export async function writeFigures(
   await mkdir(directory, { recursive: true }).catch((error) => {
     throw directoryError(error, 'write', directory);
   });
-  const { series, graphs } = figuresOf(comparison, figureData);
+  const { answers, series, graphs } = figuresOf(comparison, figureData);
   const font = await readFile(ownFile('src/simulation/pictures/font/inter-latin-400.woff'));
   const names: string[] = [];
-  for (const figure of [...series, ...graphs].flat()) {
+  for (const figure of [answers, ...series, ...graphs].flat()) {
     for (const { isNarrow, ending } of WIDTHS) {
       const { svg, pdf } = await filesOf(figure, isNarrow, font);
       for (const [kind, content] of Object.entries({ svg, pdf })) {

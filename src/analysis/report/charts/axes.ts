@@ -1,0 +1,105 @@
+/** Axes that contain all their values, with round ticks whose labels do not overlap. */
+import { textWidth } from './canvas.ts';
+
+/** An axis of a panel. */
+export interface Axis {
+  readonly isLog: boolean;
+  /** Returns the position of a value, from 0 to 1. */
+  share(value: number): number;
+  /** Lists of ticks, from the best to the sparsest. */
+  readonly ticks: readonly (readonly number[])[];
+}
+
+/** Font size of the labels of ticks. */
+export const TICK_SIZE = 10;
+/** An axis is logarithmic if its largest value is more than this many times its smallest. */
+const DECADES = 30;
+
+/** Returns an axis for results. It begins at 0 unless this would leave more than half of it empty. */
+export function valueAxis(values: readonly number[], isLog?: boolean): Axis {
+  const [least, most] = extentOf(values);
+  if (least > 0 && (isLog ?? most / least > DECADES)) return logAxis(least / 1.15, most * 1.15);
+  const from = least >= 0 && (least === most || least < most / 2) ? 0 : least;
+  const to = most > from ? most : from + 1;
+  const step = roundStep((to - from) / 5);
+  const ends = [Math.floor(from / step + 1e-9), Math.ceil(to / step - 1e-9)];
+  return linearAxis(ends[0] * step, ends[1] * step, step);
+}
+
+/** Returns an axis for the values of a setting or a measure. They are its ticks if their labels fit. */
+export function levelAxis(levels: readonly number[], mayBeLog = true): Axis {
+  const [least, most] = extentOf(levels);
+  if (least === most) return valueAxis(levels);
+  const [positive] = extentOf(levels.filter((level) => level > 0));
+  const isLog = mayBeLog && least >= 0 && levels.length > 2 && most / positive > DECADES;
+  const whole = levels.every(Number.isInteger) ? 1 : 0;
+  const axis = isLog
+    ? logAxis(positive, most, least === 0)
+    : linearAxis(least, most, Math.max(whole, roundStep((most - least) / 6)));
+  const isShort = levels.every((level) => Number(level.toPrecision(4)) === level);
+  return isShort && levels.length <= 10 ? { ...axis, ticks: [levels, ...axis.ticks] } : axis;
+}
+
+/** Math.min and Math.max fail with very many arguments. */
+function extentOf(values: readonly number[]): [number, number] {
+  const known = Float64Array.from(values.filter(Number.isFinite)).sort();
+  return [known[0] ?? 0, known.at(-1) ?? 0];
+}
+
+/** Returns the smallest of … 0.5, 1, 2, 5, 10 … that is at least `step`. */
+export function roundStep(step: number): number {
+  const power = 10 ** Math.floor(Math.log10(step));
+  return [1, 2, 5, 10].map((factor) => factor * power).find((one) => one >= step * (1 - 1e-9))!;
+}
+
+function linearAxis(from: number, to: number, step: number): Axis {
+  const first = Math.ceil(from / step - 1e-9);
+  const length = Math.floor(to / step + 1e-9) - first + 1;
+  const ticks = Array.from({ length }, (_, index) => (first + index) * step);
+  return { isLog: false, share: (value) => (value - from) / (to - from), ticks: thinned(ticks) };
+}
+
+/** @param hasZero whether 0 stands in front, at the distance of a factor of 10 */
+function logAxis(from: number, to: number, hasZero = false): Axis {
+  const [low, high] = [Math.log10(from) - Number(hasZero), Math.log10(to)];
+  const first = Math.floor(Math.log10(from));
+  const ticksAt = (digits: readonly number[]) => [
+    ...(hasZero ? [0] : []),
+    ...Array.from({ length: Math.ceil(high) - first + 1 }, (_, power) =>
+      digits.map((digit) => Number(`${digit}e${first + power}`)),
+    )
+      .flat()
+      .filter((tick) => tick >= from && tick <= to),
+  ];
+  const fine = [ticksAt([1, 2, 3, 4, 5, 6, 7, 8, 9]), ticksAt([1, 2, 5]), ticksAt([1, 3])];
+  return {
+    isLog: true,
+    share: (value) => (value === 0 ? 0 : (Math.log10(value) - low) / (high - low)),
+    ticks: [...fine.filter(({ length }) => length <= 7), ...thinned(ticksAt([1]))].filter(
+      ({ length }) => length > 1,
+    ),
+  };
+}
+
+/** Returns all ticks, every second one, and so on, down to two. */
+function thinned(ticks: readonly number[]): number[][] {
+  return ticks.slice(1).map((_, skipped) => ticks.filter((_, at) => at % (skipped + 1) === 0));
+}
+
+/** Returns the best ticks that fit on an axis of this length, in pixels. */
+export function fittingTicks(axis: Axis, length: number, isAcross: boolean): readonly number[] {
+  const room = (tick: number) =>
+    isAcross ? textWidth(tickText(tick), TICK_SIZE) / 2 + 3 : 0.8 * TICK_SIZE;
+  const isApart = (one: number, next: number) =>
+    (axis.share(next) - axis.share(one)) * length >= room(one) + room(next);
+  const fits = (ticks: readonly number[]) =>
+    ticks.slice(1).every((tick, before) => isApart(ticks[before], tick));
+  return axis.ticks.find(fits) ?? axis.ticks.at(-1) ?? [];
+}
+
+/** Formats a tick without rounding errors: "0.3", "20,000", "1e-6". */
+export function tickText(tick: number): string {
+  const [value, size] = [Number(tick.toPrecision(12)), Math.abs(tick)];
+  if (size >= 1e7 || (size > 0 && size < 0.99e-4)) return value.toExponential().replace('+', '');
+  return size >= 1e4 ? value.toLocaleString('en-US') : `${value}`;
+}
