@@ -1,5 +1,6 @@
 import { inputError } from '../../base/errors/index.ts';
 import { OUTCOME } from '../../simulation/record/outcomes.ts';
+import { type Choice, type ChoiceRequest, choiceOf } from './choice/choice.ts';
 import { type ComparedGraph, compareOnGraph } from './compared-graph.ts';
 import { type ComparedSeries, compareOverGraphs, seriesOf } from './compared-series.ts';
 import { conditionsKey } from './conditions.ts';
@@ -24,14 +25,19 @@ export interface Comparison {
   readonly series: readonly ComparedSeries[];
   /** The effects of faults on algorithms that also ran without them; absent: none. */
   readonly slowdowns?: readonly Slowdown[];
-  /** The outcome against a variable; absent if the ranking by rounds is the answer. */
+  /** The cheapest combination that meets the requirements; absent if none was asked for. */
+  readonly choice?: Choice;
+  /** The outcome against a variable; absent if the choice or the ranking by rounds is the answer. */
   readonly trend?: Trend;
   /** Whether texts show the ranking by rounds: the tables of `graphs` and `series`, and their sentences. */
   readonly isRanked: boolean;
 }
 
 /** What a comparison is asked for. */
-export interface ComparisonRequest extends Question, Partial<Omit<ComparedBy, 'outcome'>> {
+export interface ComparisonRequest
+  extends Question,
+    ChoiceRequest,
+    Partial<Omit<ComparedBy, 'outcome'>> {
   /** Whether to show the ranking by rounds also beside a trend. */
   readonly details?: boolean;
   readonly rankedBy?: ComparedBy['outcome'];
@@ -54,7 +60,8 @@ export function compare(samples: readonly Sample[], by: ComparisonRequest = {}):
   const groups = groupSamples(samples, { outcome, baseline, preferred: by.preferred });
   const graphs = groups.map(compareOnGraph);
   const slowdowns = findSlowdowns(tables, outcome);
-  const trend = trendOf(samples, by);
+  const choice = choiceOf(samples, by);
+  const trend = choice && (by.by ?? by.panels) === undefined ? null : trendOf(samples, by);
   return {
     baseline: baselineName(graphs, baseline),
     graphs,
@@ -62,9 +69,12 @@ export function compare(samples: readonly Sample[], by: ComparisonRequest = {}):
       (some) => (some.length > 1 && compareOverGraphs(groups, some)) || [],
     ),
     ...(slowdowns.length > 0 && { slowdowns }),
+    ...(choice && { choice }),
     ...(trend && { trend }),
     // One table beside the trend is worth its room, unless another outcome was asked for.
-    isRanked: !trend || by.details === true || (graphs.length === 1 && by.outcome === undefined),
+    isRanked:
+      by.details === true ||
+      (!choice && (!trend || (graphs.length === 1 && by.outcome === undefined))),
   };
 }
 

@@ -8,6 +8,8 @@
  * The rest are views of these groups. summary-rows.ts has the rows of `gossip run`. comparison.ts adds ranks on each graph
  * and over series of graphs; texts/ turns it into sentences and tables, and message.ts into a response for the page.
  */
+
+export { criteriaOf } from './choice/choice.ts';
 export { combinationOf, PLAIN_TEXTS } from './combination.ts';
 export type { ComparedGraph, ComparedRow } from './compared-graph.ts';
 export type { ComparedSeries } from './compared-series.ts';

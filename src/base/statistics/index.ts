@@ -1,4 +1,5 @@
 export { binomialTail, quantileInterval, shareInterval } from './binomial.ts';
+export { boundedMeanTest } from './bounded-mean.ts';
 export { addTo, countIn, createHistogram, type Histogram, quantileOf } from './histogram.ts';
 export { normalQuantile } from './normal.ts';
 export {

@@ -1,5 +1,6 @@
 import { FEWEST_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import { choiceAnswer } from '../choice/texts.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { ComparedSeries } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
@@ -20,10 +21,11 @@ const MOST_SLOWDOWNS = 6;
  * Returns the answer in paragraphs: the fastest algorithm, the uncertainty, and the runs or graphs that it applies to.
  */
 export function answerOf(comparison: Comparison): string[] {
-  const { trend, isRanked } = comparison;
-  if (trend === undefined) return rankingOf(comparison);
+  const { choice, trend, isRanked } = comparison;
+  const chosen = choice === undefined ? [] : choiceAnswer(choice);
+  if (trend === undefined) return [...chosen, ...(isRanked ? rankingOf(comparison) : [])];
   const ranking = isRanked ? rankingOf({ ...comparison, slowdowns: [] }) : [];
-  const answer = [...trend.findings, ...ranking];
+  const answer = [...chosen, ...trend.findings, ...ranking];
   return answer.length > 0 ? answer : [`${trendTitle(trend)}: see the table.`];
 }
 

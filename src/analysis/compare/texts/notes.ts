@@ -1,3 +1,4 @@
+import { choiceCaption } from '../choice/texts.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import { DIFFERENCE_LEVEL } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
@@ -120,8 +121,9 @@ function endOf(graphs: readonly ComparedGraph[]): string {
 
 /** Explains the columns of tables with this level of detail. */
 export function captionOf(comparison: Comparison, detail: Detail = 3): string[] {
-  const { trend, isRanked } = comparison;
+  const { choice, trend, isRanked } = comparison;
   return [
+    ...(choice === undefined ? [] : [...choiceCaption(choice), ...(trend ? [] : choice.setting)]),
     ...(trend === undefined ? [] : [...trendCaption(trend), ...ratioCaption(trend)]),
     ...(isRanked ? rankingCaption(comparison, detail) : createNames(comparison).connections),
   ];

@@ -1,3 +1,4 @@
+import { choiceTable } from '../choice/texts.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { SeriesRow } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
@@ -36,10 +37,11 @@ const RANK: Column<SeriesRow | ComparedRow> = {
 const RUNS: Column<ComparedRow> = { head: 'runs', cell: ({ runs }) => `${runs}` };
 const ROUNDS: Column<ComparedRow> = { head: 'rounds (95 % CI)', cell: roundsText, detail: 1 };
 
-/** Returns the tables of a comparison: that of its trend, and those of its ranking if it shows them. */
+/** Returns the tables of a comparison: those of its choice and its trend, and those of its ranking if it shows them. */
 export function tablesOf(comparison: Comparison, detail: Detail = 3): TextTable[] {
-  const { trend, isRanked } = comparison;
+  const { choice, trend, isRanked } = comparison;
   return [
+    ...(choice === undefined ? [] : [choiceTable(choice)]),
     ...(trend === undefined ? [] : [trendTable(trend)]),
     ...(isRanked ? rankingTables(comparison, detail) : []),
   ];

@@ -72,7 +72,14 @@ function sourceOf(outcome: RunOutcome): Source {
   };
 }
 
-const SHARE = { unit: 'share of runs', lessIsBetter: false, decimals: 3, isShare: true } as const;
+const SHARE = {
+  min: 0,
+  max: 1,
+  unit: 'share of runs',
+  lessIsBetter: false,
+  decimals: 3,
+  isShare: true,
+} as const;
 const messages = sourceOf(OUTCOME.messages);
 const reached = sourceOf(OUTCOME.reached);
 
@@ -155,6 +162,12 @@ export function valuesIn(samples: readonly Sample[], { outcome }: Statistic): nu
   return samples.flatMap((sample) => sample.runs.map((run) => of(run, sample)));
 }
 
+/** Returns the lowest and the highest value that the outcome can have in a run. */
+export function boundsOf({ outcome }: Statistic): { min: number; max: number } {
+  const { min = -Infinity, max = Infinity } = SOURCES.get(outcome)!;
+  return { min, max };
+}
+
 /**
  * Estimates a statistic from all runs of the samples. The interval is Student's for a mean, and exact for a share and a
  * quantile. With several graphs, it applies to further runs on these graphs.
@@ -165,7 +178,7 @@ export function estimateOf(
   level = 0.95,
 ): Estimate {
   const values = valuesIn(samples, statistic);
-  const { kind, probability, outcome } = statistic;
+  const { kind, probability } = statistic;
   const runs = values.length;
   const value = probability === null ? mean(values) : quantile(values, probability);
   const unfinished = values.filter((one) => one === Infinity).length;
@@ -181,7 +194,7 @@ export function estimateOf(
       : quantileInterval(values, probability, level);
   if (isAlike || interval === null || !Number.isFinite(interval.high - interval.low))
     return { ...known, interval: null };
-  const { min = -Infinity, max = Infinity } = SOURCES.get(outcome)!;
+  const { min, max } = boundsOf(statistic);
   return {
     ...known,
     interval: { low: Math.max(min, interval.low), high: Math.min(max, interval.high) },

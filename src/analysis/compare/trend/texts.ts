@@ -151,6 +151,7 @@ export function ranked<Line extends { readonly points: readonly TrendPoint[] }>(
   return by === null ? lines.toSorted((a, b) => rank(a) - rank(b)) : lines;
 }
 
-function levelCell(level?: Level): string {
+/** Returns a level as the cell of a table. */
+export function levelCell(level?: Level): string {
   return typeof level === 'number' ? `${Number(level.toPrecision(6))}` : (level ?? '-');
 }

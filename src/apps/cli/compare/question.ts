@@ -3,6 +3,7 @@ import {
   type Comparison,
   type ComparisonRequest,
   compare,
+  criteriaOf,
   type Sample,
   statisticOf,
 } from '../../../analysis/compare/index.ts';
@@ -11,7 +12,7 @@ import { listFlag } from '../flags/flags.ts';
 import { notice } from '../terminal/print.ts';
 
 /** Names of the flags in QuestionFlags. Studies have fields of the same names. */
-export const QUESTION = ['outcome', 'by', 'panels', 'details'] as const;
+export const QUESTION = ['outcome', 'by', 'panels', 'details', 'require', 'minimize'] as const;
 
 /** The flags that say what a comparison answers. */
 export type QuestionFlags = Pick<ComparisonRequest, (typeof QUESTION)[number]>;
@@ -32,11 +33,18 @@ export function questionOptions(command: Command): Command {
       'the settings that get a panel for each value, such as family; or none (default: chosen for legibility)',
       listFlag,
     )
+    .option(
+      '--require <limit>',
+      "name the cheapest combination that meets this with 95 % confidence, such as 'rounds<=20', 'rounds:p99<=30' or 'reached_all>=0.99'; repeat it for several",
+      listFlag,
+    )
+    .option('--minimize <outcome>', 'the cost of a combination (default with --require: messages)')
     .option('--details', 'also rank by rounds, for each graph and set of conditions');
 }
 
 /** Checks before any run what can be checked of a question. Throws GossipError `input`. */
-export function checkQuestion({ outcome }: QuestionFlags): void {
+export function checkQuestion({ outcome, ...flags }: QuestionFlags): void {
+  criteriaOf(flags);
   if (outcome !== undefined) statisticOf(outcome);
 }
 
@@ -46,7 +54,7 @@ export async function answer(
   flags: QuestionFlags & { readonly baseline?: string },
   storages: readonly Storage[],
 ): Promise<Comparison> {
-  const { outcome, by, panels, details, baseline } = flags;
+  const { outcome, by, panels, details, require, minimize, baseline } = flags;
   const measured =
     by === undefined
       ? undefined
@@ -56,5 +64,5 @@ export async function answer(
           storages,
           notice,
         );
-  return compare(samples, { outcome, by, panels, details, baseline, measured });
+  return compare(samples, { outcome, by, panels, details, require, minimize, baseline, measured });
 }

@@ -42,8 +42,17 @@ export interface StudyFlags extends WhereFlags, QuestionFlags, WrittenFlags {
 export async function playStudy(planned: PlannedStudy, flags: StudyFlags): Promise<number> {
   const { study } = planned;
   const { until, history, baseline } = study.spec;
-  const { outcome, by, panels, details } = study.spec;
-  const written = { ...writtenBy(study), outcome, by, panels, details, ...flags };
+  const { outcome, by, panels, details, require, minimize } = study.spec;
+  const written = {
+    ...writtenBy(study),
+    outcome,
+    by,
+    panels,
+    details,
+    require,
+    minimize,
+    ...flags,
+  };
   checkQuestion(written);
   checkWritten(written);
   const storage = await storageOf(flags);

@@ -198,6 +198,8 @@ const studySpec = z
     by: text.optional().describe('the setting or graph measure to draw the outcome against'),
     panels: oneOrMore(text).optional(),
     details: z.boolean().optional(),
+    require: oneOrMore(text).optional().describe('limits such as rounds<=20'),
+    minimize: text.optional().describe('the cost of a combination, such as messages'),
     report: text.optional().describe('file for an HTML report with figures, tables and methods'),
     figures: text.optional().describe('folder for the figures, as SVG and PDF'),
     table: text

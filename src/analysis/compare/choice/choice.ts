@@ -1,0 +1,264 @@
+/** The cheapest combination of settings that is shown to meet some requirements. */
+import { inputError, quoted } from '../../../base/errors/index.ts';
+import { mean } from '../../../base/statistics/index.ts';
+import type { Sample } from '../samples.ts';
+import { settingSentences } from '../trend/setting-sentences.ts';
+import {
+  differs,
+  type Estimate,
+  estimateOf,
+  type Statistic,
+  statisticOf,
+  valuesIn,
+} from '../trend/statistic.ts';
+import {
+  designOf,
+  type Levels,
+  levelsText,
+  type Split,
+  samplesIn,
+  splitBy,
+  type Variable,
+} from '../trend/variables.ts';
+import {
+  type Evidence,
+  evidenceOf,
+  isUpper,
+  type Requirement,
+  requirementOf,
+  type Verdict,
+} from './requirement.ts';
+
+/** What users ask of a choice. One of the two is enough. */
+export interface ChoiceRequest {
+  /** Requirements such as "rounds<=20". */
+  readonly require?: readonly string[];
+  /** The cost (default: messages, or rounds if only messages are limited). */
+  readonly minimize?: string;
+}
+
+/**
+ * The choice among combinations of the compared settings, in each case. The probability that any candidate has the verdict
+ * `meets` although it fails a requirement is at most 5 %.
+ */
+export interface Choice {
+  readonly requirements: readonly Requirement[];
+  readonly cost: Statistic;
+  /** What the frontier sets against the cost: `--outcome`, or else that of the first requirement. */
+  readonly outcome: Statistic;
+  /** The variables that are given (graphs, faults, conditions), and those that are chosen. */
+  readonly ofCases: readonly Variable[];
+  readonly ofCandidates: readonly Variable[];
+  readonly cases: readonly ChoiceCase[];
+  /** The combinations that ran in all cases, ordered by cost; empty if there is only one case. */
+  readonly overall: readonly Combination[];
+  /** Sentences on the graphs and on the settings that do not vary. */
+  readonly setting: readonly string[];
+}
+
+/** The choice on one family of graphs, under one set of faults and conditions. */
+export interface ChoiceCase {
+  /** Empty if it is the only one. */
+  readonly title: string;
+  readonly levels: Levels;
+  /** Ordered by cost; those with an unknown cost come last. */
+  readonly candidates: readonly Candidate[];
+}
+
+/** A combination of the compared settings, in one case or in all. */
+export interface Combination {
+  /** The same in all cases; empty if no compared setting varies. */
+  readonly name: string;
+  readonly levels: Levels;
+  /** Over all cases, it is the mean of their costs. */
+  readonly cost: Pick<Estimate, 'value'>;
+  readonly verdict: Verdict;
+  /** Whether it is the cheapest that meets the requirements. */
+  readonly isChosen: boolean;
+  /** If undecided: the repetitions that would decide if their runs were like these; null: over a million, or unknown. */
+  readonly runsToDecide: number | null;
+  /** By how much its estimates miss the limits at most, relative to these; 0: they miss none; null: unknown. */
+  readonly shortfall: number | null;
+}
+
+/** A combination in one case. */
+export interface Candidate extends Combination {
+  /** Like all estimates here, with an unadjusted 95 % interval. Verdicts are stricter. */
+  readonly cost: Estimate;
+  readonly outcome: Estimate;
+  /** One for each requirement. */
+  readonly checks: readonly (Estimate & Evidence)[];
+  /** Whether no other candidate has estimates of cost and outcome that are as good, and one that is better. */
+  readonly isOnFrontier: boolean;
+  /** Whether it meets the requirements too, and costs not significantly more than the chosen one. */
+  readonly isRival: boolean;
+  /** Number of runs that ended before all nodes held the final value. */
+  readonly incomplete: number;
+}
+
+const LEVEL = 0.05;
+const MOST_REQUIREMENTS = 10;
+
+/**
+ * Parses a request. Returns null if it asks for no choice.
+ *
+ * @throws GossipError `input` if a requirement or the cost is wrong
+ */
+export function criteriaOf({
+  require = [],
+  minimize,
+}: ChoiceRequest): Pick<Choice, 'requirements' | 'cost'> | null {
+  if (require.length === 0 && minimize === undefined) return null;
+  if (require.length > MOST_REQUIREMENTS)
+    throw inputError(`--require: give at most ${MOST_REQUIREMENTS} requirements`);
+  const requirements = require.map(requirementOf);
+  const limitsMessages = requirements.every(({ statistic }) => statistic.unit.includes('messages'));
+  const cost = statisticOf(minimize ?? (limitsMessages ? 'rounds' : 'messages'), '--minimize');
+  if (cost.lessIsBetter !== false) return { requirements, cost };
+  throw inputError(
+    `--minimize ${quoted(minimize!)}: more of this is better, so it is no cost; minimize residue, messages or rounds, or use --require '${cost.name}>=0.99'`,
+  );
+}
+
+/**
+ * Chooses among samples. Returns null if no choice is asked for.
+ *
+ * @throws GossipError `input` if the request is wrong, or if the runs lack one of its outcomes
+ */
+export function choiceOf(
+  samples: readonly Sample[],
+  request: ChoiceRequest & { readonly outcome?: string },
+): Choice | null {
+  const criteria = criteriaOf(request);
+  if (criteria === null) return null;
+  const { requirements, cost } = criteria;
+  const required = requirements.map(({ statistic }) => statistic);
+  for (const statistic of [...required, cost]) {
+    if (!valuesIn(samples, statistic).every(Number.isNaN)) continue;
+    throw inputError(
+      `--${statistic === cost ? 'minimize' : 'require'} ${statistic.name}: these runs do not have this outcome; docs/results.md says which runs do`,
+    );
+  }
+  const usual = samples.some(({ settings }) => 'interest_k' in settings) ? 'residue' : 'rounds';
+  const outcome = [
+    ...(request.outcome === undefined ? [] : [statisticOf(request.outcome)]),
+    ...required,
+    ...[usual, 'messages'].map((name) => statisticOf(name)),
+  ].find(({ name }) => name !== cost.name)!;
+  const design = designOf(samples);
+  const ofCandidates = design.variables.filter(({ role }) => role === 'compared');
+  const ofCases = design.variables.filter(({ role }) => role !== 'compared');
+  const splits = splitBy(design.placed, ofCases).map(({ levels, placed }) => ({
+    levels,
+    parts: splitBy(placed, ofCandidates),
+  }));
+  // A candidate is wrongly accepted only if the test of a requirement that it fails errs, so requirements need no
+  // adjustment (intersection-union test, Berger 1982). Candidates do (Bonferroni).
+  const level = LEVEL / splits.reduce((sum, { parts }) => sum + parts.length, 0);
+  const asked = { requirements, cost, outcome, ofCandidates };
+  const cases = splits.map(({ levels, parts }) => ({
+    ...{ title: levelsText(levels, ofCases), levels },
+    candidates: candidatesOf(parts, asked, level),
+  }));
+  return {
+    ...{ ...asked, ofCases, cases },
+    overall: cases.length > 1 ? overallOf(cases) : [],
+    setting: settingSentences(design),
+  };
+}
+
+function candidatesOf(
+  parts: readonly Split[],
+  asked: Pick<Choice, 'requirements' | 'cost' | 'outcome' | 'ofCandidates'>,
+  level: number,
+): Candidate[] {
+  const { requirements, cost, outcome, ofCandidates } = asked;
+  const all = withChosen(
+    parts.map((part) => {
+      const samples = samplesIn(part);
+      const checks = requirements.map((requirement) => ({
+        ...estimateOf(samples, requirement.statistic),
+        ...evidenceOf(samples, requirement, level),
+      }));
+      const { verdict, runsToDecide: runs } = together(checks);
+      return {
+        ...{ name: levelsText(part.levels, ofCandidates), levels: part.levels, samples },
+        ...{ cost: estimateOf(samples, cost), outcome: estimateOf(samples, outcome) },
+        ...{ checks, verdict, runsToDecide: runs && Math.ceil(runs / samples.length) },
+        shortfall: largest(checks.map(({ value }, at) => shortfallOf(value, requirements[at]))),
+        incomplete: valuesIn(samples, statisticOf('reached_all')).filter((one) => one === 0).length,
+      };
+    }),
+  );
+  const chosen = all.find(({ isChosen }) => isChosen);
+  const sign = outcome.lessIsBetter === false ? -1 : 1;
+  const points = all.map((one) => [one.cost.value ?? NaN, sign * (one.outcome.value ?? NaN)]);
+  return all.map(({ samples, ...candidate }, index) => {
+    const [x, y] = points[index];
+    return {
+      ...candidate,
+      isOnFrontier:
+        !Number.isNaN(x + y) && !points.some(([a, b]) => a <= x && b <= y && (a < x || b < y)),
+      isRival:
+        candidate.verdict === 'meets' &&
+        !candidate.isChosen &&
+        candidate.cost.value !== null &&
+        !differs(samples, chosen!.samples, cost, LEVEL / (all.length - 1)),
+    };
+  });
+}
+
+function shortfallOf(value: number | null, requirement: Requirement): number | null {
+  if (value === null) return null;
+  const { limit } = requirement;
+  return Math.max(0, isUpper(requirement) ? value - limit : limit - value) / (Math.abs(limit) || 1);
+}
+
+/** Returns the largest of some numbers from 0; null if one is unknown. */
+function largest(numbers: readonly (number | null)[]): number | null {
+  return numbers.includes(null) ? null : Math.max(0, ...(numbers as number[]));
+}
+
+/** Returns the evidence that all of several requirements are met. One that fails decides it. */
+function together(parts: readonly Evidence[]): Omit<Evidence, 'isPromising'> {
+  if (parts.some(({ verdict }) => verdict === 'fails'))
+    return { verdict: 'fails', runsToDecide: null };
+  const open = parts.filter(({ verdict }) => verdict === 'undecided');
+  if (open.length === 0) return { verdict: 'meets', runsToDecide: null };
+  const failing = open.flatMap((one) => (one.isPromising ? [] : (one.runsToDecide ?? [])));
+  return {
+    verdict: 'undecided',
+    runsToDecide:
+      failing.length > 0 ? Math.min(...failing) : largest(open.map((one) => one.runsToDecide)),
+  };
+}
+
+/** Orders combinations by cost, and marks the first that meets the requirements. */
+function withChosen<One extends Pick<Combination, 'cost' | 'verdict'>>(all: readonly One[]) {
+  const costOf = ({ cost }: One) => cost.value ?? Number.MAX_VALUE;
+  const sorted = all.toSorted((a, b) => costOf(a) - costOf(b));
+  const chosen = sorted.find(({ verdict }) => verdict === 'meets');
+  return sorted.map((one) => ({ ...one, isChosen: one === chosen }));
+}
+
+function overallOf(cases: readonly ChoiceCase[]): Combination[] {
+  const same = Map.groupBy(
+    cases.flatMap(({ candidates }) => candidates),
+    ({ levels }) => JSON.stringify(levels),
+  );
+  return withChosen(
+    [...same.values()]
+      .filter((each) => each.length === cases.length)
+      .map((each) => {
+        const value = mean(each.map(({ cost }) => cost.value ?? NaN));
+        return {
+          ...{ name: each[0].name, levels: each[0].levels },
+          cost: { value: Number.isNaN(value) ? null : value },
+          ...together(
+            each.map((one) => ({ ...one, isPromising: one.checks.every((of) => of.isPromising) })),
+          ),
+          shortfall: largest(each.map(({ shortfall }) => shortfall)),
+        };
+      }),
+  );
+}

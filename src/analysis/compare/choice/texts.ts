@@ -1,0 +1,196 @@
+/** A choice in words and as a table. */
+import { listText } from '../texts/names.ts';
+import { aboutRuns } from '../texts/numbers.ts';
+import type { TextTable } from '../texts/tables.ts';
+import { estimateText, levelCell, nameText, placeText } from '../trend/texts.ts';
+import type { Candidate, Choice, Combination } from './choice.ts';
+import { isAssuming } from './requirement.ts';
+
+/** Sentences list at most this many cases or winners. */
+const FEW = 3;
+/** With more candidates, the table has only those that the answer rests on. */
+const MOST_ROWS = 24;
+
+/** Returns the answer of a choice in paragraphs: for all cases together, and then for each. */
+export function choiceAnswer(choice: Choice): string[] {
+  const { cases, overall, ofCases } = choice;
+  if (cases.length === 1) return [decisionText(choice, cases[0].candidates, '')];
+  const kinds = `${ofCases.length > 1 ? 'cases' : 'values'} of ${listText(ofCases.map(({ label }) => label))}`;
+  const all = ` in ${cases.length === 2 ? 'both' : `all ${cases.length}`} ${kinds}`;
+  return [
+    overall.length === 0 ? `No combination ran${all}.` : decisionText(choice, overall, all),
+    eachCaseText(choice),
+  ].filter((text) => text !== '');
+}
+
+function nameOf({ ofCandidates }: Choice, { levels }: Combination): string {
+  return nameText(levels, ofCandidates) ?? 'the only combination';
+}
+
+/** Returns the combination that misses the limits least; of several, the one that the fewest runs would decide. */
+function nearestOf<One extends Combination>(all: readonly One[]): One | undefined {
+  const runs = ({ runsToDecide }: One) => runsToDecide ?? Number.MAX_VALUE;
+  return all
+    .filter(({ shortfall }) => shortfall !== null)
+    .sort((a, b) => a.shortfall! - b.shortfall! || runs(a) - runs(b))[0];
+}
+
+/** Returns the undecided combinations that cost less than the chosen one, or all if none is chosen. */
+function openOf<One extends Combination>(all: readonly One[]): One[] {
+  const chosen = all.findIndex(({ isChosen }) => isChosen);
+  return (chosen < 0 ? all : all.slice(0, chosen)).filter(({ verdict }) => verdict === 'undecided');
+}
+
+function decisionText(
+  choice: Choice,
+  all: readonly (Combination | Candidate)[],
+  where: string,
+): string {
+  const { requirements, cost, ofCandidates } = choice;
+  const name = (one: Combination) => nameOf(choice, one);
+  const limits = requirements.map(({ text }) => text).join(' and ');
+  const chosen = all.find(({ isChosen }) => isChosen);
+  const open = openOf(all);
+  if (chosen === undefined) {
+    const hope = open.find(({ shortfall }) => shortfall === 0);
+    const nearest = nearestOf(all);
+    const none =
+      open.length === 0
+        ? `No combination meets ${limits}${where}.`
+        : `No combination is shown to meet ${limits}${where}: more runs are needed.`;
+    if (hope !== undefined) {
+      const which = ofCandidates.length === 0 ? '' : `${name(hope)} is the cheapest whose `;
+      return `${none} So far, ${which || 'the '}estimates meet the limits; ${effortText([hope])}.`;
+    }
+    if (nearest === undefined) return `${none} The table says which values are unknown.`;
+    const effort = nearest.verdict === 'undecided' ? `; ${effortText([nearest])}` : '';
+    return `${none} Nearest is ${name(nearest)}, with ${missedText(choice, nearest)}${effort}.`;
+  }
+  const { value } = chosen.cost;
+  const amount =
+    value === null
+      ? 'unknown'
+      : 'checks' in chosen
+        ? estimateText(chosen.cost, cost)
+        : `${estimateText({ value, interval: null, runs: 0, unfinished: 0, isAlike: false }, cost)} on average`;
+  const lead =
+    requirements.length === 0
+      ? value === null
+        ? `No combination has a known ${cost.label}${where}.`
+        : `Without requirements, ${name(chosen)} has the lowest ${cost.label}${where.replace(' in ', ' over ')}: ${amount}.`
+      : `With 95 % confidence, ${name(chosen)} meets ${limits}${where}. ${all.length === 1 ? 'Its' : `Of those shown to, it has the lowest`} ${cost.label}: ${amount}.`;
+  const rivals = all.filter((one) => 'isRival' in one && one.isRival).map(name);
+  const cheaper = all.indexOf(chosen);
+  return [
+    lead,
+    rivals.length > 0 && `The cost of ${listText(rivals)} is not significantly higher.`,
+    open.length > 0 && `Cheaper, but undecided: ${listText(open.map(name))}; ${effortText(open)}.`,
+    open.length === 0 && cheaper > 0 && 'All cheaper ones fail.',
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** States how many runs would decide about undecided combinations. */
+function effortText(open: readonly Combination[]): string {
+  const counts = open.flatMap(({ runsToDecide }) => runsToDecide ?? []);
+  if (counts.length === 0)
+    return 'the runs are too close to a limit, or lack its outcome, to say how many would decide';
+  const which = counts.length < open.length ? ` ${counts.length} of them` : '';
+  return `${aboutRuns(Math.max(...counts))} repetitions would decide${which}, if their runs are like these`;
+}
+
+/** States the estimates of a combination that miss a limit, in the case where they miss it most. */
+function missedText({ cases, requirements, ofCases }: Choice, nearest: Combination): string {
+  const isWorst = (one: Candidate) =>
+    one.name === nearest.name && one.shortfall === nearest.shortfall;
+  const { levels, candidates } = cases.find((one) => one.candidates.some(isWorst))!;
+  const { checks } = candidates.find(isWorst)!;
+  const texts = requirements.flatMap(({ statistic }, at) =>
+    checks[at].isPromising && nearest.shortfall! > 0
+      ? []
+      : `${statistic.name} ${estimateText(checks[at], statistic)}`,
+  );
+  return `${listText(texts)}${placeText(levels, ofCases)}`;
+}
+
+/** States what is chosen in each case; empty if the answer for all cases says it. */
+function eachCaseText(choice: Choice): string {
+  const { cases, overall, ofCases } = choice;
+  const nameIn = (all: readonly Combination[]) => {
+    const chosen = all.find(({ isChosen }) => isChosen);
+    return chosen === undefined ? 'none' : nameOf(choice, chosen);
+  };
+  const groups = [...Map.groupBy(cases, ({ candidates }) => nameIn(candidates))].sort(
+    (a, b) => b[1].length - a[1].length,
+  );
+  if (groups.length === 1 && overall.length > 0 && groups[0][0] === nameIn(overall))
+    return groups[0][0] === 'none'
+      ? 'The same holds in each single case.'
+      : 'It is also the choice in each single case.';
+  const texts = groups.slice(0, FEW).map(([name, some]) => {
+    const places = some.map(({ levels }) => placeText(levels, ofCases).trim());
+    return `${name} ${some.length < FEW ? listText(places) : `in ${some.length} cases`}`;
+  });
+  const rest = groups.slice(FEW).flatMap(([, some]) => some).length;
+  if (rest > 0) texts.push(`see the table for ${rest} more`);
+  const open = cases.filter(({ candidates }) => openOf(candidates).length > 0).length;
+  const doubt =
+    open === 0 ? '' : ` More runs may change the choice in ${open} of the ${cases.length} cases.`;
+  return `The choice for each case alone: ${texts.join('; ')}.${doubt}`;
+}
+
+function isShortened({ cases }: Choice): boolean {
+  return cases.flatMap(({ candidates }) => candidates).length > MOST_ROWS;
+}
+
+/** Returns the table of a choice: the candidates of each case, from the cheapest. */
+export function choiceTable(choice: Choice): TextTable {
+  const { requirements, cost, ofCases, ofCandidates, cases, overall } = choice;
+  const variables = [...ofCases, ...ofCandidates];
+  const everywhere = overall.find(({ isChosen }) => isChosen)?.name;
+  const shown = (all: readonly Candidate[]) => {
+    const named = all.find(({ isChosen }) => isChosen) ?? nearestOf(all) ?? all[0];
+    const open = openOf(all).slice(0, FEW);
+    return all.filter((one) => one === named || one.name === everywhere || open.includes(one));
+  };
+  const rows = cases.flatMap(({ levels, candidates }) =>
+    (isShortened(choice) ? shown(candidates) : candidates).map((one) => [
+      ...variables.map(({ name }) => levelCell({ ...levels, ...one.levels }[name])),
+      estimateText(one.cost, cost),
+      ...requirements.map(({ statistic }, at) => estimateText(one.checks[at], statistic)),
+      ...(requirements.length === 0 ? [] : [verdictText(one)]),
+    ]),
+  );
+  const head = [
+    ...variables.map(({ label }) => label),
+    ...[cost.label, ...requirements.map(({ text }) => text)],
+    ...(requirements.length === 0 ? [] : ['verdict']),
+  ];
+  return {
+    ...{ title: `Combinations by ${cost.label} (95 % CI)`, head, rows },
+    isNumber: head.map((text, column) => variables[column]?.isNumeric ?? text !== 'verdict'),
+  };
+}
+
+function verdictText({ isChosen, verdict, runsToDecide }: Candidate): string {
+  if (isChosen) return 'chosen';
+  return runsToDecide === null ? verdict : `${verdict} (${aboutRuns(runsToDecide)})`;
+}
+
+/** Says what the numbers and verdicts of a choice are. Its table and its figure both need this. */
+export function choiceCaption(choice: Choice): string[] {
+  const { requirements, cost, cases } = choice;
+  const candidates = cases.flatMap((one) => one.candidates);
+  const statistics = [cost, ...requirements.map(({ statistic }) => statistic)];
+  const runs = [...new Set(candidates.map((one) => one.cost.runs))].sort((a, b) => a - b);
+  const assuming = requirements.filter(isAssuming).map(({ text }) => text);
+  return [
+    ...new Set(statistics.map(({ outcome, definition }) => `${outcome}: ${definition}.`)),
+    `Each value is from ${runs.length > 1 ? `${runs[0]} to ` : ''}${runs.at(-1)} run${runs.at(-1) === 1 ? '' : 's'}. Its 95 % confidence interval, if it has one, is for further runs on the same graphs.`,
+    requirements.length > 0 &&
+      `verdict: from one-sided tests${candidates.length > 1 ? `, adjusted for all ${candidates.length} candidates (Bonferroni)` : ''}. The probability of accepting any that fails a requirement is at most 5 %.${candidates.some(({ runsToDecide }) => runsToDecide !== null) ? ' In parentheses: the repetitions that would decide.' : ''}`,
+    assuming.length > 0 &&
+      `For ${listText(assuming)}, this assumes that no rare runs lie far beyond those seen. A limit on a quantile needs no assumption.`,
+  ].filter((text) => text !== false);
+}
