@@ -34,7 +34,7 @@ export function questionOptions(command: Command): Command {
       listFlag,
     )
     .option(
-      '--require <limit>',
+      '--require <limit,…>',
       "name the cheapest combination that meets this with 95 % confidence, such as 'rounds<=20', 'rounds:p99<=30' or 'reached_all>=0.99'; repeat it for several",
       listFlag,
     )
