@@ -3,7 +3,6 @@ export { type Assignment, parseAssignment } from './assignment.ts';
 export { claim, isSameSimulation, refuseOtherRules, withStoredEnds } from './claim-manifest.ts';
 export type { DeploymentSpec } from './deployment.ts';
 export { drawSeed } from './draw-seed.ts';
-export { at } from './error-place.ts';
 export { type Connection, connectionText } from './graphs/connection.ts';
 export { type PlayedGraph, playedGraph } from './graphs/parts.ts';
 export { readLines } from './graphs/read-lines.ts';

@@ -327,4 +327,21 @@ test(
   }),
 );
 
+test(
+  'creates a Simulation for each combination of lists, with one seed, and finds them again',
+  inCluster(async (cluster, folder) => {
+    const flags = { protocol: ['push', 'pull'], crash: [{ count: 0 }, { count: 1, at: 2 }] };
+    const names = (await bring(cluster, folder, ['ring.txt'], flags)).begun.map(({ name }) => name);
+    assert.equal(names.slice(0, 2), [
+      'ring-push-crash-0-default',
+      'ring-push-crash-count-1-at-2-default',
+    ]);
+    const seeds = names.map((name) => field(cluster, name, 'seed'));
+    assert.type(seeds[0], 'number');
+    assert.equal(seeds, Array(4).fill(seeds[0]));
+    const { said } = await bring(cluster, folder, ['ring.txt'], flags);
+    assert.is(said.filter((text) => text.includes('already exists')).length, 4);
+  }),
+);
+
 test.run();
