@@ -23,6 +23,7 @@ export {
   type Sample,
   type SampledSimulation,
   samplesOf,
+  samplesPlanned,
   samplesPlayed,
 } from './samples.ts';
 export {
@@ -38,3 +39,4 @@ export { cutOffCells, cutOffSentences, endsText, limitHints } from './texts/ends
 export { differingBehavior } from './texts/names.ts';
 export { type OutcomeColumn, outcomeColumns } from './texts/outcome-columns.ts';
 export { statisticOf } from './trend/statistic.ts';
+export { layoutOf } from './trend/trend.ts';

@@ -2,7 +2,12 @@ import { settingValues } from '../../model/setting-values.ts';
 import type { Knowledge, Parameters } from '../../model/strategies/index.ts';
 import { knowledge } from '../../model/strategies/index.ts';
 import type { PlayedSimulation } from '../../simulation/index.ts';
-import { type Manifest, rulesOf } from '../../simulation/plan/index.ts';
+import {
+  type Manifest,
+  manifestOf,
+  rulesOf,
+  type SimulationPlan,
+} from '../../simulation/plan/index.ts';
 import type { OutcomeName } from '../../simulation/record/outcomes.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import { behaviorTexts, type Combination, PLAIN_TEXTS } from './combination.ts';
@@ -60,6 +65,19 @@ export function samplesOf(
 export function samplesPlayed({ plan, manifest, rows }: PlayedSimulation): Sample[] {
   const { name, strategy } = plan.algorithm;
   return samplesOf({ folder: plan.folder, algorithm: name, manifest }, knowledge(strategy), rows);
+}
+
+/** Returns the samples that a plan will have, without runs. */
+export function samplesPlanned(plan: SimulationPlan): Sample[] {
+  const unmeasured = plan.graphs.map(() => ({ communities: null, betweennessSample: null }));
+  const manifest = manifestOf(plan, unmeasured, 'none', '');
+  const simulation = { folder: plan.folder, algorithm: plan.algorithm.name, manifest };
+  return manifest.graphs.flatMap(({ name: graph }) =>
+    manifest.executions.map((_, index) => ({
+      ...describeSample(simulation, null, { graph, execution: index + 1 }),
+      runs: [],
+    })),
+  );
 }
 
 /** The fields of a run that identify its sample. */

@@ -6,6 +6,7 @@ import { COMPARISON_FORMATS, type ComparisonFormat, printComparison } from './co
 import {
   answer,
   checkQuestion,
+  checkVaried,
   QUESTION,
   type QuestionFlags,
   questionOptions,
@@ -111,7 +112,11 @@ function playAndCompare(
   return play(
     paths,
     { ...flags, format: 'table' },
-    () => null,
+    (plans) => {
+      // Nodes run in memory, but this is the last moment before they do.
+      checkVaried(plans, flags);
+      return null;
+    },
     async (simulations, { baseline }) => {
       const storage = await openStorage(flags.results ?? DEFAULT_RESULTS, process.env, { notice });
       const samples = simulations.flatMap(samplesPlayed);

@@ -16,6 +16,9 @@ const UNSAID: Readonly<Record<string, unknown>> = {
 export function settingSentences({ variables, shared, placed }: Design): string[] {
   const conditions = placed.map(({ sample }) => sample.conditions);
   const ends = new Set(conditions.map(({ fields }) => fields.end ?? 'until all nodes agree'));
+  // Without faults, all nodes are up.
+  if ([...ends].some((end) => end.startsWith('until all nodes that are up agree')))
+    ends.delete('until all nodes agree');
   const fixed = shared.filter(
     ({ name, role, levels: [level] }) =>
       role !== 'graph' && !name.startsWith('until_') && level !== 'false' && UNSAID[name] !== level,
@@ -25,7 +28,7 @@ export function settingSentences({ variables, shared, placed }: Design): string[
     describeGraphs(conditions),
     ...(varied.length === 0 ? [] : [`Varied: ${varied.map(levelsOf).join('; ')}.`]),
     `Fixed: ${fixed.map(levelsOf).join('; ')}.`,
-    `Runs last ${ends.has('until all nodes that are up agree') && ends.delete('until all nodes agree') && ends.size === 1 ? [...ends][0] : [...ends].join(', or ')}.`,
+    `Runs last ${[...ends].join('; or ')}.`,
   ];
 }
 

@@ -1,6 +1,7 @@
 /** One outcome against one variable: the data of the figure and the table that answer a study's question. */
 import { inputError, nearest, quoted } from '../../../base/errors/index.ts';
 import type { Sample } from '../samples.ts';
+import { listText } from '../texts/names.ts';
 import { leadText, trendProblems } from './findings.ts';
 import { type Degradation, robustnessOf } from './robustness.ts';
 import { settingSentences } from './setting-sentences.ts';
@@ -155,20 +156,28 @@ function isAsked({ outcome, by, panels }: Question): boolean {
   return (outcome ?? by ?? panels) !== undefined;
 }
 
-/** Returns the design in which graphs differ as the question needs it, without graphs that lack the measure. */
-function designFor(samples: readonly Sample[], { by, panels = [], measured }: Question) {
-  const names = [by ?? '', ...panels].map(columnName);
-  const design = designOf(samples, names.includes('graph') ? 'graph' : 'family');
-  const isKnown = design.variables.some(({ name }) => name === names[0]);
-  if (isKnown || measured === undefined) return { samples, design, notes: [] };
-  const has = ({ conditions }: Sample) => typeof measured.get(conditions.sha256) === 'number';
-  const lacking = new Set(samples.flatMap((one) => (has(one) ? [] : one.conditions.graph)));
-  const known = samples.filter(has);
+/** Returns the design in which graphs differ as the question needs it, without graphs that have no value of `by`. */
+function designFor(samples: readonly Sample[], { by = '', panels = [], measured }: Question) {
+  const name = columnName(by);
+  const graphs = [by, ...panels].includes('graph') ? 'graph' : 'family';
+  const design = designOf(samples, graphs);
+  const role = design.variables.find((one) => one.name === name)?.role;
+  const having = design.placed.filter(({ levels }) => name in levels).map(({ sample }) => sample);
+  const isMeasure = measured !== undefined && (role ?? 'graph') === 'graph';
+  if (having.length === samples.length || (role !== 'graph' && !isMeasure))
+    return { samples, design, notes: [] };
+  const known = isMeasure
+    ? samples.filter(({ conditions }) => typeof measured.get(conditions.sha256) === 'number')
+    : having;
   if (known.length === 0) throw inputError(`--by ${by}: no graph has a value of this measure`);
+  const lacking = new Set(
+    samples.flatMap((one) => (known.includes(one) ? [] : one.conditions.graph)),
+  );
   return {
     samples: known,
-    design: designOf(known, { name: names[0], values: measured }),
-    notes: [...lacking].map((graph) => `${graph} is left out, since it has no value of ${by}.`),
+    design: designOf(known, isMeasure ? { name, values: measured } : graphs),
+    notes:
+      lacking.size === 0 ? [] : [`Left out, without a value of ${by}: ${listText([...lacking])}.`],
   };
 }
 
@@ -190,8 +199,10 @@ function variableOf({ variables, shared }: Design, given: string, flag: string):
 /** Chooses a fault, or else a number, that varies within every line. */
 function defaultBy({ variables, placed }: Design, panels: readonly string[] = []): Variable | null {
   const isSwept = ({ isNumeric, levels, name, role }: Variable) =>
+    isNumeric &&
+    (role !== 'graph' || placed.every((one) => name in one.levels)) &&
     // Two graphs, or two values of a strategy's parameter, are better served by their ranking.
-    isNumeric && (levels.length > 2 || (role !== 'graph' && name in placed[0].sample.settings));
+    (levels.length > 2 || placed.some(({ sample }) => name in sample.settings));
   const candidates = [
     ...variables.filter(({ role, isNumeric }) => role === 'fault' && isNumeric),
     ...variables.filter(({ fault }) => fault !== undefined),

@@ -171,7 +171,10 @@ function graphLevels(
     if (graphs === 'graph' || !hasFamilies) return { graph: nameOf(conditions) };
     if (origin === undefined) return { family: nameOf(conditions) };
     const { family, parameters, near } = origin;
-    return { family, ...named({ ...parameters, ...(near && { [near.measure]: near.value }) }) };
+    return {
+      family,
+      ...named({ ...parameters, ...(near && { [`near_${near.measure}`]: near.value }) }),
+    };
   });
 }
 

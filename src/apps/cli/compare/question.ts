@@ -4,9 +4,13 @@ import {
   type ComparisonRequest,
   compare,
   criteriaOf,
+  layoutOf,
   type Sample,
+  samplesPlanned,
   statisticOf,
 } from '../../../analysis/compare/index.ts';
+import { measureNamed, storedMeasure } from '../../../analysis/report/stored-measures.ts';
+import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import { listFlag } from '../flags/flags.ts';
 import { notice } from '../terminal/print.ts';
@@ -48,6 +52,15 @@ export function checkQuestion({ outcome, ...flags }: QuestionFlags): void {
   if (outcome !== undefined) statisticOf(outcome);
 }
 
+/** Checks before any run that these plans vary what --by and --panels name. Throws GossipError `input`. */
+export function checkVaried(plans: readonly SimulationPlan[], { by, panels }: QuestionFlags): void {
+  if ((by ?? panels) === undefined) return;
+  const samples = plans.flatMap(samplesPlanned);
+  // Until the graphs are measured, each has a value of its own.
+  const values = new Map(samples.map(({ conditions }, index) => [conditions.sha256, index]));
+  layoutOf(samples, { by, panels, measured: measureNamed(by ?? '') && values });
+}
+
 /** Compares samples as the flags ask. If --by names a measure, the graphs are read from these storages. */
 export async function answer(
   samples: readonly Sample[],
@@ -55,14 +68,6 @@ export async function answer(
   storages: readonly Storage[],
 ): Promise<Comparison> {
   const { outcome, by, panels, details, require, minimize, baseline } = flags;
-  const measured =
-    by === undefined
-      ? undefined
-      : await (await import('../../../analysis/report/stored-measures.ts')).storedMeasure(
-          samples,
-          by,
-          storages,
-          notice,
-        );
+  const measured = await storedMeasure(samples, by ?? '', storages, notice);
   return compare(samples, { outcome, by, panels, details, require, minimize, baseline, measured });
 }
