@@ -60,8 +60,9 @@ export function compare(samples: readonly Sample[], by: ComparisonRequest = {}):
   const groups = groupSamples(samples, { outcome, baseline, preferred: by.preferred });
   const graphs = groups.map(compareOnGraph);
   const slowdowns = findSlowdowns(tables, outcome);
+  const [control] = groups.flatMap(({ members }) => members[0].baseline ?? []);
   const choice = choiceOf(samples, by);
-  const trend = choice && (by.by ?? by.panels) === undefined ? null : trendOf(samples, by);
+  const trend = choice && (by.by ?? by.panels) === undefined ? null : trendOf(samples, by, control);
   return {
     baseline: baselineName(graphs, baseline),
     graphs,

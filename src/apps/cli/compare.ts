@@ -112,11 +112,7 @@ function playAndCompare(
   return play(
     paths,
     { ...flags, format: 'table' },
-    (plans) => {
-      // Nodes run in memory, but this is the last moment before they do.
-      checkVaried(plans, flags);
-      return null;
-    },
+    () => null,
     async (simulations, { baseline }) => {
       const storage = await openStorage(flags.results ?? DEFAULT_RESULTS, process.env, { notice });
       const samples = simulations.flatMap(samplesPlayed);
@@ -124,5 +120,6 @@ function playAndCompare(
       printComparison(comparison, flags.format);
       await writeAsked(comparison, flags, [storage], drawnSeed(simulations, flags));
     },
+    (plans) => checkVaried(plans, flags),
   );
 }

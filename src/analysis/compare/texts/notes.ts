@@ -131,12 +131,14 @@ export function captionOf(comparison: Comparison, detail: Detail = 3): string[] 
 
 /** Explains the columns of the tables of the ranking by rounds. */
 export function rankingCaption(comparison: Comparison, detail: Detail = 3): string[] {
-  const { graphs, series, baseline } = comparison;
+  const { graphs, series, baseline, trend } = comparison;
   const { parameters, conditions, connections } = createNames(comparison);
   const texts = [...connections];
   const rows = graphs.flatMap((graph) => graph.rows);
-  if (conditions !== '') texts.push(`Conditions: ${conditions}.`);
-  if (parameters !== '') texts.push(`Parameters of algorithms that use them: ${parameters}.`);
+  // The caption of a trend already names them.
+  if (conditions !== '' && !trend) texts.push(`Conditions: ${conditions}.`);
+  if (parameters !== '' && !trend)
+    texts.push(`Parameters of algorithms that use them: ${parameters}.`);
   texts.push(
     `rounds: mean number of rounds ${endOf(graphs)}.${detail < 3 || graphs.every(hasRumors) ? '' : ' SD: standard deviation of the rounds.'}`,
   );

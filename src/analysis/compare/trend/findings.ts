@@ -1,5 +1,4 @@
 /** What a trend says: which combination is best, and what makes its points hard to compare. */
-import { cutOffText } from '../../../simulation/record/outcomes.ts';
 import { leadersOf, levelOf } from '../contrast.ts';
 import type { Sample } from '../samples.ts';
 import { listText } from '../texts/names.ts';
@@ -43,9 +42,9 @@ export function leadText(design: Design, statistic: Statistic, by: Variable | nu
       total === 1
         ? `of ${count} combinations`
         : some === total
-          ? `in ${total === 2 ? 'both' : `all ${total}`} ${cases}`
+          ? `for ${total === 2 ? 'both' : `all ${total}`} ${cases}`
           : some > FEW
-            ? `in ${some} of ${total} ${cases}`
+            ? `for ${some} of ${total} ${cases}`
             : listText(group.map(({ levels }) => placeText(levels, ofPlaces)));
     const who =
       names.length === 1
@@ -120,9 +119,7 @@ export function trendProblems(design: Design, statistic: Statistic, by: Variable
       `The figure has no point for ${listText(names)}: some of these runs do not have the outcome ${statistic.outcome}, or did not get that far.`,
     );
   }
-  const cutOff = samples.flatMap((sample) => sample.runs).filter((run) => run.cut_off).length;
   const { value: reach, runs } = estimateOf(samples, statisticOf('reached_all'));
-  if (cutOff > 0) texts.push(`${cutOffText(cutOff, runs)}.`);
   if (statistic.unit === 'rounds' && reach! < 1) {
     texts.push(
       `${Math.round((1 - reach!) * runs)} of ${runs} runs ended before all nodes held the final value, so fewer rounds need not be better: see --outcome reached.`,

@@ -1,14 +1,9 @@
 /** How a statistic changes with a fault, as a ratio to the same line without it. */
-import {
-  type Interval,
-  ratioInterval,
-  sameRatioProbability,
-  type TwoMeans,
-} from '../../../base/statistics/index.ts';
+import { sameRatioProbability } from '../../../base/statistics/index.ts';
 import { leadersOf, levelOf } from '../contrast.ts';
 import { listText } from '../texts/names.ts';
 import { withInterval } from '../texts/numbers.ts';
-import { estimateOf, meansIn, type Statistic, statisticOf } from './statistic.ts';
+import { type Ratio, ratiosOf, type Statistic, statisticOf } from './statistic.ts';
 import { endsOf, FEW, nameText, placeText } from './texts.ts';
 import {
   type Design,
@@ -20,20 +15,14 @@ import {
   type Variable,
 } from './variables.ts';
 
-/** How a statistic changes with a fault. */
-export interface Degradation {
+/** A statistic with a fault / the statistic without it. */
+export interface Degradation extends Ratio {
   /** The variable of the fault. Its highest level is compared with its lowest, which is usually no fault. */
   readonly fault: string;
   /** The name of the statistic. */
   readonly statistic: string;
   /** The levels of all other variables. */
   readonly levels: Levels;
-  /** The statistic with the fault / the statistic without it. */
-  readonly ratio: number;
-  /** 95 % confidence interval, adjusted for all ratios of this fault; null unless it is a ratio of means. */
-  readonly interval: Interval | null;
-  /** The means that the interval is computed from. */
-  readonly means: TwoMeans | null;
 }
 
 /** Returns the ratios of each fault that varies, and a paragraph on which combination degrades least. */
@@ -61,15 +50,16 @@ function degradationsOf(
     const [control, faulty] = endsOf(fault).map((level) =>
       line.flatMap((one) => (one.levels[fault.name] === level ? one.sample : [])),
     );
-    if (control.length === 0 || faulty.length === 0) return [];
-    const [below, above] = [control, faulty].map((some) => estimateOf(some, statistic).value);
-    if (above === null || below === null || !(below > 0)) return [];
-    return [{ levels, ratio: above / below, means: meansIn(faulty, control, statistic) }];
+    return control.length === 0 || faulty.length === 0 ? [] : { levels, pair: [faulty, control] };
   });
-  return pairs.map((pair) => ({
-    ...{ fault: fault.name, statistic: statistic.name, ...pair },
-    interval: pair.means && ratioInterval(pair.means, levelOf(pairs.length)),
-  }));
+  const ratios = ratiosOf(
+    pairs.map(({ pair }) => pair),
+    statistic,
+  );
+  return pairs.flatMap(({ levels }, index) => {
+    const ratio = ratios[index];
+    return ratio === null ? [] : { fault: fault.name, statistic: statistic.name, levels, ...ratio };
+  });
 }
 
 function groupBy(some: readonly Degradation[], variables: readonly Variable[]): Degradation[][] {

@@ -8,12 +8,14 @@ import {
   pairedMeans,
   quantile,
   quantileInterval,
+  ratioInterval,
   ratioProbability,
   separateMeans,
   shareInterval,
   type TwoMeans,
 } from '../../../base/statistics/index.ts';
 import { OUTCOME, OUTCOMES, type RunOutcome } from '../../../simulation/record/outcomes.ts';
+import { levelOf } from '../contrast.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
 import { outcomeIn } from '../summarize.ts';
 
@@ -201,11 +203,37 @@ export function estimateOf(
   };
 }
 
+/** The ratio of a statistic in two lists of samples. */
+export interface Ratio {
+  readonly ratio: number;
+  /** 95 % confidence interval (Fieller), adjusted for the ratios that it stands with; null unless it is a ratio of means. */
+  readonly interval: Interval | null;
+  /** The means that the interval is computed from. */
+  readonly means: TwoMeans | null;
+}
+
+/** Returns the ratio of each pair of lists; null if one has no value, or the second is not above 0. */
+export function ratiosOf(
+  pairs: readonly (readonly (readonly Sample[])[])[],
+  statistic: Statistic,
+): (Ratio | null)[] {
+  return pairs.map(([one, other]) => {
+    const [above, below] = [one, other].map((some) => estimateOf(some, statistic).value);
+    if (above === null || below === null || !(below > 0)) return null;
+    const means = meansIn(one, other, statistic);
+    return {
+      ratio: above / below,
+      interval: means && ratioInterval(means, levelOf(pairs.length)),
+      means,
+    };
+  });
+}
+
 /**
  * Returns the means of two lists of samples for a test, paired if their runs have the same random numbers; null if the
  * statistic is no mean, or with too few runs.
  */
-export function meansIn(
+function meansIn(
   one: readonly Sample[],
   other: readonly Sample[],
   statistic: Statistic,

@@ -1,6 +1,7 @@
 /** A trend in words and as a table. */
 import { withInterval } from '../texts/numbers.ts';
 import type { TextTable } from '../texts/tables.ts';
+import type { Degradation } from './robustness.ts';
 import type { Estimate, Statistic } from './statistic.ts';
 import type { Trend, TrendPoint } from './trend.ts';
 import { type Level, type Levels, levelsText, levelText, type Variable } from './variables.ts';
@@ -99,45 +100,51 @@ export function trendTable(trend: Trend): TextTable {
   const isWide = by !== null && by.levels.length <= MOST_COLUMNS;
   const variables = [...ofPanels, ...ofLines, ...(by === null || isWide ? [] : [by])];
   const cell = (point?: TrendPoint) => (point === undefined ? '-' : estimateText(point, statistic));
-  const ratios = isWide ? degradations.filter((one) => isOf(one, by, statistic)) : [];
+  const hasRatios = ratioOf(trend) !== null;
   const rows = trend.panels.flatMap((panel) =>
-    ranked(panel.lines, trend).flatMap(({ levels: own, points }) => {
+    ranked(panel.lines, trend).flatMap(({ name, levels: own, points, versus }) => {
       const levels = { ...panel.levels, ...own };
-      const named = (more: Levels = {}) =>
-        variables.map(({ name }) => levelCell({ ...levels, ...more }[name]));
-      if (!isWide)
-        return points.map((point) => [...named(by ? { [by.name]: point.at! } : {}), cell(point)]);
+      const named = (at: Level | null) =>
+        variables.map((one) => levelCell(one === by ? at! : levels[one.name]));
+      const isOwn = (one: Degradation) =>
+        one.fault === by?.name &&
+        Object.entries(one.levels).every(([name, level]) => levels[name] === level);
+      const ratio = versus ?? degradations.find(isOwn);
+      const text = ratio ? withInterval(ratio.ratio, ratio.interval) : '-';
+      const last = hasRatios ? [name === trend.baseline ? '1' : text] : [];
+      if (!isWide) return points.map((point) => [...named(point.at), cell(point), ...last]);
       const cells = by.levels.map((level) => cell(points.find(({ at }) => at === level)));
-      const change = ratios.find((one) =>
-        Object.entries(one.levels).every(([name, level]) => levels[name] === level),
-      );
-      const ratio = change === undefined ? '-' : withInterval(change.ratio, change.interval);
-      return [[...named(), ...cells, ...(ratios.length > 0 ? [ratio] : [])]];
+      return [[...named(null), ...cells, ...last]];
     }),
   );
   const head = [
     ...variables.map(({ label }) => label),
     ...(isWide ? by.levels.map((level) => levelText(by, level)) : [statistic.label]),
-    ...(ratios.length > 0 ? ['ratio'] : []),
+    ...(hasRatios ? ['ratio'] : []),
   ];
   return {
-    ...{ title: `${trendTitle(trend)} (95 % CI)`, head, rows },
+    title: `${trendTitle(trend)}${pointsIn(trend).some(({ interval }) => interval) ? ' (95 % CI)' : ''}`,
+    ...{ head, rows },
     isNumber: head.map((_, column) => variables[column]?.isNumeric ?? true),
   };
 }
 
-/** Explains the column of ratios, if the table has it. */
-export function ratioCaption(trend: Trend): string[] {
-  if (trendTable(trend).head.at(-1) !== 'ratio' || trend.by?.fault === undefined) return [];
-  const { by, statistic } = trend;
-  const ends = endsOf(by).reverse();
-  return [
-    `ratio: ${ends.map((level) => `${statistic.label} with ${levelText(by, level)}`).join(' / ')}.${statistic.kind === 'mean' ? ' Its interval is adjusted for all ratios (Fieller, Bonferroni).' : ''}`,
-  ];
+/** Says what the table's column of ratios divides; null if it has none. */
+function ratioOf({ by, statistic: { name, label }, baseline, degradations }: Trend): string | null {
+  if (by === null) return baseline === undefined ? null : `${label} / ${label} of ${baseline}`;
+  const isOwn = ({ fault, statistic }: Degradation) => fault === by.name && statistic === name;
+  if (by.levels.length > MOST_COLUMNS || !degradations.some(isOwn)) return null;
+  const [lowest, highest] = endsOf(by).map((level) => `${label} with ${levelText(by, level)}`);
+  return `${highest} / ${lowest}`;
 }
 
-function isOf(one: Trend['degradations'][number], by: Variable, { name }: Statistic): boolean {
-  return one.fault === by.name && one.statistic === name;
+/** Explains the column of ratios, if the table has it. */
+export function ratioCaption(trend: Trend): string[] {
+  const ratio = ratioOf(trend);
+  const adjusted = " Its interval is Fieller's, adjusted for the number of ratios (Bonferroni).";
+  return ratio === null
+    ? []
+    : [`ratio: ${ratio}.${trend.statistic.kind === 'mean' ? adjusted : ''}`];
 }
 
 /** Without `by`, orders lines from the best to the worst. */

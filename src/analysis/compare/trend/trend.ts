@@ -9,6 +9,8 @@ import {
   columnName,
   type Estimate,
   estimateOf,
+  type Ratio,
+  ratiosOf,
   type Statistic,
   statisticOf,
   valuesIn,
@@ -21,6 +23,7 @@ import {
   levelsText,
   type MeasuredGraphs,
   type Placed,
+  type Split,
   samplesIn,
   splitBy,
   type Variable,
@@ -47,6 +50,8 @@ export interface Trend {
   readonly ofPanels: readonly Variable[];
   readonly ofLines: readonly Variable[];
   readonly panels: readonly TrendPanel[];
+  /** The name of the line that ratios `versus` are relative to; absent: there are none. */
+  readonly baseline?: string;
   readonly degradations: readonly Degradation[];
   /** What the runs say, in paragraphs. */
   readonly findings: readonly string[];
@@ -71,6 +76,8 @@ export interface TrendLine {
   readonly levels: Levels;
   /** In the order of the levels of `by`. If `by` does not apply to the line, its one estimate stands at each level. */
   readonly points: readonly TrendPoint[];
+  /** Only without `by`: its statistic / that of the baseline in its panel. Absent for the baseline, and without a ratio. */
+  readonly versus?: Ratio;
 }
 
 /** A point of a line. */
@@ -91,25 +98,48 @@ const MOST_PANELS = 100;
  * Answers a question. Returns null if nothing was asked and no number or fault varies, since the ranking by rounds is
  * then the answer.
  *
+ * @param baseline a sample of the line that single points are compared with
  * @throws GossipError `input` if the runs lack the outcome, or do not differ in a variable that is named
  */
-export function trendOf(given: readonly Sample[], question: Question): Trend | null {
+export function trendOf(
+  given: readonly Sample[],
+  question: Question,
+  baseline: Sample,
+): Trend | null {
   const { samples, design, notes, by, ofPanels, ofLines, splits } = layoutOf(given, question);
   if (!isAsked(question)) {
     const isLegible = splits.length <= FEW_PANELS && countLines(splits, ofLines) <= 2 * FEW_LINES;
     if (by === null || !(isLegible || by.role === 'fault')) return null;
   }
   const statistic = statisticFor(samples, question.outcome);
+  const isBase = (line: Split) => samplesIn(line).includes(baseline);
+  const base = by === null ? splitBy(design.placed, ofLines).find(isBase) : undefined;
+  const baseName = base && levelsText(base.levels, ofLines);
   const panels = splits.map(({ levels, placed }): TrendPanel => {
     const lines = splitBy(placed, ofLines).map((line) => ({
-      ...{ name: levelsText(line.levels, ofLines), levels: line.levels },
-      points: pointsOf(line.placed, by, statistic),
+      ...line,
+      name: levelsText(line.levels, ofLines),
     }));
-    return { title: levelsText(levels, ofPanels), levels, lines };
+    const control = lines.find(({ name }) => name === baseName);
+    const others = control === undefined ? [] : lines.filter((line) => line !== control);
+    const ratios = ratiosOf(
+      others.map((line) => [samplesIn(line), samplesIn(control!)]),
+      statistic,
+    );
+    return {
+      ...{ title: levelsText(levels, ofPanels), levels },
+      lines: lines.map((line) => {
+        const versus = ratios[others.indexOf(line)];
+        const points = pointsOf(line.placed, by, statistic);
+        return { name: line.name, levels: line.levels, points, ...(versus && { versus }) };
+      }),
+    };
   });
+  const isVersus = panels.some(({ lines }) => lines.some(({ versus }) => versus));
   const robustness = robustnessOf(design, statistic, ofPanels);
   return {
     ...{ statistic, by, ofPanels, ofLines, panels },
+    ...(isVersus && { baseline: baseName }),
     degradations: robustness.flatMap(({ degradations }) => degradations),
     findings: [leadText(design, statistic, by), ...robustness.map(({ text }) => text)].filter(
       Boolean,
@@ -248,10 +278,7 @@ function defaultPanels(
   return panels;
 }
 
-function countLines(
-  panels: readonly { readonly placed: readonly Placed[] }[],
-  ofLines: readonly Variable[],
-): number {
+function countLines(panels: readonly Split[], ofLines: readonly Variable[]): number {
   return Math.max(...panels.map(({ placed }) => splitBy(placed, ofLines).length));
 }
 

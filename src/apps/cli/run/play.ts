@@ -43,17 +43,20 @@ export interface PlayRequest {
  * exit code.
  *
  * @param print prints the results; by default as `gossip run` does
+ * @param check throws before any run if `print` cannot answer for new simulations
  */
 export async function play(
   paths: readonly string[],
   flags: RunFlags,
   processesOf: ProcessesOf,
   print: typeof printAnswer = printAnswer,
+  check: (plans: readonly SimulationPlan[]) => void = () => {},
 ): Promise<number> {
   if (flags.from !== undefined && flags.resume)
     throw inputError('--resume cannot be combined with --from, which already resumes');
   if (flags.from === undefined) {
     const asked = await askedFor(paths, flags);
+    check(asked.map(({ plan }) => plan));
     return playAsked({ asked, manifests: [], processesOf, print }, flags);
   }
   const { repetitionOf } = await import('./from-manifest.ts');

@@ -1,0 +1,224 @@
+import fc from 'fast-check';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { settingValues } from '../../../model/setting-values.ts';
+import { simulationSpec } from '../../../model/settings.ts';
+import { compare, statisticOf } from '../index.ts';
+import { sampleOf } from '../sample.fixture.ts';
+import { answerOf, captionOf, problemsOf, tablesOf } from '../texts/index.ts';
+
+const ROUNDS = [10, 12, 11, 13, 10, 14, 12, 11, 12, 15];
+/** The sum of ROUNDS is 120. */
+const times = (factor) => ROUNDS.map((rounds, run) => factor * rounds + (run % 2 ? 0.25 : -0.25));
+
+/** Returns a sample with these fields of a spec. */
+function sample(fields, rounds = ROUNDS, more = {}) {
+  const { algorithm = 'default', parameters = {}, ...rest } = fields;
+  const spec = simulationSpec.parse({ graphSelector: { matchLabels: {} }, ...rest });
+  const one = sampleOf(algorithm, rounds, more);
+  const faults = JSON.stringify(fields.faults ?? {});
+  return {
+    ...{ ...one, folder: JSON.stringify(fields), settings: settingValues(spec) },
+    parameterValues: parameters,
+    conditions: { ...one.conditions, fields: { faults }, origin: more.origin },
+  };
+}
+
+const pointsOf = ({ trend }) =>
+  trend.panels.flatMap(({ title, lines }) =>
+    lines.map(({ name, points }) => [
+      title,
+      name,
+      ...points.map(({ at, value }) => `${at}: ${value}`),
+    ]),
+  );
+
+const LOSS = [
+  ...[sample({ protocol: 'push' }, times(2)), sample({ protocol: 'pull' }, times(1))],
+  sample({ protocol: 'push', faults: { loss: 0.3 } }, times(3)),
+  sample({ protocol: 'pull', faults: { loss: 0.3 } }, times(2.5)),
+];
+
+test('draws rounds against a fault, and says which is fastest and which degrades least', () => {
+  const comparison = compare(LOSS);
+  assert.equal(pointsOf(comparison), [
+    ['', 'push', '0: 24', '0.3: 36'],
+    ['', 'pull', '0: 12', '0.3: 30'],
+  ]);
+  const [lead, robustness] = answerOf(comparison);
+  assert.match(lead, 'For both values of loss, pull is fastest. Its mean rounds: 12.00 (');
+  assert.match(robustness, 'With loss 0.3, push degrades least, with a ratio of 1.50 (');
+  const [{ head, rows }, ...more] = tablesOf(comparison);
+  assert.equal(head, ['protocol', 'loss 0', 'loss 0.3', 'ratio']);
+  assert.equal([rows.map((row) => row[3].slice(0, 4)), more], [['1.50', '2.50'], []]);
+  assert.is(tablesOf(compare(LOSS, { details: true })).length, 3);
+});
+
+test('names no winner where the runs show no difference', () => {
+  const noisy = ROUNDS.toReversed();
+  const [lead, robustness] = answerOf(
+    compare([
+      ...[sample({ protocol: 'push' }), sample({ protocol: 'pull' }, noisy)],
+      sample(
+        { protocol: 'push', faults: { loss: 0.1 } },
+        noisy.map((rounds) => rounds + 1),
+      ),
+      sample(
+        { protocol: 'pull', faults: { loss: 0.1 } },
+        ROUNDS.map((rounds) => rounds + 2),
+      ),
+    ]),
+  );
+  assert.match(lead, 'push and pull may each be the fastest');
+  assert.match(robustness, 'pull and push may each degrade least, with ratios of 1.08 to 1.17');
+});
+
+test('keeps the ranking as the answer if only algorithms differ', () => {
+  const samples = [sample({}), sample({ algorithm: 'other' }, times(2))];
+  assert.is(compare(samples).trend, undefined);
+  const comparison = compare(samples, { outcome: 'messages_per_node' });
+  const [{ rows }, ...more] = tablesOf(comparison);
+  assert.equal(
+    [rows.map(([name, value, ratio]) => [name, value.slice(0, 5), ratio.slice(0, 4)]), more],
+    [
+      [
+        ['default', '24.00', '1'],
+        ['other', '48.00', '2.00'],
+      ],
+      [],
+    ],
+  );
+  assert.match(answerOf(comparison)[0], 'default has the lowest mean messages per node');
+});
+
+test('finds the best also if more is better, and none if neither is', () => {
+  const reaching = (algorithm, factor) => {
+    const one = sample({ algorithm });
+    const runs = one.runs.map((run) => ({ ...run, reached: (factor * run.num_rounds) / 32 }));
+    return { ...one, runs };
+  };
+  const samples = [reaching('default', 1), reaching('far', 2)];
+  assert.match(answerOf(compare(samples, { outcome: 'reached' }))[0], 'far has the highest mean');
+  assert.not.match(answerOf(compare(samples, { outcome: 'useful' }))[0], /highest|lowest/);
+});
+
+test('uses the runs without a fault as the control of each of its variants', () => {
+  const crash = (share, at, factor) => sample({ faults: { crash: { share, at } } }, times(factor));
+  const samples = [sample({}, times(1)), crash(0.1, 2, 2), crash(0.2, 2, 3), crash(0.2, 5, 4)];
+  assert.equal(pointsOf(compare(samples)), [
+    ['', 'crash at 2', '0: 12', '0.1: 24', '0.2: 36'],
+    ['', 'crash at 5', '0: 12', '0.2: 48'],
+  ]);
+});
+
+test('has no mean if a run did not converge, but a median', () => {
+  const samples = [sample({}), sample({ faults: { loss: 0.5 } }, [...ROUNDS, 0])];
+  const comparison = compare(samples);
+  assert.equal(tablesOf(comparison)[0].rows[0][1], '1 of 11 runs unfinished');
+  assert.match(problemsOf(comparison)[0], 'no point for (loss 0.5)');
+  assert.equal(pointsOf(compare(samples, { outcome: 'rounds:median' })), [
+    ['', '', '0: 12', '0.5: 12'],
+  ]);
+  assert.equal(pointsOf(compare(samples, { outcome: 'rounds:p95' }))[0][3], '0.5: null');
+  const [all, most] = tablesOf(compare(samples, { outcome: 'converged' }))[0].rows[0];
+  assert.equal([all, most], ['1.000 (0.692 to 1.000)', '0.909 (0.587 to 0.998)']);
+});
+
+test('says that runs were alike instead of an interval of width 0', () => {
+  const comparison = compare([sample({}, [6, 6, 6, 6, 6]), sample({ faults: { loss: 0.1 } })]);
+  assert.is(tablesOf(comparison)[0].rows[0][0], '6.00 (all 5 runs)');
+});
+
+const generated = (graph, nodeCount, factor, family = 'ring') =>
+  sample({}, times(factor), { graph, origin: { family, parameters: { nodeCount }, seed: 1 } });
+
+test('pools graphs that differ only in their seed', () => {
+  const samples = [
+    generated('a', 10, 1),
+    generated('b', 10, 2),
+    generated('c', 20, 3),
+    generated('d', 40, 4),
+  ];
+  const comparison = compare(samples);
+  assert.equal(pointsOf(comparison), [['', '', '10: 18', '20: 36', '40: 48']]);
+  assert.match(
+    captionOf(comparison).join(' '),
+    '4 graphs of the family ring (node count 10, 20 and 40)',
+  );
+  assert.is(pointsOf(compare(samples, { by: 'graph' }))[0].length, 2 + 4);
+});
+
+test('measures a graph that lacks the parameter on the axis, or leaves it out', () => {
+  const samples = [
+    generated('a', 10, 1),
+    generated('b', 20, 2),
+    sample({}, times(3), { graph: 'file' }),
+  ];
+  const measured = new Map(Object.entries({ a: 10, b: 20, file: 34 }));
+  assert.equal(pointsOf(compare(samples, { by: 'nodeCount', measured })), [
+    ['', 'ring', '10: 12', '20: 24'],
+    ['', 'files', '34: 36'],
+  ]);
+  const comparison = compare(samples, { by: 'nodeCount' });
+  assert.equal(pointsOf(comparison), [['', '', '10: 12', '20: 24']]);
+  assert.is(problemsOf(comparison)[0], 'Left out, without a value of nodeCount: file.');
+});
+
+test('splits lines by seed only if nothing else tells samples apart', () => {
+  const other = sample({ faults: { loss: 0.1 } }, times(2), { seed: 2 });
+  assert.equal(pointsOf(compare([sample({}), other])), [['', '', '0: 12', '0.1: 24']]);
+  assert.equal(pointsOf(compare([sample({}), sample({}, times(3), { seed: 2 }), other])), [
+    ['', 'seed 1', '0: 12'],
+    ['', 'seed 2', '0: 36', '0.1: 24'],
+  ]);
+});
+
+test('never mixes samples that differ in any setting, and drops none', () => {
+  const optional = (...values) => fc.constantFrom(undefined, ...values);
+  const churn = (mean) => ({ session: { mean }, pause: { mean: 2 } });
+  const fields = fc.record({
+    ...{ protocol: optional('push'), fanOut: optional(2), communities: optional('planted') },
+    ...{ interest: optional({ k: 1 }, { k: 2, by: 'coin' }), maxRounds: fc.constantFrom(50, 99) },
+    until: optional({ coverage: 0.5 }, { fixed: 9 }),
+    faults: fc.record({
+      loss: optional(0.1),
+      crash: optional({ share: 0.1, at: 2 }, { share: 0.1, rate: 0.1 }, { count: 1, at: 2 }),
+      churn: optional(churn(3), churn(5), { ...churn(3), share: 0.5 }),
+    }),
+  });
+  const lists = fc.uniqueArray(fields, { minLength: 2, maxLength: 12, selector: JSON.stringify });
+  fc.assert(
+    fc.property(lists, (list) => {
+      const samples = list.map((one, index) => sample(one, [index + 1]));
+      const { trend } = compare(samples, { outcome: 'rounds' });
+      const points = trend.panels.flatMap(({ lines }) => lines.flatMap((line) => line.points));
+      assert.ok(points.every(({ runs }) => runs === 1));
+      assert.is(new Set(points.map(({ value }) => value)).size, list.length);
+      const variables = [...trend.ofLines, ...trend.ofPanels];
+      assert.not(variables.some(({ name }) => name === 'folder'));
+      for (const { lines } of trend.panels)
+        assert.is(new Set(lines.map(({ name }) => name)).size, lines.length);
+    }),
+    { seed: 37, numRuns: 300 },
+  );
+});
+
+test('refuses a question that the runs cannot answer, with a fix', () => {
+  for (const [question, message] of [
+    [{ by: 'los' }, '--by "los": the runs do not differ in this; use loss'],
+    [{ by: 'fanOut' }, 'all runs have the value 1; use protocol or loss'],
+    [{ by: 'loss', panels: ['loss'] }, 'this is the horizontal axis'],
+    [{ outcome: 'round' }, 'there is no such outcome; use rounds'],
+    [{ outcome: 'rounds:p100' }, 'rounds:median, or rounds:p90'],
+    [{ outcome: 'converged:median' }, 'a share of runs has no quantiles'],
+    [{ outcome: 'time50' }, 'these runs do not have this outcome'],
+  ])
+    assert.throws(
+      () => compare(LOSS, question),
+      (error) => error.message.includes(message),
+      message,
+    );
+  assert.is(statisticOf('num_rounds:p50').name, 'rounds:median');
+});
+
+test.run();
