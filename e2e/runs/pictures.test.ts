@@ -52,14 +52,19 @@ test('runs that are too large or too long for pictures are played, with one noti
       'graphs.yaml': [graphYaml('large', STAR), graphYaml('parts', ['0 1', '1', '2 3', '3'])].join(
         '---\n',
       ),
-      'sim.yaml': simulationYaml(
-        'sim',
-        'visualize: true',
-        'repetitions: 2',
-        'maxRounds: 1001',
-        'start: source',
-        'source: 0',
-      ),
+      'sim.yaml': [['large'], ['parts', 'until: {fixed: 1001}']]
+        .map(([graph, ...until]) =>
+          simulationYaml(
+            `sim-${graph}`,
+            'visualize: true',
+            'repetitions: 2',
+            'maxRounds: 1001',
+            'start: source',
+            'source: 0',
+            ...until,
+          ).replace('series: tests', `name: ${graph}`),
+        )
+        .join('---\n'),
     },
     async (folder) => {
       const results = join(folder, 'results');

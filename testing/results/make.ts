@@ -60,6 +60,11 @@ try {
   play('processes', ...friends, '--on', 'processes', '--processes', '2');
   play('whole', ...five, '--algorithm', 'default_complex_memory');
   leaveHalf(join(folder, 'whole'), join(folder, 'half-finished'));
+  // Versions without the rule for cut-off runs wrote crashes and crashes-half-finished; one with it wrote cut-off.
+  const crashes = [...five, '--crash', '2@1', '--max-rounds', '12', '--history', 'changes'];
+  play('crashes', ...crashes);
+  leaveHalf(join(folder, 'crashes'), join(folder, 'crashes-half-finished'));
+  play('cut-off', ...crashes);
   published(join(folder, 'published'));
 } finally {
   rmSync(STUDY, { recursive: true });

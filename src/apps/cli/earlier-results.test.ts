@@ -31,10 +31,7 @@ for (const kind of KINDS) {
   test(`${kind}: lists and reads results`, async () => {
     const listed = await gossip('results', results);
     assert.is(listed.code, 0, listed.stderr);
-    assert.match(
-      listed.stdout,
-      kind.endsWith('/half-finished') ? / 2 of 5 / : / (\d+) of (\1|\?) /,
-    );
+    assert.match(listed.stdout, kind.endsWith('half-finished') ? / 2 of 5 / : / (\d+) of (\1|\?) /);
     const { code, stdout, stderr } = await gossip('results', results, '--format', 'json');
     assert.is(code, 0, stderr);
     const stored = filesBelow(results)[`${simulation}/runs.csv`]?.trimEnd().split('\n').slice(1);
@@ -54,16 +51,18 @@ for (const kind of KINDS) {
     assert.match(stdout, /^(\d+) of \1 equal\n$/);
   });
 
-  if (kind.endsWith('/half-finished')) {
+  if (kind.endsWith('half-finished')) {
+    const [whole, ...flags] = kind.endsWith('/half-finished')
+      ? ['whole', '--algorithm', 'default_complex_memory']
+      : ['crashes', '--crash', '2@1', '--max-rounds', '12'];
     test(`${kind}: resumes a simulation and writes the same files as without an interruption`, () =>
       inFolder({}, async (folder) => {
         cpSync(results, folder, { recursive: true });
-        const algorithm = ['--algorithm', 'default_complex_memory', '--repetitions', '5'];
-        const args = [GRAPHS[0], ...algorithm, '--resume', '--results', folder];
+        const args = [GRAPHS[0], ...flags, '--repetitions', '5', '--resume', '--results', folder];
         const { code, stderr } = await gossip('run', ...args);
         assert.is(code, 0, stderr);
         assert.match(stderr, /2 of 5 runs/);
-        assert.equal(objectsIn(folder), objectsIn(join(results, '../whole')));
+        assert.equal(objectsIn(folder), objectsIn(join(results, '..', whole)));
       }));
     continue;
   }

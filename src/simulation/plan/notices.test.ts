@@ -24,7 +24,7 @@ const CASES: [spec: object, ...warnings: string[]][] = [
   [{ tolerance: 0.1 }, 's: tolerance has no effect, since aggregate is minimum, not mean'],
   [
     { until: { among: 'all' }, faults: { crash: { count: 1, at: 2 } } },
-    's: until waits for all nodes, but crashed nodes never come back, so runs may only end after maxRounds: remove until (--until), or add recover to the crash',
+    's: until waits for all nodes, but crashed nodes never come back, so runs may never converge: remove until (--until), or add recover to the crash',
   ],
   [{ until: { among: 'all' }, faults: { crash: { count: 1, at: 2, recover: 3 } } }],
   [{ redraw: 'run' }],

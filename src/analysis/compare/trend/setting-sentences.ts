@@ -1,5 +1,6 @@
 import { wordsOf } from '../../../base/errors/index.ts';
 import type { Conditions } from '../conditions.ts';
+import { USUAL_END, widestEnds } from '../texts/ends.ts';
 import { listText } from '../texts/names.ts';
 import { type Design, levelText, type Variable } from './variables.ts';
 
@@ -15,10 +16,6 @@ const UNSAID: Readonly<Record<string, unknown>> = {
 /** Returns sentences on the graphs and the settings of a design, so that a caption can stand alone in a paper. */
 export function settingSentences({ variables, shared, placed }: Design): string[] {
   const conditions = placed.map(({ sample }) => sample.conditions);
-  const ends = new Set(conditions.map(({ fields }) => fields.end ?? 'until all nodes agree'));
-  // Without faults, all nodes are up.
-  if ([...ends].some((end) => end.startsWith('until all nodes that are up agree')))
-    ends.delete('until all nodes agree');
   const fixed = shared.filter(
     ({ name, role, levels: [level] }) =>
       role !== 'graph' && !name.startsWith('until_') && level !== 'false' && UNSAID[name] !== level,
@@ -28,7 +25,7 @@ export function settingSentences({ variables, shared, placed }: Design): string[
     describeGraphs(conditions),
     ...(varied.length === 0 ? [] : [`Varied: ${varied.map(levelsOf).join('; ')}.`]),
     `Fixed: ${fixed.map(levelsOf).join('; ')}.`,
-    `Runs last ${[...ends].join('; or ')}.`,
+    `Runs last ${widestEnds(conditions.map(({ fields }) => fields.end ?? USUAL_END)).join('; or ')}.`,
   ];
 }
 

@@ -5,6 +5,7 @@ import {
   readRows,
 } from '../../../analysis/results/index.ts';
 import { createKnowledge } from '../../../model/strategies/index.ts';
+import { endsCutOff } from '../../../simulation/plan/index.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 import { openNamedCode } from '../flags/named-code.ts';
 import {
@@ -52,14 +53,16 @@ export async function readSamples(
   for (const place of places) {
     for await (const simulation of chosenSimulations(place, flags, failed)) {
       signal.throwIfAborted();
-      const { folder, algorithm } = simulation;
-      if (seen.has(folder)) {
+      const { folder, algorithm, manifest } = simulation;
+      // The id does not tell whether runs end when they are cut off.
+      const key = `${folder} ${manifest !== null && endsCutOff(manifest)}`;
+      if (seen.has(key)) {
         notice(
           `ignored ${place.storage.describe()}/${folder}: the same simulation was read before`,
         );
         continue;
       }
-      seen.add(folder);
+      seen.add(key);
       const rows = await Array.fromAsync(readRows(place.storage, simulation, flags.graph ?? null));
       samples.push(...samplesOf(simulation, await knows(algorithm), rows));
     }

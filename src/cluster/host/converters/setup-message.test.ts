@@ -15,7 +15,7 @@ const parse = (fields: object) =>
   setupOfRequest(create(ConfigureRequestSchema, { ...GOOD, ...fields }));
 
 test('hosts read the setup that the runner has sent', () => {
-  const forShards = ({ start, redraw, tolerance, until, weights, ...setup }) =>
+  const forShards = ({ start, redraw, tolerance, until, endsCutOff, weights, ...setup }) =>
     structuredClone({ ...setup, weights: [...(weights ?? [])] });
   fc.assert(
     fc.property(configurations, (drawn) => {

@@ -57,6 +57,21 @@ for (const workers of [1, 3, 30]) {
     }));
 }
 
+test('each worker reports how many runs of the whole simulation were cut off', () =>
+  inFolder({}, async (folder) => {
+    const faults = { crash: { count: 4, at: 1 } };
+    const assignment = { ...(await accepted({ faults })), play: { on: 'memory', workers: 2 } };
+    const played = await Promise.all(
+      [0, 1].map((worker) => playAssignment(assignment, dependencies(folder, { worker }))),
+    );
+    const table = comparable(folder)[`${played[0].folder}/runs.csv`];
+    const cutOff = table.match(/,\d\d?,false,/g)!.length;
+    assert.equal(
+      played.map((one) => one.cutOff),
+      [cutOff, cutOff],
+    );
+  }));
+
 test('finished runs stay when a worker is stopped', () =>
   inFolder({}, async (folder) => {
     const leaving = new AbortController();

@@ -19,7 +19,7 @@ const PUBLISHED = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';
 function told(row: SummaryRow, graph: string, execution: number) {
   const { interval } = row;
   return {
-    ...{ graph, execution, runs: row.runs, converged: row.converged },
+    ...{ graph, execution, runs: row.runs, converged: row.converged, cutOff: row.cutOff ?? 0 },
     messages: row.messages ?? undefined,
     mean: row.meanRounds ?? undefined,
     interval: interval === null ? undefined : { low: interval.low, high: interval.high },

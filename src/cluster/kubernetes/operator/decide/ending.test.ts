@@ -56,4 +56,16 @@ test('fails if the storage refuses the user, and names the Secret with the setti
   );
 });
 
+test('the status says how many runs were cut off', () => {
+  const all = started([3]);
+  const { requested } = all.get();
+  all.edit({ requested: { ...requested, spec: { ...requested.spec, connect: 'none' } } });
+  all.setReady();
+  all.reconcile({}, { progress: { phase: 'playing', runsDone: 0, runs: 1, folder: 'a-1' } });
+  all.setJob('runner', over('Complete'));
+  all.reconcile({ ending: { folder: 'a-1', runs: 1, cutOff: 1 } });
+  const complete = all.get().status.conditions?.find(({ type }) => type === 'Complete');
+  assert.match(complete!.message, /; 1 of 1 run was cut off: crashes or .*; results in /);
+});
+
 test.run();
