@@ -205,13 +205,13 @@ test('compares rumors in which nodes lose interest by what they reach, not by ro
   const comparison = compare([{ ...tired, runs }, sampleOf('default', SLOW, { folder: 'b' })]);
   assert.is(
     answerOf(comparison)[0],
-    'On ring, default (interest never lost) reaches all nodes with 41.0 messages per node. The fewest messages are sent by default (interest feedback counter 2): it reaches 75.0 % of the nodes with 10.0 messages per node.',
+    'On ring, default (interest never lost) reaches all nodes in 8 of 8 runs (63 to 100 %) with 41.0 messages per node. The fewest messages are sent by default (interest feedback counter 2): it reaches 75.0 % of the nodes with 10.0 messages per node.',
   );
   const [{ rows }] = comparison.graphs;
   assert.ok(rows.every(({ ranks, contrast }) => ranks === null && contrast === null));
   const [{ head, rows: lines }] = tablesOf(comparison);
   assert.not.ok(head.some((text) => /rank|speed-up/.test(text)));
-  assert.match(lines[1].join(' '), '0.2500 (0.2500 to 0.2500) 3.00 7.0');
+  assert.match(lines[1].join(' '), '0.2500 (all alike) 0 of 8 (0 to 37 %) 3.00 7.0');
   assert.match(captionOf(comparison).join(' '), 'or until no node spreads the rumor');
 });
 

@@ -5,7 +5,7 @@ import { isPlain } from './combination.ts';
 import { type Conditions, conditionsKey } from './conditions.ts';
 import { type Contrast, contrastOf } from './contrast.ts';
 import type { Sample } from './samples.ts';
-import { hasRumors, outcomeIn, type RunsSummary, summarize } from './summarize.ts';
+import { hasRumors, outcomeIn, type RunsSummary, summarizeSamples } from './summarize.ts';
 
 /** The samples of one graph and the same conditions. Only these are compared with each other. */
 export interface SampleGroup {
@@ -58,7 +58,7 @@ export function groupSamples(samples: readonly Sample[], by: ComparedBy): Sample
 
 function groupOf(samples: readonly Sample[], by: ComparedBy): SampleGroup {
   const { outcome } = by;
-  const summaries = samples.map(({ runs }) => summarize(runs));
+  const summaries = samples.map((sample) => summarizeSamples([sample], samples));
   const isComparable = outcome.summary?.kind !== 'censored' || !hasRumors({ rows: summaries });
   const comparisons = Math.max(1, samples.length - 1);
   const baselines = baselinesOf(samples, by);

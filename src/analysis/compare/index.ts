@@ -38,5 +38,6 @@ export { type SummaryRow, summaryRows } from './summary-rows.ts';
 export { cutOffCells, cutOffSentences, endsText, limitHints } from './texts/ends.ts';
 export { differingBehavior } from './texts/names.ts';
 export { type OutcomeColumn, outcomeColumns } from './texts/outcome-columns.ts';
+export { alikeSentences, REACHED_ALL, shareSentences, unconvergedText } from './texts/shares.ts';
 export { statisticOf } from './trend/statistic.ts';
 export { layoutOf } from './trend/trend.ts';

@@ -9,6 +9,7 @@ import type { DescribedSample, Sample } from './samples.ts';
 import { hasRumors } from './summarize.ts';
 import { answerOf } from './texts/answer.ts';
 import { captionOf, problemsOf } from './texts/notes.ts';
+import { shareText } from './texts/numbers.ts';
 
 export type { DescribedSample, Sample };
 
@@ -89,7 +90,7 @@ function speedUpMessage({
 function unendedText({ runs, converged, meanRounds }: ComparedRow, isReach: boolean): string {
   if (isReach) return 'nodes can lose interest, so runs are compared by what they reach';
   return meanRounds === null
-    ? `${runs - converged} of its ${runs} runs did not converge, so it has no mean`
+    ? `${shareText(runs - converged, runs, 'runs did not converge')}, so it has no mean`
     : 'some runs of the baseline did not converge, so the baseline has no mean';
 }
 

@@ -6,6 +6,7 @@ import {
   type RunOutcome,
 } from '../../simulation/record/outcomes.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
+import type { ComparedRun, Sample } from './samples.ts';
 
 /** The fields of a run that a summary needs. */
 export type SummarizedRun = Pick<PartialRunRow, 'num_rounds' | 'converged' | 'exchanges'> &
@@ -32,6 +33,8 @@ export interface RunsSummary {
   readonly converged: number;
   /** Number of runs that ended without converging because they were cut off; absent: none. Their rounds count like others. */
   readonly cutOff?: number;
+  /** Only in tables in which nodes can lose interest: number of runs in which all nodes got the rumor; null: unknown. */
+  readonly reachedAll?: number | null;
   /** Mean rounds; null if a run stopped at its limit of rounds. */
   readonly meanRounds: number | null;
   /** 95 % confidence interval of the mean (Student's t); null with fewer than 5 runs. */
@@ -114,6 +117,39 @@ export function summarize(runs: readonly SummarizedRun[]): RunsSummary {
     ...(time100 && { time: time100.mean }),
     ...(Object.keys(outcomes).length > 0 && { outcomes }),
   };
+}
+
+/**
+ * Summarizes the runs of samples, with what only their settings and graphs tell.
+ *
+ * @param table the samples that they are shown with
+ */
+export function summarizeSamples(samples: readonly Sample[], table = samples): RunsSummary {
+  const summary = summarize(samples.flatMap(({ runs }) => runs));
+  if (table.every(({ runs }) => runs[0].residue === undefined)) return summary;
+  const all = samples.flatMap((sample) => sample.runs.map((run) => reachesAll(run, sample)));
+  return { ...summary, reachedAll: all.includes(null) ? null : all.filter(Boolean).length };
+}
+
+/** From this number of nodes on, the share of one node is rounded to 0 in rows. */
+export const UNSEEN_NODE = 2 * 10 ** OUTCOME.reached.storedDecimals!;
+
+/** Checks whether all nodes hold the final value at the end of a run; null: its row does not tell. */
+export function reachesAll(run: ComparedRun, { conditions, settings }: Sample): boolean | null {
+  const { reached = OUTCOME.reached.implied!(run), converged, time100, useful } = run;
+  const { nodes } = conditions;
+  if (reached !== 1 || (nodes ?? 0) < UNSEEN_NODE) return reached === 1;
+  if (time100 === null || run.cut_off) return false;
+  const has = (names: RegExp) => Object.keys(settings).some((name) => names.test(name));
+  // Nodes that are down need not agree, and may have forgotten the value.
+  if (has(/^(crash|churn|pause)_/)) return null;
+  if (time100 !== undefined) return true;
+  if (!has(/^(interest_|until_(coverage|fixed))/)) return converged;
+  const { source, sources, schedule, aggregate } = settings;
+  // If a rumor takes effect at once, each node is informed by one useful exchange.
+  const isCounted = schedule !== 'synchronous' && aggregate !== 'mean' && useful !== null;
+  if (!isCounted || source === undefined || `${source}`.includes(',')) return null;
+  return useful === nodes! - Number(sources);
 }
 
 /** Reads the mean of an outcome from a summary. */

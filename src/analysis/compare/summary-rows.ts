@@ -16,8 +16,8 @@ import { comparisonsOver, seriesOf } from './compared-series.ts';
 import { ratioOverGraphs } from './contrast.ts';
 import { baselineOf, type GroupMember, groupSamples } from './groups.ts';
 import { otherConditions } from './read-conditions.ts';
-import { type ComparedRun, samplesPlayed } from './samples.ts';
-import { type RunsSummary, summarize } from './summarize.ts';
+import { type ComparedRun, type Sample, samplesPlayed } from './samples.ts';
+import { type RunsSummary, summarizeSamples } from './summarize.ts';
 
 /** The results of one algorithm and execution, on one graph or over all graphs of a simulation. */
 export interface SummaryRow extends Omit<RunsSummary, 'lowerBound'>, StartTexts {
@@ -107,8 +107,8 @@ export function summaryRows(
       );
       const rows = own.map((member, graph) => rowOf(plan, graph, member));
       if (rows.length < 2) return rows;
-      const runs = own.flatMap(({ sample }) => sample.runs);
-      return [...rows, overGraphs(rows, runs, own[0].comparisons)];
+      const played = own.map(({ sample }) => sample);
+      return [...rows, overGraphs(rows, played, own[0].comparisons)];
     }),
   );
 }
@@ -163,7 +163,7 @@ function rowOf(
  */
 function overGraphs(
   rows: readonly SummaryRow[],
-  runs: readonly ComparedRun[],
+  samples: readonly Sample[],
   comparisons: number,
 ): SummaryRow {
   const { nodes } = rows[0];
@@ -172,7 +172,7 @@ function overGraphs(
   const joined = (texts: readonly string[]) => [...new Set(texts)].join(', ');
   return {
     ...rows[0],
-    ...summarize(runs),
+    ...summarizeSamples(samples),
     ...(!isOneSize && NO_MEANS),
     graph: `all ${rows.length} graphs`,
     size: undefined,

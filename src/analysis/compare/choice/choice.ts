@@ -4,6 +4,7 @@ import { mean } from '../../../base/statistics/index.ts';
 import type { Sample } from '../samples.ts';
 import { settingSentences } from '../trend/setting-sentences.ts';
 import {
+  checkOutcome,
   differs,
   type Estimate,
   estimateOf,
@@ -52,6 +53,8 @@ export interface Choice {
   readonly cases: readonly ChoiceCase[];
   /** The combinations that ran in all cases, ordered by cost; empty if there is only one case. */
   readonly overall: readonly Combination[];
+  /** Whether the table has all candidates, even if they are many. */
+  readonly isDetailed: boolean;
   /** Sentences on the graphs and on the settings that do not vary. */
   readonly setting: readonly string[];
 }
@@ -127,18 +130,14 @@ export function criteriaOf({
  */
 export function choiceOf(
   samples: readonly Sample[],
-  request: ChoiceRequest & { readonly outcome?: string },
+  request: ChoiceRequest & { readonly outcome?: string; readonly details?: boolean },
 ): Choice | null {
   const criteria = criteriaOf(request);
   if (criteria === null) return null;
   const { requirements, cost } = criteria;
   const required = requirements.map(({ statistic }) => statistic);
-  for (const statistic of [...required, cost]) {
-    if (!valuesIn(samples, statistic).every(Number.isNaN)) continue;
-    throw inputError(
-      `--${statistic === cost ? 'minimize' : 'require'} ${statistic.name}: these runs do not have this outcome; docs/results.md says which runs do`,
-    );
-  }
+  for (const statistic of required) checkOutcome(samples, statistic, '--require');
+  checkOutcome(samples, cost, '--minimize');
   const usual = samples.some(({ settings }) => 'interest_k' in settings) ? 'residue' : 'rounds';
   const outcome = [
     ...(request.outcome === undefined ? [] : [statisticOf(request.outcome)]),
@@ -163,6 +162,7 @@ export function choiceOf(
   return {
     ...{ ...asked, ofCases, cases },
     overall: cases.length > 1 ? overallOf(cases) : [],
+    isDetailed: request.details === true,
     setting: settingSentences(design),
   };
 }
@@ -185,7 +185,7 @@ function candidatesOf(
         ...{ name: levelsText(part.levels, ofCandidates), levels: part.levels, samples },
         ...{ cost: estimateOf(samples, cost), outcome: estimateOf(samples, outcome) },
         ...{ checks, verdict, runsToDecide: runs && Math.ceil(runs / samples.length) },
-        shortfall: largest(checks.map(({ value }, at) => shortfallOf(value, requirements[at]))),
+        shortfall: largest(checks.map((check, at) => shortfallOf(check, requirements[at]))),
         incomplete: valuesIn(samples, statisticOf('reached_all')).filter((one) => one === 0).length,
       };
     }),
@@ -208,7 +208,11 @@ function candidatesOf(
   });
 }
 
-function shortfallOf(value: number | null, requirement: Requirement): number | null {
+function shortfallOf(
+  { value, isPromising }: Estimate & Evidence,
+  requirement: Requirement,
+): number | null {
+  if (isPromising) return 0;
   if (value === null) return null;
   const { limit } = requirement;
   return Math.max(0, isUpper(requirement) ? value - limit : limit - value) / (Math.abs(limit) || 1);

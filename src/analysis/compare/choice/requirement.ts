@@ -1,7 +1,9 @@
 /** What `--require` says, and whether some runs show that it is met. */
 import { inputError, quoted } from '../../../base/errors/index.ts';
 import { binomialTail, boundedMeanTest, mean } from '../../../base/statistics/index.ts';
+import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import type { Sample } from '../samples.ts';
+import { UNSEEN_NODE } from '../summarize.ts';
 import { boundsOf, type Statistic, statisticOf, valuesIn } from '../trend/statistic.ts';
 
 /** A limit for the true value of a statistic. */
@@ -84,7 +86,7 @@ export function evidenceOf(
   const values = valuesIn(samples, requirement.statistic);
   const isMean = requirement.statistic.kind === 'mean';
   const isEndless = isMean && values.includes(Infinity);
-  if (isEndless || values.some(Number.isNaN)) {
+  if (isEndless || values.some(Number.isNaN) || isTooFine(samples, requirement)) {
     const verdict = isEndless && isUpper(requirement) ? 'fails' : 'undecided';
     return { verdict, isPromising: false, runsToDecide: null };
   }
@@ -100,6 +102,15 @@ export function evidenceOf(
     else low = middle;
   }
   return { verdict: 'undecided', isPromising, runsToDecide: high > MOST_RUNS ? null : high };
+}
+
+/** Checks whether a limit on a share of nodes depends on single nodes that rounded rows do not show. */
+function isTooFine(samples: readonly Sample[], { statistic, limit }: Requirement): boolean {
+  return (
+    statistic.unit === OUTCOME.reached.unit &&
+    Math.min(limit, 1 - limit) < 1 / UNSEEN_NODE &&
+    samples.some(({ conditions }) => (conditions.nodes ?? 0) >= UNSEEN_NODE)
+  );
 }
 
 interface Test {

@@ -24,7 +24,7 @@ export function choiceAnswer(choice: Choice): string[] {
 }
 
 function nameOf({ ofCandidates }: Choice, { levels }: Combination): string {
-  return nameText(levels, ofCandidates) ?? 'the only combination';
+  return nameText(levels, ofCandidates) || 'the only combination';
 }
 
 /** Returns the combination that misses the limits least; of several, the one that the fewest runs would decide. */
@@ -86,9 +86,20 @@ function decisionText(
     rivals.length > 0 && `The cost of ${listText(rivals)} is not significantly higher.`,
     open.length > 0 && `Cheaper, but undecided: ${listText(open.map(name))}; ${effortText(open)}.`,
     open.length === 0 && cheaper > 0 && 'All cheaper ones fail.',
+    incompleteText(choice, chosen),
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+/** Warns if a combination may be cheap or fast only because it does not reach all nodes, and no requirement limits this. */
+function incompleteText({ cases, requirements }: Choice, { name }: Combination): string {
+  if (requirements.some(({ statistic }) => /^(reached|residue)/.test(statistic.outcome))) return '';
+  const own = cases.flatMap(({ candidates }) => candidates.filter((one) => one.name === name));
+  const incomplete = own.reduce((sum, one) => sum + one.incomplete, 0);
+  return incomplete === 0
+    ? ''
+    : `${incomplete} of its runs ended before all nodes held the final value; --require 'reached>=0.9' would limit this.`;
 }
 
 /** States how many runs would decide about undecided combinations. */
@@ -111,7 +122,7 @@ function missedText({ cases, requirements, ofCases }: Choice, nearest: Combinati
       ? []
       : `${statistic.name} ${estimateText(checks[at], statistic)}`,
   );
-  return `${listText(texts)}${placeText(levels, ofCases)}`;
+  return `${listText(texts)} ${placeText(levels, ofCases)}`.trim();
 }
 
 /** States what is chosen in each case; empty if the answer for all cases says it. */
@@ -126,11 +137,10 @@ function eachCaseText(choice: Choice): string {
   );
   if (groups.length === 1 && overall.length > 0 && groups[0][0] === nameIn(overall))
     return groups[0][0] === 'none'
-      ? 'The same holds in each single case.'
+      ? 'None is shown to in a single case either.'
       : 'It is also the choice in each single case.';
   const texts = groups.slice(0, FEW).map(([name, some]) => {
-    const places = some.map(({ levels }) => placeText(levels, ofCases).trim());
-    return `${name} ${some.length < FEW ? listText(places) : `in ${some.length} cases`}`;
+    return `${name} ${some.length === 1 ? placeText(some[0].levels, ofCases) : `in ${some.length} cases`}`;
   });
   const rest = groups.slice(FEW).flatMap(([, some]) => some).length;
   if (rest > 0) texts.push(`see the table for ${rest} more`);
@@ -140,8 +150,8 @@ function eachCaseText(choice: Choice): string {
   return `The choice for each case alone: ${texts.join('; ')}.${doubt}`;
 }
 
-function isShortened({ cases }: Choice): boolean {
-  return cases.flatMap(({ candidates }) => candidates).length > MOST_ROWS;
+function isShortened({ cases, isDetailed }: Choice): boolean {
+  return !isDetailed && cases.flatMap(({ candidates }) => candidates).length > MOST_ROWS;
 }
 
 /** Returns the table of a choice: the candidates of each case, from the cheapest. */
@@ -190,6 +200,8 @@ export function choiceCaption(choice: Choice): string[] {
     `Each value is from ${runs.length > 1 ? `${runs[0]} to ` : ''}${runs.at(-1)} run${runs.at(-1) === 1 ? '' : 's'}. Its 95 % confidence interval, if it has one, is for further runs on the same graphs.`,
     requirements.length > 0 &&
       `verdict: from one-sided tests${candidates.length > 1 ? `, adjusted for all ${candidates.length} candidates (Bonferroni)` : ''}. The probability of accepting any that fails a requirement is at most 5 %.${candidates.some(({ runsToDecide }) => runsToDecide !== null) ? ' In parentheses: the repetitions that would decide.' : ''}`,
+    isShortened(choice) &&
+      'The table has the choice of each case, or else the nearest, and the cheapest undecided ones; --details shows all.',
     assuming.length > 0 &&
       `For ${listText(assuming)}, this assumes that no rare runs lie far beyond those seen. A limit on a quantile needs no assumption.`,
   ].filter((text) => text !== false);

@@ -9,8 +9,9 @@ import { hasRumors, residueOf } from '../summarize.ts';
 import { trendTitle } from '../trend/texts.ts';
 import { includedSentences } from './ends.ts';
 import { createNames, listText, type Names } from './names.ts';
-import { aboutRuns, withInterval } from './numbers.ts';
+import { aboutRuns, isAlike, shareText, withInterval } from './numbers.ts';
 import { columnOf } from './outcome-columns.ts';
+import { hasAlike } from './shares.ts';
 
 /** With more graphs than this, sentences only cover all graphs together. Each graph still has its table. */
 const MOST_GRAPHS = 3;
@@ -53,10 +54,15 @@ function describeSlowdown(slowdown: Slowdown, { graphName, rowName }: Names): st
 
 /** States which runs the answer applies to. */
 function scopeOf({ graphs, series }: Comparison): string {
-  if (!graphs.some(({ rows }) => rows.some(({ interval }) => interval !== null))) {
+  const rows = graphs.flatMap((graph) => graph.rows);
+  const hasRumor = hasRumors({ rows });
+  if (!hasRumor && rows.every(({ interval }) => interval === null || isAlike(interval))) {
     return 'These results describe only the runs that were played: without confidence intervals, they allow no conclusions about further runs.';
   }
   const runs = new Set(graphs.map(({ conditions }) => conditions.furtherRuns));
+  // What all runs had in common need not hold in further runs.
+  if (hasRumor || rows.some(hasAlike))
+    return `The 95 % confidence intervals${series.length === 0 ? '' : ' for a single graph'} apply to ${[...runs].join(', or ')}.`;
   const what = series.length === 0 ? 'these results' : 'results for a single graph';
   return `With 95 % confidence, ${what} also apply to ${[...runs].join(', or ')}.`;
 }
@@ -131,9 +137,11 @@ function alone(row: ComparedRow, place: string, names: Names): string {
   const { meanRounds, interval, runs, converged } = row;
   const name = names.rowName(row);
   return meanRounds === null
-    ? `On ${place}, ${runs - converged} of ${runs} runs of ${name} did not converge.`
+    ? `On ${place}, ${shareText(runs - converged, runs, `runs of ${name} did not converge`)}.`
     : [
-        `On ${place}, ${name} takes ${withInterval(meanRounds, interval)} rounds.`,
+        isAlike(interval)
+          ? `On ${place}, ${name} took ${meanRounds} rounds in all ${runs} runs.`
+          : `On ${place}, ${name} takes ${withInterval(meanRounds, interval)} rounds.`,
         ...includedSentences([row]),
       ].join(' ');
 }
@@ -155,7 +163,9 @@ function reachText({ rows, conditions }: ComparedGraph, place: string, names: Na
 function reachedText(row: ComparedRow): string {
   const residue = residueOf(row);
   if (residue === null) return 'an unknown share of the nodes';
-  if (residue === 0) return 'all nodes';
+  const { runs, reachedAll = null } = row;
+  if (residue === 0 && reachedAll !== null)
+    return `all nodes in ${shareText(reachedAll, runs, 'runs')}`;
   return residue < 0.001
     ? 'over 99.9 % of the nodes'
     : `${(100 * (1 - residue)).toFixed(1)} % of the nodes`;

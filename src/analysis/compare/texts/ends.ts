@@ -2,6 +2,7 @@
 import { cutOffText } from '../../../simulation/record/outcomes.ts';
 import { cutOffRuleOf, type EndFields } from '../conditions.ts';
 import { type RunsSummary, stoppedOf } from '../summarize.ts';
+import { shareText } from './numbers.ts';
 
 /** When runs end if their conditions do not say it, without and with nodes that lose interest. */
 export const USUAL_END = 'until all nodes agree';
@@ -28,9 +29,9 @@ export function endsText(ends: readonly string[]): string {
 
 type Ended = Pick<RunsSummary, 'runs' | 'converged' | 'cutOff'>;
 
-/** Returns what a table adds to rounds that include cut-off runs, such as "3 of 30 cut off"; else nothing. */
+/** Returns what a table adds to rounds that include cut-off runs, such as "3 of 30 cut off (…)"; else nothing. */
 export function cutOffCells({ runs, cutOff }: Ended): string[] {
-  return cutOff ? [`${cutOff} of ${runs} cut off`] : [];
+  return cutOff ? [shareText(cutOff, runs, 'cut off')] : [];
 }
 
 function totalOf(rows: readonly Ended[]) {

@@ -6,6 +6,7 @@ import { hasRumors, stoppedOf } from '../summarize.ts';
 import { ratioCaption, trendCaption } from '../trend/texts.ts';
 import { cutOffSentences, endsText, limitHints, RUMOR_END, USUAL_END } from './ends.ts';
 import { createNames, listText, type Names } from './names.ts';
+import { alikeSentences, hasAlike, shareSentences } from './shares.ts';
 import { type Detail, outcomesOf } from './tables.ts';
 
 /**
@@ -153,6 +154,7 @@ export function rankingCaption(comparison: Comparison, detail: Detail = 3): stri
   texts.push(
     ...[reached, messages, ...Object.values(further)].filter((text) => text !== undefined),
   );
+  texts.push(...shareSentences(rows), ...alikeSentences(rows.filter(hasAlike)));
   if (rows.some(({ ranks }) => ranks !== null)) {
     texts.push('rank: 95 % confidence set of the true rank; 1 is the fastest.');
   }

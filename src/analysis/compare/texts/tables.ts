@@ -8,6 +8,7 @@ import { cutOffCells } from './ends.ts';
 import { createNames } from './names.ts';
 import { probabilityText, rankText, SAME_RUNS, withInterval } from './numbers.ts';
 import { type OutcomeColumn, outcomeColumns } from './outcome-columns.ts';
+import { REACHED_ALL, unconvergedText } from './shares.ts';
 
 /** A table as text, for terminals, Markdown, LaTeX and HTML. */
 export interface TextTable {
@@ -87,6 +88,7 @@ export function rankingTables(comparison: Comparison, detail: Detail = 3): TextT
       const columns: Column<ComparedRow>[] = hasRumors(graph)
         ? [name, RUNS, ...rumor.map(column), { ...ROUNDS, detail: 2 }]
         : [...ofGraph, column(load)];
+      if (hasRumors(graph)) columns.splice(3, 0, { ...REACHED_ALL, detail: 1 });
       columns.push(...others.map(column));
       return tableOf(names.graphName(index), graph.rows, columns, detail);
     }),
@@ -145,10 +147,10 @@ function tableOf<Row>(
 }
 
 function roundsText(row: ComparedRow): string {
-  const { meanRounds, interval, runs, converged } = row;
+  const { meanRounds, interval } = row;
   if (meanRounds !== null)
     return [withInterval(meanRounds, interval), ...cutOffCells(row)].join(', ');
-  return `${runs - converged} of ${runs} not converged`;
+  return unconvergedText(row);
 }
 
 function speedUpText({ isBaseline, contrast }: ComparedRow): string {

@@ -2,7 +2,8 @@
 import { leadersOf, levelOf } from '../contrast.ts';
 import type { Sample } from '../samples.ts';
 import { listText } from '../texts/names.ts';
-import { differs, estimateOf, type Statistic, statisticOf } from './statistic.ts';
+import { UNKNOWN_REACH } from '../texts/shares.ts';
+import { differs, estimateOf, type Statistic, statisticOf, valuesIn } from './statistic.ts';
 import { capitalized, estimateText, FEW, nameText, placeText } from './texts.ts';
 import {
   type Design,
@@ -119,10 +120,12 @@ export function trendProblems(design: Design, statistic: Statistic, by: Variable
       `The figure has no point for ${listText(names)}: some of these runs do not have the outcome ${statistic.outcome}, or did not get that far.`,
     );
   }
-  const { value: reach, runs } = estimateOf(samples, statisticOf('reached_all'));
-  if (statistic.unit === 'rounds' && reach! < 1) {
+  const reach = valuesIn(samples, statisticOf('reached_all'));
+  if (statistic.outcome === 'reached_all' && reach.includes(Number.NaN))
+    texts.push(`${UNKNOWN_REACH}.`);
+  if (statistic.unit === 'rounds' && reach.includes(0)) {
     texts.push(
-      `${Math.round((1 - reach!) * runs)} of ${runs} runs ended before all nodes held the final value, so fewer rounds need not be better: see --outcome reached.`,
+      `${reach.filter((one) => one === 0).length} of ${reach.length} runs ended before all nodes held the final value, so fewer rounds need not be better: see --outcome reached.`,
     );
   }
   const graphsOf = (point: Split) =>

@@ -17,7 +17,8 @@ import {
 import { OUTCOME, OUTCOMES, type RunOutcome } from '../../../simulation/record/outcomes.ts';
 import { levelOf } from '../contrast.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
-import { outcomeIn } from '../summarize.ts';
+import { outcomeIn, reachesAll } from '../summarize.ts';
+import { UNKNOWN_REACH } from '../texts/shares.ts';
 
 /** An outcome with its summary over runs. */
 export interface Statistic {
@@ -83,7 +84,6 @@ const SHARE = {
   isShare: true,
 } as const;
 const messages = sourceOf(OUTCOME.messages);
-const reached = sourceOf(OUTCOME.reached);
 
 const SOURCES: ReadonlyMap<string, Source> = new Map<string, Source>([
   ...OUTCOMES.map((outcome): [string, Source] => [
@@ -103,7 +103,7 @@ const SOURCES: ReadonlyMap<string, Source> = new Map<string, Source>([
     {
       ...{ ...SHARE, heading: 'share of runs that reach all nodes' },
       definition: 'whether all nodes hold the final value at the end',
-      of: (run, sample) => Number(reached.of(run, sample) === 1),
+      of: (run, sample) => Number(reachesAll(run, sample) ?? Number.NaN),
     },
   ],
   [
@@ -162,6 +162,16 @@ export function columnName(name: string): string {
 export function valuesIn(samples: readonly Sample[], { outcome }: Statistic): number[] {
   const { of } = SOURCES.get(outcome)!;
   return samples.flatMap((sample) => sample.runs.map((run) => of(run, sample)));
+}
+
+/** Throws GossipError `input`, which names the flag, if no run of the samples has the outcome. */
+export function checkOutcome(samples: readonly Sample[], statistic: Statistic, flag: string): void {
+  if (!valuesIn(samples, statistic).every(Number.isNaN)) return;
+  const why =
+    statistic.outcome === 'reached_all'
+      ? `${UNKNOWN_REACH.replace('From', 'from')}; use reached`
+      : 'these runs do not have this outcome; docs/statistics.md says which runs do';
+  throw inputError(`${flag} ${statistic.name}: ${why}`);
 }
 
 /** Returns the lowest and the highest value that the outcome can have in a run. */

@@ -6,6 +6,7 @@ import { leadText, trendProblems } from './findings.ts';
 import { type Degradation, robustnessOf } from './robustness.ts';
 import { settingSentences } from './setting-sentences.ts';
 import {
+  checkOutcome,
   columnName,
   type Estimate,
   estimateOf,
@@ -13,7 +14,6 @@ import {
   ratiosOf,
   type Statistic,
   statisticOf,
-  valuesIn,
 } from './statistic.ts';
 import {
   type Design,
@@ -287,10 +287,8 @@ function statisticFor(samples: readonly Sample[], outcome?: string): Statistic {
   // Rounds say little if runs end before all nodes have the value, or in a fixed round.
   const usual = has('interest_k') ? 'residue' : has('until_fixed') ? 'reached' : 'rounds';
   const statistic = statisticOf(outcome ?? usual);
-  if (!valuesIn(samples, statistic).every(Number.isNaN)) return statistic;
-  throw inputError(
-    `--outcome ${statistic.name}: these runs do not have this outcome; docs/results.md says which runs do`,
-  );
+  checkOutcome(samples, statistic, '--outcome');
+  return statistic;
 }
 
 function pointsOf(

@@ -148,7 +148,7 @@ const CASES: readonly (readonly [args: readonly string[], sentences: readonly Se
   ],
   [
     [KARATE, '--start', 'source', '--protocol', 'push', '--interest', 'feedback,counter,2'],
-    ['one', 'sameNode', 'noSpreader', 'residue', 'messages'],
+    ['several', 'sameNode', 'noSpreader', 'residue', 'messages'],
   ],
   [
     ['square.yaml', 'rumor.yaml', 'tired.yaml'],

@@ -1,11 +1,14 @@
 import {
+  alikeSentences,
   cutOffSentences,
   differingBehavior,
   endsText,
   limitHints,
   outcomeColumns,
   type SummaryRow,
+  shareSentences,
 } from '../../../analysis/compare/index.ts';
+import { isAlike } from '../../../analysis/compare/texts/numbers.ts';
 import { findsMean } from '../../../model/protocols/builtin-protocols.ts';
 import { connectionSentences } from '../../../simulation/plan/graphs/connection.ts';
 
@@ -25,6 +28,8 @@ export function captionOf(rows: readonly SummaryRow[], baseline: string): string
   return [
     ...connectionSentences(graphs),
     columns(rows),
+    ...shareSentences(rows),
+    ...alikeSentences(graphs.filter(({ interval }) => isAlike(interval))),
     ...cutOffSentences(graphs),
     ...limitHints(graphs),
     ...speedUps(compared, rows, baseline),
@@ -95,10 +100,10 @@ function speedUps(
  * start.
  */
 function intervals(graphs: readonly SummaryRow[]): string[] {
-  const shown = graphs.filter(({ interval }) => interval !== null);
+  const shown = graphs.filter(({ interval, rumor }) => interval !== null || rumor);
   const kinds = new Map(shown.map(({ start, furtherRuns }) => [start, furtherRuns]));
   const isOne = new Set(kinds.values()).size === 1;
-  const apply = shown.length === 1 ? 'The interval applies' : 'Intervals apply';
+  const apply = shown.length === 1 && !shown[0].rumor ? 'The interval applies' : 'Intervals apply';
   const texts = isOne
     ? [`${apply} to ${shown[0].furtherRuns}.`]
     : [...kinds].map(

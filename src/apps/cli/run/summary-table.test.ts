@@ -167,7 +167,7 @@ test('marks runs that did not converge in the table and in JSON', () => {
     const ring = join(folder, 'ring.yaml');
     const args = [ring, '--start', 'source', '--repetitions', '5', '--max-rounds', '2'];
     const out = await said(folder, ...args);
-    assert.match(out, /> 2 .*\n.*5 of 5 not converged\n.*mean at least 2\.0/);
+    assert.match(out, /> 2 .*\n.*5 of 5 not converged \(47\.8 to 100 %\)\n.*mean at least 2\.0/);
     const { rows } = JSON.parse(await said(folder, ...args, '--format', 'json'));
     const [row] = rows;
     assert.equal(

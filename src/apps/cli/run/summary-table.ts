@@ -3,8 +3,10 @@ import {
   type OutcomeColumn,
   outcomeColumns,
   PLAIN_TEXTS,
+  REACHED_ALL,
   type SummaryRow,
   stoppedOf,
+  unconvergedText,
 } from '../../../analysis/compare/index.ts';
 import { withInterval } from '../../../analysis/compare/texts/numbers.ts';
 import type { Interval } from '../../../base/statistics/index.ts';
@@ -130,6 +132,7 @@ function numbersOf(rows: readonly SummaryRow[], baseline: string): Column[] {
     ...connectionColumn(rows, 'edges added', 'addedEdges'),
     { head: hasIntervals ? 'rounds (95 % CI)' : 'rounds', cell: roundsText },
     ...[time100, ...Object.values(others)].flatMap(meanColumn),
+    ...(rows.some(({ reachedAll }) => reachedAll !== undefined) ? [REACHED_ALL] : []),
     ...(rows.some(({ size }) => size !== undefined) ? [SIZE] : []),
     ...[messages, max_load].flatMap(meanColumn),
     ...(rows.every(({ isBaseline }) => isBaseline)
@@ -164,11 +167,11 @@ const SIZE: Column = {
 };
 
 function roundsText(row: SummaryRow): string {
-  const { runs, converged, meanRounds, medianRounds, lowerBound, interval, ranges } = row;
+  const { meanRounds, medianRounds, lowerBound, interval, ranges } = row;
   if (stoppedOf(row) === 0) {
     return [numberText(meanRounds, interval, ranges?.meanRounds), ...cutOffCells(row)].join('\n');
   }
-  const missing = `${runs - converged} of ${runs} not converged`;
+  const missing = unconvergedText(row);
   if (lowerBound === null) return missing;
   const middle = medianRounds === null ? `> ${row.maxRounds}` : `median ${medianRounds}`;
   return `${middle}\n${missing}\nmean at least ${lowerBound.toFixed(1)}`;

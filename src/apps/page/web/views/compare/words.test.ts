@@ -137,7 +137,7 @@ test('describes the values of nodes for minimum and for mean', () => {
 
 test('counts runs that did not converge', () => {
   assert.is(runsText(2000, 2000), '2,000');
-  assert.is(runsText(30, 21), '30, 9 not converged');
+  assert.is(runsText(30, 21), '9 of 30 not converged (14.7 to 49.4 %)');
 });
 
 test.run();

@@ -1,4 +1,8 @@
-import { SAME_RUNS, withInterval } from '../../../../../analysis/compare/texts/numbers.ts';
+import {
+  SAME_RUNS,
+  shareText,
+  withInterval,
+} from '../../../../../analysis/compare/texts/numbers.ts';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
 import type {
   Compared,
@@ -67,13 +71,11 @@ export function captionOf(all: readonly Pick<Compared, 'summary'>[], isMean: boo
 /** Returns the number of runs, and how many of them stopped at their limit or were cut off. */
 export function runsText(runs: number, converged: number, cutOff = 0): string {
   const stopped = runs - converged - cutOff;
-  return [
-    count(runs),
-    stopped > 0 && `${count(stopped)} not converged`,
-    cutOff > 0 && `${count(cutOff)} cut off`,
-  ]
-    .filter(Boolean)
-    .join(', ');
+  const shares = [
+    ...(stopped > 0 ? [shareText(stopped, runs, 'not converged')] : []),
+    ...(cutOff > 0 ? [shareText(cutOff, runs, 'cut off')] : []),
+  ];
+  return shares.join(', ') || count(runs);
 }
 
 /** Returns the distinct graphs of the executions. */

@@ -1,4 +1,5 @@
 import { lazy, Suspense } from 'preact/compat';
+import { ALIKE, isAlike } from '../../../../../analysis/compare/texts/numbers.ts';
 import { cutOffText } from '../../../../../simulation/record/outcomes.ts';
 import { useCall } from '../../calls/use-request.ts';
 import { download } from '../../charts/download.ts';
@@ -109,7 +110,9 @@ export function Detail({
                     {summary.interval && (
                       <span class="quiet">
                         {' '}
-                        {decimal(summary.interval.low)}–{decimal(summary.interval.high)}
+                        {isAlike(summary.interval)
+                          ? ALIKE
+                          : `${decimal(summary.interval.low)}–${decimal(summary.interval.high)}`}
                       </span>
                     )}
                   </td>
