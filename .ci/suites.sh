@@ -66,6 +66,7 @@ suite_files() {
   check 'graph files of networkx, csv and pandas are read correctly or rejected' node e2e/graphs/graph-files.ts
   check 'randomly changed XML: the same graph as networkx, or a message' node e2e/graphs/xml-files.ts
   check 'networkx reads GEXF files, Pillow reads GIF files, Deno draws the same pictures' node e2e/runs/pictures.ts
+  check 'pandas keeps every exported run in groups over all settings' node e2e/runs/tidy.ts
 }
 
 suite theory all 1 python 'statistics: coverage of intervals, and the numbers of SciPy and statsmodels'

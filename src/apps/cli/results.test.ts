@@ -73,7 +73,7 @@ test('prints or writes all runs as one table, CSV or JSON', () =>
     assert.is(asStored([header, ...rows.slice(0, own.length)].join('\n'), stored), stored);
     const rest =
       'true,,,,,,,,unknown,unknown,-1,-1,unknown,none,ascending,minimum,unknown,none,unknown,-1,-1,-1,-1,' +
-      ',0,0,1,never lost,none,none,0,push-pull,1,louvain,0,1';
+      ',0,0,1,0,never lost,none,none,0,push-pull,1,louvain,0,1';
     assert.equal(rows.slice(own.length), [
       `sim-wf,holme-n10,weighted_factor,3.0,1.0,1.0,1,1,-1,2,${rest}`,
       `sim-wf,holme-n10,weighted_factor,3.0,1.0,1.0,1,2,-1,2,${rest}`,

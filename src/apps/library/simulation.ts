@@ -18,7 +18,10 @@ export interface Row {
   /** The value that all nodes that are up hold at the end; null if they do not agree. */
   readonly value: number | null;
   readonly exchanges: number;
-  /** Exchanges that changed a value. */
+  /**
+   * Exchanges in which a node hears a better value than it had (for a mean, a different one) before the exchange or, in a
+   * synchronous round, before the round.
+   */
   readonly useful: number;
   /** The first round after which 50, 90 and 99 % of the nodes hold the final value; null: never. */
   readonly t50: number | null;

@@ -13,6 +13,7 @@ import type { HostConfiguration } from '../../model/configuration.ts';
 import { createFaults } from '../../model/faults/faults.ts';
 import { beginningOf } from '../../model/node/progress.ts';
 import { SCHEDULES } from '../../model/schedule/schedule.ts';
+import { createHost } from '../host.ts';
 import { createShards } from './shards/shards.ts';
 import { createSteps, type RoundExchanges } from './steps.ts';
 
@@ -95,6 +96,57 @@ test('records each exchange for every configuration', () => {
     fc.property(configurations, (configuration) => compareExchanges(configuration, 6)),
     { seed: 1, numRuns: 500 },
   );
+});
+
+test('useful counts the exchanges in which a node hears a better value than it had', async () => {
+  const seen = new Set<string>();
+  const property = fc.asyncProperty(configurations, async (configuration) => {
+    const { aggregate, schedule, behavior } = configuration;
+    // Which nodes tell a rumor is not recorded.
+    fc.pre(!behavior?.interest);
+    const protocol = behavior?.origin.protocol.name ?? 'push-pull';
+    const isBetter = (heard: number, own: number) =>
+      ({ minimum: heard < own, maximum: heard > own, mean: heard !== own })[aggregate];
+    const [host, steps] = [createHost(), createSteps(configuration)];
+    await host.configure(configuration);
+    await host.reset(1);
+    steps.reset(1, null);
+    for (let round = 1; round <= 3; round++) {
+      steps.play(round);
+      const { initiatorsBefore, partnersBefore, fates } = steps.exchanges();
+      const counted = initiatorsBefore.filter((initiator, turn) => {
+        const [partner, fate] = [partnersBefore[turn], fates[turn] ?? 'delivered'];
+        const isTold = protocol !== 'pull' && fate !== 'request lost';
+        const isAnswered = !['push', 'push-sum'].includes(protocol) && fate === 'delivered';
+        return (
+          (isTold && isBetter(initiator, partner)) || (isAnswered && isBetter(partner, initiator))
+        );
+      });
+      const { useful } = await host.play(round);
+      // Push-sum compares a sum with a product, so rounding decides between values that are nearly equal.
+      const close = initiatorsBefore.filter(
+        (own, turn) => protocol === 'push-sum' && Math.abs(own - partnersBefore[turn]) < 1e-9,
+      );
+      assert.ok(
+        Math.abs(useful - counted.length) <= close.length,
+        `${useful}, not ${counted.length}`,
+      );
+    }
+    seen.add(`${protocol} ${schedule}`);
+  });
+  await fc.assert(property, { seed: 3, numRuns: 1500 });
+  // Flow updating has no synchronous rounds.
+  assert.is(seen.size, 5 * SCHEDULES.length - 1);
+});
+
+test('in a synchronous round, more exchanges can be useful than nodes change', async () => {
+  const host = createHost();
+  const values = Float64Array.of(1, 0, 0, 0, 0);
+  const start = { kind: 'values', values } as const;
+  await host.configure({ ...BASE, graph: star(5), schedule: 'synchronous', start });
+  await host.reset(1);
+  // Each leaf tells the center, which also asks one of them.
+  assert.is((await host.play(1)).useful, 5);
 });
 
 test('explains a pick like hosts do for every configuration', async () => {

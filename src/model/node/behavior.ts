@@ -44,7 +44,7 @@ export interface Behavior {
   /** Writes the reply of a partner to the neighbor in `slot`, by its state before it hears the request. */
   answer(node: number, slot: number, round: number, request: Message, reply: Message): void;
   /**
-   * Checks whether an exchange changes a value, for the initiator before it hears the reply. `isHeard` tells whether it
+   * Checks whether an exchange brings one of its nodes news, for the initiator before it hears the reply. `isHeard` tells whether it
    * will hear it.
    */
   isUseful(initiator: number, slot: number, reply: Message, isHeard: boolean): boolean;

@@ -5,7 +5,7 @@
  */
 export const NO_COUNTS = {
   exchanges: 0,
-  /** Exchanges that changed a value. */
+  /** Exchanges in which a node heard news; see the outcome `useful`. */
   useful: 0,
   /** Requests and replies. */
   messages: 0,

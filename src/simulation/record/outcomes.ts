@@ -77,6 +77,7 @@ export interface OutcomeDeclaration {
 interface ImplyingRow {
   readonly converged: boolean;
   readonly exchanges: number | null;
+  readonly t99?: number | null;
   readonly residue?: number;
   readonly reached?: number;
 }
@@ -107,6 +108,13 @@ const SHARE = { ...AMOUNT, unit: 'share of nodes', max: 1 } as const;
 /** Returns 1 - share, with the decimals of stored shares. */
 const restOf = (share?: number) =>
   share === undefined ? undefined : Number((1 - share).toFixed(SHARE.storedDecimals));
+
+/**
+ * Checks whether all nodes hold the final value at the end of a run without faults. With some protocols they agree on
+ * another value than the mean, and then there is no t99. The published system records neither t99 nor exchanges.
+ */
+const isAllReached = ({ converged, t99, exchanges }: ImplyingRow) =>
+  converged && (t99 !== null || exchanges === null);
 
 const WITH_INTEREST = {
   exists: (spec: SimulationSpec) => spec.interest !== undefined,
@@ -174,7 +182,8 @@ const TABLE = {
     ...COUNT,
     heading: 'useful',
     unit: 'exchanges',
-    definition: 'exchanges that changed the value of a node',
+    definition:
+      'exchanges in which a node hears a better value than it had (for a mean, a different one) before the exchange or, in a synchronous round, before the round',
     lessIsBetter: null,
     of: (run) => run.counts.useful,
   },
@@ -213,7 +222,7 @@ const TABLE = {
     definition: 'share of nodes that never got the rumor',
     ...WITH_INTEREST,
     of: (run) => 1 - run.holding / run.nodes,
-    implied: ({ reached, converged }) => restOf(reached) ?? (converged ? 0 : null),
+    implied: (row) => restOf(row.reached) ?? (isAllReached(row) ? 0 : null),
     summary: { kind: 'interval', decimals: 4 },
   },
   traffic: {
@@ -266,7 +275,7 @@ const TABLE = {
     exists: (spec) => (spec.faults ?? spec.until?.coverage ?? spec.until?.fixed) !== undefined,
     existsWith: '`faults`, or `until` with `coverage` or `fixed`',
     of: (run) => run.holding / run.nodes,
-    implied: ({ residue, converged }) => restOf(residue) ?? (converged ? 1 : null),
+    implied: (row) => restOf(row.residue) ?? (isAllReached(row) ? 1 : null),
     summary: { kind: 'mean', decimals: 1, scale: 'percent' },
   },
   sum_up: partOfSum('up', 'what nodes that are up hold of the sum of all values'),
@@ -283,6 +292,7 @@ const TABLE = {
     existsWith:
       '`crash` without `recover`, or a graph that is played in several parts; not with `fixed`',
     of: (run) => run.cutOff / run.nodes,
+    implied: ({ converged }) => (converged ? 0 : null),
   },
 } as const satisfies Record<string, OutcomeDeclaration>;
 

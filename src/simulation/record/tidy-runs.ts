@@ -3,10 +3,11 @@
  * an empty cell from groups. So exports fill every setting, and append the columns that stored tables lack.
  */
 import { wordsOf } from '../../base/errors/index.ts';
-import { settingValues } from '../../model/setting-values.ts';
+import type { Origin } from '../../graph/index.ts';
+import { type SettingValues, settingValues } from '../../model/setting-values.ts';
 import { SETTINGS, type SimulationSpec, settingText } from '../../model/settings.ts';
 import type { Manifest } from '../plan/manifest.ts';
-import type { Cell, PartialRunRow } from '../storage/runs-csv.ts';
+import { type Cell, type PartialRunRow, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { type Cells, type Column, describeRuns, mergeColumns } from './describe-runs.ts';
 import { OUTCOME, OUTCOMES } from './outcomes.ts';
 
@@ -32,6 +33,8 @@ const ABSENT: ReadonlyMap<string, number | string> = new Map<string, number | st
     (name) => [name, 0] as const,
   ),
   ...['crash_rate', 'sources', 'left_out_nodes', 'added_edges'].map((name) => [name, 0] as const),
+  ['until_among', 'up'],
+  ['until_rounds', 1],
   ...['id', 'version', 'graph_hash', 'start', 'redraw'].map((name) => [name, 'unknown'] as const),
 ]);
 
@@ -44,48 +47,49 @@ export function absentCell({ name, type }: Column): Cell {
 /** All that the published system plays. */
 const PUBLISHED = { schedule: 'ascending', aggregate: 'minimum' } as const;
 
-/**
- * Returns the settings of a simulation by column: as texts, and field by field.
- *
- * @param spec by default that of the published system
- */
-export function settingCells(spec: Partial<SimulationSpec> = PUBLISHED): Cells {
+/** Returns the settings of a simulation by column: as texts, and field by field. */
+function settingCells(spec: Partial<SimulationSpec>): Cells {
   const texts = (['interest', 'faults', 'until'] as const).map((name) => [
     name,
     settingText(SETTINGS[name], spec[name]),
   ]);
-  const cells: Record<string, Cell> = {
-    ...Object.fromEntries(texts),
-    sources: 0,
-    ...settingValues(spec),
-    clock_rate: settingText(SETTINGS.clock, spec.clock),
-  };
-  // A fault that chooses its nodes in another way does not have a share or count of 0.
-  for (const name of SELECTING) {
-    const fault = spec.faults?.[name];
-    if (fault === undefined) continue;
-    const isChosen = (fault.count ?? fault.nodes ?? cells[`${name}_community`]) !== undefined;
-    cells[`${name}_share`] ??= isChosen ? NO_NUMBER : 1;
-    cells[`${name}_count`] ??= NO_NUMBER;
+  return { ...Object.fromEntries(texts), ...valueCells(settingValues(spec)) };
+}
+
+/** Returns the values of settings with those that tables need besides. */
+export function valueCells(values: SettingValues): Cells {
+  const cells: Record<string, Cell> = { sources: 0, ...values };
+  // A rate can be a name, and stored tables have it as text.
+  cells.clock_rate = String(values.clock_rate ?? 1);
+  for (const fault of SELECTING) {
+    if (!Object.keys(values).some((name) => name.startsWith(`${fault}_`))) continue;
+    // It affects all nodes unless it chooses some, in one of these ways. The others do not say 0.
+    const isChosen = ['count', 'nodes', 'community'].some((way) => `${fault}_${way}` in values);
+    cells[`${fault}_share`] ??= isChosen ? NO_NUMBER : 1;
+    cells[`${fault}_count`] ??= NO_NUMBER;
   }
   return cells;
 }
 
-/** Returns the family and the parameters of a generated graph. */
-function originCells(graph: Manifest['graphs'][number] | undefined): Cells {
-  const origin = graph && 'origin' in graph ? graph.origin : undefined;
+/** Returns the family and the parameters of a generated graph. A parameter whose name is taken becomes `graph_…`. */
+export function originCells(origin: Origin | undefined, isTaken: (name: string) => boolean): Cells {
   if (origin === undefined) return {};
-  const parameters = Object.entries(origin.parameters).map(([name, value]) => [
-    `family_${wordsOf(name, '_')}`,
-    typeof value === 'number' ? value : String(value),
-  ]);
-  return { family: origin.family, ...Object.fromEntries(parameters) };
+  const cells = Object.entries({ family: origin.family, ...origin.parameters }).map(
+    ([key, value]) => {
+      const name = wordsOf(key, '_');
+      return [
+        isTaken(name) ? `graph_${name}` : name,
+        typeof value === 'number' ? value : String(value),
+      ];
+    },
+  );
+  return Object.fromEntries(cells);
 }
 
 const INTEGERS = ['fan_out', 'sources', 'interest_k', 'max_rounds', 'measure_decimals'];
 
 /** Returns the columns that these cells need. */
-export function columnsOf(cells: Cells): Column[] {
+function columnsOf(cells: Cells): Column[] {
   return Object.entries(cells).map(([name, cell]) => ({
     name,
     type: typeof cell !== 'number' ? 'text' : INTEGERS.includes(name) ? 'integer' : 'number',
@@ -116,13 +120,21 @@ export function tidyRuns(
         cell,
       ]),
     );
-  const settings = manifests.map((manifest) => renamed(settingCells(manifest?.spec)));
+  const settings = manifests.map((manifest) => renamed(settingCells(manifest?.spec ?? PUBLISHED)));
   const taken = new Set([...measures, ...described.map(({ name }) => name)]);
+  const others = new Set([
+    ...RUN_COLUMNS,
+    ...taken,
+    ...Object.keys(OUTCOME),
+    ...settings.flatMap(Object.keys),
+  ]);
+  const originOf = (graph?: Manifest['graphs'][number]) =>
+    originCells(graph && 'origin' in graph ? graph.origin : undefined, (name) => others.has(name));
   const appended = mergeColumns([
     IMPLIED.map(({ name, type }) => ({ name, type })),
     ...manifests.flatMap((manifest, index) => [
       columnsOf(settings[index]),
-      ...(manifest?.graphs ?? []).map((graph) => columnsOf(renamed(originCells(graph)))),
+      ...(manifest?.graphs ?? []).map((graph) => columnsOf(originOf(graph))),
     ]),
   ]).filter(({ name }) => !taken.has(name));
   /** Rows come in order, so the cells of the last one mostly serve the next. */
@@ -136,7 +148,7 @@ export function tidyRuns(
       if (key === last.key) return last.cells;
       const stored = descriptions[simulation]?.cellsOf(graph, execution) ?? {};
       const entry = manifests[simulation]?.graphs.find(({ name }) => name === graph);
-      const known = { ...settings[simulation], ...renamed(originCells(entry)) };
+      const known = { ...settings[simulation], ...originOf(entry) };
       const cells: Record<string, Cell> = {};
       for (const column of [...described, ...appended]) {
         const given = stored[column.name] ?? known[column.name] ?? '';

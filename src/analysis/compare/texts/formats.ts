@@ -1,7 +1,11 @@
+import { wordsOf } from '../../../base/errors/index.ts';
+import { describeEnd } from '../../../simulation/plan/model/until-of.ts';
+import { absentCell, originCells, valueCells } from '../../../simulation/record/tidy-runs.ts';
 import { type Cell, guardedField } from '../../../simulation/storage/index.ts';
 import { isPlain } from '../combination.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { Comparison } from '../comparison.ts';
+import { residueOf } from '../summarize.ts';
 import { answerOf } from './answer.ts';
 import { captionOf, problemsOf } from './notes.ts';
 import { type TextTable, tablesOf } from './tables.ts';
@@ -105,13 +109,70 @@ function escaped(text: string): string {
 
 type Cells = Readonly<Record<string, Cell>>;
 
-/** Returns the tables of all graphs as one CSV table with unrounded numbers; unknown values are empty. */
+/**
+ * Returns the tables of all graphs as one CSV table with unrounded numbers. Every setting has a value, as in exported runs;
+ * unknown outcomes are empty.
+ */
 export function csvOf({ graphs, baseline }: Comparison): string {
-  const rows = graphs.flatMap((graph) => graph.rows.map((row) => cellsOf(graph, row, baseline)));
-  const columns = [...new Set(rows.flatMap(Object.keys))];
-  const lineOf = (cells: Cells) =>
-    columns.map((column) => guardedField(`${cells[column] ?? ''}`)).join(',');
-  return `${[columns.map(guardedField).join(','), ...rows.map(lineOf)].join('\n')}\n`;
+  const all = graphs.flatMap((graph) => graph.rows.map((row) => ({ graph, row })));
+  const own = all.map(({ graph, row }) => cellsOf(graph, row, baseline));
+  const taken = new Set(own.flatMap(Object.keys));
+  const further = all.map(({ graph, row }) => settingsOf(graph, row, taken));
+  const types = new Map<string, 'text' | 'number'>();
+  for (const [name, cell] of further.flatMap(Object.entries)) {
+    types.set(name, typeof cell === 'number' ? (types.get(name) ?? 'number') : 'text');
+  }
+  const columns = [...new Set([...taken, 'messages', 'residue', 'reached', ...types.keys()])];
+  const lines = all.map(({ row }, index) => {
+    // Nodes that agree on another value than the mean have no t99.
+    const isUnknown =
+      row.t99 === null && row.messages !== null && (row.rumor ?? row.reached) === undefined;
+    const residue = isUnknown ? null : residueOf(row);
+    const implied: Cells = {
+      messages: row.messages,
+      residue,
+      reached: residue === null ? null : 1 - residue,
+    };
+    return columns.map((name) => {
+      const cell = [own[index], further[index], implied]
+        .map((cells) => cells[name] ?? '')
+        .find((one) => one !== '');
+      const type = types.get(name);
+      return guardedField(`${cell ?? (type && absentCell({ name, type })) ?? ''}`);
+    });
+  });
+  return `${[columns.map(guardedField), ...lines].map((fields) => fields.join(',')).join('\n')}\n`;
+}
+
+/** Returns all settings of a row by column; null stands for an absent text. `taken` has the names of the other columns. */
+function settingsOf(
+  { conditions }: ComparedGraph,
+  row: ComparedRow,
+  taken: ReadonlySet<string>,
+): Cells {
+  const settings = {
+    ...{
+      graph_hash: null,
+      parameters: null,
+      seed: -1,
+      interest: row.behavior.interest,
+      faults: null,
+    },
+    ...valueCells(row.settings),
+    ...(taken.has('end') && { end: describeEnd({}) }),
+    ...(taken.has('seed_of_the_start') && { seed_of_the_start: -1 }),
+    ...(taken.has('left_out_nodes') && { left_out_nodes: 0, added_edges: 0 }),
+  };
+  const isTaken = (name: string) => taken.has(name) || name in settings;
+  const parameters = Object.entries(row.parameterValues).map(([key, value]) => {
+    const name = wordsOf(key, '_');
+    return [isTaken(name) ? `parameter_${name}` : name, value];
+  });
+  return {
+    ...settings,
+    ...Object.fromEntries(parameters),
+    ...originCells(conditions.origin, isTaken),
+  };
 }
 
 function cellsOf({ conditions }: ComparedGraph, row: ComparedRow, baseline: string): Cells {

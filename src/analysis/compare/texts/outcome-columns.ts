@@ -22,7 +22,7 @@ export interface OutcomeColumn {
   text(mean: number | null, interval: Interval | null, nodes: number | null): string;
 }
 
-/** Which rows call for a column, if these are not simply the rows that have a mean. */
+/** Which rows call for a column, if these are not simply the rows whose runs have the outcome. */
 const CALLS_FOR: Partial<Record<OutcomeName, (row: SummarizedRow) => boolean>> = {
   // Every table has its own column of rounds, which also tells of runs that did not converge.
   num_rounds: () => false,
@@ -30,7 +30,8 @@ const CALLS_FOR: Partial<Record<OutcomeName, (row: SummarizedRow) => boolean>> =
   // The messages of the plain exchange follow from its rounds.
   messages: ({ behavior }) => !isPlain(behavior),
   // If nodes lose interest, few runs reach 99 % of them, and the residue says how many they reach.
-  t99: ({ rumor, t99, ranges }) => rumor === undefined && (t99 !== null || !!ranges?.t99),
+  t99: ({ rumor }) => rumor === undefined,
+  time100: ({ time }) => time !== undefined,
   reached: ({ rumor, reached }) => rumor === undefined && reached !== undefined,
 };
 
@@ -42,9 +43,20 @@ export function outcomeColumns(
   rows: readonly SummarizedRow[],
 ): Partial<Record<OutcomeName, OutcomeColumn>> {
   const shown = SUMMARIZED.filter((outcome) =>
-    rows.some(CALLS_FOR[outcome.name] ?? ((row) => outcomeMean(row, outcome).mean !== null)),
+    rows.some(CALLS_FOR[outcome.name] ?? ((row) => has(row, outcome))),
   );
-  return Object.fromEntries(shown.map((outcome) => [outcome.name, columnOf(outcome)]));
+  return Object.fromEntries(
+    shown.map((outcome) => {
+      const column = columnOf(outcome);
+      const isMissed = outcome.isNullable && rows.some((row) => column.cell(row, 1) === '-');
+      const why = ' It has no mean (-) if a run never gets that far.';
+      return [outcome.name, isMissed ? { ...column, caption: column.caption + why } : column];
+    }),
+  );
+}
+
+function has(row: SummarizedRow, outcome: RunOutcome): boolean {
+  return row.outcomes?.[outcome.name] !== undefined || outcomeMean(row, outcome).mean !== null;
 }
 
 /** Returns the column of an outcome that has a summary. */

@@ -102,8 +102,11 @@ const CASES: readonly (readonly [args: readonly string[], sentences: readonly Se
     [KARATE, '--repetitions', '4'],
     ['t99', 'fewRuns'],
   ],
-  [[KARATE, '--max-rounds', '1', '--start', 'source'], []],
-  [[KARATE, '--max-rounds', '1', '--start', 'source', ...TWO], ['noSpeedUp']],
+  [[KARATE, '--max-rounds', '1', '--start', 'source'], ['t99']],
+  [
+    [KARATE, '--max-rounds', '1', '--start', 'source', ...TWO],
+    ['t99', 'noSpeedUp'],
+  ],
   [
     [KARATE, '--aggregate', 'mean'],
     ['t99', 'tolerance', 'one', 'sameValues'],
@@ -172,16 +175,16 @@ const CASES: readonly (readonly [args: readonly string[], sentences: readonly Se
   ],
   [
     [KARATE, '--aggregate', 'mean', '--protocol', 'push', '--start', 'source'],
-    ['tolerance', 'one', 'sameNode', 'agree', 'messages', 'nearMean'],
+    ['t99', 'tolerance', 'one', 'sameNode', 'agree', 'messages', 'nearMean'],
   ],
   [
     [KARATE, '--start', 'source', '--loss', '0.1', '--partition', '0.5@9000-9001'],
     ['t99', 'one', 'sameNode', 'agreeUp', 'faults', 'reached', 'late'],
   ],
-  // No run reaches 99 % of the nodes, so there is no t99.
+  // No run reaches 99 % of the nodes, so t99 has no mean.
   [
     ['large.txt', '--start', 'source', '--until', 'fixed=3'],
-    ['one', 'sameNode', 'fixed', 'reached'],
+    ['t99', 'one', 'sameNode', 'fixed', 'reached'],
   ],
 ];
 

@@ -43,6 +43,27 @@ test('explains the columns, the schedule and the intervals below the table', () 
     }
   }));
 
+test('time and t99 keep their columns if a run misses a node, and the caption says why', () =>
+  inFolder({}, async (folder) => {
+    const rumor = [KARATE, '--schedule', 'asynchronous', '--start', 'source'];
+    const why = 'It has no mean (-) if a run never gets that far.';
+    const crashed = await said(folder, ...rumor, '--crash', '0.05@3');
+    assert.match(crashed, /\) +time +t99 .*\n.*\n.*\) +- +- /);
+    assert.match(crashed, `a round is a unit of time. ${why}`);
+    assert.match(crashed, `99 % of nodes hold the final value. ${why}`);
+    const lost = await said(
+      folder,
+      ...rumor,
+      '--protocol',
+      'push',
+      '--interest',
+      'blind,counter,9',
+    );
+    assert.match(lost, /\) +time +residue/);
+    assert.match(lost, why);
+    assert.not.match(await said(folder, ...rumor), why);
+  }));
+
 test('shows a further condition as a column, or below the table if all rows share it', () =>
   inFolder({}, async (folder) => {
     const [row] = JSON.parse(await said(folder, KARATE, '--format', 'json')).rows;

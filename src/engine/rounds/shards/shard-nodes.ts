@@ -71,7 +71,7 @@ export interface ShardNodes extends ShardSettings {
    * Records exchanges of a node in its current round, after it has heard the other nodes.
    *
    * @param before its value before these exchanges
-   * @param useful number of them that it initiated and that changed a value
+   * @param useful number of them that it initiated and that brought one of their nodes news
    */
   record(node: number, before: number, sides: readonly Side[], useful: number): void;
   /** Marks a node that may be able to advance. */

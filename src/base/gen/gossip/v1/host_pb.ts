@@ -930,7 +930,8 @@ export type PlayedRound = Message<"gossip.v1.PlayedRound"> & {
   exchanges: number;
 
   /**
-   * Number of these exchanges that changed a value.
+   * Number of these exchanges in which a node heard a value that was news to it. With SCHEDULE_SYNCHRONOUS, that is judged
+   * by its value at the start of the round.
    *
    * @generated from field: uint32 useful = 3;
    */

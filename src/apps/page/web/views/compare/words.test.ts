@@ -101,6 +101,7 @@ test('the caption explains only columns that have values', () => {
     't99: first round in which 99 % of the nodes hold the final value.',
     'Busiest node: its exchanges per round.',
   ]);
+  assert.match(captionOf(told({ maxLoad: 2 }), false)[0], 't99 has no mean if a run never');
   assert.match(captionOf(told({ t99: 3 }), true)[0], 'final value, within the tolerance.');
 });
 

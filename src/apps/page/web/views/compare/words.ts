@@ -62,6 +62,9 @@ export function captionOf(all: readonly Pick<Compared, 'summary'>[], isMean: boo
     const near = isMean ? ', within the tolerance' : '';
     texts.push(`t99: first round in which 99 % of the nodes hold the final value${near}.`);
   }
+  if (all.some(({ summary }) => summary?.maxLoad !== undefined && summary.t99 === undefined)) {
+    texts.push('t99 has no mean if a run never gets the final value to 99 % of the nodes.');
+  }
   if (all.some(({ summary }) => summary?.maxLoad !== undefined)) {
     texts.push('Busiest node: its exchanges per round.');
   }

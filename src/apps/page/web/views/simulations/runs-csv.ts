@@ -46,6 +46,7 @@ function implyingRow(run: Run) {
   return {
     converged: run.converged,
     exchanges: outcomeIn(run, 'exchanges'),
+    t99: outcomeIn(run, 't99'),
     residue: outcomeIn(run, 'residue') ?? undefined,
     reached: outcomeIn(run, 'reached') ?? undefined,
   };
