@@ -73,6 +73,7 @@ suite theory all 1 python 'statistics: coverage of intervals, and the numbers of
 suite_theory() {
   check 'intervals of `until` have the coverage that docs/studies.md states' node e2e/statistics/until.ts 400
   check 'confidence intervals have the stated coverage' node e2e/statistics/coverage.ts 12000
+  check 'shares of runs, quantiles and --require keep their guarantees' node e2e/statistics/guarantees.ts
   check 'SciPy and statsmodels compute the same numbers as gossip compare' e2e/statistics/scipy
 }
 

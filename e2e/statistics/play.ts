@@ -1,6 +1,7 @@
 /** Plays runs in this process without storing them. */
+import { type Sample, samplesPlayed } from '../../src/analysis/compare/index.ts';
 import { createHost } from '../../src/engine/index.ts';
-import { createMeasurer, playRun, setupOf } from '../../src/simulation/index.ts';
+import { createMeasurer, playRows, playRun, setupOf } from '../../src/simulation/index.ts';
 import { planOn, readResources, simulationSpec } from '../../src/simulation/plan/index.ts';
 import { openStrategies } from '../../src/simulation/plugins/index.ts';
 
@@ -8,6 +9,21 @@ const quiet = () => {};
 const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice: quiet });
 const strategies = openStrategies();
 const { graphs } = await readResources(['examples/karate.yaml']);
+
+type Fields = { readonly seed?: number; readonly [field: string]: unknown };
+
+function planOf({ seed = 1, ...fields }: Fields) {
+  const spec = simulationSpec.parse({ graphSelector: { matchLabels: {} }, ...fields });
+  return planOn({ name: 'study', spec, place: 'here' }, graphs, strategies, seed);
+}
+
+/** Returns the sample of a simulation with these fields on the karate club, as comparisons get it. */
+export async function playSample(repetitions: number, fields: Fields): Promise<Sample> {
+  const plans = [await planOf({ ...fields, repetitions })];
+  const part = { first: 0, end: repetitions };
+  const [played] = await playRows(plans, part, { measurer, jobs: 1, notice: quiet });
+  return samplesPlayed(played)[0];
+}
 
 /**
  * Returns the rounds of repetitions 1 to `count` on the karate club, all with the start values of seed and graph.
@@ -17,10 +33,9 @@ const { graphs } = await readResources(['examples/karate.yaml']);
 export async function playRounds(
   algorithm: string,
   count: number,
-  { seed = 1, ...fields }: { readonly seed?: number; readonly [field: string]: unknown } = {},
+  fields: Fields = {},
 ): Promise<Float64Array> {
-  const spec = simulationSpec.parse({ graphSelector: { matchLabels: {} }, algorithm, ...fields });
-  const plan = await planOn({ name: 'study', spec, place: 'here' }, graphs, strategies, seed);
+  const plan = await planOf({ algorithm, ...fields });
   const options = { measurer, notice: quiet };
   const setup = await setupOf(plan, { history: 'none' }, 0, 0, options, false);
   const host = createHost();

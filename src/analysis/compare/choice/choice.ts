@@ -1,6 +1,7 @@
 /** The cheapest combination of settings that is shown to meet some requirements. */
 import { inputError, quoted } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
+import { levelOf } from '../contrast.ts';
 import type { Sample } from '../samples.ts';
 import { settingSentences } from '../trend/setting-sentences.ts';
 import {
@@ -99,7 +100,6 @@ export interface Candidate extends Combination {
   readonly incomplete: number;
 }
 
-const LEVEL = 0.05;
 const MOST_REQUIREMENTS = 10;
 
 /**
@@ -153,7 +153,7 @@ export function choiceOf(
   }));
   // A candidate is wrongly accepted only if the test of a requirement that it fails errs, so requirements need no
   // adjustment (intersection-union test, Berger 1982). Candidates do (Bonferroni).
-  const level = LEVEL / splits.reduce((sum, { parts }) => sum + parts.length, 0);
+  const level = levelOf(splits.reduce((sum, { parts }) => sum + parts.length, 0));
   const asked = { requirements, cost, outcome, ofCandidates };
   const cases = splits.map(({ levels, parts }) => ({
     ...{ title: levelsText(levels, ofCases), levels },
@@ -203,7 +203,7 @@ function candidatesOf(
         candidate.verdict === 'meets' &&
         !candidate.isChosen &&
         candidate.cost.value !== null &&
-        !differs(samples, chosen!.samples, cost, LEVEL / (all.length - 1)),
+        !differs(samples, chosen!.samples, cost, levelOf(all.length - 1)),
     };
   });
 }

@@ -140,7 +140,8 @@ function countTest(values: readonly number[], requirement: Requirement): Test {
 
 /**
  * No test of a mean is valid without a bound on the values (Bahadur and Savage, 1956). Shares of nodes have one. For other
- * outcomes, it is taken to lie beyond the runs and the limit by the range of the runs, or by what one round adds.
+ * outcomes, it is taken to lie beyond the runs and the limit by the range of the runs, or by what the rounds add that
+ * a run may have to wait.
  */
 function meanTest(
   values: readonly number[],
@@ -158,8 +159,19 @@ function meanTest(
   if (!isAssuming(requirement))
     return { isPromising, probability: boundedMeanTest(signed, limit, bound) };
   const rounds = mean(samples.flatMap(({ runs }) => runs.map((run) => run.num_rounds)));
+  const wait = sign === 1 ? Math.max(...samples.map(longestWait)) : 1;
   const [least, most] = [signed[0], signed.at(-1)!];
-  const reach = Math.max(most - least, Math.abs(center) / Math.max(1, rounds)) || 1;
+  const reach = Math.max(most - least, (wait * Math.abs(center)) / Math.max(1, rounds)) || 1;
   const test = boundedMeanTest(signed, limit, Math.min(bound, Math.max(most, limit) + reach));
   return { isPromising, probability: (runs) => (runs < FEWEST_FOR_MEAN ? 1 : test(runs)) };
+}
+
+/** Returns the rounds for which a fault may hold up a rare run, at least 1. Of random lengths, it takes 3 times the mean. */
+function longestWait({ settings }: Sample): number {
+  const of = (name: string) => Number(settings[name] ?? 0);
+  return Math.max(
+    1,
+    ...['crash_recover', 'churn_pause_mean'].map((name) => 3 * of(name)),
+    ...['pause', 'partition'].map((fault) => of(`${fault}_until`) - of(`${fault}_from`)),
+  );
 }
