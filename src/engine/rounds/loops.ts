@@ -16,7 +16,7 @@ const IN_TURN = ['ascending', 'shuffled', 'random', 'asynchronous'];
 /** All loops share the code that reads these. Only the schedule asynchronous reads `rates`. */
 const SHARED = {
   ...{ graph: ANY, graphWords: ANY, seed: ANY, weights: ANY, priorPartnerFactor: ANY },
-  ...{ start: ANY, redraw: ANY, tolerance: ANY, rates: ANY },
+  ...{ start: ANY, redraw: ANY, tolerance: ANY, rates: ANY, endsCutOff: ANY },
 } as const satisfies Supported;
 
 /** The combinations of settings that each loop supports. The general loop plays everything else. */
@@ -32,7 +32,6 @@ const LOOPS: Readonly<Record<'lanes' | 'fast', readonly Supported[]>> = {
       schedule: [...IN_TURN, 'synchronous'],
       memory: MEMORIES,
       until: ANY,
-      endsCutOff: ANY,
     },
     {
       ...SHARED,
@@ -40,7 +39,6 @@ const LOOPS: Readonly<Record<'lanes' | 'fast', readonly Supported[]>> = {
       schedule: IN_TURN,
       memory: ['none'],
       until: ANY,
-      endsCutOff: ANY,
       faults: { loss: ANY },
     },
   ],

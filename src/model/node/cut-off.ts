@@ -13,7 +13,7 @@ import type { Beginning } from './progress.ts';
 /** The state of a run after a round. */
 export interface RunState {
   readonly values: Float64Array;
-  readonly beginning: Beginning;
+  readonly beginning: Pick<Beginning, 'final' | 'allowed'>;
   /** The faults of the round; null: none. */
   readonly faults: Pick<RoundFaults, 'isGone' | 'mayForget'> | null;
   /** Whether the rumor is stuck at all nodes (see Behavior). Only read if nodes can lose interest. */
@@ -29,6 +29,11 @@ export interface CutOff {
    * largest part, which is at least 1. Otherwise returns 0.
    */
   count(state: RunState): number;
+  /**
+   * Returns the number of nodes in the parts that have the final value, of a minimum or maximum without faults. A run is
+   * not cut off while fewer hold it.
+   */
+  reachOf(valuesOf: () => Float64Array, final: number): number;
 }
 
 /** Creates the check. It allocates nothing per round, and searches the graph only after more nodes are gone. */
@@ -48,6 +53,8 @@ export function createCutOff(configuration: HostConfiguration): CutOff {
   let goneThen = -1;
   /** The last node that could still change by a neighbor. It mostly still can, which ends the check at once. */
   let witness = 0;
+  /** The last result of reachOf, which holds for all runs that have the same start. */
+  let reach = 0;
 
   function canNeighborsChange({ values, faults }: RunState, most: number): boolean {
     for (let step = 0; step < nodeCount; step++, witness = (witness + 1) % nodeCount) {
@@ -61,7 +68,8 @@ export function createCutOff(configuration: HostConfiguration): CutOff {
     return false;
   }
 
-  function findParts({ faults }: RunState): void {
+  function findParts(faults: RunState['faults']): void {
+    if (faults === null && goneThen === 0) return;
     let gone = 0;
     for (let node = 0; node < nodeCount; node++) {
       isFound[node] = faults?.isGone(node) ? 1 : 0;
@@ -98,10 +106,11 @@ export function createCutOff(configuration: HostConfiguration): CutOff {
       let low = Infinity;
       let high = -Infinity;
       for (; at < ends[part]; at++) {
-        low = Math.min(low, values[members[at]]);
-        high = Math.max(high, values[members[at]]);
+        const value = values[members[at]];
+        if (value < low) low = value;
+        if (value > high) high = value;
+        if (high - low > most) return false;
       }
-      if (high - low > most) return false;
       greatestLow = Math.max(greatestLow, low);
       leastHigh = Math.min(leastHigh, high);
       if (low - final <= most && final - high <= most) mayHold += size;
@@ -123,14 +132,29 @@ export function createCutOff(configuration: HostConfiguration): CutOff {
     begin() {
       goneThen = -1;
     },
+    reachOf(valuesOf, final) {
+      if (reach > 0 && configuration.redraw === 'graph') return reach;
+      const values = valuesOf();
+      findParts(null);
+      reach = 0;
+      for (let part = 0, at = 0; part < parts; part++) {
+        const size = ends[part] - at;
+        while (at < ends[part] && values[members[at]] !== final) at++;
+        if (at < ends[part]) reach += size;
+        at = ends[part];
+      }
+      return reach;
+    },
     count(state) {
       const { faults, beginning, isStuck } = state;
       const most = aggregate === 'mean' ? beginning.allowed : 0;
-      if (hasInterest ? !isStuck : canNeighborsChange(state, most)) return 0;
-      for (let node = 0; node < nodeCount; node++) {
-        if (faults?.mayForget(node) && !faults.isGone(node)) return 0;
+      // Without faults the parts never change, and reading them is faster than reading all edges.
+      const readsEdges = faults !== null || isCustom;
+      if (hasInterest ? !isStuck : readsEdges && canNeighborsChange(state, most)) return 0;
+      for (let node = 0; faults !== null && node < nodeCount; node++) {
+        if (faults.mayForget(node) && !faults.isGone(node)) return 0;
       }
-      findParts(state);
+      findParts(faults);
       return hasInterest || isSettledApart(state, most) ? nodeCount - largest : 0;
     },
   };

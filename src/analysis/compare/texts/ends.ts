@@ -8,19 +8,17 @@ import { shareText } from './numbers.ts';
 export const USUAL_END = 'until all nodes agree';
 export const RUMOR_END = 'until no node spreads the rumor';
 
-/** Returns the different ends, except those that another one includes, as it only adds what faults make necessary. */
-export function widestEnds(ends: readonly string[]): string[] {
-  const all = [...new Set(ends)];
-  const includes = (other: string, end: string) =>
-    [end, end === USUAL_END ? 'until all nodes that are up agree' : end].some(
-      (same) => other === same || other.startsWith(`${same}, or until`),
-    );
-  return all.filter((end) => !all.some((other) => other !== end && includes(other, end)));
+/** Returns the different ends. The usual one goes without saying beside that of faults: without them, all nodes are up. */
+export function distinctEnds(ends: readonly string[]): string[] {
+  const all = new Set(ends);
+  if (ends.some((end) => /^until all nodes that are up agree(,|$)/.test(end)))
+    all.delete(USUAL_END);
+  return [...all];
 }
 
 /** Describes the ends of all rows as one sentence part, such as "until all nodes agree". */
 export function endsText(ends: readonly string[]): string {
-  const all = widestEnds(ends);
+  const all = distinctEnds(ends);
   if (all.length === 1) return all[0];
   return all.every((end) => end === USUAL_END || end === RUMOR_END)
     ? `${USUAL_END}, or ${RUMOR_END} if nodes can lose interest`

@@ -1,6 +1,6 @@
 import { wordsOf } from '../../../base/errors/index.ts';
 import type { Conditions } from '../conditions.ts';
-import { USUAL_END, widestEnds } from '../texts/ends.ts';
+import { distinctEnds, USUAL_END } from '../texts/ends.ts';
 import { listText } from '../texts/names.ts';
 import { type Design, levelText, type Variable } from './variables.ts';
 
@@ -25,7 +25,7 @@ export function settingSentences({ variables, shared, placed }: Design): string[
     describeGraphs(conditions),
     ...(varied.length === 0 ? [] : [`Varied: ${varied.map(levelsOf).join('; ')}.`]),
     `Fixed: ${fixed.map(levelsOf).join('; ')}.`,
-    `Runs last ${widestEnds(conditions.map(({ fields }) => fields.end ?? USUAL_END)).join('; or ')}.`,
+    `Runs last ${distinctEnds(conditions.map(({ fields }) => fields.end ?? USUAL_END)).join('; or ')}.`,
   ];
 }
 

@@ -63,11 +63,11 @@ interface Source extends Pick<RunOutcome, 'heading' | 'definition' | 'unit' | 'l
 }
 
 function sourceOf(outcome: RunOutcome): Source {
-  const { summary, isNullable, implied, storedDecimals } = outcome;
+  const { summary, isNullable, implied } = outcome;
   const never = isNullable || summary?.kind === 'censored' ? Infinity : Number.NaN;
   return {
     ...outcome,
-    decimals: outcome.max === 1 ? storedDecimals! : 2,
+    decimals: outcome.max === 1 ? 4 : 2,
     of(run) {
       const value = outcomeIn(run, outcome);
       return value === undefined ? (implied?.(run) ?? Number.NaN) : (value ?? never);

@@ -56,7 +56,7 @@ async function checkLanes(lanes: Lanes, configuration: HostConfiguration): Promi
 
 test('lanes play the same rounds as a host', async () => {
   const forLanes = configurations.map((configuration) => {
-    const { behavior: _, faults: __, until: ___, endsCutOff: ____, ...plain } = configuration;
+    const { behavior: _, faults: __, until: ___, ...plain } = configuration;
     const { aggregate, schedule } = plain;
     return {
       ...plain,

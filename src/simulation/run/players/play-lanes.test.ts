@@ -8,8 +8,10 @@ import {
   inFolder,
   timeless,
 } from '../../../apps/cli/command.fixture.ts';
+import { chooseLoop } from '../../../engine/index.ts';
 import { generate, ring } from '../../../graph/generators/index.ts';
 import { shareGraph } from '../../../graph/graph.ts';
+import { BASE } from '../../../model/configuration.fixture.ts';
 import type { RecordedRun } from '../../record/history.ts';
 import { createPlayer } from './player.ts';
 import { type RecordingSetup, recordRounds } from './recording-player.ts';
@@ -107,6 +109,26 @@ test('a worker thread plays the same runs in lanes, with every kind of start val
     }
   }
   await Promise.all([here.close(), there.close()]);
+});
+
+test('lanes cut runs off in the same round as a host', async () => {
+  const parameters = { nodeCount: 120, probability: 0.012 };
+  const { graph } = generate({ family: 'erdos-renyi', parameters, seed: 1, connect: 'none' });
+  const repetitions = Array.from({ length: 40 }, (_, index) => index + 1);
+  for (const [start, redraw] of [
+    [{ kind: 'random' }, 'graph'],
+    [{ kind: 'random' }, 'run'],
+    [{ kind: 'source', source: 'random' }, 'run'],
+  ] as const) {
+    const host = { ...BASE, graph, start, redraw, endsCutOff: true } as const;
+    assert.is(chooseLoop(host, repetitions.length), 'lanes');
+    const setup = { host, run: { maxRounds: 1000, aggregate: host.aggregate } };
+    const [together, alone] = [createPlayer(), createPlayer()];
+    await together.playAll!(setup, repetitions, async (repetition, result) => {
+      assert.ok(result.cutOff > 0 && result.rounds < 100);
+      assert.equal(result, await alone.play(setup, repetition));
+    });
+  }
 });
 
 test.run();

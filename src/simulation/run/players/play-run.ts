@@ -2,6 +2,7 @@ import { nextTurn } from '../../../base/runtime/next-turn.ts';
 import type { Host, Lanes } from '../../../engine/index.ts';
 import { type Aggregate, type Damage, finalValue, isOver, spread } from '../../../model/index.ts';
 import { addCounts, type Counts, NO_COUNTS } from '../../../model/node/counters.ts';
+import type { CutOff } from '../../../model/node/cut-off.ts';
 import { createTally, type RunResult, type RunTally } from './tally.ts';
 
 /** Settings that all runs of an execution share, in addition to the host's configuration. */
@@ -90,16 +91,21 @@ interface LaneRun {
   readonly tally: RunTally;
   readonly onRound: OnRound | undefined;
   readonly counts: Counts;
+  /** Number of nodes that the final value can reach. */
+  readonly reach: number;
+  /** See Measurements. */
+  cutOff: number;
 }
 
 /**
- * Plays repetitions in lanes, as playRun does on a host. When a run ends, its lane gets the next repetition.
+ * Plays repetitions in lanes, as playRun does on a host. When a run ends, its lane gets the next repetition. Runs end
+ * when they are cut off only if `cutOff` is given.
  *
  * @throws the signal's reason if it aborts
  */
 export async function playLanes(
   lanes: Lanes,
-  { maxRounds }: Pick<RunSettings, 'maxRounds'>,
+  { maxRounds, cutOff }: Pick<RunSettings, 'maxRounds'> & { readonly cutOff?: CutOff },
   repetitions: readonly number[],
   done: OnResult<RunResult>,
   listenTo?: ListenTo,
@@ -119,7 +125,15 @@ export async function playLanes(
       onRound,
       counts: { ...NO_COUNTS },
       tally: createTally(nodeCount, holding, holding),
+      reach: cutOff?.reachOf(() => lanes.valuesOf(lane), lanes.finalOf(lane)) ?? nodeCount,
+      cutOff: 0,
     };
+  }
+
+  function countCutOff(lane: number): number {
+    const values = lanes.valuesOf(lane);
+    const beginning = { final: lanes.finalOf(lane), allowed: 0 };
+    return cutOff!.count({ values, beginning, faults: null, isStuck: false });
   }
 
   const runs = Array.from({ length: lanes.count }, (_, lane) => begin(lane));
@@ -132,18 +146,20 @@ export async function playLanes(
       const holding = rounds.holding[lane];
       run.counts.useful += rounds.useful[lane];
       run.tally.add(holding, holding);
-      const isLast = holding === nodeCount || run.tally.rounds === maxRounds;
+      // Reading the values of a lane takes longer than its round.
+      if (holding === run.reach && holding < nodeCount) run.cutOff = countCutOff(lane);
+      const isLast = holding === nodeCount || run.cutOff > 0 || run.tally.rounds === maxRounds;
       run.onRound?.(run.tally.rounds, lanes.valuesOf(lane), isLast);
       if (isLast) over.push(lane);
     }
     const busiest = over.length > 0 ? lanes.busiest(over) : [];
     for (const [index, lane] of over.entries()) {
-      const { repetition, tally, counts } = runs[lane]!;
+      const { repetition, tally, counts, cutOff } = runs[lane]!;
       const converged = rounds.holding[lane] === nodeCount;
       const value = converged ? lanes.finalOf(lane) : null;
       counts.exchanges = tally.rounds * lanes.exchanges;
       counts.messages = 2 * counts.exchanges;
-      const result = tally.end({ converged, value, counts, busiest: busiest[index] });
+      const result = tally.end({ converged, value, counts, cutOff, busiest: busiest[index] });
       lanes.end(lane);
       runs[lane] = begin(lane);
       await done(repetition, result);

@@ -8,6 +8,7 @@ import {
   type RoundsKernel,
 } from '../../../engine/index.ts';
 import type { HostConfiguration } from '../../../model/index.ts';
+import { createCutOff } from '../../../model/node/cut-off.ts';
 import {
   type ListenTo,
   type OnResult,
@@ -91,8 +92,9 @@ export function createPlayer(): Player {
     play,
     async playAll(setup, repetitions, done, listenTo) {
       const lanes = lanesFor(setup, repetitions.length);
-      if (lanes === null) await playEach(play)(setup, repetitions, done, listenTo);
-      else await playLanes(lanes, setup.run, repetitions, done, listenTo, signal);
+      if (lanes === null) return playEach(play)(setup, repetitions, done, listenTo);
+      const cutOff = setup.host.endsCutOff && createCutOff(setup.host);
+      await playLanes(lanes, { ...setup.run, cutOff }, repetitions, done, listenTo, signal);
     },
     async close() {
       abort.abort();
