@@ -49,7 +49,7 @@ export function outcomeColumns(
     shown.map((outcome) => {
       const column = columnOf(outcome);
       const isMissed = outcome.isNullable && rows.some((row) => column.cell(row, 1) === '-');
-      const why = ' It has no mean (-) if a run never gets that far.';
+      const why = ' It is left out (-) if a run never gets that far.';
       return [outcome.name, isMissed ? { ...column, caption: column.caption + why } : column];
     }),
   );

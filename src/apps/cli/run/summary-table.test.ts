@@ -46,7 +46,7 @@ test('explains the columns, the schedule and the intervals below the table', () 
 test('time and t99 keep their columns if a run misses a node, and the caption says why', () =>
   inFolder({}, async (folder) => {
     const rumor = [KARATE, '--schedule', 'asynchronous', '--start', 'source'];
-    const why = 'It has no mean (-) if a run never gets that far.';
+    const why = 'It is left out (-) if a run never gets that far.';
     const crashed = await said(folder, ...rumor, '--crash', '0.05@3');
     assert.match(crashed, /\) +time +t99 .*\n.*\n.*\) +- +- /);
     assert.match(crashed, `a round is a unit of time. ${why}`);
