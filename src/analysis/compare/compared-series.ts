@@ -22,6 +22,8 @@ export interface SeriesRow extends Combination, Pick<Sample, 'knows'> {
   readonly probability: number | null;
   /** The ratio on each graph of the series. */
   readonly ratios: readonly number[];
+  /** The mean rounds on each graph of the series, with their 95 % confidence intervals. */
+  readonly means: readonly { readonly value: number | null; readonly interval: Interval | null }[];
   /** The lowest and the highest ratio on one graph. */
   readonly range: Interval;
   /** Whether the ratios differ significantly between graphs, at DIFFERENCE_LEVEL; null: this cannot be tested. */
@@ -72,6 +74,7 @@ export function compareOverGraphs(
     const probability = means.length < members.length ? null : sameRatioProbability(means);
     return {
       ...{ algorithm, parameters, behavior, settings, knows, isBaseline, ratios },
+      means: members.map(({ summary: { meanRounds: value, interval } }) => ({ value, interval })),
       ranks: graphs.length < FEWEST_FOR_INTERVAL ? null : ranks[index],
       ...ratioOverGraphs(ratios, comparisons),
       range: { low: Math.min(...ratios), high: Math.max(...ratios) },

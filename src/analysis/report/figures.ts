@@ -1,16 +1,19 @@
 import { parseHTML } from 'linkedom';
 import { visibleLine } from '../../base/errors/index.ts';
 import { isPlain } from '../compare/combination.ts';
-import type { ComparedSeries, Comparison } from '../compare/index.ts';
+import type { ComparedGraph, Comparison } from '../compare/index.ts';
 import { hasRumors } from '../compare/summarize.ts';
-import { createNames, type Named } from '../compare/texts/names.ts';
-import { type Figure, svgText } from './charts/canvas.ts';
-import { costsOf, drawCosts } from './charts/costs.ts';
+import { createNames, type Named, type Names } from '../compare/texts/names.ts';
+import { rangeText } from '../compare/texts/numbers.ts';
+import { settingSentences } from '../compare/trend/setting-sentences.ts';
+import { designOf } from '../compare/trend/variables.ts';
+import { type Figure, fileName, svgText } from './charts/canvas.ts';
+import { choiceFigure, costsOf, drawCosts } from './charts/costs.ts';
 import { drawCurves, panelsOf } from './charts/curves.ts';
 import { drawDistribution } from './charts/distribution.ts';
 import { drawLoad } from './charts/load.ts';
-import { differing, drawMeasures, FITTED } from './charts/measures.ts';
-import { type FigurePalette, LIGHT_DARK, SERIES, VARIABLES } from './charts/palette.ts';
+import { differing, drawMeasures, FITTED, MOST_OTHERS } from './charts/measures.ts';
+import { type FigurePalette, LIGHT_DARK, VARIABLES } from './charts/palette.ts';
 import { drawOverGraphs, drawSpeedUps } from './charts/speed-ups.ts';
 import { trendFigure } from './charts/trend.ts';
 import type { ComparedMeasure } from './measured.ts';
@@ -22,119 +25,150 @@ export interface FigureData {
   readonly measures: readonly ComparedMeasure[];
 }
 
-/** The figures of a comparison, by series of graphs and by graph. */
+/** The figures of a comparison. Within a series or a graph, the most important one is first. */
 export interface Figures {
-  /** The figures that answer the question. */
+  /** The figures of the choice and the trend. */
   readonly answers: readonly Figure[];
-  readonly series: readonly (readonly Figure[])[];
-  readonly graphs: readonly (readonly Figure[])[];
+  /** The figures of each table of the ranking: first by series of graphs, then by graph. */
+  readonly rankings: readonly (readonly Figure[])[];
+  /** The few that a paper needs most. */
+  readonly main: readonly Figure[];
 }
+
+/** Maximum number of main figures. With two formats and two files of captions, these are 12 files. */
+const MOST_MAIN = 5;
 
 /** Returns the figures of a comparison. Figures without data are omitted. */
 export function figuresOf(compared: Comparison, { spreads, measures }: FigureData): Figures {
   // SVG files must not contain control characters.
   const comparison = { ...compared, baseline: visibleLine(compared.baseline) };
-  const { graphs, series, baseline } = comparison;
+  const { choice, trend, isRanked } = comparison;
   const given = createNames(comparison);
-  const rowName = (row: Named) => visibleLine(given.rowName(row));
-  const names = { ...given, rowName };
-  return {
-    answers: comparison.trend === undefined ? [] : [trendFigure(comparison.trend)],
-    series: series.map((one, index) => {
-      const measured = differing(measures, one);
-      const name = series.length === 1 ? 'over-graphs' : `over-graphs-${index + 1}`;
-      const place = visibleLine(names.seriesName(one));
-      return [
-        {
-          name,
-          title: `Speed-up over ${place}`,
-          caption: `Large dots: one per graph. Small dot: geometric mean${one.rows.some(({ interval }) => interval) ? ' with its 95 % confidence interval for further graphs' : ''}.`,
-          draw: (canvas) => drawOverGraphs(canvas, comparison, one, names),
+  const names = { ...given, rowName: (row: Named) => visibleLine(given.rowName(row)) };
+  const answers = [
+    ...(choice ? [choiceFigure(choice)] : []),
+    ...(trend ? [trendFigure(trend)] : []),
+  ];
+  const series = comparison.series.map((_, index) => ofSeries(comparison, index, measures, names));
+  const graphs = comparison.graphs.map((_, index) => ofGraph(comparison, index, spreads, names));
+  // Each table gets its first figure before any gets its second.
+  const ranked = (series.length > 0 ? series : graphs)
+    .flatMap((figures) => [...figures.entries()])
+    .sort(([one], [other]) => one - other)
+    .map(([, figure]) => figure);
+  const main = [...answers, ...(isRanked ? ranked : [])].slice(0, MOST_MAIN);
+  return { answers, rankings: [...series, ...graphs], main };
+}
+
+/** Returns sentences on the runs, the graphs and the settings of some tables. */
+export function settingOf(graphs: readonly ComparedGraph[]): string[] {
+  const samples = graphs.flatMap(({ rows, conditions }) =>
+    rows.map((row) => ({ ...row, conditions, runs: [] })),
+  );
+  return [...settingSentences(designOf(samples)), ...createNames({ graphs }).connections];
+}
+
+/** Completes the captions of the figures of some tables. */
+function captioned(
+  graphs: readonly ComparedGraph[],
+  figures: readonly (Figure | false)[],
+): Figure[] {
+  const runs = rangeText(graphs.flatMap(({ rows }) => rows.map((row) => row.runs)));
+  const each = `Each combination has ${runs} run${runs === '1' ? '' : 's'}${graphs.length > 1 ? ' on each graph' : ''}.`;
+  const setting = [each, ...settingOf(graphs)].join(' ');
+  return figures
+    .filter((figure) => figure !== false)
+    .map((figure) => ({ ...figure, caption: visibleLine(`${figure.caption} ${setting}`) }));
+}
+
+function ofSeries(
+  comparison: Comparison,
+  index: number,
+  measures: readonly ComparedMeasure[],
+  names: Names,
+): Figure[] {
+  const { series, baseline } = comparison;
+  const one = series[index];
+  const { rows, graphs } = one;
+  const measured = differing(measures, one);
+  const name = series.length === 1 ? 'over-graphs' : `over-graphs-${index + 1}`;
+  const place = visibleLine(names.seriesName(one));
+  return captioned(
+    graphs.map((graph) => comparison.graphs[graph]),
+    [
+      {
+        name,
+        title: `Speed-up over ${place}`,
+        caption: `Mean rounds of ${baseline} / mean rounds of the algorithm. Large dots: one per graph. Small dot: geometric mean${rows.some(({ interval }) => interval) ? ' with its 95 % confidence interval for further graphs' : ''}.`,
+        draw: (canvas) => drawOverGraphs(canvas, comparison, one, names),
+      },
+      measured.length > 0 && {
+        name: `${name}-measures`,
+        title: `Rounds by graph measure${series.length === 1 ? '' : ` on ${place}`}`,
+        caption: [
+          'Mean rounds on each graph with 95 % confidence intervals.',
+          graphs.length >= FITTED && 'Lines: least-squares fits with 95 % confidence bands.',
+          rows.length > MOST_OTHERS + 1 &&
+            `Shown are ${baseline} and the ${MOST_OTHERS} fastest others of ${rows.length} algorithms.`,
+        ]
+          .filter(Boolean)
+          .join(' '),
+        draw: (canvas) => drawMeasures(canvas, one, measured, names),
+      },
+    ],
+  );
+}
+
+function ofGraph(
+  { graphs, baseline }: Comparison,
+  index: number,
+  spreads: readonly Spread[],
+  { graphName, rowName }: Names,
+): Figure[] {
+  const graph = graphs[index];
+  const { rows, conditions } = graph;
+  const place = visibleLine(graphName(index));
+  const file = (what: string) => [index + 1, fileName(place), what].filter(Boolean).join('-');
+  const panels = panelsOf(graph, spreads);
+  const isReach = hasRumors(graph);
+  const costs = costsOf(graph, isReach, rowName);
+  return captioned(
+    [graph],
+    [
+      rows.some(({ rounds }) => rounds.some((count) => count !== null)) && {
+        name: file('rounds'),
+        title: `Rounds on ${place}`,
+        caption:
+          'Disc area: number of runs with about this number of rounds. Box: quartiles and median. Thin line: minimum to maximum. Dot: mean with its 95 % confidence interval.',
+        draw: (canvas) => drawDistribution(canvas, graph, rowName),
+      },
+      rows.some(({ contrast }) => contrast !== null) && {
+        name: file('speed-up'),
+        title: `Speed-up over ${baseline} on ${place}`,
+        caption: `Mean rounds of ${baseline} / mean rounds of the algorithm. Lines: simultaneous 95 % confidence intervals. If a line crosses 1, the difference is not significant.`,
+        draw: (canvas) => drawSpeedUps(canvas, graph, baseline, rowName),
+      },
+      panels.length > 0 && {
+        name: file('curves'),
+        title: `How the value spreads on ${place}`,
+        caption: `Solid line: median of the runs. Band: 10th to 90th percentile. A run keeps its last value after its end.${panels[0].spread.kind === 'spread' ? ' The axis is logarithmic, and a range of 0 is drawn as the lowest other one.' : ''}`,
+        draw: (canvas) => drawCurves(canvas, panels, conditions.nodes, rowName),
+      },
+      costs.length > 1 &&
+        !rows.every(({ behavior }) => isPlain(behavior)) && {
+          name: file('messages'),
+          title: `${isReach ? 'Nodes reached' : 'Rounds'} against messages on ${place}`,
+          caption: `Means of the runs. Vertical lines: 95 % confidence intervals. ${isReach ? 'Higher' : 'Lower'} is better, and further left is cheaper.${costs.length < rows.length ? ` ${rows.length - costs.length} of ${rows.length} combinations have no dot, since one of their means is unknown.` : ''}`,
+          draw: (canvas) => drawCosts(canvas, costs, isReach),
         },
-        ...(measured.length === 0
-          ? []
-          : [
-              {
-                name: `${name}-measures`,
-                title: `Rounds by graph measure${series.length === 1 ? '' : ` on ${place}`}`,
-                caption: measuresCaption(one, baseline),
-                draw: (canvas) => drawMeasures(canvas, comparison, one, measured, names),
-              } satisfies Figure,
-            ]),
-      ];
-    }),
-    graphs: graphs.map((graph, index): Figure[] => {
-      const place = visibleLine(names.graphName(index));
-      const file = (what: string) => `${fileName(place, index)}-${what}`;
-      const panels = panelsOf(graph, spreads);
-      const isReach = hasRumors(graph);
-      const costs = costsOf(graph, isReach, rowName);
-      const figures: (Figure | null)[] = [
-        graph.rows.every(({ converged, cutOff }) => converged === 0 && !cutOff)
-          ? null
-          : {
-              name: file('rounds'),
-              title: `Rounds on ${place}`,
-              caption:
-                'Disc area: number of runs with this number of rounds. Box: quartiles and median. Thin line: minimum to maximum. Dot: mean with its 95 % confidence interval.',
-              draw: (canvas) => drawDistribution(canvas, graph, rowName),
-            },
-        graph.rows.every(({ contrast }) => contrast === null)
-          ? null
-          : {
-              name: file('speed-up'),
-              title: `Speed-up over ${baseline} on ${place}`,
-              caption: `Mean rounds of ${baseline} / mean rounds of the algorithm. Lines: simultaneous 95 % confidence intervals. If a line crosses 1, the difference is not significant.`,
-              draw: (canvas) => drawSpeedUps(canvas, graph, baseline, rowName),
-            },
-        panels.length === 0
-          ? null
-          : {
-              name: file('curves'),
-              title: `How the value spreads on ${place}`,
-              caption: 'Line: median of the runs. Band: 10th to 90th percentile.',
-              draw: (canvas) =>
-                drawCurves(canvas, panels, graph.conditions.nodes, baseline, rowName),
-            },
-        costs.length < 2 || graph.rows.every(({ behavior }) => isPlain(behavior))
-          ? null
-          : {
-              name: file('messages'),
-              title: `${isReach ? 'Nodes reached' : 'Rounds'} against messages on ${place}`,
-              caption: `Means of the runs. Vertical lines: 95 % confidence intervals. ${isReach ? 'Higher' : 'Lower'} is better, and further left is cheaper.`,
-              draw: (canvas) => drawCosts(canvas, costs, isReach),
-            },
-        graph.rows.every(({ maxLoad }) => maxLoad === null)
-          ? null
-          : {
-              name: file('load'),
-              title: `Load of the busiest node on ${place}`,
-              caption: `Mean over the runs. Algorithms are ordered ${isReach ? 'by the nodes that they reach' : 'from fastest to slowest'}.`,
-              draw: (canvas) => drawLoad(canvas, graph, rowName),
-            },
-      ];
-      return figures.filter((figure) => figure !== null);
-    }),
-  };
-}
-
-function measuresCaption({ rows, graphs }: ComparedSeries, baseline: string): string {
-  const isPart = rows.length > SERIES.length + 1;
-  return [
-    'Mean rounds on each graph with 95 % confidence intervals.',
-    graphs.length < FITTED ? '' : 'Lines: least-squares fits with 95 % confidence bands.',
-    isPart
-      ? `Shown are ${baseline} and the ${SERIES.length} fastest others of ${rows.length} algorithms.`
-      : '',
-  ]
-    .filter(Boolean)
-    .join(' ');
-}
-
-/** Returns a part of a file name that is unique for each graph. */
-function fileName(place: string, index: number): string {
-  const text = place.replace(/[^A-Za-z0-9]+/g, '-').replace(/^-|-$/g, '');
-  return `${index + 1}-${text.slice(0, 60)}`.replace(/-$/, '');
+      rows.some(({ maxLoad }) => maxLoad !== null) && {
+        name: file('load'),
+        title: `Load of the busiest node on ${place}`,
+        caption: `Mean over the runs. Algorithms are ordered ${isReach ? 'by the nodes that they reach' : 'from fastest to slowest'}.`,
+        draw: (canvas) => drawLoad(canvas, graph, rowName),
+      },
+    ],
+  );
 }
 
 /** A figure that is part of a page. Its colors follow the page's color scheme. */
@@ -147,12 +181,10 @@ export interface PageFigure {
   readonly narrow: string;
 }
 
-/** Draws the curves of all runs by round, and the rounds by each measure of the graphs. */
+/** Draws the figures of the choice and the trend, the curves of all runs by round, and the rounds by graph measure. */
 export function pageFigures(comparison: Comparison, figureData: FigureData): PageFigure[] {
-  const { answers, series, graphs } = figuresOf(comparison, figureData);
-  const others = [...series, ...graphs]
-    .flat()
-    .filter(({ name }) => /-(curves|measures)$/.test(name));
+  const { answers, rankings } = figuresOf(comparison, figureData);
+  const others = rankings.flat().filter(({ name }) => /-(curves|measures)$/.test(name));
   return [...answers, ...others].map((figure) => ({
     title: figure.title,
     caption: figure.caption,

@@ -24,12 +24,12 @@ export async function readFigureData(
     storages,
   );
   const spreads: Spread[] = [];
-  for (const graph of comparison.graphs) {
-    const here = new Set(graph.rows.map(({ folder }) => folder));
-    for (const folder of here) {
-      spreads.push(...(await spreadsOf(found.get(folder)!, graph.conditions.graph)));
-    }
-  }
+  const rows = comparison.graphs.flatMap((table) => table.rows);
+  for (const [{ folder, graph }] of Map.groupBy(
+    rows,
+    (row) => `${row.folder}\n${row.graph}`,
+  ).values())
+    spreads.push(...(await spreadsOf(found.get(folder)!, graph)));
   const measures = await measureCompared(comparison, ({ conditions, rows }, names) =>
     measureStored(found.get(rows[0].folder)!, conditions, names, notice),
   );

@@ -34,8 +34,9 @@ test('a report has the answer first, then figures, tables and the command', asyn
   assert.match(first, /^On ring, quick is fastest: 4\.83 rounds/);
   assert.is(document.querySelector('pre')!.textContent, 'gossip x < y');
   const titles = [...document.querySelectorAll('h3')].map(({ textContent }) => textContent);
-  assert.equal(titles.slice(0, 3), [
+  assert.equal(titles.slice(0, 4), [
     'Rounds on ring',
+    'ring',
     'Speed-up over default on ring',
     'Load of the busiest node on ring',
   ]);
@@ -102,11 +103,12 @@ test('the methods mention only the tests that were used', async () => {
   assert.not.match(few, /test|intervals|Ranks/);
 });
 
-test('writes figures for a paper as SVG and PDF in two widths with their font', () =>
+test('writes all figures as SVG and PDF in two widths with their font', () =>
   inFolder(async (folder) => {
     const comparison = compare([sampleOf('default', SLOW), sampleOf('quick', FAST)]);
-    const files = await writeFigures(comparison, NOTHING, join(folder, 'new'));
+    const files = await writeFigures(comparison, NOTHING, join(folder, 'new'), true);
     assert.equal((await readdir(join(folder, 'new'))).sort(), files.toSorted());
+    assert.equal(files.splice(-2), ['captions.tex', 'captions.md']);
     assert.is(files.length, 12);
     for (const file of files) {
       const text = await readFile(join(folder, 'new', file), 'latin1');

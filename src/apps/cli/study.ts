@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, wordsOf } from '../../base/errors/index.ts';
 import { COMPARISON_FORMATS } from './compare/print.ts';
 import { QUESTION, questionOptions } from './compare/question.ts';
 import { WRITTEN, writtenOptions } from './compare/written.ts';
@@ -83,7 +83,9 @@ function refuseWithDryRun(flags: StudyFlags): void {
   const { format } = flags;
   const written = [...QUESTION, ...WRITTEN].find((flag) => flags[flag] !== undefined);
   if (written !== undefined)
-    throw inputError(`--${written} cannot be combined with --dry-run, which runs nothing`);
+    throw inputError(
+      `--${wordsOf(written, '-')} cannot be combined with --dry-run, which runs nothing`,
+    );
   if (!['table', 'json'].includes(format))
     throw inputError(`--format ${format} cannot be combined with --dry-run: use table or json`);
 }

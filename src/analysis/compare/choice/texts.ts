@@ -189,7 +189,7 @@ function verdictText({ isChosen, verdict, runsToDecide }: Candidate): string {
 }
 
 /** Says what the numbers and verdicts of a choice are. Its table and its figure both need this. */
-export function choiceCaption(choice: Choice): string[] {
+export function choiceCaption(choice: Choice, isOfFigure = false): string[] {
   const { requirements, cost, cases } = choice;
   const candidates = cases.flatMap((one) => one.candidates);
   const statistics = [cost, ...requirements.map(({ statistic }) => statistic)];
@@ -199,8 +199,9 @@ export function choiceCaption(choice: Choice): string[] {
     ...new Set(statistics.map(({ outcome, definition }) => `${outcome}: ${definition}.`)),
     `Each value is from ${runs.length > 1 ? `${runs[0]} to ` : ''}${runs.at(-1)} run${runs.at(-1) === 1 ? '' : 's'}. Its 95 % confidence interval, if it has one, is for further runs on the same graphs.`,
     requirements.length > 0 &&
-      `verdict: from one-sided tests${candidates.length > 1 ? `, adjusted for all ${candidates.length} candidates (Bonferroni)` : ''}. The probability of accepting any that fails a requirement is at most 5 %.${candidates.some(({ runsToDecide }) => runsToDecide !== null) ? ' In parentheses: the repetitions that would decide.' : ''}`,
-    isShortened(choice) &&
+      `${isOfFigure ? 'Verdicts are' : 'verdict:'} from one-sided tests${candidates.length > 1 ? `, adjusted for all ${candidates.length} candidates (Bonferroni)` : ''}. The probability of accepting any that fails a requirement is at most 5 %.${!isOfFigure && candidates.some(({ runsToDecide }) => runsToDecide !== null) ? ' In parentheses: the repetitions that would decide.' : ''}`,
+    !isOfFigure &&
+      isShortened(choice) &&
       'The table has the choice of each case, or else the nearest, and the cheapest undecided ones; --details shows all.',
     assuming.length > 0 &&
       `For ${listText(assuming)}, this assumes that no rare runs lie far beyond those seen. A limit on a quantile needs no assumption.`,

@@ -2,12 +2,15 @@ import { wordsOf } from '../../../base/errors/index.ts';
 import { describeEnd } from '../../../simulation/plan/model/until-of.ts';
 import { absentCell, originCells, valueCells } from '../../../simulation/record/tidy-runs.ts';
 import { type Cell, guardedField } from '../../../simulation/storage/index.ts';
+import { choiceCaption } from '../choice/texts.ts';
 import { isPlain } from '../combination.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { Comparison } from '../comparison.ts';
 import { residueOf } from '../summarize.ts';
+import { ratioCaption, trendCaption } from '../trend/texts.ts';
 import { answerOf } from './answer.ts';
-import { captionOf, problemsOf } from './notes.ts';
+import { createNames } from './names.ts';
+import { captionOf, problemsOf, rankingCaption } from './notes.ts';
 import { type TextTable, tablesOf } from './tables.ts';
 
 /** Returns a comparison as GitHub-flavored Markdown. */
@@ -40,39 +43,91 @@ export function markdownText(text: string): string {
 }
 
 /**
- * Returns a comparison as LaTeX: one table per graph, as wide as the text around it. Sentences are comments, so that a paper
- * can include the file unchanged.
+ * Returns a comparison as LaTeX: tables as wide as the text around them. Those of a choice and a trend have captions that
+ * can stand alone. Other sentences are comments, so that a paper can include the file unchanged.
  */
 export function latexOf(comparison: Comparison): string {
-  const caption = captionOf(comparison, 2).filter((text) => !text.startsWith(`${LEFT_OUT}: `));
-  const notes = [...problemsOf(comparison), ...caption];
+  const { choice, trend, isRanked, graphs } = comparison;
+  const { connections } = createNames({ graphs });
+  const captions = [
+    ...(choice ? [[...choiceCaption(choice), ...choice.setting, ...connections]] : []),
+    ...(trend ? [[...trendCaption(trend), ...ratioCaption(trend), ...connections]] : []),
+  ];
+  const columns = (isRanked ? rankingCaption(comparison, 2) : []).filter(
+    (text) => !text.startsWith(`${LEFT_OUT}: `),
+  );
   return `${[
     String.raw`% Needs \usepackage{booktabs,tabularx}.`,
     comments(answerOf(comparison)),
-    ...tablesOf(comparison, 2).map(tableText),
-    comments(notes),
-  ].join('\n\n')}\n`;
+    ...tablesOf(comparison, 2).flatMap((table, index) => floatsOf(table, captions[index])),
+    comments([...problemsOf(comparison), ...columns]),
+  ]
+    .filter(Boolean)
+    .join('\n\n')}\n`;
+}
+
+/** Returns the caption of a table or a figure. Lists of tables and figures get only its title. */
+export function latexCaption(title: string, sentences?: readonly string[]): string {
+  const short = escaped(title);
+  if (sentences === undefined) return `\\caption{${short}}`;
+  const text = escaped(sentences.join(' ')).replaceAll('95 \\%', '95~\\%');
+  return `\\caption[{${short}}]{${short}. ${text}}`;
 }
 
 /** A column that does not fit on a page. */
 const LEFT_OUT = 'must know';
+/** Number of lines that fit on a page below a long caption. */
+const MOST_LINES = 36;
 
-function tableText({ title, head, rows, isNumber }: TextTable): string {
+/** Returns a table as floats. That of an answer has its intervals below their values, and continues on further pages. */
+function floatsOf(table: TextTable, caption?: readonly string[]): string[] {
+  const { title, rows, isNumber } = table;
+  if (caption === undefined) {
+    const lines = rows.map((cells) => cells.map(escaped));
+    return [floatText(table, latexCaption(title), lines)];
+  }
+  const lines = rows.map((cells) =>
+    cells.map((cell, column) => {
+      const [, value, note] = /^([\d.-]+|undecided|\d+ of \d+) \(?([^()]+)\)?$/.exec(cell) ?? [];
+      if (note === undefined || !(isNumber[column] || value === 'undecided')) return escaped(cell);
+      const below = escaped(note).replace(/(?<=\d) to (?=\d)/, '--');
+      return `\\begin{tabular}[t]{@{}${isNumber[column] ? 'r' : 'l'}@{}}${value}\\\\[-2pt]\\scriptsize ${below}\\\\[2pt]\\end{tabular}`;
+    }),
+  );
+  const pages = Math.ceil((2 * lines.length) / MOST_LINES);
+  const each = Math.ceil(lines.length / pages);
+  return Array.from({ length: pages }, (_, page) =>
+    floatText(
+      table,
+      page === 0 ? latexCaption(title, caption) : latexCaption(`${title}, continued`),
+      lines.slice(page * each, (page + 1) * each),
+    ),
+  );
+}
+
+function floatText({ head, isNumber }: TextTable, caption: string, rows: readonly string[][]) {
   const columns = [...head.keys()].filter((column) => head[column] !== LEFT_OUT);
+  // A bracket after the end of a line would begin its argument.
   const line = (cells: readonly string[]) =>
-    `  ${columns.map((column) => cells[column]).join(' & ')} ${'\\\\'}`;
+    `  ${columns
+      .map((column) => cells[column])
+      .join(' & ')
+      .replace(/^[[*]/, '{$&}')} ${'\\\\'}`;
   const kinds = columns.map((column) =>
     isNumber[column] ? 'r' : String.raw`>{\raggedright\arraybackslash}X`,
   );
+  // A table of numbers has no column that could fill the line.
+  if (columns.every((column) => isNumber[column]))
+    kinds[0] = String.raw`>{\raggedleft\arraybackslash}X`;
   return [
     String.raw`\begin{table}`,
     String.raw`  \centering\footnotesize\setlength{\tabcolsep}{4pt}`,
-    `  \\caption{${escaped(title)}}\\smallskip`,
+    `  ${caption}\\smallskip`,
     `  \\begin{tabularx}{\\linewidth}{${kinds.join('')}}`,
     String.raw`  \toprule`,
     line(head.map(headText)),
     String.raw`  \midrule`,
-    ...rows.map((cells) => line(cells.map(escaped))),
+    ...rows.map(line),
     String.raw`  \bottomrule`,
     String.raw`  \end{tabularx}`,
     String.raw`\end{table}`,

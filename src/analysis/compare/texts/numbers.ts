@@ -55,3 +55,9 @@ export function aboutRuns(runs: number): string {
   const step = 10 ** Math.max(0, Math.floor(Math.log10(runs)) - 1);
   return `about ${(Math.ceil(runs / step) * step).toLocaleString('en-US')}`;
 }
+
+/** Returns "20" or "20 to 30". */
+export function rangeText(counts: readonly number[]): string {
+  const [least, most] = [Math.min(...counts), Math.max(...counts)];
+  return least === most ? `${least}` : `${least} to ${most}`;
+}

@@ -3,7 +3,14 @@ import { leadersOf, levelOf } from '../contrast.ts';
 import type { Sample } from '../samples.ts';
 import { listText } from '../texts/names.ts';
 import { UNKNOWN_REACH } from '../texts/shares.ts';
-import { differs, estimateOf, type Statistic, statisticOf, valuesIn } from './statistic.ts';
+import {
+  differs,
+  estimateOf,
+  type Statistic,
+  statisticOf,
+  type TestName,
+  valuesIn,
+} from './statistic.ts';
 import { capitalized, estimateText, FEW, nameText, placeText } from './texts.ts';
 import {
   type Design,
@@ -18,13 +25,20 @@ import {
 /**
  * States which combinations of the compared variables are best. They compete in each place, which is a combination of
  * `by` and all other variables. Empty if there is nothing short to say.
+ *
+ * @param tests gets the tests that were made
  */
-export function leadText(design: Design, statistic: Statistic, by: Variable | null): string {
+export function leadText(
+  design: Design,
+  statistic: Statistic,
+  by: Variable | null,
+  tests: Set<TestName>,
+): string {
   const { variables, placed } = design;
   const compared = variables.filter((one) => one.role === 'compared' && one !== by);
   const ofPlaces = variables.filter((one) => !compared.includes(one));
   const all = splitBy(placed, ofPlaces);
-  const places = all.flatMap((place) => contestIn(place, compared, statistic) ?? []);
+  const places = all.flatMap((place) => contestIn(place, compared, statistic, tests) ?? []);
   if (places.length === 0) return valuesText(design, statistic, by, null);
   const { lessIsBetter, label, unit } = statistic;
   const best = `the ${lessIsBetter ? 'lowest' : 'highest'} ${label}`;
@@ -61,7 +75,12 @@ export function leadText(design: Design, statistic: Statistic, by: Variable | nu
 }
 
 /** Returns the combinations in a place that no other beats significantly; null unless two have a value. */
-function contestIn({ levels, placed }: Split, compared: readonly Variable[], statistic: Statistic) {
+function contestIn(
+  { levels, placed }: Split,
+  compared: readonly Variable[],
+  statistic: Statistic,
+  tests: Set<TestName>,
+) {
   const all = splitBy(placed, compared);
   const ranked = all
     .map((one) => ({ ...one, value: estimateOf(samplesIn(one), statistic).value }))
@@ -70,7 +89,7 @@ function contestIn({ levels, placed }: Split, compared: readonly Variable[], sta
   if (ranked.length < 2 || statistic.lessIsBetter === null) return null;
   const level = levelOf(ranked.length - 1);
   const leaders = leadersOf([...ranked.keys()], (one, other) =>
-    differs(samplesIn(ranked[one]), samplesIn(ranked[other]), statistic, level),
+    differs(samplesIn(ranked[one]), samplesIn(ranked[other]), statistic, level, tests),
   );
   return {
     ...{ levels, count: all.length, isPart: ranked.length < all.length },

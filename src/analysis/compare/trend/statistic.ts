@@ -266,19 +266,25 @@ function hasSameDraws(one: Sample, other: Sample): boolean {
   );
 }
 
+/** A test of whether a statistic differs. */
+export type TestName = 'paired' | 'welch' | 'sign' | 'overlap';
+
 /**
  * Tests whether a statistic differs between two lists of samples that both have a value: means by a t-test, shares and
  * quantiles by whether their intervals overlap.
  *
  * @param level the significance level, such as 0.05
+ * @param used gets the test that was made
  */
 export function differs(
   one: readonly Sample[],
   other: readonly Sample[],
   statistic: Statistic,
   level: number,
+  used?: Set<TestName>,
 ): boolean {
   if (statistic.kind !== 'mean') {
+    used?.add('overlap');
     const [a, b] = [one, other].map((samples) => {
       const { probability } = statistic;
       if (probability === null) return estimateOf(samples, statistic, 1 - level).interval!;
@@ -288,6 +294,8 @@ export function differs(
   }
   const means = meansIn(one, other, statistic);
   if (means === null || means.numerator === means.denominator) return false;
+  const probability = ratioProbability(means);
+  used?.add(probability === null ? 'sign' : means.isPaired ? 'paired' : 'welch');
   // Without any spread, all runs differ in the same direction, so the sign test applies.
-  return (ratioProbability(means) ?? 0.5 ** Math.min(...means.freedoms)) < level;
+  return (probability ?? 0.5 ** Math.min(...means.freedoms)) < level;
 }

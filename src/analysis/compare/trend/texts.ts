@@ -1,5 +1,5 @@
 /** A trend in words and as a table. */
-import { withInterval } from '../texts/numbers.ts';
+import { rangeText, withInterval } from '../texts/numbers.ts';
 import type { TextTable } from '../texts/tables.ts';
 import type { Degradation } from './robustness.ts';
 import type { Estimate, Statistic } from './statistic.ts';
@@ -72,12 +72,8 @@ const INTERVALS = {
 export function trendCaption(trend: Trend): string[] {
   const { outcome, definition, kind } = trend.statistic;
   const points = pointsIn(trend);
-  const range = (counts: readonly number[]) => {
-    const [least, most] = [Math.min(...counts), Math.max(...counts)];
-    return least === most ? `${least}` : `${least} to ${most}`;
-  };
-  const graphs = range(points.map((point) => point.graphs));
-  const runs = range(points.map((point) => point.runs));
+  const graphs = rangeText(points.map((point) => point.graphs));
+  const runs = rangeText(points.map((point) => point.runs));
   const bare = points.some(
     ({ value, interval, isAlike }) => value !== null && !interval && !isAlike,
   );

@@ -14,6 +14,7 @@ import {
   ratiosOf,
   type Statistic,
   statisticOf,
+  type TestName,
 } from './statistic.ts';
 import {
   type Design,
@@ -55,6 +56,8 @@ export interface Trend {
   readonly degradations: readonly Degradation[];
   /** What the runs say, in paragraphs. */
   readonly findings: readonly string[];
+  /** The tests by which the findings name the best combinations. */
+  readonly tests: readonly TestName[];
   /** Sentences on the graphs and on the settings that do not vary. */
   readonly setting: readonly string[];
   /** Sentences on what makes points hard to compare. */
@@ -136,14 +139,15 @@ export function trendOf(
     };
   });
   const isVersus = panels.some(({ lines }) => lines.some(({ versus }) => versus));
+  const tests = new Set<TestName>();
+  const lead = leadText(design, statistic, by, tests);
   const robustness = robustnessOf(design, statistic, ofPanels);
   return {
     ...{ statistic, by, ofPanels, ofLines, panels },
     ...(isVersus && { baseline: baseName }),
     degradations: robustness.flatMap(({ degradations }) => degradations),
-    findings: [leadText(design, statistic, by), ...robustness.map(({ text }) => text)].filter(
-      Boolean,
-    ),
+    findings: [lead, ...robustness.map(({ text }) => text)].filter(Boolean),
+    tests: [...tests],
     setting: settingSentences(design),
     problems: [...notes, ...trendProblems(design, statistic, by)],
   };

@@ -4,6 +4,8 @@ import { textWidth } from './canvas.ts';
 /** An axis of a panel. */
 export interface Axis {
   readonly isLog: boolean;
+  /** Its lowest and highest value. */
+  readonly ends: readonly [number, number];
   /** Returns the position of a value, from 0 to 1. */
   share(value: number): number;
   /** Lists of ticks, from the best to the sparsest. */
@@ -15,7 +17,11 @@ export const TICK_SIZE = 10;
 /** An axis is logarithmic if its largest value is more than this many times its smallest. */
 const DECADES = 30;
 
-/** Returns an axis for results. It begins at 0 unless this would leave more than half of it empty. */
+/**
+ * Returns an axis for results. A linear one begins at 0 unless this would leave more than half of it empty.
+ *
+ * @param isLog whether it is logarithmic if all values are positive (default: if they span decades)
+ */
 export function valueAxis(values: readonly number[], isLog?: boolean): Axis {
   const [least, most] = extentOf(values);
   if (least > 0 && (isLog ?? most / least > DECADES)) return logAxis(least / 1.15, most * 1.15);
@@ -26,18 +32,30 @@ export function valueAxis(values: readonly number[], isLog?: boolean): Axis {
   return linearAxis(ends[0] * step, ends[1] * step, step);
 }
 
-/** Returns an axis for the values of a setting or a measure. They are its ticks if their labels fit. */
-export function levelAxis(levels: readonly number[], mayBeLog = true): Axis {
+/**
+ * Returns an axis for the ascending values of a setting or a measure. They are its ticks if their labels fit, unless it
+ * is to be linear with round ticks.
+ */
+export function levelAxis(levels: readonly number[], { hasRoundTicks = false } = {}): Axis {
   const [least, most] = extentOf(levels);
   if (least === most) return valueAxis(levels);
   const [positive] = extentOf(levels.filter((level) => level > 0));
-  const isLog = mayBeLog && least >= 0 && levels.length > 2 && most / positive > DECADES;
+  const isLog = !hasRoundTicks && least >= 0 && levels.length > 2 && most / positive > DECADES;
   const whole = levels.every(Number.isInteger) ? 1 : 0;
   const axis = isLog
     ? logAxis(positive, most, least === 0)
     : linearAxis(least, most, Math.max(whole, roundStep((most - least) / 6)));
   const isShort = levels.every((level) => Number(level.toPrecision(4)) === level);
-  return isShort && levels.length <= 10 ? { ...axis, ticks: [levels, ...axis.ticks] } : axis;
+  return !hasRoundTicks && isShort && levels.length <= 10
+    ? { ...axis, ticks: [levels, ...axis.ticks] }
+    : axis;
+}
+
+/** Says which axes are logarithmic, given their labels. */
+export function logSentences(axes: Readonly<Record<string, Axis>>): string[] {
+  return Object.entries(axes).flatMap(([label, { isLog, ends }]) =>
+    isLog ? `The axis of ${label} is logarithmic${ends[0] === 0 ? ', except for 0' : ''}.` : [],
+  );
 }
 
 /** Math.min and Math.max fail with very many arguments. */
@@ -53,10 +71,19 @@ export function roundStep(step: number): number {
 }
 
 function linearAxis(from: number, to: number, step: number): Axis {
-  const first = Math.ceil(from / step - 1e-9);
-  const length = Math.floor(to / step + 1e-9) - first + 1;
-  const ticks = Array.from({ length }, (_, index) => (first + index) * step);
-  return { isLog: false, share: (value) => (value - from) / (to - from), ticks: thinned(ticks) };
+  const ticksAt = (distance: number) => {
+    const first = Math.ceil(from / distance - 1e-9);
+    const length = Math.floor(to / distance + 1e-9) - first + 1;
+    return Array.from({ length }, (_, index) => (first + index) * distance);
+  };
+  const [fine, ...coarse] = [1, 2, 4].map((factor) => ticksAt(roundStep(factor * step)));
+  const ticks = [fine, ...coarse.filter(({ length }) => length > 2), ...thinned(fine)];
+  return {
+    isLog: false,
+    ends: [from, to],
+    share: (value) => (value - from) / (to - from),
+    ticks,
+  };
 }
 
 /** @param hasZero whether 0 stands in front, at the distance of a factor of 10 */
@@ -72,17 +99,19 @@ function logAxis(from: number, to: number, hasZero = false): Axis {
       .filter((tick) => tick >= from && tick <= to),
   ];
   const fine = [ticksAt([1, 2, 3, 4, 5, 6, 7, 8, 9]), ticksAt([1, 2, 5]), ticksAt([1, 3])];
+  const ticks = [...fine.filter(({ length }) => length <= 7), ...thinned(ticksAt([1]))];
+  // A short axis may have no two such ticks.
+  if (to / from < 10) ticks.push(...linearAxis(from, to, roundStep((to - from) / 6)).ticks);
   return {
     isLog: true,
+    ends: [hasZero ? 0 : from, to],
     share: (value) => (value === 0 ? 0 : (Math.log10(value) - low) / (high - low)),
-    ticks: [...fine.filter(({ length }) => length <= 7), ...thinned(ticksAt([1]))].filter(
-      ({ length }) => length > 1,
-    ),
+    ticks: ticks.filter(({ length }) => length > 1),
   };
 }
 
 /** Returns all ticks, every second one, and so on, down to two. */
-function thinned(ticks: readonly number[]): number[][] {
+function thinned(ticks: readonly number[]): (readonly number[])[] {
   return ticks.slice(1).map((_, skipped) => ticks.filter((_, at) => at % (skipped + 1) === 0));
 }
 

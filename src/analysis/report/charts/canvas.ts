@@ -15,9 +15,15 @@ export interface Figure {
   /** Name of its files: letters, digits, hyphens. */
   readonly name: string;
   readonly title: string;
-  /** Explains the symbols. */
+  /** Explains the symbols, and names the graphs and the settings, so that it can stand in a paper. */
   readonly caption: string;
   readonly draw: (canvas: Canvas) => SVGSVGElement;
+}
+
+/** Returns a text as a part of a file name. */
+export function fileName(text: string): string {
+  const words = text.replace(/[^A-Za-z0-9]+/g, '-').replace(/^-|-$/g, '');
+  return words.slice(0, 60).replace(/-$/, '');
 }
 
 /**

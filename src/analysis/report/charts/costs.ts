@@ -1,108 +1,192 @@
-import { axisX, axisY, dot, gridX, gridY, ruleX, text } from '@observablehq/plot';
+/** Figures of an outcome against its cost: that of a choice, and that of a ranking. */
+import { visibleLine } from '../../../base/errors/index.ts';
+import type { Candidate, Choice } from '../../compare/choice/choice.ts';
+import { choiceCaption } from '../../compare/choice/texts.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
 import { residueOf } from '../../compare/summarize.ts';
-import { type Canvas, drawPlot, textWidth, widthOf, withEnds, wrapName } from './canvas.ts';
+import type { Statistic } from '../../compare/trend/statistic.ts';
+import { capitalized } from '../../compare/trend/texts.ts';
+import { type Axis, logSentences, valueAxis } from './axes.ts';
+import { type Canvas, type Figure, fileName } from './canvas.ts';
+import { cellsOf, drawGrid, type GridPanel, keyOf } from './grid.ts';
+import {
+  type DrawnLine,
+  inPixels,
+  lineMarks,
+  numbersIn,
+  RING,
+  type Spot,
+  spotOf,
+  stylesOf,
+} from './lines.ts';
 
-/** A row of the comparison as a point: its messages per node, and its rounds or the share of nodes that it reaches. */
-interface Point {
-  readonly place: string;
-  readonly name: string;
-  readonly messages: number;
-  readonly value: number;
-  readonly low: number;
-  readonly high: number;
+/** Returns the figure of a choice, with a caption that can stand alone. */
+export function choiceFigure(choice: Choice): Figure {
+  const { cost, outcome, cases, ofCases, requirements } = choice;
+  const all = cases.flatMap(({ candidates }) => candidates);
+  const [x, y] = (['cost', 'outcome'] as const).map((what) =>
+    valueAxis([
+      ...numbersIn(all.map((one) => spotOf(null, one[what]))),
+      ...limitsOf(choice, choice[what]),
+    ]),
+  );
+  const [drawn, others] = [true, false].map((isDrawn) => requirementsText(choice, isDrawn));
+  const sentences = [
+    cases.length > 1 && `Panels: ${ofCases.map(({ label }) => label).join(' and ')}.`,
+    'Each dot is a combination; bars are 95 % confidence intervals.',
+    'Frontier: the combinations that no other beats in both estimates.',
+    drawn && `Dashed: the limit of ${drawn}.`,
+    others && `${drawn ? 'Also required' : 'Required'}, but not drawn: ${others}.`,
+    all.some(({ isChosen }) => isChosen) &&
+      `Chosen: the cheapest${requirements.length > 0 ? ' that is shown to meet all requirements' : ''}.`,
+    !all.every(isKnown) && 'A dot is missing where runs lack an outcome or did not get that far.',
+    ...logSentences({ [cost.label]: x, [outcome.label]: y }),
+    `${outcome.outcome}: ${outcome.definition}.`,
+    ...choiceCaption(choice, true),
+    ...choice.setting,
+  ];
+  return {
+    name: fileName(`${outcome.name} against ${cost.name}`),
+    title: `${capitalized(outcome.label)} against ${cost.label}`,
+    caption: visibleLine([...new Set(sentences)].filter(Boolean).join(' ')),
+    draw: (canvas) => drawChoice(canvas, choice, x, y),
+  };
 }
 
-const SIZE = 11;
-const LINE = 17;
-const HEIGHT = 250;
-const BOTTOM = 36;
-/** Maximum width of the names, in pixels. */
-const NAMES = 330;
+function isKnown({ cost, outcome }: Candidate): boolean {
+  return cost.value !== null && outcome.value !== null;
+}
 
-/**
- * Returns the points of a table; fewer than two if there is nothing to choose from. Rounds are compared, or the nodes
- * reached (in %) if nodes can lose interest.
- */
+function limitsOf({ requirements }: Choice, { name }: Statistic): number[] {
+  return requirements.flatMap(({ statistic, limit }) => (statistic.name === name ? limit : []));
+}
+
+/** Lists the requirements on the two axes, or the others. */
+function requirementsText({ requirements, cost, outcome }: Choice, isDrawn: boolean): string {
+  return requirements
+    .filter(({ statistic }) => [cost.name, outcome.name].includes(statistic.name) === isDrawn)
+    .map(({ text }) => text)
+    .join(' and ');
+}
+
+function drawChoice(canvas: Canvas, choice: Choice, x: Axis, y: Axis): SVGSVGElement {
+  const { cost, outcome, cases, ofCases, ofCandidates } = choice;
+  const { palette, isNarrow } = canvas;
+  const all = cases.flatMap(({ candidates }) => candidates);
+  const styles = stylesOf(palette, all, ofCandidates, false);
+  const frontier = { color: palette.quiet, dash: 'none', width: 0.8 };
+  const limit = { color: palette.ink, dash: '5,3', width: 1 };
+  const { columns, cells } = cellsOf(cases, ofCases, isNarrow ? 2 : 3);
+  const panels = cases.map(({ title, candidates }, index): GridPanel => {
+    const known = candidates.filter(isKnown);
+    const best = known.filter(({ isOnFrontier }) => isOnFrontier);
+    const chosen = candidates.find(({ isChosen }) => isChosen);
+    const bare = (at: number | null, value: number | null) => spotOf(at, { value, interval: null });
+    // Nothing lies between two combinations, so the frontier has steps.
+    const steps = best.flatMap((one, at) =>
+      [best[at - 1] ?? one, one].map((level) => bare(one.cost.value, level.outcome.value)),
+    );
+    const lines: DrawnLine[] = [
+      { style: frontier, spots: steps },
+      ...limitsOf(choice, outcome).map((at) => ({
+        style: limit,
+        spots: x.ends.map((end) => bare(end, at)),
+      })),
+      ...limitsOf(choice, cost).map((at) => ({
+        style: limit,
+        spots: y.ends.map((end) => bare(at, end)),
+      })),
+      ...known.map((one) => ({
+        style: styles.get(one.name)!,
+        spots: [spotOf(one.cost.value, one.outcome)],
+      })),
+      ...known
+        .filter((one) => one === chosen)
+        .map((one) => ({
+          style: { color: palette.ink, ...RING },
+          spots: [bare(one.cost.value, one.outcome.value)],
+        })),
+    ];
+    const verdict = chosen ? chosen.name && `chosen: ${chosen.name}` : 'none chosen';
+    return {
+      title: [title, verdict].filter(Boolean).map(visibleLine).join('\n'),
+      ...{ cell: cells[index], x, xLabel: cost.label },
+      marks: (toX, toY) => [
+        ...lineMarks(
+          known.map((one) => {
+            const { y: at, low, high } = spotOf(null, one.cost);
+            const spot = { x: toX(at), y: toY(one.outcome.value!), low: toX(low), high: toX(high) };
+            return { style: { color: styles.get(one.name)!.color }, spots: [spot] };
+          }),
+          palette,
+          true,
+        ),
+        ...lineMarks(inPixels(lines, toX, toY), palette),
+      ],
+    };
+  });
+  const limits = requirementsText(choice, true);
+  const key = [
+    ...keyOf(styles),
+    { name: 'frontier', style: frontier },
+    ...(limits === '' ? [] : [{ name: limits, style: limit }]),
+    ...(all.some(({ isChosen }) => isChosen)
+      ? [{ name: 'chosen', style: { color: palette.ink, ...RING } }]
+      : []),
+  ];
+  return drawGrid(canvas, { panels, columns, y: { axis: y, label: outcome.label }, key });
+}
+
+/** A row of a ranking as a point: its messages per node, and its rounds or the share of nodes that it reaches. */
+interface Cost {
+  readonly name: string;
+  readonly spot: Spot;
+}
+
+/** Returns the points of a table, from the cheapest. They have rounds, or the nodes reached (in %) if `isReach`. */
 export function costsOf(
-  { rows, conditions }: ComparedGraph,
+  { rows, conditions: { nodes } }: ComparedGraph,
   isReach: boolean,
   rowName: (row: ComparedRow) => string,
-): Point[] {
-  const { nodes } = conditions;
-  const known = rows.flatMap((row) => {
-    const { messages, meanRounds, interval } = row;
-    const result = isReach
-      ? reachedOf(row)
-      : meanRounds === null
-        ? null
-        : withEnds(meanRounds, interval);
-    if (messages === null || nodes === null || result === null) return [];
-    return [{ name: rowName(row), messages: messages / nodes, ...result }];
-  });
-  return known
-    .sort((a, b) => a.messages - b.messages)
-    .map((point, index) => ({ ...point, place: `${index + 1}` }));
+): Cost[] {
+  return rows
+    .map((row) => {
+      const { messages, meanRounds: value, interval } = row;
+      const cost = messages === null || nodes === null ? null : messages / nodes;
+      return {
+        name: rowName(row),
+        spot: spotOf(cost, isReach ? reachedOf(row) : { value, interval }),
+      };
+    })
+    .filter(({ spot }) => !Number.isNaN(spot.x + spot.y))
+    .sort((a, b) => a.spot.x - b.spot.x);
 }
 
 function reachedOf(row: ComparedRow) {
-  const residue = residueOf(row);
-  if (residue === null) return null;
-  const { low, high } = row.rumor?.interval ?? { low: residue, high: residue };
-  const reached = (missed: number) => 100 * (1 - missed);
-  return { value: reached(residue), low: reached(high), high: reached(low) };
+  const [residue, missed] = [residueOf(row), row.rumor?.interval ?? null];
+  const reached = (share: number) => 100 * (1 - share);
+  return {
+    value: residue === null ? null : reached(residue),
+    interval: missed && { low: reached(missed.high), high: reached(missed.low) },
+  };
 }
 
-/** Draws rounds, or nodes reached, against messages. Points have numbers, which a list explains. */
-export function drawCosts(
-  canvas: Canvas,
-  points: readonly Point[],
-  isReach: boolean,
-): SVGSVGElement {
-  const { isNarrow, palette } = canvas;
-  const names = points.map(({ place, name }) => `${place}  ${name}`);
-  const room = isNarrow ? widthOf(canvas) - 16 : NAMES;
-  const lines = names.map((name) => wrapName(name, SIZE, room, 1)[0]);
-  const list = lines.length * LINE;
-  const right = isNarrow ? 12 : Math.max(...lines.map((line) => textWidth(line, SIZE))) + 36;
-  const still = { tickSize: 0, fill: palette.quiet, labelArrow: 'none' } as const;
-  const place = (index: number) => index * LINE;
-  return drawPlot(canvas, {
-    height: isNarrow ? HEIGHT + list + 8 : Math.max(HEIGHT, list + BOTTOM + 30),
-    ...{ marginLeft: 38, marginRight: right, marginTop: 28 },
-    marginBottom: BOTTOM + (isNarrow ? list + 8 : 0),
-    x: { domain: [0, Math.max(...points.map(({ messages }) => messages)) * 1.08] },
-    y: { domain: isReach ? [0, 104] : [0, Math.max(...points.map(({ high }) => high)) * 1.04] },
-    marks: [
-      gridX({ stroke: palette.line, strokeOpacity: 1 }),
-      gridY({ ticks: 5, stroke: palette.line, strokeOpacity: 1 }),
-      axisX({
-        label: 'messages per node',
-        labelAnchor: 'center',
-        labelOffset: BOTTOM - 4,
-        ...still,
-      }),
-      axisY({
-        ticks: 5,
-        label: isReach ? 'nodes reached (%)' : 'rounds',
-        labelAnchor: 'top',
-        ...still,
-      }),
-      ruleX(points, { x: 'messages', y1: 'low', y2: 'high', stroke: palette.quiet }),
-      dot(points, {
-        ...{ x: 'messages', y: 'value', r: 7.5 },
-        ...{ fill: palette.ground, stroke: palette.nothing, strokeWidth: 1.5 },
-      }),
-      text(points, { x: 'messages', y: 'value', text: 'place', fill: palette.ink, fontSize: 9 }),
-      ...lines.map((line, index) =>
-        text([line], {
-          frameAnchor: isNarrow ? 'bottom-left' : 'top-right',
-          textAnchor: 'start',
-          dx: isNarrow ? -34 : 18,
-          dy: isNarrow ? BOTTOM + 16 + place(index) : 4 + place(index),
-          ...{ fill: palette.ink, fontSize: SIZE },
-        }),
-      ),
-    ],
-  });
+/** Draws rounds, or nodes reached, against messages. */
+export function drawCosts(canvas: Canvas, costs: readonly Cost[], isReach: boolean): SVGSVGElement {
+  const { palette } = canvas;
+  const styles = stylesOf(
+    palette,
+    costs.map(({ name }) => ({ name, levels: {} })),
+    [],
+    false,
+  );
+  const lines = costs.map(({ name, spot }) => ({ style: styles.get(name)!, spots: [spot] }));
+  const spots = costs.map(({ spot }) => spot);
+  const panel: GridPanel = {
+    ...{ title: '', x: valueAxis([0, ...spots.map(({ x }) => x)]), xLabel: 'messages per node' },
+    marks: (toX, toY) => lineMarks(inPixels(lines, toX, toY), palette),
+  };
+  const axis = valueAxis([0, ...numbersIn(spots)]);
+  const y = { axis, label: isReach ? 'nodes reached (%)' : 'mean rounds' };
+  return drawGrid(canvas, { panels: [panel], columns: 1, y, key: keyOf(styles) });
 }

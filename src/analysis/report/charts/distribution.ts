@@ -1,5 +1,5 @@
 import { dot, rectX, ruleX, ruleY } from '@observablehq/plot';
-import { quantile } from '../../../base/statistics/index.ts';
+import { mean, quantile } from '../../../base/statistics/index.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
 import { type Canvas, OWN_COLOR, withEnds } from './canvas.ts';
 import { drawRows } from './row-chart.ts';
@@ -20,9 +20,15 @@ export function drawDistribution(
   const all = rows
     .flatMap(({ rounds }) => rounds.filter((count) => count !== null))
     .sort((a, b) => a - b);
-  const [least, most] = [all[0], all.at(-1)!];
+  const ends = rows.flatMap(({ interval }) => Object.values(interval ?? {}));
+  const [least, most] = [Math.min(all[0], ...ends), Math.max(all.at(-1)!, ...ends)];
   const isWide = least > 0 && most / least > WIDE_RANGE;
-  const bins = rows.map((row) => binsOf(row, Math.ceil((most - least + 1) / MOST_BINS)));
+  const step = Math.ceil((all.at(-1)! - all[0] + 1) / MOST_BINS);
+  const binOf = (count: number) =>
+    isWide && step > 1
+      ? (MOST_BINS * Math.log(count / least)) / Math.log(most / least)
+      : count / step;
+  const bins = rows.map((row) => binsOf(row, binOf));
   const highest = Math.max(...bins.flat().map(({ runs }) => runs));
   return drawRows(canvas, {
     ...{ rows, rowName, valueText: meanText },
@@ -67,16 +73,13 @@ export function drawDistribution(
   });
 }
 
-/** Counts the runs in bins of `step` rounds. */
-function binsOf({ rounds }: ComparedRow, step: number): { rounds: number; runs: number }[] {
+/** Counts the runs in bins. Each stands at the mean of its runs, and so among them. */
+function binsOf({ rounds }: ComparedRow, binOf: (rounds: number) => number) {
   const bins = Map.groupBy(
     rounds.filter((count) => count !== null),
-    (count) => Math.floor(count / step),
+    (count) => Math.floor(binOf(count)),
   );
-  return [...bins].map(([place, { length }]) => ({
-    rounds: (place + 0.5) * step - 0.5,
-    runs: length,
-  }));
+  return [...bins.values()].map((counts) => ({ rounds: mean(counts), runs: counts.length }));
 }
 
 function meanText({ meanRounds, runs, converged }: ComparedRow): string {

@@ -1,11 +1,10 @@
 /** Panels in a grid, with their axes and one legend. All positions are pixels of the whole figure. */
 import { link, type Markish, rect, type TextOptions, text } from '@observablehq/plot';
+import { visibleLine } from '../../../base/errors/index.ts';
+import { type Levels, levelsText, type Variable } from '../../compare/trend/variables.ts';
 import { type Axis, fittingTicks, TICK_SIZE, tickText } from './axes.ts';
 import { type Canvas, drawPlot, textWidth, widthOf, wrapName } from './canvas.ts';
-import { type LineStyle, lineMarks } from './lines.ts';
-
-/** Converts a value to pixels. */
-export type ToPixels = (value: number) => number;
+import { type LineStyle, lineMarks, type ToPixels, withoutInterval } from './lines.ts';
 
 /** A panel of a grid. */
 export interface GridPanel {
@@ -20,7 +19,7 @@ export interface GridPanel {
 }
 
 /** An entry of a legend. */
-export interface KeyEntry {
+interface KeyEntry {
   readonly name: string;
   readonly style: LineStyle;
 }
@@ -34,7 +33,7 @@ interface Grid {
 }
 
 /** A text of one or more lines. */
-export interface Label {
+interface Label {
   readonly x: number;
   readonly y: number;
   readonly text: string;
@@ -47,144 +46,192 @@ const INSET = 8;
 const GAP = 14;
 /** Width of a sample of a line in the legend, with its margin. */
 const SAMPLE = 32;
+/** A text with more lines is cut. */
+const MOST_LINES = 8;
 
 /** Returns the number of columns, at most `most`, that leaves the fewest cells empty in the fewest rows. */
 export function columnsFor(panels: number, most: number): number {
   return Math.ceil(panels / Math.ceil(panels / most));
 }
 
+/** Gives a column to each level of the variable that best fills `most` columns, or else fills row after row. */
+export function cellsOf(
+  panels: readonly { readonly levels: Levels }[],
+  variables: readonly Variable[],
+  most: number,
+): { columns: number; cells: number[] } {
+  const across = variables
+    .filter(({ levels }) => levels.length <= most)
+    .sort((a, b) => a.levels.length - b.levels.length)
+    .at(-1);
+  const rowOf = (levels: Levels) =>
+    levelsText(
+      levels,
+      variables.filter((one) => one !== across),
+    );
+  const rows = [...new Set(panels.map(({ levels }) => rowOf(levels)))];
+  const columns = across?.levels.length ?? 1;
+  const isFull = 3 * panels.length > 2 * rows.length * columns;
+  if (!across || !isFull || !panels.every(({ levels }) => across.name in levels))
+    return { columns: columnsFor(panels.length, most), cells: [...panels.keys()] };
+  const cells = panels.map(
+    ({ levels }) =>
+      rows.indexOf(rowOf(levels)) * columns + across.levels.indexOf(levels[across.name]),
+  );
+  return { columns, cells };
+}
+
+/** Returns the legend for styles by name. The only series has no name, and needs none. */
+export function keyOf(styles: ReadonlyMap<string, LineStyle>): KeyEntry[] {
+  return [...styles].flatMap(([name, style]) => (name ? { name: visibleLine(name), style } : []));
+}
+
 /** Returns a mark of texts. `className` says what they are. */
 export function labels(className: string, all: readonly Label[], options: TextOptions): Markish {
-  return all.length === 0
+  const shown = all.filter((label) => label.text !== '');
+  return shown.length === 0
     ? null
-    : text(all, { x: 'x', y: 'y', text: 'text', lineHeight: 1.15, className, ...options });
+    : text(shown, { x: 'x', y: 'y', text: 'text', lineHeight: 1.15, className, ...options });
+}
+
+/** Returns a text in lines that fit into `room` pixels. */
+function wrapped(name: string, size: number, room: number): string {
+  return name
+    .split('\n')
+    .flatMap((part) => wrapName(part, size, room, MOST_LINES))
+    .join('\n');
+}
+
+/** Returns the number of lines of the longest text. */
+function linesIn(texts: readonly string[]): number {
+  return texts.reduce((most, one) => Math.max(most, one === '' ? 0 : one.split('\n').length), 0);
+}
+
+function widest(texts: readonly string[]): number {
+  return texts.reduce((most, one) => Math.max(most, textWidth(one, TICK_SIZE)), 0);
+}
+
+/** Gives each panel its frame, and returns the height of all. */
+function framesOf(canvas: Canvas, { panels, columns, y }: Grid, margin: number, above: number) {
+  const step = (widthOf(canvas) - margin + GAP - 10) / columns;
+  const names = panels.flatMap(({ rows = [] }) => rows);
+  const named = typeof y === 'number' ? Math.min(0.48 * step, widest(names) + 16) : 0;
+  const width = step - GAP - named;
+  const titleSize = step < 200 ? TICK_SIZE : SIZE;
+  const isOneLabel = named === 0 && panels.every(({ xLabel }) => xLabel === panels[0].xLabel);
+  const fitted = panels.map((panel, index) => ({
+    ...{ ...panel, cell: panel.cell ?? index },
+    title: wrapped(panel.title, titleSize, step - GAP),
+    xLabel: isOneLabel ? '' : wrapped(panel.xLabel, SIZE, width + GAP),
+    rows: panel.rows?.map((name) => wrapped(name, TICK_SIZE, named - 10)) ?? [],
+  }));
+  const rowHeight = Math.max(Number(y) || 0, 12 * linesIn(fitted.flatMap(({ rows }) => rows)) + 6);
+  let bottom = above;
+  const grid = Map.groupBy(
+    fitted.sort((a, b) => a.cell - b.cell),
+    ({ cell }) => Math.floor(cell / columns),
+  );
+  const frames = [...grid.values()].flatMap((row) => {
+    const y1 = bottom + 8 + LINE * linesIn(row.map(({ title }) => title));
+    const [least, most] = grid.size === 1 ? [150, 250] : [96, 170];
+    const y2 =
+      y1 +
+      (typeof y === 'number'
+        ? rowHeight * Math.max(...row.map(({ rows }) => rows.length))
+        : (y.height ?? Math.round(Math.min(most, Math.max(least, 0.68 * width)))));
+    bottom = y2 + 22 + LINE * linesIn(row.map(({ xLabel }) => xLabel));
+    const toY: ToPixels = (value) =>
+      typeof y === 'number'
+        ? y1 + (value + 0.5) * rowHeight
+        : y2 - y.axis.share(value) * (y2 - y1 - INSET);
+    const yTicks = typeof y === 'number' ? [] : fittingTicks(y.axis, y2 - y1 - INSET, false);
+    return row.map((panel, index) => {
+      const x1 = margin + (panel.cell % columns) * step + named;
+      const inset = Math.max(INSET, widest(panel.x.ticks.flat().map(tickText)) / 2 - 4);
+      const toX: ToPixels = (value) => x1 + inset + panel.x.share(value) * (width - 2 * inset);
+      return {
+        ...{ ...panel, x1, x2: x1 + width, y1, y2, toX, toY, yTicks, isFirst: index === 0 },
+        xTicks: fittingTicks(panel.x, width - 2 * inset, true),
+        titleX: textWidth(panel.title, titleSize) > width ? x1 - named : x1,
+      };
+    });
+  });
+  return { frames, bottom, titleSize, isOneLabel };
 }
 
 /** Draws panels below their legend. Panels with a vertical axis share it. */
-export function drawGrid(canvas: Canvas, { panels, columns, y, key }: Grid): SVGSVGElement {
-  const { palette } = canvas;
-  const whole = widthOf(canvas);
-  const shared = typeof y === 'number' ? null : y;
-  const widest = (texts: readonly string[], size: number) =>
-    texts.reduce((most, one) => Math.max(most, textWidth(one, size)), 0);
-  const ticksWidth = widest(shared?.axis.ticks.flat().map(tickText) ?? [], TICK_SIZE);
-  const margin = shared === null ? 0 : 26 + ticksWidth;
-  const step = (whole - margin + GAP - 10) / columns;
-  const names = panels.flatMap(({ rows = [] }) => rows);
-  const named = shared === null ? Math.min(0.48 * step, widest(names, TICK_SIZE) + 16) : 0;
-  const width = step - GAP - named;
-  const wrap = (name: string, size: number, room: number) => wrapName(name, size, room, 6);
-  const linesOf = (texts: readonly string[], size: number, room: number) =>
-    texts.reduce((most, one) => Math.max(most, one === '' ? 0 : wrap(one, size, room).length), 0);
-  const rowHeight = Math.max(Number(y) || 0, 12 * linesOf(names, TICK_SIZE, named - 10) + 6);
-  const titleSize = step < 200 ? TICK_SIZE : SIZE;
-  const isOneLabel = shared !== null && panels.every(({ xLabel }) => xLabel === panels[0].xLabel);
-  const legend = keyOf(canvas, key, margin);
-
-  const marks: Markish[] = [];
-  const quiet = { fill: palette.quiet, fontSize: TICK_SIZE };
-  const placed = panels.map((panel, index) => ({ ...panel, cell: panel.cell ?? index }));
-  let bottom = legend.height;
-  let first: number | undefined;
-  let last = 0;
-  for (const row of Map.groupBy(placed, ({ cell }) => Math.floor(cell / columns)).values()) {
-    const titles = row.map(({ title }) => title);
-    const top = bottom + 8 + LINE * linesOf(titles, titleSize, step - GAP);
-    const height =
-      shared === null
-        ? rowHeight * Math.max(...row.map(({ rows }) => rows!.length))
-        : (shared.height ?? Math.round(Math.min(250, Math.max(96, 0.68 * width))));
-    const toY: ToPixels = (value) =>
-      shared === null
-        ? top + (value + 0.5) * rowHeight
-        : top + height - shared.axis.share(value) * (height - INSET);
-    const yTicks = shared === null ? [] : fittingTicks(shared.axis, height - INSET, false);
-    for (const [index, panel] of row.entries()) {
-      const left = margin + (panel.cell % columns) * step + named;
-      const toX: ToPixels = (value) => left + INSET + panel.x.share(value) * (width - 2 * INSET);
-      const xTicks = fittingTicks(panel.x, width - 2 * INSET, true);
-      const frame = { x1: left, x2: left + width, y1: top, y2: top + height };
-      const ends = { x1: 'x1', x2: 'x2', y1: 'y1', y2: 'y2' };
-      const grid = [
-        ...yTicks.map((tick) => ({ ...frame, y1: toY(tick), y2: toY(tick) })),
-        ...(shared ? [] : xTicks).map((tick) => ({ ...frame, x1: toX(tick), x2: toX(tick) })),
-        // Rows of several dots need a line between them.
-        ...(Number(y) > 20 ? panel.rows!.slice(1) : []).map((_, at) => ({
-          ...{ ...frame, y1: toY(at + 0.5), y2: toY(at + 0.5) },
-        })),
-      ];
-      const axis = [
-        { ...frame, y1: frame.y2 },
-        ...xTicks.map((tick) => ({ x1: toX(tick), x2: toX(tick), y1: frame.y2, y2: frame.y2 + 3 })),
-      ];
-      const beside = panel.rows?.map((name, at) => ({
-        ...{ x: left - 4, y: toY(at), text: wrap(name, TICK_SIZE, named - 10).join('\n') },
-      }));
-      const title = wrap(panel.title, titleSize, step - GAP).join('\n');
-      const isTitleLeft = textWidth(panel.title, titleSize) > width;
-      const xLabel = wrap(panel.xLabel, SIZE, width + GAP).join('\n');
-      marks.push(
-        rect([frame], { ...ends, fill: 'none', stroke: 'none', className: 'frame' }),
-        link(grid, { ...ends, stroke: palette.line, strokeWidth: 0.8 }),
-        link(axis, { ...ends, stroke: palette.quiet, strokeWidth: 0.6 }),
-        labels(
-          'x-ticks',
-          xTicks.map((tick) => ({ x: toX(tick), y: frame.y2 + 11, text: tickText(tick) })),
-          quiet,
-        ),
-        labels(
-          'y-ticks',
-          index > 0
-            ? []
-            : yTicks.map((tick) => ({ x: left - 5, y: toY(tick), text: tickText(tick) })),
-          { ...quiet, textAnchor: 'end' },
-        ),
-        labels('rows', beside ?? [], { fill: palette.ink, fontSize: TICK_SIZE, textAnchor: 'end' }),
-        labels(
-          'title',
-          title ? [{ x: left - (isTitleLeft ? named : 0), y: top - 4, text: title }] : [],
-          {
-            ...{
-              fill: palette.ink,
-              fontSize: titleSize,
-              textAnchor: 'start',
-              lineAnchor: 'bottom',
-            },
-          },
-        ),
-        labels(
-          'x-label',
-          isOneLabel ? [] : [{ x: left + width / 2, y: frame.y2 + 20, text: xLabel }],
-          {
-            ...{ fill: palette.quiet, lineAnchor: 'top' },
-          },
-        ),
-        ...panel.marks(toX, toY),
-      );
-    }
-    const xLabels = isOneLabel ? [] : row.map(({ xLabel }) => xLabel);
-    [first, last] = [first ?? top, top + height];
-    bottom = last + 22 + LINE * linesOf(xLabels, SIZE, width + GAP);
-  }
-  if (shared !== null) {
-    const middle = { x: (margin + whole) / 2, y: bottom + 6, text: panels[0].xLabel };
-    const lines = wrapName(shared.label, SIZE, last - first! + 40, 2);
-    marks.push(
-      labels('x-label', isOneLabel ? [middle] : [], { fill: palette.ink }),
-      labels('y-label', [{ x: 11, y: (first! + last) / 2, text: lines.join('\n') }], {
-        ...{ fill: palette.ink, rotate: -90, lineHeight: 1, fontSize: SIZE + 1 - lines.length },
-      }),
-    );
-  }
+export function drawGrid(canvas: Canvas, grid: Grid): SVGSVGElement {
+  const { panels, y, key } = grid;
+  const { ink, quiet, line } = canvas.palette;
+  const margin = typeof y === 'number' ? 0 : 30 + widest(y.axis.ticks.flat().map(tickText));
+  const legend = legendOf(canvas, key, margin);
+  const { frames, bottom, titleSize, isOneLabel } = framesOf(canvas, grid, margin, legend.height);
+  const across = ({ x1, x2 }: { x1: number; x2: number }, at: number) => ({
+    x1,
+    x2,
+    y1: at,
+    y2: at,
+  });
+  const down = (at: number, y1: number, y2: number) => ({ x1: at, x2: at, y1, y2 });
+  const gridLines = frames.flatMap((frame) => {
+    const { xTicks, yTicks, rows, toX, toY, y1, y2 } = frame;
+    if (typeof y !== 'number') return yTicks.map((tick) => across(frame, toY(tick)));
+    return [
+      ...xTicks.map((tick) => down(toX(tick), y1, y2)),
+      ...(key.length === 0 ? [] : rows.slice(1)).map((_, at) => across(frame, toY(at + 0.5))),
+    ];
+  });
+  const axes = frames.flatMap((frame) => [
+    across(frame, frame.y2),
+    ...frame.xTicks.map((tick) => down(frame.toX(tick), frame.y2, frame.y2 + 3)),
+  ]);
+  const xTicks = frames.flatMap(({ xTicks, toX, y2 }) =>
+    xTicks.map((tick) => ({ x: toX(tick), y: y2 + 11, text: tickText(tick) })),
+  );
+  const yTicks = frames.flatMap(({ yTicks, toY, x1, isFirst }) =>
+    isFirst ? yTicks.map((tick) => ({ x: x1 - 5, y: toY(tick), text: tickText(tick) })) : [],
+  );
+  const rows = frames.flatMap(({ rows, x1, toY }) =>
+    rows.map((name, at) => ({ x: x1 - 4, y: toY(at), text: name })),
+  );
+  const titles = frames.map(({ title, titleX, y1 }) => ({ x: titleX, y: y1 - 4, text: title }));
+  const xLabels = isOneLabel
+    ? [{ x: (margin + widthOf(canvas)) / 2, y: bottom, text: panels[0].xLabel }]
+    : frames.map(({ x1, x2, y2, xLabel }) => ({ x: (x1 + x2) / 2, y: y2 + 21, text: xLabel }));
+  const [top, end] = [frames[0].y1, frames.at(-1)!.y2];
+  const yLabel = {
+    x: 12,
+    y: (top + end) / 2,
+    text: typeof y === 'number' ? '' : wrapped(y.label, SIZE, end - top + 16),
+  };
+  const ends = { x1: 'x1', x2: 'x2', y1: 'y1', y2: 'y2' };
+  const small = { fill: quiet, fontSize: TICK_SIZE };
   const pixels = { type: 'identity', axis: null } as const;
   return drawPlot(canvas, {
     ...{ height: Math.ceil(bottom + (isOneLabel ? 16 : 2)), margin: 0, x: pixels, y: pixels },
-    marks: [...legend.marks, ...marks],
+    marks: [
+      ...legend.marks,
+      rect(frames, { ...ends, fill: 'none', stroke: 'none', className: 'frames' }),
+      link(gridLines, { ...ends, stroke: line, strokeWidth: 0.8 }),
+      link(axes, { ...ends, stroke: quiet, strokeWidth: 0.6 }),
+      labels('x-ticks', xTicks, small),
+      labels('y-ticks', yTicks, { ...small, textAnchor: 'end' }),
+      labels('rows', rows, { ...small, fill: ink, textAnchor: 'end' }),
+      labels('titles', titles, {
+        fill: ink,
+        fontSize: titleSize,
+        textAnchor: 'start',
+        lineAnchor: 'bottom',
+      }),
+      labels('x-labels', xLabels, { fill: ink, lineAnchor: 'top' }),
+      labels('y-label', [yLabel], { fill: ink, rotate: -90, lineHeight: 1 }),
+      ...frames.flatMap(({ marks, toX, toY }) => marks(toX, toY)),
+    ],
   });
 }
 
 /** Lays out a legend: in one line if it fits, else in columns. */
-function keyOf(canvas: Canvas, entries: readonly KeyEntry[], margin: number) {
+function legendOf(canvas: Canvas, entries: readonly KeyEntry[], margin: number) {
   const widths = entries.map(({ name }) => SAMPLE + textWidth(name, SIZE) + GAP);
   const before = (index: number) => widths.slice(0, index).reduce((sum, one) => sum + one, 0);
   const isOneLine = before(entries.length) <= widthOf(canvas) - margin;
@@ -193,19 +240,19 @@ function keyOf(canvas: Canvas, entries: readonly KeyEntry[], margin: number) {
     : columnsFor(entries.length, Math.max(1, Math.floor(widthOf(canvas) / Math.max(...widths))));
   const step = widthOf(canvas) / columns;
   const room = isOneLine ? Infinity : step - SAMPLE - 4;
-  const names = entries.map(({ name }) => wrapName(name, SIZE, room, 6));
-  const height = 3 + LINE * Math.max(0, ...names.map(({ length }) => length));
+  const names = entries.map(({ name }) => wrapped(name, SIZE, room));
+  const height = 3 + LINE * linesIn(names);
   const rows = Math.ceil(entries.length / columns) || 0;
   const placed = entries.map(({ style }, index) => ({
-    ...{ style, text: names[index].join('\n'), y: 2 + ((index % rows) + 0.5) * height },
+    ...{ style, text: names[index], y: 2 + ((index % rows) + 0.5) * height },
     x: SAMPLE + (isOneLine ? margin + before(index) : 2 + Math.floor(index / rows) * step),
   }));
   const samples = placed.flatMap(({ style, x, y }) => {
     const spots = (...offsets: number[]) =>
-      offsets.map((offset) => ({ x: x - offset, y, low: Number.NaN, high: Number.NaN }));
+      offsets.map((offset) => withoutInterval({ x: x - offset, y }));
     return [
       { style: { ...style, symbol: undefined }, spots: spots(SAMPLE, 6) },
-      { style: { ...style, dash: undefined }, spots: spots(style.dash ? SAMPLE / 2 + 3 : 10) },
+      { style: { ...style, dash: undefined }, spots: spots(style.dash ? SAMPLE / 2 + 3 : 12) },
     ];
   });
   return {

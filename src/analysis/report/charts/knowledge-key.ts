@@ -9,7 +9,8 @@ interface Knowing {
   readonly knows: Knowledge | null;
 }
 
-function kindsOf(rows: readonly Knowing[]): (Knowledge | null)[] {
+/** Returns the kinds of knowledge that some rows need, from the least. */
+export function kindsOf(rows: readonly Knowing[]): (Knowledge | null)[] {
   return ORDER.filter((kind) => rows.some(({ knows }) => knows === kind));
 }
 

@@ -1,5 +1,6 @@
 import { axisX, gridX, type Markish, rectY, ruleX, text } from '@observablehq/plot';
 import type { Knowledge } from '../../../model/strategies/index.ts';
+import { roundStep, tickText } from './axes.ts';
 import { type Canvas, drawPlot, fittingSize, textWidth, widthOf, wrapName } from './canvas.ts';
 import { addKnowledgeKey, hasKnowledgeKey } from './knowledge-key.ts';
 import { knowledgeColor } from './palette.ts';
@@ -129,25 +130,14 @@ interface Axis {
 /** Returns Observable Plot's options for about `count` ticks. */
 function ticksOf({ type, domain: [low, high], isWhole }: Axis, count: number) {
   if (type === 'log') {
-    return { ticks: count, text: high / low < SHORT ? shortNumber : firstDigitIn(high / low) };
+    return { ticks: count, text: high / low < SHORT ? tickText : firstDigitIn(high / low) };
   }
   if (!isWhole) return { ticks: count };
-  return { interval: wholeStep((high - low) / count), text: shortNumber };
-}
-
-/** Returns the smallest of 1, 2, 5, 10, 20 … that is at least `step`. */
-function wholeStep(step: number): number {
-  const power = 10 ** Math.floor(Math.log10(Math.max(1, step)));
-  return [1, 2, 5, 10].map((factor) => factor * power).find((one) => one >= step)!;
+  return { interval: roundStep(Math.max(1, (high - low) / count)), text: tickText };
 }
 
 /** Formats 1, 2, 3, 5, 10 …, fewer on longer logarithmic axes, and leaves other ticks without a label. */
 function firstDigitIn(ratio: number): (value: number) => string {
   const digits = ratio < 20 ? '1235' : ratio < 200 ? '125' : '1';
-  return (value) => (digits.includes(value.toExponential(0)[0]) ? shortNumber(value) : '');
-}
-
-/** Formats a number without rounding errors. */
-function shortNumber(value: number): string {
-  return `${Number(value.toPrecision(3))}`;
+  return (value) => (digits.includes(value.toExponential(0)[0]) ? tickText(value) : '');
 }

@@ -66,24 +66,15 @@ function ratioText({ isBaseline, contrast }: ComparedRow): string {
   return withInterval(contrast.ratio, contrast.interval);
 }
 
-type SeriesRow = ComparedSeries['rows'][number];
-
 /** Draws each algorithm's speed-up over the baseline on each graph, and its mean over all graphs. */
 export function drawOverGraphs(
   canvas: Canvas,
-  { graphs, baseline }: Comparison,
-  { rows, graphs: places }: ComparedSeries,
+  { baseline }: Comparison,
+  { rows }: ComparedSeries,
   names: Names,
 ): SVGSVGElement {
   const { palette } = canvas;
-  const ratiosOf = ({ algorithm, parameters }: SeriesRow) =>
-    places.flatMap((place) => {
-      const same = graphs[place].rows.filter(
-        (row) => row.algorithm === algorithm && row.parameters === parameters,
-      );
-      return same[0]?.contrast?.ratio ?? [];
-    });
-  const all = rows.map((row) => (row.isBaseline ? [] : ratiosOf(row)));
+  const all = rows.map((row) => (row.isBaseline ? [] : row.ratios));
   const ends = rows.flatMap(({ interval }) => Object.values(interval ?? {}));
   return drawRows(canvas, {
     ...{ rows, rowName: names.rowName },

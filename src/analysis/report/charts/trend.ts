@@ -7,26 +7,25 @@ import {
   trendCaption,
   trendTitle,
 } from '../../compare/trend/texts.ts';
-import type { Trend, TrendLine, TrendPanel, TrendPoint } from '../../compare/trend/trend.ts';
-import { levelsText, levelText } from '../../compare/trend/variables.ts';
-import { type Axis, levelAxis, valueAxis } from './axes.ts';
-import { type Canvas, type Figure, textWidth } from './canvas.ts';
-import { columnsFor, drawGrid, type GridPanel, labels, type ToPixels } from './grid.ts';
-import { HUES, type LineStyle, lineMarks, styleOf } from './lines.ts';
+import type { Trend, TrendPoint } from '../../compare/trend/trend.ts';
+import { levelText } from '../../compare/trend/variables.ts';
+import { type Axis, levelAxis, logSentences, valueAxis } from './axes.ts';
+import { type Canvas, type Figure, fileName, textWidth } from './canvas.ts';
+import { cellsOf, drawGrid, type GridPanel, keyOf, labels } from './grid.ts';
+import { HUES, inPixels, lineMarks, numbersIn, spotOf, stylesOf, type ToPixels } from './lines.ts';
 
 /** Returns the figure of a trend, with a caption that can stand alone. */
 export function trendFigure(trend: Trend): Figure {
   const { statistic, by, ofPanels, panels } = trend;
   const points = pointsIn(trend);
-  const axis = valueAxis(
-    points.flatMap(({ value, interval }) => [
-      value ?? Number.NaN,
-      ...Object.values(interval ?? {}),
-    ]),
-  );
+  const axis = valueAxis(numbersIn(points.map((point) => spotOf(null, point))));
   const isLine = by?.isNumeric === true;
   const isBare = ({ isAlike, interval }: TrendPoint) => isAlike && interval === null;
-  const isLogX = isLine && levelAxis(by.levels as number[]).isLog;
+  const hasBars = panels.some(({ lines }) =>
+    lines.some(({ points: own }) =>
+      own.some(({ interval }, at) => interval && !own[at - 1]?.interval && !own[at + 1]?.interval),
+    ),
+  );
   const legend = [
     panels.length > 1 && `Panels: ${ofPanels.map(({ label }) => label).join(' and ')}.`,
     by === null &&
@@ -34,19 +33,15 @@ export function trendFigure(trend: Trend): Figure {
       trend.ofLines.length > 0 &&
       'The best is first.',
     points.some(({ interval }) => interval) &&
-      `${isLine ? 'Bands and bars' : 'Bars'}: 95 % confidence intervals.`,
+      `${isLine ? (hasBars ? 'Bands and bars' : 'Bands') : 'Bars'}: 95 % confidence intervals.`,
     points.some(isBare) && 'Where all runs have the same value, there is no interval.',
     points.some(({ value }) => value === null) &&
       'A point is missing where runs do not have the outcome or did not get that far.',
-    axis.isLog && `The axis of ${statistic.label} is logarithmic.`,
-    isLogX &&
-      `The axis of ${by.label} is logarithmic${by.levels[0] === 0 ? ', except for 0' : ''}.`,
+    ...logSentences({ [statistic.label]: axis }),
+    ...(isLine ? logSentences({ [by.label]: levelAxis(by.levels as number[]) }) : []),
   ];
   return {
-    name: [statistic.name, ...(by === null ? [] : ['by', by.name])]
-      .join('-')
-      .replace(/[^A-Za-z0-9]+/g, '-')
-      .slice(0, 100),
+    name: fileName(by === null ? statistic.name : `${statistic.name} by ${by.name}`),
     title: visibleLine(trendTitle(trend)),
     caption: visibleLine([...legend.filter(Boolean), ...trendCaption(trend)].join(' ')),
     draw: (canvas) => (isLine ? drawLines : drawDots)(canvas, trend, axis),
@@ -55,32 +50,28 @@ export function trendFigure(trend: Trend): Figure {
 
 /** Draws a line for each combination, against a number. */
 function drawLines(canvas: Canvas, trend: Trend, axis: Axis): SVGSVGElement {
-  const { by, statistic } = trend;
-  const styles = stylesOf(canvas, trend);
-  const x = levelAxis(by!.levels as number[]);
-  const { columns, cells } = cellsOf(trend, canvas.isNarrow ? 3 : 5);
-  const panels = trend.panels.map(
-    ({ title, lines }, index): GridPanel => ({
-      ...{ title: visibleLine(title), cell: cells[index], x, xLabel: visibleLine(by!.label) },
-      marks: (toX, toY) =>
-        lineMarks(
-          lines.map(({ name, points }) => ({
-            style: styles.get(name)!,
-            spots: points.map((point) => {
-              const { value, ...ends } = pixelsOf(point, toY);
-              return { x: toX(point.at as number), y: value, ...ends };
-            }),
-          })),
-          canvas.palette,
-        ),
-    }),
+  const { by, statistic, ofLines, ofPanels } = trend;
+  const { palette, isNarrow } = canvas;
+  const styles = stylesOf(
+    palette,
+    trend.panels.flatMap(({ lines }) => lines),
+    ofLines,
+    true,
   );
-  return drawGrid(canvas, {
-    panels,
-    columns,
-    y: { axis, label: statistic.label },
-    key: keyOf(styles),
+  const x = levelAxis(by!.levels as number[]);
+  const { columns, cells } = cellsOf(trend.panels, ofPanels, isNarrow ? 3 : 5);
+  const panels = trend.panels.map(({ title, lines }, index): GridPanel => {
+    const drawn = lines.map(({ name, points }) => ({
+      style: styles.get(name)!,
+      spots: points.map((point) => spotOf(point.at as number, point)),
+    }));
+    return {
+      ...{ title: visibleLine(title), cell: cells[index], x, xLabel: visibleLine(by!.label) },
+      marks: (toX, toY) => lineMarks(inPixels(drawn, toX, toY), palette),
+    };
   });
+  const y = { axis, label: statistic.label };
+  return drawGrid(canvas, { panels, columns, y, key: keyOf(styles) });
 }
 
 /** Distance of the dots of one row, in pixels. */
@@ -91,15 +82,15 @@ function drawDots(canvas: Canvas, given: Trend, x: Axis): SVGSVGElement {
   const trend = given.by === null && given.ofLines.length === 0 ? asOnePanel(given) : given;
   const { by, statistic } = trend;
   const { palette } = canvas;
-  const all = stylesOf(canvas, trend);
-  // Named rows need styles only to be found again in other panels.
-  const isPlain = by === null && (trend.panels.length === 1 || all.size > HUES);
-  const styles = new Map(
-    [...all].map(([name, style]) => [
-      name,
-      { ...(isPlain ? styleOf(palette, 0) : style), dash: undefined },
-    ]),
+  const styles = stylesOf(
+    palette,
+    trend.panels.flatMap(({ lines }) => lines),
+    trend.ofLines,
+    false,
   );
+  // Named rows need styles only to be found again in other panels.
+  const isPlain = by === null && (trend.panels.length === 1 || styles.size > HUES);
+  const [plain] = styles.values();
   const dots = by === null ? 1 : Math.max(...trend.panels.map(({ lines }) => lines.length));
   const height = Math.max(20, 10 + dots * DODGE);
   const panels = trend.panels.map((panel) => {
@@ -112,15 +103,15 @@ function drawDots(canvas: Canvas, given: Trend, x: Axis): SVGSVGElement {
       const yOf = ({ at }: TrendPoint, line: number) =>
         levels ? toY(levels.indexOf(at!)) + (line - (lines.length - 1) / 2) * DODGE : toY(line);
       const drawn = lines.map(({ name, points }, line) => ({
-        style: styles.get(name)!,
+        style: isPlain ? plain : styles.get(name)!,
         spots: points.map((point) => {
-          const { value, ...ends } = pixelsOf(point, toX);
-          return { x: value, y: yOf(point, line), ...ends };
+          const { y, low, high } = spotOf(null, point);
+          return { x: toX(y), y: yOf(point, line), low: toX(low), high: toX(high) };
         }),
       }));
       const gaps = lines.flatMap(({ points: [point] }, line) =>
         by === null && point.value === null
-          ? { x: toX(x.ticks[0][0]) + 4, y: toY(line), text: estimateText(point, statistic) }
+          ? { x: toX(x.ends[0]) + 4, y: toY(line), text: estimateText(point, statistic) }
           : [],
       );
       const note = { fill: palette.quiet, fontSize: 9, textAnchor: 'start' } as const;
@@ -135,7 +126,11 @@ function drawDots(canvas: Canvas, given: Trend, x: Axis): SVGSVGElement {
     };
   });
   const isShort = panels.every(({ rows }) => rows.every((name) => textWidth(name, 10) < 100));
-  const { columns, cells } = cellsOf(trend, canvas.isNarrow ? 1 : isShort ? 3 : 2);
+  const { columns, cells } = cellsOf(
+    trend.panels,
+    trend.ofPanels,
+    canvas.isNarrow ? 1 : isShort ? 3 : 2,
+  );
   return drawGrid(canvas, {
     panels: panels.map((panel, index) => ({ ...panel, cell: cells[index] })),
     ...{ columns, y: height, key: by === null ? [] : keyOf(styles) },
@@ -155,55 +150,4 @@ function asOnePanel(trend: Trend): Trend {
     ofLines: trend.ofPanels,
     panels: [{ title: '', levels: {}, lines }],
   };
-}
-
-function pixelsOf({ value, interval }: TrendPoint, scale: ToPixels) {
-  const at = (number?: number | null) => scale(number ?? Number.NaN);
-  return { value: at(value), low: at(interval?.low), high: at(interval?.high) };
-}
-
-function keyOf(styles: ReadonlyMap<string, LineStyle>) {
-  return [...styles].flatMap(([name, style]) =>
-    name === '' ? [] : { name: visibleLine(name), style },
-  );
-}
-
-/** Returns the styles of lines by their names. If there are few of both, colors show the first variable, and dashes the rest. */
-function stylesOf({ palette }: Canvas, { panels, ofLines }: Trend): Map<string, LineStyle> {
-  const lines = [
-    ...new Map(panels.flatMap((panel) => panel.lines).map((one) => [one.name, one])).values(),
-  ];
-  const placeBy = (variables: Trend['ofLines']) => {
-    const textOf = ({ levels }: TrendLine) => levelsText(levels, variables);
-    const texts = [...new Set(lines.map(textOf))];
-    return lines.map((one) => texts.indexOf(textOf(one)));
-  };
-  const [hues, variants] = [placeBy(ofLines.slice(0, 1)), placeBy(ofLines.slice(1))];
-  const isCrossed = Math.max(...hues) < HUES && Math.max(...variants) < 4;
-  return new Map(
-    lines.map(({ name }, at) => [
-      name,
-      isCrossed
-        ? styleOf(palette, hues[at], variants[at])
-        : styleOf(palette, at % HUES, Math.floor(at / HUES)),
-    ]),
-  );
-}
-
-/** Gives each level of the panels' last variable a column if they fit, and else fills row after row. */
-function cellsOf({ panels, ofPanels }: Trend, most: number): { columns: number; cells: number[] } {
-  const last = ofPanels.at(-1);
-  const rowOf = ({ levels }: TrendPanel) => levelsText(levels, ofPanels.slice(0, -1));
-  const rows = [...new Set(panels.map(rowOf))];
-  const columns = last?.levels.length ?? 1;
-  const isTable =
-    last !== undefined &&
-    columns <= most &&
-    panels.every(({ levels }) => last.name in levels) &&
-    3 * panels.length > 2 * rows.length * columns;
-  if (!isTable) return { columns: columnsFor(panels.length, most), cells: [...panels.keys()] };
-  const cells = panels.map(
-    (panel) => rows.indexOf(rowOf(panel)) * columns + last.levels.indexOf(panel.levels[last.name]),
-  );
-  return { columns, cells };
 }

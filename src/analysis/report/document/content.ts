@@ -1,10 +1,19 @@
+import { choiceCaption, choiceTable } from '../../compare/choice/texts.ts';
 import type { Comparison } from '../../compare/index.ts';
-import { answerOf, captionOf, problemsOf, type TextTable } from '../../compare/texts/index.ts';
+import { answerOf, problemsOf, type TextTable } from '../../compare/texts/index.ts';
 import { createNames } from '../../compare/texts/names.ts';
+import { rankingCaption } from '../../compare/texts/notes.ts';
 import { rankingTables } from '../../compare/texts/tables.ts';
+import { ratioCaption, trendTable, trendTitle } from '../../compare/trend/texts.ts';
+import type { Figure } from '../charts/canvas.ts';
 import type { Figures } from '../figures.ts';
 import { breakable, drawnFigure, type Html, html, tableOf } from './html.ts';
-import { methodsOf } from './methods.ts';
+import { methodsOf, rankingMethods } from './methods.ts';
+
+/** More paragraphs of the answer, limitations or rows of a table than this are folded. */
+const FEW = { paragraphs: 4, problems: 3, rows: 24, tables: 6 };
+/** The rankings get figures until these have this many rows. Each figure counts as 10 more, for its axes and caption. */
+const MOST_DRAWN = 1000;
 
 /** Returns the content of a report, from the answer to the sources. `command` reproduces the report. */
 export function contentOf(
@@ -13,60 +22,110 @@ export function contentOf(
   command: string,
   document: Document,
 ): Html {
-  const { graphs, series } = comparison;
   const [first, ...further] = answerOf(comparison);
   const [lead, ...rest] = first.split(/(?<=\.) (?=[A-Z])/);
-  const tables = rankingTables(comparison);
-  const sections = [
-    ...series.map((_, index) => figures.series[index]),
-    ...graphs.map((_, index) => figures.graphs[index]),
-  ].map((drawn, index) => ({ table: tables[index], drawn, id: `part-${index + 1}` }));
+  const answer = [lead, rest.join(' '), ...further].filter(Boolean);
   const problems = problemsOf(comparison);
+  const draw = (some: readonly Figure[]) => some.map((figure) => drawnFigure(figure, document));
+  const [shown, ...folded] = rankingsOf(comparison, figures);
+  const isAnswered = figures.answers.length > 0;
+  const parts = (isAnswered ? [shown, ...folded] : folded).map(({ table, drawn, note }) =>
+    fold(table.title, html`${tableOf(table)}${draw(drawn)}${note}`, 'ranking'),
+  );
+  const columns = paragraphs(rankingCaption({ ...comparison, trend: undefined }));
   return html`<header>
 <h1>${titleOf(comparison)}</h1>
-<div class="answer"><p>${breakable(lead)}</p>
-${[rest.join(' '), ...further].filter(Boolean).map((text) => html`<p>${breakable(text)}</p>\n`)}</div>
-${
-  problems.length === 0
-    ? null
-    : html`<p>Limitations:</p><ul>${problems.map((text) => html`<li>${text}</li>`)}</ul>`
-}
-${
-  sections.length === 1
-    ? null
-    : html`<nav aria-label="Sections"><ul>${sections.map(({ id, table }) => html`<li><a href="#${id}">${table.title}</a></li>`)}</ul></nav>`
-}
+<div class="answer">${paragraphs(answer.slice(0, FEW.paragraphs))}</div>
+${answer.length > FEW.paragraphs ? fold('More of the answer', paragraphs(answer.slice(FEW.paragraphs))) : null}
 </header>
 <main>
-${figures.answers.map((figure) => drawnFigure(figure, document))}
-${sections.map(
-  ({ id, table, drawn }) => html`<section id="${id}">
-<h2>${breakable(table.title)}</h2>
-${tableOf(table)}
-${drawn.map((figure) => drawnFigure(figure, document))}
-</section>
-`,
-)}
 <section>
-<h2>Columns</h2>
-${captionOf(comparison).map((text) => html`<p>${text}</p>\n`)}
+<h2 class="unseen">Figures and tables</h2>
+${draw(isAnswered ? figures.answers : shown.drawn.slice(0, 1))}
+${problems.length > FEW.problems ? fold(`${problems.length} limitations`, listOf(problems)) : problems.length > 0 ? html`<p class="limitations">Limitations:</p>${listOf(problems)}` : null}
+${isAnswered ? answerTables(comparison) : shownTable(shown.table, [])}
 </section>
 <section>
 <h2>Methods</h2>
-${methodsOf(comparison).map((text) => html`<p>${text}</p>\n`)}
+${paragraphs(methodsOf(comparison))}
 </section>
+<section>
+<div class="heading"><h2>Details</h2><button type="button" id="unfold" hidden>Unfold all</button></div>
+${isAnswered || shown.drawn.length < 2 ? null : fold(`More figures of ${shown.table.title}`, html`${draw(shown.drawn.slice(1))}`, 'ranking')}
+${
+  isAnswered
+    ? fold(
+        `Rankings by rounds (${parts.length})`,
+        html`${hiddenRanking(comparison, problems)}${parts}${fold('Columns', columns, 'ranking')}`,
+        'ranking',
+      )
+    : html`${parts.length > FEW.tables ? fold(`${parts.length} more rankings`, html`${parts}`, 'ranking') : parts}${fold('Columns', columns)}`
+}
 ${sourcesOf(comparison, command)}
+</section>
 </main>`;
+}
+
+function paragraphs(texts: readonly string[]): Html {
+  return html`${texts.map((text) => html`<p>${breakable(text)}</p>\n`)}`;
+}
+
+function listOf(texts: readonly string[]): Html {
+  return html`<ul>${texts.map((text) => html`<li>${text}</li>`)}</ul>`;
+}
+
+/** Returns content that is folded. Prints have it all the same, except for rankings, which can take many pages. */
+function fold(summary: string, content: Html, kind: 'ranking' | 'printed' = 'printed'): Html {
+  return html`<details class="${kind}"><summary>${breakable(summary)}</summary>\n${content}</details>\n`;
+}
+
+/** Returns the tables of the choice and the trend. */
+function answerTables({ choice, trend }: Comparison): Html[] {
+  return [
+    ...(choice ? [shownTable(choiceTable(choice), choiceCaption(choice))] : []),
+    ...(trend ? [shownTable(trendTable(trend), ratioCaption(trend))] : []),
+  ];
+}
+
+/** Returns a table of the first screens. If it is long, it scrolls. */
+function shownTable(table: TextTable, notes: readonly string[]): Html {
+  const isLong = table.rows.length > FEW.rows;
+  return html`<div class="${isLong ? 'shown long' : 'shown'}">
+<h3>${breakable(table.title)}${isLong ? html` <span class="quiet">${table.rows.length} rows</span>` : null}</h3>
+${tableOf(table)}
+${notes.length === 0 ? null : html`<p class="quiet">${notes.join(' ')}</p>`}</div>\n`;
+}
+
+/** Returns the tables of the ranking with as many of their figures as keep the file small. */
+function rankingsOf(comparison: Comparison, { rankings }: Figures) {
+  let size = 0;
+  return rankingTables(comparison).map((table, index) => {
+    size += rankings[index].length * (table.rows.length + 10);
+    const drawn = index === 0 || size <= MOST_DRAWN ? rankings[index] : [];
+    const note = html`<p class="quiet"><code>--figures FOLDER --all-figures</code> writes the figures of this table.</p>`;
+    return { table, drawn, note: drawn.length < rankings[index].length ? note : null };
+  });
+}
+
+/** Returns the methods and further limitations of a ranking that the answer does not rest on. */
+function hiddenRanking(comparison: Comparison, said: readonly string[]): Html | null {
+  if (comparison.isRanked) return null;
+  const problems = problemsOf({ ...comparison, isRanked: true }).filter(
+    (text) => !said.includes(text),
+  );
+  return html`<p>${rankingMethods(comparison)}</p>
+${problems.length === 0 ? null : fold('Limitations', listOf(problems), 'ranking')}`;
 }
 
 /** Returns a title such as "Gossip: 30 algorithms on ba-1000". */
 export function titleOf(comparison: Comparison): string {
-  const { graphs } = comparison;
+  const { graphs, trend } = comparison;
   const { graphName, rowName } = createNames(comparison);
   const algorithms = new Set(graphs.flatMap(({ rows }) => rows.map(rowName))).size;
   const names = new Set(graphs.map(({ conditions }) => conditions.graph));
   const where = graphs.length === 1 ? graphName(0) : `${names.size} graphs`;
-  return `Gossip: ${algorithms} algorithm${algorithms === 1 ? '' : 's'} on ${names.size === 1 ? [...names][0] : where}`;
+  const what = trend ? trendTitle(trend) : `${algorithms} algorithm${algorithms === 1 ? '' : 's'}`;
+  return `Gossip: ${what} on ${names.size === 1 ? [...names][0] : where}`;
 }
 
 /** Returns the sources of a report: the command that reproduces it, its graphs and results, and the citation. */
@@ -92,8 +151,7 @@ function sourcesOf({ graphs }: Comparison, command: string): Html {
     rows.map(({ folder, algorithm, seed, version }) => [folder, algorithm, seed, version]),
   );
   const version = versions.length === 0 ? '' : ` (version ${versions.join(', ')})`;
-  return html`<section>
-<h2>Reproduce this report</h2>
+  return html`<details class="printed"><summary>Reproduce this report</summary>
 <pre>${command}</pre>
 <h3>Graphs</h3>
 ${tableOf(graphTable)}
@@ -104,9 +162,8 @@ ${
     : html`<p><code>gossip run --from FOLDER/manifest.json</code> repeats the runs of a folder.</p>`
 }
 ${tableOf(resultTable)}
-</section>
-<section>
-<h2>Cite Gossip</h2>
+</details>
+<details class="printed"><summary>Cite Gossip</summary>
 <p>The Gossip authors. Gossip${version}. Computer software.</p>
 <pre>@software{gossip,
   author = {{The Gossip authors}},
@@ -117,7 +174,7 @@ ${tableOf(resultTable)}
   version = {${versions.join(', ')}},`
   }
 }</pre>
-</section>`;
+</details>`;
 }
 
 function distinct(lines: readonly string[][]): string[][] {

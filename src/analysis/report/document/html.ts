@@ -30,7 +30,8 @@ export function breakable(text: string): Html {
 
 /** Returns a sortable table. */
 export function tableOf({ title, head, rows, isNumber }: TextTable): Html {
-  const kind = (column: number) => (isNumber[column] ? 'number' : column === 1 ? 'name' : 'text');
+  const kind = (column: number) =>
+    isNumber[column] ? 'number' : head[column] === 'algorithm' ? 'name' : 'text';
   return html`<div class="scroll" role="region" aria-label="Table: ${title}" tabindex="0"><table>
 <thead><tr>${head.map((text, column) => html`<th scope="col" class="${kind(column)}"><button type="button">${text}</button></th>`)}</tr></thead>
 <tbody>

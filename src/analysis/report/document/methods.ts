@@ -1,35 +1,126 @@
+import type { Choice } from '../../compare/choice/choice.ts';
+import { isAssuming } from '../../compare/choice/requirement.ts';
 import type { ComparedSeries, Comparison } from '../../compare/index.ts';
-import { createNames } from '../../compare/texts/names.ts';
+import { listText } from '../../compare/texts/names.ts';
+import { rangeText } from '../../compare/texts/numbers.ts';
+import type { Estimate, Statistic, TestName } from '../../compare/trend/statistic.ts';
+import { pointsIn } from '../../compare/trend/texts.ts';
+import type { Trend } from '../../compare/trend/trend.ts';
+import { pick } from '../../compare/trend/variables.ts';
+import { settingOf } from '../figures.ts';
 
 /** Describes how the numbers were computed, for the methods section of a paper. Mentions only tests that were used. */
 export function methodsOf(comparison: Comparison): string[] {
-  const { graphs, series } = comparison;
-  const rows = graphs.flatMap((graph) => graph.rows);
-  const versions = [...new Set(rows.map(({ version }) => version))];
+  const { graphs, choice, trend, isRanked } = comparison;
+  const versions = [...new Set(graphs.flatMap(({ rows }) => rows.map(({ version }) => version)))];
   const known = versions.filter((version) => version !== null);
-  const { conditions, connections, parameters } = createNames(comparison);
-  const means = graphs.some((graph) => graph.rows.some(({ interval }) => interval !== null));
   const isPart = known.length < versions.length;
   return [
-    [
-      known.length === 0
-        ? ''
-        : `${isPart ? 'Some simulations' : 'Simulations'} were run with Gossip ${known.join(', ')}${isPart ? '; the program of the others is unknown' : ''}.`,
+    paragraph([
+      known.length > 0 &&
+        `${isPart ? 'Some simulations' : 'Simulations'} were run with Gossip ${known.join(', ')}${isPart ? '; the program of the others is unknown' : ''}.`,
       `The comparison has ${runsText(comparison)}.`,
-      ...connections,
-      conditions === '' ? '' : `All runs had these conditions: ${conditions}.`,
-      parameters === '' ? '' : `Parameters of algorithms that use them: ${parameters}.`,
-    ],
-    [
-      means
-        ? "95 % confidence intervals of mean rounds are based on Student's t distribution."
-        : '',
-      ...comparedText(comparison),
-      ...series.slice(0, 1).flatMap(() => overGraphsText(series)),
-    ],
-  ]
-    .map((sentences) => sentences.filter((sentence) => sentence !== '').join(' '))
-    .filter((paragraph) => paragraph !== '');
+      ...settingOf(graphs),
+    ]),
+    choice ? choiceMethods(choice) : '',
+    trend ? trendMethods(trend) : '',
+    isRanked ? rankingMethods(comparison) : '',
+  ].filter((text) => text !== '');
+}
+
+function paragraph(sentences: readonly (string | false)[]): string {
+  return [...new Set(sentences)].filter(Boolean).join(' ');
+}
+
+const INTERVALS = {
+  mean: "based on Student's t distribution",
+  share: 'exact binomial intervals (Clopper and Pearson 1934)',
+  quantile: 'exact, from order statistics',
+};
+
+/** Describes the intervals of some estimates; false if none has one. */
+function intervalsText({ kind }: Statistic, estimates: readonly Estimate[]): string | false {
+  const has = estimates.some(({ interval }) => interval !== null);
+  return has && `95 % confidence intervals of ${kind}s are ${INTERVALS[kind]}.`;
+}
+
+function choiceMethods({ requirements, cost, outcome, cases }: Choice): string {
+  const all = cases.flatMap(({ candidates }) => candidates);
+  const assuming = requirements.filter(isAssuming).map(({ text }) => text);
+  return paragraph([
+    intervalsText(
+      cost,
+      all.map((one) => one.cost),
+    ),
+    intervalsText(
+      outcome,
+      all.map((one) => one.outcome),
+    ),
+    ...requirements.map(
+      ({ text, statistic }) =>
+        `The requirement ${text} was tested by a one-sided ${statistic.kind === 'mean' ? 'betting test for bounded means (Waudby-Smith and Ramdas 2024)' : 'exact binomial test'}.`,
+    ),
+    assuming.length > 0 &&
+      `For ${listText(assuming)}, this assumes that no rare runs lie far beyond those seen.`,
+    requirements.length > 0 &&
+      `A combination was accepted if it passed every test at a level of 5 %${all.length > 1 ? `, divided by the ${all.length} candidates (Bonferroni)` : ''}.`,
+    `Of ${requirements.length > 0 ? 'those accepted' : 'all combinations'}, the one with the lowest ${cost.label} is chosen.`,
+  ]);
+}
+
+function trendMethods(trend: Trend): string {
+  const { statistic, degradations, tests } = trend;
+  const points = pointsIn(trend);
+  const versus = trend.panels.flatMap(({ lines }) => lines.flatMap((line) => line.versus ?? []));
+  const ratios = [...degradations, ...versus].filter(({ interval }) => interval !== null);
+  const paired = new Set(ratios.map(({ means }) => means?.isPaired));
+  const pairing =
+    paired.size > 1
+      ? 'pairs of runs where these have common random numbers'
+      : paired.has(true)
+        ? 'pairs of runs with common random numbers'
+        : 'independent runs';
+  return paragraph([
+    points.some(({ graphs }) => graphs > 1) && 'The runs on graphs that share a point were pooled.',
+    intervalsText(statistic, points),
+    points.some(({ isAlike, interval }) => isAlike && interval === null) &&
+      'Values that all their runs have in common get no interval.',
+    tests.length > 0 &&
+      `The best combinations under each set of conditions are those that no other beats at a level of 5 %, adjusted for the number of others (Bonferroni), by ${tests.map((test) => TESTS[test]).join(', or by ')}.`,
+    degradations.length > 0 &&
+      'The effect of a fault is the ratio of the results at its highest and its lowest level, with all else equal.',
+    ratios.length > 0 &&
+      `Confidence intervals of ratios are Fieller's (1954), from ${pairing}, adjusted for the number of ratios (Bonferroni).`,
+    areRatiosTested(trend) &&
+      "Two ratios were compared by Welch's test of their logarithms, adjusted for the number of others (Bonferroni).",
+  ]);
+}
+
+const TESTS: Readonly<Record<TestName, string>> = {
+  paired: 'paired t-tests over runs with common random numbers',
+  welch: "Welch's t-test for runs that are not known to have common random numbers",
+  sign: 'the sign test where all runs differ by the same amount',
+  overlap: 'whether their exact confidence intervals overlap',
+};
+
+/** Checks whether two ratios of means compete, since they differ only in what is compared. */
+function areRatiosTested({ degradations, ofLines, ofPanels }: Trend): boolean {
+  const given = [...ofPanels, ...ofLines].filter(({ role }) => role !== 'compared');
+  const keys = degradations.flatMap(({ fault, levels, means }) =>
+    means === null ? [] : JSON.stringify([fault, pick(levels, given)]),
+  );
+  return new Set(keys).size < keys.length;
+}
+
+/** Describes the intervals and tests of the ranking by rounds. */
+export function rankingMethods(comparison: Comparison): string {
+  const { graphs, series } = comparison;
+  return paragraph([
+    graphs.some(({ rows }) => rows.some(({ interval }) => interval !== null)) &&
+      `95 % confidence intervals of mean rounds are ${INTERVALS.mean}.`,
+    ...comparedText(comparison),
+    ...(series.length === 0 ? [] : overGraphsText(series)),
+  ]);
 }
 
 /** Returns "30 runs of each of 3 algorithm configurations on one graph (90 runs in total, all of which converged)". */
@@ -54,11 +145,6 @@ function runsText({ graphs }: Comparison): string {
   const which =
     samples === '1' ? 'one algorithm configuration' : `each of ${samples} algorithm configurations`;
   return `${each} runs of ${which} on ${where} (${all.toLocaleString('en-US')} runs in total, ${end})`;
-}
-
-function rangeText(counts: readonly number[]): string {
-  const [least, most] = [Math.min(...counts), Math.max(...counts)];
-  return least === most ? `${least}` : `${least} to ${most}`;
 }
 
 function comparedText({ graphs, baseline }: Comparison): string[] {

@@ -1,4 +1,4 @@
-// Sorts the tables of a report and downloads its figures. The report is also readable without this script.
+// Sorts the tables of a report, unfolds it, and downloads its figures. The report is also readable without this script.
 
 /** Pixels of a PNG file per pixel of the figure: 2,295 across, which is enough for a slide. */
 const SHARPNESS = 3;
@@ -11,6 +11,22 @@ for (const button of document.querySelectorAll('th button')) {
 for (const button of document.querySelectorAll('.downloads button')) {
   button.addEventListener('click', () => download(button.closest('figure'), button.value));
 }
+
+const unfold = document.querySelector('#unfold');
+unfold.hidden = false;
+unfold.addEventListener('click', () => {
+  const open = unfold.textContent === 'Unfold all';
+  for (const details of document.querySelectorAll('details')) details.open = open;
+  unfold.textContent = open ? 'Fold all' : 'Unfold all';
+});
+addEventListener('beforeprint', () => {
+  const folded = document.querySelectorAll('details.printed:not([open])');
+  const show = (open) => {
+    for (const details of folded) details.open = open;
+  };
+  show(true);
+  addEventListener('afterprint', () => show(false), { once: true });
+});
 
 /** Sorts a table by a column, or reverses the order if it is already sorted by this column. */
 function sortBy(head) {

@@ -4,19 +4,19 @@ import { parseHTML } from 'linkedom';
 import { ownFile } from '../../../base/runtime/index.ts';
 import { directoryError, writeWhole } from '../../../simulation/storage/index.ts';
 import type { Comparison } from '../../compare/index.ts';
+import { latexCaption, markdownText } from '../../compare/texts/formats.ts';
 import { type Figure, POINTS, svgText } from '../charts/canvas.ts';
 import { PAPER } from '../charts/palette.ts';
 import { type FigureData, figuresOf } from '../figures.ts';
 
 /** File name endings for the widths of one column (88 mm) and two columns (180 mm) of a paper. */
-const WIDTHS = [
-  { isNarrow: true, ending: '1-column' },
-  { isNarrow: false, ending: '2-columns' },
-] as const;
+const NARROW = '1-column';
+const WIDE = '2-columns';
 
 /**
- * Writes each figure of a comparison for a paper, as SVG and PDF in two widths. Creates the folder if it is missing.
+ * Writes figures for a paper as SVG and PDF, and their captions as LaTeX and Markdown. Creates the folder if it is missing.
  *
+ * @param isAll whether to write all figures in both widths, instead of the main ones in the width of two columns
  * @returns the names of the files
  * @throws GossipError if the files cannot be written
  */
@@ -24,24 +24,46 @@ export async function writeFigures(
   comparison: Comparison,
   figureData: FigureData,
   directory: string,
+  isAll = false,
 ): Promise<string[]> {
   await mkdir(directory, { recursive: true }).catch((error) => {
     throw directoryError(error, 'write', directory);
   });
-  const { answers, series, graphs } = figuresOf(comparison, figureData);
+  const { answers, rankings, main } = figuresOf(comparison, figureData);
+  const figures = isAll ? [...answers, ...rankings.flat()] : main;
   const font = await readFile(ownFile('src/simulation/pictures/font/inter-latin-400.woff'));
   const names: string[] = [];
-  for (const figure of [answers, ...series, ...graphs].flat()) {
-    for (const { isNarrow, ending } of WIDTHS) {
-      const { svg, pdf } = await filesOf(figure, isNarrow, font);
-      for (const [kind, content] of Object.entries({ svg, pdf })) {
-        const name = `${figure.name}-${ending}.${kind}`;
-        await writeWhole(join(directory, name), (path) => writeFile(path, content));
-        names.push(name);
-      }
+  async function write(name: string, content: string | Buffer): Promise<void> {
+    await writeWhole(join(directory, name), (path) => writeFile(path, content));
+    names.push(name);
+  }
+  for (const figure of figures) {
+    for (const isNarrow of isAll ? [true, false] : [false]) {
+      const files = await filesOf(figure, isNarrow, font);
+      for (const [kind, content] of Object.entries(files))
+        await write(`${figure.name}-${isNarrow ? NARROW : WIDE}.${kind}`, content);
     }
   }
+  await write('captions.tex', [NEEDS, ...figures.map(latexFigure)].join('\n'));
+  await write('captions.md', figures.map(markdownFigure).join('\n'));
   return names;
+}
+
+const NEEDS = '% Needs \\usepackage{graphicx}, and this folder in \\graphicspath.\n';
+
+function latexFigure({ name, title, caption }: Figure): string {
+  return String.raw`\begin{figure*}
+  \centering
+  \includegraphics[width=\linewidth,height=0.6\textheight,keepaspectratio]{${name}-${WIDE}.pdf}
+  ${latexCaption(title, [caption])}
+  \label{fig:${name}}
+\end{figure*}
+`;
+}
+
+function markdownFigure({ name, title, caption }: Figure): string {
+  const [head, text] = [title, caption].map(markdownText);
+  return `![${head}](${name}-${WIDE}.svg)\n\n**${head}.** ${text}\n`;
 }
 
 async function filesOf({ title, draw }: Figure, isNarrow: boolean, font: Buffer) {

@@ -3,13 +3,13 @@ import { extname } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import type { Comparison } from '../../../analysis/compare/index.ts';
 import { csvOf, latexOf, markdownOf } from '../../../analysis/compare/texts/index.ts';
-import { shellWord } from '../../../base/errors/index.ts';
+import { inputError, shellWord } from '../../../base/errors/index.ts';
 import type { PlayedSimulation } from '../../../simulation/index.ts';
 import { checkFolderOf, type Storage, writeWhole } from '../../../simulation/storage/index.ts';
 import { notice } from '../terminal/print.ts';
 
 /** Names of the flags in WrittenFlags. */
-export const WRITTEN = ['report', 'figures', 'table'] as const;
+export const WRITTEN = ['report', 'figures', 'allFigures', 'table'] as const;
 
 /** Matches files that tables can be written to. */
 export const TABLE_FILE = /\.(tex|md|csv)$/;
@@ -18,7 +18,11 @@ export const TABLE_FILE = /\.(tex|md|csv)$/;
 export function writtenOptions(command: Command): Command {
   return command
     .option('--report <file.html>', 'write an HTML report with figures, tables and methods')
-    .option('--figures <folder>', 'write the figures for a paper, as SVG and PDF')
+    .option(
+      '--figures <folder>',
+      'write the main figures for a paper, as SVG and PDF, with their captions',
+    )
+    .option('--all-figures', 'with --figures: write all figures, one and two columns wide')
     .option('--table <file>', 'write the tables for a paper, as .tex, .md or .csv', (file) => {
       if (TABLE_FILE.test(file)) return file;
       throw new InvalidArgumentError('It must end in .tex, .md or .csv.');
@@ -31,12 +35,18 @@ export interface WrittenFlags {
   readonly report?: string;
   /** The folder of the figures. */
   readonly figures?: string;
+  /** Whether the folder gets all figures in both widths. */
+  readonly allFigures?: boolean;
   /** The file of the tables. Its extension selects the format. */
   readonly table?: string;
 }
 
 /** Checks before any run that the files can be written. Throws GossipError `input` if a folder does not exist. */
-export function checkWritten({ report, table }: WrittenFlags): void {
+export function checkWritten({ report, figures, allFigures, table }: WrittenFlags): void {
+  if (allFigures && figures === undefined)
+    throw inputError(
+      '--all-figures needs a folder: add --figures FOLDER, or the field figures in a study',
+    );
   if (report !== undefined) checkFolderOf(report);
   if (table !== undefined) checkFolderOf(table);
 }
@@ -48,7 +58,7 @@ export function checkWritten({ report, table }: WrittenFlags): void {
  */
 export async function writeAsked(
   comparison: Comparison,
-  { report, figures, table }: WrittenFlags,
+  { report, figures, allFigures = false, table }: WrittenFlags,
   storages: readonly Storage[],
   more: readonly string[] = [],
 ): Promise<void> {
@@ -61,15 +71,21 @@ export async function writeAsked(
   const { readFigureData, writeFigures, writeReport } = await import(
     '../../../analysis/report/index.ts'
   );
-  const figureData = await readFigureData(comparison, storages, notice);
+  // Only the figures of the ranking need the curves of runs and the measures of graphs.
+  const figureData =
+    report !== undefined || allFigures || comparison.isRanked
+      ? await readFigureData(comparison, storages, notice)
+      : { spreads: [], measures: [] };
   if (report !== undefined) {
     const command = ['gossip', ...process.argv.slice(2), ...more].map(shellWord).join(' ');
     await writeReport(comparison, { ...figureData, command }, report);
     console.error(`Report: ${report}`);
   }
   if (figures !== undefined) {
-    const files = await writeFigures(comparison, figureData, figures);
-    console.error(`Figures: ${files.length} files in ${figures}`);
+    const files = await writeFigures(comparison, figureData, figures, allFigures);
+    console.error(
+      `Figures: ${files.length} files in ${figures}${allFigures ? '' : ' (--all-figures writes all figures, in two widths)'}`,
+    );
   }
 }
 

@@ -106,11 +106,12 @@ export async function repeatStudy(file: string, flags: StudyFlags): Promise<numb
 }
 
 /** Returns the report, figures and tables that a study file asks for. Their paths are relative to its folder. */
-function writtenBy({ file, spec: { report, figures, table } }: Study): WrittenFlags {
+function writtenBy({ file, spec: { report, figures, allFigures, table } }: Study): WrittenFlags {
   const folder = dirname(file);
   return {
     report: report && pathFrom(folder, report),
     figures: figures && pathFrom(folder, figures),
+    allFigures,
     table: table && pathFrom(folder, table),
   };
 }

@@ -201,7 +201,13 @@ const studySpec = z
     require: oneOrMore(text).optional().describe('limits such as rounds<=20'),
     minimize: text.optional().describe('the cost of a combination, such as messages'),
     report: text.optional().describe('file for an HTML report with figures, tables and methods'),
-    figures: text.optional().describe('folder for the figures, as SVG and PDF'),
+    figures: text
+      .optional()
+      .describe('folder for the main figures, as SVG and PDF, with their captions'),
+    allFigures: z
+      .boolean()
+      .optional()
+      .describe('whether this folder gets all figures, in two widths'),
     table: text
       .regex(TABLE_FILE, 'it must end in .tex, .md or .csv')
       .optional()
