@@ -15,7 +15,7 @@ export type { ComparedGraph, ComparedRow } from './compared-graph.ts';
 export type { ComparedSeries } from './compared-series.ts';
 export { type Comparison, type ComparisonRequest, compare } from './comparison.ts';
 export { baselineOf } from './groups.ts';
-export { comparisonMessage } from './message.ts';
+export { comparisonMessage, trendMessage } from './message.ts';
 export {
   type DescribedSample,
   describeSample,

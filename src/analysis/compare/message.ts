@@ -1,5 +1,9 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import type { SpeedUpSchema } from '../../base/gen/gossip/v1/simulation_pb.ts';
+import { GossipError, inputError } from '../../base/errors/index.ts';
+import type {
+  Question as QuestionMessage,
+  SpeedUpSchema,
+} from '../../base/gen/gossip/v1/simulation_pb.ts';
 import type { ComparedRow } from './compared-graph.ts';
 import { compare } from './comparison.ts';
 import { type Conditions, conditionsKey } from './conditions.ts';
@@ -10,11 +14,15 @@ import { hasRumors } from './summarize.ts';
 import { answerOf } from './texts/answer.ts';
 import { captionOf, problemsOf } from './texts/notes.ts';
 import { shareText } from './texts/numbers.ts';
+import { STATISTIC_OUTCOMES, statisticOf, valuesIn } from './trend/statistic.ts';
+import { trendTable } from './trend/texts.ts';
+import { type Question, statisticFor } from './trend/trend.ts';
+import { designOf } from './trend/variables.ts';
 
 export type { DescribedSample, Sample };
 
 /**
- * Compares samples for a response of SimulationService, with the same texts and numbers as `gossip compare`. Used by
+ * Ranks samples by rounds for a response of SimulationService, with the same texts and numbers as `gossip compare`. Used by
  * the server, and by exported pages, which have no server.
  *
  * @param samples at least one
@@ -28,10 +36,12 @@ export function comparisonMessage(samples: readonly Sample[], asked: number) {
   // If several samples have the baseline's algorithm, the first one is the baseline.
   const ordered =
     asked === 0 ? samples : [chosen, ...samples.filter((sample) => sample !== chosen)];
-  const comparison = compare(ordered, {
+  // Trends have their own response.
+  const { trend: _, ...ranking } = compare(ordered, {
     baseline: chosen.algorithm,
     preferred: asked === 0 ? undefined : chosen,
   });
+  const comparison = { ...ranking, isRanked: true };
   const rows = comparison.graphs.flatMap((graph) =>
     graph.rows.map((row) => ({
       row,
@@ -68,6 +78,78 @@ export function comparisonMessage(samples: readonly Sample[], asked: number) {
     caption: captionOf({ ...comparison, series: [] }, 2).map(wellFormed),
     contestants,
   };
+}
+
+/**
+ * Answers a question for a response of SimulationService, like `gossip compare --outcome`.
+ *
+ * @param measured the values of `by`, if it is a measure of graphs
+ * @returns the fields of GetTrendResponse except the figure, and the comparison itself
+ * @throws GossipError `input` if the runs cannot answer the question
+ */
+export function trendMessage(
+  samples: readonly Sample[],
+  asked: Pick<QuestionMessage, 'outcome' | 'by' | 'panels'> | undefined,
+  measured?: Question['measured'],
+) {
+  const comparison = withoutFlags(() =>
+    compare(samples, {
+      // With an outcome, there always is a trend.
+      outcome: asked?.outcome || statisticFor(samples).name,
+      by: asked?.by || undefined,
+      panels: asked?.panels.length ? asked.panels : undefined,
+      measured,
+    }),
+  );
+  const trend = comparison.trend!;
+  const { title, head, rows, isNumber } = trendTable(trend);
+  const families = Map.groupBy(samples, ({ conditions }) => conditions.origin?.family);
+  const hasSeveralGraphs = [...families.values()].some(
+    (some) => new Set(some.map(({ conditions }) => conditions.sha256)).size > 1,
+  );
+  const variables = [
+    ...designOf(samples).variables,
+    ...(hasSeveralGraphs ? [{ name: 'graph', label: 'graph' }] : []),
+  ];
+  return {
+    comparison,
+    question: {
+      outcome: trend.statistic.name,
+      by: wellFormed(trend.by?.name ?? ''),
+      panels: trend.ofPanels.map(({ name }) => wellFormed(name)),
+    },
+    answer: answerOf(comparison).map(wellFormed),
+    problems: problemsOf(comparison).map(wellFormed),
+    caption: captionOf(comparison).map(wellFormed),
+    table: {
+      ...{ title: wellFormed(title), head: head.map(wellFormed), isNumber: [...isNumber] },
+      rows: rows.map((cells) => ({ cells: cells.map(wellFormed) })),
+    },
+    outcomes: STATISTIC_OUTCOMES.map((name) => statisticOf(name))
+      .filter((statistic) => !valuesIn(samples, statistic).every(Number.isNaN))
+      .map(({ name, label, kind }) => ({
+        ...{ name, label: label.replace(/^mean /, '') },
+        isShare: kind === 'share',
+      })),
+    variables: [...new Map(variables.map(({ name, label }) => [name, label]))].map(
+      ([name, label]) => ({ name: wellFormed(name), label: wellFormed(label) }),
+    ),
+    hasSeveralGraphs,
+  };
+}
+
+/** Makes errors name the fields of a request instead of the flags of the command. */
+function withoutFlags<T>(work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    if (!(error instanceof GossipError)) throw error;
+    throw inputError(
+      error.message
+        .replace(/(?<=^| )--(outcome|by|panels)\b/g, '$1')
+        .replace(/ with --\w+ or --simulation$/, ' by their simulations'),
+    );
+  }
 }
 
 /** Replaces lone surrogates, which names may contain but UTF-8 messages may not. */

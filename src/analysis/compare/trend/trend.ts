@@ -286,7 +286,8 @@ function countLines(panels: readonly Split[], ofLines: readonly Variable[]): num
   return Math.max(...panels.map(({ placed }) => splitBy(placed, ofLines).length));
 }
 
-function statisticFor(samples: readonly Sample[], outcome?: string): Statistic {
+/** Returns the statistic that is named, or else the usual one. Throws GossipError `input` if the runs lack it. */
+export function statisticFor(samples: readonly Sample[], outcome?: string): Statistic {
   const has = (setting: string) => samples.some(({ settings }) => setting in settings);
   // Rounds say little if runs end before all nodes have the value, or in a fixed round.
   const usual = has('interest_k') ? 'residue' : has('until_fixed') ? 'reached' : 'rounds';

@@ -24,6 +24,7 @@ const VIEWS: Readonly<Record<ViewName, PageView>> = {
   simulations: part(() => import('./views/simulations/index.tsx')),
   run: part(() => import('./views/run/index.tsx')),
   compare: part(() => import('./views/compare/index.tsx')),
+  trend: part(() => import('./views/trend/index.tsx')),
   start: part(() => import('./views/start/index.tsx')),
   hosts: part(() => import('./views/hosts/index.tsx')),
 };
@@ -32,6 +33,7 @@ const TITLES: Readonly<Record<ViewName, string>> = {
   simulations: '',
   run: 'Run',
   compare: 'Compare',
+  trend: 'Outcome by setting',
   start: 'New simulation',
   hosts: 'Hosts',
 };

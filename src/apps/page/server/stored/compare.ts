@@ -5,6 +5,7 @@ import {
   describeSample,
   roundsOf,
   type Sample,
+  samplesOf,
   summarize,
 } from '../../../../analysis/compare/index.ts';
 import type { StoredSimulation } from '../../../../analysis/results/index.ts';
@@ -19,11 +20,13 @@ import type { PartialRunRow } from '../../../../simulation/storage/index.ts';
 import { type FindSimulation, refuseGraph } from './find.ts';
 import { fieldsMessage, summaryMessage, wellFormed } from './messages.ts';
 import { invalid, missing, tooLarge } from './refusals.ts';
-import type { RowsOf } from './rows.ts';
+import { allOf, type RowsOf } from './rows.ts';
 
 const MOST_CONTESTANTS = 16;
 /** Maximum number of runs per contestant, since the page draws a dot for each. */
 const MOST_RUNS = 20_000;
+/** Limits of a trend, which the server computes between other requests. */
+const MOST_OF_TREND = { contestants: 500, samples: 2000, runs: 200_000 };
 const QUARTILES = [0, 0.25, 0.5, 0.75, 1];
 
 /** A contestant of a comparison, with its runs. */
@@ -33,10 +36,13 @@ export interface Entered {
   readonly sample: Sample;
 }
 
-/** Reads the contestants of a comparison. Throws ConnectError if one does not exist or there are too many. */
-export type EnterContestants = (
-  asked: Pick<CompareSimulationsRequest, 'contestants' | 'baseline'>,
-) => Promise<Entered[]>;
+/** Reads contestants. Its functions throw ConnectError if one does not exist or there are too many. */
+export interface EnterContestants {
+  /** Returns one entry for each contestant. */
+  ofRanking(asked: Pick<CompareSimulationsRequest, 'contestants' | 'baseline'>): Promise<Entered[]>;
+  /** Returns each selected execution on a graph once. A contestant without a graph selects its whole simulation. */
+  ofTrend(contestants: readonly Contestant[]): Promise<Entered[]>;
+}
 
 /** @param knowledgeOf returns what nodes must know for an algorithm; null: not known */
 export function createEnterContestants(
@@ -63,17 +69,55 @@ export function createEnterContestants(
     return { simulation, graph, sample: { ...describeSample(simulation, knows, runs[0]), runs } };
   }
 
-  return async ({ contestants, baseline }) => {
-    if (contestants.length < 1 || contestants.length > MOST_CONTESTANTS) {
-      throw invalid(`contestants: ${contestants.length} are given. Use 1 to ${MOST_CONTESTANTS}`);
-    }
-    if (baseline > contestants.length) {
-      throw invalid(`baseline: ${baseline} is out of range. Use 0 to ${contestants.length}`);
-    }
-    const entered: Entered[] = [];
-    for (const contestant of contestants) entered.push(await enter(contestant));
-    return entered;
+  async function enterWhole(folder: string): Promise<Entered[]> {
+    const simulation = await find(folder);
+    refuseLarge(0, simulation.finished);
+    const rows = await allOf(rowsOf(simulation, null));
+    if (rows.length === 0) throw missing(`${folder} has no finished run`);
+    const samples = samplesOf(simulation, await knowledgeOf(simulation.algorithm), rows);
+    return samples.map((sample) => ({ simulation, graph: sample.conditions.graph, sample }));
+  }
+
+  return {
+    async ofRanking({ contestants, baseline }) {
+      refuseCount(contestants, MOST_CONTESTANTS);
+      if (baseline > contestants.length) {
+        throw invalid(`baseline: ${baseline} is out of range. Use 0 to ${contestants.length}`);
+      }
+      const entered: Entered[] = [];
+      for (const contestant of contestants) entered.push(await enter(contestant));
+      return entered;
+    },
+    async ofTrend(contestants) {
+      refuseCount(contestants, MOST_OF_TREND.contestants);
+      const entered = new Map<string, Entered>();
+      let runs = 0;
+      for (const contestant of contestants) {
+        const { folder, graph } = contestant;
+        for (const one of graph === '' ? await enterWhole(folder) : [await enter(contestant)]) {
+          const key = JSON.stringify([folder, one.graph, one.sample.execution]);
+          if (!entered.has(key)) runs += one.sample.runs.length;
+          entered.set(key, one);
+        }
+        refuseLarge(entered.size, runs);
+      }
+      return [...entered.values()];
+    },
   };
+}
+
+function refuseCount({ length }: readonly Contestant[], most: number): void {
+  if (length < 1 || length > most)
+    throw invalid(`contestants: ${length} are given. Use 1 to ${most}`);
+}
+
+function refuseLarge(samples: number, runs: number): void {
+  const over =
+    samples > MOST_OF_TREND.samples
+      ? `${MOST_OF_TREND.samples} executions on graphs`
+      : runs > MOST_OF_TREND.runs && `${MOST_OF_TREND.runs} runs`;
+  if (over)
+    throw tooLarge(`these simulations have over ${over}: select fewer, or use gossip compare`);
 }
 
 /** Implements SimulationService.compareSimulations. */
@@ -81,7 +125,7 @@ export function compareSimulations(enter: EnterContestants) {
   return async (
     asked: CompareSimulationsRequest,
   ): Promise<MessageInitShape<typeof CompareSimulationsResponseSchema>> => {
-    const entered = await enter(asked);
+    const entered = await enter.ofRanking(asked);
     // Lets other tasks run before the comparison, which takes a while.
     await setImmediate();
     const samples = entered.map(({ sample }) => sample);

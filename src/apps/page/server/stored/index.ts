@@ -20,7 +20,7 @@ import { listRuns, listSimulations } from './lists.ts';
 import { createOpenRun } from './open-run.ts';
 import { createPrepareRuns } from './prepared-runs.ts';
 import { getReport } from './report/get-report.ts';
-import { createMeasureCompared } from './report/measure-compared.ts';
+import { createMeasureEntered, getTrend } from './report/get-trend.ts';
 import { createRowsOf } from './rows.ts';
 import { createGraphOf } from './stored-graphs.ts';
 
@@ -51,6 +51,7 @@ interface StoredReader {
     | 'getSimulation'
     | 'listRuns'
     | 'compareSimulations'
+    | 'getTrend'
     | 'getReport'
     | 'getGraph'
     | 'getMeasure'
@@ -76,13 +77,15 @@ export function openStoredReader(options: StoredReaderOptions): StoredReader {
   const graphOf = createGraphOf(storage, graphs);
   const enter = createEnterContestants(find, rowsOf, createKnowledge(strategies));
   const analyzer = createGraphAnalyzer(createGraphWorker(signal));
+  const measure = createMeasureEntered(graphOf, analyzer);
   return {
     handlers: {
       listSimulations: listSimulations(storage, ended),
       getSimulation: getSimulation(storage, find, rowsOf, graphOf),
       listRuns: listRuns(find, rowsOf),
       compareSimulations: compareSimulations(enter),
-      getReport: getReport(storage, enter, createMeasureCompared(graphOf, analyzer), signal),
+      getTrend: getTrend(enter, measure),
+      getReport: getReport(storage, enter, measure, signal),
       getGraph: getGraph(find, graphOf, analyzer),
       getMeasure: getMeasure(find, graphOf, analyzer),
       measureGraph: measureGraph(find, graphOf, analyzer),

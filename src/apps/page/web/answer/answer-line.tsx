@@ -1,5 +1,31 @@
+import './answer.css';
+
 /** Longer statements, in characters, are set in smaller letters. */
 const LONG = 40;
+
+/** The answer that `gossip compare` prints, and its caveats. */
+export function Answer({
+  answer,
+  problems,
+}: {
+  answer: readonly string[];
+  problems: readonly string[];
+}) {
+  return (
+    <section class="answer" aria-label="Answer">
+      {answer.map((text, index) =>
+        index === 0 ? <AnswerLine key={text} text={text} /> : <p key={text}>{text}</p>,
+      )}
+      {problems.length > 0 && (
+        <ul class="quiet">
+          {problems.map((text) => (
+            <li key={text}>{text}</li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}
 
 /**
  * A sentence of `gossip compare` with its main statement in large letters: the words before the first colon, or else the

@@ -45,7 +45,10 @@ const LETTER = 7;
 /** Draws a dot plot: the number of rounds of each run, one row per algorithm. */
 export function distributionPicture(settings: DistributionPicture): Picture {
   const { title, rows, palette, width = 800, marked = null } = settings;
-  const all = rows.flatMap(({ rounds }) => rounds);
+  // With few runs, the interval of the mean can reach beyond all of them.
+  const all = rows.flatMap(({ rounds, interval }) =>
+    interval === null ? rounds : [...rounds, interval.low, interval.high],
+  );
   const low = all.reduce((least, at) => Math.min(least, at), all[0] ?? 0) - 0.5;
   const high = all.reduce((most, at) => Math.max(most, at), all[0] ?? 0) + 0.5;
   const perRound = (width - 2 * SIDE) / (high - low);

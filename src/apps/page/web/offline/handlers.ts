@@ -1,6 +1,12 @@
 import { fromJson } from '@bufbuild/protobuf';
 import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
-import { comparisonMessage, type Sample } from '../../../../analysis/compare/message.ts';
+import {
+  comparisonMessage,
+  type Sample,
+  trendMessage,
+} from '../../../../analysis/compare/message.ts';
+import { columnName } from '../../../../analysis/compare/trend/statistic.ts';
+import { GossipError } from '../../../../base/errors/index.ts';
 import {
   ComparedSchema,
   type Contestant,
@@ -10,6 +16,7 @@ import {
   type GraphPicture,
   GraphPictureSchema,
   MeasureGraphResponseSchema,
+  type Question,
   type Run,
   type RunPlace,
   RunSchema,
@@ -101,6 +108,13 @@ export function exportedHandlers(
     return { ...exported.contestants[index].sample, runs: runs.map(comparedRun) };
   }
 
+  /** Returns the indices of all contestants that one of a trend selects. */
+  function indicesOf(asked: Contestant): number[] {
+    if (asked.graph !== '') return [indexOf(asked)];
+    const { folder } = simulationIn(asked.folder);
+    return contestants.flatMap(({ contestant }, at) => (contestant?.folder === folder ? at : []));
+  }
+
   return {
     ...runHandlers({ open }),
     getServer: () => fromJson(GetServerResponseSchema, exported.server),
@@ -140,6 +154,8 @@ export function exportedHandlers(
         }),
       };
     },
+    getTrend: ({ contestants: asked, question }) =>
+      trendOf(exported, [...new Set(asked.flatMap(indicesOf))].map(sampleAt), question),
     getGraph: ({ folder, graph }) => ({ graph: pictures[playOn({ folder, graph }).on] }),
     getMeasure({ folder, graph, measure }) {
       const { on } = playOn({ folder, graph });
@@ -162,6 +178,33 @@ export function exportedHandlers(
       throw new ConnectError('an exported page cannot start simulations', Code.PermissionDenied);
     },
   };
+}
+
+/** Answers GetTrend, without a figure: the file does not contain the code that draws it. */
+function trendOf(exported: Exported, samples: readonly Sample[], question: Question | undefined) {
+  try {
+    const measured = measuredOn(exported, samples, question?.by ?? '');
+    const { comparison: _, ...told } = trendMessage(samples, question, measured);
+    return told;
+  } catch (error) {
+    if (!(error instanceof GossipError)) throw error;
+    throw new ConnectError(error.message, Code.InvalidArgument);
+  }
+}
+
+/** Returns a measure of the samples' graphs by their hashes; undefined if there is no measure of this name. */
+function measuredOn({ simulations, graphs }: Exported, samples: readonly Sample[], by: string) {
+  const values = new Map<string | null, number | null>();
+  for (const { folder, conditions } of samples) {
+    if (values.has(conditions.sha256)) continue;
+    const { plays } = simulations.find((one) => one.folder === folder)!;
+    const { on } = plays.find(({ graph }) => graph === conditions.graph)!;
+    const { measures } = fromJson(MeasureGraphResponseSchema, graphs[on].whole);
+    const found = measures.find(({ name }) => columnName(name) === columnName(by));
+    if (found === undefined) return undefined;
+    values.set(conditions.sha256, found.value ?? null);
+  }
+  return values;
 }
 
 /** Converts a run for comparisons. */

@@ -2,6 +2,7 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 import pLimit from 'p-limit';
 import { type Comparison, comparisonMessage } from '../../../../../analysis/compare/index.ts';
 import type { PageFigure, ReportData, Spread } from '../../../../../analysis/report/index.ts';
+import { measureCompared } from '../../../../../analysis/report/measured.ts';
 import { readRecords } from '../../../../../analysis/results/index.ts';
 import { shellWord } from '../../../../../base/errors/index.ts';
 import type {
@@ -13,7 +14,7 @@ import type { RunCurve, Storage } from '../../../../../simulation/storage/index.
 import { yielding } from '../../../replay/index.ts';
 import type { EnterContestants, Entered } from '../compare.ts';
 import { tooLarge } from '../refusals.ts';
-import type { MeasureCompared } from './measure-compared.ts';
+import { answerTrend, figureMessage, type MeasureEntered } from './get-trend.ts';
 
 /** The input of the thread that writes a report. */
 export interface ReportWork extends Pick<ReportData, 'measures' | 'command'> {
@@ -44,20 +45,25 @@ const ELSEWHERE = 'gossip compare --report writes larger reports';
 export function getReport(
   storage: Storage,
   enter: EnterContestants,
-  measure: MeasureCompared,
+  measure: MeasureEntered,
   signal: AbortSignal,
 ) {
   const inTurn = pLimit(1);
 
   async function write(asked: GetReportRequest): Promise<ReportWorkDone> {
-    const entered = await enter(asked);
+    const { contestants, baseline, question } = asked;
+    const entered = await (question ? enter.ofTrend(contestants) : enter.ofRanking(asked));
     const samples = entered.map(({ sample }) => sample);
-    const { comparison } = comparisonMessage(samples, asked.baseline);
+    const { comparison } = question
+      ? await answerTrend(entered, question, measure)
+      : comparisonMessage(samples, baseline);
     const work: ReportWork = {
       comparison,
       curves: await curvesOf(storage, entered),
-      measures: await measure(comparison, entered),
-      command: commandOf(asked),
+      measures: await measureCompared(comparison, ({ conditions: { sha256 } }, names) =>
+        measure(entered.find(({ sample }) => sample.conditions.sha256 === sha256)!, names),
+      ),
+      command: commandOf(asked, comparison),
     };
     const worker = 'src/apps/page/server/stored/report/report.worker';
     return workInThread<ReportWorkDone>(worker, work, signal);
@@ -70,15 +76,7 @@ export function getReport(
       throw tooLarge('too many reports are being written; try again in a minute');
     }
     const { html, figures } = await inTurn(() => write(asked));
-    return {
-      html: html.toWellFormed(),
-      figures: figures.map(({ title, caption, wide, narrow }) => ({
-        title: title.toWellFormed(),
-        caption: caption.toWellFormed(),
-        wide: wide.toWellFormed(),
-        narrow: narrow.toWellFormed(),
-      })),
-    };
+    return { html: html.toWellFormed(), figures: figures.map(figureMessage) };
   };
 }
 
@@ -105,13 +103,29 @@ async function curvesOf(storage: Storage, entered: readonly Entered[]): Promise<
   return all;
 }
 
-/** Returns commands that open the same comparison in the page. `gossip compare` cannot select single executions. */
-function commandOf({ contestants, baseline }: GetReportRequest): string {
+/** Returns commands that give the same comparison. Only the page can select single executions. */
+function commandOf({ contestants, baseline, question }: GetReportRequest, { trend }: Comparison) {
+  const { by = '', panels = [] } = question ?? {};
+  const choices = Object.entries({
+    outcome: trend?.statistic.name,
+    by,
+    panels: panels.join(),
+  }).flatMap(([name, value]) => (value ? [[name, value]] : []));
+  if (contestants.every(({ graph }) => graph === '')) {
+    const words = [
+      ...new Set(contestants.map(({ folder }) => `RESULTS/${folder}`)),
+      ...choices.flatMap(([name, value]) => [`--${name}`, value]),
+    ];
+    return `gossip compare ${words.map((word) => shellWord(word)).join(' ')} --report report.html`;
+  }
   const names = contestants.map(({ folder, graph, execution }) =>
-    [folder, graph, execution || 1].map((part) => encodeURIComponent(part)).join('/'),
+    (graph === '' ? [folder] : [folder, graph, execution || 1]).map(encodeURIComponent).join('/'),
   );
-  const params = names.map((name) => `with=${name}`);
-  if (baseline > 0) params.push(`baseline=${names[baseline - 1]}`);
-  const link = shellWord(`http://localhost:8080/#/compare?${params.join('&')}`);
-  return `gossip serve --results RESULTS\nopen ${link}`;
+  const params = [
+    ...names.map((name) => `with=${name}`),
+    ...choices.map(([name, value]) => `${name}=${encodeURIComponent(value)}`),
+  ];
+  if (baseline > 0 && !question) params.push(`baseline=${names[baseline - 1]}`);
+  const link = `http://localhost:8080/#/${question ? 'trend' : 'compare'}?${params.join('&')}`;
+  return `gossip serve --results RESULTS\nopen ${shellWord(link)}`;
 }

@@ -36,6 +36,7 @@ export const AllRuns = memo((props: AllRunsProps) => {
   const { all, baseline, title } = props;
   const client = useClient();
   const places = all.map(({ place }) => place);
+  const contestants = all.flatMap(({ compared }) => compared.contestant ?? []);
   return (
     <>
       <h2>All numbers</h2>
@@ -46,7 +47,7 @@ export const AllRuns = memo((props: AllRunsProps) => {
           title={`${title}-runs`}
           fetchText={() => runsCsv(client, places)}
         />
-        <Report contestants={all.map(({ compared }) => compared)} baseline={baseline + 1} />
+        <Report title={title} request={{ contestants, baseline: baseline + 1 }} />
       </p>
     </>
   );

@@ -1,10 +1,9 @@
 import { useCall } from '../../calls/use-request.ts';
 import './compare.css';
 import { useRef } from 'preact/hooks';
-import type { CompareSimulationsResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { AnswerLine } from '../../answer/answer-line.tsx';
+import { Answer } from '../../answer/answer-line.tsx';
 import { Name } from '../../name.tsx';
-import { goTo, linkWith, type PageView } from '../../place.ts';
+import { goTo, linkWith, type PageView, placeLink } from '../../place.ts';
 import { MOST_COMPARED, parseSelected } from '../simulations/selection.ts';
 import { Add } from './add.tsx';
 import { Comparison } from './comparison.tsx';
@@ -35,7 +34,12 @@ const Compare: PageView = ({ params }) => {
     <div class="compare" aria-busy={asked.isPending}>
       <div class="row between">
         <h1>Compare</h1>
-        <Suggestions list={list} />
+        {list.length > 0 && (
+          <a class="other-view" href={placeLink('trend', { with: list })}>
+            Outcome by setting
+          </a>
+        )}
+        <Suggestions view="compare" list={list} />
       </div>
       {asked.error !== undefined && (
         <Refused error={asked.error} list={list} onRemove={(gone) => change(without(list, gone))} />
@@ -63,24 +67,6 @@ const Compare: PageView = ({ params }) => {
     </div>
   );
 };
-
-/** The answer that `gossip compare` prints: which algorithm is fastest, how certain that is, and caveats. */
-function Answer({ answer, problems }: Pick<CompareSimulationsResponse, 'answer' | 'problems'>) {
-  return (
-    <section class="answer" aria-label="Answer">
-      {answer.map((text, index) =>
-        index === 0 ? <AnswerLine key={text} text={text} /> : <p key={text}>{text}</p>,
-      )}
-      {problems.length > 0 && (
-        <ul class="quiet">
-          {problems.map((text) => (
-            <li key={text}>{text}</li>
-          ))}
-        </ul>
-      )}
-    </section>
-  );
-}
 
 /** Shows why a comparison failed, and lets the user remove executions from it. */
 function Refused({

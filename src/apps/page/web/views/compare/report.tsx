@@ -3,25 +3,28 @@ import type {
   CompareSimulationsResponse,
   ReportFigure,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { useClient } from '../../calls/client.ts';
+import { type SimulationClient, useClient } from '../../calls/client.ts';
 import { useServer } from '../../calls/server.ts';
 import { useCall } from '../../calls/use-request.ts';
 import { download, fileName } from '../../charts/download.ts';
 import { DownloadButton } from '../../charts/download-button.tsx';
-import { graphsOf } from './words.ts';
 
 type ReportProps = Pick<CompareSimulationsResponse, 'contestants' | 'baseline'>;
 
-/** Downloads the comparison as an HTML report, if the server offers reports. */
-export function Report({ contestants, baseline }: ReportProps) {
+/** Downloads an HTML report, if the server offers reports. `title` names the file. */
+export function Report({
+  title,
+  request,
+}: {
+  title: string;
+  request: Parameters<SimulationClient['getReport']>[0];
+}) {
   const client = useClient();
   const { value: server } = useServer();
   if (!server?.hasReports) return null;
   async function fetchFile() {
-    const asked = contestants.flatMap(({ contestant }) => contestant ?? []);
-    const { html } = await client.getReport({ contestants: asked, baseline });
-    const name = fileName(`compare-${graphsOf(contestants).join('-')}`);
-    download(`${name}.html`, new Blob([html], { type: 'text/html' }));
+    const { html } = await client.getReport(request);
+    download(`${fileName(title)}.html`, new Blob([html], { type: 'text/html' }));
   }
   return <DownloadButton label="Download report" fetchFile={fetchFile} />;
 }
@@ -59,9 +62,10 @@ function Figures({ contestants, baseline }: ReportProps) {
   return value.figures.map((figure) => <Drawn key={figure.title} figure={figure} />);
 }
 
-function Drawn({ figure: { title, caption, wide, narrow } }: { figure: ReportFigure }) {
+/** A figure that the server has drawn, in the width that fits. */
+export function Drawn({ figure: { title, caption, wide, narrow } }: { figure: ReportFigure }) {
   return (
-    <figure class="chart">
+    <figure class="chart drawn">
       <figcaption>
         <b>{title}</b>
       </figcaption>

@@ -2,18 +2,23 @@ import { useEffect, useMemo } from 'preact/hooks';
 import { useConnection } from '../../calls/connection.ts';
 import { useSimulations } from '../../calls/simulations.ts';
 import { goTo, placeLink } from '../../place.ts';
-import { conditionsOf, groupsOf, groupTitle, withOf } from '../simulations/answers/groups.ts';
+import { conditionsOf, groupsOf, groupTitle, linkOf } from '../simulations/answers/groups.ts';
 
 /**
- * Offers the comparisons that the stored simulations allow. If nothing is selected, it selects the latest: all strategies on
- * one graph under the same conditions.
+ * Offers the comparisons that the stored simulations allow. If nothing is selected, it selects the latest.
  */
-export function Suggestions({ list }: { list: readonly string[] }) {
+export function Suggestions({
+  view,
+  list,
+}: {
+  view: 'compare' | 'trend';
+  list: readonly string[];
+}) {
   const { simulations, isComplete, error } = useSimulations();
   const { state } = useConnection();
   const groups = useMemo(() => groupsOf(simulations), [simulations]);
   const apart = useMemo(() => conditionsOf(groups), [groups]);
-  const links = groups.map(({ members }) => placeLink('compare', { with: withOf(members) }));
+  const links = groups.map(linkOf);
   const [latest] = links;
   const isEmpty = list.length === 0;
   useEffect(() => {
@@ -41,7 +46,7 @@ export function Suggestions({ list }: { list: readonly string[] }) {
     );
   }
   if (groups.length < 2) return null;
-  const chosen = links.indexOf(placeLink('compare', { with: list }));
+  const chosen = links.indexOf(placeLink(view, { with: list }));
   return (
     <select
       aria-label="Comparison"

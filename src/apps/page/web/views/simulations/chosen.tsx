@@ -6,7 +6,7 @@ import {
 import { Name } from '../../name.tsx';
 import { goTo, linkWith, placeLink } from '../../place.ts';
 import { isOver } from './job-state.ts';
-import { comparisonOf, MOST_COMPARED, parseSelected } from './selection.ts';
+import { comparisonOf, MOST_COMPARED, MOST_IN_TREND, parseSelected } from './selection.ts';
 
 /** The simulations selected for comparison, with a link that compares them. */
 export function Chosen({
@@ -34,7 +34,7 @@ export function Chosen({
     : chosen.length < 2
       ? 'Select another simulation to compare.'
       : chosen.length > MOST_COMPARED
-        ? `You can compare up to ${MOST_COMPARED}.`
+        ? `You can compare up to ${MOST_COMPARED} run by run.`
         : 'problem' in result
           ? result.problem
           : null;
@@ -55,6 +55,11 @@ export function Chosen({
           </a>
         ) : (
           <span role="status">{why}</span>
+        )}
+        {!isPlaying && chosen.length <= MOST_IN_TREND && (
+          <a class="button" href={placeLink('trend', { with: chosen })}>
+            Outcome by setting
+          </a>
         )}
         <button
           type="button"

@@ -1,6 +1,13 @@
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 
-type Fields = ReadonlyMap<string, string>;
+type WithFields = Pick<Simulation, 'fields'>;
+
+/** The values of settings that are no fields of a simulation that has their default. */
+const DEFAULTS: Readonly<Record<string, string>> = {
+  faults: 'none',
+  protocol: 'push-pull',
+  fan_out: '1',
+};
 
 /**
  * Returns how each simulation differs from the others in its group, such as "schedule=synchronous start=source"; an
@@ -12,25 +19,22 @@ export function differences<T extends Pick<Simulation, 'name' | 'fields'>>(
 ): ReadonlyMap<T, string> {
   const texts = new Map<T, string>();
   for (const group of Map.groupBy(all, groupOf).values()) {
-    const fields = group.map((one): Fields => new Map(Object.entries(one.fields)));
-    const names = differingFields(fields);
-    for (const [index, one] of group.entries()) {
-      const text = names.map((name) => `${name}=${textOf(fields[index], name)}`).join(' ');
-      texts.set(one, text);
-    }
+    const names = differingFields(group);
+    for (const one of group)
+      texts.set(one, names.map((name) => `${name}=${textOf(one, name)}`).join(' '));
   }
   return texts;
 }
 
 /** Returns the fields whose values differ. Only simulations on a graph have that graph's field. */
-function differingFields(group: readonly Fields[]): string[] {
-  const names = new Set(group.flatMap((fields) => [...fields.keys()]));
+export function differingFields(group: readonly WithFields[]): string[] {
+  const names = new Set(group.flatMap(({ fields }) => Object.keys(fields)));
   return [...names].filter((name) => {
-    const known = group.filter((fields) => fields.has(name) || !name.startsWith('graph '));
-    return new Set(known.map((fields) => textOf(fields, name))).size > 1;
+    const known = group.filter(({ fields }) => name in fields || !name.startsWith('graph '));
+    return new Set(known.map((one) => textOf(one, name))).size > 1;
   });
 }
 
-function textOf(fields: Fields, name: string): string {
-  return fields.get(name) ?? (name === 'faults' ? 'none' : '-');
+function textOf({ fields }: WithFields, name: string): string {
+  return [fields, DEFAULTS].find((texts) => Object.hasOwn(texts, name))?.[name] ?? '-';
 }

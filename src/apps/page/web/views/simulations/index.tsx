@@ -3,7 +3,7 @@ import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb
 import { useJobs } from '../../calls/connection.ts';
 import { useSimulations } from '../../calls/simulations.ts';
 import { count, counted } from '../../format.ts';
-import { goTo, linkWith, type PageView } from '../../place.ts';
+import { goTo, linkWith, type PageView, placeLink } from '../../place.ts';
 import { Answers } from './answers/answers.tsx';
 import { groupsOf, type SimulationGroup } from './answers/groups.ts';
 import { Chosen } from './chosen.tsx';
@@ -12,6 +12,7 @@ import { Filter } from './filter.tsx';
 import { isOver } from './job-state.ts';
 import { Jobs } from './jobs.tsx';
 import { facetsOf, filtered } from './rows.ts';
+import { MOST_IN_TREND } from './selection.ts';
 import { SimulationTable } from './table.tsx';
 import { Welcome } from './welcome.tsx';
 import './simulations.css';
@@ -44,6 +45,7 @@ const Simulations: PageView = ({ params }) => {
     filter === ''
       ? counted(stored.length, 'simulation')
       : `${count(found.length)} of ${counted(stored.length, 'simulation')}`;
+  const played = found.flatMap(({ folder, finished }) => (finished > 0 ? folder : [])).sort();
   const isEmpty = isComplete && simulations.length === 0 && jobs.length === 0;
   return (
     <div class="overview">
@@ -65,6 +67,13 @@ const Simulations: PageView = ({ params }) => {
             facets={facetsOf(simulations)}
             found={isComplete ? said : `${said}, loading more…`}
           />
+          {played.length > 1 && played.length <= MOST_IN_TREND && (
+            <p>
+              <a href={placeLink('trend', { with: played })}>
+                Compare the outcomes of these {played.length}
+              </a>
+            </p>
+          )}
           <SimulationTable
             simulations={found}
             differences={apart}

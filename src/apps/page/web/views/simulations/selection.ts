@@ -2,6 +2,8 @@ import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb
 
 /** The server's limit for one comparison. */
 export const MOST_COMPARED = 16;
+/** The same for a trend. */
+export const MOST_IN_TREND = 500;
 
 /** A selection for comparison: a simulation, or one of its executions on one graph. */
 interface Selected {

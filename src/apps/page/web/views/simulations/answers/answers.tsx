@@ -12,40 +12,80 @@ import { placeLink } from '../../../place.ts';
 import { Sketch } from '../../../sketch/index.tsx';
 import { parseSelected } from '../selection.ts';
 import { framesOf, MOST_FRAMES } from './frames.ts';
-import { conditionsOf, groupTitle, type SimulationGroup, withOf } from './groups.ts';
+import {
+  conditionsOf,
+  groupTitle,
+  linkOf,
+  mainGroups,
+  type SimulationGroup,
+  withOf,
+} from './groups.ts';
 
 /** Number of answers on the overview. The comparison view offers all. */
 const MOST_ANSWERS = 3;
 
-/** The latest answers: which strategy is fastest, and how a value spread with it. */
+/** The latest answers: which strategy or setting is best, and how a value spread. */
 export function Answers({ groups }: { groups: readonly SimulationGroup[] }) {
   const apart = conditionsOf(groups);
-  const [first, ...others] = groups.slice(0, MOST_ANSWERS);
-  if (first === undefined) return null;
+  const [first, ...others] = mainGroups(groups, MOST_ANSWERS).map((group, index) => {
+    const Shown = group.differ === 'settings' ? SweepAnswer : RankingAnswer;
+    const about = [
+      groupTitle(group, apart.get(group)),
+      connectionNote((column) => group.members[0].fields[column]),
+    ];
+    return (
+      <Shown
+        key={keyOf(group)}
+        group={group}
+        about={about.filter(Boolean).join(' · ')}
+        isLarge={index === 0}
+      />
+    );
+  });
   return (
     <>
-      <LatestAnswer key={keyOf(first)} group={first} conditions={apart.get(first)} isLarge />
-      {others.length > 0 && (
-        <div class="earlier">
-          {others.map((group) => (
-            <LatestAnswer key={keyOf(group)} group={group} conditions={apart.get(group)} />
-          ))}
-        </div>
-      )}
+      {first}
+      {others.length > 0 && <div class="earlier">{others}</div>}
     </>
   );
 }
 
-function LatestAnswer({
-  group,
-  conditions = '',
-  isLarge = false,
-}: {
-  group: SimulationGroup;
-  /** What distinguishes it from other comparisons on the same graph. */
-  conditions?: string;
-  isLarge?: boolean;
-}) {
+interface AnswerProps {
+  readonly group: SimulationGroup;
+  /** What it compares, and what distinguishes it from other comparisons on the same graph. */
+  readonly about: string;
+  readonly isLarge: boolean;
+}
+
+/** What the trend of simulations with different settings says. Its figure is too large for the first view. */
+function SweepAnswer({ group, about, isLarge }: AnswerProps) {
+  const client = useClient();
+  const contestants = group.members.map(({ folder }) => ({ folder }));
+  const { value, error, isPending } = useRequest(
+    (signal) => client.getTrend({ contestants, withoutFigure: true }, { signal }),
+    [client, keyOf(group)],
+  );
+  return (
+    <section
+      class={isLarge ? 'answered large sweep' : 'answered'}
+      aria-label={`Settings on ${group.graphs.join(', ')}`}
+      aria-busy={isPending}
+    >
+      <p class="about quiet">{about}</p>
+      <div class="told">
+        {error !== undefined && <p class="wrong">{error}</p>}
+        {error === undefined && value === undefined && <p class="quiet">Comparing…</p>}
+        {value !== undefined && <AnswerLine text={value.answer[0]} />}
+        {isLarge && value?.answer[1] && <p class="quiet">{value.answer[1]}</p>}
+      </div>
+      <p>
+        <a href={linkOf(group)}>Outcome by setting</a>
+      </p>
+    </section>
+  );
+}
+
+function RankingAnswer({ group, about, isLarge }: AnswerProps) {
   const { members } = group;
   const client = useClient();
   const list = withOf(members);
@@ -54,17 +94,13 @@ function LatestAnswer({
     [client, keyOf(group)],
   );
   const graph = parseSelected(list[0]).graph;
-  const title = `${group.differ === 'faults' ? 'Faults' : 'Strategies'} on ${graph}`;
+  const title = `Strategies on ${graph}`;
   const all = value?.contestants ?? [];
-  const note = connectionNote((column) => members[0].fields[column]);
-  const filmed = group.differ === 'faults' ? all.at(-1) : all.find(({ place }) => place === 1);
+  const filmed = all.find(({ place }) => place === 1);
   return (
     <section class={isLarge ? 'answered large' : 'answered'} aria-label={title} aria-busy={!value}>
       <div class="found">
-        <p class="about quiet">
-          {groupTitle(group, conditions)}
-          {note && ` · ${note}`}
-        </p>
+        <p class="about quiet">{about}</p>
         {error !== undefined && <p class="wrong">{error}</p>}
         {error === undefined && (
           <div class="told">
@@ -80,7 +116,7 @@ function LatestAnswer({
           {value !== undefined && <Ranking executions={all} label={title} />}
         </div>
         <p>
-          <a href={placeLink('compare', { with: list })}>Compare run by run</a>
+          <a href={linkOf(group)}>Compare run by run</a>
         </p>
       </div>
       {isLarge && <Film compared={filmed} />}

@@ -1,6 +1,7 @@
 import type { Simulation } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { differences } from '../differences.ts';
-import { comparisonOf, MOST_COMPARED, parseSelected } from '../selection.ts';
+import { placeLink } from '../../../place.ts';
+import { differences, differingFields } from '../differences.ts';
+import { comparisonOf, MOST_COMPARED, MOST_IN_TREND, parseSelected } from '../selection.ts';
 
 /** The fields of a simulation that groups depend on. */
 export type Grouped = Pick<
@@ -8,57 +9,79 @@ export type Grouped = Pick<
   'folder' | 'algorithm' | 'graphs' | 'seed' | 'finished' | 'timestamp' | 'fields' | 'hasManifest'
 >;
 
-/** Simulations that differ in only one thing, so that comparing them shows its effect. */
+/** Simulations on the same graphs with the same seed, so that comparing them shows the effect of what differs. */
 export interface SimulationGroup<T extends Grouped = Simulation> {
-  readonly differ: 'strategies' | 'faults';
+  /** `strategies`: only these differ, and are ranked. `settings`: anything differs, and a trend shows it. */
+  readonly differ: 'strategies' | 'settings';
   /** The graphs that all have. */
   readonly graphs: readonly string[];
-  /** At least two; the baseline is first. */
+  /** At least two. The baseline of strategies is first. */
   readonly members: readonly T[];
 }
 
 /** Fields that belong to strategies. */
 const OF_STRATEGIES = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor', 'parameters'];
+/** Fields whose values are compared even if separate commands played them. */
+const SWEPT = ['faults', 'protocol', 'fan_out', 'interest'];
 
-/** Returns the comparisons that these simulations allow, the latest first. */
+/** Returns the comparisons that these simulations allow, the latest first, and a sweep before its parts. */
 export function groupsOf<T extends Grouped>(simulations: readonly T[]): SimulationGroup<T>[] {
   const usable = simulations.filter(({ finished, hasManifest }) => hasManifest && finished > 0);
-  const groupBy = (differ: SimulationGroup['differ'], same: (one: T) => string) =>
-    [...Map.groupBy(usable, (one) => keyOf(one) + same(one)).values()]
-      .map((members) => distinct(members))
-      .filter((members) => members.length > 1)
-      .map((members) => ({ differ, graphs: members[0].graphs, members }));
-  return [...groupBy('strategies', faultsOf), ...groupBy('faults', strategyOf)].sort((a, b) =>
+  const groupBy = (key: (one: T) => string) => [...Map.groupBy(usable, key).values()];
+  const strategies = groupBy((one) => keyOf(one, OF_STRATEGIES)).map((members) =>
+    newest(members)
+      .slice(0, MOST_COMPARED)
+      .sort((a, b) => Number(a.algorithm !== 'default') - Number(b.algorithm !== 'default')),
+  );
+  // What one command or study has played belongs together, whatever it varies.
+  const sweeps = [
+    ...groupBy((one) => keyOf(one, [...OF_STRATEGIES, ...SWEPT])),
+    ...groupBy(({ graphs, seed, timestamp }) => JSON.stringify([graphs, `${seed}`, timestamp])),
+  ]
+    .filter((members) => new Set(members.map((one) => keyOf(one, OF_STRATEGIES))).size > 1)
+    .map((members) => newest(members).sort((a, b) => (a.folder < b.folder ? -1 : 1)))
+    .filter(({ length }) => length <= MOST_IN_TREND)
+    .sort((a, b) => b.length - a.length)
+    .filter((members, at, all) => !all.slice(0, at).some((other) => isPart(members, other)));
+  const named = (differ: SimulationGroup['differ'], all: readonly T[][]) =>
+    all.flatMap((members) =>
+      members.length > 1 ? { differ, graphs: members[0].graphs, members } : [],
+    );
+  return [...named('settings', sweeps), ...named('strategies', strategies)].sort((a, b) =>
     latest(b.members).localeCompare(latest(a.members)),
   );
 }
 
-function faultsOf({ fields }: Grouped): string {
-  return fields.faults ?? '';
+/** Returns the first groups, without those that are part of an earlier one. */
+export function mainGroups<T extends SimulationGroup<Grouped>>(
+  groups: readonly T[],
+  most: number,
+): T[] {
+  const main: T[] = [];
+  for (const group of groups) {
+    if (main.length < most && !main.some(({ members }) => isPart(group.members, members)))
+      main.push(group);
+  }
+  return main;
 }
 
-function strategyOf({ algorithm, fields }: Grouped): string {
-  return JSON.stringify([algorithm, ...OF_STRATEGIES.map((name) => fields[name] ?? '-')]);
+function isPart(members: readonly Grouped[], whole: readonly Grouped[]): boolean {
+  return members.every((one) => whole.includes(one));
 }
 
-function keyOf({ graphs, seed, fields }: Grouped): string {
+/** Returns what identifies a simulation, except for its algorithm and some fields. */
+function keyOf({ graphs, seed, fields }: Grouped, except: readonly string[] = []): string {
   const conditions = Object.entries(fields)
-    .filter(([name, value]) => value !== '-' && name !== 'faults' && !OF_STRATEGIES.includes(name))
+    .filter(([name, value]) => value !== '-' && !except.includes(name))
     .sort(([a], [b]) => (a < b ? -1 : 1));
   return JSON.stringify([graphs, `${seed}`, conditions]);
 }
 
-/** Returns the newest simulation of each strategy and faults. `default` and no faults come first. */
-function distinct<T extends Grouped>(members: readonly T[]): T[] {
+/** Returns the newest simulation of each strategy and settings, the newest first. */
+function newest<T extends Grouped>(members: readonly T[]): T[] {
   const newestFirst = members.toSorted((a, b) => (a.timestamp < b.timestamp ? 1 : -1));
-  const one = new Map<string, T>();
-  for (const member of newestFirst) {
-    const key = strategyOf(member) + faultsOf(member);
-    if (!one.has(key)) one.set(key, member);
-  }
-  const isFirst = (member: T) =>
-    Number(member.algorithm !== 'default') + Number(faultsOf(member) !== '');
-  return [...one.values()].slice(0, MOST_COMPARED).sort((a, b) => isFirst(a) - isFirst(b));
+  const same = Map.groupBy(newestFirst, (one) => one.algorithm + keyOf(one));
+  return [...same.values()].map(([first]) => first);
 }
 
 function latest(members: readonly Grouped[]): string {
@@ -66,21 +89,33 @@ function latest(members: readonly Grouped[]): string {
 }
 
 /** Returns the title of a comparison: "karate · 3 strategies · start source, seed 7". */
-export function groupTitle({ differ, graphs, members }: SimulationGroup, conditions = ''): string {
+export function groupTitle(
+  { differ, graphs, members }: SimulationGroup<Grouped>,
+  conditions = '',
+): string {
+  const algorithms = new Set(members.map(({ algorithm }) => algorithm));
+  const varied = [
+    ...(algorithms.size > 1 ? ['strategy'] : []),
+    ...differingFields(members).filter((name) => !OF_STRATEGIES.includes(name)),
+  ].map((name) => name.replace('fan_out', 'fan-out').replaceAll('_', ' '));
   const what =
-    differ === 'faults' ? `${members[0].algorithm} under faults` : `${members.length} strategies`;
+    differ === 'strategies'
+      ? `${members.length} strategies`
+      : `${members.length} simulations${algorithms.size > 1 ? '' : ` of ${members[0].algorithm}`} by ${varied.join(', ')}`;
   return [graphs.join(', '), what, conditions].filter(Boolean).join(' · ');
 }
 
 /** Returns how groups on the same graphs differ: "start source, seed 7". */
-export function conditionsOf(
-  groups: readonly SimulationGroup[],
-): ReadonlyMap<SimulationGroup, string> {
-  const baselines = groups.map(({ members: [baseline] }) => ({
-    ...baseline,
-    fields: { ...baseline.fields, seed: `${baseline.seed ?? '-'}` },
-  }));
-  const apart = differences(baselines, ({ graphs }) => graphs.join(' '));
+export function conditionsOf<T extends SimulationGroup<Grouped>>(
+  groups: readonly T[],
+): ReadonlyMap<T, string> {
+  const baselines = groups.map(({ members, graphs }) => {
+    const [{ fields, seed }] = members;
+    // What varies within a group is no condition of it.
+    const varied = Object.fromEntries(differingFields(members).map((name) => [name, '-']));
+    return { name: graphs.join(' '), fields: { ...fields, ...varied, seed: `${seed ?? '-'}` } };
+  });
+  const apart = differences(baselines);
   return new Map(
     groups.map((group, index) => {
       const parts = (apart.get(baselines[index]) ?? '')
@@ -89,6 +124,13 @@ export function conditionsOf(
       return [group, parts.map((part) => part.replace('=', ' ')).join(', ')];
     }),
   );
+}
+
+/** Returns the link to the view that compares a group. */
+export function linkOf({ differ, members }: SimulationGroup): string {
+  return differ === 'strategies'
+    ? placeLink('compare', { with: withOf(members) })
+    : placeLink('trend', { with: members.map(({ folder }) => folder) });
 }
 
 /** Returns the URL parameters that compare these simulations. All have the same graphs. */

@@ -1,0 +1,110 @@
+import { useRef } from 'preact/hooks';
+import type { GetTrendResponse, Table } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { Answer } from '../../answer/answer-line.tsx';
+import { useCall } from '../../calls/use-request.ts';
+import { goTo, linkWith, type PageView, placeLink } from '../../place.ts';
+import { Scroll } from '../../table.tsx';
+import { Drawn, Report } from '../compare/report.tsx';
+import { Suggestions } from '../compare/suggestions.tsx';
+import { MOST_COMPARED, parseSelected } from '../simulations/selection.ts';
+import { QuestionChoices } from './question.tsx';
+import '../compare/compare.css';
+import './trend.css';
+
+/**
+ * Shows an outcome against a setting. Parameters of the URL: `with` names each simulation as "folder", or one of its
+ * executions as "folder/graph/execution"; `outcome`, `by` and `panels` are the flags of `gossip compare`.
+ */
+const Trend: PageView = ({ params }) => {
+  const list = [...new Set(params.getAll('with'))];
+  const question = {
+    outcome: params.get('outcome') ?? '',
+    by: params.get('by') ?? '',
+    panels: (params.get('panels') ?? '').split(',').filter(Boolean),
+  };
+  const request = { contestants: list.map(parseSelected), question };
+  const { value, error, isPending } = useCall('getTrend', list.length === 0 ? null : request);
+  // The last answer stays visible until the next one arrives, and its choices also after an error.
+  const last = useRef<{ of: string; told: GetTrendResponse }>(undefined);
+  if (value !== undefined) last.current = { of: list.join('\n'), told: value };
+  const told = last.current?.of === list.join('\n') ? last.current.told : undefined;
+  const isAsked = ['outcome', 'by', 'panels'].some((name) => params.has(name));
+  const isFew = list.length <= MOST_COMPARED && request.contestants.every(({ graph }) => graph);
+  return (
+    <div class="compare trend" aria-busy={isPending}>
+      <div class="row between">
+        <h1>Outcome by setting</h1>
+        {list.length > 0 && isFew && (
+          <a class="other-view" href={placeLink('compare', { with: list })}>
+            Compare run by run
+          </a>
+        )}
+        <Suggestions view="trend" list={list} />
+      </div>
+      {told !== undefined && (
+        <QuestionChoices
+          asked={question}
+          told={told}
+          onChange={(changes) => goTo(linkWith('trend', params, changes))}
+        />
+      )}
+      {error !== undefined && (
+        <div class="notice">
+          <p class="wrong" role="alert">
+            {error}
+          </p>
+          {isAsked && <a href={placeLink('trend', { with: list })}>Use the default choices</a>}
+        </div>
+      )}
+      {list.length > 0 && told === undefined && isPending && <p class="quiet">Comparing…</p>}
+      {told !== undefined && error === undefined && (
+        <>
+          <div class="finding">
+            <Answer {...told} />
+            {told.figure && <Drawn figure={told.figure} />}
+          </div>
+          <TrendTable table={told.table!} />
+          <p class="quiet small">{told.caption.join(' ')}</p>
+          <p class="row">
+            <Report title={told.figure?.title ?? 'trend'} request={request} />
+          </p>
+        </>
+      )}
+    </div>
+  );
+};
+
+function TrendTable({ table: { title, head, isNumber, rows } }: { table: Table }) {
+  const kind = (column: number) => (isNumber[column] ? 'number' : undefined);
+  return (
+    <>
+      <h2>{title}</h2>
+      <Scroll label="Table of the outcome">
+        <table>
+          <thead>
+            <tr>
+              {head.map((name, column) => (
+                <th key={column} scope="col" class={kind(column)}>
+                  {name}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map(({ cells }, row) => (
+              <tr key={row}>
+                {cells.map((cell, column) => (
+                  <td key={column} class={kind(column)}>
+                    {cell}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </Scroll>
+    </>
+  );
+}
+
+export default Trend;

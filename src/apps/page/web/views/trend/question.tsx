@@ -1,0 +1,104 @@
+import type {
+  GetTrendResponse,
+  Question,
+  QuestionChoice,
+} from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { MAIN_MEASURES } from '../../measures/words.ts';
+
+type Option = Pick<QuestionChoice, 'name' | 'label'>;
+
+const SUMMARIES: readonly Option[] = [
+  { name: 'mean', label: 'mean' },
+  { name: 'median', label: 'median' },
+  ...[10, 90, 95, 99].map((percent) => ({ name: `p${percent}`, label: `${percent} % quantile` })),
+];
+
+/** Selects the outcome, its summary over runs, the horizontal axis and the panels, from what the runs allow. */
+export function QuestionChoices({
+  asked,
+  told,
+  onChange,
+}: {
+  /** The question in the URL. */
+  asked: Pick<Question, 'outcome' | 'by' | 'panels'>;
+  told: GetTrendResponse;
+  /** Receives the changed parameters of the URL. */
+  onChange: (changes: Readonly<Record<string, string>>) => void;
+}) {
+  const { outcomes, variables, hasSeveralGraphs } = told;
+  const [outcome, summary = 'mean'] = (asked.outcome || told.question!.outcome).split(':');
+  const by = asked.by || told.question!.by;
+  const isShare = (name: string) => outcomes.some((one) => one.name === name && one.isShare);
+  const choose = (name: string, kind: string) =>
+    onChange({ outcome: kind === 'mean' || isShare(name) ? name : `${name}:${kind}` });
+  const measures = Object.entries(hasSeveralGraphs ? MAIN_MEASURES : {}).map(([name, label]) => ({
+    name,
+    label: `graph: ${label}`,
+  }));
+  // A default cannot be removed, only replaced.
+  const nothing =
+    asked.by !== '' || by === '' ? [{ name: '', label: by ? 'automatic' : 'nothing' }] : [];
+  const others = variables.filter(({ name }) => name !== by);
+  return (
+    <div class="row question">
+      <Select
+        label="Outcome"
+        value={outcome}
+        options={outcomes}
+        onChange={(name) => choose(name, summary)}
+      />
+      {!isShare(outcome) && (
+        <Select
+          label="Over runs"
+          value={summary}
+          options={SUMMARIES}
+          onChange={(kind) => choose(outcome, kind)}
+        />
+      )}
+      {variables.length > 0 && (
+        <Select
+          label="Against"
+          value={by}
+          options={[...nothing, ...variables, ...measures]}
+          // The panels may have the new variable, or one that it replaces.
+          onChange={(name) => onChange({ by: name, panels: '' })}
+        />
+      )}
+      {told.figure !== undefined && others.length > 0 && (
+        <Select
+          label="Panels"
+          value={asked.panels.join()}
+          options={[{ name: '', label: 'automatic' }, { name: 'none', label: 'none' }, ...others]}
+          onChange={(panels) => onChange({ panels })}
+        />
+      )}
+    </div>
+  );
+}
+
+function Select({
+  label,
+  value,
+  options,
+  onChange,
+}: {
+  label: string;
+  value: string;
+  options: readonly Option[];
+  onChange: (name: string) => void;
+}) {
+  // A link can have any value that the command accepts.
+  const isOffered = options.some(({ name }) => name === value);
+  return (
+    <label class="row tight">
+      {label}
+      <select value={value} onChange={({ currentTarget }) => onChange(currentTarget.value)}>
+        {[...options, ...(isOffered ? [] : [{ name: value, label: value }])].map((option) => (
+          <option key={option.name} value={option.name}>
+            {option.label}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
