@@ -24,6 +24,7 @@ import { protocols } from './flows/protocols.ts';
 import { readingOnly, token } from './flows/reading-only.ts';
 import { restart } from './flows/restart.ts';
 import { node, scrub, scrubExchanges } from './flows/scrub.ts';
+import { trend } from './flows/trend.ts';
 import { waiting } from './flows/waiting.ts';
 import { openGrpcurl } from './grpcurl.ts';
 import { serve } from './served.ts';
@@ -43,6 +44,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'node: found by its name, it says what it has been through': node,
   'faults: nodes that are down or cut off, and lost messages, are in sight': faults,
   'compare: the numbers are those of gossip compare, and runs go in step': compare,
+  'trend: one click shows what a study asks, as gossip compare does, also in an export': trend,
   'link to a run, round, exchange and node: another browser shows the same': runLinked,
   'link to a comparison: another browser shows the same': comparisonLinked,
   'downloads of a run: SVG, PNG, and CSV with the numbers stored': runDownloads,

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { type Grouped, groupsOf } from './groups.ts';
+import { conditionsOf, type Grouped, groupsOf, groupTitle, mainGroups } from './groups.ts';
 
 function simulation(changes: Partial<Grouped> = {}): Grouped {
   const { algorithm = 'default', timestamp = '1' } = changes;
@@ -25,7 +25,7 @@ test('groups simulations that differ only in their strategy, with default first'
   const all = [
     simulation({ algorithm: 'weighted_factor', timestamp: '2', fields: weighted }),
     simulation(),
-    simulation({ algorithm: 'a', fields: { schedule: 'random', factor: '-' } }),
+    simulation({ algorithm: 'a', timestamp: '3', fields: { schedule: 'random', factor: '-' } }),
     simulation({ algorithm: 'b', seed: 2n }),
     simulation({ algorithm: 'c', graphs: ['ring'] }),
   ];
@@ -56,6 +56,54 @@ test('uses the newest simulation of each strategy, and only those with finished 
 test('omits strategies that cannot be compared with another one', () => {
   assert.equal(groupsOf([simulation(), simulation({ timestamp: '2' })]), []);
   assert.equal(groupsOf([]), []);
+});
+
+/** Returns simulations of two strategies with each of these fields, as separate commands would play them. */
+function sweep(all: readonly Grouped['fields'][], timestamp?: string): Grouped[] {
+  return all.flatMap((fields, at) =>
+    ['default', 'b'].map((algorithm) =>
+      simulation({
+        algorithm,
+        fields,
+        folder: `${algorithm}-${at}`,
+        timestamp: timestamp ?? `${at}`,
+      }),
+    ),
+  );
+}
+
+function titlesOf(all: readonly Grouped[]): string[] {
+  const groups = groupsOf(all);
+  const apart = conditionsOf(groups);
+  return groups.map((group) => groupTitle(group, apart.get(group)));
+}
+
+test('tells groups apart by faults, protocol and fan-out, also at their defaults', () => {
+  const all = sweep([{}, { protocol: 'push', faults: 'loss 0.1' }, { fan_out: '2' }]);
+  assert.equal(titlesOf(all), [
+    'karate · 6 simulations by strategy, protocol, faults, fan-out',
+    'karate · 2 strategies · protocol push-pull, faults none, fan_out 2',
+    'karate · 2 strategies · protocol push, faults loss 0.1, fan_out 1',
+    'karate · 2 strategies · protocol push-pull, faults none, fan_out 1',
+  ]);
+});
+
+test('a sweep has all its simulations, and stands for its parts', () => {
+  const all = sweep(Array.from({ length: 20 }, (_, at) => ({ faults: `loss 0.${at + 10}` })));
+  const main = mainGroups(groupsOf(all), 3);
+  assert.equal(
+    main.map(({ differ, members }) => [differ, members.length]),
+    [['settings', 40]],
+  );
+});
+
+test('other conditions form a sweep only if one command has played them', () => {
+  const schedules = [{ schedule: 'ascending' }, { schedule: 'random' }];
+  assert.is(titlesOf(sweep(schedules, '1'))[0], 'karate · 4 simulations by strategy, schedule');
+  assert.equal(
+    groupsOf(sweep(schedules)).map(({ differ }) => differ),
+    ['strategies', 'strategies'],
+  );
 });
 
 test.run();

@@ -1,0 +1,114 @@
+import { Code } from '@connectrpc/connect';
+import { parseHTML } from 'linkedom';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { compare, samplesPlayed } from '../../../../../analysis/compare/index.ts';
+import { answerOf, tablesOf } from '../../../../../analysis/compare/texts/index.ts';
+import { memoryStorage, ownObjects } from '../../../../../analysis/results/storage.fixture.ts';
+import { graphFromEdges } from '../../../../../graph/index.ts';
+import type { Storage } from '../../../../../simulation/storage/index.ts';
+import { inResults, karate, playInto, reader, refused } from '../reading.fixture.ts';
+
+/** Plays 18 simulations, which are more than a ranking can have. */
+async function playSweep(storage: Storage) {
+  const played = [];
+  for (const protocol of ['push', 'pull']) {
+    for (const fanOut of [1, 2, 3]) {
+      for (const loss of [0.1, 0.2, 0.4])
+        played.push(
+          await playInto(storage, 'default', { spec: { protocol, fanOut, faults: { loss } } }),
+        );
+    }
+  }
+  return {
+    samples: played.flatMap(samplesPlayed),
+    contestants: played.map(({ plan: { folder } }) => ({ folder })),
+  };
+}
+
+test('a trend has the defaults, answer and table of gossip compare, and its report follows it', () =>
+  inResults(async (storage) => {
+    const { samples, contestants } = await playSweep(storage);
+    const client = reader(storage);
+    const told = await client.getTrend({ contestants: [...contestants, contestants[0]] });
+    const expected = compare(samples, { outcome: 'rounds' });
+    assert.equal([told.question!.outcome, told.question!.by], ['rounds', 'loss']);
+    assert.equal(told.answer, answerOf(expected));
+    assert.match(told.answer[1], 'least');
+    assert.equal(
+      told.table!.rows.map(({ cells }) => cells),
+      tablesOf(expected)[0].rows,
+    );
+    assert.is(told.figure!.title, 'Mean rounds by loss');
+    assert.equal(
+      told.variables.map(({ name }) => name),
+      ['protocol', 'fan_out', 'loss'],
+    );
+    const outcomes = new Map(told.outcomes.map(({ name, isShare }) => [name, isShare]));
+    assert.equal(
+      ['messages', 'reached_all', 'time50'].map((name) => outcomes.get(name)),
+      [false, true, undefined],
+    );
+    assert.not.ok(told.hasSeveralGraphs);
+
+    const question = { outcome: 'messages:p90', by: 'fanOut', panels: ['protocol'] };
+    const other = await client.getTrend({ contestants, question, withoutFigure: true });
+    assert.equal([other.answer, other.figure], [answerOf(compare(samples, question)), undefined]);
+    const { document } = parseHTML((await client.getReport({ contestants, question })).html);
+    assert.match(document.querySelector('.answer')!.textContent!, '90 % quantile of messages');
+    assert.is(
+      document.querySelector('pre')!.textContent,
+      `gossip compare ${contestants.map(({ folder }) => `RESULTS/${folder}`).join(' ')} --outcome messages:p90 --by fanOut --panels protocol --report report.html`,
+    );
+
+    // The answer of a ranking describes its rows, even if a fault varies.
+    const few = contestants.slice(0, 2).map(({ folder }) => ({ folder, graph: 'karate' }));
+    const ranking = await client.compareSimulations({ contestants: few });
+    assert.match(ranking.answer[0], /^On karate/);
+    assert.match(ranking.caption.join(' '), 'rounds: mean number of rounds');
+    const { html } = await client.getReport({ contestants: few, question: { by: 'loss' } });
+    assert.match(
+      parseHTML(html).document.querySelector('pre')!.textContent!,
+      /#\/trend\?with=.*&outcome=rounds&by=loss'$/,
+    );
+  }));
+
+test('draws against a measure of the graphs', () =>
+  inResults(async (storage) => {
+    const club = await karate();
+    const nodes = Uint32Array.from({ length: 34 }, (_, node) => node);
+    const ring = graphFromEdges(
+      34,
+      nodes,
+      nodes.map((node) => (node + 1) % 34),
+    );
+    const graphs = [club, { ...club, name: 'ring', graph: ring }];
+    const { plan } = await playInto(storage, 'default', { graphs });
+    const told = await reader(storage).getTrend({
+      contestants: [{ folder: plan.folder }],
+      question: { by: 'diameter' },
+    });
+    assert.ok(told.hasSeveralGraphs);
+    assert.equal(told.table!.head, ['diameter 5', 'diameter 17']);
+  }));
+
+test('refuses what the runs cannot answer, and names the field', async () => {
+  const { folder, objects } = ownObjects('own', ['a'], 2);
+  const client = reader(memoryStorage(objects).storage);
+  const contestants = [{ folder }];
+  const refusals: [Parameters<typeof client.getTrend>[0], Code, RegExp][] = [
+    [{}, Code.InvalidArgument, /0 are given. Use 1 to 500/],
+    [{ contestants: Array(501).fill({ folder }) }, Code.InvalidArgument, /501 are given/],
+    [{ contestants: [{ folder: 'other' }] }, Code.NotFound, /"other"/],
+    [
+      { contestants, question: { outcome: 'ronds' } },
+      Code.InvalidArgument,
+      /^outcome .*use rounds$/,
+    ],
+    [{ contestants, question: { by: 'loss' } }, Code.InvalidArgument, /^by .*all runs have/],
+  ];
+  for (const [request, code, words] of refusals)
+    assert.match(await refused(client.getTrend(request), code), words);
+});
+
+test.run();
