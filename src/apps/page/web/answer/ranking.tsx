@@ -1,3 +1,4 @@
+import { ALIKE, isAlike } from '../../../../analysis/compare/texts/numbers.ts';
 import type { Compared, Summary } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { decimal } from '../format.ts';
 import { Name } from '../name.tsx';
@@ -76,7 +77,7 @@ function Row({
       </th>
       <td class="track">
         <span class="line">
-          {interval !== undefined && (
+          {interval !== undefined && !isAlike(interval) && (
             <span
               class="interval"
               style={{
@@ -92,7 +93,7 @@ function Row({
         </span>
         {interval !== undefined && (
           <span class="unseen">
-            {decimal(interval.low)} to {decimal(interval.high)}
+            {isAlike(interval) ? ALIKE : `${decimal(interval.low)} to ${decimal(interval.high)}`}
           </span>
         )}
       </td>

@@ -57,6 +57,14 @@ test('draws a dot with a tooltip for each run', () => {
   assert.equal([dots[3].attributes['data-row'], dots[4].attributes['data-row']], [0, 1]);
 });
 
+test('keeps an interval that is wider than the runs inside the axis', () => {
+  const { shapes, width } = picture([{ ...ROW, interval: { low: 1, high: 9 } }]);
+  const ends = shapes.flatMap(({ tag, attributes: { x1, x2 } }) =>
+    tag === 'line' ? [x1, x2] : [],
+  );
+  assert.ok(ends.length > 0 && ends.every((x) => Number(x) >= 0 && Number(x) <= width), `${ends}`);
+});
+
 test('draws quartiles, and the mean if it is known', () => {
   const { shapes } = picture([ROW]);
   const boxes = shapes.filter(({ tag }) => tag === 'rect');

@@ -83,22 +83,26 @@ export function getReport(
 async function curvesOf(storage: Storage, entered: readonly Entered[]): Promise<Curves[]> {
   const all: Curves[] = [];
   let numbers = 0;
-  for (const { simulation, graph, sample } of entered) {
+  // Executions of a simulation on one graph are stored together, so they are read together.
+  const places = Map.groupBy(entered, ({ simulation, graph }) => `${simulation.folder}/${graph}`);
+  for (const some of places.values()) {
+    const [{ simulation, graph }] = some;
     const { folder, manifest, finished } = simulation;
     // Only simulations with a manifest have curves.
     if (manifest === null) continue;
     if (finished > MOST_READ) throw tooLarge(`${folder} has over ${MOST_READ} runs: ${ELSEWHERE}`);
-    const runs: RunCurve[] = [];
+    const runs = new Map(some.map(({ sample }): [number, RunCurve[]] => [sample.execution, []]));
     for await (const record of yielding(readRecords(storage, simulation, graph))) {
-      if (record.execution !== sample.execution) continue;
-      const { holding, spread } = record;
+      const { execution, holding, spread } = record;
+      if (!runs.has(execution)) continue;
       numbers += (holding ?? spread ?? []).length;
       if (numbers > MOST_NUMBERS) {
         throw tooLarge(`the curves of these runs have over ${MOST_NUMBERS} numbers: ${ELSEWHERE}`);
       }
-      runs.push({ holding, spread });
+      runs.get(execution)!.push({ holding, spread });
     }
-    all.push({ folder, graph: sample.conditions.graph, parameters: sample.parameters, runs });
+    for (const { conditions, parameters, execution } of some.map(({ sample }) => sample))
+      all.push({ folder, graph: conditions.graph, parameters, runs: runs.get(execution)! });
   }
   return all;
 }

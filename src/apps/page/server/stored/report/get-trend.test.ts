@@ -82,7 +82,7 @@ test('draws against a measure of the graphs', () =>
       nodes,
       nodes.map((node) => (node + 1) % 34),
     );
-    const graphs = [club, { ...club, name: 'ring', graph: ring }];
+    const graphs = [club, { ...club, name: 'ring', graph: ring, adjacencyText: null }];
     const { plan } = await playInto(storage, 'default', { graphs });
     const told = await reader(storage).getTrend({
       contestants: [{ folder: plan.folder }],

@@ -16,10 +16,11 @@ const DEFAULTS: Readonly<Record<string, string>> = {
 export function differences<T extends Pick<Simulation, 'name' | 'fields'>>(
   all: readonly T[],
   groupOf: (one: T) => string = ({ name }) => name,
+  omitted: readonly string[] = [],
 ): ReadonlyMap<T, string> {
   const texts = new Map<T, string>();
   for (const group of Map.groupBy(all, groupOf).values()) {
-    const names = differingFields(group);
+    const names = differingFields(group).filter((name) => !omitted.includes(name));
     for (const one of group)
       texts.set(one, names.map((name) => `${name}=${textOf(one, name)}`).join(' '));
   }
@@ -35,6 +36,11 @@ export function differingFields(group: readonly WithFields[]): string[] {
   });
 }
 
-function textOf({ fields }: WithFields, name: string): string {
-  return [fields, DEFAULTS].find((texts) => Object.hasOwn(texts, name))?.[name] ?? '-';
+/** Returns the value of a field, or its default; undefined if it has none. */
+export function fieldOf({ fields }: WithFields, name: string): string | undefined {
+  return [fields, DEFAULTS].find((texts) => Object.hasOwn(texts, name))?.[name];
+}
+
+function textOf(one: WithFields, name: string): string {
+  return fieldOf(one, name) ?? '-';
 }

@@ -5,9 +5,8 @@ import { useSimulations } from '../../calls/simulations.ts';
 import { count, counted } from '../../format.ts';
 import { goTo, linkWith, type PageView, placeLink } from '../../place.ts';
 import { Answers } from './answers/answers.tsx';
-import { groupsOf, type SimulationGroup } from './answers/groups.ts';
+import { differencesIn, groupsOf, type SimulationGroup } from './answers/groups.ts';
 import { Chosen } from './chosen.tsx';
-import { differences } from './differences.ts';
 import { Filter } from './filter.tsx';
 import { isOver } from './job-state.ts';
 import { Jobs } from './jobs.tsx';
@@ -30,8 +29,8 @@ const Simulations: PageView = ({ params }) => {
     [simulations, playing.join(' ')],
   );
   const found = useMemo(() => filtered(stored, filter), [stored, filter]);
-  const apart = useMemo(() => differences(simulations), [simulations]);
   const groups = useMemo(() => groupsOf(stored), [stored]);
+  const apart = useMemo(() => differencesIn(simulations, groups), [simulations, groups]);
   const baselines = useMemo(() => baselinesOf(groups), [groups]);
 
   function choose(choice: string, isChosen: boolean) {

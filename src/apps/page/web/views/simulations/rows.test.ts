@@ -113,6 +113,16 @@ test('offers strategy, graph and other fields that differ', () => {
   assert.equal(facetsOf([ONE, { ...ONE, fields: { ...ONE.fields, tolerance: '1' } }]), []);
 });
 
+test('offers and selects faults, and settings at their defaults', () => {
+  const all = [row('plain'), row('lossy', { fields: { faults: 'loss 0.1', protocol: 'push' } })];
+  assert.equal(facetsOf(all), [
+    { name: 'faults', values: ['loss_0.1', 'none'] },
+    { name: 'protocol', values: ['push', 'push-pull'] },
+  ]);
+  assert.equal(filtered(all, 'faults=loss_0.1'), [all[1]]);
+  assert.equal(filtered(all, 'protocol=push-pull'), [all[0]]);
+});
+
 test('changes one field of a filter and keeps the other words', () => {
   const filter = withChosen('club graph=karate', 'strategy', 'default');
   assert.is(filter, 'club graph=karate strategy=default');

@@ -1,4 +1,5 @@
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { fieldOf } from './differences.ts';
 
 /** The columns that sort the list. */
 const COLUMNS = ['name', 'algorithm', 'graphs', 'seed', 'runs', 'began'] as const;
@@ -113,7 +114,6 @@ export function facetsOf(simulations: readonly Faceted[]): Facet[] {
 
 function valuesOf(simulations: readonly Faceted[], name: string): string[] {
   const values = new Set(simulations.flatMap((one) => textsOf(one, name)));
-  // The filter separates words at spaces.
   return [...values].filter((value) => value !== '' && !/\s/.test(value)).sort();
 }
 
@@ -121,7 +121,9 @@ function valuesOf(simulations: readonly Faceted[], name: string): string[] {
 function textsOf({ algorithm, graphs, fields }: Faceted, name: string): readonly string[] {
   if (name === 'strategy') return [algorithm];
   if (name === 'graph') return graphs;
-  return Object.hasOwn(fields, name) ? [fields[name]] : [];
+  // The filter separates words at spaces.
+  const value = fieldOf({ fields }, name)?.replaceAll(/\s+/g, '_');
+  return value === undefined ? [] : [value];
 }
 
 /** Returns the value that a filter selects for a field; empty: all. */

@@ -78,6 +78,7 @@ function SweepAnswer({ group, about, isLarge }: AnswerProps) {
         {value !== undefined && <AnswerLine text={value.answer[0]} />}
         {isLarge && value?.answer[1] && <p class="quiet">{value.answer[1]}</p>}
       </div>
+      {value?.problems[0] && <p class="quiet">{value.problems[0]}</p>}
       <p>
         <a href={linkOf(group)}>Outcome by setting</a>
       </p>

@@ -1,6 +1,13 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { conditionsOf, type Grouped, groupsOf, groupTitle, mainGroups } from './groups.ts';
+import {
+  conditionsOf,
+  differencesIn,
+  type Grouped,
+  groupsOf,
+  groupTitle,
+  mainGroups,
+} from './groups.ts';
 
 function simulation(changes: Partial<Grouped> = {}): Grouped {
   const { algorithm = 'default', timestamp = '1' } = changes;
@@ -86,6 +93,12 @@ test('tells groups apart by faults, protocol and fan-out, also at their defaults
     'karate · 2 strategies · protocol push, faults loss 0.1, fan_out 1',
     'karate · 2 strategies · protocol push-pull, faults none, fan_out 1',
   ]);
+});
+
+test('the list says in what the simulations of a sweep differ, whatever their names', () => {
+  const all = sweep([{}, { faults: 'loss 0.1' }]).map((one) => ({ ...one, name: one.folder }));
+  const apart = differencesIn(all, groupsOf(all));
+  assert.equal([apart.get(all[0]), apart.get(all[2])], ['faults=none', 'faults=loss 0.1']);
 });
 
 test('a sweep has all its simulations, and stands for its parts', () => {

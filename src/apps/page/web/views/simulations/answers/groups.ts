@@ -126,6 +126,17 @@ export function conditionsOf<T extends SimulationGroup<Grouped>>(
   );
 }
 
+/** Returns how each simulation differs from others of its name, or else from the others of its sweep. */
+export function differencesIn<T extends Grouped & Pick<Simulation, 'name'>>(
+  simulations: readonly T[],
+  groups: readonly SimulationGroup<T>[],
+): ReadonlyMap<T, string> {
+  const ofSweeps = groups.flatMap(({ differ, members }) =>
+    differ === 'settings' ? [...differences(members, () => '', OF_STRATEGIES)] : [],
+  );
+  return new Map([...ofSweeps, ...[...differences(simulations)].filter(([, text]) => text !== '')]);
+}
+
 /** Returns the link to the view that compares a group. */
 export function linkOf({ differ, members }: SimulationGroup): string {
   return differ === 'strategies'
