@@ -5,6 +5,9 @@
  * their conditions and chooses the baseline of each group. contrast.ts pairs the runs of a sample with those of its
  * baseline, and tests the difference in one outcome.
  *
+ * trend/ draws any outcome against any variable, and choice/ finds the cheapest combination that meets requirements.
+ * Both identify samples by the variables of trend/variables.ts.
+ *
  * The rest are views of these groups. summary-rows.ts has the rows of `gossip run`. comparison.ts adds ranks on each graph
  * and over series of graphs; texts/ turns it into sentences and tables, and message.ts into a response for the page.
  */

@@ -1,8 +1,9 @@
 /** A choice in words and as a table. */
 import { listText } from '../texts/names.ts';
 import { aboutRuns } from '../texts/numbers.ts';
-import type { TextTable } from '../texts/tables.ts';
-import { estimateText, levelCell, nameText, placeText } from '../trend/texts.ts';
+import type { TextTable } from '../texts/text-table.ts';
+import { levelCell } from '../trend/texts.ts';
+import { estimateText, nameText, placeText } from '../trend/words.ts';
 import type { Candidate, Choice, Combination } from './choice.ts';
 import { isAssuming } from './requirement.ts';
 

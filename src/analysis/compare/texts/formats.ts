@@ -11,7 +11,8 @@ import { ratioCaption, trendCaption } from '../trend/texts.ts';
 import { answerOf } from './answer.ts';
 import { createNames } from './names.ts';
 import { captionOf, problemsOf, rankingCaption } from './notes.ts';
-import { type TextTable, tablesOf } from './tables.ts';
+import { tablesOf } from './tables.ts';
+import type { TextTable } from './text-table.ts';
 
 /** Returns a comparison as GitHub-flavored Markdown. */
 export function markdownOf(comparison: Comparison): string {

@@ -9,15 +9,7 @@ import { createNames } from './names.ts';
 import { probabilityText, rankText, SAME_RUNS, withInterval } from './numbers.ts';
 import { type OutcomeColumn, outcomeColumns } from './outcome-columns.ts';
 import { REACHED_ALL, unconvergedText } from './shares.ts';
-
-/** A table as text, for terminals, Markdown, LaTeX and HTML. */
-export interface TextTable {
-  readonly title: string;
-  readonly head: readonly string[];
-  readonly rows: readonly (readonly string[])[];
-  /** By column: numbers are aligned right, texts left. */
-  readonly isNumber: readonly boolean[];
-}
+import type { TextTable } from './text-table.ts';
 
 interface Column<Row> {
   readonly head: string;

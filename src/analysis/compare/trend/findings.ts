@@ -11,7 +11,6 @@ import {
   type TestName,
   valuesIn,
 } from './statistic.ts';
-import { capitalized, estimateText, FEW, nameText, placeText } from './texts.ts';
 import {
   type Design,
   type Levels,
@@ -21,6 +20,7 @@ import {
   splitBy,
   type Variable,
 } from './variables.ts';
+import { capitalized, estimateText, FEW, nameText, placeText } from './words.ts';
 
 /**
  * States which combinations of the compared variables are best. They compete in each place, which is a combination of

@@ -4,7 +4,6 @@ import { leadersOf, levelOf } from '../contrast.ts';
 import { listText } from '../texts/names.ts';
 import { withInterval } from '../texts/numbers.ts';
 import { type Ratio, ratiosOf, type Statistic, statisticOf } from './statistic.ts';
-import { endsOf, FEW, nameText, placeText } from './texts.ts';
 import {
   type Design,
   type Levels,
@@ -14,6 +13,7 @@ import {
   splitBy,
   type Variable,
 } from './variables.ts';
+import { endsOf, FEW, nameText, placeText } from './words.ts';
 
 /** A statistic with a fault / the statistic without it. */
 export interface Degradation extends Ratio {

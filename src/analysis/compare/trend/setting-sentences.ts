@@ -21,10 +21,16 @@ export function settingSentences({ variables, shared, placed }: Design): string[
       role !== 'graph' && !name.startsWith('until_') && level !== 'false' && UNSAID[name] !== level,
   );
   const varied = variables.filter(({ role }) => role !== 'graph');
+  const isDrawnOnce = conditions.some(({ fields }) => 'seed of the start' in fields);
+  const seeds = new Set(placed.map(({ sample }) => sample.seed));
+  const seed = seeds.size === 1 && !seeds.has(null) ? [`seed ${[...seeds][0]}`] : [];
   return [
     describeGraphs(conditions),
     ...(varied.length === 0 ? [] : [`Varied: ${varied.map(levelsOf).join('; ')}.`]),
-    `Fixed: ${fixed.map(levelsOf).join('; ')}.`,
+    `Fixed: ${[...fixed.map(levelsOf), ...seed].join('; ')}.`,
+    ...(isDrawnOnce
+      ? ['The start is drawn once per graph and seed, and is the same in all its runs.']
+      : []),
     `Runs last ${distinctEnds(conditions.map(({ fields }) => fields.end ?? USUAL_END)).join('; or ')}.`,
   ];
 }

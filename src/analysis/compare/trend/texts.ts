@@ -1,56 +1,13 @@
 /** A trend in words and as a table. */
 import { rangeText, withInterval } from '../texts/numbers.ts';
-import type { TextTable } from '../texts/tables.ts';
+import type { TextTable } from '../texts/text-table.ts';
 import type { Degradation } from './robustness.ts';
-import type { Estimate, Statistic } from './statistic.ts';
 import type { Trend, TrendPoint } from './trend.ts';
-import { type Level, type Levels, levelsText, levelText, type Variable } from './variables.ts';
+import { type Level, levelText } from './variables.ts';
+import { capitalized, endsOf, estimateText } from './words.ts';
 
 /** With more levels of `by` than this, a table has a row for each. */
 const MOST_COLUMNS = 5;
-
-/** Sentences list at most this many places or groups of leaders. */
-export const FEW = 3;
-
-/** Returns a text for the beginning of a sentence. */
-export function capitalized(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
-}
-
-/** Returns "on ba with loss 0.1"; empty without levels. */
-export function placeText(levels: Levels, variables: readonly Variable[]): string {
-  const [graph, other] = [true, false].map((isGraph) =>
-    levelsText(
-      levels,
-      variables.filter(({ role }) => (role === 'graph') === isGraph),
-    ),
-  );
-  return `${graph && `on ${graph}`} ${other && `with ${other}`}`.trim();
-}
-
-/** Returns "push (fan-out 2)", which can stand in a list of names. */
-export function nameText(levels: Levels, variables: readonly Variable[]): string {
-  const [first = '', ...rest] = variables.flatMap((one) =>
-    one.name in levels ? levelText(one, levels[one.name]) : [],
-  );
-  return rest.length === 0 ? first : `${first} (${rest.join(', ')})`;
-}
-
-/** Returns the levels of a fault that a ratio compares: the lowest and the highest. */
-export function endsOf({ levels, isNumeric }: Variable): [Level, Level] {
-  return isNumeric ? [levels[0], levels.at(-1)!] : ['no', 'yes'];
-}
-
-/** Returns "5.40 (5.20 to 5.61)", "7.00 (all 20 runs)" or "3 of 20 runs unfinished". */
-export function estimateText(estimate: Estimate, { decimals }: Statistic): string {
-  const { value, interval, runs, unfinished, isAlike } = estimate;
-  if (value === null)
-    return unfinished > 0 ? `${unfinished} of ${runs} runs unfinished` : 'unknown';
-  const text = withInterval(value, interval, (number) =>
-    number.toFixed(Math.abs(value) < 1000 ? decimals : 0),
-  );
-  return isAlike && interval === null ? `${text} (all ${runs} runs)` : text;
-}
 
 /** Returns "Mean rounds by loss". */
 export function trendTitle({ statistic: { label }, by }: Trend): string {

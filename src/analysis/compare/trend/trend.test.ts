@@ -130,7 +130,10 @@ test('says that runs were alike instead of an interval of width 0', () => {
 });
 
 const generated = (graph, nodeCount, factor, family = 'ring') =>
-  sample({}, times(factor), { graph, origin: { family, parameters: { nodeCount }, seed: 1 } });
+  sample({}, times(factor), {
+    graph,
+    origin: { family, parameters: { nodeCount }, seed: graph.charCodeAt(0) },
+  });
 
 test('pools graphs that differ only in their seed', () => {
   const samples = [
@@ -146,6 +149,21 @@ test('pools graphs that differ only in their seed', () => {
     '4 graphs of the family ring (node count 10, 20 and 40)',
   );
   assert.is(pointsOf(compare(samples, { by: 'graph' }))[0].length, 2 + 4);
+});
+
+test('does not pool different parts of one graph', () => {
+  const played = (kind, factor) => {
+    const one = generated('a', 10, factor);
+    return {
+      ...one,
+      conditions: { ...one.conditions, sha256: kind, connection: { played: kind } },
+    };
+  };
+  const { trend } = compare([played('largest', 1), played('joined', 2)], { outcome: 'rounds' });
+  assert.equal(
+    trend.panels.map(({ title }) => title),
+    ['ring (largest part)', 'ring (parts joined)'],
+  );
 });
 
 test('measures a graph that lacks the parameter on the axis, or leaves it out', () => {

@@ -153,16 +153,33 @@ function mark(all: readonly Record<string, Level>[], group: string): string | nu
   return amount ?? group;
 }
 
+const PARTS = {
+  all: 'all parts',
+  largest: 'largest part',
+  source: "source's part",
+  joined: 'parts joined',
+};
+
 function graphLevels(
   samples: readonly Sample[],
   graphs: 'family' | 'graph' | MeasuredGraphs,
 ): Levels[] {
   const all = samples.map(({ conditions }) => conditions);
+  const twins = Map.groupBy(all, ({ graph, origin }) => JSON.stringify(origin ?? graph));
+  /** Returns what tells a graph from others with its name or its origin; empty if there are none. */
+  const variantOf = ({ graph, origin, sha256, connection }: Conditions) => {
+    const others = twins
+      .get(JSON.stringify(origin ?? graph))!
+      .filter((one) => one.sha256 !== sha256);
+    if (others.length === 0) return '';
+    const isPart = others.every((one) => one.connection?.played !== connection?.played);
+    return isPart ? PARTS[connection?.played ?? 'all'] : (sha256?.slice(0, 8) ?? 'no hash');
+  };
   const byName = Map.groupBy(all, ({ graph }) => graph);
-  const nameOf = ({ graph, sha256 }: Conditions) =>
-    byName.get(graph)!.some((other) => other.sha256 !== sha256)
-      ? `${graph} (${sha256?.slice(0, 8) ?? 'no hash'})`
-      : graph;
+  const nameOf = (one: Conditions) =>
+    byName.get(one.graph)!.some(({ sha256 }) => sha256 !== one.sha256)
+      ? `${one.graph} (${variantOf(one) || (one.sha256?.slice(0, 8) ?? 'no hash')})`
+      : one.graph;
   const hasFamilies = all.some(({ origin }) => origin !== undefined);
   return all.map((conditions): Levels => {
     const { origin, sha256 } = conditions;
@@ -171,8 +188,10 @@ function graphLevels(
     if (graphs === 'graph' || !hasFamilies) return { graph: nameOf(conditions) };
     if (origin === undefined) return { family: nameOf(conditions) };
     const { family, parameters, near } = origin;
+    const variant = variantOf(conditions);
     return {
-      family,
+      family: variant ? `${family} (${variant})` : family,
+      connect: origin.connect,
       ...named({ ...parameters, ...(near && { [`near_${near.measure}`]: near.value }) }),
     };
   });

@@ -5,7 +5,7 @@ import { choiceCaption } from '../../compare/choice/texts.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
 import { residueOf } from '../../compare/summarize.ts';
 import type { Statistic } from '../../compare/trend/statistic.ts';
-import { capitalized } from '../../compare/trend/texts.ts';
+import { capitalized } from '../../compare/trend/words.ts';
 import { type Axis, logSentences, valueAxis } from './axes.ts';
 import { type Canvas, type Figure, fileName } from './canvas.ts';
 import { cellsOf, drawGrid, type GridPanel, keyOf } from './grid.ts';

@@ -1,14 +1,9 @@
 /** The figure that answers a study's question: an outcome against a variable. */
 import { visibleLine } from '../../../base/errors/index.ts';
-import {
-  estimateText,
-  pointsIn,
-  ranked,
-  trendCaption,
-  trendTitle,
-} from '../../compare/trend/texts.ts';
+import { pointsIn, ranked, trendCaption, trendTitle } from '../../compare/trend/texts.ts';
 import type { Trend, TrendPoint } from '../../compare/trend/trend.ts';
 import { levelText } from '../../compare/trend/variables.ts';
+import { estimateText } from '../../compare/trend/words.ts';
 import { type Axis, levelAxis, logSentences, valueAxis } from './axes.ts';
 import { type Canvas, type Figure, fileName, textWidth } from './canvas.ts';
 import { cellsOf, drawGrid, type GridPanel, keyOf, labels } from './grid.ts';
