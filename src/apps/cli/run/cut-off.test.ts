@@ -40,7 +40,7 @@ test('crashes on a sparse graph give a mean of a few rounds, and the reason', ()
       assert.match(text, /4\.90 \(4\.42 to 5\.38\).*6 of 30 cut off/s);
       assert.match(text, '12 of 60 runs were cut off: crashes or');
       assert.match(text, 'until all nodes that are up agree, or until no value can change');
-      assert.not.match(text, /not converged|at least|no mean|earlier version/);
+      assert.not.match(text, /not converged|mean at least|there is no mean|earlier version/);
     }
     const report = join(folder, 'report.html');
     await printed('compare', folder, '--report', report);
@@ -48,6 +48,13 @@ test('crashes on a sparse graph give a mean of a few rounds, and the reason', ()
       readFileSync(report, 'utf8'),
       /12 of which did not converge; in 12, nodes were cut off/,
     );
+  }));
+
+test('a row with runs at the limit also says how many were cut off', () =>
+  inFolder({}, async (folder) => {
+    const text = await printed('run', KARATE, ...CRASH, '--max-rounds', '5', '--results', folder);
+    assert.match(text, /of 30 not converged.*\n +5 of 30 cut off.*\n +mean at least/);
+    assert.not.match(text, 'earlier version');
   }));
 
 test('the library has the rows of the command, and a warning', () =>

@@ -171,7 +171,7 @@ function roundsText(row: SummaryRow): string {
   if (stoppedOf(row) === 0) {
     return [numberText(meanRounds, interval, ranges?.meanRounds), ...cutOffCells(row)].join('\n');
   }
-  const missing = unconvergedText(row);
+  const missing = [unconvergedText(row), ...cutOffCells(row)].join('\n');
   if (lowerBound === null) return missing;
   const middle = medianRounds === null ? `> ${row.maxRounds}` : `median ${medianRounds}`;
   return `${middle}\n${missing}\nmean at least ${lowerBound.toFixed(1)}`;
