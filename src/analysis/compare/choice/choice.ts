@@ -144,6 +144,7 @@ export function choiceOf(
     ...required,
     ...[usual, 'messages'].map((name) => statisticOf(name)),
   ].find(({ name }) => name !== cost.name)!;
+  if (request.outcome !== undefined) checkOutcome(samples, outcome, '--outcome');
   const design = designOf(samples);
   const ofCandidates = design.variables.filter(({ role }) => role === 'compared');
   const ofCases = design.variables.filter(({ role }) => role !== 'compared');

@@ -25,7 +25,7 @@ export function choiceAnswer(choice: Choice): string[] {
 }
 
 function nameOf({ ofCandidates }: Choice, { levels }: Combination): string {
-  return nameText(levels, ofCandidates) || 'the only combination';
+  return nameText(levels, ofCandidates) || 'this combination';
 }
 
 /** Returns the combination that misses the limits least; of several, the one that the fewest runs would decide. */
@@ -42,55 +42,63 @@ function openOf<One extends Combination>(all: readonly One[]): One[] {
   return (chosen < 0 ? all : all.slice(0, chosen)).filter(({ verdict }) => verdict === 'undecided');
 }
 
+function limitsText({ requirements }: Choice): string {
+  return requirements.map(({ text }) => text).join(' and ');
+}
+
 function decisionText(
   choice: Choice,
   all: readonly (Combination | Candidate)[],
   where: string,
 ): string {
-  const { requirements, cost, ofCandidates } = choice;
-  const name = (one: Combination) => nameOf(choice, one);
-  const limits = requirements.map(({ text }) => text).join(' and ');
+  const { requirements, cost } = choice;
   const chosen = all.find(({ isChosen }) => isChosen);
-  const open = openOf(all);
-  if (chosen === undefined) {
-    const hope = open.find(({ shortfall }) => shortfall === 0);
-    const nearest = nearestOf(all);
-    const none =
-      open.length === 0
-        ? `No combination meets ${limits}${where}.`
-        : `No combination is shown to meet ${limits}${where}: more runs are needed.`;
-    if (hope !== undefined) {
-      const which = ofCandidates.length === 0 ? '' : `${name(hope)} is the cheapest whose `;
-      return `${none} So far, ${which || 'the '}estimates meet the limits; ${effortText([hope])}.`;
-    }
-    if (nearest === undefined) return `${none} The table says which values are unknown.`;
-    const effort = nearest.verdict === 'undecided' ? `; ${effortText([nearest])}` : '';
-    return `${none} Nearest is ${name(nearest)}, with ${missedText(choice, nearest)}${effort}.`;
-  }
+  if (chosen === undefined) return noneText(choice, all, where);
+  const name = (one: Combination) => nameOf(choice, one);
   const { value } = chosen.cost;
+  if (value === null && requirements.length === 0)
+    return `No combination has a known ${cost.label}${where}.`;
   const amount =
-    value === null
-      ? 'unknown'
-      : 'checks' in chosen
-        ? estimateText(chosen.cost, cost)
-        : `${estimateText({ value, interval: null, runs: 0, unfinished: 0, isAlike: false }, cost)} on average`;
-  const lead =
-    requirements.length === 0
-      ? value === null
-        ? `No combination has a known ${cost.label}${where}.`
-        : `Without requirements, ${name(chosen)} has the lowest ${cost.label}${where.replace(' in ', ' over ')}: ${amount}.`
-      : `With 95 % confidence, ${name(chosen)} meets ${limits}${where}. ${all.length === 1 ? 'Its' : `Of those shown to, it has the lowest`} ${cost.label}: ${amount}.`;
+    'checks' in chosen
+      ? estimateText(chosen.cost, cost)
+      : `${estimateText({ value, interval: null, runs: 0, unfinished: 0, isAlike: false }, cost)} on average`;
   const rivals = all.filter((one) => 'isRival' in one && one.isRival).map(name);
-  const cheaper = all.indexOf(chosen);
+  const open = openOf(all);
   return [
-    lead,
+    requirements.length === 0
+      ? `Without requirements, ${name(chosen)} has the lowest ${cost.label}${where.replace(' in ', ' over ')}: ${amount}.`
+      : `With 95 % confidence, ${name(chosen)} meets ${limitsText(choice)}${where}.`,
+    requirements.length > 0 &&
+      (value === null
+        ? 'Its cost is unknown.'
+        : `${all.length === 1 ? 'Its' : 'Of those shown to, it has the lowest'} ${cost.label}: ${amount}.`),
     rivals.length > 0 && `The cost of ${listText(rivals)} is not significantly higher.`,
     open.length > 0 && `Cheaper, but undecided: ${listText(open.map(name))}; ${effortText(open)}.`,
-    open.length === 0 && cheaper > 0 && 'All cheaper ones fail.',
+    open.length === 0 && chosen !== all[0] && 'All cheaper ones fail.',
     incompleteText(choice, chosen),
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+/** States that no combination qualifies, and which one may with more runs, or else comes nearest. */
+function noneText(choice: Choice, all: readonly Combination[], where: string): string {
+  const open = openOf(all);
+  const more = open.some(({ runsToDecide }) => runsToDecide !== null)
+    ? ': more runs are needed'
+    : '';
+  const none = `No combination ${open.length === 0 ? 'meets' : 'is shown to meet'} ${limitsText(choice)}${where}${more}.`;
+  const isAlone = all.length === 1;
+  const hope = open.find(({ shortfall }) => shortfall === 0);
+  if (hope !== undefined) {
+    const which = isAlone ? 'the' : `${nameOf(choice, hope)} is the cheapest whose`;
+    return `${none} So far, ${which} estimates meet the limits; ${effortText([hope])}.`;
+  }
+  const nearest = nearestOf(all);
+  if (nearest === undefined) return `${none} The table says which values are unknown.`;
+  const which = isAlone ? 'The runs have' : `Nearest is ${nameOf(choice, nearest)}, with`;
+  const effort = nearest.verdict === 'undecided' ? `; ${effortText([nearest])}` : '';
+  return `${none} ${which} ${missedText(choice, nearest)}${effort}.`;
 }
 
 /** Warns if a combination may be cheap or fast only because it does not reach all nodes, and no requirement limits this. */
@@ -107,7 +115,7 @@ function incompleteText({ cases, requirements }: Choice, { name }: Combination):
 function effortText(open: readonly Combination[]): string {
   const counts = open.flatMap(({ runsToDecide }) => runsToDecide ?? []);
   if (counts.length === 0)
-    return 'the runs are too close to a limit, or lack its outcome, to say how many would decide';
+    return 'the estimates are on a limit or unknown, so more runs may not decide';
   const which = counts.length < open.length ? ` ${counts.length} of them` : '';
   return `${aboutRuns(Math.max(...counts))} repetitions would decide${which}, if their runs are like these`;
 }
@@ -138,7 +146,7 @@ function eachCaseText(choice: Choice): string {
   );
   if (groups.length === 1 && overall.length > 0 && groups[0][0] === nameIn(overall))
     return groups[0][0] === 'none'
-      ? 'None is shown to in a single case either.'
+      ? 'Nor does any qualify in a single case.'
       : 'It is also the choice in each single case.';
   const texts = groups.slice(0, FEW).map(([name, some]) => {
     return `${name} ${some.length === 1 ? placeText(some[0].levels, ofCases) : `in ${some.length} cases`}`;
@@ -157,7 +165,8 @@ function isShortened({ cases, isDetailed }: Choice): boolean {
 
 /** Returns the table of a choice: the candidates of each case, from the cheapest. */
 export function choiceTable(choice: Choice): TextTable {
-  const { requirements, cost, ofCases, ofCandidates, cases, overall } = choice;
+  const { requirements, cost, outcome, ofCases, ofCandidates, cases, overall } = choice;
+  const hasOutcome = requirements.every(({ statistic }) => statistic.name !== outcome.name);
   const variables = [...ofCases, ...ofCandidates];
   const everywhere = overall.find(({ isChosen }) => isChosen)?.name;
   const shown = (all: readonly Candidate[]) => {
@@ -169,13 +178,18 @@ export function choiceTable(choice: Choice): TextTable {
     (isShortened(choice) ? shown(candidates) : candidates).map((one) => [
       ...variables.map(({ name }) => levelCell({ ...levels, ...one.levels }[name])),
       estimateText(one.cost, cost),
+      ...(hasOutcome ? [estimateText(one.outcome, outcome)] : []),
       ...requirements.map(({ statistic }, at) => estimateText(one.checks[at], statistic)),
       ...(requirements.length === 0 ? [] : [verdictText(one)]),
     ]),
   );
   const head = [
     ...variables.map(({ label }) => label),
-    ...[cost.label, ...requirements.map(({ text }) => text)],
+    ...[
+      cost.label,
+      ...(hasOutcome ? [outcome.label] : []),
+      ...requirements.map(({ text }) => text),
+    ],
     ...(requirements.length === 0 ? [] : ['verdict']),
   ];
   return {
@@ -193,7 +207,7 @@ function verdictText({ isChosen, verdict, runsToDecide }: Candidate): string {
 export function choiceCaption(choice: Choice, isOfFigure = false): string[] {
   const { requirements, cost, cases } = choice;
   const candidates = cases.flatMap((one) => one.candidates);
-  const statistics = [cost, ...requirements.map(({ statistic }) => statistic)];
+  const statistics = [cost, choice.outcome, ...requirements.map(({ statistic }) => statistic)];
   const runs = [...new Set(candidates.map((one) => one.cost.runs))].sort((a, b) => a - b);
   const assuming = requirements.filter(isAssuming).map(({ text }) => text);
   return [
