@@ -84,4 +84,57 @@ test('rejects flags that contradict the arguments', () =>
     }
   }));
 
+test('does not promise that further runs reach all nodes if 30 runs did', () => {
+  const edges = Array.from({ length: 200 }, (_, node) =>
+    Array.from({ length: node }, (_, other) => `${other} ${node}\n`).join(''),
+  );
+  return inFolder({ 'k200.txt': edges.join('') }, async (folder) => {
+    const flags = [
+      ...[join(folder, 'k200.txt'), '--results', join(folder, 'results'), '--seed', '7'],
+      ...[
+        '--protocol',
+        'push',
+        '--fan-out',
+        '3',
+        '--interest',
+        'blind,counter,9',
+        '--loss',
+        '0.05',
+      ],
+      ...['--schedule', 'asynchronous', '--start', 'source', '--repetitions', '30'],
+    ];
+    const { stdout } = await gossip('compare', ...flags);
+    assert.match(stdout, 'reaches all nodes in 30 of 30 runs (88.4 to 100 %)');
+    assert.match(stdout, '0.0000 (all alike)');
+    assert.match(stdout, 'at most 11.6 % of further runs differ');
+    assert.not.match(stdout, 'also apply');
+    assert.match((await gossip('run', ...flags)).stdout, '30 of 30 (88.4 to 100 %)');
+  });
+});
+
+test('takes requirements as flags and from a study, and checks them before any run', () => {
+  const study = (limit) =>
+    `graphs: ${KARATE}\nprotocol: [push, push-pull]\nstart: source\nseed: 1\nrepetitions: 40\nrequire: [${limit}, reached_all>=0.9]\nminimize: messages\n`;
+  const files = { 'good.yaml': study('rounds<=12'), 'bad.yaml': study('rounds=12') };
+  return inFolder(files, async (folder) => {
+    const results = join(folder, 'results');
+    for (const words of [
+      ['study', join(folder, 'bad.yaml')],
+      ['compare', KARATE, '--require', 'rounds=12'],
+    ]) {
+      const { code, stderr } = await gossip(...words, '--results', results);
+      assert.is(code, 2);
+      assert.match(stderr, '"rounds=12": write one outcome');
+    }
+    assert.not.ok(readdirSync(folder).includes('results'));
+    const answer = 'With 95 % confidence, push-pull meets rounds<=12 and reached_all>=0.9.';
+    assert.match(
+      (await gossip('study', join(folder, 'good.yaml'), '--results', results)).stdout,
+      answer,
+    );
+    const flags = ['--require', 'rounds<=12', '--require', 'reached_all>=0.9'];
+    assert.match((await gossip('compare', results, ...flags)).stdout, answer);
+  });
+});
+
 test.run();
