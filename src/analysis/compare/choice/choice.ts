@@ -153,7 +153,7 @@ export function choiceOf(
     parts: splitBy(placed, ofCandidates),
   }));
   // A candidate is wrongly accepted only if the test of a requirement that it fails errs, so requirements need no
-  // adjustment (intersection-union test, Berger 1982). Candidates do (Bonferroni).
+  // adjustment (intersection-union test). Candidates do (Bonferroni).
   const level = levelOf(splits.reduce((sum, { parts }) => sum + parts.length, 0));
   const asked = { requirements, cost, outcome, ofCandidates };
   const cases = splits.map(({ levels, parts }) => ({

@@ -139,7 +139,7 @@ function countTest(values: readonly number[], requirement: Requirement): Test {
 }
 
 /**
- * No test of a mean is valid without a bound on the values (Bahadur and Savage, 1956). Shares of nodes have one. For other
+ * No test of a mean is valid without a bound on the values. Shares of nodes have one. For other
  * outcomes, it is taken to lie beyond the runs and the limit by the range of the runs, or by what the rounds add that
  * a run may have to wait.
  */
