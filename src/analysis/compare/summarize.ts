@@ -128,7 +128,11 @@ export function summarizeSamples(samples: readonly Sample[], table = samples): R
   const summary = summarize(samples.flatMap(({ runs }) => runs));
   if (table.every(({ runs }) => runs[0].residue === undefined)) return summary;
   const all = samples.flatMap((sample) => sample.runs.map((run) => reachesAll(run, sample)));
-  return { ...summary, reachedAll: all.includes(null) ? null : all.filter(Boolean).length };
+  const reachedAll = all.includes(null) ? null : all.filter(Boolean).length;
+  const { rumor, runs } = summary;
+  // Residues that are only rounded to 0 are not all alike.
+  const isRounded = rumor?.residue === 0 && reachedAll !== runs;
+  return { ...summary, reachedAll, ...(isRounded && { rumor: { ...rumor, interval: null } }) };
 }
 
 /** From this number of nodes on, the share of one node is rounded to 0 in rows. */

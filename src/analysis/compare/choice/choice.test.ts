@@ -163,7 +163,7 @@ test('on a large graph, a rounded residue of 0 does not count as reaching all no
   assert.throws(() => answer(unknown, require), /does not show one missed node/);
   assert.equal(verdicts(unknown, 'residue:median<=0'), ['undecided']);
   assert.match(answerOf(compare(unknown))[0], 'reaches over 99.9 % of the nodes');
-  assert.ok(tablesOf(compare(unknown))[0].rows[0].includes('unknown'));
+  assert.equal(tablesOf(compare(unknown))[0].rows[0].slice(2, 4), ['0.0000', 'unknown']);
 });
 
 for (const [request, message] of [

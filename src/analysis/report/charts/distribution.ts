@@ -1,6 +1,7 @@
 import { dot, rectX, ruleX, ruleY } from '@observablehq/plot';
 import { mean, quantile } from '../../../base/statistics/index.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
+import { unconvergedText } from '../../compare/texts/shares.ts';
 import { type Canvas, OWN_COLOR, withEnds } from './canvas.ts';
 import { drawRows } from './row-chart.ts';
 
@@ -82,8 +83,6 @@ function binsOf({ rounds }: ComparedRow, binOf: (rounds: number) => number) {
   return [...bins.values()].map((counts) => ({ rounds: mean(counts), runs: counts.length }));
 }
 
-function meanText({ meanRounds, runs, converged }: ComparedRow): string {
-  return meanRounds === null
-    ? `${runs - converged} of ${runs} not converged`
-    : meanRounds.toFixed(2);
+function meanText(row: ComparedRow): string {
+  return row.meanRounds?.toFixed(2) ?? unconvergedText(row);
 }

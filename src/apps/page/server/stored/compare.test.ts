@@ -138,7 +138,7 @@ test('explains why runs cannot be compared', () =>
       [/its start is source random, but the baseline's is random/, { spec: { start: 'source' } }],
       [/its graph karate differs from the baseline's graph of the same name/, { graphs: [larger] }],
       [/its graph is club, but the baseline's is karate/, { graphs: [{ ...club, name: 'club' }] }],
-      [/^6 of its 6 runs did not converge/, { spec: { maxRounds: 1 } }],
+      [/^6 of 6 runs did not converge \(54 to 100 %\)/, { spec: { maxRounds: 1 } }],
     ];
     for (const [expected, asked] of cases) {
       const { plan } = await playInto(storage, 'default_memory', asked);
