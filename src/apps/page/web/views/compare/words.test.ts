@@ -48,6 +48,18 @@ test('labels include the fields in which simulations of the same name differ', (
   ]);
 });
 
+test('labels name differing settings also if the algorithms differ, but no unused parameters', () => {
+  const lossy = { protocol: 'push', faults: 'loss 0.1', power: '2' };
+  const all = [
+    contestant({}),
+    contestant({ algorithm: 'b', parameters: 'power=2', fields: lossy }),
+  ];
+  assert.equal(labelsOf(all), [
+    'default protocol=push-pull faults=none',
+    'b protocol=push faults=loss 0.1',
+  ]);
+});
+
 test('labels are as short as uniqueness allows', () => {
   const sweep = { algorithm: 'weighted_factor' };
   const all = [

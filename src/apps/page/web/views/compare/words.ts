@@ -12,34 +12,31 @@ import type { RoundFigures } from '../../../replay/history-decoder.ts';
 import { formatNumber } from '../../charts/axis.ts';
 import type { DistributionRow } from '../../charts/distribution.ts';
 import { count, counted } from '../../format.ts';
-import { differences } from '../simulations/differences.ts';
+import { differences, OF_STRATEGIES } from '../simulations/differences.ts';
 
 type Named = Pick<Compared, 'name' | 'algorithm' | 'parameters' | 'seed' | 'contestant' | 'fields'>;
 
-/** Returns how each differs from others with the same algorithm and parameters: "schedule=synchronous". */
+/** Returns the settings in which each differs from any other, except parameters: "schedule=synchronous". */
 export function differencesOf<T extends Named>(all: readonly T[]): ReadonlyMap<T, string> {
-  return differences(all, (one) => JSON.stringify([one.algorithm, one.parameters]));
+  const parameters = all.flatMap((one) => one.parameters.match(/[^\s=]+(?==)/g) ?? []);
+  // Only some strategies need betweenness.
+  return differences(all, () => '', [...OF_STRATEGIES, ...parameters, 'betweenness_sample']);
 }
 
-/** Returns unique labels: the algorithm, and as many more properties as needed to tell executions apart. */
+/** Returns unique labels: the algorithm, the settings that differ, and as much more as tells executions apart. */
 export function labelsOf(all: readonly Named[]): string[] {
   const apart = differencesOf(all);
   const parts = [
     ({ algorithm }: Named) => algorithm,
     ({ parameters }: Named) => parameters,
     ({ contestant }: Named) => `on ${contestant?.graph}`,
-    (one: Named) => apart.get(one) ?? '',
     ({ seed }: Named) => (seed === undefined ? 'unknown seed' : `seed ${seed}`),
     ({ name }: Named) => `(${name})`,
     ({ contestant }: Named) => `${contestant?.folder}`,
     ({ contestant }: Named) => `execution ${contestant?.execution}`,
   ].filter((part, index) => index < 2 || new Set(all.map(part)).size > 1);
   const label = (one: Named, count: number) =>
-    parts
-      .slice(0, count)
-      .map((part) => part(one))
-      .filter(Boolean)
-      .join(' ');
+    [...parts.slice(0, count).map((part) => part(one)), apart.get(one)].filter(Boolean).join(' ');
   return all.map((one) => {
     const counts = parts.map((_, index) => index + 1);
     const isEnough = (count: number) =>

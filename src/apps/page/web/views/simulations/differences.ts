@@ -2,6 +2,15 @@ import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb
 
 type WithFields = Pick<Simulation, 'fields'>;
 
+/** Fields that belong to strategies. */
+export const OF_STRATEGIES = [
+  'factor',
+  'priorPartnerFactor',
+  'weightingParamA',
+  'favor',
+  'parameters',
+];
+
 /** The values of settings that are no fields of a simulation that has their default. */
 const DEFAULTS: Readonly<Record<string, string>> = {
   faults: 'none',

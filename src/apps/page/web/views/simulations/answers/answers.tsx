@@ -95,9 +95,9 @@ function RankingAnswer({ group, about, isLarge }: AnswerProps) {
     [client, keyOf(group)],
   );
   const graph = parseSelected(list[0]).graph;
-  const title = `Strategies on ${graph}`;
+  const title = `${group.differ === 'faults' ? 'Faults' : 'Strategies'} on ${graph}`;
   const all = value?.contestants ?? [];
-  const filmed = all.find(({ place }) => place === 1);
+  const filmed = group.differ === 'faults' ? all.at(-1) : all.find(({ place }) => place === 1);
   return (
     <section class={isLarge ? 'answered large' : 'answered'} aria-label={title} aria-busy={!value}>
       <div class="found">

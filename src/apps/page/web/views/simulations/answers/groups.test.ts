@@ -101,6 +101,16 @@ test('the list says in what the simulations of a sweep differ, whatever their na
   assert.equal([apart.get(all[0]), apart.get(all[2])], ['faults=none', 'faults=loss 0.1']);
 });
 
+test('ranks a simulation with faults against the same without them', () => {
+  const [lossy, plain] = [
+    simulation({ folder: 'a', fields: { faults: 'loss 0.1' } }),
+    simulation({ fields: {} }),
+  ];
+  assert.equal(groupsOf([lossy, plain]), [
+    { differ: 'faults', members: [plain, lossy], graphs: ['karate'] },
+  ]);
+});
+
 test('a sweep has all its simulations, and stands for its parts', () => {
   const all = sweep(Array.from({ length: 20 }, (_, at) => ({ faults: `loss 0.${at + 10}` })));
   const main = mainGroups(groupsOf(all), 3);

@@ -1,6 +1,6 @@
 import type { Simulation } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { placeLink } from '../../../place.ts';
-import { differences, differingFields } from '../differences.ts';
+import { differences, differingFields, OF_STRATEGIES } from '../differences.ts';
 import { comparisonOf, MOST_COMPARED, MOST_IN_TREND, parseSelected } from '../selection.ts';
 
 /** The fields of a simulation that groups depend on. */
@@ -11,16 +11,17 @@ export type Grouped = Pick<
 
 /** Simulations on the same graphs with the same seed, so that comparing them shows the effect of what differs. */
 export interface SimulationGroup<T extends Grouped = Simulation> {
-  /** `strategies`: only these differ, and are ranked. `settings`: anything differs, and a trend shows it. */
-  readonly differ: 'strategies' | 'settings';
+  /**
+   * `strategies`: only these differ. `faults`: one simulation with faults and the same without them. Both are ranked.
+   * `settings`: anything else, which a trend shows.
+   */
+  readonly differ: 'strategies' | 'faults' | 'settings';
   /** The graphs that all have. */
   readonly graphs: readonly string[];
-  /** At least two. The baseline of strategies is first. */
+  /** At least two. The baseline of a ranking is first. */
   readonly members: readonly T[];
 }
 
-/** Fields that belong to strategies. */
-const OF_STRATEGIES = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor', 'parameters'];
 /** Fields whose values are compared even if separate commands played them. */
 const SWEPT = ['faults', 'protocol', 'fan_out', 'interest'];
 
@@ -43,13 +44,24 @@ export function groupsOf<T extends Grouped>(simulations: readonly T[]): Simulati
     .filter(({ length }) => length <= MOST_IN_TREND)
     .sort((a, b) => b.length - a.length)
     .filter((members, at, all) => !all.slice(0, at).some((other) => isPart(members, other)));
-  const named = (differ: SimulationGroup['differ'], all: readonly T[][]) =>
-    all.flatMap((members) =>
-      members.length > 1 ? { differ, graphs: members[0].graphs, members } : [],
-    );
-  return [...named('settings', sweeps), ...named('strategies', strategies)].sort((a, b) =>
-    latest(b.members).localeCompare(latest(a.members)),
+  const groups = [
+    ...sweeps.map((members) => withAndWithout(members) ?? { differ: 'settings' as const, members }),
+    ...strategies.map((members) => ({ differ: 'strategies' as const, members })),
+  ];
+  return groups
+    .filter(({ members }) => members.length > 1)
+    .map((group) => ({ ...group, graphs: group.members[0].graphs }))
+    .sort((a, b) => latest(b.members).localeCompare(latest(a.members)));
+}
+
+/** Returns the group of two simulations on one graph that differ only in that one has faults; else null. */
+function withAndWithout<T extends Grouped>(members: readonly T[]) {
+  const [plain, faulty] = [false, true].map((has) =>
+    members.find(({ fields }) => 'faults' in fields === has),
   );
+  if (members.length > 2 || !plain || !faulty || plain.graphs.length > 1) return null;
+  const isSame = plain.algorithm === faulty.algorithm && `${differingFields(members)}` === 'faults';
+  return isSame ? { differ: 'faults' as const, members: [plain, faulty] } : null;
 }
 
 /** Returns the first groups, without those that are part of an earlier one. */
@@ -98,10 +110,11 @@ export function groupTitle(
     ...(algorithms.size > 1 ? ['strategy'] : []),
     ...differingFields(members).filter((name) => !OF_STRATEGIES.includes(name)),
   ].map((name) => name.replace('fan_out', 'fan-out').replaceAll('_', ' '));
-  const what =
-    differ === 'strategies'
-      ? `${members.length} strategies`
-      : `${members.length} simulations${algorithms.size > 1 ? '' : ` of ${members[0].algorithm}`} by ${varied.join(', ')}`;
+  const what = {
+    strategies: `${members.length} strategies`,
+    faults: `${members[0].algorithm} under faults`,
+    settings: `${members.length} simulations${algorithms.size > 1 ? '' : ` of ${members[0].algorithm}`} by ${varied.join(', ')}`,
+  }[differ];
   return [graphs.join(', '), what, conditions].filter(Boolean).join(' · ');
 }
 
@@ -132,14 +145,14 @@ export function differencesIn<T extends Grouped & Pick<Simulation, 'name'>>(
   groups: readonly SimulationGroup<T>[],
 ): ReadonlyMap<T, string> {
   const ofSweeps = groups.flatMap(({ differ, members }) =>
-    differ === 'settings' ? [...differences(members, () => '', OF_STRATEGIES)] : [],
+    differ !== 'strategies' ? [...differences(members, () => '', OF_STRATEGIES)] : [],
   );
   return new Map([...ofSweeps, ...[...differences(simulations)].filter(([, text]) => text !== '')]);
 }
 
 /** Returns the link to the view that compares a group. */
 export function linkOf({ differ, members }: SimulationGroup): string {
-  return differ === 'strategies'
+  return differ !== 'settings'
     ? placeLink('compare', { with: withOf(members) })
     : placeLink('trend', { with: members.map(({ folder }) => folder) });
 }
