@@ -2,7 +2,7 @@ import { inputError } from '../../base/errors/index.ts';
 import { type Measures, measureBy } from '../../graph/measures/index.ts';
 import { type Column, describeRuns, mergeColumns } from '../../simulation/index.ts';
 import { CONNECTION_COLUMNS } from '../../simulation/record/describe-runs.ts';
-import { type TidyRuns, tidyRow } from '../../simulation/record/tidy-runs.ts';
+import type { TidyRuns } from '../../simulation/record/tidy-runs.ts';
 import {
   type DescribedRow,
   guardedField,
@@ -46,7 +46,7 @@ export function runsTable(
         const { graph, execution } = row;
         yield tidy === undefined
           ? { ...row, ...descriptions[index]?.cellsOf(graph, execution) }
-          : Object.assign(tidyRow(row), tidy.cellsOf(index, graph, execution));
+          : Object.assign(tidy.rowOf(row), tidy.cellsOf(index, graph, execution));
       }
     }
   }

@@ -83,7 +83,8 @@ test('prints or writes all runs as one table, CSV or JSON', () =>
       json.map((row: object) => Object.keys(row).join()),
       rows.map(() => header),
     );
-    assert.equal([json[0].seed, json.at(-1).seed, json.at(-1).factor], [5, -1, 3]);
+    assert.equal([json[0].seed, json.at(-1).seed, json.at(-1).factor], [5, null, 3]);
+    assert.equal([json[0].factor, json[0].protocol, json[0].loss], [null, 'push-pull', 0]);
     const table = await said('results', results, '--format', 'table');
     assert.match(table, /^sim-wf .* unknown .* yes( +-){7}/m);
 

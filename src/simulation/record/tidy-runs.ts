@@ -17,8 +17,10 @@ export interface TidyRuns {
   readonly described: readonly Column[];
   /** The further ones. They come after all others, so that these keep their places. */
   readonly appended: readonly Column[];
-  /** Returns the cells for the runs of a simulation (by index) on a graph and of an execution (from 1). None is null. */
+  /** Returns the cells for the runs of a simulation (by index) on a graph and of an execution (from 1). */
   cellsOf(simulation: number, graph: string, execution: number): Cells;
+  /** Like tidyRow, but with the same cells for what does not apply as `cellsOf`. */
+  rowOf(row: PartialRunRow): PartialRunRow;
 }
 
 /** Stands for a number that does not apply or is unknown. No built-in setting can be negative. */
@@ -104,10 +106,12 @@ const IMPLIED = OUTCOMES.filter(({ implied }) => implied !== undefined);
  * @param manifests null for a simulation of the published system
  * @param measures the names of columns that the caller adds. A setting whose name a measure or a custom parameter has is
  * appended as `setting_…`.
+ * @param hasNull whether the format says with null that a setting does not apply, as JSON does
  */
 export function tidyRuns(
   manifests: readonly (Manifest | null)[],
   measures: readonly string[] = [],
+  hasNull = false,
 ): TidyRuns {
   const descriptions = manifests.map((manifest) => manifest && describeRuns(manifest));
   const described = mergeColumns(descriptions.map((one) => one?.columns ?? []));
@@ -143,6 +147,7 @@ export function tidyRuns(
   return {
     described,
     appended,
+    rowOf: hasNull ? withImplied : tidyRow,
     cellsOf(simulation, graph, execution) {
       const key = `${simulation} ${execution} ${graph}`;
       if (key === last.key) return last.cells;
@@ -152,7 +157,8 @@ export function tidyRuns(
       const cells: Record<string, Cell> = {};
       for (const column of [...described, ...appended]) {
         const given = stored[column.name] ?? known[column.name] ?? '';
-        const cell = given === '' ? absentCell(column) : given;
+        const isAbsent = given === '' || (given === NO_NUMBER && !(column.name in stored));
+        const cell = hasNull && isAbsent ? null : given === '' ? absentCell(column) : given;
         if (cell !== null) cells[column.name] = cell;
       }
       last = { key, cells };
@@ -163,10 +169,15 @@ export function tidyRuns(
 
 /** Returns a row with all of its settings, and with the outcomes that follow from its others. */
 export function tidyRow(row: PartialRunRow): PartialRunRow {
-  const tidy: Record<string, Cell | undefined> = { ...row };
+  const tidy: Record<string, Cell | undefined> = withImplied(row);
   for (const column of OF_ROWS) tidy[column.name] ??= absentCell(column);
-  for (const { name, implied } of IMPLIED) tidy[name] ??= implied!(row);
   return tidy as PartialRunRow;
+}
+
+function withImplied(row: PartialRunRow): PartialRunRow {
+  const whole: Record<string, Cell | undefined> = { ...row };
+  for (const { name, implied } of IMPLIED) whole[name] ??= implied!(row);
+  return whole as PartialRunRow;
 }
 
 /** The settings in a row. */

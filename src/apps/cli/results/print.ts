@@ -66,7 +66,7 @@ export async function writeRuns(
   const known = knownMeasures(flags.measures);
   const names = measureNames('--with-measures', flags.withMeasures ?? [], known);
   const manifests = simulations.map(({ manifest }) => manifest);
-  const tidy = format === 'table' ? undefined : tidyRuns(manifests, names);
+  const tidy = format === 'table' ? undefined : tidyRuns(manifests, names, format === 'json');
   const plain = runsTable(storage, simulations, flags.graph ?? null, tidy);
   const read =
     names.length === 0
