@@ -40,6 +40,7 @@ export interface ComparisonRequest
     Partial<Omit<ComparedBy, 'outcome'>> {
   /** Whether to show the ranking by rounds also beside a trend. */
   readonly details?: boolean;
+  /** The outcome of `graphs` and `series` (default: rounds, the only one that their texts speak of). */
   readonly rankedBy?: ComparedBy['outcome'];
 }
 

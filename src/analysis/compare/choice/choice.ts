@@ -53,7 +53,7 @@ export interface Choice {
   readonly ofCandidates: readonly Variable[];
   readonly cases: readonly ChoiceCase[];
   /** The combinations that ran in all cases, ordered by cost; empty if there is only one case. */
-  readonly overall: readonly Combination[];
+  readonly overall: readonly Alternative[];
   /** Whether the table has all candidates, even if they are many. */
   readonly isDetailed: boolean;
   /** Sentences on the graphs and on the settings that do not vary. */
@@ -70,7 +70,7 @@ export interface ChoiceCase {
 }
 
 /** A combination of the compared settings, in one case or in all. */
-export interface Combination {
+export interface Alternative {
   /** The same in all cases; empty if no compared setting varies. */
   readonly name: string;
   readonly levels: Levels;
@@ -86,7 +86,7 @@ export interface Combination {
 }
 
 /** A combination in one case. */
-export interface Candidate extends Combination {
+export interface Candidate extends Alternative {
   /** Like all estimates here, with an unadjusted 95 % interval. Verdicts are stricter. */
   readonly cost: Estimate;
   readonly outcome: Estimate;
@@ -239,14 +239,14 @@ function together(parts: readonly Evidence[]): Omit<Evidence, 'isPromising'> {
 }
 
 /** Orders combinations by cost, and marks the first that meets the requirements. */
-function withChosen<One extends Pick<Combination, 'cost' | 'verdict'>>(all: readonly One[]) {
+function withChosen<One extends Pick<Alternative, 'cost' | 'verdict'>>(all: readonly One[]) {
   const costOf = ({ cost }: One) => cost.value ?? Number.MAX_VALUE;
   const sorted = all.toSorted((a, b) => costOf(a) - costOf(b));
   const chosen = sorted.find(({ verdict }) => verdict === 'meets');
   return sorted.map((one) => ({ ...one, isChosen: one === chosen }));
 }
 
-function overallOf(cases: readonly ChoiceCase[]): Combination[] {
+function overallOf(cases: readonly ChoiceCase[]): Alternative[] {
   const same = Map.groupBy(
     cases.flatMap(({ candidates }) => candidates),
     ({ levels }) => JSON.stringify(levels),

@@ -3,12 +3,10 @@ import { listText } from '../texts/names.ts';
 import { aboutRuns } from '../texts/numbers.ts';
 import type { TextTable } from '../texts/text-table.ts';
 import { levelCell } from '../trend/texts.ts';
-import { estimateText, nameText, placeText } from '../trend/words.ts';
-import type { Candidate, Choice, Combination } from './choice.ts';
+import { definitionsOf, estimateText, FEW, nameText, placeText } from '../trend/words.ts';
+import type { Alternative, Candidate, Choice } from './choice.ts';
 import { isAssuming } from './requirement.ts';
 
-/** Sentences list at most this many cases or winners. */
-const FEW = 3;
 /** With more candidates, the table has only those that the answer rests on. */
 const MOST_ROWS = 24;
 
@@ -24,12 +22,12 @@ export function choiceAnswer(choice: Choice): string[] {
   ].filter((text) => text !== '');
 }
 
-function nameOf({ ofCandidates }: Choice, { levels }: Combination): string {
+function nameOf({ ofCandidates }: Choice, { levels }: Alternative): string {
   return nameText(levels, ofCandidates) || 'this combination';
 }
 
 /** Returns the combination that misses the limits least; of several, the one that the fewest runs would decide. */
-function nearestOf<One extends Combination>(all: readonly One[]): One | undefined {
+function nearestOf<One extends Alternative>(all: readonly One[]): One | undefined {
   const runs = ({ runsToDecide }: One) => runsToDecide ?? Number.MAX_VALUE;
   return all
     .filter(({ shortfall }) => shortfall !== null)
@@ -37,7 +35,7 @@ function nearestOf<One extends Combination>(all: readonly One[]): One | undefine
 }
 
 /** Returns the undecided combinations that cost less than the chosen one, or all if none is chosen. */
-function openOf<One extends Combination>(all: readonly One[]): One[] {
+function openOf<One extends Alternative>(all: readonly One[]): One[] {
   const chosen = all.findIndex(({ isChosen }) => isChosen);
   return (chosen < 0 ? all : all.slice(0, chosen)).filter(({ verdict }) => verdict === 'undecided');
 }
@@ -48,13 +46,13 @@ function limitsText({ requirements }: Choice): string {
 
 function decisionText(
   choice: Choice,
-  all: readonly (Combination | Candidate)[],
+  all: readonly (Alternative | Candidate)[],
   where: string,
 ): string {
   const { requirements, cost } = choice;
   const chosen = all.find(({ isChosen }) => isChosen);
   if (chosen === undefined) return noneText(choice, all, where);
-  const name = (one: Combination) => nameOf(choice, one);
+  const name = (one: Alternative) => nameOf(choice, one);
   const { value } = chosen.cost;
   if (value === null && requirements.length === 0)
     return `No combination has a known ${cost.label}${where}.`;
@@ -82,7 +80,7 @@ function decisionText(
 }
 
 /** States that no combination qualifies, and which one may with more runs, or else comes nearest. */
-function noneText(choice: Choice, all: readonly Combination[], where: string): string {
+function noneText(choice: Choice, all: readonly Alternative[], where: string): string {
   const open = openOf(all);
   const more = open.some(({ runsToDecide }) => runsToDecide !== null)
     ? ': more runs are needed'
@@ -102,7 +100,7 @@ function noneText(choice: Choice, all: readonly Combination[], where: string): s
 }
 
 /** Warns if a combination may be cheap or fast only because it does not reach all nodes, and no requirement limits this. */
-function incompleteText({ cases, requirements }: Choice, { name }: Combination): string {
+function incompleteText({ cases, requirements }: Choice, { name }: Alternative): string {
   if (requirements.some(({ statistic }) => /^(reached|residue)/.test(statistic.outcome))) return '';
   const own = cases.flatMap(({ candidates }) => candidates.filter((one) => one.name === name));
   const incomplete = own.reduce((sum, one) => sum + one.incomplete, 0);
@@ -112,7 +110,7 @@ function incompleteText({ cases, requirements }: Choice, { name }: Combination):
 }
 
 /** States how many runs would decide about undecided combinations. */
-function effortText(open: readonly Combination[]): string {
+function effortText(open: readonly Alternative[]): string {
   const counts = open.flatMap(({ runsToDecide }) => runsToDecide ?? []);
   if (counts.length === 0)
     return 'the estimates are on a limit or unknown, so more runs may not decide';
@@ -121,7 +119,7 @@ function effortText(open: readonly Combination[]): string {
 }
 
 /** States the estimates of a combination that miss a limit, in the case where they miss it most. */
-function missedText({ cases, requirements, ofCases }: Choice, nearest: Combination): string {
+function missedText({ cases, requirements, ofCases }: Choice, nearest: Alternative): string {
   const isWorst = (one: Candidate) =>
     one.name === nearest.name && one.shortfall === nearest.shortfall;
   const { levels, candidates } = cases.find((one) => one.candidates.some(isWorst))!;
@@ -137,7 +135,7 @@ function missedText({ cases, requirements, ofCases }: Choice, nearest: Combinati
 /** States what is chosen in each case; empty if the answer for all cases says it. */
 function eachCaseText(choice: Choice): string {
   const { cases, overall, ofCases } = choice;
-  const nameIn = (all: readonly Combination[]) => {
+  const nameIn = (all: readonly Alternative[]) => {
     const chosen = all.find(({ isChosen }) => isChosen);
     return chosen === undefined ? 'none' : nameOf(choice, chosen);
   };
@@ -211,7 +209,7 @@ export function choiceCaption(choice: Choice, isOfFigure = false): string[] {
   const runs = [...new Set(candidates.map((one) => one.cost.runs))].sort((a, b) => a - b);
   const assuming = requirements.filter(isAssuming).map(({ text }) => text);
   return [
-    ...new Set(statistics.map(({ outcome, definition }) => `${outcome}: ${definition}.`)),
+    ...definitionsOf(...statistics),
     `Each value is from ${runs.length > 1 ? `${runs[0]} to ` : ''}${runs.at(-1)} run${runs.at(-1) === 1 ? '' : 's'}. Its 95 % confidence interval, if it has one, is for further runs on the same graphs.`,
     requirements.length > 0 &&
       `${isOfFigure ? 'Verdicts are' : 'verdict:'} from one-sided tests${candidates.length > 1 ? `, adjusted for all ${candidates.length} candidates (Bonferroni)` : ''}. The probability of accepting any that fails a requirement is at most 5 %.${!isOfFigure && candidates.some(({ runsToDecide }) => runsToDecide !== null) ? ' In parentheses: the repetitions that would decide.' : ''}`,

@@ -14,7 +14,12 @@ import {
   shareInterval,
   type TwoMeans,
 } from '../../../base/statistics/index.ts';
-import { OUTCOME, OUTCOMES, type RunOutcome } from '../../../simulation/record/outcomes.ts';
+import {
+  OUTCOME,
+  OUTCOMES,
+  type OutcomeName,
+  type RunOutcome,
+} from '../../../simulation/record/outcomes.ts';
 import { levelOf } from '../contrast.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
 import { outcomeIn, reachesAll } from '../summarize.ts';
@@ -62,11 +67,18 @@ interface Source extends Pick<RunOutcome, 'heading' | 'definition' | 'unit' | 'l
   of(run: ComparedRun, sample: Sample): number;
 }
 
+/** The outcomes whose heading in a table is too short for an axis. */
+const LONG_NAMES: Partial<Record<OutcomeName, string>> = {
+  ...{ useful: 'useful exchanges', max_load: 'load of the busiest node', lost: 'lost messages' },
+  ...{ reached: 'share of nodes reached', cut_off: 'share of nodes cut off' },
+};
+
 function sourceOf(outcome: RunOutcome): Source {
   const { summary, isNullable, implied } = outcome;
   const never = isNullable || summary?.kind === 'censored' ? Infinity : Number.NaN;
   return {
     ...outcome,
+    heading: LONG_NAMES[outcome.name] ?? outcome.heading,
     decimals: outcome.max === 1 ? 4 : 2,
     of(run) {
       const value = outcomeIn(run, outcome);

@@ -4,7 +4,7 @@ import type { TextTable } from '../texts/text-table.ts';
 import type { Degradation } from './robustness.ts';
 import type { Trend, TrendPoint } from './trend.ts';
 import { type Level, levelText } from './variables.ts';
-import { capitalized, endsOf, estimateText } from './words.ts';
+import { capitalized, definitionsOf, endsOf, estimateText } from './words.ts';
 
 /** With more levels of `by` than this, a table has a row for each. */
 const MOST_COLUMNS = 5;
@@ -27,7 +27,7 @@ const INTERVALS = {
 
 /** Says what the numbers of a trend are, and from which runs. Its table and its figure both need this. */
 export function trendCaption(trend: Trend): string[] {
-  const { outcome, definition, kind } = trend.statistic;
+  const { kind } = trend.statistic;
   const points = pointsIn(trend);
   const graphs = rangeText(points.map((point) => point.graphs));
   const runs = rangeText(points.map((point) => point.runs));
@@ -35,7 +35,7 @@ export function trendCaption(trend: Trend): string[] {
     ({ value, interval, isAlike }) => value !== null && !interval && !isAlike,
   );
   return [
-    `${outcome}: ${definition}.`,
+    ...definitionsOf(trend.statistic),
     [
       `Each value is from ${runs} run${runs === '1' ? '' : 's'}${graphs === '1' ? '' : ` on ${graphs} graphs`}`,
       points.some(({ interval }) => interval !== null)

@@ -11,6 +11,18 @@ export function capitalized(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
+/** Returns sentences that define the outcomes of statistics. Rounds need none, since captions say when runs end. */
+export function definitionsOf(...statistics: readonly Statistic[]): string[] {
+  const named = statistics.filter(({ outcome }) => outcome !== 'rounds');
+  return [
+    ...new Set(
+      named.map(
+        ({ outcome, definition }) => `${capitalized(outcome.replaceAll('_', ' '))}: ${definition}.`,
+      ),
+    ),
+  ];
+}
+
 /** Returns "on ba with loss 0.1"; empty without levels. */
 export function placeText(levels: Levels, variables: readonly Variable[]): string {
   const [graph, other] = [true, false].map((isGraph) =>

@@ -41,7 +41,6 @@ export function choiceFigure(choice: Choice): Figure {
       `Chosen: the cheapest${requirements.length > 0 ? ' that is shown to meet all requirements' : ''}.`,
     !all.every(isKnown) && 'A dot is missing where runs lack an outcome or did not get that far.',
     ...logSentences({ [cost.label]: x, [outcome.label]: y }),
-    `${outcome.outcome}: ${outcome.definition}.`,
     ...choiceCaption(choice, true),
     ...choice.setting,
   ];
