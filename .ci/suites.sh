@@ -69,12 +69,13 @@ suite_files() {
   check 'pandas keeps every exported run in groups over all settings' node e2e/runs/tidy.ts
 }
 
-suite theory all 1 python 'statistics: coverage of intervals, and the numbers of SciPy and statsmodels'
+suite theory all 3 python 'statistics: coverage of intervals, the numbers of SciPy and statsmodels, and figures read back'
 suite_theory() {
   check 'intervals of `until` have the coverage that docs/studies.md states' node e2e/statistics/until.ts 400
   check 'confidence intervals have the stated coverage' node e2e/statistics/coverage.ts 12000
   check 'shares of runs, quantiles and --require keep their guarantees' node e2e/statistics/guarantees.ts
   check 'SciPy and statsmodels compute the same numbers as gossip compare' e2e/statistics/scipy
+  check 'every mark of every figure of 30 random studies is where pandas puts it' python -B e2e/report/figures.py
 }
 
 suite published all 1 'python shared' 'our runs and measures, compared with published ones'

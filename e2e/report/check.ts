@@ -1,6 +1,6 @@
 // node e2e/report/check.ts: checks that `gossip compare --report` writes a page that Chromium opens from disk, without
-// a network. The page must send no requests, print nothing to the console, pass axe, stay below its size limit, sort
-// its tables, offer each figure as SVG and PNG, and show names with markup as text. `--figures` must write PDF files
+// a network. The page must send no requests, print nothing to the console, pass axe, stay below its size limits, unfold,
+// sort its tables, offer each figure as SVG and PNG, and show names with markup as text. `--figures` must write PDF files
 // with embedded fonts and without pixel graphics. Leaves screenshots and prints in artifacts/report. Needs Chromium on
 // PATH.
 import * as assert from 'node:assert/strict';
@@ -21,6 +21,8 @@ const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 const DEADLINE = 1_800_000;
 /** Maximum size of a report of over 30 algorithms with their parameters on 3 graphs, in bytes. */
 const LARGEST = 1.5e6;
+/** Maximum height of a folded report, in screens. */
+const SCREENS = 8;
 const HOSTILE = '<img src=x onerror="document.title=1">';
 const VIEWS = [
   { view: '1440-light', width: 1440, colorScheme: 'light' },
@@ -46,9 +48,16 @@ try {
   }
   const few = ['--algorithm', 'default,default_complex_memory,weighted_factor'];
   const seeded = ['--seed', '1', '--results', results, '--repetitions'];
+  const all = ['--figures', figures, '--all-figures'];
   const small = join(folder, 'few.html');
-  await gossip('compare', graphs, ...few, ...seeded, '12', '--report', small, '--figures', figures);
+  await gossip('compare', graphs, ...few, ...seeded, '12', '--report', small, ...all);
   await look(browser, small, 'few');
+
+  const trend = join(folder, 'trend.html');
+  const varied = ['--protocol', 'push,pull', '--loss', '0,0.1,0.3', '--name', 'trend'];
+  const asked = ['--by', 'loss', '--require', 'rounds<=30', '--report', trend];
+  await gossip('compare', graphs, ...varied, ...seeded, '12', ...asked);
+  await look(browser, trend, 'trend');
 
   const large = join(folder, 'many.html');
   // Generated graphs have no weights.
@@ -65,7 +74,7 @@ try {
 
   const files = await readdir(figures);
   const pdfs = files.filter((file) => file.endsWith('.pdf'));
-  assert.equal(pdfs.length, files.length / 2);
+  assert.equal(pdfs.length, files.filter((file) => file.endsWith('.svg')).length);
   for (const file of pdfs) {
     const pdf = await readFile(join(figures, file), 'latin1');
     assert.match(pdf, /\/FontFile2/, file);
@@ -98,7 +107,8 @@ async function look(browser: Browser, file: string, name: string): Promise<void>
   const wrong: string[] = [];
   const url = pathToFileURL(file).href;
   // Dark views only differ in colors.
-  const views = name === 'few' ? VIEWS : VIEWS.filter(({ colorScheme }) => colorScheme === 'light');
+  const views =
+    name !== 'many' ? VIEWS : VIEWS.filter(({ colorScheme }) => colorScheme === 'light');
   for (const { view, width, colorScheme } of views) {
     const viewport = { width, height: 900 };
     const context = await browser.newContext({ offline: true, colorScheme, viewport });
@@ -112,13 +122,16 @@ async function look(browser: Browser, file: string, name: string): Promise<void>
     });
     await page.goto(url);
     await page.screenshot({ path: join(PICTURES, `${name}-${view}.png`), fullPage: true });
+    const height = await page.evaluate(() => document.documentElement.scrollHeight);
+    if (height > SCREENS * viewport.height) wrong.push(`${view}: is ${height} pixels tall`);
+    await page.getByRole('button', { name: 'Unfold all' }).click();
     const over = await page.evaluate(
       () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
     );
     if (over > 0) wrong.push(`${view}: ${over} pixels are outside on the right`);
     wrong.push(...(await cutTexts(page)).map((text) => `${view}: is cut off: ${text}`));
     // This takes long, and would find the same problems in a large report.
-    const objected = name === 'few' ? await objections(page) : [];
+    const objected = name !== 'many' ? await objections(page) : [];
     wrong.push(...objected.map((text) => `${view}: axe: ${text}`));
     if (view === '1440-light') {
       await page.pdf({ path: join(PICTURES, `${name}.pdf`), preferCSSPageSize: true });
@@ -165,8 +178,9 @@ function cutTexts(page: Page): Promise<string[]> {
 
 /** Checks that a click on a column sorts by its numbers, and that a second click reverses the order. */
 async function sortTables(page: Page): Promise<void> {
-  const table = page.locator('table').nth(1);
-  const head = table.getByRole('button', { name: 'rounds (95 % CI)' });
+  const name = 'rounds (95 % CI)';
+  const table = page.locator('table', { hasText: name }).first();
+  const head = table.getByRole('button', { name });
   const column = await head.evaluate((button) => button.closest('th')!.cellIndex);
   const means = async () => {
     const cells = await table.locator(`tbody td:nth-child(${column + 1})`).allTextContents();

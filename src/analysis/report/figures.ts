@@ -81,15 +81,26 @@ function captioned(
     .map((figure) => ({ ...figure, caption: visibleLine(`${figure.caption} ${setting}`) }));
 }
 
+/** Names the baseline as its row is named, since other rows may have the same algorithm. Each seed can have its own. */
+function baselineIn(
+  rows: readonly (Named & { readonly isBaseline: boolean })[],
+  { baseline }: Comparison,
+  { rowName }: Names,
+): string {
+  const row = rows.find(({ isBaseline }) => isBaseline);
+  return row ? rowName({ ...row, seed: undefined, folder: undefined }) : baseline;
+}
+
 function ofSeries(
   comparison: Comparison,
   index: number,
   measures: readonly ComparedMeasure[],
   names: Names,
 ): Figure[] {
-  const { series, baseline } = comparison;
+  const { series } = comparison;
   const one = series[index];
   const { rows, graphs } = one;
+  const baseline = baselineIn(rows, comparison, names);
   const measured = differing(measures, one);
   const name = series.length === 1 ? 'over-graphs' : `over-graphs-${index + 1}`;
   const place = visibleLine(names.seriesName(one));
@@ -100,7 +111,7 @@ function ofSeries(
         name,
         title: `Speed-up over ${place}`,
         caption: `Mean rounds of ${baseline} / mean rounds of the algorithm. Large dots: one per graph. Small dot: geometric mean${rows.some(({ interval }) => interval) ? ' with its 95 % confidence interval for further graphs' : ''}.`,
-        draw: (canvas) => drawOverGraphs(canvas, comparison, one, names),
+        draw: (canvas) => drawOverGraphs(canvas, { ...comparison, baseline }, one, names),
       },
       measured.length > 0 && {
         name: `${name}-measures`,
@@ -120,13 +131,15 @@ function ofSeries(
 }
 
 function ofGraph(
-  { graphs, baseline }: Comparison,
+  comparison: Comparison,
   index: number,
   spreads: readonly Spread[],
-  { graphName, rowName }: Names,
+  names: Names,
 ): Figure[] {
-  const graph = graphs[index];
+  const { graphName, rowName } = names;
+  const graph = comparison.graphs[index];
   const { rows, conditions } = graph;
+  const baseline = baselineIn(rows, comparison, names);
   const place = visibleLine(graphName(index));
   const file = (what: string) => [index + 1, fileName(place), what].filter(Boolean).join('-');
   const panels = panelsOf(graph, spreads);

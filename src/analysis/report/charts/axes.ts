@@ -130,5 +130,5 @@ export function fittingTicks(axis: Axis, length: number, isAcross: boolean): rea
 export function tickText(tick: number): string {
   const [value, size] = [Number(tick.toPrecision(12)), Math.abs(tick)];
   if (size >= 1e7 || (size > 0 && size < 0.99e-4)) return value.toExponential().replace('+', '');
-  return size >= 1e4 ? value.toLocaleString('en-US') : `${value}`;
+  return size >= 1000 ? value.toLocaleString('en-US') : `${value}`;
 }

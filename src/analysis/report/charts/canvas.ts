@@ -95,25 +95,26 @@ export function textWidth(text: string, size: number): number {
 }
 
 /**
- * Splits a name into at most `most` lines of `width` pixels, after spaces and underscores if possible. A name that does
- * not fit ends in "…".
+ * Splits a name into at most `most` lines of `width` pixels, after spaces and underscores, or else hyphens, if possible.
+ * A name that does not fit ends in "…".
  */
 export function wrapName(name: string, size: number, width: number, most: number): string[] {
   const letters = Math.max(4, Math.floor(width / (size * LETTER_WIDTH)));
   const lines: string[] = [''];
-  const pieces = new RegExp(`.{1,${Math.min(letters, 1000)}} ?`, 'gsu');
-  for (const part of name.split(/(?<=[ _])/).flatMap((word) => word.match(pieces) ?? [])) {
+  const fitting = new RegExp(`.{1,${Math.min(letters, 1000)}} ?`, 'gsu');
+  const parts = name
+    .split(/(?<=[ _])/)
+    .flatMap((word) => (word.trimEnd().length > letters ? word.split(/(?<=-)/) : word))
+    .flatMap((word) => word.match(fitting) ?? []);
+  for (const part of parts) {
     const longer = `${lines.at(-1)}${part}`;
     if (longer.trimEnd().length <= letters) lines[lines.length - 1] = longer;
     else if (lines.at(-1) === '') lines[lines.length - 1] = part;
     else lines.push(part);
   }
   const shown = lines.slice(0, most).map((line) => line.trimEnd());
-  return shown.map((line, index) => {
-    const isCut = index === most - 1 && lines.length > most;
-    if (!isCut && line.length <= letters) return line;
-    return `${line.slice(0, letters - 1)}…`;
-  });
+  if (lines.length > most) shown[most - 1] = `${shown[most - 1].slice(0, letters - 1)}…`;
+  return shown;
 }
 
 /** Returns the largest font size, up to `size`, at which `longest` characters fit into `width` pixels. */

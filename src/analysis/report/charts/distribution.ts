@@ -24,6 +24,8 @@ export function drawDistribution(
   const ends = rows.flatMap(({ interval }) => Object.values(interval ?? {}));
   const [least, most] = [Math.min(all[0], ...ends), Math.max(all.at(-1)!, ...ends)];
   const isWide = least > 0 && most / least > WIDE_RANGE;
+  // An axis needs at least two ticks.
+  const margin = least === most ? 1 : 0.5;
   const step = Math.ceil((all.at(-1)! - all[0] + 1) / MOST_BINS);
   const binOf = (count: number) =>
     isWide && step > 1
@@ -35,10 +37,10 @@ export function drawDistribution(
     ...{ rows, rowName, valueText: meanText },
     valueTitle: 'mean',
     x: {
-      label: 'rounds',
+      label: isWide ? 'rounds (logarithmic)' : 'rounds',
       ...(isWide
         ? { type: 'log', domain: [least * 0.9, most * 1.1] }
-        : { domain: [least - 0.5, most + 0.5], isWhole: true }),
+        : { domain: [least - margin, most + margin], isWhole: true }),
     },
     marks: (placed) => {
       const { height } = placed[0];

@@ -159,11 +159,21 @@ function framesOf(canvas: Canvas, { panels, columns, y }: Grid, margin: number, 
   return { frames, bottom, titleSize, isOneLabel };
 }
 
+/** Returns the label of the vertical axis in lines that fit beside the panels, and the room that it and the ticks need. */
+function leftOf(canvas: Canvas, grid: Grid): { label: string; margin: number } {
+  const { y } = grid;
+  if (typeof y === 'number') return { label: '', margin: 0 };
+  const ticks = widest(y.axis.ticks.flat().map(tickText)) + 16;
+  const { frames } = framesOf(canvas, grid, ticks + 2 * SIZE, 0);
+  const label = wrapped(y.label, SIZE, frames.at(-1)!.y2 - frames[0].y1 + 16);
+  return { label, margin: ticks + SIZE * linesIn([label]) };
+}
+
 /** Draws panels below their legend. Panels with a vertical axis share it. */
 export function drawGrid(canvas: Canvas, grid: Grid): SVGSVGElement {
   const { panels, y, key } = grid;
   const { ink, quiet, line } = canvas.palette;
-  const margin = typeof y === 'number' ? 0 : 30 + widest(y.axis.ticks.flat().map(tickText));
+  const { label, margin } = leftOf(canvas, grid);
   const legend = legendOf(canvas, key, margin);
   const { frames, bottom, titleSize, isOneLabel } = framesOf(canvas, grid, margin, legend.height);
   const across = ({ x1, x2 }: { x1: number; x2: number }, at: number) => ({
@@ -198,11 +208,10 @@ export function drawGrid(canvas: Canvas, grid: Grid): SVGSVGElement {
   const xLabels = isOneLabel
     ? [{ x: (margin + widthOf(canvas)) / 2, y: bottom, text: panels[0].xLabel }]
     : frames.map(({ x1, x2, y2, xLabel }) => ({ x: (x1 + x2) / 2, y: y2 + 21, text: xLabel }));
-  const [top, end] = [frames[0].y1, frames.at(-1)!.y2];
   const yLabel = {
-    x: 12,
-    y: (top + end) / 2,
-    text: typeof y === 'number' ? '' : wrapped(y.label, SIZE, end - top + 16),
+    x: 3 + (SIZE * linesIn([label])) / 2,
+    y: (frames[0].y1 + frames.at(-1)!.y2) / 2,
+    text: label,
   };
   const ends = { x1: 'x1', x2: 'x2', y1: 'y1', y2: 'y2' };
   const small = { fill: quiet, fontSize: TICK_SIZE };

@@ -92,8 +92,8 @@ export function spotOf(
   x: number | null,
   { value, interval }: { readonly value: number | null; readonly interval: Interval | null },
 ): Spot {
-  const { low, high } = interval ?? { low: Number.NaN, high: Number.NaN };
-  return { x: x ?? Number.NaN, y: value ?? Number.NaN, low, high };
+  const spot = withoutInterval({ x: x ?? Number.NaN, y: value ?? Number.NaN });
+  return interval !== null && interval.low < interval.high ? { ...spot, ...interval } : spot;
 }
 
 /** Returns a point that draws neither a band nor a bar. */

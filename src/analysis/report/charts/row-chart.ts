@@ -38,6 +38,8 @@ const BOTTOM = 36;
 const MANY = 12;
 /** Maximum width of the column of names, in pixels. */
 const NAMES = 215;
+/** A name with more lines is cut. */
+const MOST_LINES = 8;
 
 /**
  * Draws rows with their names on one axis. On a narrow canvas, names are above the rows instead of beside them, and
@@ -90,7 +92,9 @@ export function drawRows<Row extends { readonly knows: Knowledge | null }>(
           })
         : text([valueTitle], { y: [top - 14], fill: palette.quiet, ...onRight }),
       text(placed, {
-        ...{ y: nameAt, text: (_, index) => names[index].join('\n'), lineHeight: 1.05 },
+        ...{ text: (_, index) => names[index].join('\n'), lineHeight: 1.05 },
+        // Above a row, further lines extend upward.
+        y: (row, index) => nameAt(row) - (isNarrow ? 5 * (names[index].length - 1) : 0),
         ...{ fontSize: size, fill: palette.ink, ...onLeft, dx: isNarrow ? -6 : -left },
       }),
       isNarrow ? null : text(placed, { y: 'y', text: values, fill: palette.ink, ...onRight }),
@@ -103,17 +107,19 @@ export function drawRows<Row extends { readonly knows: Knowledge | null }>(
 /** Chooses the height of rows, and a font size and line breaks with which the longest name fits. */
 function rowsLayout(rows: readonly string[], isNarrow: boolean, width: number) {
   const isMany = rows.length > MANY;
+  const linesIn = (names: readonly string[][]) => Math.max(...names.map(({ length }) => length));
   if (isNarrow) {
     const longest = Math.max(...rows.map((name) => name.length));
     const size = Math.max(SMALLEST, fittingSize(longest, SIZE, width - 10));
-    const names = rows.map((name) => wrapName(name, size, width - 8, 1));
-    return { size, above: 16, height: isMany ? 17 : 26, names };
+    const names = rows.map((name) => wrapName(name, size, width - 8, MOST_LINES));
+    return { size, above: 6 + 10 * linesIn(names), height: isMany ? 17 : 26, names };
   }
   const wrap = (size: number, most: number) =>
     rows.map((name) => wrapName(name, size, NAMES, most));
   const isLong = wrap(SIZE, 9).some(({ length }) => length > 2);
   const size = isLong ? 10 : SIZE;
-  return { size, above: 0, height: isMany ? 32 : 44, names: wrap(size, isLong ? 3 : 2) };
+  const names = wrap(size, MOST_LINES);
+  return { size, above: 0, height: Math.max(isMany ? 32 : 44, 10.5 * linesIn(names)), names };
 }
 
 /** Below this ratio of its ends, a logarithmic axis has room for a label on every tick. */
