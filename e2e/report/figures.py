@@ -185,7 +185,7 @@ def statistic_of(label):
     if label in shares:
         return shares[label]
     kind, percent, words = re.fullmatch(r"(mean|median|(\d+) % quantile of) (.+)", label).groups()
-    name = {"busiest node": "max_load"}.get(words, words)
+    name = {"load of the busiest node": "max_load", "share of nodes reached": "reached"}.get(words, words)
     return name if kind == "mean" else f"{name}:{f'p{percent}' if percent else kind}"
 
 
