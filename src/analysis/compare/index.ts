@@ -13,7 +13,7 @@
  */
 
 export { criteriaOf } from './choice/choice.ts';
-export { combinationOf, PLAIN_TEXTS } from './combination.ts';
+export { PLAIN_TEXTS } from './combination.ts';
 export type { ComparedGraph, ComparedRow } from './compared-graph.ts';
 export type { ComparedSeries } from './compared-series.ts';
 export { type Comparison, type ComparisonRequest, compare } from './comparison.ts';

@@ -47,7 +47,7 @@ function rangeOf({ levels, isNumeric }: Variable): string {
 }
 
 /** Returns "Graphs: 10 of the family barabasi-albert (new edges 3, node count 1000); karate (34 nodes, 78 edges)." */
-export function describeGraphs(all: readonly Conditions[]): string {
+function describeGraphs(all: readonly Conditions[]): string {
   const graphs = [...new Map(all.map((one) => [one.sha256 ?? one.graph, one])).values()];
   const kinds = [...Map.groupBy(graphs, (one) => one.origin?.family ?? one).values()];
   const texts = kinds.slice(0, MOST_DESCRIBED).map((kind) => {
