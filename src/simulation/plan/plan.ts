@@ -254,7 +254,10 @@ export async function planOn(
     protocol,
     behavior,
     until,
-    endsCutOff: planned.some(({ source }) => canBeCutOff(full, source.graph)),
+    endsCutOff:
+      // Without crashes, a limit of rounds is how users say for how long to play a graph in several parts.
+      (full.faults?.crash !== undefined || full.maxRounds === DEFAULT_MAX_ROUNDS) &&
+      planned.some(({ source }) => canBeCutOff(full, source.graph)),
     executions: combinations,
     graphs: planned,
     warnings,

@@ -290,7 +290,7 @@ const TABLE = {
     storedDecimals: 12,
     exists: (_spec, _builtIn, _isPlain, endsCutOff) => endsCutOff,
     existsWith:
-      '`crash` without `recover`, or a graph that is played in several parts; not with `fixed`',
+      '`crash` without `recover`, or a graph that is played in several parts with the default `maxRounds`; not with `fixed`',
     of: (run) => run.cutOff / run.nodes,
     implied: ({ converged }) => (converged ? 0 : null),
   },

@@ -94,6 +94,7 @@ test('only simulations that can be cut off have the rule', () =>
     const cases: [boolean, ...string[]][] = [
       [true, parts, '--connect', 'none'],
       [false, parts, '--connect', 'none', '--until', 'fixed=3'],
+      [false, parts, '--max-rounds', '6'],
       [false, parts],
       [false, FRIENDS, '--connect', 'none', '--loss', '0.1', '--partition', '2@1-3'],
     ];
