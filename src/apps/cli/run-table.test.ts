@@ -49,12 +49,17 @@ const EXPECTED = {
   'none ascending 2': 4,
 };
 
+/** JSON has null where a setting does not apply. */
+const WITH_NULL = Object.fromEntries(
+  Object.entries(EXPECTED).map(([group, count]) => [group.replace(/none|-1/, ''), count]),
+);
+
 test('tables of runs distinguish experiments that differ in any field', () =>
   inFolder(FILES, async (folder) => {
     const results = await playAll(folder);
     const json = await gossip('results', results, '--format', 'json');
     const byName = (record: Record<string, number>) => Object.entries(record).sort();
-    assert.equal(byName(groups(JSON.parse(json.stdout))), byName(EXPECTED));
+    assert.equal(byName(groups(JSON.parse(json.stdout))), byName(WITH_NULL));
 
     const path = join(folder, 'runs.parquet');
     const { code } = await gossip('results', results, '--format', 'parquet', '--output', path);
