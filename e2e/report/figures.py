@@ -155,7 +155,9 @@ def table_of(runs, title, caption):
 def estimate(runs, statistic):
     """Returns the value of "rounds" or "rounds:p90" and the ends of its interval; None if it has no value."""
     name, _, summary = statistic.partition(":")
-    values = np.sort(runs[name].astype(float).fillna(np.inf).to_numpy())
+    # A run that stopped at its limit has no total.
+    known = runs[name].where(runs.rounds < np.inf) if name in ("messages", "exchanges") else runs[name]
+    values = np.sort(known.astype(float).fillna(np.inf).to_numpy())
     count, is_alike = len(values), values[0] == values[-1]
     if summary:
         share = 0.5 if summary == "median" else int(summary[1:]) / 100

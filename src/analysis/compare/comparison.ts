@@ -8,7 +8,7 @@ import { baselineOf, type ComparedBy, groupSamples } from './groups.ts';
 import type { Sample } from './samples.ts';
 import { findSlowdowns, type Slowdown } from './slowdowns.ts';
 import { baselineName } from './texts/names.ts';
-import { type Question, type Trend, trendOf } from './trend/trend.ts';
+import { isAsked, type Question, type Trend, trendOf } from './trend/trend.ts';
 
 /** Maximum of samples² × runs per graph. It takes a few seconds to compare. */
 const MOST_WORK = 1e9;
@@ -64,6 +64,8 @@ export function compare(samples: readonly Sample[], by: ComparisonRequest = {}):
   const [control] = groups.flatMap(({ members }) => members[0].baseline ?? []);
   const choice = choiceOf(samples, by);
   const trend = choice && (by.by ?? by.panels) === undefined ? null : trendOf(samples, by, control);
+  // One ranking of all combinations answers best, unless something else was asked. Two answers might seem to disagree.
+  const isAnswered = graphs.length === 1 && !choice && !isAsked(by);
   return {
     baseline: baselineName(graphs, baseline),
     graphs,
@@ -72,11 +74,8 @@ export function compare(samples: readonly Sample[], by: ComparisonRequest = {}):
     ),
     ...(slowdowns.length > 0 && { slowdowns }),
     ...(choice && { choice }),
-    ...(trend && { trend }),
-    // One table beside the trend is worth its room, unless another outcome was asked for.
-    isRanked:
-      by.details === true ||
-      (!choice && (!trend || (graphs.length === 1 && by.outcome === undefined))),
+    ...(trend && { trend: isAnswered ? { ...trend, findings: [], tests: [] } : trend }),
+    isRanked: by.details === true || isAnswered || !(choice || trend),
   };
 }
 

@@ -109,8 +109,11 @@ const FINGERPRINT = [
   'max_load',
 ] as const;
 
-function isSameRun(one: ComparedRun, other: ComparedRun, { name }: RunOutcome): boolean {
-  return one[name] === other[name] && FINGERPRINT.every((field) => one[field] === other[field]);
+/** Checks whether two runs almost certainly had the same exchanges. They must also agree in the outcome, if one is given. */
+export function isSameRun(one: ComparedRun, other: ComparedRun, outcome?: RunOutcome): boolean {
+  return ([...FINGERPRINT, outcome?.name ?? 'run'] as const).every(
+    (field) => one[field] === other[field],
+  );
 }
 
 /**

@@ -42,5 +42,5 @@ export { cutOffCells, cutOffSentences, endsText, limitHints } from './texts/ends
 export { differingBehavior } from './texts/names.ts';
 export { type OutcomeColumn, outcomeColumns } from './texts/outcome-columns.ts';
 export { alikeSentences, REACHED_ALL, shareSentences, unconvergedText } from './texts/shares.ts';
-export { statisticOf } from './trend/statistic.ts';
+export { lackText, statisticOf } from './trend/statistic.ts';
 export { layoutOf } from './trend/trend.ts';

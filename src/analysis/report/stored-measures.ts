@@ -60,6 +60,8 @@ export async function measureStored(
 
 /** Returns the measure that a flag names, in any spelling; undefined if it names none. */
 export function measureNamed(name: string): MeasureName | undefined {
+  // Tables of runs have these two under other names.
+  if (name === 'nodes' || name === 'edges') return name === 'nodes' ? 'nodeCount' : 'numEdges';
   return (Object.keys(MEASURES) as MeasureName[]).find(
     (measure) => columnName(measure) === columnName(name),
   );

@@ -5,8 +5,8 @@ import { openStorage } from '../../simulation/storage/index.ts';
 import { COMPARISON_FORMATS, type ComparisonFormat, printComparison } from './compare/print.ts';
 import {
   answer,
+  checkAnswerable,
   checkQuestion,
-  checkVaried,
   QUESTION,
   type QuestionFlags,
   questionOptions,
@@ -120,6 +120,6 @@ function playAndCompare(
       printComparison(comparison, flags.format);
       await writeAsked(comparison, flags, [storage], drawnSeed(simulations, flags));
     },
-    (plans) => checkVaried(plans, flags),
+    (plans) => checkAnswerable(plans, flags),
   );
 }

@@ -137,23 +137,24 @@ function eachCaseText(choice: Choice): string {
   const { cases, overall, ofCases } = choice;
   const nameIn = (all: readonly Alternative[]) => {
     const chosen = all.find(({ isChosen }) => isChosen);
-    return chosen === undefined ? 'none' : nameOf(choice, chosen);
+    const isGuess = choice.requirements.length === 0 && chosen?.cost.value === null;
+    return chosen === undefined || isGuess ? 'none' : nameOf(choice, chosen);
   };
   const groups = [...Map.groupBy(cases, ({ candidates }) => nameIn(candidates))].sort(
     (a, b) => b[1].length - a[1].length,
   );
+  const open = cases.filter(({ candidates }) => openOf(candidates).length > 0).length;
+  const doubt =
+    open === 0 ? '' : ` More runs may change the choice in ${open} of the ${cases.length} cases.`;
   if (groups.length === 1 && overall.length > 0 && groups[0][0] === nameIn(overall))
     return groups[0][0] === 'none'
-      ? 'Nor does any qualify in a single case.'
+      ? `Nor is any shown to in a single case.${doubt}`
       : 'It is also the choice in each single case.';
   const texts = groups.slice(0, FEW).map(([name, some]) => {
     return `${name} ${some.length === 1 ? placeText(some[0].levels, ofCases) : `in ${some.length} cases`}`;
   });
   const rest = groups.slice(FEW).flatMap(([, some]) => some).length;
   if (rest > 0) texts.push(`see the table for ${rest} more`);
-  const open = cases.filter(({ candidates }) => openOf(candidates).length > 0).length;
-  const doubt =
-    open === 0 ? '' : ` More runs may change the choice in ${open} of the ${cases.length} cases.`;
   return `The choice for each case alone: ${texts.join('; ')}.${doubt}`;
 }
 

@@ -52,7 +52,9 @@ export function latexOf(comparison: Comparison): string {
   const { connections } = createNames({ graphs });
   const captions = [
     ...(choice ? [[...choiceCaption(choice), ...choice.setting, ...connections]] : []),
-    ...(trend ? [[...trendCaption(trend), ...ratioCaption(trend), ...connections]] : []),
+    ...(trend
+      ? [[...trendCaption(trend), ...ratioCaption(trend), ...trend.problems, ...connections]]
+      : []),
   ];
   const columns = (isRanked ? rankingCaption(comparison, 2) : []).filter(
     (text) => !text.startsWith(`${LEFT_OUT}: `),

@@ -125,7 +125,7 @@ export function captionOf(comparison: Comparison, detail: Detail = 3): string[] 
   const { choice, trend, isRanked } = comparison;
   return [
     ...(choice === undefined ? [] : [...choiceCaption(choice), ...(trend ? [] : choice.setting)]),
-    ...(trend === undefined ? [] : [...trendCaption(trend), ...ratioCaption(trend)]),
+    ...(trend === undefined ? [] : [...trendCaption(trend), ...ratioCaption(trend, detail === 1)]),
     ...(isRanked ? rankingCaption(comparison, detail) : createNames(comparison).connections),
   ];
 }

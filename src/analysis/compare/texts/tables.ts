@@ -35,7 +35,7 @@ export function tablesOf(comparison: Comparison, detail: Detail = 3): TextTable[
   const { choice, trend, isRanked } = comparison;
   return [
     ...(choice === undefined ? [] : [choiceTable(choice)]),
-    ...(trend === undefined ? [] : [trendTable(trend)]),
+    ...(trend === undefined ? [] : [trendTable(trend, detail === 1)]),
     ...(isRanked ? rankingTables(comparison, detail) : []),
   ];
 }

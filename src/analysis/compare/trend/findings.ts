@@ -6,6 +6,7 @@ import { UNKNOWN_REACH } from '../texts/shares.ts';
 import {
   differs,
   estimateOf,
+  fewestToTest,
   type Statistic,
   statisticOf,
   type TestName,
@@ -35,7 +36,10 @@ export function leadText(
   tests: Set<TestName>,
 ): string {
   const { variables, placed } = design;
-  const compared = variables.filter((one) => one.role === 'compared' && one !== by);
+  // Protocols on the axis still compete, but a number there asks how the outcome changes.
+  const compared = variables.filter(
+    (one) => one.role === 'compared' && !(one === by && by.isNumeric),
+  );
   const ofPlaces = variables.filter((one) => !compared.includes(one));
   const all = splitBy(placed, ofPlaces);
   const places = all.flatMap((place) => contestIn(place, compared, statistic, tests) ?? []);
@@ -46,12 +50,12 @@ export function leadText(
     unit === 'rounds' ? ['is fastest', 'be the fastest'] : [`has ${best}`, `have ${best}`];
   const cases = `${ofPlaces.length > 1 ? 'combinations' : 'values'} of ${listText(ofPlaces.map(({ label }) => label))}`;
   const groups = [
-    ...Map.groupBy(places, ({ names, isPart }) =>
-      JSON.stringify([names.toSorted(), isPart]),
+    ...Map.groupBy(places, ({ names, known, count, needed }) =>
+      JSON.stringify([names.toSorted(), known === 1, known < count, needed]),
     ).values(),
   ].sort((a, b) => b.length - a.length);
   const texts = groups.slice(0, FEW).map((group) => {
-    const [{ names, isPart, count }] = group;
+    const [{ names, known, count, needed }] = group;
     const [some, total] = [group.length, all.length];
     const where =
       total === 1
@@ -60,21 +64,26 @@ export function leadText(
           ? `for ${total === 2 ? 'both' : `all ${total}`} ${cases}`
           : some > FEW
             ? `for ${some} of ${total} ${cases}`
-            : listText(group.map(({ levels }) => placeText(levels, ofPlaces)));
+            : group
+                .map(({ levels }) => placeText(levels, ofPlaces))
+                .join(ofPlaces.length > 1 ? '; and ' : ' and ');
+    if (known === 1) return `${capitalized(where)}, only ${names[0]} has a value.`;
     const who =
-      names.length === 1
-        ? `${names[0]} ${is}`
-        : `${listText(names)} may each ${may}: these runs show no significant difference`;
-    return `${capitalized(where)}, ${isPart ? 'among those that have a value, ' : ''}${who}.`;
+      needed > 0
+        ? `${listText(names)} ${names.length > 1 ? 'each ' : ''}${is} in these runs, but a test needs at least ${needed} runs`
+        : names.length === 1
+          ? `${names[0]} ${is}`
+          : `${listText(names)} may each ${may}: these runs show no significant difference`;
+    return `${capitalized(where)}, ${known < count ? 'among those that have a value, ' : ''}${who}.`;
   });
   const more = groups.slice(FEW).flat().length;
   if (more > 0) texts.push(`The table shows the other ${more}.`);
   if (groups.length === 1 && places[0].names.length === 1)
-    texts.push(valuesText(design, statistic, by, places[0].leader));
+    texts.push(valuesText(design, statistic, compared.includes(by!) ? null : by, places[0].leader));
   return texts.join(' ').trim();
 }
 
-/** Returns the combinations in a place that no other beats significantly; null unless two have a value. */
+/** Returns the combinations in a place that no other beats significantly; null without any to compare. */
 function contestIn(
   { levels, placed }: Split,
   compared: readonly Variable[],
@@ -83,16 +92,20 @@ function contestIn(
 ) {
   const all = splitBy(placed, compared);
   const ranked = all
-    .map((one) => ({ ...one, value: estimateOf(samplesIn(one), statistic).value }))
+    .map((one) => ({ ...one, ...estimateOf(samplesIn(one), statistic) }))
     .filter(({ value }) => value !== null)
     .sort((a, b) => (statistic.lessIsBetter ? 1 : -1) * (a.value! - b.value!));
-  if (ranked.length < 2 || statistic.lessIsBetter === null) return null;
+  if (all.length < 2 || ranked.length === 0 || statistic.lessIsBetter === null) return null;
   const level = levelOf(ranked.length - 1);
+  const fewest = fewestToTest(statistic, level);
+  const isTested = ranked.every(({ runs }) => runs >= fewest);
   const leaders = leadersOf([...ranked.keys()], (one, other) =>
-    differs(samplesIn(ranked[one]), samplesIn(ranked[other]), statistic, level, tests),
+    isTested
+      ? differs(samplesIn(ranked[one]), samplesIn(ranked[other]), statistic, level, tests)
+      : ranked[one].value !== ranked[other].value,
   );
   return {
-    ...{ levels, count: all.length, isPart: ranked.length < all.length },
+    ...{ levels, count: all.length, known: ranked.length, needed: isTested ? 0 : fewest },
     leader: ranked[0].levels,
     names: leaders.map((index) => nameText(ranked[index].levels, compared)),
   };
@@ -117,16 +130,20 @@ function valuesText(
   const texts = lines.map((line) => {
     const points = splitBy(line.placed, ofPoints);
     const ends = points.length > 2 && by!.isNumeric ? [points[0], points.at(-1)!] : points;
-    const parts = ends.map((point) =>
-      `${estimateText(estimateOf(samplesIn(point), statistic), statistic)} ${placeText(point.levels, ofPoints)}`.trim(),
-    );
-    return `${` ${placeText(line.levels, named)}`.trimEnd()}: ${listText(parts)}`;
+    const parts = ends.map((point) => {
+      const estimate = estimateOf(samplesIn(point), statistic);
+      const text = estimateText(estimate, statistic);
+      const isUnfinished = estimate.value === null && estimate.unfinished > 0;
+      return `${isUnfinished ? `unknown (${text})` : text} ${placeText(point.levels, ofPoints)}`.trim();
+    });
+    const place = placeText(line.levels, named);
+    return `${listText(parts)}${place && parts.length > 1 ? ',' : ''} ${place}`.trim();
   });
-  return `${only === null ? capitalized(statistic.label) : `Its ${statistic.label}`}${texts.join(';')}.`;
+  return `The estimate of ${only === null ? 'the' : 'its'} ${statistic.label} is ${texts.join('; ')}.`;
 }
 
-/** Returns what makes points hard to compare. */
-export function trendProblems(design: Design, statistic: Statistic, by: Variable | null): string[] {
+/** Returns what makes points hard to compare, as a caption can say it. */
+export function trendCaveats(design: Design, statistic: Statistic, by: Variable | null): string[] {
   const { variables, placed } = design;
   const samples = placed.map(({ sample }) => sample);
   const texts: string[] = [];
@@ -136,15 +153,15 @@ export function trendProblems(design: Design, statistic: Statistic, by: Variable
   if (lacking.length > 0) {
     const names = lacking.map(({ levels }) => `(${levelsText(levels, variables)})`);
     texts.push(
-      `The figure has no point for ${listText(names)}: some of these runs do not have the outcome ${statistic.outcome}, or did not get that far.`,
+      `There is no value for ${listText(names)}: some of these runs do not have the outcome ${statistic.outcome}, or did not get that far.`,
     );
   }
   const reach = valuesIn(samples, statisticOf('reached_all'));
   if (statistic.outcome === 'reached_all' && reach.includes(Number.NaN))
     texts.push(`${UNKNOWN_REACH}.`);
-  if (statistic.unit === 'rounds' && reach.includes(0)) {
+  if (statistic.lessIsBetter && statistic.outcome !== 'residue' && reach.includes(0)) {
     texts.push(
-      `${reach.filter((one) => one === 0).length} of ${reach.length} runs ended before all nodes held the final value, so fewer rounds need not be better: see --outcome reached.`,
+      `${reach.filter((one) => one === 0).length} of ${reach.length} runs ended before all nodes held the final value, so a lower value need not be better.`,
     );
   }
   const graphsOf = (point: Split) =>
@@ -163,7 +180,7 @@ export function trendProblems(design: Design, statistic: Statistic, by: Variable
     new Set(samples.flatMap(startOf)).size > 1
   ) {
     texts.push(
-      `The simulations have different seeds, so their runs start differently${by === null ? '' : `, which may look like an effect of ${by.label}`}. Give all the same --seed.`,
+      `The simulations have different seeds, so their runs start differently${by === null ? '' : `, which may look like an effect of ${by.label}`}.`,
     );
   }
   return texts;

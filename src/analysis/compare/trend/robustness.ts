@@ -85,10 +85,12 @@ function describe(
     const at = strata.length === 0 ? '' : ` at ${levelsText(stratum[0].levels, strata)}`;
     const places = groupBy(stratum, ofPlaces).map((some) => {
       const leaders = leastOf(some, lessIsBetter!);
-      const names = leaders.map(({ levels }) => nameText(levels, competing)).sort();
+      const names = leaders.map(({ levels }) => nameText(levels, competing));
       return { leaders, names, isAlone: some.length === 1 };
     });
-    const groups = [...Map.groupBy(places, ({ names, isAlone }) => `${isAlone}${names}`).values()];
+    const groups = [
+      ...Map.groupBy(places, ({ names, isAlone }) => `${isAlone}${names.toSorted()}`).values(),
+    ];
     return groups
       .sort((a, b) => b.length - a.length)
       .slice(0, FEW)

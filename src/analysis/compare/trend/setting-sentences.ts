@@ -21,6 +21,8 @@ export function settingSentences({ variables, shared, placed }: Design): string[
       role !== 'graph' && !name.startsWith('until_') && level !== 'false' && UNSAID[name] !== level,
   );
   const varied = variables.filter(({ role }) => role !== 'graph');
+  const ends = distinctEnds(conditions.map(({ fields }) => fields.end ?? USUAL_END));
+  const widest = ends.filter((end) => !ends.some((other) => other.startsWith(`${end}, or`)));
   const isDrawnOnce = conditions.some(({ fields }) => 'seed of the start' in fields);
   const seeds = new Set(placed.map(({ sample }) => sample.seed));
   const seed = seeds.size === 1 && !seeds.has(null) ? [`seed ${[...seeds][0]}`] : [];
@@ -31,7 +33,7 @@ export function settingSentences({ variables, shared, placed }: Design): string[
     ...(isDrawnOnce
       ? ['The start is drawn once per graph and seed, and is the same in all its runs.']
       : []),
-    `Runs last ${distinctEnds(conditions.map(({ fields }) => fields.end ?? USUAL_END)).join('; or ')}.`,
+    `Runs last ${widest.join('; or ')}.`,
   ];
 }
 
@@ -59,7 +61,9 @@ function describeGraphs(all: readonly Conditions[]): string {
       ([name]) => wordsOf(name, ' '),
     );
     const parts = [...parameters].map(([name, entries]) => {
-      const values = [...new Set(entries.map(([, value]) => value))];
+      const values = [...new Set(entries.map(([, value]) => value))].sort(
+        (a, b) => Number(a) - Number(b) || 0,
+      );
       const numbers = values.map(Number);
       const isRange = values.length > 4 && !numbers.some(Number.isNaN);
       return `${name} ${isRange ? `${Math.min(...numbers)} to ${Math.max(...numbers)}` : listText(values.map(String))}`;

@@ -22,7 +22,7 @@ import {
 } from '../../../simulation/record/outcomes.ts';
 import { levelOf } from '../contrast.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
-import { outcomeIn, reachesAll } from '../summarize.ts';
+import { outcomeIn, reachesAll, roundsOf } from '../summarize.ts';
 import { UNKNOWN_REACH } from '../texts/shares.ts';
 
 /** An outcome with its summary over runs. */
@@ -75,12 +75,15 @@ const LONG_NAMES: Partial<Record<OutcomeName, string>> = {
 
 function sourceOf(outcome: RunOutcome): Source {
   const { summary, isNullable, implied } = outcome;
+  // What a run would still have sent after its limit of rounds is unknown, so it must not look cheap.
+  const isTotal = outcome.lessIsBetter === true && /^(messages|exchanges$)/.test(outcome.unit);
   const never = isNullable || summary?.kind === 'censored' ? Infinity : Number.NaN;
   return {
     ...outcome,
     heading: LONG_NAMES[outcome.name] ?? outcome.heading,
     decimals: outcome.max === 1 ? 4 : 2,
     of(run) {
+      if (isTotal && roundsOf(run) === Infinity) return Infinity;
       const value = outcomeIn(run, outcome);
       return value === undefined ? (implied?.(run) ?? Number.NaN) : (value ?? never);
     },
@@ -139,7 +142,9 @@ export const STATISTIC_OUTCOMES: readonly string[] = [...SOURCES.keys()];
  */
 export function statisticOf(text: string, field = '--outcome'): Statistic {
   const [written, summary = 'mean', ...more] = text.trim().split(':');
-  const outcome = columnName(written).replace(/^num_rounds$/, 'rounds');
+  const outcome = columnName(written)
+    .replace(/^num_rounds$/, 'rounds')
+    .replace(/^time$/, 'time100');
   const source = SOURCES.get(outcome);
   const refuse = (why: string) => inputError(`${field} ${quoted(text)}: ${why}`);
   if (source === undefined) {
@@ -182,8 +187,22 @@ export function checkOutcome(samples: readonly Sample[], statistic: Statistic, f
   const why =
     statistic.outcome === 'reached_all'
       ? `${UNKNOWN_REACH.replace('From', 'from')}; use reached`
-      : 'these runs do not have this outcome; docs/statistics.md says which runs do';
+      : lackText(statistic);
   throw inputError(`${flag} ${statistic.name}: ${why}`);
+}
+
+/** Says what runs need to have the outcome of a statistic. */
+export function lackText({ outcome }: Statistic): string {
+  const needed = OUTCOME[outcome as OutcomeName]?.existsWith?.replaceAll('`', '');
+  return `these runs do not have this outcome${needed ? `, which needs ${needed}` : ''}`;
+}
+
+/** Returns the number of runs from which `differs` can find a difference at a significance level. */
+export function fewestToTest({ kind, probability }: Statistic, level: number): number {
+  if (kind === 'mean') return FEWEST_FOR_INTERVAL;
+  // Both intervals must have ends, and leave room for each other.
+  const likelier = Math.max(probability ?? 0.5, 1 - (probability ?? 0.5));
+  return Math.ceil(Math.log(level / 2) / Math.log(likelier));
 }
 
 /** Returns the lowest and the highest value that the outcome can have in a run. */
@@ -228,7 +247,7 @@ export function estimateOf(
 /** The ratio of a statistic in two lists of samples. */
 export interface Ratio {
   readonly ratio: number;
-  /** 95 % confidence interval (Fieller), adjusted for the ratios that it stands with; null unless it is a ratio of means. */
+  /** 95 % confidence interval (Fieller), adjusted for the ratios that it stands with; null unless it is a ratio of means whose runs vary. */
   readonly interval: Interval | null;
   /** The means that the interval is computed from. */
   readonly means: TwoMeans | null;
@@ -242,12 +261,11 @@ export function ratiosOf(
   return pairs.map(([one, other]) => {
     const [above, below] = [one, other].map((some) => estimateOf(some, statistic).value);
     if (above === null || below === null || !(below > 0)) return null;
-    const means = meansIn(one, other, statistic);
-    return {
-      ratio: above / below,
-      interval: means && ratioInterval(means, levelOf(pairs.length)),
-      means,
-    };
+    const ratio = above / below;
+    const found = meansIn(one, other, statistic);
+    // Runs without any spread give no interval and no test.
+    const means = found && ratioProbability(found, ratio) !== null ? found : null;
+    return { ratio, interval: means && ratioInterval(means, levelOf(pairs.length)), means };
   });
 }
 

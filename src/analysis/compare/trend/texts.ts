@@ -47,13 +47,13 @@ export function trendCaption(trend: Trend): string[] {
   ];
 }
 
-/** Returns the table of a trend: a row for each line, and a column for each level of `by`. */
-export function trendTable(trend: Trend): TextTable {
+/** Returns the table of a trend: a row for each line, and a column for each level of `by` unless it must be narrow. */
+export function trendTable(trend: Trend, isNarrow = false): TextTable {
   const { statistic, by, ofPanels, ofLines, degradations } = trend;
-  const isWide = by !== null && by.levels.length <= MOST_COLUMNS;
+  const isWide = by !== null && !isNarrow && by.levels.length <= MOST_COLUMNS;
   const variables = [...ofPanels, ...ofLines, ...(by === null || isWide ? [] : [by])];
   const cell = (point?: TrendPoint) => (point === undefined ? '-' : estimateText(point, statistic));
-  const hasRatios = ratioOf(trend) !== null;
+  const hasRatios = ratioOf(trend, isNarrow) !== null;
   const rows = trend.panels.flatMap((panel) =>
     ranked(panel.lines, trend).flatMap(({ name, levels: own, points, versus }) => {
       const levels = { ...panel.levels, ...own };
@@ -83,17 +83,20 @@ export function trendTable(trend: Trend): TextTable {
 }
 
 /** Says what the table's column of ratios divides; null if it has none. */
-function ratioOf({ by, statistic: { name, label }, baseline, degradations }: Trend): string | null {
+function ratioOf(
+  { by, statistic: { name, label }, baseline, degradations }: Trend,
+  isNarrow: boolean,
+): string | null {
   if (by === null) return baseline === undefined ? null : `${label} / ${label} of ${baseline}`;
   const isOwn = ({ fault, statistic }: Degradation) => fault === by.name && statistic === name;
-  if (by.levels.length > MOST_COLUMNS || !degradations.some(isOwn)) return null;
+  if (isNarrow || by.levels.length > MOST_COLUMNS || !degradations.some(isOwn)) return null;
   const [lowest, highest] = endsOf(by).map((level) => `${label} with ${levelText(by, level)}`);
   return `${highest} / ${lowest}`;
 }
 
 /** Explains the column of ratios, if the table has it. */
-export function ratioCaption(trend: Trend): string[] {
-  const ratio = ratioOf(trend);
+export function ratioCaption(trend: Trend, isNarrow = false): string[] {
+  const ratio = ratioOf(trend, isNarrow);
   const adjusted = " Its interval is Fieller's, adjusted for the number of ratios (Bonferroni).";
   return ratio === null
     ? []

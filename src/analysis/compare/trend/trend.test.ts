@@ -42,15 +42,18 @@ const LOSS = [
 test('draws rounds against a fault, and says which is fastest and which degrades least', () => {
   const comparison = compare(LOSS);
   assert.equal(pointsOf(comparison), [
-    ['', 'push', '0: 24', '0.3: 36'],
     ['', 'pull', '0: 12', '0.3: 30'],
+    ['', 'push', '0: 24', '0.3: 36'],
   ]);
   const [lead, robustness] = answerOf(comparison);
-  assert.match(lead, 'For both values of loss, pull is fastest. Its mean rounds: 12.00 (');
+  assert.match(
+    lead,
+    'For both values of loss, pull is fastest. The estimate of its mean rounds is 12.00 (',
+  );
   assert.match(robustness, 'With loss 0.3, push degrades least, with a ratio of 1.50 (');
   const [{ head, rows }, ...more] = tablesOf(comparison);
   assert.equal(head, ['protocol', 'loss 0', 'loss 0.3', 'ratio']);
-  assert.equal([rows.map((row) => row[3].slice(0, 4)), more], [['1.50', '2.50'], []]);
+  assert.equal([rows.map((row) => row[3].slice(0, 4)), more], [['2.50', '1.50'], []]);
   assert.is(tablesOf(compare(LOSS, { details: true })).length, 3);
 });
 
@@ -69,8 +72,59 @@ test('names no winner where the runs show no difference', () => {
       ),
     ]),
   );
-  assert.match(lead, 'push and pull may each be the fastest');
-  assert.match(robustness, 'pull and push may each degrade least, with ratios of 1.08 to 1.17');
+  assert.match(lead, 'pull and push may each be the fastest');
+  assert.match(robustness, 'push and pull may each degrade least, with ratios of 1.08 to 1.17');
+});
+
+test('says that runs are too few for a test, and how many it needs', () => {
+  const [lead] = answerOf(compare(LOSS, { outcome: 'rounds:p90' }));
+  // 0.9 ** 36 is the first power below 0.025.
+  assert.match(lead, 'pull is fastest in these runs, but a test needs at least 36 runs.');
+});
+
+test('ranks ratios without any spread as they are, and gives them no interval', () => {
+  const reaching = (protocol, loss, reached) => {
+    const one = sample({ protocol, faults: { loss } });
+    return { ...one, runs: one.runs.map((run) => ({ ...run, reached })) };
+  };
+  const samples = [
+    reaching('pull', 0, 1),
+    reaching('pull', 0.3, 0),
+    reaching('push', 0, 1),
+    reaching('push', 0.3, 1),
+  ];
+  const comparison = compare(samples, { outcome: 'reached' });
+  assert.match(
+    answerOf(comparison)[1],
+    'in these runs, push degrades least, with a ratio of 1.00.',
+  );
+  assert.equal(
+    tablesOf(comparison)[0].rows.map((row) => row.at(-1)),
+    ['0.00', '1.00'],
+  );
+});
+
+test('counts runs once that a simulation with more repetitions has too', () => {
+  const first = { ...sample({ protocol: 'pull' }, times(1).slice(0, 6)), folder: 'first' };
+  assert.equal(compare([first, ...LOSS]).trend, compare(LOSS).trend);
+  const other = { ...sample({ protocol: 'pull' }, times(2).slice(0, 6)), folder: 'other' };
+  assert.is(compare([other, ...LOSS], { by: 'loss' }).trend.ofLines.at(-1).name, 'folder');
+});
+
+test('gives the same trend in any order of the samples', () => {
+  assert.equal(compare(LOSS.toReversed()).trend, compare(LOSS).trend);
+});
+
+test('lets protocols on the axis compete, and names the only one that finishes', () => {
+  assert.match(
+    answerOf(compare(LOSS, { by: 'protocol' }))[0],
+    'For both values of loss, pull is fastest.',
+  );
+  const stopped = sample({ protocol: 'push', faults: { loss: 0.3 } }, [...ROUNDS, 0]);
+  assert.match(
+    answerOf(compare(LOSS.with(2, stopped)))[0],
+    'With loss 0.3, only pull has a value.',
+  );
 });
 
 test('keeps the ranking as the answer if only algorithms differ', () => {
@@ -115,7 +169,7 @@ test('has no mean if a run did not converge, but a median', () => {
   const samples = [sample({}), sample({ faults: { loss: 0.5 } }, [...ROUNDS, 0])];
   const comparison = compare(samples);
   assert.equal(tablesOf(comparison)[0].rows[0][1], '1 of 11 runs unfinished');
-  assert.match(problemsOf(comparison)[0], 'no point for (loss 0.5)');
+  assert.match(problemsOf(comparison)[0], 'no value for (loss 0.5)');
   assert.equal(pointsOf(compare(samples, { outcome: 'rounds:median' })), [
     ['', '', '0: 12', '0.5: 12'],
   ]);
@@ -174,8 +228,8 @@ test('measures a graph that lacks the parameter on the axis, or leaves it out', 
   ];
   const measured = new Map(Object.entries({ a: 10, b: 20, file: 34 }));
   assert.equal(pointsOf(compare(samples, { by: 'nodeCount', measured })), [
-    ['', 'ring', '10: 12', '20: 24'],
     ['', 'files', '34: 36'],
+    ['', 'ring', '10: 12', '20: 24'],
   ]);
   const comparison = compare(samples, { by: 'nodeCount' });
   assert.equal(pointsOf(comparison), [['', '', '10: 12', '20: 24']]);
@@ -223,7 +277,7 @@ test('never mixes samples that differ in any setting, and drops none', () => {
 
 test('refuses a question that the runs cannot answer, with a fix', () => {
   for (const [question, message] of [
-    [{ by: 'los' }, '--by "los": the runs do not differ in this; use loss'],
+    [{ by: 'los' }, '--by "los": no setting that varies, and no measure, has this name; use loss'],
     [{ by: 'fanOut' }, 'all runs have the value 1; use protocol or loss'],
     [{ by: 'loss', panels: ['loss'] }, 'this is the horizontal axis'],
     [{ outcome: 'round' }, 'there is no such outcome; use rounds'],

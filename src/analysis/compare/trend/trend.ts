@@ -1,8 +1,9 @@
 /** One outcome against one variable: the data of the figure and the table that answer a study's question. */
 import { inputError, nearest, quoted } from '../../../base/errors/index.ts';
+import { combinationOf } from '../combination.ts';
 import type { Sample } from '../samples.ts';
 import { listText } from '../texts/names.ts';
-import { leadText, trendProblems } from './findings.ts';
+import { leadText, trendCaveats } from './findings.ts';
 import { type Degradation, robustnessOf } from './robustness.ts';
 import { settingSentences } from './setting-sentences.ts';
 import {
@@ -115,7 +116,8 @@ export function trendOf(
     if (by === null || !(isLegible || by.role === 'fault')) return null;
   }
   const statistic = statisticFor(samples, question.outcome);
-  const isBase = (line: Split) => samplesIn(line).includes(baseline);
+  const isBase = (line: Split) =>
+    samplesIn(line).some((one) => combinationOf(one) === combinationOf(baseline));
   const base = by === null ? splitBy(design.placed, ofLines).find(isBase) : undefined;
   const baseName = base && levelsText(base.levels, ofLines);
   const panels = splits.map(({ levels, placed }): TrendPanel => {
@@ -149,7 +151,7 @@ export function trendOf(
     findings: [lead, ...robustness.map(({ text }) => text)].filter(Boolean),
     tests: [...tests],
     setting: settingSentences(design),
-    problems: [...notes, ...trendProblems(design, statistic, by)],
+    problems: [...notes, ...trendCaveats(design, statistic, by)],
   };
 }
 
@@ -186,7 +188,8 @@ export function layoutOf(samples: readonly Sample[], question: Question) {
   return { ...found, by, ofPanels, ofLines: rest.filter((one) => !ofPanels.includes(one)), splits };
 }
 
-function isAsked({ outcome, by, panels }: Question): boolean {
+/** Checks whether a question names anything. */
+export function isAsked({ outcome, by, panels }: Question): boolean {
   return (outcome ?? by ?? panels) !== undefined;
 }
 
@@ -223,7 +226,9 @@ function variableOf({ variables, shared }: Design, given: string, flag: string):
   if (variable !== undefined) return variable;
   const names = variables.map((one) => one.name);
   const same = named(shared);
-  const why = same ? `all runs have the value ${same.levels[0]}` : 'the runs do not differ in this';
+  const why = same
+    ? `all runs have the value ${same.levels[0]}`
+    : 'no setting that varies, and no measure, has this name';
   const near = same ? null : nearest(name, names);
   const fix =
     names.length === 0 ? 'remove it, or vary a setting' : `use ${near ?? names.join(' or ')}`;

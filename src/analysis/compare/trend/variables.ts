@@ -2,7 +2,8 @@
 import { wordsOf } from '../../../base/errors/index.ts';
 import { faultSpec } from '../../../model/faults/fault-spec.ts';
 import { settingsWhere } from '../../../model/settings.ts';
-import { type Conditions, cutOffRuleOf } from '../conditions.ts';
+import { type Conditions, conditionsKey, cutOffRuleOf } from '../conditions.ts';
+import { isSameRun } from '../contrast.ts';
 import type { Sample } from '../samples.ts';
 import { columnName } from './statistic.ts';
 
@@ -20,7 +21,7 @@ export interface Variable {
   readonly label: string;
   /** Samples compete with each other if they differ only in variables that are `compared`. */
   readonly role: 'graph' | 'fault' | 'condition' | 'compared';
-  /** Ascending if all are numbers; else in the order of the samples. */
+  /** Sorted, so that a line has the same place and color however the runs were found. */
   readonly levels: readonly Level[];
   readonly isNumeric: boolean;
   /** The fault, such as "crash", if this variable says whether there is one and how much of it. */
@@ -61,9 +62,10 @@ const AMOUNTS = ['share', 'count', 'rate'];
  *   have the same levels; their name; or their family and a measure
  */
 export function designOf(
-  samples: readonly Sample[],
+  given: readonly Sample[],
   graphs: 'family' | 'graph' | MeasuredGraphs = 'family',
 ): Design {
+  const samples = withoutContained(given);
   const cells = samples.map((): Record<string, Level> => ({}));
   const found = new Map<string, Pick<Variable, 'role' | 'fault'>>();
   /** Adds variables. A name that is taken gets a prefix. */
@@ -109,7 +111,7 @@ export function designOf(
   const all = [...found].map(([name, kind]): Variable => {
     const levels = [...new Set(cells.flatMap((one) => one[name] ?? []))];
     const isNumeric = levels.every((level) => typeof level === 'number');
-    if (isNumeric) levels.sort((a, b) => Number(a) - Number(b));
+    levels.sort(inOrder);
     const label = name === 'fan_out' ? 'fan-out' : name.replaceAll('_', ' ');
     return { name, label, ...kind, levels, isNumeric };
   });
@@ -119,6 +121,31 @@ export function designOf(
     placed: samples.map((sample, index) => ({ sample, levels: pick(cells[index], variables) })),
     shared: all.filter(({ levels }) => levels.length === 1),
   };
+}
+
+/** Levels that stand for a control come first. */
+const FIRST: readonly Level[] = ['no', 'none', 'default'];
+
+function inOrder(one: Level, other: Level): number {
+  if (typeof one === 'number' && typeof other === 'number') return one - other;
+  return (
+    Number(FIRST.includes(other)) - Number(FIRST.includes(one)) ||
+    String(one).localeCompare(String(other), 'en', { numeric: true })
+  );
+}
+
+/** Leaves out samples whose runs are also the first runs of another, as after a study was played with more repetitions. */
+function withoutContained(samples: readonly Sample[]): Sample[] {
+  const keyOf = ({ conditions, algorithm, parameters, settings, seed }: Sample) =>
+    JSON.stringify([conditionsKey(conditions), algorithm, parameters, settings, seed]);
+  const kept = [...Map.groupBy(samples, keyOf).values()].flatMap((same) => {
+    const [longest, ...others] = same.toSorted((a, b) => b.runs.length - a.runs.length);
+    const isContained = ({ seed, runs }: Sample) =>
+      seed !== null && runs.every((run, at) => isSameRun(run, longest.runs[at]));
+    return [longest, ...others.filter((one) => !isContained(one))];
+  });
+  const isKept = new Set(kept);
+  return samples.filter((sample) => isKept.has(sample));
 }
 
 function roleOfSetting(name: string): Variable['role'] {

@@ -30,15 +30,15 @@ export function trendFigure(trend: Trend): Figure {
     points.some(({ interval }) => interval) &&
       `${isLine ? (hasBars ? 'Bands and bars' : 'Bands') : 'Bars'}: 95 % confidence intervals.`,
     points.some(isBare) && 'Where all runs have the same value, there is no interval.',
-    points.some(({ value }) => value === null) &&
-      'A point is missing where runs do not have the outcome or did not get that far.',
     ...logSentences({ [statistic.label]: axis }),
     ...(isLine ? logSentences({ [by.label]: levelAxis(by.levels as number[]) }) : []),
   ];
   return {
     name: fileName(by === null ? statistic.name : `${statistic.name} by ${by.name}`),
     title: visibleLine(trendTitle(trend)),
-    caption: visibleLine([...legend.filter(Boolean), ...trendCaption(trend)].join(' ')),
+    caption: visibleLine(
+      [...legend.filter(Boolean), ...trendCaption(trend), ...trend.problems].join(' '),
+    ),
     draw: (canvas) => (isLine ? drawLines : drawDots)(canvas, trend, axis),
   };
 }

@@ -48,4 +48,28 @@ test('a question that cannot be answered is refused before any run', () =>
     assert.equal(filesBelow(results), {});
   }));
 
+test('reports all problems of the question in a study, each with its line', () => {
+  const wrong = STUDY.replace('rounds:median', 'traffic').replace('transitivity', 'lost');
+  return inFolder({ 'study.yaml': `${wrong}require: rounds<20, reached>0.9\n` }, async (folder) => {
+    const { code, stderr } = await gossip('study', join(folder, 'study.yaml'), '--dry-run');
+    assert.is(code, 2);
+    assert.match(
+      stderr,
+      /line 6.*"traffic": these runs do not have this outcome, which needs interest/,
+    );
+    assert.match(stderr, /line 7.*"lost": no setting that varies, and no measure, has this name/);
+    assert.match(stderr, /line 8.*write a list as \[rounds<20, reached>0.9\]/);
+  });
+});
+
+test('a combination that stops at the limit of rounds is not the cheapest', () =>
+  inFolder({}, async (results) => {
+    const { stdout } = await gossip(
+      ...['compare', KARATE, '--protocol', 'push,push-pull', '--loss', '0.6', '--max-rounds', '15'],
+      ...['--start', 'numbers', '--seed', '1', '--minimize', 'messages', '--results', results],
+    );
+    assert.match(stdout, /^push +30 of 30 runs unfinished/m);
+    assert.not.match(stdout, 'push has the lowest');
+  }));
+
 test.run();

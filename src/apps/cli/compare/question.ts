@@ -4,13 +4,17 @@ import {
   type ComparisonRequest,
   compare,
   criteriaOf,
+  lackText,
   layoutOf,
   type Sample,
   samplesPlanned,
   statisticOf,
 } from '../../../analysis/compare/index.ts';
 import { measureNamed, storedMeasure } from '../../../analysis/report/stored-measures.ts';
+import { inputError, quoted } from '../../../base/errors/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import { OUTCOMES } from '../../../simulation/record/outcomes.ts';
+import { outcomesOf } from '../../../simulation/record/record-of.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import { listFlag } from '../flags/flags.ts';
 import { notice } from '../terminal/print.ts';
@@ -52,8 +56,20 @@ export function checkQuestion({ outcome, ...flags }: QuestionFlags): void {
   if (outcome !== undefined) statisticOf(outcome);
 }
 
-/** Checks before any run that these plans vary what --by and --panels name. Throws GossipError `input`. */
-export function checkVaried(plans: readonly SimulationPlan[], { by, panels }: QuestionFlags): void {
+/** Checks before any run that these plans have the outcomes, and vary what --by and --panels name. Throws GossipError `input`. */
+export function checkAnswerable(plans: readonly SimulationPlan[], flags: QuestionFlags): void {
+  const { by, panels, outcome, minimize, require = [] } = flags;
+  const had = new Set(plans.flatMap(({ spec, endsCutOff }) => outcomesOf(spec, endsCutOff)));
+  for (const [flag, text] of [
+    ['--outcome', outcome],
+    ['--minimize', minimize],
+    ...require.map((one) => ['--require', one]),
+  ]) {
+    const statistic = text === undefined ? null : statisticOf(text.replace(/[<>].*/, ''), flag);
+    const declared = OUTCOMES.find(({ name }) => name === statistic?.outcome);
+    if (declared !== undefined && !declared.implied && !had.has(declared))
+      throw inputError(`${flag} ${quoted(text!)}: ${lackText(statistic!)}`);
+  }
   if ((by ?? panels) === undefined) return;
   const samples = plans.flatMap(samplesPlanned);
   // Until the graphs are measured, each has a value of its own.

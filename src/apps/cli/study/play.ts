@@ -7,7 +7,7 @@ import { timestamp, withRepetitions } from '../../../simulation/plan/index.ts';
 import { openStorageToWrite, type Storage } from '../../../simulation/storage/index.ts';
 import type { ComparisonFormat } from '../compare/print.ts';
 import { printComparison } from '../compare/print.ts';
-import { answer, checkQuestion, checkVaried, type QuestionFlags } from '../compare/question.ts';
+import { answer, checkAnswerable, checkQuestion, type QuestionFlags } from '../compare/question.ts';
 import { checkWritten, type WrittenFlags, writeAsked } from '../compare/written.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import { measureGraphs, measureMeanings, measureTables } from '../run/measured-graphs.ts';
@@ -54,7 +54,7 @@ export async function playStudy(planned: PlannedStudy, flags: StudyFlags): Promi
     ...flags,
   };
   checkQuestion(written);
-  checkVaried(
+  checkAnswerable(
     planned.simulations.map(({ plan }) => plan),
     written,
   );

@@ -1,4 +1,3 @@
-import { statisticOf } from '../../../analysis/compare/index.ts';
 import {
   collectErrors,
   type GossipError,
@@ -15,6 +14,7 @@ import {
   plainSimulation,
   readLines,
 } from '../../../simulation/plan/index.ts';
+import { checkAnswerable, checkQuestion, type QuestionFlags } from '../compare/question.ts';
 import { listFlag } from '../flags/flags.ts';
 import { LISTED, planCombinations } from '../run/combinations.ts';
 import { notice, printRead } from '../terminal/print.ts';
@@ -123,17 +123,28 @@ async function simulationsOf(
     const found: GossipError[] = [];
     await collectErrors(found, () => load(value));
     const hint =
-      value.includes(',') && field !== 'outcome'
+      value.includes(',') && !['outcome', 'by', 'minimize'].includes(field)
         ? `; write a list as [${listFlag(value).join(', ')}]`
         : '';
-    for (const { message } of found) errors.push(inputError(`${message}${hint}`, { field }));
+    // The field stands in place of the flag.
+    for (const { message } of found)
+      errors.push(inputError(`${message.replace(/^--\w+ /, '')}${hint}`, { field }));
   }
   for (const [index, { algorithm }] of spec.algorithm.entries())
     for (const one of algorithm)
       await check(`algorithm[${index}]`, one, (it) => strategies.load(it));
   for (const [index, one] of spec.protocol?.entries() ?? [])
     await check(`protocol[${index}]`, one, (it) => strategies.protocols.load(it));
-  if (spec.outcome !== undefined) await check('outcome', spec.outcome, statisticOf);
+  /** Checks each field of the question alone, so that all its problems are found. */
+  async function checkEach(test: (question: QuestionFlags) => void) {
+    for (const field of ['outcome', 'by', 'minimize'] as const)
+      if (spec[field] !== undefined) await check(field, spec[field], (it) => test({ [field]: it }));
+    for (const field of ['panels', 'require'] as const) {
+      for (const [index, one] of spec[field]?.entries() ?? [])
+        await check(`${field}[${index}]`, one, (it) => test({ [field]: [it] }));
+    }
+  }
+  await checkEach(checkQuestion);
   if (spec.baseline !== undefined && !names.includes(spec.baseline)) {
     const choices = [...new Set(names)].join(', ');
     const words = `${spec.baseline} is not an algorithm of the study: choose one of ${choices}`;
@@ -151,6 +162,8 @@ async function simulationsOf(
   });
   const different = new Map(planning.problems.map(({ error }) => [error.message, error]));
   errors.push(...different.values());
+  const plans = planning.planned.map(({ plan }) => plan);
+  if (errors.length === 0) await checkEach((question) => checkAnswerable(plans, question));
   return planning;
 }
 
