@@ -28,9 +28,15 @@ STUDIES = 30
 PIXELS = 0.5
 MEASURES = "nodeCount,averageNodeDegree,averagePathLength,transitivity,assortativity,modularity"
 COMPARED = ["algorithm", "factor", "protocol", "fan_out", "interest_after", "interest_k"]
+OUTAGES = {
+    "crash": {"at": [1, 3]},
+    "pause": {"from": 1, "until": [3, 6]},
+    "partition": {"from": 1, "until": [3, 6]},
+    "churn": {"session": {"mean": [2, 5]}, "pause": {"mean": 2}},
+}
 # Captions do not mention these values.
-UNSAID = {"loss": 0, "crash_share": 0, "sources": 1, "max_rounds": 10000}
-GIVEN = [*UNSAID, "crash_at", "schedule", "aggregate", "start", "source", "until_fixed"]
+UNSAID = {"loss": 0, "sources": 1, "max_rounds": 10000} | {f"{outage}_share": 0 for outage in OUTAGES}
+GIVEN = [*UNSAID, "crash_at", "pause_until", "partition_until", "churn_session_mean", "schedule", "aggregate", "start", "source", "until_fixed"]
 SETTINGS = COMPARED + GIVEN
 # A study cannot vary both.
 CLASHES = [{"rumor", "start"}, {"interest", "until"}, *({"aggregate", other} for other in ("interest", "protocol", "until"))]
@@ -43,6 +49,7 @@ def random_study(number):
     ba = {"family": "barabasi-albert", "nodeCount": 30, "newEdges": 2, "seed": 1}
     ws = {"family": "watts-strogatz", "nodeCount": 30, "neighbors": 4, "probability": 0.1, "seed": 1}
     graphs = lambda *all: {"graphs": [{"generate": one} for one in all]}
+    outage = list(OUTAGES)[number // 4 % 4]
     # By the name that --by takes. The first six make the rows of a table; the others make tables.
     ways = {
         "protocol": {"protocol": some("push", "pull", "push-pull")},
@@ -52,7 +59,7 @@ def random_study(number):
         "interest_k": {"interest": {"k": some(1, 2, 4)}, "start": "source"},
         "interest_after": {"interest": {"after": ["blind", "feedback"], "k": 2}, "start": "source"},
         "loss": {"faults": {"loss": draw.choice([some(0, 0.1, 0.3, 0.8), [0, 0.001, 0.3]])}},
-        "crash_share": {"faults": {"crash": {"share": [0, 0.3], "at": draw.choice([2, [1, 3]])}}},
+        f"{outage}_share": {"faults": {outage: {"share": [0, 0.3], **OUTAGES[outage]}}},
         "schedule": {"schedule": some("ascending", "synchronous", "asynchronous")},
         "sources": {"sources": some(1, 2, 5), "start": "source"},
         "start": {"start": ["numbers", "random"]},
@@ -68,6 +75,7 @@ def random_study(number):
         # The remainders make sure that each way occurs.
         varied = {names[number % 6], names[6 + number % 11], *draw.sample(names, draw.randint(0, 1))}
         varied |= {draw.choice(names[-3:])} if number % 3 == 0 and number % 11 < 8 else set()
+        varied |= {names[7]} if number % 4 == 1 else set()
         fields = [name for way in varied for name in ways[way] if ways[way][name] != "source"]
         study = {**graphs(ba), "repetitions": draw.choice([3, 6, 12, 12]), "redraw": "run", "seed": number}
         for way in sorted(varied):
@@ -122,6 +130,8 @@ def parts_of(runs, name):
     """Returns the columns and values that a name such as "default (push, fan-out 2)" states."""
     parts = {}
     for part in filter(None, re.split(r", | \(|\)", name)):
+        if part.startswith("without "):
+            continue
         plain = [column for column in ("algorithm", "protocol", "family", "graph") if (runs[column] == part).any()]
         match = re.fullmatch(r"(interest) (\w+ \w+ \d+)|(.+)[ =](\S+)", part)
         if not plain and not match:

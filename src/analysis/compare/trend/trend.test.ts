@@ -163,6 +163,13 @@ test('uses the runs without a fault as the control of each of its variants', () 
     ['', 'crash at 2', '0: 12', '0.1: 24', '0.2: 36'],
     ['', 'crash at 5', '0: 12', '0.2: 48'],
   ]);
+  const { panels } = compare([...samples, sample({ faults: { loss: 0.1 } })], {
+    ...{ by: 'loss', panels: ['crash_share'] },
+  }).trend;
+  assert.equal(
+    panels.map(({ lines }) => lines.map(({ name }) => name)),
+    [['without crash at'], ['crash at 2'], ['crash at 2', 'crash at 5']],
+  );
 });
 
 test('has no mean if a run did not converge, but a median', () => {
@@ -203,6 +210,20 @@ test('pools graphs that differ only in their seed', () => {
     '4 graphs of the family ring (node count 10, 20 and 40)',
   );
   assert.is(pointsOf(compare(samples, { by: 'graph' }))[0].length, 2 + 4);
+});
+
+test('pools graphs that are too many for panels, unless panels are asked for', () => {
+  const samples = Array.from({ length: 13 }, (_, index) => {
+    const graph = String.fromCharCode(97 + index);
+    const origin = { family: 'ring', parameters: { probability: index / 13 }, seed: index };
+    return [0, 0.1].map((loss) =>
+      sample({ faults: { loss } }, times(index + 1), { graph, origin }),
+    );
+  }).flat();
+  const comparison = compare(samples);
+  assert.equal(pointsOf(comparison), [['', '', '0: 84', '0.1: 84']]);
+  assert.match(captionOf(comparison).join(' '), '130 runs on 13 graphs');
+  assert.is(compare(samples, { panels: ['probability'] }).trend.panels.length, 13);
 });
 
 test('does not pool different parts of one graph', () => {

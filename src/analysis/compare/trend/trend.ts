@@ -25,6 +25,7 @@ import {
   levelsText,
   type MeasuredGraphs,
   type Placed,
+  pick,
   type Split,
   samplesIn,
   splitBy,
@@ -119,11 +120,14 @@ export function trendOf(
   const isBase = (line: Split) =>
     samplesIn(line).some((one) => combinationOf(one) === combinationOf(baseline));
   const base = by === null ? splitBy(design.placed, ofLines).find(isBase) : undefined;
-  const baseName = base && levelsText(base.levels, ofLines);
+  // In some panels, nothing that tells the other lines apart may apply.
+  const nameOf = ({ levels }: Split) =>
+    levelsText(levels, ofLines) || ofLines.map(({ label }) => `without ${label}`).join(', ');
+  const baseName = base && nameOf(base);
   const panels = splits.map(({ levels, placed }): TrendPanel => {
     const lines = splitBy(placed, ofLines).map((line) => ({
       ...line,
-      name: levelsText(line.levels, ofLines),
+      name: nameOf(line),
     }));
     const control = lines.find(({ name }) => name === baseName);
     const others = control === undefined ? [] : lines.filter((line) => line !== control);
@@ -163,20 +167,21 @@ export function trendOf(
  */
 export function layoutOf(samples: readonly Sample[], question: Question) {
   const found = designFor(samples, question);
-  const { design } = found;
   const by =
     question.by === undefined
-      ? defaultBy(design, question.panels)
-      : variableOf(design, question.by, '--by');
-  const rest = design.variables.filter((variable) => variable !== by);
+      ? defaultBy(found.design, question.panels)
+      : variableOf(found.design, question.by, '--by');
   const named = question.panels
     ?.filter((name) => name !== 'none')
-    .map((name) => variableOf(design, name, '--panels'));
+    .map((name) => variableOf(found.design, name, '--panels'));
   if (by !== null && named?.includes(by)) {
     throw inputError(
       `--panels ${by.name}: this is the horizontal axis; name another variable here or with --by`,
     );
   }
+  const isWanted = isAsked(question) || by?.role === 'fault';
+  const design = isWanted ? pooled(found.design, [by, ...(named ?? [])]) : found.design;
+  const rest = design.variables.filter((variable) => variable !== by);
   const ofPanels =
     named === undefined ? defaultPanels(design.placed, rest, by) : [...new Set(named)];
   const splits = splitBy(design.placed, ofPanels);
@@ -185,7 +190,28 @@ export function layoutOf(samples: readonly Sample[], question: Question) {
       `the figure would have ${splits.length} panels, but at most ${MOST_PANELS} fit: name fewer variables with --panels, or use --panels none`,
     );
   }
-  return { ...found, by, ofPanels, ofLines: rest.filter((one) => !ofPanels.includes(one)), splits };
+  return {
+    ...found,
+    design,
+    by,
+    ofPanels,
+    ofLines: rest.filter((one) => !ofPanels.includes(one)),
+    splits,
+  };
+}
+
+/** Lets points pool graphs whose kinds are too many for panels, as if each has its own drawn parameters. */
+function pooled(design: Design, kept: readonly (Variable | null)[]): Design {
+  const ofGraphs = design.variables.filter((one) => one.role === 'graph' && !kept.includes(one));
+  const dropped: Variable[] = [];
+  // The family is first, and so the last to go.
+  while (splitBy(design.placed, ofGraphs).length > FEW_PANELS) dropped.push(ofGraphs.pop()!);
+  const variables = design.variables.filter((one) => !dropped.includes(one));
+  const placed = design.placed.map(({ sample, levels }) => ({
+    sample,
+    levels: pick(levels, variables),
+  }));
+  return { ...design, variables, placed };
 }
 
 /** Checks whether a question names anything. */
