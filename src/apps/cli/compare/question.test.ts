@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
@@ -30,6 +31,33 @@ test("a study's fields ask the question, flags override them, and stored results
       panels[0].lines.toSorted((a, b) => a.name.localeCompare(b.name));
     assert.equal(linesOf(stored), linesOf(trend));
     assert.equal((await trendOf(...study, '--by', 'probability')).by.levels, [0, 0.5, 1]);
+  }));
+
+const LOSS = `graphs:
+  - generate: {family: barabasi-albert, nodeCount: 1000, newEdges: 3, seed: 1, name: ba}
+  - generate: {family: watts-strogatz, nodeCount: 1000, neighbors: 6, probability: 0.1, seed: 1, name: ws}
+protocol: [push, pull, push-pull]
+fanOut: 1..3
+faults: {loss: [0, 0.1, 0.3]}
+start: source
+schedule: synchronous
+repetitions: 20
+figures: figures
+`;
+
+test('a study of loss gives one figure of rounds against loss, and says which protocol degrades least', () =>
+  inFolder({ 'loss.yaml': LOSS }, async (folder) => {
+    const [study, results] = [join(folder, 'loss.yaml'), join(folder, 'results')];
+    const { stdout } = await gossip('study', study, '--results', results);
+    // By pandas, the mean rounds are 70.30 and 49.55 on ba, and 44.95 and 33.15 on ws.
+    assert.match(
+      stdout,
+      /push degrades least at fan-out 1, with a ratio of 1\.42 \(.*?\) on barabasi-albert and 1\.36 /,
+    );
+    assert.equal(readdirSync(join(folder, 'figures')).sort(), [
+      ...['captions.md', 'captions.tex'],
+      ...['rounds-by-loss-2-columns.pdf', 'rounds-by-loss-2-columns.svg'],
+    ]);
   }));
 
 test('a question that cannot be answered is refused before any run', () =>
