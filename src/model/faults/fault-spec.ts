@@ -104,6 +104,9 @@ export const faultSpec = z.strictObject({
     .describe('nodes that are down for a while and keep their state'),
 });
 
+/** The fields that say how much of a fault there is. 0 in one of them stands for no such fault. */
+export const AMOUNTS = ['share', 'count', 'rate'];
+
 /** The parsed field `faults`. */
 export type FaultSpec = z.infer<typeof faultSpec>;
 /** The fields that select nodes. */

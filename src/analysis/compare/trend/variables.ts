@@ -1,6 +1,6 @@
 /** Everything in which samples differ. Lines, panels and choices are identified by these variables, and by nothing else. */
 import { wordsOf } from '../../../base/errors/index.ts';
-import { faultSpec } from '../../../model/faults/fault-spec.ts';
+import { AMOUNTS, faultSpec } from '../../../model/faults/fault-spec.ts';
 import { settingsWhere } from '../../../model/settings.ts';
 import { type Conditions, conditionsKey, cutOffRuleOf } from '../conditions.ts';
 import { isSameRun } from '../contrast.ts';
@@ -52,8 +52,6 @@ const FAULTS = Object.keys(faultSpec.shape);
 const CONDITIONS = settingsWhere(({ role }) => role === 'condition').map(([name]) =>
   columnName(name),
 );
-/** The fields that say how many nodes a fault affects. They are 0 without it. */
-const AMOUNTS = ['share', 'count', 'rate'];
 
 /**
  * Finds the variables of samples.

@@ -1,7 +1,7 @@
 /** Lists of values become simulations, in the same way for flags and for studies. */
 
 import { inputError } from '../../../base/errors/index.ts';
-import { faultSpec } from '../../../model/faults/fault-spec.ts';
+import { AMOUNTS, faultSpec } from '../../../model/faults/fault-spec.ts';
 import {
   describeFields,
   type NamesWith,
@@ -46,9 +46,6 @@ const ONLY_WITH: Readonly<Record<string, readonly [setting: string, value: strin
   sources: ['start', 'source'],
   clock: ['schedule', 'asynchronous'],
 };
-
-/** The fields of a fault in which 0 means that it does not happen. */
-export const AMOUNTS = ['share', 'count', 'rate'];
 
 type Fields = Readonly<Record<string, unknown>>;
 type Lists = Readonly<Record<string, readonly unknown[]>>;

@@ -2,8 +2,9 @@
 
 import { z } from 'zod';
 import { isList } from '../../../base/schema/index.ts';
+import { AMOUNTS } from '../../../model/faults/fault-spec.ts';
 import { MOST_VALUES, rangeOf } from '../flags/flags.ts';
-import { AMOUNTS, combinationsOf, countCombinations } from '../run/combinations.ts';
+import { combinationsOf, countCombinations } from '../run/combinations.ts';
 
 type Values<T> = z.ZodType<readonly T[], unknown>;
 

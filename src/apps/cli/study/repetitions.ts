@@ -55,8 +55,7 @@ export function untilText(until: Accuracy, repetitions: number, comparison: Comp
   }
   const known = exactness(comparison, until.confidence);
   if (known <= until.ratioCI) {
-    const which =
-      compared < others.length ? 'all speed-ups that exist' : 'all speed-ups';
+    const which = compared < others.length ? 'all speed-ups that exist' : 'all speed-ups';
     return `${repetitions} repetitions: ${which} are accurate to ±${percent(known)} or better, ${confidence}`;
   }
   return `${repetitions} repetitions, the maximum (atMost): speed-ups are accurate only to ±${percent(known)} instead of ±${percent(until.ratioCI)}, ${confidence}`;
