@@ -5,7 +5,7 @@ import { settingValues } from '../../../model/setting-values.ts';
 import { simulationSpec } from '../../../model/settings.ts';
 import { compare, statisticOf } from '../index.ts';
 import { sampleOf } from '../sample.fixture.ts';
-import { answerOf, captionOf, problemsOf, tablesOf } from '../texts/index.ts';
+import { answerOf, captionOf, csvOf, problemsOf, tablesOf } from '../texts/index.ts';
 
 const ROUNDS = [10, 12, 11, 13, 10, 14, 12, 11, 12, 15];
 /** The sum of ROUNDS is 120. */
@@ -55,6 +55,30 @@ test('draws rounds against a fault, and says which is fastest and which degrades
   assert.equal(head, ['protocol', 'loss 0', 'loss 0.3', 'ratio']);
   assert.equal([rows.map((row) => row[3].slice(0, 4)), more], [['2.50', '1.50'], []]);
   assert.is(tablesOf(compare(LOSS, { details: true })).length, 3);
+});
+
+test('CSV has what was asked for, and otherwise the ranking that programs expect', () => {
+  const linesOf = (question) => csvOf(compare(LOSS, question)).trimEnd().split('\n');
+  assert.match(linesOf({})[0], /^graph,graph_hash,algorithm,/);
+  assert.equal(linesOf({ by: 'loss', details: true }), linesOf({}));
+  const [head, first, ...others] = linesOf({ outcome: 'rounds:median' });
+  assert.is(
+    head,
+    'protocol,loss,runs,unfinished,rounds:median,rounds:median_low,rounds:median_high',
+  );
+  // Of 10 values, the second and the ninth enclose the median.
+  assert.equal([first, others.length], ['pull,0,10,0,11.75,9.75,14.25', 3]);
+  const verdicts = linesOf({ require: ['rounds:median<=20'] }).map((line) => line.split(','));
+  assert.equal(
+    verdicts.map((cells) => [...cells.slice(0, 2), ...cells.slice(-2)].join(' ')),
+    [
+      'loss protocol verdict chosen',
+      '0 pull meets true',
+      '0 push undecided false',
+      '0.3 pull fails false',
+      '0.3 push fails false',
+    ],
+  );
 });
 
 test('names no winner where the runs show no difference', () => {

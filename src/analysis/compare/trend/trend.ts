@@ -46,6 +46,8 @@ export interface Question {
 
 /** A statistic against a variable. Each sample is in a point, and a point's samples differ only in their graph. */
 export interface Trend {
+  /** False if Gossip chose all of the question. */
+  readonly isAsked: boolean;
   readonly statistic: Statistic;
   /** Null if lines have one point each. */
   readonly by: Variable | null;
@@ -149,6 +151,7 @@ export function trendOf(
   const lead = leadText(design, statistic, by, tests);
   const robustness = robustnessOf(design, statistic, ofPanels);
   return {
+    isAsked: isAsked(question),
     ...{ statistic, by, ofPanels, ofLines, panels },
     ...(isVersus && { baseline: baseName }),
     degradations: robustness.flatMap(({ degradations }) => degradations),
