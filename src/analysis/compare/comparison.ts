@@ -52,6 +52,29 @@ export interface ComparisonRequest
  *   question
  */
 export function compare(samples: readonly Sample[], by: ComparisonRequest = {}): Comparison {
+  const { ranking, control } = rank(samples, by);
+  const choice = choiceOf(samples, by);
+  const trend = choice && (by.by ?? by.panels) === undefined ? null : trendOf(samples, by, control);
+  // One ranking of all combinations answers best, unless something else was asked. Two answers might seem to disagree.
+  const isAnswered = ranking.graphs.length === 1 && !choice && !isAsked(by);
+  return {
+    ...ranking,
+    ...(choice && { choice }),
+    ...(trend && { trend: isAnswered ? { ...trend, findings: [], tests: [] } : trend }),
+    isRanked: by.details === true || isAnswered || !(choice || trend),
+  };
+}
+
+/** Like `compare`, for callers that show only the ranking, whatever varies. */
+export function compareByRounds(
+  samples: readonly Sample[],
+  by: Pick<ComparisonRequest, 'baseline' | 'preferred'>,
+): Comparison {
+  return { ...rank(samples, by).ranking, isRanked: true };
+}
+
+/** Returns the ranking, and its first baseline. */
+function rank(samples: readonly Sample[], by: ComparisonRequest) {
   if (samples.length === 0) throw inputError('there are no finished runs to compare');
   const outcome = by.rankedBy ?? OUTCOME.num_rounds;
   const algorithms = samples.map(({ algorithm: name }) => ({ algorithm: { name } }));
@@ -62,21 +85,15 @@ export function compare(samples: readonly Sample[], by: ComparisonRequest = {}):
   const graphs = groups.map(compareOnGraph);
   const slowdowns = findSlowdowns(tables, outcome);
   const [control] = groups.flatMap(({ members }) => members[0].baseline ?? []);
-  const choice = choiceOf(samples, by);
-  const trend = choice && (by.by ?? by.panels) === undefined ? null : trendOf(samples, by, control);
-  // One ranking of all combinations answers best, unless something else was asked. Two answers might seem to disagree.
-  const isAnswered = graphs.length === 1 && !choice && !isAsked(by);
-  return {
+  const ranking = {
     baseline: baselineName(graphs, baseline),
     graphs,
     series: seriesOf(groups).flatMap(
       (some) => (some.length > 1 && compareOverGraphs(groups, some)) || [],
     ),
     ...(slowdowns.length > 0 && { slowdowns }),
-    ...(choice && { choice }),
-    ...(trend && { trend: isAnswered ? { ...trend, findings: [], tests: [] } : trend }),
-    isRanked: by.details === true || isAnswered || !(choice || trend),
   };
+  return { ranking, control };
 }
 
 function refuseMany(group: readonly Sample[]): void {

@@ -5,7 +5,7 @@ import type {
   SpeedUpSchema,
 } from '../../base/gen/gossip/v1/simulation_pb.ts';
 import type { ComparedRow } from './compared-graph.ts';
-import { compare } from './comparison.ts';
+import { compare, compareByRounds } from './comparison.ts';
 import { type Conditions, conditionsKey } from './conditions.ts';
 import type { Contrast } from './contrast.ts';
 import { defaultBaseline } from './groups.ts';
@@ -36,12 +36,10 @@ export function comparisonMessage(samples: readonly Sample[], asked: number) {
   // If several samples have the baseline's algorithm, the first one is the baseline.
   const ordered =
     asked === 0 ? samples : [chosen, ...samples.filter((sample) => sample !== chosen)];
-  // Trends have their own response.
-  const { trend: _, ...ranking } = compare(ordered, {
+  const comparison = compareByRounds(ordered, {
     baseline: chosen.algorithm,
     preferred: asked === 0 ? undefined : chosen,
   });
-  const comparison = { ...ranking, isRanked: true };
   const rows = comparison.graphs.flatMap((graph) =>
     graph.rows.map((row) => ({
       row,
