@@ -40,16 +40,10 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
   const namesOf = namedBehavior(graphs);
   const hasSeeds = isTwice(combinationOf);
   const hasFolders = isTwice((row) => `${combinationOf(row)} ${row.seed}`);
-  const others = rows.map(otherSettings);
-  const isShared = ([name, value]: Part) =>
-    others.every((parts) => parts.some((part) => part[0] === name && part[1] === value));
+  const others = commonOf(rows.map(otherSettings));
 
   const fields = graphs.map(({ conditions }) => Object.entries(conditions.fields));
-  const conditions = new Map(
-    [...sharedOf(fields)].filter(([name]) =>
-      fields.every((one) => one.some((field) => field[0] === name)),
-    ),
-  );
+  const conditions = commonOf(fields);
   const apartOf = (index: number) =>
     fields[index].filter(([name]) => !conditions.has(name)).map(conditionText);
   const hashes = Map.groupBy(graphs, ({ conditions: { graph } }) => graph);
@@ -66,7 +60,7 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
           .filter(([name]) => !parameters.has(name))
           .map((part) => part.join('=')),
         ...otherSettings(row)
-          .filter((part) => !isShared(part))
+          .filter(([name]) => !others.has(name))
           .map(conditionText),
       ];
       if (hasSeeds && row.seed !== undefined) apart.push(`seed ${row.seed ?? 'unknown'}`);
@@ -111,6 +105,15 @@ function sharedOf(all: readonly (readonly Part[])[]): Map<string, string> {
   const values = Map.groupBy(all.flat(), ([name]) => name);
   const shared = [...values].filter(([, parts]) => parts.every((part) => part[1] === parts[0][1]));
   return new Map(shared.map(([name, [[, value]]]) => [name, value]));
+}
+
+/** Returns the parts that all lists have, with the same value. */
+function commonOf(all: readonly (readonly Part[])[]): Map<string, string> {
+  return new Map(
+    [...sharedOf(all)].filter(([name]) =>
+      all.every((parts) => parts.some((part) => part[0] === name)),
+    ),
+  );
 }
 
 function withParts(name: string, parts: readonly string[]): string {

@@ -257,12 +257,6 @@ export function splitBy(placed: readonly Placed[], variables: readonly Variable[
   const isWithin = (part: Split, whole: Split) =>
     part !== whole &&
     Object.entries(part.levels).every(([name, level]) => whole.levels[name] === level);
-  const order = (one: Split, other: Split) =>
-    variables
-      .map(
-        ({ name, levels }) => levels.indexOf(one.levels[name]) - levels.indexOf(other.levels[name]),
-      )
-      .find((difference) => difference !== 0) ?? 0;
   return groups
     .filter((group) => !partial.includes(group) || !groups.some((whole) => isWithin(group, whole)))
     .map((whole) => ({
@@ -271,7 +265,17 @@ export function splitBy(placed: readonly Placed[], variables: readonly Variable[
         (group) => group.placed,
       ),
     }))
-    .sort(order);
+    .sort(byLevels(variables));
+}
+
+/** Returns a comparator for the order of the levels of some variables. The first variable decides first. */
+export function byLevels(variables: readonly Variable[]) {
+  return (one: Pick<Split, 'levels'>, other: Pick<Split, 'levels'>): number =>
+    variables
+      .map(
+        ({ name, levels }) => levels.indexOf(one.levels[name]) - levels.indexOf(other.levels[name]),
+      )
+      .find((difference) => difference !== 0) ?? 0;
 }
 
 /** Returns the samples of a split. */

@@ -1,7 +1,7 @@
 /** Lines and dots with their intervals, in styles that differ also without color. */
 import { area, dot, line, link, type Markish, type SymbolName } from '@observablehq/plot';
 import type { Interval } from '../../../base/statistics/index.ts';
-import { type Levels, levelsText, type Variable } from '../../compare/trend/variables.ts';
+import { byLevels, type Levels, levelsText, type Variable } from '../../compare/trend/variables.ts';
 import { type FigurePalette, SERIES } from './palette.ts';
 
 /** How a series looks. */
@@ -64,11 +64,7 @@ export function stylesOf(
   areLines: boolean,
 ): Map<string, LineStyle> {
   const placed = [...new Map(all.map((one) => [one.name, one])).values()];
-  const order = ({ levels: one }: (typeof all)[number], { levels: other }: (typeof all)[number]) =>
-    variables
-      .map(({ name, levels }) => levels.indexOf(one[name]) - levels.indexOf(other[name]))
-      .find(Boolean) ?? 0;
-  placed.sort(order);
+  placed.sort(byLevels(variables));
   const [hues, variants] = [variables.slice(0, 1), variables.slice(1)].map((some) => {
     const texts = placed.map(({ levels }) => levelsText(levels, some));
     const distinct = [...new Set(texts)];
