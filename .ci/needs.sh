@@ -15,7 +15,7 @@ provide() {
     [ "$need" != page ] || wait
     current=needs run_check by_exit_code "$need" "need_$need"
     case $need in
-      deno) PATH=$PATH:$tools/deno/bin ;;
+      deno | garage) PATH=$PATH:$tools/$need/bin ;;
       python) export PATH=$tools/python/bin:$PATH PYTHON=$tools/python/bin/python ;;
       cluster) [ -n "${KUBECONFIG:-}" ] || PATH=${MINIKLUSTER_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/minikluster}/bin:$PATH ;;
     esac
@@ -28,6 +28,14 @@ from_pypi() {
   shift
   [ "$(cat "$folder/packages" 2>/dev/null)" = "$*" ] && "$folder/bin/python" -c '' && return
   python3 -m venv --clear "$folder" && "$folder/bin/pip" install --quiet "$@" && echo "$*" >"$folder/packages"
+}
+
+# from_conda NAME PACKAGE: keeps a package of conda-forge in the user's cache.
+from_conda() {
+  [ "$(cat "$tools/$1/packages" 2>/dev/null)" = "$2" ] && return
+  command -v micromamba || missing "$1 is not on the PATH: install it, or micromamba, which gets it from conda-forge" || return
+  rm -rf "${tools:?}/$1"
+  micromamba create --quiet --yes --prefix "$tools/$1" --channel conda-forge "$2" && echo "$2" >"$tools/$1/packages"
 }
 
 from_debian() {
@@ -67,6 +75,9 @@ need_cc() { command -v cc || from_debian gcc; }
 
 # need_minio: a MinIO server in MINIO_BIN or on the PATH, or else built with Go (4 minutes, once)
 need_minio() { testing/minio-server; }
+
+# need_garage: the S3 server Garage on the PATH, or else installed from conda-forge with micromamba
+need_garage() { command -v garage || from_conda garage garage=2.2.0; }
 
 # need_cluster: the cluster that KUBECONFIG names, with the images of deploy/try, or else one of ../shared/kube (10 minutes, once)
 need_cluster() {
