@@ -75,6 +75,19 @@ const dataInModules: Plugin = {
   },
 };
 
+/** OpenTelemetry's exporter loads grpc-js by a `require` of its own, which would not be bundled, and by `import()`. */
+const grpcByRequire: Plugin = {
+  name: 'grpc-by-require',
+  setup({ onLoad }) {
+    onLoad({ filter: /otlp-grpc-exporter-base.*\.mjs$/ }, async ({ path }) => ({
+      contents: (await readFile(path, 'utf8')).replaceAll(
+        /(__require|await import)(?=\("@grpc\/grpc-js"\))/g,
+        'require',
+      ),
+    }));
+  },
+};
+
 process.chdir(fileURLToPath(new URL('.', import.meta.url)));
 await rm(BUNDLE, { recursive: true, force: true });
 const all = await bundle([
@@ -161,7 +174,7 @@ function bundle(entryPoints: string[], ...plugins: Plugin[]) {
     banner: {
       js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
     },
-    plugins: [builtinsWithoutGetters, dataInModules, zodInParts, ...plugins],
+    plugins: [builtinsWithoutGetters, dataInModules, grpcByRequire, zodInParts, ...plugins],
   });
 }
 

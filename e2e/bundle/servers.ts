@@ -1,5 +1,6 @@
 // node e2e/bundle/servers.ts PROGRAM RESULTS: starts all servers of the program in a folder concurrently, and prints
 // the responses of their endpoints.
+
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,6 +9,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { accepted } from '../../src/cluster/kubernetes/assignment/assignment.fixture.ts';
 import { NODE } from '../../src/cluster/published/node/served-node.fixture.ts';
+import { PROTOCOLS, startReceiver } from '../../src/cluster/telemetry/receiver.fixture.ts';
 import { PLAYED, startApiServer } from './api-server.ts';
 import { pageAt, pageFiles, servicesAt, waitFor } from './ask.ts';
 
@@ -94,6 +96,21 @@ try {
   const ended = once(runner, 'exit');
   api.giveGraphs();
   console.log(`the runner exited with ${(await ended)[0]}, and traced ${api.spans}`);
+  // Each protocol has its own exporter, which is loaded on demand.
+  for (const protocol of PROTOCOLS) {
+    const { port, received, close } = await startReceiver({ protocol });
+    const env = {
+      ...process.env,
+      ...SERVERS.runner.environment,
+      OTEL_EXPORTER_OTLP_ENDPOINT: `http://127.0.0.1:${port}`,
+      OTEL_EXPORTER_OTLP_PROTOCOL: protocol,
+      OTEL_EXPORTER_OTLP_TIMEOUT: '60000',
+      no_grpc_proxy: '127.0.0.1',
+    };
+    const args = [gossip, ...SERVERS.runner.args, '--port', `${FIRST_PORT + 9}`];
+    await promisify(execFile)(process.execPath, args, { env }).finally(close);
+    if (received.length === 0) throw new Error(`the runner sent no traces by ${protocol}`);
+  }
 } finally {
   for (const child of children) child.kill('SIGKILL');
   api.close();

@@ -6,10 +6,24 @@ import {
   TraceFlags,
   trace,
 } from '@opentelemetry/api';
-import { OTLPTraceExporter } from '@opentelemetry/exporter-trace-otlp-http';
-import { defaultResource, resourceFromAttributes } from '@opentelemetry/resources';
-import { BatchSpanProcessor, RandomIdGenerator, TracerProvider } from '@opentelemetry/sdk-trace';
+import {
+  defaultResource,
+  detectResources,
+  type Resource,
+  resourceAttributesEnvDetector,
+  resourceFromAttributes,
+  serviceNameEnvDetector,
+} from '@opentelemetry/resources';
+import {
+  BatchSpanProcessor,
+  RandomIdGenerator,
+  TraceIdRatioBasedSampler,
+  TracerProvider,
+} from '@opentelemetry/sdk-trace';
+import { visibleLine } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
+import { createExporter, withoutSecrets } from './exporter.ts';
+import { integerFrom, oneOf, readVariable, type Syntax, type Variable } from './variables.ts';
 
 /** A span in the trace of a Simulation. */
 export interface SimulationSpan {
@@ -30,33 +44,61 @@ export interface SimulationSpan {
 export interface Tracing {
   /** Records a span, which is sent soon. */
   record(span: SimulationSpan): void;
-  /** Sends the remaining spans, and waits at most a few seconds. */
+  /** Sends the remaining spans, and waits for the collector until the timeout, a few seconds by default. */
   close(): Promise<void>;
 }
 
-/** How long to wait for a collector, in milliseconds. Finished pods wait for it. */
-const PATIENCE = 3000;
+const ROOT_SAMPLERS = ['always_on', 'always_off', 'traceidratio'];
+const SAMPLERS = oneOf(...ROOT_SAMPLERS, ...ROOT_SAMPLERS.map((name) => `parentbased_${name}`));
+const SHARE: Syntax<number> = {
+  expected: 'a number from 0 to 1',
+  parse: (text) => (+text >= 0 && +text <= 1 ? +text : undefined),
+};
+/** How much of a collector's message is shown, in characters. */
+const LONGEST_PROBLEM = 500;
 
-/** Creates the tracing for `openTracing`. The endpoint is in the environment. */
-export function createTracing(service: string, notice: (text: string) => void): Tracing {
+/**
+ * Creates the tracing for `openTracing`.
+ *
+ * @throws GossipError `input` if the endpoint or a header cannot be used
+ */
+export async function createTracing(
+  service: string,
+  endpoint: Variable,
+  notice: (text: string) => void,
+): Promise<Tracing> {
   let isTold = false;
   const tell = (problem: string) => {
-    if (!isTold) notice(`cannot send traces: ${problem}`);
+    const shown = visibleLine(withoutSecrets(problem).slice(0, LONGEST_PROBLEM));
+    if (!isTold) notice(`cannot send traces: ${shown}`);
     isTold = true;
   };
+  // Lost spans are only warnings of the SDK. Its other warnings are about variables, which are reported here.
+  const warn = (...words: unknown[]) => {
+    const text = words.join(' ');
+    if (/Partial Success.*"rejectedSpans":"?[1-9]|^Dropped \d+ spans/.test(text)) tell(text);
+  };
   const silent = () => {};
-  const logger = { error: tell, warn: silent, info: silent, debug: silent, verbose: silent };
-  diag.setLogger(logger, { logLevel: DiagLogLevel.ERROR, suppressOverrideMessage: true });
+  const logger = { error: tell, warn, info: silent, debug: silent, verbose: silent };
+  diag.setLogger(logger, { logLevel: DiagLogLevel.WARN, suppressOverrideMessage: true });
 
+  const exporter = await createExporter(endpoint, notice, tell);
+  const batch = (option: string, least: number) =>
+    readVariable([`OTEL_BSP_${option}`], integerFrom(least), notice);
   /** The ID of the trace while its root span is started; null for other spans. */
   let whole: string | null = null;
   const random = new RandomIdGenerator();
   const provider = new TracerProvider({
-    resource: defaultResource().merge(
-      resourceFromAttributes({ 'service.name': service, 'service.version': VERSION.gossip }),
-    ),
+    resource: resourceOf(service, notice),
+    sampler: new TraceIdRatioBasedSampler(sampledShare(notice)),
     spanProcessors: [
-      new BatchSpanProcessor({ exporter: new OTLPTraceExporter({ timeoutMillis: PATIENCE }) }),
+      new BatchSpanProcessor({
+        exporter,
+        scheduledDelayMillis: batch('SCHEDULE_DELAY', 0),
+        exportTimeoutMillis: batch('EXPORT_TIMEOUT', 1),
+        maxQueueSize: batch('MAX_QUEUE_SIZE', 1),
+        maxExportBatchSize: batch('MAX_EXPORT_BATCH_SIZE', 1),
+      }),
     ],
     idGenerator: {
       generateTraceId: () => whole ?? random.generateTraceId(),
@@ -78,6 +120,35 @@ export function createTracing(service: string, notice: (text: string) => void): 
     },
     close: () => provider.shutdown().catch((error) => tell(String(error))),
   };
+}
+
+/** Describes this process. Later attributes take precedence. Only the environment is read: no detector asks the network. */
+function resourceOf(service: string, notice: (text: string) => void): Resource {
+  const given = readVariable(
+    ['OTEL_RESOURCE_ATTRIBUTES'],
+    {
+      expected: 'key=value,… with up to 255 characters each, and %2C, %3D and %25 for , = and %',
+      parse() {
+        const resource = detectResources({ detectors: [resourceAttributesEnvDetector] });
+        return Object.keys(resource.attributes).length > 0 ? resource : undefined;
+      },
+    },
+    notice,
+  );
+  return defaultResource()
+    .merge(resourceFromAttributes({ 'service.name': service, 'service.version': VERSION.gossip }))
+    .merge(given ?? null)
+    .merge(detectResources({ detectors: [serviceNameEnvDetector] }));
+}
+
+/**
+ * Returns the share of traces that are kept. The root span is recorded last, so no span can ask its parent. But every sampler
+ * decides by the trace's ID alone, so each process reaches the decision of the root, as the parent-based ones demand.
+ */
+function sampledShare(notice: (text: string) => void): number {
+  const sampler = readVariable(['OTEL_TRACES_SAMPLER'], SAMPLERS, notice) ?? 'always_on';
+  if (!sampler.endsWith('traceidratio')) return sampler.endsWith('always_on') ? 1 : 0;
+  return readVariable(['OTEL_TRACES_SAMPLER_ARG'], SHARE, notice) ?? 1;
 }
 
 /** Returns the ID of a trace's root span. All processes can compute it, although this span is recorded last. */

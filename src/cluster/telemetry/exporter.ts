@@ -1,0 +1,170 @@
+/**
+ * The official OTLP exporter of the chosen protocol. It reads its variables itself, but reports problems only vaguely or not at
+ * all, so they are checked here.
+ */
+import { readFileSync } from 'node:fs';
+import { Agent, type ClientRequest, type IncomingMessage } from 'node:http';
+import { type AgentOptions, Agent as TlsAgent } from 'node:https';
+import { BinaryReader } from '@bufbuild/protobuf/wire';
+import { type ExportResult, parseKeyPairsIntoRecord } from '@opentelemetry/core';
+import type { SpanExporter } from '@opentelemetry/sdk-trace';
+import { inputError } from '../../base/errors/index.ts';
+import {
+  integerFrom,
+  oneOf,
+  otlpNames,
+  readVariable,
+  setVariables,
+  type Variable,
+} from './variables.ts';
+
+const EXPORTERS = {
+  grpc: () => import('@opentelemetry/exporter-trace-otlp-grpc'),
+  'http/protobuf': () => import('@opentelemetry/exporter-trace-otlp-proto'),
+  'http/json': () => import('@opentelemetry/exporter-trace-otlp-http'),
+};
+const PROTOCOLS = oneOf('grpc', 'http/protobuf', 'http/json');
+/** The specification recommends http/protobuf, but lets a program keep the default that its users' collectors rely on. */
+const DEFAULT_PROTOCOL = 'http/json';
+/** How long to wait for a collector by default, in milliseconds. Finished pods wait for it. */
+const PATIENCE = 3000;
+/** How much of a refusal is read, in bytes. */
+const LONGEST_REFUSAL = 65_536;
+
+/**
+ * Creates the exporter.
+ *
+ * @param notice logs variables that are ignored
+ * @param failed gets the reason of each failed export, which may contain secrets
+ * @throws GossipError `input` if the endpoint or a header cannot be used
+ */
+export async function createExporter(
+  endpoint: Variable,
+  notice: (text: string) => void,
+  failed: (reason: string) => void,
+): Promise<SpanExporter> {
+  const protocol = readVariable(otlpNames('PROTOCOL'), PROTOCOLS, notice) ?? DEFAULT_PROTOCOL;
+  const isGrpc = protocol === 'grpc';
+  checkEndpoint(endpoint, isGrpc);
+  for (const headers of setVariables(otlpNames('HEADERS'))) checkHeaders(headers, isGrpc, notice);
+  if (isGrpc) readVariable(otlpNames('INSECURE'), oneOf('true', 'false'), notice);
+  const [ca, cert, key] = ['CERTIFICATE', 'CLIENT_CERTIFICATE', 'CLIENT_KEY'].map((option) =>
+    fileOf(option, notice),
+  );
+  let refusal: string | null = null;
+  const { OTLPTraceExporter } = await EXPORTERS[protocol]();
+  const exporter = new OTLPTraceExporter({
+    timeoutMillis: readVariable(otlpNames('TIMEOUT'), integerFrom(1), notice) ?? PATIENCE,
+    // The library's type is an enum of these words.
+    compression: readVariable(otlpNames('COMPRESSION'), oneOf('gzip', 'none'), notice) as never,
+    httpAgentOptions: (scheme) =>
+      watchingAgent(scheme, { ca, cert, key }, (text) => {
+        refusal = text;
+      }),
+  });
+  return {
+    export(spans, done) {
+      exporter.export(spans, (result) => {
+        if (result.error) failed(refusal ?? reasonOf(result));
+        refusal = null;
+        done(result);
+      });
+    },
+    shutdown: () => exporter.shutdown(),
+  };
+}
+
+/** Returns a text without the credentials in headers, which a collector may repeat in a refusal. */
+export function withoutSecrets(text: string): string {
+  return (
+    setVariables(otlpNames('HEADERS'))
+      .flatMap(({ value }) => Object.values(parseKeyPairsIntoRecord(value)))
+      // The last word of "Bearer TOKEN". Hiding short values, such as a tenant 1, would garble the status code.
+      .map((value) => value.split(' ').at(-1)!)
+      .filter((secret) => secret.length > 3)
+      .reduce((rest, secret) => rest.replaceAll(secret, '***'), text)
+  );
+}
+
+/** With an invalid endpoint, the exporter would send to localhost. The message omits it, since it may contain a password. */
+function checkEndpoint({ name, value }: Variable, isGrpc: boolean): void {
+  const url = URL.parse(isGrpc && !value.includes('://') ? `https://${value}` : value);
+  if (/^https?:$/.test(url?.protocol ?? '')) return;
+  throw inputError(`${name} must be a URL such as http://collector:${isGrpc ? 4317 : 4318}`);
+}
+
+/** The libraries' own errors would show the value of a header. */
+function checkHeaders(
+  { name, value }: Variable,
+  isGrpc: boolean,
+  notice: (text: string) => void,
+): void {
+  const entries = value.split(',').filter((entry) => entry.trim() !== '');
+  const headers = entries.flatMap((entry) => Object.entries(parseKeyPairsIntoRecord(entry)));
+  const [names, texts] = isGrpc
+    ? [/^[\w.-]+$/, /^[ -~]+$/]
+    : [/^[\w!#$%&'*+.^`|~-]+$/, /^[\t -~\x80-\xff]+$/];
+  if (headers.some(([key, text]) => !names.test(key) || !texts.test(text))) {
+    throw inputError(`${name} has a character that headers cannot have: write name=value,…`);
+  }
+  if (headers.length < entries.length) {
+    notice(`${name} is partly ignored: each entry must be name=value, with %2C for a comma`);
+  }
+}
+
+function fileOf(option: string, notice: (text: string) => void): Buffer | undefined {
+  const [file] = setVariables(otlpNames(option));
+  try {
+    return file && readFileSync(file.value);
+  } catch (error) {
+    // Not the error's message, which repeats the value: that may be the key itself instead of its path.
+    const { code } = error as NodeJS.ErrnoException;
+    notice(`${file.name} is ignored: it must be the path of a readable PEM file (${code})`);
+    return undefined;
+  }
+}
+
+/** Returns an agent that reports refusals. The exporter drops the status and the body of those that it retries, such as 429. */
+function watchingAgent(scheme: string, tls: AgentOptions, refused: (text: string) => void): Agent {
+  const agent = (
+    scheme === 'http:' ? new Agent({ keepAlive: true }) : new TlsAgent({ keepAlive: true, ...tls })
+  ) as Agent & { addRequest(request: ClientRequest, ...rest: unknown[]): void };
+  const addRequest = agent.addRequest.bind(agent);
+  agent.addRequest = (request, ...rest) => {
+    request.prependListener('response', (response: IncomingMessage) => {
+      const { statusCode = 0, statusMessage, headers } = response;
+      if (statusCode < 300) return;
+      let body = Buffer.alloc(0);
+      response.on('data', (chunk) => {
+        if (body.length < LONGEST_REFUSAL) body = Buffer.concat([body, chunk]);
+      });
+      response.on('end', () => {
+        const message = messageOf(body, headers['content-type'] ?? '').trim();
+        refused(`${statusCode} ${statusMessage}${message && `: ${message}`}`);
+      });
+    });
+    addRequest(request, ...rest);
+  };
+  return agent;
+}
+
+/** Returns the message of a google.rpc.Status, with which collectors refuse, or else the whole body. */
+function messageOf(body: Buffer, type: string): string {
+  try {
+    if (!type.includes('protobuf')) return `${JSON.parse(`${body}`).message ?? body}`;
+    const reader = new BinaryReader(body);
+    while (reader.pos < reader.len) {
+      const [field, wireType] = reader.tag();
+      if (field === 2) return reader.string();
+      reader.skip(wireType);
+    }
+    return '';
+  } catch {
+    return `${body}`;
+  }
+}
+
+/** gRPC's messages begin with the code. If all addresses of a name refuse the connection, the error has only a code. */
+function reasonOf({ error }: ExportResult): string {
+  return error?.message || `${(error as NodeJS.ErrnoException).code}`;
+}
