@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { Command, InvalidArgumentError } from 'commander';
 import { openResults } from '../../analysis/results/index.ts';
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, shellPath } from '../../base/errors/index.ts';
 import type { Identity } from '../../cluster/host/client/index.ts';
 import { isLocal, jsonLog } from '../../cluster/http/index.ts';
 import type { Credentials } from '../../cluster/tls/credentials.ts';
@@ -112,7 +112,7 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
   const place = await openResults(results, (name) => openWithRetries(name, { notice, signal }));
   if (place.folder !== null) {
     throw inputError(
-      `--results ${results} is the folder of one simulation: use ${place.storage.describe()}`,
+      `--results ${results} is the folder of one simulation: use ${shellPath(place.storage.describe())}`,
     );
   }
   const server = await serveSimulations({

@@ -10,7 +10,7 @@ import { preparingOptions } from './flags/run-flags.ts';
 import { personAtTerminal } from './generate/parameters.ts';
 import { whereOptions } from './run.ts';
 import { estimateStudy } from './study/estimate.ts';
-import { initStudy } from './study/init.ts';
+import { initStudy, studyCommandLine } from './study/init.ts';
 import { isStudyManifest } from './study/manifest.ts';
 import { playStudy, repeatStudy, type StudyFlags } from './study/play.ts';
 import { planStudy } from './study/simulations.ts';
@@ -49,7 +49,7 @@ export function studyCommand(done: (code: number) => void): Command {
       .action(async (file: string) => {
         await initStudy(file, personAtTerminal());
         notice(
-          `created ${file}; run it with gossip study ${file}, or estimate its time with --dry-run`,
+          `created ${file}; run it with ${studyCommandLine(file)}, or estimate its time with --dry-run`,
         );
         // Reports invalid answers now instead of at the first run.
         await planStudy(file, openNamedCode({}));

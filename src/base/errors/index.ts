@@ -9,4 +9,13 @@ export {
   placeText,
 } from './errors.ts';
 export { nearest } from './nearest.ts';
-export { excerpt, flagOf, quoted, shellWord, visible, visibleLine, wordsOf } from './quote.ts';
+export {
+  excerpt,
+  flagOf,
+  quoted,
+  shellPath,
+  shellWord,
+  visible,
+  visibleLine,
+  wordsOf,
+} from './quote.ts';

@@ -29,9 +29,27 @@ export function quoted(text: string): string {
   return JSON.stringify(excerpt(text));
 }
 
-/** Quotes a word for a shell if necessary. */
+/**
+ * Quotes a word for a shell if necessary. The result has one line and no hidden characters, since messages indent lines and
+ * escape such characters: they are written as bytes in $'…', which bash, zsh and POSIX.1-2024 have.
+ */
 export function shellWord(word: string): string {
-  return /^[\w./,:=@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
+  // zsh replaces =name by the path of that program.
+  if (/^(?!=)[\w./,:=@%+-]+$/.test(word)) return word;
+  if (visibleLine(word) === word && !word.includes('\t'))
+    return `'${word.replaceAll("'", `'\\''`)}'`;
+  const escapedWord = word.replace(/[\\'!\n\t]/g, octal).replace(HIDDEN, octal);
+  return `$'${escapedWord}'`;
+}
+
+function octal(character: string): string {
+  const bytes = [...new TextEncoder().encode(character)];
+  return bytes.map((byte) => `\\${byte.toString(8).padStart(3, '0')}`).join('');
+}
+
+/** Quotes a path for a shell, so that the command does not take it for a flag. */
+export function shellPath(path: string): string {
+  return shellWord(path.startsWith('-') ? `./${path}` : path);
 }
 
 /** Returns the words of a name in camel case, joined by a separator: "fan-out" for fanOut. */

@@ -6,7 +6,7 @@ import {
   type SimulationFilter,
   type StoredSimulation,
 } from '../../../analysis/results/index.ts';
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, shellPath } from '../../../base/errors/index.ts';
 import { openStorage } from '../../../simulation/storage/index.ts';
 import { listFlag } from '../flags/flags.ts';
 import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
@@ -98,9 +98,11 @@ export function createNotFoundError(
   }
   const names = simulation === undefined ? '' : ` ${simulation.join(' or ')}`;
   const algorithms = algorithm === undefined ? '' : ` with ${algorithm.join(' or ')}`;
+  // By themselves, these names are subcommands.
+  const argument = shellPath(['export', 'import'].includes(where) ? `./${where}` : where);
   const graphs = graph === undefined ? '' : ` on the graph ${graph.join(' or ')}`;
   return inputError(
-    `there is no simulation${names}${algorithms}${graphs} in ${where}; gossip results ${where} lists all simulations`,
+    `there is no simulation${names}${algorithms}${graphs} in ${where}; gossip results ${argument} lists all simulations`,
   );
 }
 

@@ -1,5 +1,5 @@
 import { findSimulations, readRows } from '../../../analysis/results/index.ts';
-import { GossipError } from '../../../base/errors/index.ts';
+import { GossipError, shellPath } from '../../../base/errors/index.ts';
 import {
   type Cluster,
   connectKubernetes,
@@ -7,6 +7,7 @@ import {
   SIMULATION,
 } from '../../../cluster/kubernetes/api/index.ts';
 import {
+  deleteCommand,
   type Ended,
   fetchResults,
   follow,
@@ -55,7 +56,10 @@ export async function playOnKubernetes(
     flags,
   );
   const connection = await connectKubernetes(process.env, flags.context);
-  const cluster = openCluster(connection, { fieldManager: FIELD_MANAGER });
+  const cluster = {
+    ...openCluster(connection, { fieldManager: FIELD_MANAGER }),
+    context: flags.context,
+  };
   const namespace = flags.namespace ?? cluster.namespace;
   const folders = codeFolders(flags);
   const progress = await createProgress(countRuns(asked.map(({ plan }) => plan)));
@@ -127,9 +131,10 @@ async function readFinished(
   const plan = withSeed(asked.plan, status.seed ?? asked.plan.seed);
   const folder = (status.results ?? '').replace(/^.*\//, '');
   if (folder !== plan.folder) {
+    const place = `${storage.describe()}/${folder}`;
     throw new GossipError(
       'failed',
-      `the results of ${name} are in ${storage.describe()}/${folder}, not in ${plan.folder} as expected: the cluster has another version of gossip; show them with gossip results ${storage.describe()}/${folder} --format table`,
+      `the results of ${name} are in ${place}, not in ${plan.folder} as expected: the cluster has another version of gossip; show them with gossip results ${shellPath(place)} --format table`,
     );
   }
   const rows: RunRow[] = [];
@@ -166,12 +171,11 @@ async function interrupted(
     );
     return;
   }
-  const all = names.join(' ');
   const [verb, object] = names.length > 1 ? ['continue', 'them'] : ['continues', 'it'];
   const question = `gossip: leave ${names.join(', ')} running in the cluster?`;
   if (!byHand || (await isLeftRunning(question))) {
     console.error(
-      `gossip: ${names.join(', ')} ${verb} in the namespace ${namespace}: run the same command again to follow ${object} and download the results, or delete ${object} with kubectl delete simulation ${all} -n ${namespace}`,
+      `gossip: ${names.join(', ')} ${verb} in the namespace ${namespace}: run the same command again to follow ${object} and download the results, or delete ${object} with ${deleteCommand(cluster, namespace, 'simulation', ...names)}`,
     );
     return;
   }

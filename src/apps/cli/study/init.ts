@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { basename, dirname, relative } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, shellPath } from '../../../base/errors/index.ts';
 import type { Person } from '../generate/parameters.ts';
 
 /** The questions at a terminal. An empty answer selects the default. */
@@ -30,6 +30,12 @@ export async function initStudy(file: string, person: Person | null): Promise<vo
   }
 }
 
+/** Returns the command line that runs a study. */
+export function studyCommandLine(file: string): string {
+  // By itself, this name is the subcommand.
+  return `gossip study ${shellPath(file === 'init' ? './init' : file)}`;
+}
+
 async function ask(person: Person): Promise<Answers> {
   const terminal = createInterface(person);
   const answers: Record<string, string> = {};
@@ -54,7 +60,7 @@ function studyText(file: string, answers: Answers | null): string {
         ];
   const algorithms = itemsOf(answers?.algorithms || DEFAULT_ALGORITHMS);
   const exactness = answers?.exactness ?? '';
-  return `# Run this study with gossip study ${basename(file)}. Run it again to continue after an interruption.
+  return `# Run this study with ${studyCommandLine(basename(file))}. Run it again to continue after an interruption.
 # The fields are those of a Simulation. They take lists such as [a, b] and ranges such as 1..3,
 # also inside of maps, and the study runs every combination.
 

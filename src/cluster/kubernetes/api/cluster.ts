@@ -66,6 +66,8 @@ export interface Cluster {
   readonly server: string;
   /** The default namespace: that of the context, or of this pod. */
   readonly namespace: string;
+  /** The context that the user chose instead of the current one, for messages. */
+  readonly context?: string;
   /** All requests of this client. */
   readonly requests: readonly RequestCount[];
   /** Reads an object. Returns null if it does not exist. */

@@ -4,6 +4,7 @@ import { countRuns } from '../../../simulation/index.ts';
 import { type Cluster, type RawSimulation, SIMULATION, watchAll } from '../api/index.ts';
 import { parseRawSimulation, type SimulationStatus } from '../operator/index.ts';
 import { isFinal, NEXT_GRAPH } from '../operator/status.ts';
+import { deleteCommand } from './kubectl.ts';
 import type { Submitted } from './submit.ts';
 
 /**
@@ -49,7 +50,7 @@ export async function follow(
     states.delete(one.name);
     if (problem !== null) {
       progress.say(
-        `gossip: ${one.name}: ${problem.message} (to run it again, first delete it: kubectl delete simulation ${one.name} -n ${namespace})`,
+        `gossip: ${one.name}: ${problem.message} (to run it again, first delete it: ${deleteCommand(cluster, namespace, 'simulation', one.name)})`,
       );
     }
     if (states.size === 0) resolve();
@@ -91,7 +92,7 @@ export async function follow(
     ifSilent(silence.told, (name) =>
       say(name, `no operator has processed it yet; ${remedy(namespace)}`),
     ),
-    ifSilent(silence.longest, (name) => reject(noOperator(name, namespace))),
+    ifSilent(silence.longest, (name) => reject(noOperator(name, cluster, namespace))),
   ];
   const aborted = () => reject(signal.reason);
   signal.addEventListener('abort', aborted);
@@ -112,10 +113,10 @@ export async function follow(
   }
 }
 
-function noOperator(name: string, namespace: string): Error {
+function noOperator(name: string, cluster: Cluster, namespace: string): Error {
   return new GossipError(
     'failed',
-    `no operator has processed ${name}; ${remedy(namespace)}. Run the same command to follow the Simulation again, or delete it with kubectl delete simulation ${name} -n ${namespace}`,
+    `no operator has processed ${name}; ${remedy(namespace)}. Run the same command to follow the Simulation again, or delete it with ${deleteCommand(cluster, namespace, 'simulation', name)}`,
   );
 }
 

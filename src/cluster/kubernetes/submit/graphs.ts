@@ -6,6 +6,7 @@ import type { UsedAttributes } from '../../../graph/source.ts';
 import { type Cluster, GRAPH, type RawGraph } from '../api/index.ts';
 import { readGraphs } from '../operator/index.ts';
 import { asInFile } from '../operator/simulation.ts';
+import { deleteCommand } from './kubectl.ts';
 import { clusterGraphOf } from './resources.ts';
 
 /** Where to create graphs. */
@@ -72,7 +73,7 @@ export async function findGraph(
     return null;
   }
   const place = `the namespace ${namespace} already has a Graph ${name}`;
-  const hint = `rename the file or the graph, use another --namespace, or delete the existing one (kubectl delete graph ${name} -n ${namespace})`;
+  const hint = `rename the file or the graph, use another --namespace, or delete the existing one (${deleteCommand(cluster, namespace, 'graph', name)})`;
   const existing = sourceOf(found);
   // It may have more attributes than these Simulations use.
   const isSame = (used: UsedAttributes) =>

@@ -30,6 +30,7 @@ import {
   makeGraph,
   refuseFurther,
 } from './graphs.ts';
+import { deleteCommand } from './kubectl.ts';
 import { selectorOf, simulationResourceOf } from './resources.ts';
 
 /** Where and how to create simulations. */
@@ -68,7 +69,6 @@ export async function submit(
   options: SubmitOptions,
   begun: Submitted[],
 ): Promise<void> {
-  const { namespace } = options;
   refuseDoubles(all);
   const existing = await simulationsIn(options);
   const seed = commonSeed(all, existing);
@@ -83,7 +83,7 @@ export async function submit(
       seed: drawn ? seed : null,
     });
     const found = existing.get(plan.name);
-    if (found !== undefined) refuseOther(found, resource, asked, namespace);
+    if (found !== undefined) refuseOther(found, resource, asked, options);
     return { asked, graphs, matchLabels, deployment, resource, found };
   });
   const missing = wanted.filter(({ found }) => found === undefined);
@@ -147,7 +147,7 @@ async function createSimulation(
     (await cluster.get(SIMULATION, { name, namespace }, { signal }));
   if (made === null)
     throw inputError(`another user created and deleted ${name} at the same time: try again`);
-  refuseOther(made, resource, asked, namespace);
+  refuseOther(made, resource, asked, { cluster, namespace });
   return parseRawSimulation(made);
 }
 
@@ -226,7 +226,7 @@ function refuseOther(
   found: RawSimulation,
   wanted: RawSimulation,
   { plan, drawn }: PlannedSimulation,
-  namespace: string,
+  { cluster, namespace }: Pick<SubmitOptions, 'cluster' | 'namespace'>,
 ): void {
   const { requested, name, deleting, status } = parseRawSimulation(found);
   const place = `the namespace ${namespace} already has a Simulation ${name}`;
@@ -236,7 +236,7 @@ function refuseOther(
     otherGraph(status.accepted, plan);
   if (difference === null) return;
   throw inputError(
-    `${place}, which differs (${difference}) and cannot be changed: use another --name, or delete the existing one (kubectl delete simulation ${name} -n ${namespace})`,
+    `${place}, which differs (${difference}) and cannot be changed: use another --name, or delete the existing one (${deleteCommand(cluster, namespace, 'simulation', name)})`,
   );
 }
 

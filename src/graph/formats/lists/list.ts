@@ -1,3 +1,4 @@
+import { shellWord } from '../../../base/errors/index.ts';
 import type { About, Collector } from '../collector.ts';
 import { readDimacs } from '../numbered/dimacs.ts';
 import { isMetis, readMetis } from '../numbered/metis.ts';
@@ -80,7 +81,7 @@ function refuseOtherTable(table: Table, isGuess: boolean): void {
   const between = /^\w+([^\w\s.'-])\w/.exec(first[0])?.[1];
   if (first.length === 1)
     throw error(
-      `this line has only one cell, but an edge needs two, such as "4 17"${between && !reading.separator ? `. If "${between}" separates them, use --separator '${between}'` : ''}`,
+      `this line has only one cell, but an edge needs two, such as "4 17"${between && !reading.separator ? `. If "${between}" separates them, use --separator ${shellWord(between)}` : ''}`,
     );
   const isOnce = (cell: string) => all.filter((cells) => cells.includes(cell)).length === 1;
   const header = rows

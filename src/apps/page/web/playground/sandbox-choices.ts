@@ -1,4 +1,4 @@
-import { flagOf } from '../../../../base/errors/index.ts';
+import { flagOf, shellWord } from '../../../../base/errors/index.ts';
 import { strategiesWith } from '../../../library/plugins.ts';
 import type { GameChoices, GraphChoices } from './game.ts';
 
@@ -83,6 +83,6 @@ export function commandsOf({ graph, sides }: GameChoices): string {
 
 function flags(values: Readonly<Record<string, unknown>>): string {
   return Object.entries(values)
-    .map(([name, value]) => ` ${flagOf(name)} ${value}`)
+    .map(([name, value]) => ` ${flagOf(name)} ${shellWord(`${value}`)}`)
     .join('');
 }

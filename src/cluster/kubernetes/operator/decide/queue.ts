@@ -103,7 +103,7 @@ export function unadmitted(play: Play): Decision | null {
   if (refusal !== undefined) return failed(play, { reason: 'NotMade', message: refusal });
   const why = {
     reason: WAITING_FOR_QUEUE,
-    message: `waiting for Kueue to admit it${queue === null ? '' : ` to the queue ${queue}`}; for details, run kubectl get workloads`,
+    message: `waiting for Kueue to admit it${queue === null ? '' : ` to the queue ${queue}`}; for details, run kubectl get workloads -n ${observed.simulation.namespace}`,
   };
   // A runner cannot work without its hosts.
   const left = onHosts && player !== undefined;

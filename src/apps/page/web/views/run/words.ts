@@ -1,3 +1,4 @@
+import { shellPath } from '../../../../../base/errors/index.ts';
 import { Fate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
 import { type Affected, countNodes, hasNode } from '../../../replay/affected.ts';
 import { formatNumber } from '../../charts/axis.ts';
@@ -73,11 +74,6 @@ function holdingText(moment: Moment): string {
 export function commandOf(storage: string, folder: string): string {
   const place = `${storage.replace(/\/$/, '')}/${folder}`;
   return place.includes('://')
-    ? `gossip verify ${quoted(place)}`
-    : `gossip run --from ${quoted(`${place}/manifest.json`)}`;
-}
-
-/** Quotes a word of a shell command if necessary. */
-function quoted(text: string): string {
-  return /^[\w./:@%+,=-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+    ? `gossip verify ${shellPath(place)}`
+    : `gossip run --from ${shellPath(`${place}/manifest.json`)}`;
 }

@@ -1,4 +1,4 @@
-import { flagOf, shellWord } from '../../../../../base/errors/index.ts';
+import { flagOf, shellPath, shellWord } from '../../../../../base/errors/index.ts';
 import type { GraphChoice } from './form.ts';
 import { FORM_FILE, type Resource } from './resources.ts';
 
@@ -54,7 +54,7 @@ function commandOf(
   for (const [parameter, values] of Object.entries(spec.parameters ?? {})) {
     flags.push('--parameter', `${parameter}=${[values].flat().join(',')}`);
   }
-  return ['gossip', 'run', file, ...flags].map(shellWord).join(' ');
+  return `gossip run ${shellPath(file)} ${flags.map(shellWord).join(' ')}`;
 }
 
 function isObject(value: unknown): boolean {
@@ -63,5 +63,5 @@ function isObject(value: unknown): boolean {
 
 /** Returns the command line that runs the Simulations of files, with additional graphs. */
 export function fileCommand(files: readonly string[], graphs: readonly GraphChoice[]): string {
-  return ['gossip', 'run', ...files, ...graphs.map(graphFile)].map(shellWord).join(' ');
+  return ['gossip', 'run', ...files, ...graphs.map(graphFile)].map(shellPath).join(' ');
 }

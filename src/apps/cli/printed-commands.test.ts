@@ -1,0 +1,90 @@
+/** Runs the commands that Gossip prints in bash, in folders whose names mean something to a shell. */
+import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { deleteCommand } from '../../cluster/kubernetes/submit/index.ts';
+import { commandOf } from '../page/web/views/run/words.ts';
+import { fileCommand } from '../page/web/views/start/command.ts';
+import { commandLine, gossip, inFolder } from './command.fixture.ts';
+
+const NAMES = ['-a', '~a', `=it's "$HOME" !! \`id\`\n  b`];
+const RING = 'ann bob\nbob cid\ncid ann\n';
+const STRATEGY = `export default { summary: 's', measures: [], parameters: {}, weigh(view, _, out) { out.fill(1); } };`;
+
+/** Runs a command line in bash, and returns its output. Throws if it fails. */
+function shell(line: string): string {
+  const script = `program=("$@"); gossip() { "\${program[@]}" "$@"; }; ${line}`;
+  const args = ['-c', script, 'bash', ...commandLine().flat()];
+  return execFileSync('bash', args, { encoding: 'utf8', stdio: 'pipe' });
+}
+
+function within(files: Record<string, string>, action: () => Promise<void>): Promise<void> {
+  return inFolder(files, (folder) => {
+    const before = process.cwd();
+    process.chdir(folder);
+    return action().finally(() => process.chdir(before));
+  });
+}
+
+for (const name of NAMES) {
+  const shown = JSON.stringify(name);
+
+  test(`results lists the folder ${shown}, and the page repeats a simulation in it`, () =>
+    within({ 'ring.txt': RING }, async () => {
+      await gossip('run', 'ring.txt', '--repetitions', '2', '--results', name);
+      const { stderr } = await gossip('results', '--simulation', 'other', '--', name);
+      assert.match(shell(/; (gossip results .*) lists all/s.exec(stderr)![1]), 'ring');
+      const [folder] = readdirSync(name);
+      shell(commandOf(name, folder));
+      assert.equal(readdirSync('results'), [folder]);
+    }));
+
+  test(`study init and its file say how to run ${shown}`, () =>
+    within({}, async () => {
+      const { stderr } = await gossip('study', 'init', '--', `${name}.yaml`);
+      const [, said] = /run it with (.*), or estimate/s.exec(stderr)!;
+      const [, written] = /^# Run this study with (.*)\. Run it again/.exec(
+        readFileSync(`${name}.yaml`, 'utf8'),
+      )!;
+      assert.is(written, said);
+      assert.match(shell(`${said} --dry-run`), 'runs');
+    }));
+
+  test(`an import into ${shown} says how to run its custom code`, () =>
+    within({ 'ring.txt': RING, 'mine/first.js': STRATEGY }, async () => {
+      const flags = ['--algorithm', 'first', '--strategies', 'mine', '--repetitions', '2'];
+      await gossip('run', 'ring.txt', ...flags, '--results', 'sent');
+      await gossip('results', 'export', 'sent', '--output', 'sent.tar.gz');
+      const { stderr } = await gossip('results', 'import', 'sent.tar.gz', '--results', name);
+      shell(/run it with\n +(gossip run .*)/s.exec(stderr)![1]);
+      assert.equal(readdirSync('results'), readdirSync('sent'));
+    }));
+
+  test(`the page's command runs a file in ${shown}`, () =>
+    within({ [`${name}/ring.txt`]: RING }, async () => {
+      assert.match(shell(fileCommand([`${name}/ring.txt`], [])), 'ring');
+    }));
+}
+
+test('a study in a file named init is run, not created again', () =>
+  within({}, async () => {
+    const { stderr } = await gossip('study', 'init', 'init');
+    assert.match(shell(`${/run it with (.*), or/.exec(stderr)![1]} --dry-run`), 'runs');
+  }));
+
+test('a folder named export is listed, not exported', () =>
+  within({ 'ring.txt': RING }, async () => {
+    await gossip('run', 'ring.txt', '--repetitions', '2', '--results', 'export');
+    const { stderr } = await gossip('verify', 'export', '--simulation', 'other');
+    assert.match(shell(/; (gossip results .*) lists all/.exec(stderr)![1]), 'ring');
+  }));
+
+test('kubectl deletes in the context that was chosen', () => {
+  const words = (context?: string) =>
+    shell(`kubectl() { printf '%s|' "$@"; }; ${deleteCommand({ context }, 'n', 'graph', 'a')}`);
+  assert.is(words(), 'delete|graph|a|-n|n|');
+  assert.is(words("Ann's lab"), "delete|graph|a|-n|n|--context|Ann's lab|");
+});
+
+test.run();
