@@ -1,9 +1,9 @@
-import { writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { temporaryFolder } from '../../../testing/temporary-folder.ts';
 import { makeCertificates } from '../tls/make-certificates.ts';
 import { withCollector } from './collector.fixture.ts';
 import { PROTOCOLS, type ReceiverOptions, startReceiver } from './receiver.fixture.ts';
@@ -119,7 +119,7 @@ for (const protocol of PROTOCOLS) {
 
   test(`${protocol}: trusts the given authority and shows the client's certificate`, async () => {
     const { host, runner } = await makeCertificates(new Date(Date.now() + 3.6e6), ['localhost']);
-    const folder = temporaryFolder();
+    const folder = mkdtempSync(join(tmpdir(), 'gossip-'));
     const files = {
       CERTIFICATE: runner.ca,
       CLIENT_CERTIFICATE: runner.cert,
@@ -132,6 +132,7 @@ for (const protocol of PROTOCOLS) {
       writeFileSync(join(folder, option), text);
     }
     const trusting = await traced(variables, { protocol, tls: host });
+    rmSync(folder, { recursive: true });
     assert.equal([trusting.said, trusting.spans.length], [[], 1]);
     const { said, spans } = await traced(endpoint, { protocol, tls: host });
     assert.equal([said.length, spans], [1, []]);
