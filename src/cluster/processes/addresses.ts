@@ -27,10 +27,19 @@ export async function openHosts(
   await resolveAll(addresses);
   signal?.throwIfAborted();
   const clients = addresses.map((address) => createHostClient(address, identity, CALL_DEADLINE));
-  const close = () => clients.forEach((client) => void client.close());
+  const closed = new AbortController();
+  const close = () => {
+    closed.abort();
+    for (const client of clients) client.close();
+  };
   signal?.addEventListener('abort', close);
   try {
-    const remotes = await Promise.all(clients.map(describe));
+    const remotes = await Promise.all(
+      clients.map(async (client) => {
+        const described = client.describe({}, SHORT_DEADLINE);
+        return remoteOf(client, await described.catch(explaining(client, identity, closed.signal)));
+      }),
+    );
     return { remotes, pids: [], kill: async () => close() };
   } catch (error) {
     close();
@@ -50,7 +59,10 @@ export async function stopHosts(
   const answers = await Promise.allSettled(
     addresses.map(async (address) => {
       const client = createHostClient(address, identity, SHORT_DEADLINE);
-      await client.stop({}).finally(() => client.close());
+      await client
+        .stop({})
+        .finally(() => client.close())
+        .catch(explaining(client, identity));
     }),
   );
   return answers.flatMap((answer) =>
@@ -63,8 +75,14 @@ function loadClient() {
   return import('../host/client/index.ts');
 }
 
-async function describe(client: HostClient): Promise<RemoteProcess> {
-  return remoteOf(client, await client.describe({}, SHORT_DEADLINE));
+/** Returns a function that throws the error of a first call again, or a mismatch of TLS if that is its cause. */
+function explaining({ address }: HostClient, { credentials }: Identity, signal?: AbortSignal) {
+  return async (cause: unknown): Promise<never> => {
+    signal?.throwIfAborted();
+    const { findTlsMismatch } = await import('../tls/mismatch.ts');
+    const mismatch = await findTlsMismatch(address, credentials, signal);
+    throw mismatch === null ? cause : new GossipError('failed', mismatch, { cause });
+  };
 }
 
 /**

@@ -10,6 +10,7 @@ import {
   type WatchResponse,
 } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { ROLE_NAMES } from '../../tls/credentials.ts';
+import { findTlsMismatch } from '../../tls/mismatch.ts';
 import { formatAddress, parseAddress } from '../../transport/address.ts';
 import { TOKEN_HEADER } from '../../transport/token.ts';
 import type { Identity } from './host-client.ts';
@@ -46,10 +47,25 @@ export function createInspector(
   const client = createClient(HostService, createGrpcTransport({ baseUrl, sessionManager }));
   const headers: Record<string, string> = token === '' ? {} : { [TOKEN_HEADER]: token };
   const options = { headers, timeoutMs: DEADLINE };
-  const named = <T>(answer: Promise<T>): Promise<T> =>
-    answer.catch((error) => {
-      throw problem(address, variable, ConnectError.from(error));
-    });
+  const closed = new AbortController();
+  let mismatch: Promise<string | null> | undefined;
+
+  async function fail(reason: unknown): Promise<never> {
+    const error = ConnectError.from(reason);
+    const refusal = refusalOf(address, variable, error);
+    if (refusal !== null) throw refusal;
+    if (!closed.signal.aborted) mismatch ??= findTlsMismatch(address, credentials, closed.signal);
+    const said = (await mismatch) ?? `the host at ${address} does not answer: ${error.rawMessage}`;
+    throw new GossipError('failed', said, { cause: error });
+  }
+
+  async function named<T>(call: Promise<T>): Promise<T> {
+    const answer = await call.catch(fail);
+    // A host that has answered has no mismatch.
+    mismatch = Promise.resolve(null);
+    return answer;
+  }
+
   return {
     describe: () => named(client.describe({}, options)),
     inspect: () => named(client.inspect({}, options)),
@@ -58,10 +74,13 @@ export function createInspector(
       try {
         yield* client.watch({}, { headers, signal });
       } catch (error) {
-        if (!signal.aborted) throw problem(address, variable, ConnectError.from(error));
+        if (!signal.aborted) await fail(error);
       }
     },
-    close: () => sessionManager.abort(),
+    close() {
+      closed.abort();
+      sessionManager.abort();
+    },
   };
 }
 
@@ -76,7 +95,8 @@ function checkHost(_: string, certificate: PeerCertificate): Error | undefined {
 /** Error codes for names that cannot be looked up. */
 const UNRESOLVED = ['ENOTFOUND', 'EAI_AGAIN'];
 
-function problem(address: string, variable: string, error: ConnectError): GossipError {
+/** Returns the error for a call that was wrong, or null if the host did not answer. */
+function refusalOf(address: string, variable: string, error: ConnectError): GossipError | null {
   const cause = { cause: error };
   const said = error.rawMessage;
   switch (error.code) {
@@ -94,6 +114,6 @@ function problem(address: string, variable: string, error: ConnectError): Gossip
       if (UNRESOLVED.includes((error.cause as NodeJS.ErrnoException | undefined)?.code ?? '')) {
         return inputError(`${address} does not resolve to an address`, cause);
       }
-      return new GossipError('failed', `the host at ${address} does not answer: ${said}`, cause);
+      return null;
   }
 }

@@ -1,0 +1,80 @@
+import { once } from 'node:events';
+import { get } from 'node:http';
+import { checkServerIdentity, connect } from 'node:tls';
+import { parseAddress } from '../transport/address.ts';
+import { type Credentials, ROLE_NAMES } from './credentials.ts';
+
+/** Time limit for finding the cause, in milliseconds. */
+const DEADLINE = 5000;
+const FLAGS = '--tls-cert, --tls-key and --tls-ca';
+
+/**
+ * Finds out whether TLS is the reason why the host at "host:port" did not answer a call. The errors of gRPC clients do not
+ * tell, so this connects again. It sends neither a token nor a certificate.
+ *
+ * @param credentials those of the failed call
+ * @returns a message with the cause and its fix; null if it finds none
+ */
+export async function findTlsMismatch(
+  address: string,
+  credentials?: Required<Credentials>,
+  canceled?: AbortSignal,
+): Promise<string | null> {
+  const { host, port } = parseAddress(address);
+  const signal = AbortSignal.any([AbortSignal.timeout(DEADLINE), ...(canceled ? [canceled] : [])]);
+  const socket = connect({
+    host,
+    port,
+    ca: credentials?.ca,
+    // Both are checked below, to tell them apart.
+    rejectUnauthorized: false,
+    checkServerIdentity: () => undefined,
+  }).on('error', () => {});
+  const said = (problem: string) => `the host at ${address} ${problem}`;
+  try {
+    await once(socket, 'secureConnect', { signal });
+  } catch {
+    socket.destroy();
+    if (credentials === undefined || !(await speaksPlainHttp(host, port, signal))) return null;
+    return said(`does not use TLS: remove ${FLAGS}, or start the host with these flags too`);
+  }
+  const { authorized, authorizationError } = socket;
+  const certificate = socket.getPeerCertificate();
+  socket.destroy();
+
+  if (credentials === undefined) {
+    return said(
+      `uses TLS: add ${FLAGS}, with runner.pem, runner-key.pem and ca.pem from the folder of its certificates`,
+    );
+  }
+  const [from, to] = [new Date(certificate.valid_from), new Date(certificate.valid_to)];
+  if (Date.now() > to.getTime()) {
+    return said(
+      `has a certificate that expired at ${to.toISOString()}: create new ones with gossip certificates, and use them for the host and here`,
+    );
+  }
+  if (Date.now() < from.getTime()) {
+    return said(
+      `has a certificate that is not valid before ${from.toISOString()}: check the clock of this machine`,
+    );
+  }
+  if (!authorized) {
+    return said(
+      `has a certificate that --tls-ca does not verify (${authorizationError}): use ca.pem, runner.pem and runner-key.pem from the folder of its certificates`,
+    );
+  }
+  if (checkServerIdentity(ROLE_NAMES.host, certificate) === undefined) return null;
+  return said(
+    `has a certificate without the name ${ROLE_NAMES.host}: start it with host.pem and host-key.pem as --tls-cert and --tls-key`,
+  );
+}
+
+/** Whether a server answers a request that is not encrypted. */
+function speaksPlainHttp(host: string, port: number, signal: AbortSignal): Promise<boolean> {
+  return new Promise((resolve) => {
+    get({ host, port, path: '/healthz', agent: false, signal }, (response) => {
+      response.destroy();
+      resolve(true);
+    }).on('error', () => resolve(false));
+  });
+}
