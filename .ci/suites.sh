@@ -95,7 +95,8 @@ suite_fuzz() {
 suite clients all 1 'deno python chromium go' 'independent clients: grpcurl, Python grpcio, connect-web'
 suite_clients() {
   check 'grpcurl and Python grpcio work with a node' bash e2e/clients/grpc.sh
-  check 'connect-web in Chromium reads a host, but only from allowed origins' node e2e/clients/connect-web/check.ts
+  check 'connect-web in Chromium reads a host, but only with its token and from allowed origins' node e2e/clients/connect-web/check.ts
+  check 'the same with a host on Deno' node e2e/clients/connect-web/check.ts deno run -A bin/gossip.js
 }
 
 suite page all 5 'deno chromium go page' 'the page, its export, the playground, reports and the engine in Chromium'

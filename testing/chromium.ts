@@ -12,9 +12,10 @@ const STEP_DEADLINE = 180_000;
 /**
  * Starts the Chromium of this machine, headless. It stops when it is closed, or with this process.
  *
+ * @param flags further flags of Chromium
  * @throws Error if Chromium is not on PATH, with the command to install it
  */
-export async function launchChromium(): Promise<Browser> {
+export async function launchChromium(flags: readonly string[] = []): Promise<Browser> {
   const executablePath = findChromium();
   if (executablePath === null) {
     throw new Error(
@@ -22,7 +23,7 @@ export async function launchChromium(): Promise<Browser> {
     );
   }
   // The sandbox does not run as root.
-  const args = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
+  const args = process.getuid?.() === 0 ? ['--no-sandbox', ...flags] : [...flags];
   const browser = await chromium.launch({
     executablePath,
     args,

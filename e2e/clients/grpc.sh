@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # e2e/clients/grpc.sh [COMMAND…]: tests a running `gossip node`, started by COMMAND (default: node bin/gossip.js), with
 # independent clients: grpcurl, which only uses reflection, and Python's grpcio with a stub that grpcio-tools generates
-# from the published proto. grpcurl also plays a round of gossip.v1. Then it tests `deno serve` with the same handlers
-# if Deno is installed. It installs the clients into a separate folder, and exits with 1 if anything fails.
+# from the published proto. grpcurl also plays a round of gossip.v1, which grpcio reads through reflection. Then it tests
+# `deno serve` with the same handlers if Deno is installed.
+# It installs the clients into a separate folder, and exits with 1 if anything fails.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 export PATH="$PWD/node_modules/.bin:$PATH"
@@ -52,7 +53,7 @@ listens() {
 }
 
 python3 -m venv "$work/venv"
-"$work/venv/bin/pip" install --quiet grpcio grpcio-tools
+"$work/venv/bin/pip" install --quiet grpcio grpcio-tools grpcio-reflection
 GOBIN="$work/bin" GOFLAGS=-modcacherw go install github.com/fullstorydev/grpcurl/cmd/grpcurl@v1.9.4 >"$work/go.log" 2>&1 ||
   failed "grpcurl does not install: $(tail -n 5 "$work/go.log")"
 
@@ -104,6 +105,15 @@ same 'grpcurl Reset' '{}' to Reset '{"epoch": 1, "repetition": 1, "start": [7, 3
 to Play '{"epoch": 1, "repetition": 1, "firstRound": 1, "rounds": 1}' >"$work/played" 2>&1 || failed "Play: $(cat "$work/played")"
 same 'grpcurl Values' '{"nodes": [{"value": 3, "participations": 2}, {"node": 1, "value": 3, "participations": 2}]}' to Values
 same 'grpcurl History' '{"values": [7, 3]}' to History
+same 'grpcurl with a deadline in a year' '{"values": [7, 3]}' \
+  call -max-time 31536000 -H 'gossip-token: secret' "$net.5:11054" gossip.v1.HostService/History
+# grpcurl prefers v1, so it calls v1alpha only with a proto file.
+sed 's/reflection\.v1;/reflection.v1alpha;/' proto/grpc/reflection/v1/reflection.proto >"$work/v1alpha.proto"
+call -import-path "$work" -proto v1alpha.proto -d '{"listServices": ""}' "$net.5:11054" \
+  grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo >"$work/listed" 2>&1 || failed "v1alpha: $(cat "$work/listed")"
+same 'grpcurl list, with v1alpha' 1 grep -c gossip.v1.HostService "$work/listed"
+"$work/venv/bin/python" e2e/clients/reflection.py "$net.5:11054" secret || failed 'Python grpcio-reflection'
+echo 'ok    Python grpcio-reflection'
 same 'grpcurl Stop' '{}' to Stop
 wait "$host" || failed "the host left with $?"
 echo 'ok    the host exited with 0'

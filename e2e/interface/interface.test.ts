@@ -62,10 +62,7 @@ function exportsWith(code: string, target: unknown = './index.ts'): string[] {
 
 async function routesWith(routes: Site['routes']): Promise<string[]> {
   const pages = { isServing: () => true, metrics: async () => '' };
-  const handler = createGate(
-    { judge: () => 'unauthenticated' },
-    nodeHandler({ routes, pages, allowOrigins: [] }),
-  );
+  const handler = createGate({ judge: () => 'unauthenticated' }, nodeHandler({ routes, pages }));
   const server = await serveOnePort(async () => handler, { host: '127.0.0.1', port: 0 }, '--port');
   return listServer('s', server.port, ['/healthz', '/none'], Health.methods).finally(() =>
     server.close(0),

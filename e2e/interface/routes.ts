@@ -7,6 +7,7 @@ import { createAsyncIterable } from '@connectrpc/connect/protocol';
 import { createGrpcTransport, Http2SessionManager } from '@connectrpc/connect-node';
 import { serveRunnerPages } from '../../src/apps/cli/runner/play-assignment.ts';
 import { withServer } from '../../src/apps/page/server/server.fixture.ts';
+import { ServerReflection } from '../../src/base/gen/grpc/reflection/v1/reflection_pb.ts';
 import { serveHost } from '../../src/cluster/host/server/serve-host.ts';
 import { createProgressTracker } from '../../src/cluster/index.ts';
 import { serveMetrics } from '../../src/cluster/kubernetes/operator/monitoring/metrics.ts';
@@ -105,9 +106,12 @@ async function findMethods(): Promise<DescMethod[]> {
   const modules = await Promise.all(
     files.map((file) => import(pathToFileURL(join(SOURCE, file)).href)),
   );
+  // This service has no proto file of its own.
+  const parent = { ...ServerReflection, typeName: 'grpc.reflection.v1alpha.ServerReflection' };
   return modules
     .flatMap((module) => Object.values<DescService>(module))
     .flatMap((one) => (one.kind === 'service' ? one.methods : []))
+    .concat(parent.methods.map((method) => ({ ...method, parent })))
     .sort((a, b) => Number(stops(a)) - Number(stops(b)));
 }
 

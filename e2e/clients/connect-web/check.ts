@@ -1,9 +1,12 @@
-// node e2e/clients/connect-web/check.ts: pages in a headless Chromium read the values and rounds of a `gossip node`
-// with connect-web while a runner drives it. They must see the same as in memory. A page of an origin that is not
-// allowed must see nothing. Needs Chromium on PATH.
+// node e2e/clients/connect-web/check.ts [COMMAND…]: pages in a headless Chromium read the values and rounds of a
+// `gossip node` with a token, started by COMMAND (default: node bin/gossip.js), while a runner drives it. They must see the
+// same as in memory. A page without the token must see the refusal, and a page of an origin that is not allowed nothing.
+// It also runs the example of docs/processes.md. Needs Chromium on PATH.
 import * as assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
+import { createHostClient, type HostClient } from '../../../src/cluster/host/client/index.ts';
 import { configureRequest } from '../../../src/cluster/host/converters/setup-message.ts';
 import { type Processes, startProcesses } from '../../../src/cluster/processes/processes.ts';
 import { createHost, type Host } from '../../../src/engine/index.ts';
@@ -16,6 +19,9 @@ import type { Seen } from './page.ts';
 import { bundlePage, servePage } from './serve-page.ts';
 
 const PROTOCOLS = ['gRPC-web', 'Connect'] as const;
+const GOSSIP =
+  process.argv.length > 2 ? process.argv.slice(2) : [process.execPath, 'bin/gossip.js'];
+const TOKEN = 'secret';
 /** Rounds before the pages connect. The pages get the last of them. */
 const BEFORE = 4;
 const ROUNDS = 12;
@@ -27,15 +33,32 @@ setTimeout(() => {
   process.exit(1);
 }, DEADLINE).unref();
 
-const script = await bundlePage();
+const bundle = await bundlePage();
+const script = () => bundle;
 const listed = await servePage(script);
 const stranger = await servePage(script);
+/** Chromium takes this one for a website on the internet. */
+const website = await servePage(script);
+/** Filled in when the port of the host is known. */
+let example = '';
+const documented = await servePage(() => example);
 let browser: Browser | null = null;
 let started: Processes | null = null;
+let client: HostClient | null = null;
 try {
-  browser = await launchChromium();
-  started = await startProcesses(1, { commandOf: () => nodeForPagesOf(listed.origin) });
-  const [{ client, peerAddress, fate }] = started.remotes;
+  browser = await launchChromium([
+    `--ip-address-space-overrides=${new URL(website.origin).host}=public`,
+  ]);
+  const origins = [listed, website, documented].map(({ origin }) => origin);
+  started = await startProcesses(1, { commandOf: () => nodeForPagesOf(origins) });
+  const [
+    {
+      client: { address },
+      peerAddress,
+      fate,
+    },
+  ] = started.remotes;
+  client = createHostClient(address, { token: TOKEN }, DEADLINE);
   const configuration = await karate();
   const played = await playInMemory(configuration);
   const run = { epoch: 1n, repetition: 1 };
@@ -49,7 +72,7 @@ try {
   const start = played[0].map(({ value }) => value);
   await client.play({ ...run, firstRound: 1, rounds: BEFORE, start });
 
-  const asked = { host: `http://${client.address}`, last: ROUNDS };
+  const asked = { host: `http://${address}`, token: TOKEN, last: ROUNDS };
   const pages: Tab[] = [];
   for (const protocol of PROTOCOLS) {
     pages.push(await openPage(browser, listed.origin, { ...asked, protocol }));
@@ -75,6 +98,38 @@ try {
     console.log(`${protocol}, an origin that is not allowed: ${blocked[0]}`);
   }
 
+  for (const protocol of PROTOCOLS) {
+    for (const token of ['', 'wrong']) {
+      const page = await openPage(browser, listed.origin, { ...asked, protocol, token });
+      await page.until((said) => said.length === 2);
+      const error =
+        "[unauthenticated] this host requires its owner's token: send it in the header gossip-token";
+      assert.deepEqual(page.said, [
+        { call: 'Values', error },
+        { call: 'Watch', error },
+      ]);
+    }
+    console.log(`${protocol}, without the token: the page reads the refusal`);
+  }
+
+  // Local Network Access: the user decides whether a website may call this machine.
+  const connect = { ...asked, protocol: 'Connect' };
+  const denied = await openPage(browser, website.origin, connect);
+  await denied.until((said) => said.length === 2);
+  assert.deepEqual(denied.said[0], { call: 'Values', error: '[unknown] Failed to fetch' });
+  assert.match(denied.errors[0], /Permission was denied/);
+  const granted = await openPage(browser, website.origin, connect, ['local-network-access']);
+  await granted.until((said) => said.length > 0);
+  assert.deepEqual(granted.said[0], { call: 'Values', nodes: played[ROUNDS] });
+  console.log(`a website reads the host only with the user's permission: ${denied.errors[0]}`);
+
+  const [, code] = /```js\n(.*?)```/s.exec(readFileSync('docs/processes.md', 'utf8'))!;
+  example = code.replace('localhost:50051', address);
+  const reader = await openPage(browser, documented.origin, {});
+  await reader.until((said) => said.length > 0);
+  assert.deepEqual(reader.said, [played[ROUNDS].map(({ value }) => value)]);
+  console.log(`the example of the docs reads the values, in Chromium ${browser.version()}`);
+
   await client.stop({});
   for (const [index, page] of pages.entries()) {
     await page.until((said) => said.some((one) => 'ended' in one || 'error' in one));
@@ -93,16 +148,21 @@ try {
   while (fate!() === null) await sleep(20);
   assert.equal(fate!(), 'exited with code 0');
 } finally {
+  client?.close();
   await started?.kill();
   await browser?.close();
-  listed.close();
-  stranger.close();
+  for (const page of [listed, stranger, website, documented]) page.close();
 }
 
-/** Starts a host that pages of this origin may call. It has no token, because a page could not send it. */
-function nodeForPagesOf(origin: string): string[] {
-  const command = 'unset GOSSIP_TOKEN; exec "$0" bin/gossip.js "$@" --allow-origin';
-  return ['sh', '-c', `${command} ${origin}`, process.execPath];
+/** Returns the command for a host with our token, which pages of these origins may call. */
+function nodeForPagesOf(origins: readonly string[]): string[] {
+  return [
+    'sh',
+    '-c',
+    `GOSSIP_TOKEN=${TOKEN} exec "$@" --allow-origin ${origins.join(' ')}`,
+    'sh',
+    ...GOSSIP,
+  ];
 }
 
 /** Uses the mean, so that every round changes values, to numbers with many digits. */

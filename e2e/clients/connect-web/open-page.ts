@@ -17,15 +17,16 @@ const LOOK = 20;
 /** Time limit for the output, in milliseconds. */
 const PATIENCE = 120_000;
 
-/** Opens page.ts at an origin in a new tab. */
+/** Opens the page of an origin in a new tab, whose user has granted these permissions. */
 export async function openPage(
   browser: Browser,
   origin: string,
   asked: Readonly<Record<string, string | number>>,
+  permissions: string[] = [],
 ): Promise<Tab> {
   const said: Said[] = [];
   const errors: string[] = [];
-  const context = await browser.newContext();
+  const context = await browser.newContext({ permissions });
   const tab = await context.newPage();
   tab.on('console', (message) => {
     if (message.type() === 'log') said.push(JSON.parse(message.text()));

@@ -1,4 +1,4 @@
-// The page that e2e/clients/connect-web/check.ts opens with ?protocol=…&host=…&last=…. It reads the host's values,
+// The page that e2e/clients/connect-web/check.ts opens with ?protocol=…&host=…&token=…&last=…. It reads the host's values,
 // watches until the host stops, and reads the values again after the round `last`. It prints everything to the console,
 // one line of JSON each.
 import { ConnectError, createClient } from '@connectrpc/connect';
@@ -24,12 +24,17 @@ const { location } = globalThis as unknown as { location: { href: string } };
 const asked = new URL(location.href).searchParams;
 const transport = TRANSPORTS[asked.get('protocol') as keyof typeof TRANSPORTS];
 const client = createClient(HostService, transport({ baseUrl: asked.get('host')! }));
+const token = asked.get('token');
+const headers = {
+  ...(token && { 'gossip-token': token }),
+  traceparent: '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01',
+};
 await values();
 await watch(Number(asked.get('last')));
 
 async function values(): Promise<void> {
   try {
-    const { nodes } = await client.values({});
+    const { nodes } = await client.values({}, { headers });
     say({ call: 'Values', nodes: nodes.map(seen) });
   } catch (error) {
     say({ call: 'Values', error: ConnectError.from(error).message });
@@ -38,7 +43,7 @@ async function values(): Promise<void> {
 
 async function watch(last: number): Promise<void> {
   try {
-    for await (const { round, nodes } of client.watch({})) {
+    for await (const { round, nodes } of client.watch({}, { headers })) {
       say({ call: 'Watch', round, nodes: nodes.map(seen) });
       if (round === last) await values();
     }

@@ -29,9 +29,9 @@ export async function bundlePage(): Promise<string> {
  * Serves a page with a single script on a separate origin. Its security headers are as strict as possible for a page
  * that calls hosts, which shows that these headers do not block its calls.
  */
-export async function servePage(script: string): Promise<ServedPage> {
-  const files: Readonly<Record<string, { type: string; body: string }>> = {
-    '/': { type: 'text/html; charset=utf-8', body: HTML },
+export async function servePage(script: () => string): Promise<ServedPage> {
+  const files: Readonly<Record<string, { type: string; body: () => string }>> = {
+    '/': { type: 'text/html; charset=utf-8', body: () => HTML },
     '/page.js': { type: 'text/javascript; charset=utf-8', body: script },
   };
   const server = createServer((request, response) => {
@@ -46,7 +46,7 @@ export async function servePage(script: string): Promise<ServedPage> {
       'Cross-Origin-Resource-Policy': 'same-origin',
       'Cache-Control': 'no-store',
     });
-    response.end(file?.body ?? 'there is nothing here\n');
+    response.end(file?.body() ?? 'there is nothing here\n');
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;

@@ -1,5 +1,6 @@
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { GossipError, inputError } from '../errors/index.ts';
+import { LONGEST_DELAY } from '../runtime/longest-delay.ts';
 import { ownModule } from '../runtime/own-files.ts';
 import { loadPluginFile } from './files.ts';
 import type { PluginKind } from './registry.ts';
@@ -47,7 +48,7 @@ export async function checkPluginFile<Finding>(
   let timer: NodeJS.Timeout | undefined;
   thread.on('message', (message: CheckMessage<Finding>) => {
     // The timer starts with the first message: a slow start of the thread on a busy machine is not the file's fault.
-    timer ??= setTimeout(late, limit * 1000);
+    timer ??= setTimeout(late, Math.min(limit * 1000, LONGEST_DELAY));
     if ('step' in message) step = message.step;
     else if ('refused' in message) refuse(message.refused);
     else {

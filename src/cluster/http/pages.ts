@@ -45,6 +45,4 @@ export async function page(path: string, source: PageSource): Promise<Page | nul
 export interface Site {
   readonly routes: (router: ConnectRouter) => void;
   readonly pages: PageSource;
-  /** Origins whose pages may call the services from a browser. */
-  readonly allowOrigins: readonly string[];
 }

@@ -70,6 +70,12 @@ test('returns no findings for a valid strategy, and stops its thread', async ({ 
   }
 });
 
+test('takes a limit that is longer than any timer', async ({ directory }) => {
+  const file = join(directory, 'unlimited.js');
+  writeFileSync(file, GOOD['with an await that ends']);
+  assert.equal(await checkStrategyFile(file, Number.POSITIVE_INFINITY), []);
+});
+
 test('returns the findings of the thread', async ({ directory }) => {
   const file = join(directory, 'negative.js');
   writeFileSync(file, strategy('', 'return void out.fill(-1, 0, view.degree)'));

@@ -90,7 +90,7 @@ export async function serveSimulations(options: ServerOptions): Promise<Server> 
     isServing: () => !stopping.signal.aborted,
     metrics: metricsText(serverMetrics({ calls, jobs: simulations.jobStates })),
   };
-  const handler = pageHandler({ routes, pages, allowOrigins: [] }, files, access);
+  const handler = pageHandler({ routes, pages }, files, access);
   const listening = { host, port: options.port };
   web = await serveOnePort(async () => handler, listening, '--port', credentials);
   return {

@@ -27,7 +27,6 @@ function withService(
   const answer = nodeHandler({
     routes: (router) => simulationService(router, handlers, {}),
     pages: { isServing: () => true, metrics: async () => '' },
-    allowOrigins: [],
   });
   const serve = async () => {
     const access = createAccess({ ...settings, port: () => web.port, publicUrls: [] });

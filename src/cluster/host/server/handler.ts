@@ -25,14 +25,12 @@ export interface OpenedHost {
 /**
  * Creates a host without nodes, whose peers connect to this server. This module is loaded on the first connection.
  *
- * @param allowOrigins origins whose pages may call it from a browser
  * @param code the code that its runner can name; by default only what is built in
  * @param credentials the host's certificate, and the authority of its peers
  */
 export async function openHost(
   peers: Server,
   process: Omit<HostProcess, 'useToken'>,
-  allowOrigins: readonly string[],
   code?: NodeCode,
   credentials?: Required<Credentials>,
 ): Promise<OpenedHost> {
@@ -54,7 +52,6 @@ export async function openHost(
     answer: nodeHandler({
       routes,
       pages: { isServing, metrics: metricsText(hostMetrics(transport)) },
-      allowOrigins,
     }),
     async close(deadline) {
       host.stop();

@@ -9,6 +9,7 @@ import {
   PlayRequestSchema,
   type PlayResponseSchema,
 } from '../../../base/gen/gossip/v1/host_pb.ts';
+import { LONGEST_DELAY } from '../../../base/runtime/longest-delay.ts';
 import { COUNTERS } from '../../../model/node/counters.ts';
 import { slowReader } from '../../http/connect/index.ts';
 import { AGGREGATE_CODES } from '../converters/index.ts';
@@ -100,9 +101,11 @@ export function hostService(
         const { epoch, repetition, round } = played;
         yield { epoch, repetition, round, nodes: nodesOf(played) };
       }
+      // An end without an error says that the host has stopped.
+      context.signal.throwIfAborted();
     },
     stop: withConnectErrors(({ deadlineMilliseconds }) => {
-      process.stop(deadlineMilliseconds || STOP_DEADLINE);
+      process.stop(Math.min(deadlineMilliseconds || STOP_DEADLINE, LONGEST_DELAY));
       return {};
     }),
   };

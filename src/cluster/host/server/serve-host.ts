@@ -21,6 +21,7 @@ export interface HostOptions {
   /** The code that its runner can name; by default only what is built in. */
   readonly code?: NodeCode;
   readonly version: string;
+  /** Origins whose pages may call the host from a browser. */
   readonly allowOrigins: readonly string[];
   readonly log: Log;
 }
@@ -59,7 +60,7 @@ export async function serveHost(options: HostOptions): Promise<ServedHost> {
     const stopLater = (deadline: number) =>
       void stop(deadline).then(stopped.resolve, stopped.reject);
     const process = { version, peerPort, stopping: stopping.signal, stop: stopLater };
-    return openHost(peers, process, allowOrigins, code, credentials);
+    return openHost(peers, process, code, credentials);
   }
 
   /** Holds a peer that connects before the host is loaded. */
@@ -94,8 +95,13 @@ export async function serveHost(options: HostOptions): Promise<ServedHost> {
       allowOrigins,
       certified: credentials !== undefined,
     });
+    // Loaded only if needed, because it imports Connect.
+    const cors =
+      allowOrigins.length > 0
+        ? (await import('../../http/connect/cors.ts')).createCors(allowOrigins)
+        : undefined;
     const gate = createGate(
-      rules,
+      { ...rules, cors },
       firstHealth(load, () => !stopping.signal.aborted),
     );
     const listening = { host: address, port: options.port };

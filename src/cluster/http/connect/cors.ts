@@ -1,28 +1,33 @@
 import { cors } from '@connectrpc/connect';
+import { TOKEN_HEADER } from '../../transport/token.ts';
+import type { Cors } from '../gate/gate.ts';
 
 /** How long a browser may cache the response to a preflight request, in seconds. */
 const MAXIMUM_AGE = 7200;
-
-/**
- * Returns the CORS headers that allow an origin, if it is one of `allowOrigins`. The response depends on the origin, so the
- * headers include `Vary` for caches.
- */
-export function corsHeaders(
-  origin: string | null | undefined,
-  allowOrigins: readonly string[],
-): Record<string, string> {
-  if (allowOrigins.length === 0) return {};
-  if (!origin || !allowOrigins.includes(origin)) return { Vary: 'Origin' };
-  return {
-    Vary: 'Origin',
-    'Access-Control-Allow-Origin': origin,
-    'Access-Control-Expose-Headers': cors.exposedHeaders.join(', '),
-  };
-}
-
-/** The additional headers in the response to a preflight request. */
-export const PREFLIGHT_HEADERS: Readonly<Record<string, string>> = {
+/** The headers that a page adds to its calls if it is traced (W3C Trace Context and Baggage). */
+const TRACE_HEADERS = ['traceparent', 'tracestate', 'baggage'];
+const PREFLIGHT_HEADERS = {
   'Access-Control-Allow-Methods': cors.allowedMethods.join(', '),
-  'Access-Control-Allow-Headers': cors.allowedHeaders.join(', '),
+  'Access-Control-Allow-Headers': [...cors.allowedHeaders, TOKEN_HEADER, ...TRACE_HEADERS].join(
+    ', ',
+  ),
   'Access-Control-Max-Age': String(MAXIMUM_AGE),
 };
+
+/** Returns the CORS rules that let pages of these origins, and no others, call a server and read its responses. */
+export function createCors(allowOrigins: readonly string[]): Cors {
+  return (method, header) => {
+    const origin = header('origin');
+    // The response depends on the origin, which caches must know.
+    const headers: Record<string, string> = allowOrigins.length > 0 ? { Vary: 'Origin' } : {};
+    if (!origin || !allowOrigins.includes(origin)) return { headers, isPreflight: false };
+    headers['Access-Control-Allow-Origin'] = origin;
+    headers['Access-Control-Expose-Headers'] = cors.exposedHeaders.join(', ');
+    if (method !== 'OPTIONS') return { headers, isPreflight: false };
+    // Private Network Access. Its successor, Local Network Access, asks the user instead of the server.
+    if (header('access-control-request-private-network') === 'true') {
+      headers['Access-Control-Allow-Private-Network'] = 'true';
+    }
+    return { headers: { ...headers, ...PREFLIGHT_HEADERS }, isPreflight: true };
+  };
+}

@@ -1,11 +1,17 @@
-import { createConnectRouter } from '@connectrpc/connect';
 import { createFetchHandler } from '@connectrpc/connect/protocol';
 import { GATE_LIMITS } from '../gate/gate.ts';
 import { SMALL } from '../gate/message.ts';
 import { failure } from '../handler.ts';
 import { page, type Site } from '../pages.ts';
-import { corsHeaders, PREFLIGHT_HEADERS } from './cors.ts';
-import { LIMITS, NOT_FOUND } from './node-handler.ts';
+import { callsOf } from './calls.ts';
+import { createCors } from './cors.ts';
+import { NOT_FOUND } from './node-handler.ts';
+
+/** A site without a gate in front of it. */
+export interface FetchSite extends Site {
+  /** Origins whose pages may call the services from a browser. */
+  readonly allowOrigins: readonly string[];
+}
 
 const LATE = 'the message took too long to arrive, or too many calls are waiting\n';
 
@@ -16,14 +22,11 @@ const LATE = 'the message took too long to arrive, or too many calls are waiting
  * @param patience how long a message may take to arrive, in milliseconds
  */
 export function fetchHandler(
-  { routes, pages, allowOrigins }: Site,
+  { routes, pages, allowOrigins }: FetchSite,
   patience = GATE_LIMITS.patience,
 ) {
-  const router = createConnectRouter({ ...LIMITS, grpc: false });
-  routes(router);
-  const calls = new Map(
-    router.handlers.map((handler) => [handler.requestPath, createFetchHandler(handler)]),
-  );
+  const calls = callsOf(routes, { grpc: false });
+  const cors = createCors(allowOrigins);
 
   let waiting = 0;
 
@@ -51,7 +54,7 @@ export function fetchHandler(
   async function answer(request: Request): Promise<Response> {
     const { pathname } = new URL(request.url);
     const call = calls.get(pathname);
-    if (call !== undefined) return answerCall(call, request);
+    if (call !== undefined) return answerCall(createFetchHandler(call), request);
     const isRead = request.method === 'GET' || request.method === 'HEAD';
     const { status, type, body } = (isRead && (await pageOf(pathname))) || NOT_FOUND;
     return new Response(request.method === 'HEAD' ? null : body, {
@@ -61,13 +64,10 @@ export function fetchHandler(
   }
 
   return async (request: Request): Promise<Response> => {
-    const allowed = corsHeaders(request.headers.get('Origin'), allowOrigins);
-    if (request.method === 'OPTIONS') {
-      const more = 'Access-Control-Allow-Origin' in allowed ? PREFLIGHT_HEADERS : {};
-      return new Response(null, { status: 204, headers: { ...allowed, ...more } });
-    }
+    const { headers } = cors(request.method, (name) => request.headers.get(name));
+    if (request.method === 'OPTIONS') return new Response(null, { status: 204, headers });
     const response = await answer(request);
-    for (const [name, value] of Object.entries(allowed)) response.headers.set(name, value);
+    for (const [name, value] of Object.entries(headers)) response.headers.set(name, value);
     return response;
   };
 }

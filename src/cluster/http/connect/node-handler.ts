@@ -1,12 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { type DescMethod, fromBinary } from '@bufbuild/protobuf';
-import {
-  Code,
-  ConnectError,
-  type ConnectRouterOptions,
-  createConnectRouter,
-  type Interceptor,
-} from '@connectrpc/connect';
+import { Code, ConnectError, type Interceptor } from '@connectrpc/connect';
 import { createAsyncIterable } from '@connectrpc/connect/protocol';
 import {
   compressionBrotli,
@@ -17,30 +11,21 @@ import {
 import type { AdmittedHandler } from '../gate/gate.ts';
 import { HEAD, refuse, SMALL } from '../gate/message.ts';
 import { page, type Site, textPage } from '../pages.ts';
-import { corsHeaders, PREFLIGHT_HEADERS } from './cors.ts';
-
-/** Limits for requests, which are small. */
-export const LIMITS: ConnectRouterOptions = { readMaxBytes: SMALL };
+import { callsOf } from './calls.ts';
 
 /** Returns the site as a handler for Node's servers, behind a gate. It supports gRPC, gRPC-web and Connect. */
-export function nodeHandler({ routes, pages, allowOrigins }: Site): AdmittedHandler {
-  const router = createConnectRouter({
-    ...LIMITS,
+export function nodeHandler({ routes, pages }: Site): AdmittedHandler {
+  const calls = callsOf(routes, {
     acceptCompression: [compressionGzip, compressionBrotli],
     interceptors: [refuseMalformed],
   });
-  routes(router);
-  const calls = new Map(router.handlers.map((handler) => [handler.requestPath, handler]));
 
   return async (request, response, message) => {
     const { method, url = '', headers } = request;
     const [path] = url.split('?', 1);
-    for (const [name, value] of Object.entries(corsHeaders(headers.origin, allowOrigins))) {
-      response.setHeader(name, value);
-    }
+    // The gate has answered the preflights of allowed origins.
     if (method === 'OPTIONS') {
-      const isAllowed = response.hasHeader('Access-Control-Allow-Origin');
-      response.writeHead(204, isAllowed ? PREFLIGHT_HEADERS : {});
+      response.writeHead(204);
       return response.end();
     }
     const call = calls.get(path);

@@ -31,14 +31,15 @@ export function healthService(
     async *watch({ service }, { signal }) {
       yield isKnown(service) ? now() : { status: Status.SERVICE_UNKNOWN };
       if (!stopping.aborted) await once(AbortSignal.any([stopping, signal]), 'abort');
-      if (isKnown(service) && !signal.aborted) yield now();
+      signal.throwIfAborted();
+      if (isKnown(service)) yield now();
     },
   });
 }
 
 /**
  * Adds the service grpc.reflection.v1.ServerReflection, so that clients need no proto files. It serves the files and their
- * imports.
+ * imports. It also answers as v1alpha, which has the same messages and is all that Python's client knows.
  *
  * @param files the files that declare the served services
  */
@@ -77,17 +78,21 @@ export function reflectionService(router: ConnectRouter, files: readonly DescFil
     return (registry.get(symbol) ?? service?.parent ?? message?.parent)?.file;
   }
 
-  router.service(ServerReflection, {
-    async *serverReflectionInfo(requests) {
-      for await (const request of requests) {
-        yield {
-          validHost: request.host,
-          originalRequest: request,
-          messageResponse: answer(request),
-        };
-      }
-    },
-  });
+  for (const typeName of [ServerReflection.typeName, 'grpc.reflection.v1alpha.ServerReflection']) {
+    const parent = { ...ServerReflection, typeName };
+    router.rpc(
+      { ...ServerReflection.method.serverReflectionInfo, parent },
+      async function* (requests) {
+        for await (const request of requests) {
+          yield {
+            validHost: request.host,
+            originalRequest: request,
+            messageResponse: answer(request),
+          };
+        }
+      },
+    );
+  }
 }
 
 const notFound = {

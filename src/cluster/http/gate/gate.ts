@@ -19,10 +19,18 @@ export type AdmittedHandler = (
 
 type Methods = Readonly<Record<string, 'large message' | 'stream'>>;
 
+/** Returns the CORS headers of the response to a request, and whether it is the preflight of an allowed origin. */
+export type Cors = (
+  method: string | undefined,
+  header: (name: string) => string | null | undefined,
+) => { readonly headers: Readonly<Record<string, string>>; readonly isPreflight: boolean };
+
 /** The callers that a gate admits, and what they may send. */
 export interface GateRules {
   /** Whether callers need the certificate of a runner, except for /healthz. */
   readonly certified?: boolean;
+  /** Lets pages of other origins call the server, and read its responses and refusals. */
+  readonly cors?: Cors;
   /** Classifies a caller, or refuses it. */
   readonly judge: (
     request: HttpRequest,
@@ -45,11 +53,10 @@ interface GateLimits {
 /** The default limits of servers. */
 export const GATE_LIMITS: GateLimits = { unauthenticated: 2048, patience: 10_000 };
 const NOTHING = Buffer.alloc(0);
-/** The reflection method, which all servers have. */
-const REFLECTION = '/grpc.reflection.v1.ServerReflection/ServerReflectionInfo';
-const UNCERTIFIED: Refusal = {
-  code: 'permission_denied',
-  message: 'this server requires the certificate of a runner (--tls-cert, --tls-key)',
+/** The reflection methods, which all servers have. */
+const REFLECTION: Methods = {
+  '/grpc.reflection.v1.ServerReflection/ServerReflectionInfo': 'stream',
+  '/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo': 'stream',
 };
 
 /**
@@ -62,13 +69,13 @@ export function createGate(
   { unauthenticated: most, patience } = GATE_LIMITS,
 ): HttpHandler {
   const { certified = false, largest = SMALL } = rules;
-  const methods: Methods = { [REFLECTION]: 'stream', ...rules.methods };
+  const methods: Methods = { ...REFLECTION, ...rules.methods };
   const calls = limitUnauthenticatedCalls(most);
   const readLarge = largeMessages(largest, patience);
 
   function judge(request: HttpRequest, path: string): ReturnType<GateRules['judge']> {
     const isKnown = !certified || showedRole(request.socket as TLSSocket, 'runner');
-    if (!isKnown && path !== '/healthz') return UNCERTIFIED;
+    if (!isKnown && path !== '/healthz') return uncertified(request.socket as TLSSocket);
     const who = rules.judge(request, path);
     return !isKnown && who === 'authenticated' ? 'unauthenticated' : who;
   }
@@ -83,7 +90,11 @@ export function createGate(
 
   return async (request, response) => {
     const [path] = (request.url ?? '').split('?', 1);
-    const who = judge(request, path);
+    const cors = rules.cors?.(request.method, (name) => request.headers[name]?.toString());
+    for (const [name, value] of Object.entries(cors?.headers ?? {}))
+      response.setHeader(name, value);
+    // Browsers send a preflight without credentials. Its response is the same for all paths.
+    const who = cors?.isPreflight ? 'unauthenticated' : judge(request, path);
     const endConnection = () => {
       if ('stream' in response) response.stream.session?.destroy();
       else response.destroy();
@@ -101,11 +112,26 @@ export function createGate(
         resolve();
       });
     });
+    if (cors?.isPreflight) {
+      response.writeHead(204);
+      return void response.end();
+    }
     const message = typeof who === 'string' ? await read(request, path, over) : who;
     if (isOver) return;
     if (message !== null && 'code' in message) return refuse(request, response, message);
     call?.received();
     await answer(request, response, message);
+  };
+}
+
+/** Returns the refusal for a caller without the certificate of a runner. */
+function uncertified({ authorized }: TLSSocket): Refusal {
+  const problem = authorized
+    ? 'this one has another role; use runner.pem and runner-key.pem'
+    : 'it must be valid now, and from the authority in the --tls-ca of the server';
+  return {
+    code: 'permission_denied',
+    message: `this server requires the certificate of a runner (--tls-cert, --tls-key): ${problem}`,
   };
 }
 

@@ -81,7 +81,11 @@ export function createNameCheck(
     const schemes = 'encrypted' in socket ? ['https'] : local ? ['http'] : ['http', 'https'];
     if (named.some((name) => schemes.some((scheme) => origin === `${scheme}://${name}`)))
       return null;
-    return `a page of ${quoted(origin)} is not allowed to call this server: only its own page is`;
+    // Only hosts have the flag --allow-origin, and they have no page.
+    const allowed = settings.allowOrigins
+      ? '--allow-origin adds an origin'
+      : 'only its own page is';
+    return `a page of ${quoted(origin)} is not allowed to call this server: ${allowed}`;
   };
 }
 

@@ -1,5 +1,6 @@
 import { get, request } from 'node:http';
 import { connect, constants } from 'node:http2';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fromBinary } from '@bufbuild/protobuf';
 import { FileDescriptorProtoSchema } from '@bufbuild/protobuf/wkt';
 import { Code, ConnectError, createClient } from '@connectrpc/connect';
@@ -95,6 +96,7 @@ onBoth('CORS for the origins listed only', async (call) => {
   assert.is(allowed.headers.get('Access-Control-Allow-Origin'), ORIGIN);
   assert.match(allowed.headers.get('Access-Control-Allow-Methods') ?? '', /POST/);
   assert.match(allowed.headers.get('Access-Control-Allow-Headers') ?? '', /X-Grpc-Web/);
+  assert.match(allowed.headers.get('Access-Control-Allow-Headers') ?? '', /traceparent/);
   for (const origin of ['http://localhost:8081', `${ORIGIN}.evil`, 'null']) {
     const refused = await asked(origin);
     assert.is(refused.headers.get('Access-Control-Allow-Origin'), null);
@@ -105,6 +107,26 @@ onBoth('CORS for the origins listed only', async (call) => {
   assert.is(answer.headers.get('Access-Control-Allow-Origin'), ORIGIN);
   assert.match(answer.headers.get('Access-Control-Expose-Headers') ?? '', /Grpc-Status/);
   assert.equal(await answer.json(), { value: 50 });
+});
+
+onBoth('a deadline of over 24.8 days does not end a stream', async (call) => {
+  for (const [type, headers] of [
+    ['grpc-web+json', { 'grpc-timeout': '27000H' }],
+    ['connect+json', { 'connect-timeout-ms': `${2 ** 31}` }],
+  ] as const) {
+    const response = await call('/grpc.health.v1.Health/Watch', {
+      method: 'POST',
+      headers: { ...headers, 'Content-Type': `application/${type}` },
+      body: Uint8Array.of(0, 0, 0, 0, 2, ...Buffer.from('{}')),
+    });
+    const reader = response.body!.getReader();
+    assert.match(
+      Buffer.from((await reader.read()).value!).toString(),
+      /^.{5}\{"status":"SERVING"\}$/s,
+    );
+    assert.is(await Promise.race([reader.read(), sleep(100, 'open')]), 'open');
+    void reader.cancel();
+  }
 });
 
 testInTime('fetch handler: closes a call without a message', () =>

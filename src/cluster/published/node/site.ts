@@ -2,8 +2,14 @@ import type { ConnectRouter } from '@connectrpc/connect';
 import { file_gossip_gossip, Gossip } from '../../../base/gen/gossip/gossip_pb.ts';
 import { file_grpc_health_v1_health, Health } from '../../../base/gen/grpc/health/v1/health_pb.ts';
 import { file_grpc_reflection_v1_reflection } from '../../../base/gen/grpc/reflection/v1/reflection_pb.ts';
-import { healthService, nodeHandler, reflectionService } from '../../http/connect/index.ts';
-import { createGate, type HttpHandler, type Site } from '../../http/index.ts';
+import {
+  createCors,
+  type FetchSite,
+  healthService,
+  nodeHandler,
+  reflectionService,
+} from '../../http/connect/index.ts';
+import { createGate, type HttpHandler } from '../../http/index.ts';
 import { type Metric, metricsText } from '../../telemetry/metrics.ts';
 import type { PublishedHost } from './host.ts';
 
@@ -16,7 +22,7 @@ export function publishedSite(
   host: PublishedHost,
   stop: () => void,
   allowOrigins: readonly string[] = [],
-): Site {
+): FetchSite {
   return {
     routes(router) {
       gossipService(router, host, stop);
@@ -41,10 +47,9 @@ export function publishedHandler(
   stop: () => void,
   allowOrigins?: readonly string[],
 ): HttpHandler {
-  return createGate(
-    { judge: () => 'unauthenticated' },
-    nodeHandler(publishedSite(host, stop, allowOrigins)),
-  );
+  const site = publishedSite(host, stop, allowOrigins);
+  const cors = createCors(site.allowOrigins);
+  return createGate({ cors, judge: () => 'unauthenticated' }, nodeHandler(site));
 }
 
 /**

@@ -1451,7 +1451,7 @@ export const WatchResponseSchema: GenMessage<WatchResponse> = /*@__PURE__*/
  */
 export type StopRequest = Message<"gossip.v1.StopRequest"> & {
   /**
-   * How long pending requests may take, in milliseconds; 0 means 5,000.
+   * How long pending requests may take, in milliseconds; 0 means 5,000. More than 2^31 - 1 (24.8 days) counts as that.
    *
    * @generated from field: uint32 deadline_milliseconds = 1;
    */

@@ -1,0 +1,61 @@
+import { join } from 'node:path';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { VERSION } from '../../base/runtime/version.ts';
+import { withHosts } from '../../cluster/host/server/host.fixture.ts';
+import type { Credentials } from '../../cluster/tls/credentials.ts';
+import { makeCertificates } from '../../cluster/tls/make-certificates.ts';
+import { timedTest } from '../../cluster/transport/within.fixture.ts';
+import { gossip, inFolder, KARATE } from './command.fixture.ts';
+
+const soon = new Date(Date.now() + 3_600_000);
+const [ours, other, old] = await Promise.all(
+  [soon, soon, new Date(Date.now() - 1000)].map((until) => makeCertificates(until)),
+);
+
+type Shown = Required<Credentials> | undefined;
+/** The credentials of a host and of its caller, and the message; null: the command succeeds. */
+const CASES: Record<string, [host: Shown, caller: Shown, message: RegExp | null]> = {
+  'matching certificates': [ours.host, ours.runner, null],
+  'no certificates': [ours.host, undefined, /uses TLS: add --tls-cert, --tls-key and --tls-ca/],
+  'a host without TLS': [undefined, ours.runner, /does not use TLS: remove --tls-cert/],
+  'another authority': [ours.host, other.runner, /certificate that --tls-ca does not verify \(\w+/],
+  'a wrong name': [ours.runner, ours.runner, /without the name host\.gossip\.internal: start it/],
+  'an expired host': [old.host, ours.runner, /certificate that expired at \d{4}-.*: create new/],
+  'a caller with the role of a host': [ours.host, ours.host, /has another role; use runner\.pem/],
+  'a caller from another authority': [
+    ours.host,
+    { ...other.runner, ca: ours.runner.ca },
+    /from the authority in the --tls-ca of the server/,
+  ],
+};
+
+for (const [name, [credentials, caller, message]] of Object.entries(CASES)) {
+  timedTest(`the callers of hosts, with ${name}`, () =>
+    inFolder({ ...caller }, (folder) =>
+      withHosts(
+        1,
+        async ([{ port }]) => {
+          const address = `127.0.0.1:${port}`;
+          const flags = Object.keys(caller ?? {}).flatMap((file) => [
+            `--tls-${file}`,
+            join(folder, file),
+          ]);
+          const play = ['--seed', '1', '--repetitions', '1', '--results', join(folder, 'results')];
+          for (const command of [
+            ['inspect', address],
+            ['runner', KARATE, '--hosts', address, ...play],
+            ...(message === null ? [] : [['inspect', address, '--watch']]),
+          ]) {
+            const { code, stderr } = await gossip(...command, ...flags);
+            assert.is(code === 0, message === null, stderr);
+            if (message !== null) assert.match(stderr, message, stderr);
+          }
+        },
+        { credentials, version: VERSION.gossip },
+      ),
+    ),
+  );
+}
+
+test.run();
