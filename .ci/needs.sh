@@ -15,7 +15,7 @@ provide() {
     [ "$need" != page ] || wait
     current=needs run_check by_exit_code "$need" "need_$need"
     case $need in
-      deno | garage) PATH=$PATH:$tools/$need/bin ;;
+      deno | garage | kubectl) PATH=$PATH:$tools/$need/bin ;;
       python) export PATH=$tools/python/bin:$PATH PYTHON=$tools/python/bin/python ;;
       cluster) [ -n "${KUBECONFIG:-}" ] || PATH=${MINIKLUSTER_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/minikluster}/bin:$PATH ;;
     esac
@@ -78,6 +78,9 @@ need_minio() { testing/minio-server; }
 
 # need_garage: the S3 server Garage on the PATH, or else installed from conda-forge with micromamba
 need_garage() { command -v garage || from_conda garage garage=2.2.0; }
+
+# need_kubectl: kubectl on the PATH, or else installed from conda-forge
+need_kubectl() { command -v kubectl || from_conda kubectl kubernetes-client; }
 
 # need_cluster: the cluster that KUBECONFIG names, with the images of deploy/try, or else one of ../shared/kube (10 minutes, once)
 need_cluster() {

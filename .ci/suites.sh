@@ -92,8 +92,9 @@ suite_fuzz() {
   check 'servers keep working for their owners' node e2e/fuzz/run.ts --inputs 300 --seconds 0
 }
 
-suite clients all 1 'deno python chromium go' 'independent clients: grpcurl, Python grpcio, connect-web'
+suite clients all 3 'deno python chromium go kubectl' 'independent clients: grpcurl, Python grpcio, connect-web, kubectl'
 suite_clients() {
+  check 'kubectl and Gossip send the same requests for a kubeconfig' node e2e/clients/kubeconfig.ts
   check 'grpcurl and Python grpcio work with a node' bash e2e/clients/grpc.sh
   check 'connect-web in Chromium reads a host, but only with its token and from allowed origins' node e2e/clients/connect-web/check.ts
   check 'the same with a host on Deno' node e2e/clients/connect-web/check.ts deno run -A bin/gossip.js

@@ -62,6 +62,8 @@ export async function playOnKubernetes(
   };
   const namespace = flags.namespace ?? cluster.namespace;
   const folders = codeFolders(flags);
+  // A login comes first, because the progress bar would overwrite its prompts.
+  await connection.withAccess(async () => {});
   const progress = await createProgress(countRuns(asked.map(({ plan }) => plan)));
   const notice = (text: string) => progress.say(`gossip: ${text}`);
   for (const warning of new Set(asked.flatMap(({ plan }) => plan.warnings))) notice(warning);

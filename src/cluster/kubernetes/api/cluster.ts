@@ -17,7 +17,7 @@ export interface ExactKey extends ObjectKey {
 export interface RequestOptions {
   /** Aborts the request and its retries. Its reason is thrown. */
   readonly signal?: AbortSignal;
-  /** Deadline of one attempt, in milliseconds. */
+  /** Deadline of one attempt, in milliseconds. It starts after a login. */
   readonly deadline?: number;
   /** How long to retry after the first failure, in milliseconds. 0 means a single attempt. */
   readonly patience?: number;
@@ -132,7 +132,7 @@ export interface Cluster {
   watch(kind: Kind, namespace: string | null, options: WatchOptions): AsyncGenerator<WatchEvent>;
   /** Yields the lines of a container's log, oldest first, with their times: `2026-01-02T03:04:05.678901234Z text`. */
   logs(pod: ObjectKey, container: string, options?: LogOptions): AsyncGenerator<string>;
-  /** Closes idle connections. */
+  /** Closes connections, and ends a credential plugin that is running. */
   close(): void;
 }
 

@@ -1,8 +1,11 @@
-import http, { type Agent, type IncomingMessage } from 'node:http';
+import { createPrivateKey, X509Certificate } from 'node:crypto';
+import http, { type Agent, type ClientRequest, type IncomingMessage } from 'node:http';
 import https from 'node:https';
-import type { KubeConfig } from '@kubernetes/client-node';
 import { inputError } from '../../../base/errors/index.ts';
+import { type ApiCredentials, credentialsOf } from './credentials.ts';
 import { type Environment, loadKubeConfig } from './kube-config.ts';
+import { KubernetesError } from './kubernetes-error.ts';
+import { askProxy, createAgent, proxyOf } from './proxy.ts';
 
 /** A request to the API server. */
 export interface ApiRequest {
@@ -13,19 +16,29 @@ export interface ApiRequest {
   readonly body?: string;
 }
 
+/** What a request or a WebSocket needs to reach the API server as the user. */
+export interface ApiAccess {
+  readonly headers: ApiCredentials['headers'];
+  readonly agent: Agent;
+}
+
 /** The address of an API server and the credentials for it. */
 export interface ApiConnection {
   readonly server: string;
+  /** The proxy in front of the server, for messages. */
+  readonly proxy?: string;
   /** The namespace of the context or of this pod; `default` if there is none. */
   readonly namespace: string;
-  /** The configuration for classes of the client library. */
-  readonly kubeConfig: KubeConfig;
   /**
-   * Sends a request with the current credentials. Rejects with the system's errors, with GossipError `input` if there are no
-   * credentials, or with the signal's reason. The signal also aborts the body of the response.
+   * Calls `use` with the current credentials, which may take a login first. If it throws a KubernetesError with status 401
+   * and a plugin can issue others, calls it once more.
+   *
+   * @throws GossipError `input` if there are no credentials; or the signal's reason
    */
-  send(request: ApiRequest, signal: AbortSignal): Promise<IncomingMessage>;
-  /** Closes connections. */
+  withAccess<T>(use: (access: ApiAccess) => Promise<T>, signal?: AbortSignal): Promise<T>;
+  /** Sends a request. Rejects with the system's errors, or with the signal's reason. The signal also aborts the response. */
+  send(request: ApiRequest, access: ApiAccess, signal: AbortSignal): Promise<IncomingMessage>;
+  /** Closes connections, and ends a plugin that is running. */
   close(): void;
 }
 
@@ -40,71 +53,79 @@ export async function connectKubernetes(
   environment: Environment = process.env,
   context?: string,
 ): Promise<ApiConnection> {
-  const kubeConfig = await loadKubeConfig(environment, context);
-  const cluster = kubeConfig.getCurrentCluster()!;
-  const server = cluster.server.replace(/\/+$/, '');
-  // Without this option, the library refuses servers without a certificate.
-  if (server.startsWith('http:')) Object.assign(cluster, { skipTLSVerify: true });
-  const pool = createPool(server);
+  const chosen = loadKubeConfig(environment, context);
+  const { server } = chosen.cluster;
+  const proxy = proxyOf(chosen.cluster, environment);
+  const credentials = credentialsOf(chosen, environment);
+  let closing = new AbortController();
+  let pool: { readonly key: string; readonly agent: Promise<Agent> } | null = null;
 
-  /** Reads the credentials for each request, because tokens and certificates of a pod are replaced while it runs. */
-  async function credentials(): Promise<https.RequestOptions> {
-    const options: https.RequestOptions = {};
-    try {
-      await kubeConfig.applyToHTTPSOptions(options);
-    } catch (error) {
-      // The first line names the file that cannot be read, or is the error of the credentials command.
-      const [why] = String((error as Error).message)
-        .trim()
-        .split('\n', 1);
-      throw inputError(`cannot get credentials for ${server}: ${why}`);
+  /** Reuses connections as long as the certificates stay the same. */
+  async function accessWith({ headers, tls }: ApiCredentials): Promise<ApiAccess> {
+    const key = Object.values(tls).map(String).join('\n');
+    if (pool?.key !== key) {
+      if (server.startsWith('https:')) checkCertificate(tls, server);
+      const given = Object.entries(tls).filter(([, value]) => value !== undefined);
+      const options = { keepAlive: true, ...Object.fromEntries(given) };
+      pool = { key, agent: createAgent(new URL(server), proxy, options, closing.signal) };
     }
-    return options;
+    return { headers, agent: await pool.agent };
   }
 
   return {
     server,
-    namespace: kubeConfig.getContextObject(kubeConfig.getCurrentContext())?.namespace || 'default',
-    kubeConfig,
-    async send({ method, path, headers, body }, signal) {
-      const options = await credentials();
-      const all: Record<string, string> = { ...headers };
-      // A token file may end with a newline, which headers cannot contain.
-      for (const [name, value] of Object.entries(options.headers ?? {}))
-        all[name] = String(value).trim();
-      if (options.auth) all.Authorization = `Basic ${Buffer.from(options.auth).toString('base64')}`;
-      const agent = cluster.proxyUrl ? (options.agent as Agent) : pool.agent(options);
-      return send(new URL(server + path), { method, headers: all, agent, body }, signal);
-    },
-    close: pool.close,
-  };
-}
-
-/** Creates a pool that reuses connections as long as the certificates stay the same. */
-function createPool(server: string) {
-  let current: { readonly key: string; readonly agent: Agent } | null = null;
-  return {
-    agent({ ca, cert, key, passphrase, rejectUnauthorized, servername }: https.RequestOptions) {
-      const tls = { ca, cert, key, passphrase, rejectUnauthorized, servername };
-      const text = Object.values(tls).map(String).join('\n');
-      if (current?.key !== text) {
-        const given = Object.entries(tls).filter(([, value]) => value !== undefined);
-        const options = { keepAlive: true, ...Object.fromEntries(given) };
-        const { Agent } = server.startsWith('https:') ? https : http;
-        current = { key: text, agent: new Agent(options) };
+    proxy: proxy?.name,
+    namespace: chosen.namespace,
+    async withAccess(use, signal) {
+      const first = await credentials.get(signal);
+      try {
+        return await use(await accessWith(first));
+      } catch (error) {
+        const isRefused = error instanceof KubernetesError && error.status === 401;
+        if (!isRefused || !first.renew()) throw error;
+        return use(await accessWith(await credentials.get(signal)));
       }
-      return current.agent;
     },
-    close: () => current?.agent.destroy(),
+    async send({ method, path, body = '', ...request }, { agent, ...access }, signal) {
+      signal.throwIfAborted();
+      const url = new URL(server + path);
+      const bytes = Buffer.from(body);
+      // Without Content-Length, Node would not frame the body of a DELETE request.
+      const headers = { ...request.headers, ...access.headers, 'Content-Length': bytes.length };
+      const isSecure = url.protocol === 'https:';
+      // Proxies forward plain HTTP, but most open tunnels only to the ports of HTTPS.
+      const started =
+        isSecure || proxy === null || proxy.isSocks
+          ? (isSecure ? https : http).request(url, { method, headers, agent })
+          : askProxy(proxy, { method, path: url.href, headers: { ...headers, Host: url.host } });
+      // Over TLS, Deno encodes such bytes of headers twice if it writes them together with the body.
+      if (/[\x80-\xff]/.test(Object.values(access.headers).join()))
+        started.write('', 'latin1', () => started.end(bytes));
+      else started.end(bytes);
+      return responseTo(started, signal);
+    },
+    close() {
+      credentials.stop();
+      closing.abort();
+      closing = new AbortController();
+      pool?.agent.then((agent) => agent.destroy());
+      pool = null;
+    },
   };
 }
 
-/** A request to send. */
-interface OutgoingRequest {
-  readonly method: string;
-  readonly headers: Readonly<Record<string, string>>;
-  readonly agent: Agent;
-  readonly body?: string;
+/** Checks a client certificate and its key. Otherwise their errors would look like those of the server. */
+function checkCertificate({ cert, key }: ApiCredentials['tls'], server: string): void {
+  if (cert === undefined || key === undefined) return;
+  let problem = 'belong to different pairs';
+  try {
+    if (new X509Certificate(cert).checkPrivateKey(createPrivateKey(key))) return;
+  } catch {
+    problem = 'are not both PEM without a password';
+  }
+  throw inputError(
+    `cannot get credentials for ${server}: the client certificate and its key ${problem}; correct the user in the kubeconfig`,
+  );
 }
 
 /** Maximum size of a response, in bytes. */
@@ -112,18 +133,9 @@ const MOST_BYTES = 2 ** 28;
 /** Maximum length of a line, such as an object of a watch, in characters. */
 const LONGEST_LINE = 2 ** 26;
 
-/** Sends a request. Resolves when the response begins. The signal aborts the request and the response at any time. */
-function send(
-  url: URL,
-  { body = '', headers, ...options }: OutgoingRequest,
-  signal: AbortSignal,
-): Promise<IncomingMessage> {
+/** Resolves when the response begins. The signal aborts the request and the response at any time. */
+function responseTo(request: ClientRequest, signal: AbortSignal): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
-    signal.throwIfAborted();
-    const carrier = url.protocol === 'https:' ? https : http;
-    // Without Content-Length, Node would not frame the body of a DELETE request.
-    const length = { 'Content-Length': String(Buffer.byteLength(body)) };
-    const request = carrier.request(url, { ...options, headers: { ...headers, ...length } });
     let response: IncomingMessage | null = null;
     const abort = () => {
       response?.destroy(signal.reason);
@@ -137,7 +149,6 @@ function send(
       response = answer;
       resolve(answer);
     });
-    request.end(body);
   });
 }
 

@@ -1,7 +1,10 @@
+import type { ClientRequest, IncomingMessage } from 'node:http';
 import { Writable } from 'node:stream';
 import type { V1Status } from '@kubernetes/client-node';
-import { GossipError, inputError } from '../../../base/errors/index.ts';
-import type { ApiConnection } from './connection.ts';
+import { GossipError } from '../../../base/errors/index.ts';
+import type { ApiAccess, ApiConnection } from './connection.ts';
+import { failure } from './kubernetes-error.ts';
+import { refusalIn } from './request.ts';
 
 /** A container of a pod. */
 interface Container {
@@ -12,6 +15,8 @@ interface Container {
 
 /** How long a command may be silent, in milliseconds. */
 const LONGEST_SILENCE = 300_000;
+/** How long the server may take to accept the WebSocket, in milliseconds. */
+const HANDSHAKE = 30_000;
 /** Number of characters that are kept from the end of the command's standard error. */
 const MOST_SAID = 4000;
 
@@ -22,14 +27,14 @@ const MOST_SAID = 4000;
  * @throws GossipError with the command's standard error if it fails, or if the connection is lost; or the signal's reason
  */
 export async function execute(
-  { kubeConfig, server }: Pick<ApiConnection, 'kubeConfig' | 'server'>,
+  connection: ApiConnection,
   { namespace, pod, container }: Container,
   command: readonly string[],
   stdout: Writable,
   signal: AbortSignal,
 ): Promise<void> {
   signal.throwIfAborted();
-  const { Exec } = await import('@kubernetes/client-node');
+  const { Exec, KubeConfig } = await import('@kubernetes/client-node');
   const { promise: ended, resolve, reject } = Promise.withResolvers<V1Status>();
   // The promise is awaited below. Until then, a rejection must not count as unhandled.
   ended.catch(() => {});
@@ -45,17 +50,45 @@ export async function execute(
     stdout.once('error', fail);
   });
   written.catch(reject);
-  const args = [...command];
-  const socket = await new Exec(kubeConfig)
-    .exec(namespace, pod, container, args, stdout, stderr, null, false, resolve)
-    .catch((error) => {
-      const { message = String(error) } = error as { message?: string };
-      // The WebSocket client has the status only in its message.
-      const why = message.includes('403')
-        ? 'a Role must allow the verbs get and create on pods/exec'
-        : `${server} says: ${message}`;
-      throw inputError(`cannot run a command in the pod "${pod}" of ${namespace}: ${why}`);
-    });
+  const { server, proxy } = connection;
+  const task = `run a command in the pod "${pod}" of ${namespace}`;
+  const subject = { task, verb: 'get and create', resource: 'pods/exec', server, proxy };
+
+  function open(access: ApiAccess) {
+    const refused = Promise.withResolvers<never>();
+    // The library only carries the streams. It takes the options of its WebSocket from this method.
+    const kubeConfig = new KubeConfig();
+    kubeConfig.loadFromClusterAndUser(
+      { name: 'cluster', server, skipTLSVerify: false },
+      { name: 'user' },
+    );
+    kubeConfig.applyToHTTPSOptions = async (options) => {
+      Object.assign(options, access, {
+        handshakeTimeout: HANDSHAKE,
+        finishRequest(request: ClientRequest, socket: NodeJS.EventEmitter) {
+          socket.once('unexpected-response', (_, response: IncomingMessage) =>
+            refusalIn(response, subject).then(refused.reject, refused.reject),
+          );
+          refused.promise.catch(() => request.destroy());
+          request.end();
+        },
+      });
+    };
+    const abort = () => refused.reject(signal.reason);
+    signal.addEventListener('abort', abort);
+    const opened = new Exec(kubeConfig)
+      .exec(namespace, pod, container, [...command], stdout, stderr, null, false, resolve)
+      .catch((event) => Promise.reject(failure(subject, event.error ?? event)));
+    return Promise.race([opened, refused.promise]).finally(() =>
+      signal.removeEventListener('abort', abort),
+    );
+  }
+
+  const socket = await connection.withAccess(open, signal).catch((error) => {
+    stdout.destroy();
+    signal.throwIfAborted();
+    throw error;
+  });
   const lost = (why: string) =>
     reject(new GossipError('failed', `the connection to the pod "${pod}" of ${namespace} ${why}`));
   const silence = setTimeout(() => lost('is silent'), LONGEST_SILENCE);

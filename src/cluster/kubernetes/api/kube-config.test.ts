@@ -7,6 +7,7 @@ import { GossipError } from '../../../base/errors/errors.ts';
 import { kubeConfig } from './api-server.fixture.ts';
 import { connectKubernetes } from './connection.ts';
 import { CONFIG_MAP } from './kinds.ts';
+import { loadKubeConfig } from './kube-config.ts';
 import { KubernetesError } from './kubernetes-error.ts';
 import { openCluster } from './open-cluster.ts';
 
@@ -53,10 +54,7 @@ test('explains an invalid kubeconfig, with the place and the fix', async () => {
     [join(folder, 'none'), /KUBECONFIG names \S+none, which does not exist; set KUBECONFIG/],
     [folder, /cannot read the kubeconfig \S+ \(KUBECONFIG\): EISDIR/],
     [file('text', 'just text'), /has no current-context|is not a kubeconfig/],
-    [
-      file('empty', ''),
-      /the kubeconfig \S+ \(KUBECONFIG\): expected a document, but the input is empty/,
-    ],
+    [file('empty', ''), /the kubeconfig \(KUBECONFIG\) is empty: \S+empty; set KUBECONFIG/],
     [file('list', '[1, 2]'), /has no current-context/],
     [file('none-chosen', good.replace('"x"}', '""}')), /has no current-context; choose one/],
     [file('other', good.replace('"x"}', '"z"}')), /has no context "z"/],
@@ -84,6 +82,25 @@ test('refuses to connect without a kubeconfig outside of a pod', async () => {
     await messageOf({ HOME: folder }),
     /^no cluster is configured: KUBECONFIG is not set/,
   );
+});
+
+test('in a pod, uses the service account', () => {
+  file('token', 'secret');
+  file('namespace', 'team');
+  const pod = { HOME: folder, KUBERNETES_SERVICE_HOST: 'fd00::1', KUBERNETES_SERVICE_PORT: '443' };
+  assert.equal(loadKubeConfig(pod, undefined, folder), {
+    cluster: { server: 'https://[fd00::1]:443', 'certificate-authority': join(folder, 'ca.crt') },
+    user: { tokenFile: join(folder, 'token') },
+    namespace: 'team',
+  });
+});
+
+test('finds a context in a later file, and lists each name once', async () => {
+  const first = file('first', kubeConfig(GOOD));
+  const later = file('later', kubeConfig(GOOD).replaceAll('"x"', '"z"').replace('home', 'away'));
+  const KUBECONFIG = [first, later, first].join(delimiter);
+  assert.is((await connectKubernetes({ KUBECONFIG }, 'z')).namespace, 'away');
+  assert.throws(() => loadKubeConfig({ KUBECONFIG }, 'w'), /has no context "w", only x, z$/);
 });
 
 test('reports missing credentials before it sends a request', async () => {

@@ -1,106 +1,228 @@
+// Our own reader, because that of @kubernetes/client-node drops fields, and refuses names that several files share.
 import { existsSync, readFileSync, statSync } from 'node:fs';
+import { isIPv6 } from 'node:net';
 import { homedir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
-import type { KubeConfig } from '@kubernetes/client-node';
-import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { basename, delimiter, dirname, join, resolve } from 'node:path';
+import { LineCounter, parseAllDocuments } from 'yaml';
+import { z } from 'zod';
+import { GossipError, inputError, quoted, visibleLine } from '../../../base/errors/index.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** The file with the token of a pod's service account. */
-const POD_TOKEN = '/var/run/secrets/kubernetes.io/serviceaccount/token';
+/** The folder with the token, the certificate authority and the namespace of a pod's service account. */
+const SERVICE_ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
 /** Maximum size of a kubeconfig, in bytes. */
 const LARGEST = 2 ** 22;
 const WHAT_WOULD_BE_RIGHT = 'set KUBECONFIG to the kubeconfig file of a cluster';
 
-/**
- * Loads the configuration in KUBECONFIG (which can name several files, as for kubectl), in ~/.kube/config, or of this pod.
- * Its current context has a cluster with a valid address.
- *
- * @param context the context to use; by default the current one of the files
- * @throws GossipError `input` if there is no cluster, or its configuration is invalid
- */
-export async function loadKubeConfig(
-  environment: Environment,
-  context?: string,
-): Promise<KubeConfig> {
-  // Loaded lazily, because the library is large.
-  const { KubeConfig } = await import('@kubernetes/client-node');
-  const kubeConfig = new KubeConfig();
-  const { files, source } = filesOf(environment);
-  if (files.length === 0) {
-    if (!existsSync(POD_TOKEN) || !environment.KUBERNETES_SERVICE_HOST)
-      throw inputError(
-        `no cluster is configured: KUBECONFIG is not set, there is no ~/.kube/config, and this process does not run in a pod; ${WHAT_WOULD_BE_RIGHT}`,
-      );
-    kubeConfig.loadFromCluster();
-    return kubeConfig;
-  }
-  for (const [index, file] of files.entries()) {
-    const next = index === 0 ? kubeConfig : new KubeConfig();
-    read(next, file, source);
-    if (next !== kubeConfig) kubeConfig.mergeConfig(next, Boolean(kubeConfig.getCurrentContext()));
-  }
-  if (context !== undefined) choose(kubeConfig, context, source);
-  checkCluster(kubeConfig, source);
-  return kubeConfig;
+const scalar = z.union([z.string(), z.number(), z.boolean()], 'must be text').transform(String);
+const list = <T extends z.ZodType>(item: T) => z.array(item, 'must be a list').nullish();
+const mapping = <T extends z.ZodRawShape>(shape: T) => z.object(shape, 'must be a mapping');
+/** As for kubectl, an empty text is the same as none. */
+const text = scalar.nullish().transform((value) => value || undefined);
+/** kubectl reads YAML 1.1, which has more words for true. */
+const flag = text.transform((value) => /^(true|y|yes|on)$/i.test(value ?? ''));
+
+/** A path, which is relative to the folder of the file that names it. */
+const pathIn = (folder: string) => text.transform((path) => path && resolve(folder, path));
+
+const contextSchema = () => mapping({ cluster: text, user: text, namespace: text });
+
+const clusterSchema = (folder: string) =>
+  mapping({
+    server: text,
+    'certificate-authority': pathIn(folder),
+    'certificate-authority-data': text,
+    'insecure-skip-tls-verify': flag,
+    'tls-server-name': text,
+    'proxy-url': text,
+    'disable-compression': flag,
+    extensions: list(mapping({ name: text, extension: z.unknown().optional() })),
+  });
+
+const userSchema = (folder: string) =>
+  mapping({
+    token: text,
+    tokenFile: pathIn(folder),
+    // The spelling of @kubernetes/client-node, which is relative to the working directory.
+    'token-file': text,
+    username: text,
+    password: text,
+    'client-certificate': pathIn(folder),
+    'client-certificate-data': text,
+    'client-key': pathIn(folder),
+    'client-key-data': text,
+    as: text,
+    'as-uid': text,
+    'as-groups': list(scalar),
+    'as-user-extra': z.record(z.string(), list(scalar), 'must be a mapping').nullish(),
+    'auth-provider': mapping({ name: text, config: z.unknown().optional() }).nullish(),
+    exec: mapping({
+      command: scalar.transform((command) => commandIn(folder, command)),
+      args: list(scalar),
+      env: list(mapping({ name: scalar, value: text })),
+      apiVersion: text,
+      installHint: text,
+      interactiveMode: text,
+      provideClusterInfo: flag,
+    }).nullish(),
+  });
+
+/** The entries of one context of a kubeconfig, with absolute paths. */
+export interface KubeContext {
+  /** The server has a valid address without a slash at its end. */
+  readonly cluster: Partial<z.output<ReturnType<typeof clusterSchema>>> & { server: string };
+  readonly user: Partial<z.output<ReturnType<typeof userSchema>>>;
+  readonly namespace: string;
 }
 
+interface ConfigFile {
+  readonly path: string;
+  /** Null for an empty file. */
+  readonly content: Readonly<Record<string, unknown>> | null;
+}
+
+/**
+ * Loads a context from the files in KUBECONFIG, from ~/.kube/config, or of this pod. As for kubectl, the first file that has
+ * a current-context decides it, and the first entry of a name hides later ones as a whole.
+ *
+ * @param context the context to use; by default the current one of the files
+ * @param account the folder of a pod's service account
+ * @throws GossipError `input` if there is no cluster, or its configuration is invalid
+ */
+export function loadKubeConfig(
+  environment: Environment,
+  context?: string,
+  account = SERVICE_ACCOUNT,
+): KubeContext {
+  const { paths, source } = pathsOf(environment);
+  if (paths.length === 0) return contextOfPod(environment, account);
+  const files = paths.map((path) => ({ path, content: read(path, source) }));
+  const wrong = (why: string) => inputError(`the kubeconfig (${source}) ${why}`);
+  if (files.every(({ content }) => content === null))
+    throw wrong(`is empty: ${paths.join(', ')}; ${WHAT_WOULD_BE_RIGHT}`);
+
+  const current = files.map(({ content }) => text.safeParse(content?.['current-context']).data);
+  const name = context ?? current.find(Boolean);
+  if (name === undefined)
+    throw wrong('has no current-context; choose one with kubectl config use-context');
+  const chosen = find(files, 'context', name, contextSchema);
+  if (chosen === null) {
+    const names = new Set(entriesOf(files, 'context').map(({ name }) => visibleLine(name)));
+    const others = names.size > 0 ? `only ${[...names].join(', ')}` : 'nor any other';
+    const why = context === undefined ? 'which its current-context names' : others;
+    throw wrong(`has no context ${inQuotes(name)}, ${why}`);
+  }
+  const clusterName = inQuotes(chosen.cluster ?? '');
+  const cluster = find(files, 'cluster', chosen.cluster, clusterSchema);
+  if (cluster === null)
+    throw wrong(`has no cluster ${clusterName}, which its context ${inQuotes(name)} names`);
+  const server = cluster.server?.replace(/\/+$/, '') ?? '';
+  if (!/^https?:\/\//.test(server) || !URL.canParse(server))
+    throw wrong(
+      `uses the cluster ${clusterName}, which has no valid address such as https://host:port`,
+    );
+  const user: KubeContext['user'] = find(files, 'user', chosen.user, userSchema) ?? {};
+  const extras = Object.keys(user['as-user-extra'] ?? {});
+  if (!user.as && (user['as-uid'] || user['as-groups']?.length || extras.length > 0))
+    throw wrong(
+      `has as-uid, as-groups or as-user-extra for the user ${inQuotes(chosen.user!)}, but no user to impersonate; add the field as`,
+    );
+  return { cluster: { ...cluster, server }, user, namespace: chosen.namespace ?? 'default' };
+}
+
+/** Quotes a whole name. Those of cloud providers are long, and differ only at their end. */
+const inQuotes = (name: string) => `"${visibleLine(name)}"`;
+
 /** Returns the files of KUBECONFIG that exist. Like kubectl, it skips missing files if there is at least one. */
-function filesOf(environment: Environment): { files: string[]; source: string } {
+function pathsOf(environment: Environment): { paths: string[]; source: string } {
   const source = 'KUBECONFIG';
   const named = (environment.KUBECONFIG ?? '').split(delimiter).filter((file) => file !== '');
   if (named.length > 0) {
     const there = named.filter((file) => existsSync(file));
-    if (there.length > 0) return { files: there, source };
+    if (there.length > 0) return { paths: there, source };
     throw inputError(
       `${source} names ${named.join(', ')}, which does not exist; ${WHAT_WOULD_BE_RIGHT}`,
     );
   }
   const usual = join(environment.HOME || homedir(), '.kube', 'config');
-  return { files: existsSync(usual) ? [usual] : [], source: '~/.kube/config' };
+  return { paths: existsSync(usual) ? [usual] : [], source: '~/.kube/config' };
 }
 
-function read(kubeConfig: KubeConfig, file: string, source: string): void {
+function contextOfPod(environment: Environment, account: string): KubeContext {
+  const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port = '443' } = environment;
+  const tokenFile = join(account, 'token');
+  if (!host || !existsSync(tokenFile))
+    throw inputError(
+      `no cluster is configured: KUBECONFIG is not set, there is no ~/.kube/config, and this process does not run in a pod; ${WHAT_WOULD_BE_RIGHT}`,
+    );
+  const scheme = ['80', '8080', '8001'].includes(port) ? 'http' : 'https';
+  const server = `${scheme}://${isIPv6(host) ? `[${host}]` : host}:${port}`;
+  const namespace = join(account, 'namespace');
+  return {
+    cluster: { server, 'certificate-authority': join(account, 'ca.crt') },
+    user: { tokenFile },
+    namespace: (existsSync(namespace) && readFileSync(namespace, 'utf8').trim()) || 'default',
+  };
+}
+
+/** Reads the first document of a file. */
+function read(path: string, source: string): ConfigFile['content'] {
   const wrong = (why: string): GossipError =>
-    inputError(`cannot read the kubeconfig ${file} (${source}): ${why}; ${WHAT_WOULD_BE_RIGHT}`);
-  let text: string;
+    inputError(`cannot read the kubeconfig ${path} (${source}): ${why}; ${WHAT_WOULD_BE_RIGHT}`);
   try {
-    if (statSync(file).size > LARGEST) throw wrong(`it has more than ${LARGEST} bytes`);
-    text = readFileSync(file, 'utf8');
+    if (statSync(path).size > LARGEST) throw wrong(`it has more than ${LARGEST} bytes`);
+    const lineCounter = new LineCounter();
+    const options = { lineCounter, merge: true, uniqueKeys: false, logLevel: 'error' } as const;
+    const [document] = parseAllDocuments(decode(readFileSync(path)), options);
+    const [error] = document?.errors ?? [];
+    if (error === undefined) return document?.toJS({ maxAliasCount: 10_000 }) ?? null;
+    // The parser's message quotes the file, which may contain a key.
+    const problem = error.code.toLowerCase().replaceAll('_', ' ');
+    throw wrong(`line ${lineCounter.linePos(error.pos[0]).line}: invalid YAML (${problem})`);
   } catch (error) {
-    throw error instanceof GossipError ? error : wrong(String((error as { code?: string }).code));
-  }
-  try {
-    kubeConfig.loadFromString(text);
-    kubeConfig.makePathsAbsolute(dirname(file));
-  } catch (error) {
-    // The parser's message quotes lines of the file, which may contain a key.
-    const { reason, mark } = error as { reason?: string; mark?: { line: number } };
-    const where = mark === undefined ? '' : `line ${mark.line + 1}: `;
-    throw wrong(reason === undefined ? 'it is not a kubeconfig' : `${where}${reason}`);
+    if (error instanceof GossipError) throw error;
+    throw wrong((error as { code?: string }).code ?? 'it is not a kubeconfig');
   }
 }
 
-function choose(kubeConfig: KubeConfig, context: string, source: string): void {
-  kubeConfig.setCurrentContext(context);
-  if (kubeConfig.getContextObject(context) !== null) return;
-  const names = kubeConfig.getContexts().map(({ name }) => name);
+/** Decodes UTF-8, or UTF-16 as `>` writes it in Windows PowerShell. A carriage return alone also ends a line. */
+function decode(bytes: Buffer): string {
+  const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)];
+  return new TextDecoder(encoding).decode(bytes).replace(/\r\n?/g, '\n');
+}
+
+type EntryKind = 'cluster' | 'user' | 'context';
+
+function entriesOf(files: readonly ConfigFile[], kind: EntryKind) {
+  return files.flatMap(({ path, content }) => {
+    const entries = content?.[`${kind}s`];
+    return (Array.isArray(entries) ? entries : [])
+      .filter((entry) => scalar.safeParse(entry?.name).success)
+      .map((entry) => ({ path, name: String(entry.name), fields: entry[kind] ?? {} }));
+  });
+}
+
+/** Returns the first entry of a name. Only this one is checked, so that a broken entry does not lock users out of others. */
+function find<T>(
+  files: readonly ConfigFile[],
+  kind: EntryKind,
+  name: string | undefined,
+  schemaIn: (folder: string) => z.ZodType<T>,
+): T | null {
+  const entry = entriesOf(files, kind).find((entry) => entry.name === name);
+  if (entry === undefined) return null;
+  const result = schemaIn(dirname(entry.path)).safeParse(entry.fields);
+  if (result.success) return result.data;
+  const [{ path, message }] = result.error.issues;
   throw inputError(
-    `the kubeconfig (${source}) has no context "${context}", only ${names.join(', ')}`,
+    `in the kubeconfig ${entry.path}, ${quoted(path.join('.') || kind)} of the ${kind} ${inQuotes(entry.name)} ${message}`,
   );
 }
 
-function checkCluster(kubeConfig: KubeConfig, source: string): void {
-  const name = kubeConfig.getCurrentContext();
-  const context = kubeConfig.getContextObject(name);
-  const wrong = (why: string) => inputError(`the kubeconfig (${source}) ${why}`);
-  if (!name) throw wrong('has no current-context; choose one with kubectl config use-context');
-  if (context === null) throw wrong(`has no context "${name}", which its current-context names`);
-  const cluster = kubeConfig.getCluster(context.cluster);
-  if (cluster === null)
-    throw wrong(`has no cluster "${context.cluster}", which its context "${name}" names`);
-  if (!/^https?:\/\//.test(cluster.server ?? '') || !URL.canParse(cluster.server))
-    throw wrong(
-      `uses the cluster "${cluster.name}", which has no valid address such as https://host:port`,
-    );
+/** Resolves a command with a slash against the folder. One that only the working directory has is still found there. */
+function commandIn(folder: string, command: string): string {
+  if (basename(command) === command) return command;
+  const beside = resolve(folder, command);
+  return existsSync(beside) || !existsSync(command) ? beside : resolve(command);
 }

@@ -8,7 +8,9 @@ const LONGEST_MESSAGE = 2000;
 
 /** The subject of a request, for messages. */
 export interface RequestSubject {
-  /** The verb in RBAC. */
+  /** What was tried, if the verb and the resource do not say it well. */
+  readonly task?: string;
+  /** The verb in RBAC, or several, such as `get and create`. */
   readonly verb: string;
   /** The resource in RBAC, such as `jobs.batch` or `simulations.gossip.io/status`. */
   readonly resource: string;
@@ -16,6 +18,8 @@ export interface RequestSubject {
   readonly namespace?: string;
   /** The address of the API server. */
   readonly server: string;
+  /** The proxy in front of it. */
+  readonly proxy?: string;
 }
 
 /** The error of a request that the API server refused, or that failed. */
@@ -84,10 +88,11 @@ export function refusal(
     case 403: {
       // Quotas, Pod Security and other admission checks also use this status, with an explanation.
       const who = /User "([^"]*)" cannot /.exec(said)?.[1];
-      if (who === undefined) return because('input', `${server} forbids it: ${said}`);
+      if (who === undefined || said.includes('cannot impersonate'))
+        return because('input', `${server} forbids it: ${said}`);
       return because(
         'input',
-        `${who} is not allowed to (403 Forbidden); a Role must allow the verb ${verb} on ${resource}`,
+        `${who} is not allowed to (403 Forbidden); a Role must allow the verb${verb.includes(' ') ? 's' : ''} ${verb} on ${resource}`,
       );
     }
     case 404:
@@ -104,18 +109,32 @@ export function refusal(
 /** Returns the error of a request without a response, or with one that is not from the API. */
 export function failure(subject: RequestSubject, error: unknown): KubernetesError {
   if (error instanceof KubernetesError) return error;
-  const { server } = subject;
-  const { name, code, message } = error as NodeJS.ErrnoException;
+  const { server, proxy } = subject;
+  const { name, code, message, proxyStatus } = error as NodeJS.ErrnoException & {
+    proxyStatus?: number;
+  };
   const reason = name === 'TimeoutError' ? 'ETIMEDOUT' : String(code ?? '');
   const said = printable(String(message).split('\n', 1)[0]);
   const because = (code: ErrorCode, why: string, retryAfter: number | null) =>
     new KubernetesError(code, `${cannot(subject)}: ${why}`, { status: 0, reason, retryAfter });
+  if (proxyStatus !== undefined) {
+    const why = `the proxy ${proxy} answers ${said} for ${server}`;
+    return TEMPORARY.includes(proxyStatus)
+      ? because('failed', why, 0)
+      : because('input', why, null);
+  }
   // Some codes of certificate errors do not contain the word, such as UNABLE_TO_VERIFY_LEAF_SIGNATURE.
   if (/certificate|CERT_|_CERT|ERR_TLS/i.test(`${reason} ${said}`))
     return because(
       'input',
-      `the certificate of ${server} is not trusted (${reason || said}); certificate-authority of its entry in KUBECONFIG must be the cluster's`,
+      `the certificate of ${server}${proxy?.startsWith('https:') ? ` or of the proxy ${proxy}` : ''} is not trusted (${reason || said}); certificate-authority of its entry in KUBECONFIG must be the cluster's`,
       null,
+    );
+  if (proxy !== undefined)
+    return because(
+      'failed',
+      `${server} does not answer through the proxy ${proxy}: ${reason || said}; both must run, or NO_PROXY must name the server if a variable names the proxy`,
+      0,
     );
   if (/SSL|EPROTO/.test(reason))
     return because('input', `${server} does not speak TLS (${reason}); is it http://?`, null);
@@ -135,7 +154,8 @@ export function notKubernetes(subject: RequestSubject): KubernetesError {
   );
 }
 
-function cannot({ verb, resource, name, namespace }: RequestSubject): string {
+function cannot({ task, verb, resource, name, namespace }: RequestSubject): string {
+  if (task !== undefined) return `cannot ${task}`;
   const what = name === undefined ? resource : `${resource} "${name}"`;
   return `cannot ${verb} ${what}${namespace === undefined ? '' : ` in the namespace "${namespace}"`}`;
 }

@@ -3,6 +3,7 @@ import { GossipError } from '../../../base/errors/index.ts';
 import { retry } from '../../../base/runtime/index.ts';
 import type { ExactKey, ListOptions, ObjectKey, RequestCount, RequestOptions } from './cluster.ts';
 import {
+  type ApiAccess,
   type ApiConnection,
   type ApiRequest,
   createDeadline,
@@ -105,7 +106,7 @@ export interface Sender {
  * @param patience default time for retries after the first failure, in milliseconds
  */
 export function createSender(connection: ApiConnection, patience: number): Sender {
-  const { server } = connection;
+  const { server, proxy } = connection;
   const counts = new Map<string, RequestCount>();
   const requests: RequestCount[] = [];
 
@@ -123,17 +124,16 @@ export function createSender(connection: ApiConnection, patience: number): Sende
   /** Makes one attempt, and reads the response if it is successful. */
   async function attempt<T>(
     request: DescribedRequest,
+    access: ApiAccess,
     deadline: Deadline,
     read: (response: IncomingMessage) => Promise<T>,
   ): Promise<T> {
     let status = 0;
     try {
-      const response = await connection.send(request, deadline.signal);
+      const response = await connection.send(request, access, deadline.signal);
       status = response.statusCode ?? 0;
       if (status >= 200 && status < 300) return await read(response);
-      const text = await textOf(response);
-      const said: ApiStatus = parsed(text) ?? { message: text };
-      throw refusal(about(request), status, said, response.headers['retry-after']);
+      throw await refusalIn(response, about(request));
     } catch (error) {
       if (error instanceof GossipError) throw error;
       status = 0;
@@ -149,10 +149,16 @@ export function createSender(connection: ApiConnection, patience: number): Sende
     { lasting, ...how }: { readonly lasting: number; readonly unfinished: boolean },
     signal?: AbortSignal,
   ): AsyncGenerator<string> {
-    const deadline = createDeadline(DEADLINE, signal);
+    let deadline: Deadline | undefined;
     try {
-      const response = await attempt(request, deadline, async (response) => response);
-      deadline.restart(lasting);
+      const response = await connection.withAccess(async (access) => {
+        deadline = createDeadline(DEADLINE, signal);
+        return attempt(request, access, deadline, async (response) => response).catch((error) => {
+          deadline?.end();
+          throw error;
+        });
+      }, signal);
+      deadline?.restart(lasting);
       try {
         yield* linesOf(response, how);
       } finally {
@@ -162,11 +168,11 @@ export function createSender(connection: ApiConnection, patience: number): Sende
       signal?.throwIfAborted();
       throw error instanceof GossipError ? error : failure(about(request), error);
     } finally {
-      deadline.end();
+      deadline?.end();
     }
   }
 
-  const about = ({ subject }: DescribedRequest): RequestSubject => ({ ...subject, server });
+  const about = ({ subject }: DescribedRequest): RequestSubject => ({ ...subject, server, proxy });
 
   function object(text: string, request: DescribedRequest): object {
     const value = parsed(text);
@@ -178,17 +184,18 @@ export function createSender(connection: ApiConnection, patience: number): Sende
     requests,
     send(request, options = {}) {
       const { signal } = options;
-      const once = async () => {
+      // The deadline starts after a login.
+      const once = async (access: ApiAccess) => {
         const deadline = createDeadline(options.deadline ?? DEADLINE, signal);
         try {
-          return await attempt(request, deadline, async (response) =>
+          return await attempt(request, access, deadline, async (response) =>
             object(await textOf(response), request),
           );
         } finally {
           deadline.end();
         }
       };
-      return retry(once, {
+      return retry(() => connection.withAccess(once, signal), {
         delayOf: (error) => (error instanceof KubernetesError ? error.retryAfter : null),
         patience: options.patience ?? patience,
         firstPause: FIRST_PAUSE,
@@ -206,6 +213,16 @@ export function createSender(connection: ApiConnection, patience: number): Sende
     },
     lines: (request, signal) => read(request, { lasting: LONGEST_TIMER, unfinished: true }, signal),
   };
+}
+
+/** Reads an unsuccessful response, and returns its error. */
+export async function refusalIn(
+  response: IncomingMessage,
+  subject: RequestSubject,
+): Promise<KubernetesError> {
+  const text = await textOf(response);
+  const said: ApiStatus = parsed(text) ?? { message: text };
+  return refusal(subject, response.statusCode ?? 0, said, response.headers['retry-after']);
 }
 
 /** Parses a JSON object. Returns null if the text is something else. */

@@ -30,7 +30,7 @@ export interface StoredInCluster {
 }
 
 export interface FetchOptions {
-  readonly connection: Pick<ApiConnection, 'kubeConfig' | 'server'>;
+  readonly connection: ApiConnection;
   readonly cluster: Cluster;
   readonly namespace: string;
   readonly signal: AbortSignal;

@@ -94,7 +94,7 @@ export async function campaign(
       try {
         const begin = performance.now();
         const wanted = heldLease(lease, identity, seconds, new Date());
-        const renewed = await cluster.update(LEASE, wanted, { patience: 0, deadline: left() });
+        const renewed = await cluster.update(LEASE, wanted, within(left()));
         if (renewed !== null) {
           lease = renewed;
           since = begin;
@@ -102,7 +102,7 @@ export async function campaign(
           continue;
         }
         // The Lease has changed: by an earlier request of ours whose response was lost, or by another process.
-        const found = await cluster.get(LEASE, key, { patience: 0, deadline: left() });
+        const found = await cluster.get(LEASE, key, within(left()));
         if (found?.spec?.holderIdentity !== identity) return null;
         lease = found;
         wait = 0;
@@ -116,7 +116,7 @@ export async function campaign(
   async function release(lease: Lease): Promise<void> {
     try {
       const wanted = releasedLease(lease, new Date());
-      await cluster.update(LEASE, wanted, { patience: 0, deadline: poll });
+      await cluster.update(LEASE, wanted, within(poll));
     } catch (error) {
       notice(`cannot release the Lease, which will expire: ${(error as Error).message}`);
     }
@@ -205,4 +205,9 @@ export function releasedLease(lease: Lease, date: Date): Lease {
 /** Formats a MicroTime, for which the API server requires six decimals. */
 function microTime(date: Date): string {
   return date.toISOString().replace('Z', '000Z');
+}
+
+/** One attempt with a deadline in milliseconds. The signal ends the wait for a credential plugin, which the deadline does not. */
+function within(deadline: number) {
+  return { patience: 0, deadline, signal: AbortSignal.timeout(Math.ceil(deadline) + 100) };
 }

@@ -1,0 +1,182 @@
+// Our own implementation, because that of @kubernetes/client-node hides a plugin's prompts, tells it nothing, and cannot end it.
+// The protocol: https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import type { Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isatty } from 'node:tty';
+import { z } from 'zod';
+import { inputError, visibleLine } from '../../../base/errors/index.ts';
+import type { Environment, KubeContext } from './kube-config.ts';
+
+/** What a plugin or an auth-provider has issued. */
+export interface IssuedCredential {
+  readonly token?: string;
+  /** A client certificate and its key, as PEM. */
+  readonly certificate?: { readonly cert: string; readonly key: string };
+  /** When it expires, in milliseconds since 1970. */
+  readonly expires: number;
+}
+
+/** A plugin, and the cluster that it issues credentials for. */
+interface ExecPlugin {
+  readonly exec: NonNullable<KubeContext['user']['exec']>;
+  readonly cluster: KubeContext['cluster'];
+  /** The certificate authority of the cluster. */
+  readonly ca?: Buffer;
+  readonly environment: Environment;
+}
+
+/** How long a plugin may run, in milliseconds. People log in with a browser or a second device in this time. */
+const LONGEST_LOGIN = 600_000;
+/** How long a plugin may take to exit after SIGTERM, in milliseconds. */
+const GRACE = 1000;
+/** Maximum length of a plugin's output, in characters. */
+const LONGEST_OUTPUT = 2 ** 20;
+/** Number of characters that are kept from the end of its standard error. */
+const MOST_SAID = 1000;
+const GROUP = 'client.authentication.k8s.io';
+const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
+
+const outputSchema = z.object({
+  status: z.object({
+    token: z.string().nullish(),
+    clientCertificateData: z.string().nullish(),
+    clientKeyData: z.string().nullish(),
+    expirationTimestamp: z.string().nullish(),
+  }),
+});
+
+/**
+ * Runs the exec plugin of a user once. Its standard error goes to ours, and it gets our terminal if its interactiveMode
+ * allows that. It has exited when this function settles.
+ *
+ * @param longest how long it may run, in milliseconds
+ * @throws GossipError `input` if it issues no credential; or the signal's reason
+ */
+export async function runPlugin(
+  plugin: ExecPlugin,
+  signal: AbortSignal,
+  longest = LONGEST_LOGIN,
+): Promise<IssuedCredential> {
+  signal.throwIfAborted();
+  const { command, args, apiVersion = `${GROUP}/v1beta1`, installHint } = plugin.exec;
+  const failed = (what: string, more = '') =>
+    inputError(
+      visibleLine(
+        `the exec plugin ${command} ${what}, so Gossip cannot get credentials for ${plugin.cluster.server}${more && `: ${more}`}`,
+      ),
+    );
+  const mode =
+    plugin.exec.interactiveMode ?? (apiVersion === `${GROUP}/v1` ? 'Never' : 'IfAvailable');
+  const interactive = ['IfAvailable', 'Always'].includes(mode) && isatty(0);
+  const spec = { cluster: clusterInfo(plugin), interactive };
+  const env = {
+    ...process.env,
+    ...plugin.environment,
+    ...Object.fromEntries(plugin.exec.env?.map(({ name, value = '' }) => [name, value]) ?? []),
+    KUBERNETES_EXEC_INFO: JSON.stringify({ kind: 'ExecCredential', apiVersion, spec }),
+  };
+  let child: ChildProcess;
+  try {
+    // Some plugins prompt only if their standard error is a terminal, too.
+    const stderr = interactive && isatty(2) ? 'inherit' : 'pipe';
+    const stdin = interactive ? 'inherit' : 'ignore';
+    child = spawn(command, args ?? [], { env, stdio: [stdin, 'pipe', stderr] });
+    await once(child, 'spawn');
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code !== 'ENOENT') throw failed(`cannot be started (${code})`);
+    const hint = installHint?.trim().replace(/\s+/g, ' ');
+    throw failed('was not found', hint ?? 'install it, or correct exec.command in the kubeconfig');
+  }
+
+  const stopping = new AbortController();
+  const late = failed(`did not finish within ${longest / 1000} s`, 'log in, and try again');
+  const timer = setTimeout(() => stopping.abort(late), longest);
+  let output = '';
+  let said = '';
+  child.stdout!.setEncoding('utf8').on('data', (text) => {
+    output += text;
+    if (output.length > LONGEST_OUTPUT)
+      stopping.abort(failed(`printed more than ${LONGEST_OUTPUT} characters`));
+  });
+  child.stderr?.setEncoding('utf8').on('data', (text) => {
+    process.stderr.write(text);
+    said = (said + text).slice(-MOST_SAID);
+  });
+  await supervise(child, AbortSignal.any([signal, stopping.signal])).finally(() =>
+    clearTimeout(timer),
+  );
+  if (child.exitCode !== 0) {
+    const how = child.signalCode ?? `exit code ${child.exitCode}`;
+    const lacks = mode === 'Always' && !interactive ? ' without the terminal that it needs' : '';
+    throw failed(`failed with ${how}${lacks}`, said.trim().split('\n').at(-1));
+  }
+  const credential = credentialIn(output);
+  if (credential !== null) return credential;
+  throw failed('printed no ExecCredential with a token, or with a certificate and its key');
+}
+
+function clusterInfo({ exec, cluster, ca }: ExecPlugin): object | undefined {
+  if (!exec.provideClusterInfo) return undefined;
+  return {
+    server: cluster.server,
+    'tls-server-name': cluster['tls-server-name'],
+    'insecure-skip-tls-verify': cluster['insecure-skip-tls-verify'] || undefined,
+    'certificate-authority-data': ca?.toString('base64'),
+    'proxy-url': cluster['proxy-url'],
+    'disable-compression': cluster['disable-compression'] || undefined,
+    config: cluster.extensions?.find(({ name }) => name === `${GROUP}/exec`)?.extension ?? null,
+  };
+}
+
+/** Waits for a child and its output. Ends it if the signal aborts, and then throws the reason; also if this process ends. */
+async function supervise(child: ChildProcess, signal: AbortSignal): Promise<void> {
+  const closed = new Promise((resolve) => child.once('close', resolve));
+  const done = Promise.all([once(child, 'exit'), once(child.stdout!, 'close')]);
+  const kill = () => child.kill('SIGKILL');
+  let timer: NodeJS.Timeout | undefined;
+  const stop = () => {
+    child.kill();
+    child.stdout!.destroy();
+    timer ??= setTimeout(kill, GRACE);
+  };
+  // A signal that nothing else handles would end this process at once, and leave the child behind.
+  let fatal: NodeJS.Signals | undefined;
+  const listeners = SIGNALS.map((name) => () => {
+    if (process.listenerCount(name) > 1) return;
+    fatal = name;
+    stop();
+  });
+  for (const [index, name] of SIGNALS.entries()) process.prependListener(name, listeners[index]);
+  process.on('exit', kill);
+  signal.addEventListener('abort', stop);
+  if (signal.aborted) stop();
+  try {
+    await done;
+    // A browser that the plugin has opened may keep its standard error open for hours.
+    await Promise.race([closed, sleep(100)]);
+    (child.stderr as Socket | null)?.unref?.();
+  } finally {
+    clearTimeout(timer);
+    signal.removeEventListener('abort', stop);
+    process.off('exit', kill);
+    for (const [index, name] of SIGNALS.entries()) process.off(name, listeners[index]);
+    if (fatal !== undefined) process.kill(process.pid, fatal);
+  }
+  signal.throwIfAborted();
+}
+
+/** Parses a plugin's output, or returns null. No error may quote it, because it is secret. */
+function credentialIn(output: string): IssuedCredential | null {
+  try {
+    const { status } = outputSchema.parse(JSON.parse(output));
+    const { token, clientCertificateData: cert, clientKeyData: key, expirationTimestamp } = status;
+    const certificate = cert && key ? { cert, key } : undefined;
+    const expires = expirationTimestamp ? Date.parse(expirationTimestamp) || 0 : Infinity;
+    return token || certificate ? { token: token || undefined, certificate, expires } : null;
+  } catch {
+    return null;
+  }
+}
