@@ -78,7 +78,7 @@ spec:
                     type: string
                     maxLength: 1000
                 source:
-                  description: location of a graph that is too large for a resource (about 1.5 MiB)
+                  description: location of a graph that is too large for a resource (about 1.4 MiB)
                   type: object
                   required:
                     - object

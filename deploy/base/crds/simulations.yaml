@@ -962,6 +962,37 @@ spec:
                   description: location of the results, such as s3://simulations/name-0123abcd
                   type: string
                   maxLength: 2000
+                runner:
+                  description: what the runner or workers stored the results with, to fetch them without the Jobs
+                  type: object
+                  required:
+                    - image
+                    - storageSecret
+                  properties:
+                    image:
+                      type: string
+                      maxLength: 2000
+                      description: image of the pods
+                    imagePullPolicy:
+                      description: when the image is pulled
+                      type: string
+                      maxLength: 253
+                    imagePullSecrets:
+                      description: Secrets to pull the image with
+                      x-kubernetes-list-type: atomic
+                      maxItems: 1000
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            description: name of the Secret
+                            type: string
+                            maxLength: 253
+                    storageSecret:
+                      type: string
+                      maxLength: 253
+                      description: name of the Secret with the settings of the storage
                 accepted:
                   description: the graphs in the order in which they are played
                   x-kubernetes-list-type: atomic

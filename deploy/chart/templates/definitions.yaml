@@ -367,7 +367,7 @@ spec:
                     - generator
                   type: object
                 source:
-                  description: location of a graph that is too large for a resource (about 1.5 MiB)
+                  description: location of a graph that is too large for a resource (about 1.4 MiB)
                   properties:
                     columns:
                       description: columns with the nodes, by name or by number from 1, such as 2,3; with more than two, the first is joined with each of the others
@@ -1426,6 +1426,37 @@ spec:
                   description: location of the results, such as s3://simulations/name-0123abcd
                   maxLength: 2000
                   type: string
+                runner:
+                  description: what the runner or workers stored the results with, to fetch them without the Jobs
+                  properties:
+                    image:
+                      description: image of the pods
+                      maxLength: 2000
+                      type: string
+                    imagePullPolicy:
+                      description: when the image is pulled
+                      maxLength: 253
+                      type: string
+                    imagePullSecrets:
+                      description: Secrets to pull the image with
+                      items:
+                        properties:
+                          name:
+                            description: name of the Secret
+                            maxLength: 253
+                            type: string
+                        type: object
+                      maxItems: 1000
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    storageSecret:
+                      description: name of the Secret with the settings of the storage
+                      maxLength: 253
+                      type: string
+                  required:
+                    - image
+                    - storageSecret
+                  type: object
                 runs:
                   description: number of finished runs, on all graphs
                   properties:

@@ -70,7 +70,7 @@ export function operatorCommand(done: (code: number) => void): Command {
     .option('--results <place>', 'where to store results', placeOf, 's3://simulations')
     .option(
       '--storage-secret <name>',
-      'Secret in each namespace with MINIO_ENDPOINT, MINIO_USER and MINIO_PASSWORD',
+      'Secret in each namespace with the variables of the storage (MINIO_… or AWS_…)',
       'gossip-storage',
     )
     .option('--port <n>', 'port for /metrics, /healthz and /readyz', integerFlag(0, 65535), 8080)

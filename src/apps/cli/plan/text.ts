@@ -78,7 +78,7 @@ function holderLines(way: Way, { cluster, processes, memory }: Needs): Line[] {
     ['CPU', coresText(requests.cpu), 'requested'],
     ['memory', bytesText(requests.memory), `requested${atMost}`],
     ['API objects', countText(sum(objects)), objectsText(objects)],
-    ['in etcd', bytesText(bytes), `largest Graph ${bytesText(graphBytes)}; the limit is 1.5 MiB`],
+    ['in etcd', bytesText(bytes), `largest Graph ${bytesText(graphBytes)}; the limit is 1.4 MiB`],
   ];
 }
 

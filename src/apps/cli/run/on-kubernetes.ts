@@ -119,9 +119,9 @@ function exitCode(ended: readonly Ended[]): number {
   return codes.includes('failed') ? 1 : 2;
 }
 
-function sourceOf({ name, uid, status }: Ended): StoredInCluster {
-  const { results } = status;
-  if (results !== undefined) return { name, uid, results };
+function sourceOf({ name, uid, deployment, status }: Ended): StoredInCluster {
+  const { results, runner } = status;
+  if (results !== undefined) return { name, uid, results, runner, pod: deployment.pod };
   throw new GossipError('failed', `${name} is complete, but its status does not name its results`);
 }
 

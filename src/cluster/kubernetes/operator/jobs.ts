@@ -1,6 +1,7 @@
 import { type Job, type KubernetesObject, keyOf, SIMULATION } from '../api/index.ts';
 import { LABELS, namesOf, queueOf, SEED_ANNOTATION, START_ANNOTATION } from './names.ts';
 import { hasHosts, type ParsedSimulation } from './simulation.ts';
+import type { SimulationStatus } from './status.ts';
 
 /** Whether a Job is being deleted. It exists until its pods are gone. */
 export function isDeleting({ metadata }: Job): boolean {
@@ -125,4 +126,19 @@ export function currentJobs(simulation: ParsedSimulation, jobs: readonly Job[]):
   const named = (name: string) => jobs.find(({ metadata }) => metadata?.name === name);
   const hosts = named(names.hosts);
   return { graph, hosts, player: hosted ? named(names.runner) : hosts };
+}
+
+/** Returns the image and the storage's Secret of a Job of a runner or of workers; undefined for any other Job. */
+export function runnerOf(job: Job | undefined): SimulationStatus['runner'] {
+  const { containers = [], imagePullSecrets } = job?.spec?.template?.spec ?? {};
+  const { image, imagePullPolicy, envFrom } =
+    containers.find(({ envFrom }) => envFrom?.length) ?? {};
+  const storageSecret = envFrom?.[0].secretRef?.name;
+  if (image === undefined || storageSecret === undefined) return undefined;
+  return {
+    image,
+    ...(imagePullPolicy && { imagePullPolicy }),
+    ...(imagePullSecrets && { imagePullSecrets }),
+    storageSecret,
+  };
 }

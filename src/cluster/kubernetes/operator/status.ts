@@ -4,6 +4,7 @@ import { MAXIMUM_SEED } from '../../../simulation/plan/index.ts';
 const longestName = 253;
 const longestMessage = 32_768;
 const mostGraphs = 10_000;
+const mostPullSecrets = 1000;
 const count = z.int().min(0);
 const time = z.iso.datetime({ offset: true });
 const name = z.string().max(longestName);
@@ -81,6 +82,20 @@ export const simulationStatus = z.strictObject({
   results: line
     .optional()
     .describe('location of the results, such as s3://simulations/name-0123abcd'),
+  runner: z
+    .strictObject({
+      image: line.describe('image of the pods'),
+      imagePullPolicy: name.optional().describe('when the image is pulled'),
+      imagePullSecrets: z
+        .array(z.strictObject({ name: name.optional().describe('name of the Secret') }))
+        .max(mostPullSecrets)
+        .optional()
+        .describe('Secrets to pull the image with')
+        .meta({ 'x-kubernetes-list-type': 'atomic' }),
+      storageSecret: name.describe('name of the Secret with the settings of the storage'),
+    })
+    .optional()
+    .describe('what the runner or workers stored the results with, to fetch them without the Jobs'),
   accepted: z
     .array(
       z.strictObject({

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { DEPLOYMENT, JOB, type Pod } from '../api/index.ts';
+import { DEPLOYMENT, JOB, KubernetesError, type Pod } from '../api/index.ts';
 import { clusterFixture } from '../operator/cluster.fixture.ts';
 import { LABELS, MANAGER } from '../operator/names.ts';
 import { fetchPod, templateOf, troubleOf } from './fetch.ts';
@@ -54,6 +54,66 @@ test('copies the template from a Job of the simulation, or else from the operato
     ...{ apiVersion: 'gossip.io/v1', kind: 'Simulation' },
     ...SIMULATION,
   });
+});
+
+const RUNNER = { image: 'earlier:1', imagePullSecrets: [{ name: 'pull' }], storageSecret: 'then' };
+
+/** Returns the pod's spec for a simulation whose Jobs are gone, as JSON has it. */
+async function withoutJobs(cluster: Parameters<typeof templateOf>[1], simulation: object = {}) {
+  const template = await templateOf([{ ...SIMULATION, ...simulation }], cluster, 'n', signal);
+  const { containers, ...pod } = fetchPod('p', 'n', [SIMULATION], template).spec!;
+  return JSON.parse(JSON.stringify({ ...pod, ...containers[0] }));
+}
+
+function withOperator(args: string[]) {
+  const cluster = clusterFixture();
+  const own = { name: 'operator', image: 'operators:1', args, envFrom: [{ prefix: 'OTEL_' }] };
+  const spec = {
+    ...{ priorityClassName: 'gossip-operator', nodeSelector: { pool: 'system' } },
+    containers: [{ name: 'proxy', image: 'proxy:1' }, own],
+  };
+  cluster.put(DEPLOYMENT, { ...operator('n'), spec: { selector: {}, template: { spec } } });
+  return cluster;
+}
+
+test("without Jobs, uses the runner's Secret, or else that of the operator's flag", async () => {
+  for (const [args, runner, name] of [
+    [['operator'], undefined, 'gossip-storage'],
+    [['operator', '--storage-secret', 'mine'], undefined, 'mine'],
+    [['operator', '--storage-secret=first', '--storage-secret=last'], undefined, 'last'],
+    [['operator', '--storage-secret=now'], RUNNER, 'then'],
+  ] as const) {
+    const { envFrom, image } = await withoutJobs(withOperator([...args]), { runner });
+    assert.equal([envFrom, image], [[{ secretRef: { name } }], 'operators:1']);
+  }
+  assert.is((await withoutJobs(withOperator(['operator', '--image=own:2']))).image, 'own:2');
+});
+
+test("without Jobs, runs where the Simulation's pods ran, not where the operator does", async () => {
+  const cluster = withOperator(['operator']);
+  const pod = {
+    ...{ nodeSelector: { disk: 'fast' }, tolerations: [{ key: 'lab', operator: 'Exists' }] },
+    ...{ priorityClassName: 'low', imagePullSecrets: [{ name: 'own' }] },
+  };
+  const [placed, plain] = [await withoutJobs(cluster, { pod }), await withoutJobs(cluster)];
+  for (const [field, value] of Object.entries(pod)) {
+    assert.equal(placed[field], value, field);
+    assert.is(plain[field], undefined, field);
+  }
+});
+
+test("without Jobs, needs no rights in the operator's namespace", async () => {
+  const cluster = clusterFixture();
+  const answer = { status: 403, reason: 'Forbidden', retryAfter: null };
+  const list: typeof cluster.list = async (kind, namespace, options) => {
+    if (namespace === null) throw new KubernetesError('input', 'forbidden', answer);
+    return cluster.list(kind, namespace, options);
+  };
+  const pod = await withoutJobs({ ...cluster, list }, { runner: RUNNER });
+  assert.equal(
+    [pod.image, pod.imagePullSecrets, pod.envFrom],
+    ['earlier:1', [{ name: 'pull' }], [{ secretRef: { name: 'then' } }]],
+  );
 });
 
 test('reports why a pod does not run in the words of Kubernetes', () => {

@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { V1PodSpec } from '@kubernetes/client-node';
 import { unpackSimulation } from '../../../analysis/results/archive/index.ts';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
+import type { DeploymentSpec } from '../../../simulation/plan/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import {
   type ApiConnection,
@@ -15,10 +16,11 @@ import {
   execute,
   JOB,
   type Json,
+  KubernetesError,
   POD,
   type Pod,
 } from '../api/index.ts';
-import { LABELS, MANAGER } from '../operator/index.ts';
+import { LABELS, MANAGER, type SimulationStatus } from '../operator/index.ts';
 import { RESTRICTED } from '../operator/objects/pod.ts';
 
 /** A simulation in the cluster and its results. */
@@ -27,6 +29,10 @@ export interface StoredInCluster {
   readonly uid: string;
   /** The place of its results, such as s3://simulations/name-0123abcd. */
   readonly results: string;
+  /** Its spec.pod. */
+  readonly pod?: DeploymentSpec['pod'];
+  /** Its status.runner, which older operators did not write. */
+  readonly runner?: SimulationStatus['runner'];
 }
 
 export interface FetchOptions {
@@ -119,7 +125,7 @@ const PROGRAM: readonly string[] = ['node', '/gossip/bin/gossip.js'];
 /** The pod waits for requests. It exits after an hour, in case nobody deletes it. */
 const SLEEP = ['node', '-e', 'setTimeout(() => {}, 3_600_000)'];
 const LONGEST_LIFE_SECONDS = 3600;
-/** The Secret with the settings of the storage. */
+/** The default of the operator's --storage-secret. */
 const STORAGE_SECRET = 'gossip-storage';
 
 /** Fields that the pod copies from existing pods: the image, its environment, and where it may be scheduled. */
@@ -130,12 +136,13 @@ type Template = Pick<
   Pick<Json<V1PodSpec>['containers'][number], 'image' | 'imagePullPolicy' | 'envFrom'>;
 
 /**
- * Returns the template from a Job of one of these simulations, or else from the operator's Deployment.
+ * Returns the template from a Job of one of these simulations. Once the Jobs are gone, it is put together from the first
+ * Simulation and the operator's Deployment.
  *
- * @throws GossipError `input` if there is neither
+ * @throws GossipError `input` if none of these names an image
  */
 export async function templateOf(
-  simulations: readonly { readonly uid: string }[],
+  simulations: readonly Pick<StoredInCluster, 'uid' | 'pod' | 'runner'>[],
   cluster: Cluster,
   namespace: string,
   signal: AbortSignal,
@@ -149,20 +156,54 @@ export async function templateOf(
     const container = pod?.containers.find(({ envFrom = [] }) => envFrom.length > 0);
     if (owned && pod !== undefined && container !== undefined) return taken(pod, container);
   }
-  const operator = { [LABELS.name]: 'gossip', [LABELS.component]: 'operator' };
-  for (const where of [namespace, null]) {
-    const { items } = await cluster.list(DEPLOYMENT, where, { labels: operator, signal });
-    const pod = items[0]?.spec?.template.spec;
-    if (pod !== undefined) return taken(pod, pod.containers[0]);
+  const [{ pod = {}, runner }] = simulations;
+  const operator = await findOperator(cluster, namespace, signal);
+  // After an upgrade, the runner's image may be gone from the registry.
+  const source = operator ?? runner;
+  if (source === undefined) {
+    throw inputError(
+      `cannot find the gossip image to download the results with: there is neither a Job in ${namespace} nor a Deployment of the operator that you may list; read them from the storage with gossip results export (docs/kubernetes/use.md)`,
+    );
   }
-  throw inputError(
-    `cannot find the gossip image to download the results with: there is neither a Job in ${namespace} nor a Deployment of the operator`,
+  const { storageSecret } = runner ?? source;
+  return taken(
+    { ...pod, imagePullSecrets: pod.imagePullSecrets ?? source.imagePullSecrets },
+    { ...source, envFrom: [{ secretRef: { name: storageSecret } }] },
   );
 }
 
+/** Returns what the operator gives its runners now; undefined if the user can see no operator. */
+async function findOperator(
+  cluster: Cluster,
+  namespace: string,
+  signal: AbortSignal,
+): Promise<SimulationStatus['runner']> {
+  const labels = { [LABELS.name]: 'gossip', [LABELS.component]: 'operator' };
+  for (const where of [namespace, null]) {
+    const found = await cluster.list(DEPLOYMENT, where, { labels, signal }).catch((error) => {
+      // The Role gossip-user ends at the namespace.
+      if (error instanceof KubernetesError && error.status === 403) return null;
+      throw error;
+    });
+    const pod = found?.items[0]?.spec?.template.spec;
+    if (pod === undefined) continue;
+    const own = pod.containers.find(({ name }) => name === 'operator') ?? pod.containers[0];
+    const words = (own.args ?? []).flatMap((argument) => argument.split('='));
+    const flag = (name: string) =>
+      words.includes(name) ? words[words.lastIndexOf(name) + 1] : undefined;
+    return {
+      image: flag('--image') ?? own.image ?? '',
+      imagePullPolicy: own.imagePullPolicy,
+      imagePullSecrets: pod.imagePullSecrets,
+      storageSecret: flag('--storage-secret') ?? STORAGE_SECRET,
+    };
+  }
+  return undefined;
+}
+
 function taken(
-  { nodeSelector, tolerations, priorityClassName, imagePullSecrets }: Json<V1PodSpec>,
-  { image, imagePullPolicy, envFrom }: Json<V1PodSpec>['containers'][number],
+  { nodeSelector, tolerations, priorityClassName, imagePullSecrets }: Template,
+  { image, imagePullPolicy, envFrom }: Template,
 ): Template {
   return {
     ...{ nodeSelector, tolerations, priorityClassName, imagePullSecrets },
@@ -200,7 +241,7 @@ export function fetchPod(
           image,
           imagePullPolicy,
           command: SLEEP,
-          envFrom: envFrom ?? [{ secretRef: { name: STORAGE_SECRET } }],
+          envFrom,
           resources: {
             requests: { cpu: '100m', memory: '128Mi', 'ephemeral-storage': '16Mi' },
             limits: { cpu: '1', memory: '1Gi', 'ephemeral-storage': '128Mi' },

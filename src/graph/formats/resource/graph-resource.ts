@@ -60,7 +60,7 @@ export const graphResource = z.strictObject({
           ...readingSpec.shape,
         })
         .optional()
-        .describe('location of a graph that is too large for a resource (about 1.5 MiB)'),
+        .describe('location of a graph that is too large for a resource (about 1.4 MiB)'),
       generate: generateSpec
         .optional()
         .describe('generates a random graph of a family (gossip generate lists the families)'),

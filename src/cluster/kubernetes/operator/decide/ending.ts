@@ -1,5 +1,13 @@
 import { cutOffText } from '../../../../simulation/record/outcomes.ts';
-import { graphOf, graphsOf, hasEnded, isComplete, isDeleting, isFailed } from '../jobs.ts';
+import {
+  graphOf,
+  graphsOf,
+  hasEnded,
+  isComplete,
+  isDeleting,
+  isFailed,
+  runnerOf,
+} from '../jobs.ts';
 import { namesOf } from '../names.ts';
 import { onHosts } from '../objects/blueprint.ts';
 import type { Decision, Observation } from '../observation.ts';
@@ -59,6 +67,7 @@ function graphDone(play: Play): Decision {
     runs: played,
     hosts: undefined,
     results: resultsOf(observed) ?? status.results,
+    runner: runnerOf(play.player),
   };
   const removals = [exceptLogs(graph, play.onHosts, true)];
   if (done < graphs.total) {
@@ -138,8 +147,8 @@ export function withoutStorage(play: Play, changes: Partial<SimulationStatus>): 
 }
 
 /**
- * Adds the name of the Secret with the storage's settings to a runner's message about such a setting (MINIO_…). Returns null
- * if the message is about something else.
+ * Adds the name of the Secret with the storage's settings to a runner's message about such a setting. Returns null if
+ * the message is about something else.
  */
 function withStorageSecret(
   { message, reason }: Trouble,
