@@ -12,24 +12,26 @@ const PLAYED = new Set(kustomized({ resources: ['../base/played'] }, STORAGE).ma
 const MONITORING = new Set(kustomized({ resources: ['../monitoring'] }, STORAGE).map(nameOf));
 
 const CONTAINER = 'spec.template.spec.containers.0';
-const POD = {
+const podValues = (component: string) => ({
   'spec.template.spec.imagePullSecrets': '.Values.imagePullSecrets | toJson',
+  'spec.template.spec.nodeSelector': `.Values.${component}.nodeSelector | toJson`,
+  'spec.template.spec.tolerations': `.Values.${component}.tolerations | toJson`,
   [`${CONTAINER}.image`]: '.Values.image | quote',
   [`${CONTAINER}.imagePullPolicy`]: '.Values.imagePullPolicy',
-};
+  [`${CONTAINER}.resources`]: `.Values.${component}.resources | toJson`,
+});
 /** Fields that are values of the chart, by path. */
 const VALUES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'Deployment gossip-operator': {
     'spec.replicas': '.Values.operator.replicas',
-    ...POD,
+    ...podValues('operator'),
     [`${CONTAINER}.args`]: 'include "gossip.operatorArguments" . | fromYamlArray | toJson',
-    [`${CONTAINER}.resources`]: '.Values.operator.resources | toJson',
   },
   'Deployment gossip-page': {
-    ...POD,
+    ...podValues('page'),
     [`${CONTAINER}.args`]: 'include "gossip.pageArguments" . | fromYamlArray | toJson',
     [`${CONTAINER}.envFrom.0.secretRef.name`]: 'include "gossip.storageSecret" .',
-    [`${CONTAINER}.resources`]: '.Values.page.resources | toJson',
+    'spec.template.metadata.annotations': 'include "gossip.pageAnnotations" .',
   },
   'RoleBinding gossip-simulations': { 'subjects.0.namespace': '$.Release.Namespace' },
   'NetworkPolicy gossip-runner': {

@@ -23,9 +23,8 @@ spec:
       automountServiceAccountToken: true
       enableServiceLinks: false
       securityContext:
+        # No user id: the cluster assigns one, as OpenShift does, or else that of the image applies.
         runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
         seccompProfile:
           type: RuntimeDefault
       containers:

@@ -6,18 +6,25 @@ imagePullPolicy: IfNotPresent
 # Secrets with the credentials of the registry, such as [{name: registry}]. The pods of Simulations use them too.
 imagePullSecrets: []
 
-# Your MinIO or another S3-compatible store. These values become the Secret gossip-storage.
+# Your MinIO or another S3-compatible store.
 storage:
+  # Where the results are: a bucket, or bucket/prefix.
+  bucket: simulations
+  # The following values become the Secret gossip-storage. The page restarts when they change.
   # host:port or https://host:port
   endpoint: ""
   user: ""
   password: ""
+  # Only for temporary credentials.
+  sessionToken: ""
   # Optional. By default, Gossip asks the store for its region.
   region: ""
+  # Optional: auto, path (host/bucket) or virtual (bucket.host).
+  addressingStyle: ""
   # The PEM certificate of your own certificate authority: --set-file storage.ca=ca.pem
   ca: ""
-  # The name of your own Secret, instead of the values above. It must have MINIO_ENDPOINT, MINIO_USER and MINIO_PASSWORD, and
-  # can have MINIO_REGION and MINIO_CA. It must exist in each namespace with Simulations.
+  # The name of your own Secret, instead of the values from endpoint to ca. Its keys are the variables of docs/results.md,
+  # MINIO_… or AWS_…. It must exist in each namespace with Simulations. Restart the page yourself when you change it.
   existingSecret: ""
 
 # Namespaces with Simulations, in addition to the release's own. They must exist.
@@ -33,6 +40,9 @@ operator:
   replicas: 2
   # Additional flags, such as [--simulations-at-once=8]. `gossip operator --help` lists them.
   arguments: []
+  # Where the operator runs. The pods of a Simulation get theirs from its spec.pod.
+  nodeSelector: {}
+  tolerations: []
   resources:
     requests:
       cpu: 50m
@@ -47,6 +57,8 @@ page:
   enabled: true
   # Additional flags, such as [--public-url=https://gossip.example.org]. `gossip serve --help` lists them.
   arguments: []
+  nodeSelector: {}
+  tolerations: []
   resources:
     requests:
       cpu: 50m

@@ -19,6 +19,7 @@ import { check, exitCode } from '../../testing/report.ts';
 const SECONDS = 300;
 const RELEASE = ['gossip', '--namespace', NAMESPACE, '--wait', '--timeout', `${SECONDS}s`];
 const STORAGE = 'storage.endpoint=minio:9000,storage.user=gossip,storage.password=only-to-try';
+const READER = ['--set', 'clusterReader.enabled=true'];
 /** A labeled namespace with the objects of deploy/namespace, and one that only has the label. */
 const [LABELED, BARE] = ['simulations', 'bare'];
 const LABEL = 'gossip.io/simulations';
@@ -41,10 +42,23 @@ await check('a Simulation keeps its pods during an upgrade, and completes', asyn
   apply(simulationOf('upgraded', { name: 'karate' }, spec));
   await until('it plays', SECONDS, () => (simulation('upgraded').status?.runs?.done ?? 0) > 0);
   const before = jobs();
-  upgrade('--set', 'clusterReader.enabled=true');
+  upgrade(...READER);
   const wrong = simulation('upgraded').status?.state === 'Running' ? [] : ['it ended before'];
   if (jobs() !== before) wrong.push(`the Jobs changed from ${before} to ${jobs()}`);
   return [...wrong, ...notComplete(await ended('upgraded', SECONDS))];
+});
+
+await check('a changed Secret restarts the page, and results go to the given bucket', async () => {
+  upgrade(...READER, '--set', 'storage.bucket=lab/gossip');
+  const page = () => read('get', 'deployment', 'gossip-page').metadata.generation;
+  const before = page();
+  upgrade(...READER, '--set', 'storage.bucket=lab/gossip,storage.region=us-east-1');
+  const wrong = page() > before ? [] : ['the page was not restarted'];
+  apply(simulationOf('elsewhere', { name: 'karate' }, { deployment: 'memory' }));
+  const played = await ended('elsewhere', SECONDS);
+  const results = played.status?.results;
+  if (!results?.startsWith('s3://lab/gossip/elsewhere-')) wrong.push(`results in ${results}`);
+  return [...wrong, ...notComplete(played)];
 });
 
 await check(
@@ -104,7 +118,10 @@ process.exitCode = exitCode();
 
 function upgrade(...flags: string[]): void {
   // kubectl owns the fields that it has applied, even after Helm has taken over the objects.
-  const own = ['--force-conflicts', '--set', STORAGE];
+  const isHelm4 = execFileSync(helm(), ['version', '--short'], { encoding: 'utf8' }).startsWith(
+    'v4',
+  );
+  const own = [...(isHelm4 ? ['--force-conflicts'] : []), '--set', STORAGE];
   const args = ['upgrade', ...RELEASE, 'deploy/chart', ...own, ...flags];
   execFileSync(helm(), args, { stdio: 'pipe' });
 }

@@ -11,6 +11,9 @@
 {{- with .Values.storage.existingSecret }}
 - --storage-secret={{ . }}
 {{- end }}
+{{- if ne (include "gossip.results" .) "s3://simulations" }}
+- {{ print "--results=" (include "gossip.results" .) | quote }}
+{{- end }}
 {{- range .Values.operator.arguments }}
 - {{ quote . }}
 {{- end }}
@@ -21,9 +24,35 @@
 - --host
 - 0.0.0.0
 - --results
-- s3://simulations
+- {{ include "gossip.results" . | quote }}
 {{- range .Values.page.arguments }}
 - {{ quote . }}
+{{- end }}
+{{- end }}
+
+{{- /* An upgrade with --reuse-values lacks the defaults of values that are newer than the release. */}}
+{{- define "gossip.results" -}}
+s3://{{ .Values.storage.bucket | default "simulations" }}
+{{- end }}
+
+{{- /* The data of the chart's own Secret. */}}
+{{- define "gossip.storageData" -}}
+{{- with .Values.storage -}}
+MINIO_ENDPOINT: {{ required "storage.endpoint is missing: set it, storage.user and storage.password, or storage.existingSecret" .endpoint | b64enc }}
+MINIO_USER: {{ required "storage.user is missing" .user | b64enc }}
+MINIO_PASSWORD: {{ required "storage.password is missing" .password | b64enc }}
+{{- range $name, $value := dict "MINIO_SESSION_TOKEN" .sessionToken "MINIO_REGION" .region "MINIO_ADDRESSING_STYLE" .addressingStyle "MINIO_CA" .ca }}
+{{- if $value }}
+{{ $name }}: {{ b64enc $value }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* The page reads the Secret when it starts. A new checksum replaces its pod. */}}
+{{- define "gossip.pageAnnotations" -}}
+{{- if .Values.storage.existingSecret }}null
+{{- else }}{{ dict "checksum/storage" (include "gossip.storageData" . | sha256sum) | toJson }}
 {{- end }}
 {{- end }}
 

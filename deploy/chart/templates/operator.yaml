@@ -134,9 +134,7 @@ spec:
       enableServiceLinks: false
       priorityClassName: gossip-operator
       securityContext:
-        runAsGroup: 1000
         runAsNonRoot: true
-        runAsUser: 1000
         seccompProfile:
           type: RuntimeDefault
       serviceAccountName: gossip-operator
@@ -149,6 +147,8 @@ spec:
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
       imagePullSecrets: {{ .Values.imagePullSecrets | toJson }}
+      nodeSelector: {{ .Values.operator.nodeSelector | toJson }}
+      tolerations: {{ .Values.operator.tolerations | toJson }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

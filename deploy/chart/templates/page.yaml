@@ -49,6 +49,7 @@ spec:
         app.kubernetes.io/component: page
         app.kubernetes.io/name: gossip
         app.kubernetes.io/part-of: gossip
+      annotations: {{ include "gossip.pageAnnotations" . }}
     spec:
       automountServiceAccountToken: false
       containers:
@@ -92,13 +93,13 @@ spec:
             periodSeconds: 1
       enableServiceLinks: false
       securityContext:
-        runAsGroup: 1000
         runAsNonRoot: true
-        runAsUser: 1000
         seccompProfile:
           type: RuntimeDefault
       serviceAccountName: gossip-page
       imagePullSecrets: {{ .Values.imagePullSecrets | toJson }}
+      nodeSelector: {{ .Values.page.nodeSelector | toJson }}
+      tolerations: {{ .Values.page.tolerations | toJson }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,6 +1,6 @@
 {{- with .Values.storage }}
-{{- if and .existingSecret (or .endpoint .user .password .region .ca) }}
-{{- fail "storage.existingSecret cannot be combined with other values of storage: put them into this Secret" }}
+{{- if and .existingSecret (or .endpoint .user .password .sessionToken .region .addressingStyle .ca) }}
+{{- fail "storage.existingSecret cannot be combined with other values of storage, except storage.bucket: put them into this Secret" }}
 {{- end }}
 {{- end }}
 {{- if not .Values.storage.existingSecret }}
@@ -15,16 +15,6 @@ metadata:
     app.kubernetes.io/part-of: gossip
 type: Opaque
 data:
-  {{- with $.Values.storage }}
-  MINIO_ENDPOINT: {{ required "storage.endpoint is missing: set it, storage.user and storage.password, or storage.existingSecret" .endpoint | b64enc }}
-  MINIO_USER: {{ required "storage.user is missing" .user | b64enc }}
-  MINIO_PASSWORD: {{ required "storage.password is missing" .password | b64enc }}
-  {{- if .region }}
-  MINIO_REGION: {{ .region | b64enc }}
-  {{- end }}
-  {{- if .ca }}
-  MINIO_CA: {{ .ca | b64enc }}
-  {{- end }}
-  {{- end }}
+  {{- include "gossip.storageData" $ | nindent 2 }}
 {{- end }}
 {{- end }}
