@@ -20,7 +20,7 @@ COPY --from=system / /system
 RUN mkdir /image && cd /system && cp --parents -d lib*/ld-linux-* /image && \
     cp --parents -L usr/local/bin/node etc/passwd etc/group lib/*-linux-gnu/ld-linux-* \
       $(ldd /usr/local/bin/node | sed -n 's|^\t\(lib[^ ]*\) .*|lib/*-linux-gnu/\1|p') /image && \
-    cd /image && mkdir -p -m 1777 tmp && install -d -o node -g node home/node
+    cd /image && mkdir -p -m 1777 tmp && install -d -o node -g 0 -m 775 home/node
 COPY --from=build /gossip /image/gossip
 # What V8 makes of the commands, for the user and the Node that the folder is named after: who compiles nothing again
 # starts with a fifth less. It is only read from then on. Another platform's Node may not run here: then it is left out.
@@ -34,7 +34,8 @@ RUN export NODE_COMPILE_CACHE=/gossip/compiled && \
 
 FROM scratch
 COPY --from=image /image /
-ENV PATH=/usr/local/bin NODE_COMPILE_CACHE=/gossip/compiled
+ENV PATH=/usr/local/bin HOME=/home/node NODE_COMPILE_CACHE=/gossip/compiled
+# Numeric, so that Kubernetes can tell that it is not root. Any other user works too; with group 0 it can write to HOME.
 USER 1000:1000
 WORKDIR /home/node
 ENTRYPOINT ["node", "/gossip/bin/gossip.js"]

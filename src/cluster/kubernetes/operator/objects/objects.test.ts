@@ -62,9 +62,6 @@ test('every pod meets the restricted Pod Security Standard, whatever spec.pod se
     const pod = podOf(job);
     assert.equal(pod.securityContext, {
       runAsNonRoot: true,
-      runAsUser: 1000,
-      runAsGroup: 1000,
-      fsGroup: 1000,
       seccompProfile: { type: 'RuntimeDefault' },
     });
     const [container, ...others] = pod.containers;

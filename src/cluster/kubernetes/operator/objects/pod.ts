@@ -25,17 +25,13 @@ const UNDISTURBED = {
 
 /** Time that pods have to terminate, in seconds. It is short, because finished runs are already stored. */
 const GRACE_SECONDS = 10;
-/** The user ID in the image. */
-const USER = 1000;
 
-/** The security contexts of a pod and of its container that meet the restricted Pod Security Standard. */
+/**
+ * The security contexts of a pod and of its container that meet the restricted Pod Security Standard. They name no user or
+ * group: OpenShift assigns its own and refuses others, and elsewhere those of the image apply.
+ */
 export const RESTRICTED = {
-  pod: {
-    runAsNonRoot: true,
-    runAsUser: USER,
-    runAsGroup: USER,
-    seccompProfile: { type: 'RuntimeDefault' },
-  },
+  pod: { runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } },
   container: {
     allowPrivilegeEscalation: false,
     readOnlyRootFilesystem: true,
@@ -64,7 +60,7 @@ export function podTemplate(
       enableServiceLinks: false,
       automountServiceAccountToken: false,
       terminationGracePeriodSeconds: GRACE_SECONDS,
-      securityContext: { ...RESTRICTED.pod, fsGroup: USER },
+      securityContext: RESTRICTED.pod,
       ...given({
         nodeSelector: pod.nodeSelector,
         tolerations: pod.tolerations,
