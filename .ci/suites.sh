@@ -52,10 +52,13 @@ suite_processes() {
   check 'SIGTERM stops every command on Deno' deno run -A e2e/commands/ends.ts
 }
 
-suite storage all 2 'deno minio root' 'results in folders and in MinIO: outages, kills, full disks, 10,000 runs'
+suite storage all 5 'deno minio garage root' 'results in folders, MinIO, Garage and a mock: credentials, outages, kills, full disks, 10,000 runs'
 suite_storage() {
   check 'results in MinIO are the same as in a folder' node e2e/storage/minio.ts
+  lines 'S3 servers' node e2e/storage/servers.ts
   check 'results are resumed after a kill' node e2e/storage/killed-and-resumed.ts 1
+  check 'results in Garage are resumed after a kill' node e2e/storage/killed-and-resumed.ts 1 all Garage
+  check 'results in a mock that answers 501 are resumed after a kill' node e2e/storage/killed-and-resumed.ts 1 memory mock
   check '10,000 runs are read in little memory' node e2e/storage/read-back.ts
   check 'a full disk' node e2e/storage/full-disk.ts
 }

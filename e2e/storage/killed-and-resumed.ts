@@ -1,7 +1,7 @@
-// node e2e/storage/killed-and-resumed.ts COUNT [WHERE]: kills the runner of a sweep of 200 runs with signal 9 at COUNT
-// seeded random moments, in memory and on processes, with a folder and with MinIO. No object may be incomplete, and
+// node e2e/storage/killed-and-resumed.ts COUNT [WHERE [SERVER]]: kills the runner of a sweep of 200 runs with signal 9 at COUNT
+// seeded random moments, in memory and on processes, with a folder and with a bucket. No object may be incomplete, and
 // `gossip run --resume` must give the same results as an undisturbed sweep. Then two runners play one simulation at the
-// same time. WHERE: only this entry of WHERE_PLAYED.
+// same time. WHERE: only this entry of WHERE_PLAYED, or all. SERVER: an entry of S3_SERVERS (default: MinIO).
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,8 +9,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { deriveKey, sequence } from '../../src/base/random/index.ts';
 import { openStorage, type Storage } from '../../src/simulation/storage/index.ts';
-import { startMinio } from '../../testing/minio.ts';
 import { differences, objectsOf } from '../../testing/objects.ts';
+import { S3_SERVERS } from '../../testing/s3-servers.ts';
 
 const SEED = 5;
 const RUNS = 200;
@@ -22,19 +22,19 @@ const WHERE_PLAYED: Readonly<Record<string, readonly string[]>> = {
   processes: ['--on', 'processes', '--processes', '2', '--nodes-per-host', '17'],
 };
 
-const [, , counted, where] = process.argv;
+const [, , counted, where = 'all', serverName = 'MinIO'] = process.argv;
 const count = Number(counted);
 if (!Number.isInteger(count) || count < 1)
-  throw new Error('usage: node e2e/storage/killed-and-resumed.ts COUNT [WHERE]');
+  throw new Error('usage: node e2e/storage/killed-and-resumed.ts COUNT [WHERE [SERVER]]');
 const random = sequence(deriveKey([SEED]));
 const root = mkdtempSync(join(tmpdir(), 'gossip-resume-'));
-const minio = await startMinio();
-const environment = { ...process.env, ...minio.environment };
+const server = await S3_SERVERS[serverName]();
+const environment = { ...process.env, ...server.environment };
 let failures = 0;
 let places = 0;
 try {
   const cases = Object.entries(WHERE_PLAYED)
-    .filter(([played]) => where === undefined || played === where)
+    .filter(([played]) => where === 'all' || played === where)
     .flatMap(([played, flags]) =>
       [newFolder, newBucket].map((newPlace) => ({ played, flags, newPlace })),
     );
@@ -67,7 +67,7 @@ try {
     report(`two runners, ${played}, ${kindOf(place)}`, wrong);
   }
 } finally {
-  await minio.stop();
+  await server.stop();
   rmSync(root, { recursive: true });
 }
 process.exitCode = failures === 0 ? 0 : 1;
@@ -81,7 +81,7 @@ function newBucket(): string {
 }
 
 function kindOf(place: string): string {
-  return place.startsWith('s3:') ? 'MinIO' : 'folder';
+  return place.startsWith('s3:') ? serverName : 'folder';
 }
 
 /** Plays the sweep. Returns the process and its end. */

@@ -1,7 +1,6 @@
-// node e2e/storage/minio.ts: tests a real MinIO server as the storage of results: the tests for all storages (Node and
-// Deno), whole simulations compared with the same in a folder, an outage of 10 s, a full disk (which needs root), and
-// the messages for invalid settings.
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
+// node e2e/storage/minio.ts: tests a real MinIO server as the storage of results: whole simulations compared with the
+// same in a folder, an outage of 10 s, a full disk (which needs root), and the messages for invalid settings.
+import { execFileSync, spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -20,8 +19,6 @@ const CLUB = ['run', 'examples/karate.yaml', '--seed', '3', '--repetitions'];
 const folder = mkdtempSync(join(tmpdir(), 'gossip-storage-'));
 const minio = await startMinio();
 try {
-  conforms('Node', [process.execPath]);
-  if (spawnSync('deno', ['--version']).status === 0) conforms('Deno', ['deno', 'run', '-A']);
   await sameAsFolder('memory', [...SWEEP, '--seed', '1']);
   await sameAsFolder('processes', [...CLUB, '10', '--on', 'processes', '--processes', '2']);
   await sameAsFolder('below a prefix', [...CLUB, '2', '--history', 'changes'], '/deep/in/it');
@@ -35,15 +32,6 @@ try {
   rmSync(folder, { recursive: true });
 }
 process.exitCode = exitCode();
-
-function conforms(name: string, runtime: readonly string[]): void {
-  const [command, ...more] = [...runtime, 'e2e/storage/minio-conformance.ts'];
-  const { status, stdout, stderr } = spawnSync(command, more, {
-    env: { ...process.env, ...minio.environment },
-    encoding: 'utf8',
-  });
-  report(`conformance on ${name}`, status === 0 ? [] : [stdout + stderr]);
-}
 
 /** Plays the same simulation into a folder and a bucket. */
 async function sameAsFolder(name: string, args: readonly string[], prefix = ''): Promise<void> {

@@ -1,24 +1,24 @@
-/** HTTP transport for the `minio` client: node:http with deadlines and support for busy servers. */
-
-/** HTTP transport for the `minio` client: node:http with deadlines and support for busy servers. */
-import http, { type ClientRequest, Agent as HttpAgent, type IncomingMessage } from 'node:http';
-import https, { Agent as HttpsAgent } from 'node:https';
+import { Agent as HttpAgent } from 'node:http';
+import { Agent as HttpsAgent } from 'node:https';
 import { Client } from 'minio';
 import { retry } from '../../base/runtime/index.ts';
 import {
-  BusyError,
   delayOf,
   isConnectionError,
+  isForbidden,
   type MinioAction,
   minioError,
+  ServerError,
   shortly,
+  statusOf,
 } from './minio-errors.ts';
-import type { MinioSettings } from './minio-settings.ts';
+import { AMAZON, type MinioSettings, REGION } from './minio-settings.ts';
+import { minioTransport } from './minio-transport.ts';
 import { codeOf } from './storage.ts';
 
 /** Callbacks of a remote storage. */
 export interface StorageListener {
-  /** Is called when the server becomes unavailable. */
+  /** Is called when the server becomes unavailable, or lacks a feature. */
   readonly notice?: (text: string) => void;
   /** Cancels retries. */
   readonly signal?: AbortSignal;
@@ -27,6 +27,8 @@ export interface StorageListener {
 /** A connection to a server that has accepted the user. */
 interface MinioConnection {
   readonly client: Client;
+  /** The region of the bucket. */
+  readonly region: string;
   /** Name of the server for messages. */
   readonly server: string;
   /** Calls the client, and retries temporary errors. Throws GossipError, and the signal's reason. */
@@ -41,6 +43,8 @@ const PATIENCE = 60_000;
 /** Maximum time without data on a connection, in milliseconds: for the first request, and for later ones. */
 const FIRST_SILENCE = 5000;
 const SILENCE = 30_000;
+/** The region of servers that name none. */
+const DEFAULT_REGION = 'us-east-1';
 
 /**
  * Connects to the server of a bucket. The bucket may be missing.
@@ -53,18 +57,20 @@ export async function connectMinio(
   { notice = () => {}, signal }: StorageListener,
 ): Promise<MinioConnection> {
   const { host, port, useSsl } = settings;
-  const server = `MinIO at ${host.includes(':') ? `[${host}]` : host}:${port}`;
+  const server = `the storage at ${host.includes(':') ? `[${host}]` : host}:${port}`;
   const pool = { keepAlive: true, maxSockets: CONNECTIONS };
   const transportAgent = useSsl
     ? new HttpsAgent({ ...pool, ca: settings.authorities ?? undefined })
     : new HttpAgent(pool);
   const clientWith = (region: string | undefined, silence: number) =>
     new Client({
-      endPoint: host,
+      endPoint: host === AMAZON ? amazonHost(region ?? DEFAULT_REGION) : host,
+      pathStyle: !settings.isVirtual,
       port,
       useSSL: useSsl,
       accessKey: settings.user,
       secretKey: settings.password,
+      sessionToken: settings.token ?? undefined,
       region,
       // One PUT per object, so that objects are complete or missing, and no parts are left over.
       partSize: 5 * 2 ** 30,
@@ -93,67 +99,54 @@ export async function connectMinio(
       return answer;
     } catch (error) {
       signal?.throwIfAborted();
-      throw minioError(error, action, url, server);
+      throw minioError(error, action, url, { server, bucket, settings });
     }
   }
 
-  const first = clientWith(undefined, FIRST_SILENCE);
-  const region = await request('open', `s3://${bucket}`, () => probe(first, bucket));
-  return { client: clientWith(settings.region ?? region, SILENCE), server, request };
+  const region = await request('open', `s3://${bucket}`, () =>
+    probe((region) => clientWith(region, FIRST_SILENCE), bucket, settings.region),
+  );
+  return { client: clientWith(region, SILENCE), region, server, request };
 }
 
-/** Returns the region of a bucket. Fails if the server does not speak S3. */
-async function probe(client: Client, bucket: string): Promise<string | undefined> {
-  // The bucket may not exist yet, and a user without permission to list may still be allowed to write.
-  const ignored = (error: unknown) => {
-    if (!['NoSuchBucket', 'AccessDenied'].includes(codeOf(error))) throw error;
-  };
-  const region = await client.getBucketRegionAsync(bucket).catch(ignored);
-  // The region request accepts any HTML page as an answer, but this one does not.
-  await client.listObjectsV2Query(bucket, '', '', '', 1, '').catch(ignored);
-  return region ?? undefined;
+/** The client has a table of these hosts, which lacks newer regions. */
+function amazonHost(region: string): string {
+  return `s3.${region}.amazonaws.com${region.startsWith('cn-') ? '.cn' : ''}`;
 }
-
-/** Statuses of temporary errors. 501 and 507 (full) are permanent. */
-const BUSY = [408, 429, 500, 502, 503, 504];
-/** Maximum time to connect, in milliseconds. */
-const CONNECTION_DEADLINE = 5000;
-
-type Callback = (response: IncomingMessage) => void;
 
 /**
- * Creates a replacement of node:http for the `minio` client. If the server is busy, the request fails with a BusyError.
- * If no data arrives for `silence` milliseconds, it fails with ETIMEDOUT.
+ * Returns the region of a bucket: the one that the server names in a refusal, as for Amazon's clients, or else the given
+ * one, or else the bucket's location. Fails if the server does not speak S3.
  */
-export function minioTransport(useSsl: boolean, silence: number): Pick<typeof http, 'request'> {
-  const carrier = useSsl ? https : http;
-
-  function request(options: https.RequestOptions, callback: Callback): ClientRequest {
-    const request = carrier.request({ ...options, timeout: silence }, (response) => {
-      const { statusCode = 0, headers } = response;
-      if (!BUSY.includes(statusCode)) return callback(response);
-      // The client would wait for any time that the server asks for, and would not read the body.
-      response.resume();
-      request.emit('error', new BusyError(statusCode, milliseconds(headers['retry-after'])));
-    });
-    request.on('timeout', () => request.destroy(timeout('no answer')));
-    request.once('socket', (socket) => {
-      if (!socket.connecting) return;
-      const give = () => request.destroy(timeout('no connection'));
-      const timer = setTimeout(give, CONNECTION_DEADLINE);
-      for (const event of ['connect', 'close']) socket.once(event, () => clearTimeout(timer));
-    });
-    return request;
+async function probe(
+  clientIn: (region: string | undefined) => Client,
+  bucket: string,
+  given: string | null,
+): Promise<string> {
+  const valid = (region: unknown) =>
+    typeof region === 'string' && REGION.test(region) ? region : null;
+  const namedIn = (error: unknown) => (error instanceof ServerError ? valid(error.region) : null);
+  // The bucket may not exist yet, and a user without permission to list may still be allowed to write.
+  const tolerate = (error: unknown) => {
+    if (codeOf(error) !== 'NoSuchBucket' && !isForbidden(error)) throw error;
+  };
+  const locate = () =>
+    clientIn(undefined)
+      .getBucketRegionAsync(bucket)
+      .then(valid, (error: unknown) => {
+        if (namedIn(error) === null && statusOf(error) !== 501) tolerate(error);
+        return namedIn(error);
+      });
+  // The request for the location accepts any HTML page as an answer, but this one does not.
+  const list = (region: string) => clientIn(region).listObjectsV2Query(bucket, '', '', '', 1, '');
+  const first = given ?? (await locate()) ?? DEFAULT_REGION;
+  try {
+    await list(first);
+    return first;
+  } catch (error) {
+    const region = namedIn(error) ?? first;
+    if (region === first) tolerate(error);
+    else await list(region).catch(tolerate);
+    return region;
   }
-
-  return { request: request as typeof http.request };
-}
-
-function timeout(what: string): Error {
-  return Object.assign(new Error(`${what} within the time limit`), { code: 'ETIMEDOUT' });
-}
-
-/** Converts a Retry-After header in seconds to milliseconds. A date counts as 0. */
-function milliseconds(text: string | undefined): number {
-  return /^\d{1,9}$/.test(text ?? '') ? Number(text) * 1000 : 0;
 }

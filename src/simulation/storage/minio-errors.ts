@@ -1,20 +1,54 @@
-import { GossipError, inputError } from '../../base/errors/index.ts';
+import type { IncomingMessage } from 'node:http';
+import { GossipError, inputError, visible } from '../../base/errors/index.ts';
+import type { MinioSettings } from './minio-settings.ts';
 import { codeOf } from './storage.ts';
 
-/** An error for a server that is temporarily busy. */
-export class BusyError extends Error {
+/** A server's refusal of a request. Its message has the status, and the server's own code and message. */
+export class ServerError extends Error {
   readonly status: number;
-  /** The delay that the server asks for, in milliseconds; 0: none given. */
+  /** The code of S3, such as NoSuchKey; '' if the body has none. */
+  readonly code: string;
+  /** The region and the host that the server names for the bucket; '' if it names none. */
+  readonly region: string;
+  readonly endpoint: string;
+  /** The delay that the server asks for, in milliseconds; 0: none, or a date. */
   readonly retryAfter: number;
 
-  constructor(status: number, retryAfter: number) {
-    super(`status ${status}`);
-    this.name = 'BusyError';
-    this.status = status;
-    this.retryAfter = retryAfter;
+  constructor({ statusCode = 0, headers }: IncomingMessage, body: string) {
+    const field = (name: string) =>
+      plain(new RegExp(`<${name}>(?:<!\\[CDATA\\[)?([^<]*?)(?:]]>)?</`).exec(body)?.[1] ?? '');
+    const code = field('Code');
+    const said = code ? field('Message') : field('title') || plain(body.replace(/<[^<>]*>/g, ' '));
+    const moved = headers.location ? ` to ${plain(headers.location)}` : '';
+    super(`status ${statusCode}${code && ` ${code}`}${moved}${said && `: ${said}`}`);
+    this.name = 'ServerError';
+    this.status = statusCode;
+    this.code = code;
+    this.region = String(headers['x-amz-bucket-region'] ?? field('Region'));
+    this.endpoint = field('Endpoint');
+    const wait = headers['retry-after'] ?? '';
+    this.retryAfter = /^\d{1,9}$/.test(wait) ? Number(wait) * 1000 : 0;
   }
 }
 
+const ENTITIES: Readonly<Record<string, string>> = {
+  ...{ amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" },
+  ...{ '#34': '"', '#39': "'", '#xA': ' ' },
+};
+/** Maximum number of characters of a server's text in a message. */
+const MOST_SAID = 400;
+
+/** Turns a server's XML or HTML text into one safe line. */
+function plain(text: string): string {
+  const line = text
+    .replace(/&(amp|lt|gt|quot|apos|#34|#39|#xA);/g, (_, name) => ENTITIES[name])
+    .replace(/\s+/g, ' ')
+    .trim();
+  return visible(line.length > MOST_SAID ? `${line.slice(0, MOST_SAID)}…` : line);
+}
+
+/** Statuses of temporary errors. 501 and 507 (full) are permanent. */
+const BUSY = [408, 429, 500, 502, 503, 504];
 /** Codes of connection errors that may be temporary. */
 const CONNECTION = [
   'ECONNREFUSED',
@@ -34,6 +68,11 @@ const TEMPORARY = ['RequestTimeout', 'OperationAborted', 'ConditionalRequestConf
 /** Codes for a missing object. With the last two, the object cannot exist. */
 const ABSENT = ['NoSuchKey', 'NoSuchBucket', 'XMinioInvalidObjectName', 'KeyTooLongError'];
 
+/** Returns the HTTP status of an error, or 0 if it is not a server's refusal. */
+export function statusOf(error: unknown): number {
+  return error instanceof ServerError ? error.status : 0;
+}
+
 /** Checks whether an error means that the object does not exist. */
 export function isAbsent(error: unknown): boolean {
   return ABSENT.includes(codeOf(error));
@@ -44,91 +83,166 @@ export function isConnectionError(error: unknown): boolean {
   return CONNECTION.includes(codeOf(error));
 }
 
+/** Checks whether an error means that the user may not do this, and not that credentials or address are wrong. */
+export function isForbidden(error: unknown): boolean {
+  return causeOf(error) === 'AccessDenied';
+}
+
 /** Returns the delay before a retry, in milliseconds (0: none given), or null if the error is permanent. */
 export function delayOf(error: unknown): number | null {
-  if (error instanceof BusyError) return error.retryAfter;
+  if (error instanceof ServerError && BUSY.includes(error.status)) return error.retryAfter;
   return isConnectionError(error) || TEMPORARY.includes(codeOf(error)) ? 0 : null;
 }
 
-/** Describes a temporary error in a few words. */
+/** Returns what the server says, or else the system's code. */
 export function shortly(error: unknown): string {
-  return error instanceof BusyError ? error.message : codeOf(error);
+  return error instanceof ServerError ? error.message : codeOf(error);
+}
+
+/** Returns the code of an error. Where servers differ, it is Amazon's code for the same cause. */
+function causeOf(error: unknown): string {
+  if (!(error instanceof ServerError)) return codeOf(error);
+  const { status, code, message } = error;
+  if (/virtual[ -]?host|PathStyle|SecondLevelDomain|InvalidPathAccess/i.test(message))
+    return 'VirtualHostRequired';
+  if (status === 403 && (code === 'AccessDenied' || code === '')) {
+    // Garage has one code for these three causes.
+    if (/Invalid signature/.test(message)) return 'SignatureDoesNotMatch';
+    return /No such key/.test(message) ? 'InvalidAccessKeyId' : 'AccessDenied';
+  }
+  return code;
 }
 
 /** An operation, for messages. */
 export type MinioAction = 'open' | 'read' | 'write' | 'remove' | 'list';
 
-/** Converts an error of the `minio` client to a GossipError that explains the problem and the fix. */
+/** The storage that an error comes from. */
+interface ErrorSource {
+  /** Name of the server for messages. */
+  readonly server: string;
+  readonly bucket: string;
+  readonly settings: MinioSettings;
+}
+
+/** Converts an error of the `minio` client to a GossipError with the problem, the server's own words, and the fix. */
 export function minioError(
   error: unknown,
   action: MinioAction,
   url: string,
-  server: string,
+  { server, bucket, settings }: ErrorSource,
 ): GossipError {
   if (error instanceof GossipError) return error;
-  const code = codeOf(error);
-  const cannot = `cannot ${action} ${url}`;
-  const input = (why: string, reason?: string) =>
-    inputError(`${cannot}: ${why}`, { reason, cause: error });
+  const { endpoint, user, password, token, region } = settings.variables;
+  const [message] = String((error as Error | null)?.message).split('\n', 1);
+  const text = (problem: string, fix: string) =>
+    `cannot ${action} ${url}: ${problem} (${shortly(error) || message}); ${fix}`;
+  const input = (problem: string, fix: string, reason?: string) =>
+    inputError(text(problem, fix), { reason, cause: error });
   /** An error that a changed setting of the storage fixes. */
-  const setting = (why: string) => input(why, 'StorageSettings');
-  switch (code) {
+  const setting = (problem: string, fix: string) => input(problem, fix, 'StorageSettings');
+  const renew = 'get new credentials, then start again: finished objects are kept';
+  switch (causeOf(error)) {
     case 'InvalidAccessKeyId':
       return setting(
-        `${server} does not know MINIO_USER (${code}); set it to a user of this server`,
+        `${server} does not know ${user}`,
+        settings.token === null
+          ? `set it to a user of this server; temporary credentials also need ${token}`
+          : `if it has expired, ${renew}`,
       );
     case 'SignatureDoesNotMatch':
+      return setting(`${server} rejects ${password}`, `set it to the password of ${user}`);
+    case 'ExpiredToken':
+    case 'TokenRefreshRequired':
+      return setting(`${token} has expired`, renew);
+    case 'InvalidToken':
+    case 'InvalidTokenId':
       return setting(
-        `${server} rejects MINIO_PASSWORD (${code}); set it to the password of MINIO_USER`,
+        `${server} rejects ${token}`,
+        `set it to the token that came with ${user}, or unset it for permanent credentials`,
       );
     case 'AccessDenied':
       return setting(
-        `MINIO_USER has no permission for this at ${server} (${code}); grant the permission, or choose another bucket`,
+        `${user} has no permission for this at ${server}`,
+        'grant the permission, or choose another bucket',
       );
     case 'RequestTimeTooSkewed':
-      return input(
-        `the clocks of this machine and ${server} differ too much (${code}); synchronize them`,
-      );
+      return input(`the clocks of this machine and ${server} differ too much`, 'synchronize them');
     case 'AuthorizationHeaderMalformed':
-      return setting(`${server} is in another region (${code}); set MINIO_REGION`);
+    case 'IllegalLocationConstraintException':
+    case 'InvalidRegionName':
+      return setting(`${server} rejects the request`, `set ${region} to the bucket's region`);
+    case 'PermanentRedirect':
+    case 'TemporaryRedirect': {
+      const named = (error as ServerError).endpoint;
+      const host = named.startsWith(`${bucket}.`) ? named.slice(bucket.length + 1) : named;
+      const address = host && `http${settings.useSsl ? 's' : ''}://${host}`;
+      return setting(
+        `${server} redirects to another address`,
+        `set ${endpoint} to ${address || "the address of the bucket's region"}${host === named ? '' : ', and MINIO_ADDRESSING_STYLE to virtual'}`,
+      );
+    }
+    case 'VirtualHostRequired':
+      return setting(
+        `${server} wants the bucket in the host name`,
+        `set MINIO_ADDRESSING_STYLE to virtual${settings.useSsl && bucket.includes('.') ? ', and choose a bucket without dots' : ''}`,
+      );
     case 'XMinioStorageFull':
     case 'XMinioAdminBucketQuotaExceeded':
       return input(
-        `${server} or the quota of the bucket is full (${code}); free some space, then start again: finished objects are kept`,
+        `${server} or the quota of the bucket is full`,
+        'free some space, then start again: finished objects are kept',
       );
     case 'EntityTooLarge':
-      return input(`the object is larger than ${server} allows (${code}); store less`);
+      return input(`the object is larger than ${server} allows`, 'store less');
     case 'XMinioInvalidObjectName':
     case 'KeyTooLongError':
-      return input(`the name is too long for ${server} (${code}); choose a shorter one`);
+      return input(`the name is too long for ${server}`, 'choose a shorter one');
     case 'EPROTO':
     case 'ERR_SSL_WRONG_VERSION_NUMBER':
-      return setting(`${server} does not speak TLS (${code}); set MINIO_USE_SSL to false`);
+      return setting(
+        `${server} does not speak TLS`,
+        `begin ${endpoint} with http://, and unset MINIO_USE_SSL`,
+      );
   }
-  const message = String((error as Error | null)?.message).split('\n', 1)[0];
+  if (statusOf(error) === 401) {
+    return setting(
+      `${server} rejects the credentials`,
+      `check ${user} and ${password}, and that ${endpoint} is the address of the S3 API`,
+    );
+  }
   // The codes of some certificate errors do not contain CERT, such as UNABLE_TO_VERIFY_LEAF_SIGNATURE.
-  if (/certificate|CERT_|_CERT/i.test(`${code} ${message}`)) {
-    return setting(
-      `the certificate of ${server} is not trusted (${code}); set MINIO_CA to the certificate of its CA, or NODE_EXTRA_CA_CERTS to a file with it`,
-    );
-  }
-  if (delayOf(error) === null) {
-    if (action !== 'open')
-      return new GossipError('failed', `${cannot}: ${server} says: ${code} ${message}`, {
-        cause: error,
-      });
-    return setting(
-      `${server} does not speak S3; set MINIO_ENDPOINT to the address of the API, not of the console, and MINIO_USE_SSL to true if the server uses TLS`,
-    );
+  if (statusOf(error) === 0 && /certificate|CERT_|_CERT/i.test(`${codeOf(error)} ${message}`)) {
+    return codeOf(error) === 'ERR_TLS_CERT_ALTNAME_INVALID'
+      ? setting(
+          `the certificate of ${server} is for another name`,
+          `set ${endpoint} to a name in it${settings.isVirtual ? ', or MINIO_ADDRESSING_STYLE to path' : ''}`,
+        )
+      : setting(
+          `the certificate of ${server} is not trusted`,
+          'set MINIO_CA to the certificate of its CA, or NODE_EXTRA_CA_CERTS to a file with it',
+        );
   }
   if (action === 'open' && isConnectionError(error)) {
     return setting(
-      `${server} does not answer (${code}); start the server, or set MINIO_ENDPOINT to its address`,
+      `${server} does not answer`,
+      `start the server, or set ${endpoint} to its address${settings.isVirtual ? `, which must also resolve with "${bucket}." in front` : ''}`,
     );
   }
-  return new GossipError(
-    'failed',
-    `${cannot}: ${server} did not answer in time (${shortly(error)}). Check the server, then run the same command again: finished runs are kept`,
-    { cause: error },
+  const failed = (message: string) => new GossipError('failed', message, { cause: error });
+  if (delayOf(error) !== null) {
+    return failed(
+      text(
+        `${server} is not available`,
+        'check the server, then run the same command again: finished runs are kept',
+      ),
+    );
+  }
+  const says = `cannot ${action} ${url}: ${server} says: ${message}`;
+  if (action !== 'open') return failed(says);
+  if (error instanceof ServerError && error.code !== '')
+    return inputError(says, { reason: 'StorageSettings', cause: error });
+  return setting(
+    `${server} does not speak S3`,
+    `set ${endpoint} to the address of the API, not of the console, with https:// in front if the server uses TLS`,
   );
 }

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
@@ -16,12 +18,16 @@ function wrong(environment: Record<string, string | undefined>): string {
 }
 
 test('reads the three variables of the published system, without TLS', () => {
-  assert.equal(minioSettings(RIGHT, ''), {
+  const { variables, ...settings } = minioSettings(RIGHT, '');
+  assert.is(variables.user, 'MINIO_USER');
+  assert.equal(settings, {
     host: 'minio',
     port: 9000,
     useSsl: false,
+    isVirtual: false,
     user: 'user',
     password: 'secret-7',
+    token: null,
     region: null,
     authorities: null,
   });
@@ -53,12 +59,18 @@ test('reports all missing and invalid variables together, without the password',
     MINIO_USE_SSL: 'maybe',
     MINIO_REGION: 'a b',
     MINIO_USER: '',
+    MINIO_ADDRESSING_STYLE: 'dns',
   });
-  assert.match(all, /^s3:\/\/bucket: MINIO_ENDPOINT is missing: it must be the address of MinIO/);
+  assert.match(
+    all,
+    /^s3:\/\/bucket: MINIO_ENDPOINT is missing: it must be the address of an S3 server/,
+  );
   for (const said of [
-    /MINIO_USER is empty: it must be the name of a MinIO user/,
-    /MINIO_PASSWORD is missing: it must be the password of the MinIO user/,
+    /MINIO_USER is empty: it must be the name of a user/,
+    /MINIO_PASSWORD is missing: it must be the password of the user/,
     /MINIO_USE_SSL is "maybe": it must be true or false/,
+    /MINIO_ADDRESSING_STYLE is "dns": it must be auto, path or virtual/,
+    /Or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY/,
     /MINIO_CA is "\/ca.pem": it must be PEM text/,
     /MINIO_REGION is "a b": it must be the name of a region/,
   ]) {
@@ -84,6 +96,74 @@ test('reports all missing and invalid variables together, without the password',
     wrong({ ...RIGHT, MINIO_ENDPOINT: 'http://a', MINIO_USE_SSL: 'true' }),
     /begins with http:\/\/, but MINIO_USE_SSL is true: leave one of them out/,
   );
+});
+
+const AWS = {
+  AWS_ACCESS_KEY_ID: 'key',
+  AWS_SECRET_ACCESS_KEY: 'secret-8',
+  AWS_SESSION_TOKEN: 'token\n',
+  AWS_DEFAULT_REGION: 'default',
+};
+
+test("reads the variables of Amazon's tools, in their order of precedence", () => {
+  const all: Record<string, string> = {
+    ...AWS,
+    MINIO_ENDPOINT: 'own',
+    MINIO_REGION: 'own',
+    AWS_ENDPOINT_URL_S3: 'https://s3-only:9000',
+    AWS_REGION: 'region',
+    AWS_ENDPOINT_URL: 'http://any',
+  };
+  const steps: [string[], unknown[]][] = [
+    [[], ['own', 80, false, 'own']],
+    [
+      ['MINIO_ENDPOINT', 'MINIO_REGION'],
+      ['s3-only', 9000, false, 'region'],
+    ],
+    [
+      ['AWS_ENDPOINT_URL_S3', 'AWS_REGION'],
+      ['any', 80, false, 'default'],
+    ],
+    [
+      ['AWS_ENDPOINT_URL', 'AWS_DEFAULT_REGION'],
+      ['s3.amazonaws.com', 443, true, null],
+    ],
+  ];
+  for (const [emptied, expected] of steps) {
+    for (const name of emptied) all[name] = '';
+    const { host, port, isVirtual, region, user, password, token } = minioSettings(all, '');
+    assert.equal([host, port, isVirtual, region], expected);
+    assert.equal([user, password, token], ['key', 'secret-8', 'token']);
+  }
+  assert.is(minioSettings({ ...AWS, MINIO_ADDRESSING_STYLE: 'path' }, '').isVirtual, false);
+  const AWS_CA_BUNDLE = fileURLToPath(import.meta.url);
+  assert.is(
+    minioSettings({ ...AWS, AWS_CA_BUNDLE }, '').authorities,
+    readFileSync(AWS_CA_BUNDLE, 'utf8'),
+  );
+});
+
+test("with MINIO_USER, the variables of Amazon's tools change nothing", () => {
+  const others = { ...AWS, AWS_ENDPOINT_URL: 'https://other', AWS_CA_BUNDLE: '/missing' };
+  const own = { ...RIGHT, MINIO_USE_SSL: 'true' };
+  assert.equal(minioSettings({ ...own, ...others }, ''), minioSettings(own, ''));
+  assert.match(wrong({ ...RIGHT, ...others, MINIO_ENDPOINT: '' }), /MINIO_ENDPOINT is empty/);
+  assert.match(wrong({ ...RIGHT, ...others, MINIO_PASSWORD: '' }), /MINIO_PASSWORD is empty/);
+  assert.is(minioSettings({ ...RIGHT, MINIO_SESSION_TOKEN: 'own' }, '').token, 'own');
+});
+
+test('a message names the variable that was read', () => {
+  const cases: [Record<string, string>, RegExp][] = [
+    [{ AWS_ACCESS_KEY_ID: 'key' }, /^s3:\/\/bucket: AWS_SECRET_ACCESS_KEY is missing[^\n]*$/],
+    [{ ...AWS, AWS_DEFAULT_REGION: 'a.b/' }, /AWS_DEFAULT_REGION is "a.b\/": it must be/],
+    [{ ...AWS, AWS_ENDPOINT_URL: 'http://a/b' }, /AWS_ENDPOINT_URL must be .* without a path/],
+    [{ ...AWS, AWS_CA_BUNDLE: '/missing' }, /AWS_CA_BUNDLE cannot be read \(ENOENT\)/],
+    [
+      { ...RIGHT, MINIO_ENDPOINT: '127.0.0.1', MINIO_ADDRESSING_STYLE: 'virtual' },
+      /MINIO_ENDPOINT has an IP address: use the server's name/,
+    ],
+  ];
+  for (const [environment, said] of cases) assert.match(wrong(environment), said);
 });
 
 test('any endpoint gives a valid host and port, or an input error', () => {

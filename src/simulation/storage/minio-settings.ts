@@ -1,94 +1,153 @@
-import { isIPv6 } from 'node:net';
+import { readFileSync } from 'node:fs';
+import { isIP, isIPv6 } from 'node:net';
 import { z } from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import { isName, refuse, required } from '../../base/schema/index.ts';
+import { codeOf } from './storage.ts';
 
-/** The address of a MinIO server and the credentials of its user. */
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** The address of an S3 server and the credentials of its user. */
 export interface MinioSettings {
   readonly host: string;
   readonly port: number;
   readonly useSsl: boolean;
+  /** Whether the bucket is part of the host name (virtual-hosted style), and not of the path. */
+  readonly isVirtual: boolean;
   readonly user: string;
   readonly password: string;
-  /** Null: the server's region. */
+  /** Null: the credentials are permanent. */
+  readonly token: string | null;
+  /** The region of the first request. Null: the server is asked. */
   readonly region: string | null;
   /** Trusted certificate authorities in PEM; null: those of Node. */
   readonly authorities: string | null;
+  /** The variables that the settings are read from, for messages. */
+  readonly variables: Readonly<Record<keyof typeof VARIABLES, string>>;
+}
+
+/** The host of Amazon S3, which stands for the host of each region. */
+export const AMAZON = 's3.amazonaws.com';
+/** Names of regions. They become part of signatures and of Amazon's host names. */
+export const REGION = /^[\w-]{1,64}$/;
+
+/** The variables of each setting: our own, and then those of Amazon's tools. */
+const VARIABLES = {
+  endpoint: ['MINIO_ENDPOINT', 'AWS_ENDPOINT_URL_S3', 'AWS_ENDPOINT_URL'],
+  user: ['MINIO_USER', 'AWS_ACCESS_KEY_ID'],
+  password: ['MINIO_PASSWORD', 'AWS_SECRET_ACCESS_KEY'],
+  token: ['MINIO_SESSION_TOKEN', 'AWS_SESSION_TOKEN'],
+  useSsl: ['MINIO_USE_SSL'],
+  style: ['MINIO_ADDRESSING_STYLE'],
+  region: ['MINIO_REGION', 'AWS_REGION', 'AWS_DEFAULT_REGION'],
+  authorities: ['MINIO_CA'],
+} as const;
+
+/** Text that matches a pattern, or null if the variable is missing or empty. */
+function optional(pattern: RegExp, what: string) {
+  return z
+    .string()
+    .optional()
+    .transform((text, context) =>
+      !text ? null : pattern.test(text) ? text : refuse(context, text, what),
+    );
 }
 
 const schema = z.object({
-  MINIO_ENDPOINT: required('the address of MinIO, such as minio:9000 or https://minio.example.org'),
-  MINIO_USER: required('the name of a MinIO user (access key)'),
-  MINIO_PASSWORD: required('the password of the MinIO user (secret key)'),
-  MINIO_USE_SSL: z
-    .string()
-    .optional()
-    .transform((text, context) => {
-      if (text === undefined || text === '') return null;
-      if (/^(true|false)$/i.test(text)) return text.toLowerCase() === 'true';
-      return refuse(context, text, 'true or false');
-    }),
-  MINIO_REGION: z
-    .string()
-    .optional()
-    .transform((text, context) => {
-      if (text === undefined || text === '') return null;
-      return /^[A-Za-z0-9-]{1,64}$/.test(text)
-        ? text
-        : refuse(context, text, 'the name of a region, such as us-east-1');
-    }),
-  MINIO_CA: z
-    .string()
-    .optional()
-    .transform((text, context) => {
-      if (text === undefined || text === '') return null;
-      return /^-----BEGIN CERTIFICATE-----$/m.test(text)
-        ? text
-        : refuse(context, text, 'PEM text, not a file name: -----BEGIN CERTIFICATE----- …');
-    }),
+  endpoint: required(
+    'the address of an S3 server, such as minio:9000 or https://minio.example.org',
+  ),
+  user: required('the name of a user (access key)'),
+  password: required('the password of the user (secret key)'),
+  // A token from a file often ends with a line break, which a header cannot contain.
+  token: z.string().trim().optional(),
+  useSsl: optional(/^(true|false)$/i, 'true or false'),
+  style: optional(/^(auto|path|virtual)$/, 'auto, path or virtual'),
+  region: optional(REGION, 'the name of a region, such as us-east-1'),
+  authorities: optional(
+    /^-----BEGIN CERTIFICATE-----$/m,
+    'PEM text, not a file name: -----BEGIN CERTIFICATE----- …',
+  ),
 });
 
 /**
- * Reads the required variables MINIO_ENDPOINT, MINIO_USER and MINIO_PASSWORD, and the optional variables MINIO_USE_SSL,
- * MINIO_REGION and MINIO_CA.
+ * Reads the variables that docs/results.md lists. Those of Amazon's tools count only if the credentials are theirs: a shell
+ * often has them for another server, whose token or region would break ours.
  *
  * @param what needs the variables; messages start with it
  * @throws GossipError `input` that names each missing or invalid variable
  */
-export function minioSettings(
-  environment: Readonly<Record<string, string | undefined>>,
-  what: string,
-): MinioSettings {
-  const result = schema.safeParse(environment);
-  const wrong = (lines: readonly string[]) =>
+export function minioSettings(environment: Environment, what: string): MinioSettings {
+  const wrong = (...lines: readonly string[]) =>
     inputError(`${what}: ${lines.join('\n        ')}`, { reason: 'StorageSettings' });
+  const hasOwn = Boolean(environment.MINIO_USER || environment.MINIO_PASSWORD);
+  const hasAws =
+    !hasOwn && Boolean(environment.AWS_ACCESS_KEY_ID || environment.AWS_SECRET_ACCESS_KEY);
+  const variables = variablesOf(environment, hasAws);
+  const texts = Object.fromEntries(
+    Object.entries(variables).map(([setting, name]) => [setting, environment[name]]),
+  );
+  if (hasAws) texts.endpoint ||= AMAZON;
+  const result = schema.safeParse(texts);
   if (!result.success) {
-    throw wrong(result.error.issues.map(({ path, message }) => `${String(path[0])} ${message}`));
+    throw wrong(
+      ...result.error.issues.map(
+        ({ path, message }) => `${variables[path[0] as keyof typeof variables]} ${message}`,
+      ),
+      ...(hasOwn || hasAws
+        ? []
+        : ['Or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; profiles and roles are not read']),
+    );
   }
-  const { MINIO_ENDPOINT, MINIO_USER, MINIO_PASSWORD, MINIO_USE_SSL, MINIO_REGION, MINIO_CA } =
-    result.data;
-  const [, scheme] = /^(https?):\/\//i.exec(MINIO_ENDPOINT) ?? [];
-  const useSsl = MINIO_USE_SSL ?? scheme?.toLowerCase() === 'https';
-  if (scheme !== undefined && useSsl !== (scheme.toLowerCase() === 'https')) {
-    throw wrong([
-      `MINIO_ENDPOINT begins with ${scheme}://, but MINIO_USE_SSL is ${useSsl}: leave one of them out`,
-    ]);
+  const { endpoint, user, password, token, style, region, authorities } = result.data;
+  const [start = '', scheme] = /^(https?):\/\//i.exec(endpoint) ?? [];
+  const isHttps = scheme?.toLowerCase() === 'https' || !environment[variables.endpoint];
+  const useSsl = result.data.useSsl === null ? isHttps : /true/i.test(result.data.useSsl);
+  if (scheme !== undefined && useSsl !== isHttps) {
+    throw wrong(
+      `${variables.endpoint} begins with ${start}, but MINIO_USE_SSL is ${useSsl}: leave one of them out`,
+    );
   }
-  const address = addressOf(MINIO_ENDPOINT.slice(scheme === undefined ? 0 : scheme.length + 3));
+  const address = addressOf(endpoint.slice(start.length));
   if (address === null) {
-    throw wrong([
-      'MINIO_ENDPOINT must be host:port, http://host:port or https://host:port, without a path',
-    ]);
+    throw wrong(
+      `${variables.endpoint} must be host:port, http://host:port or https://host:port, without a path`,
+    );
+  }
+  const { host } = address;
+  if (style === 'virtual' && isIP(host) !== 0) {
+    throw wrong(
+      `MINIO_ADDRESSING_STYLE is virtual, which puts the bucket in front of a host name, but ${variables.endpoint} has an IP address: use the server's name`,
+    );
+  }
+  function bundle(file: string | undefined): string | null {
+    try {
+      return hasAws && useSsl && file ? readFileSync(file, 'utf8') : null;
+    } catch (error) {
+      throw wrong(`AWS_CA_BUNDLE cannot be read (${codeOf(error)}): it must name a PEM file`);
+    }
   }
   return {
-    host: address.host,
+    host,
     port: address.port ?? (useSsl ? 443 : 80),
     useSsl,
-    user: MINIO_USER,
-    password: MINIO_PASSWORD,
-    region: MINIO_REGION,
-    authorities: MINIO_CA,
+    isVirtual: style === 'virtual' || (style !== 'path' && host === AMAZON),
+    user,
+    password,
+    token: token || null,
+    region,
+    authorities: authorities ?? bundle(environment.AWS_CA_BUNDLE),
+    variables,
   };
+}
+
+/** Chooses the variable of each setting: the first that is set, or else the one that a message should ask for. */
+function variablesOf(environment: Environment, hasAws: boolean): MinioSettings['variables'] {
+  const chosen = Object.entries(VARIABLES).map(([setting, names]) => [
+    setting,
+    hasAws ? (names.find((name) => environment[name]) ?? names[1] ?? names[0]) : names[0],
+  ]);
+  return Object.fromEntries(chosen);
 }
 
 /** Parses host, host:port or [IPv6 address]:port. */

@@ -1,4 +1,4 @@
-/** Tests the storage with prepared responses. CI also tests it with a real MinIO server. */
+/** Tests the storage with prepared responses. CI also tests it with real servers. */
 import {
   createServer as createHttpServer,
   type IncomingMessage,
@@ -22,8 +22,8 @@ const xml =
     response.statusCode = status;
     response.end(`<?xml version="1.0" encoding="UTF-8"?>\n${body}`);
   };
-const error = (status: number, code: string) =>
-  xml(status, `<Error><Code>${code}</Code><Message>Said by a test</Message></Error>`);
+const error = (status: number, code: string, more = '', message = 'Said by a test') =>
+  xml(status, `<Error><Code>${code}</Code><Message>${message}</Message>${more}</Error>`);
 const done: Answer = (response) => response.setHeader('etag', '"1"').end();
 const bytes =
   (text: string): Answer =>
@@ -50,8 +50,7 @@ async function withServer(
   const left = [...answers];
   const server = createServer(async (request, response) => {
     for await (const _ of request);
-    const condition = request.headers['if-none-match'] ?? '';
-    asked.push(`${request.method} ${request.url?.split('?')[0]} ${condition}`.trim());
+    asked.push(`${request.method} ${request.url?.split('?')[0]}`);
     const answer = left.shift() ?? error(501, 'NotExpected');
     answer(response, request);
   });
@@ -103,8 +102,8 @@ test('trusts a self-signed certificate only if it is in MINIO_CA', () =>
 
 test('creates a missing bucket at the first write', () =>
   withStorage([error(404, 'NoSuchBucket'), done, done], async (storage, asked) => {
-    assert.is(await storage.put('a/b', 'x', { ifAbsent: true }), true);
-    assert.equal(asked, ['PUT /bucket/below/a/b *', 'PUT /bucket', 'PUT /bucket/below/a/b *']);
+    assert.is(await storage.put('a/b', 'x'), true);
+    assert.equal(asked, ['PUT /bucket/below/a/b', 'PUT /bucket', 'PUT /bucket/below/a/b']);
   }));
 
 test('writes even if another process creates the bucket at the same time', () =>
@@ -128,7 +127,10 @@ test('retries if the server is busy or closes the connection, and reports an out
       assert.is(await storage.put('a', 'x'), true);
       assert.is(asked.length, 3);
       assert.is(notices.length, 1);
-      assert.match(notices[0], /^MinIO at 127.0.0.1:\d+ is not available \(status 503\); trying/);
+      assert.match(
+        notices[0],
+        /^the storage at 127.0.0.1:\d+ is not available \(status 503: busy\); trying/,
+      );
       assert.is(new TextDecoder().decode((await storage.get('a'))!), 'whole');
       assert.is(notices.length, 2, 'the server was available in between');
     },
@@ -144,14 +146,19 @@ test('reports a permanent error without a retry, and with a fix', async () => {
     [507, 'XMinioStorageFull', 'input', /full.*finished objects are kept/],
     [400, 'EntityTooLarge', 'input', /store less/],
     [400, 'XMinioInvalidObjectName', 'input', /the name is too long/],
-    [400, 'SomethingElse', 'failed', /says: SomethingElse Said by a test/],
+    [400, 'ExpiredToken', 'input', /MINIO_SESSION_TOKEN has expired .*get new credentials/],
+    [403, 'InvalidTokenId', 'input', /rejects MINIO_SESSION_TOKEN/],
+    [401, 'Unauthorized', 'input', /check MINIO_USER and MINIO_PASSWORD/],
+    [400, 'SomethingElse', 'failed', /says: status 400 SomethingElse: Said by a test$/],
   ];
   for (const [status, code, whose, said] of cases) {
+    const own = `status ${status} ${code}: Said by a test`;
     await withStorage([error(status, code)], async (storage, asked) => {
       const { code, message } = await failure(storage.put('a', 'x'));
       assert.is(code, whose);
       assert.match(message, /^cannot write s3:\/\/bucket\/below\/a: /);
       assert.match(message, said);
+      assert.match(message, own);
       assert.is(asked.length, 1);
     });
   }
@@ -197,6 +204,26 @@ test('opening fails with an input error if the server does not speak S3 or rejec
     [[(response) => response.writeHead(404).end('<html>')], /does not speak S3/],
     [[(response) => response.writeHead(302, { location: '/' }).end()], /does not speak S3/],
     [[error(403, 'InvalidAccessKeyId')], /^cannot open s3:\/\/bucket: .* does not know MINIO_USER/],
+    [[error(403, 'AccessDenied', '', 'Forbidden: No such key: GK1')], /does not know MINIO_USER/],
+    [[error(403, 'AccessDenied', '', 'Forbidden: Invalid signature')], /rejects MINIO_PASSWORD/],
+    [
+      [(response) => response.writeHead(401).end('Who?')],
+      /rejects the credentials \(status 401: Who\?\); check MINIO_USER/,
+    ],
+    [
+      [error(301, 'PermanentRedirect', '<Endpoint>bucket.s3.eu.example</Endpoint>')],
+      /\(status 301 PermanentRedirect: Said by a test\); set MINIO_ENDPOINT to http:\/\/s3.eu.example, and MINIO_ADDRESSING_STYLE to virtual$/,
+    ],
+    [
+      [error(301, 'PermanentRedirect')],
+      /set MINIO_ENDPOINT to the address of the bucket's region$/,
+    ],
+    [
+      [error(403, 'AccessDenied', '', 'Please use virtual hosted style to access.')],
+      /AccessDenied: Please use virtual hosted style to access.\); set MINIO_ADDRESSING_STYLE to virtual$/,
+    ],
+    [[error(403, 'PathStyleDomainForbidden')], /set MINIO_ADDRESSING_STYLE to virtual/],
+    [[error(400, 'SomethingElse')], /says: status 400 SomethingElse: Said by a test$/],
     [[(response) => response.destroy()], /does not answer \(E/],
   ];
   for (const [answers, said] of cases) {
@@ -210,12 +237,79 @@ test('opening fails with an input error if the server does not speak S3 or rejec
 
 test('writes with a user that only has permission to write', () => {
   const denied = error(403, 'AccessDenied');
-  // The client asks for the region again, because the first request for it was denied.
-  return withServer([denied, denied, denied, done], async (environment) => {
+  const exists = error(412, 'PreconditionFailed');
+  // It cannot remove the object with which it tries conditional writes.
+  return withServer([denied, denied, done, done, exists, denied, done], async (environment) => {
     const storage = await openStorage('s3://bucket', environment);
     assert.is(await storage.put('a', 'x'), true);
+    assert.is(await storage.put('b', 'x', { ifAbsent: true }), true);
     assert.is(storage.describe(), 's3://bucket');
   });
+});
+
+/** Returns the headers of the requests with which a storage is opened and read. */
+async function headersOf(
+  opening: readonly Answer[],
+  change: (environment: Record<string, string>) => Record<string, string>,
+): Promise<Record<string, unknown>[]> {
+  const seen: Record<string, unknown>[] = [];
+  const answers = [...opening, bytes('x')].map(
+    (answer): Answer =>
+      (response, request) => {
+        const [, user, region] = /=(\w+)\/\d+\/([^/]+)\//.exec(request.headers.authorization!)!;
+        seen.push({ ...request.headers, user, region, path: request.url?.split('?')[0] });
+        answer(response, request);
+      },
+  );
+  await withServer(answers, async (environment) => {
+    await (await openStorage('s3://bucket', change(environment))).get('a');
+  });
+  return seen;
+}
+
+test('signs for the given region from the first request on, or for the one that the server names', async () => {
+  const elsewhere = error(400, 'AuthorizationHeaderMalformed', '<Region>garage</Region>');
+  const moved: Answer = (response) =>
+    response.writeHead(301, { 'x-amz-bucket-region': 'eu' }).end();
+  const cases: [string, Answer[], string][] = [
+    ['garage', [noKeys], 'garage garage'],
+    ['', [elsewhere, noKeys], 'us-east-1 garage garage'],
+    ['wrong', [elsewhere, noKeys], 'wrong garage garage'],
+    ['wrong', [moved, noKeys], 'wrong eu eu'],
+    ['', [xml(200, '<LocationConstraint>eu</LocationConstraint>'), noKeys], 'us-east-1 eu eu'],
+    ['', [error(404, 'NoSuchBucket', '<Region>eu</Region>'), noKeys], 'us-east-1 eu eu'],
+    ['', [error(501, 'NotImplemented'), noKeys], 'us-east-1 us-east-1 us-east-1'],
+    ['eu', [error(403, 'AccessDenied', '<Region>a.example/</Region>')], 'eu eu'],
+  ];
+  for (const [MINIO_REGION, answers, regions] of cases) {
+    const seen = await headersOf(answers, (environment) => ({ ...environment, MINIO_REGION }));
+    assert.is(seen.map(({ region }) => region).join(' '), regions);
+  }
+});
+
+test("every request has the temporary credentials in Amazon's variables", async () => {
+  const seen = await headersOf(OPENING, ({ MINIO_ENDPOINT }) => ({
+    AWS_ENDPOINT_URL: `http://${MINIO_ENDPOINT}`,
+    AWS_ACCESS_KEY_ID: 'key',
+    AWS_SECRET_ACCESS_KEY: 'secret',
+    AWS_SESSION_TOKEN: 'token',
+  }));
+  assert.equal(
+    seen.map((headers) => `${headers.user} ${headers['x-amz-security-token']}`),
+    Array(3).fill('key token'),
+  );
+});
+
+test('in the virtual-hosted style, every request has the bucket in its host', async () => {
+  const seen = await headersOf(OPENING, (environment) => ({
+    ...environment,
+    MINIO_ENDPOINT: environment.MINIO_ENDPOINT.replace('127.0.0.1', 'localhost'),
+    MINIO_ADDRESSING_STYLE: 'virtual',
+  }));
+  assert.equal(
+    seen.map(({ host, path }) => `${String(host).split(':')[0]}${path}`),
+    ['bucket.localhost/', 'bucket.localhost/', 'bucket.localhost/a'],
+  );
 });
 
 test('rejects unsupported URLs, and treats text without a scheme as a folder', async () => {

@@ -1,8 +1,9 @@
 import type { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { GossipError, inputError } from '../../base/errors/index.ts';
+import { createPutIfAbsent, isClaim } from './minio-claims.ts';
 import { connectMinio, type StorageListener } from './minio-connection.ts';
-import { isAbsent } from './minio-errors.ts';
+import { isAbsent, statusOf } from './minio-errors.ts';
 import type { MinioSettings } from './minio-settings.ts';
 import type { S3Address } from './s3-address.ts';
 import {
@@ -33,7 +34,7 @@ export async function createMinioStorage(
   settings: MinioSettings,
   listener: StorageListener = {},
 ): Promise<Storage> {
-  const { client, server, request } = await connectMinio(bucket, settings, listener);
+  const { client, region, server, request } = await connectMinio(bucket, settings, listener);
   const urlOf = (name: string) => `s3://${bucket}/${name}`;
 
   const nameOf = (key: string): string => {
@@ -44,12 +45,30 @@ export async function createMinioStorage(
 
   async function makeBucket(): Promise<void> {
     try {
-      await client.makeBucket(bucket, settings.region ?? '');
+      await client.makeBucket(bucket, region);
     } catch (error) {
       // Another process may create the bucket at the same time.
       if (!['BucketAlreadyOwnedByYou', 'BucketAlreadyExists'].includes(codeOf(error))) throw error;
     }
   }
+
+  /** Returns false if a condition in the headers does not hold. */
+  async function write(name: string, content: Content, headers: Record<string, string>) {
+    const send = () => client.putObject(bucket, name, bodyOf(content), sizeOf(content), headers);
+    try {
+      await send().catch(async (error) => {
+        if (codeOf(error) !== 'NoSuchBucket') throw error;
+        await makeBucket();
+        await send();
+      });
+      return true;
+    } catch (error) {
+      if (statusOf(error) === 412) return false;
+      throw error;
+    }
+  }
+
+  const putIfAbsent = createPutIfAbsent({ client, bucket, server, write }, listener);
 
   async function* pages(prefix: string, delimiter: string) {
     let token = '';
@@ -77,21 +96,14 @@ export async function createMinioStorage(
         );
       }
       const { contentType = 'application/octet-stream', ifAbsent = false } = options;
-      const headers = { 'Content-Type': contentType, ...(ifAbsent && { 'If-None-Match': '*' }) };
-      const send = () => client.putObject(bucket, name, bodyOf(content), size, headers);
-      return request('write', urlOf(name), async () => {
-        try {
-          await send().catch(async (error) => {
-            if (codeOf(error) !== 'NoSuchBucket') throw error;
-            await makeBucket();
-            await send();
-          });
-          return true;
-        } catch (error) {
-          if (ifAbsent && codeOf(error) === 'PreconditionFailed') return false;
-          throw error;
-        }
-      });
+      const send = (isConditional: boolean) =>
+        write(name, content, {
+          'Content-Type': contentType,
+          ...(isConditional && { 'If-None-Match': '*' }),
+        });
+      return request('write', urlOf(name), () =>
+        ifAbsent ? putIfAbsent(name, send) : send(false),
+      );
     },
 
     async get(key: string): Promise<Uint8Array | null> {
@@ -120,7 +132,7 @@ export async function createMinioStorage(
     async *list(keyPrefix: string): AsyncIterable<string> {
       folderOf(keyPrefix);
       for await (const objects of pages(prefix + keyPrefix, '')) {
-        for (const { name = '' } of objects) yield name.slice(prefix.length);
+        for (const { name = '' } of objects) if (!isClaim(name)) yield name.slice(prefix.length);
       }
     },
 

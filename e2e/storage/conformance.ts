@@ -1,5 +1,5 @@
-// node e2e/storage/minio-conformance.ts: runs the tests for all storages with the MinIO of MINIO_ENDPOINT, for a
-// missing bucket, and for a prefix in a bucket with other objects.
+// node e2e/storage/conformance.ts: runs the tests for all storages with the server that the environment names,
+// for a missing bucket, and for a prefix in a bucket with other objects.
 import { openStorage } from '../../src/simulation/storage/index.ts';
 import { storageConformance } from '../../src/simulation/storage/storage.conformance.ts';
 
@@ -10,9 +10,9 @@ const opened = async (where: string) => ({
   cleanup: async () => {},
 });
 
-storageConformance('MinIO', () => opened(`s3://${newBucket()}`));
+storageConformance('S3', () => opened(`s3://${newBucket()}`));
 
-storageConformance('MinIO, below a prefix', async () => {
+storageConformance('S3, below a prefix', async () => {
   const bucket = newBucket();
   const { storage } = await opened(`s3://${bucket}`);
   for (const key of ['a', 'below/it', 'below/prefi', 'below/prefix-a', 'below/prefixa', 'c/d']) {

@@ -3,8 +3,8 @@ import type { AddressInfo } from 'node:net';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { timedTest } from '../../cluster/transport/within.fixture.ts';
-import { minioTransport } from './minio-connection.ts';
-import { type BusyError, delayOf } from './minio-errors.ts';
+import { delayOf, type ServerError } from './minio-errors.ts';
+import { minioTransport } from './minio-transport.ts';
 
 /** Returns the response text of a server with this listener. */
 async function answerOf(listener: RequestListener, silence: number): Promise<string> {
@@ -29,13 +29,33 @@ async function answerOf(listener: RequestListener, silence: number): Promise<str
 const failure = (promise: Promise<string>) =>
   promise.then(
     (text) => assert.unreachable(text) as never,
-    (error) => error as BusyError & { code?: string },
+    (error) => error as ServerError,
   );
 
-test('passes responses through', async () => {
-  for (const status of [200, 404, 501, 507]) {
-    const answer: RequestListener = (_, response) => response.writeHead(status).end('said');
-    assert.is(await answerOf(answer, 10_000), 'said');
+test('passes successful responses through', async () => {
+  assert.is(await answerOf((_, response) => response.end('said'), 10_000), 'said');
+});
+
+test("a refusal is a permanent error with the server's own words, as one short and safe line", async () => {
+  const cases: [number, string, string][] = [
+    [404, '', 'status 404'],
+    [507, 'no\r\nroom\x1b[2J', 'status 507: no room\\u001b[2J'],
+    [401, '<html><head><title>Log in</title></head><p>Hello</p>', 'status 401: Log in'],
+    [401, '<p>Who are <b>you</b>', 'status 401: Who are you'],
+    [400, '{"error":"no"}', 'status 400: {"error":"no"}'],
+    [400, 'x'.repeat(1e6), `status 400: ${'x'.repeat(400)}…`],
+    [400, '<Error><Code>A</Code><Message><![CDATA[b]]></Message></Error>', 'status 400 A: b'],
+    [
+      501,
+      '<Error>\n<Code>NotImplemented</Code><Message>&apos;a&#39; &lt;\n b</Message><Token-0>secret</Token-0></Error>',
+      "status 501 NotImplemented: 'a' < b",
+    ],
+  ];
+  for (const [status, body, said] of cases) {
+    const error = await failure(
+      answerOf((_, response) => response.writeHead(status).end(body), 10_000),
+    );
+    assert.equal([error.message, delayOf(error)], [said, null]);
   }
 });
 
@@ -52,7 +72,7 @@ test('a response of a busy server is an error with its Retry-After time', async 
       const headers = wait === undefined ? {} : { 'retry-after': wait };
       const busy: RequestListener = (_, response) => response.writeHead(status, headers).end('no');
       const error = await failure(answerOf(busy, 10_000));
-      assert.is(error.message, `status ${status}`);
+      assert.is(error.message, `status ${status}: no`);
       assert.is(delayOf(error), milliseconds);
     }
   }

@@ -1,0 +1,123 @@
+/**
+ * Writes an object only if it does not exist, on any S3 server. Some servers honor `If-None-Match: *`. Others refuse or
+ * ignore it, and there writers take turns: each stores an empty object beside the key, its claim, and writes only if a
+ * listing then shows no other claim. Of several claims, all but the first give way. This is the one-bit algorithm for mutual
+ * exclusion of Burns (1981) and Lamport (1986). It needs a server whose reads and listings show every finished write.
+ */
+import { createHash, randomBytes } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Client } from 'minio';
+import { GossipError } from '../../base/errors/index.ts';
+import type { StorageListener } from './minio-connection.ts';
+import { delayOf, statusOf } from './minio-errors.ts';
+
+/** A bucket. Its calls throw the errors of the `minio` client. */
+interface Bucket {
+  readonly client: Client;
+  readonly bucket: string;
+  /** Name of the server for messages. */
+  readonly server: string;
+  /** Returns false if a condition in the headers does not hold. */
+  write(name: string, content: string, headers: Record<string, string>): Promise<boolean>;
+}
+
+/** Writes the object itself, with or without the condition. Returns false if the condition does not hold. */
+type Send = (isConditional: boolean) => Promise<boolean>;
+
+/** The age, in milliseconds of the server's clock, at which a claim counts as left behind by a process that was killed. */
+const STALE = 60_000;
+/** Time between two looks at the claims of others, in milliseconds. It doubles up to the longest. */
+const FIRST_PAUSE = 20;
+const LONGEST_PAUSE = 1000;
+
+/** Checks whether an object is a claim, which is no part of the results. */
+export function isClaim(name: string): boolean {
+  return /(^|\/)\.gossip-claim-[0-9a-f]{8}-[0-9a-f]{16}$/.test(name);
+}
+
+/**
+ * Returns a function that writes an object unless it exists, and says whether it did. It can be retried. Its first call
+ * finds out whether the server has conditional writes.
+ */
+export function createPutIfAbsent(
+  { client, bucket, server, write }: Bucket,
+  { notice = () => {}, signal }: StorageListener,
+): (name: string, send: Send) => Promise<boolean> {
+  // A retry uses the same claim, so that it does not wait for the one that it could not remove.
+  const claims = new WeakMap<Send, string>();
+  let hasConditions: Promise<boolean> | null = null;
+
+  // A claim that stays is hidden and becomes stale, so this is no reason to fail.
+  const withdraw = (claim: string) => client.removeObject(bucket, claim).catch(() => {});
+
+  /** Tries to overwrite an object of our own. A server that ignores the condition would damage any other. */
+  async function tryCondition(claim: string): Promise<boolean> {
+    await write(claim, '', {});
+    const isHonored = await write(claim, '', { 'If-None-Match': '*' })
+      .then(
+        (isWritten) => !isWritten,
+        (error: unknown) => (delayOf(error) === null ? false : Promise.reject(error)),
+      )
+      .finally(() => withdraw(claim));
+    if (!isHonored)
+      notice(`${server} has no conditional writes, so commands take turns to start a simulation`);
+    return isHonored;
+  }
+
+  const exists = (name: string) =>
+    client.statObject(bucket, name).then(
+      () => true,
+      (error: unknown) => (statusOf(error) === 404 ? false : Promise.reject(error)),
+    );
+
+  /** Stores a claim, and returns the claims of others that are not stale; null if the listing lacks this one. */
+  async function rivalsOf(claim: string, start: string): Promise<string[] | null> {
+    await write(claim, '', {});
+    const { objects } = await client.listObjectsV2Query(bucket, start, '', '', 1000, '');
+    const now = objects.find(({ name }) => name === claim)?.lastModified;
+    if (now === undefined) return null;
+    const rivals: string[] = [];
+    for (const { name = '', lastModified = now } of objects) {
+      if (now.getTime() - lastModified.getTime() > STALE) await withdraw(name);
+      else if (name !== claim) rivals.push(name);
+    }
+    return rivals;
+  }
+
+  async function inTurn(name: string, send: Send, claim: string, start: string): Promise<boolean> {
+    const end = performance.now() + 2 * STALE;
+    try {
+      for (let pause = FIRST_PAUSE; !(await exists(name)); pause *= 2) {
+        const rivals = await rivalsOf(claim, start);
+        if (rivals?.length === 0) return !(await exists(name)) && (await send(false));
+        if (rivals?.some((rival) => rival < claim)) await withdraw(claim);
+        if (performance.now() > end) {
+          throw new GossipError(
+            'failed',
+            `cannot write s3://${bucket}/${name}: ${rivals === null ? `the listings of ${server} lack new objects, so it cannot keep results safely; choose another server` : 'another command has claimed it for minutes; stop that command, then start again'}`,
+          );
+        }
+        if (pause >= LONGEST_PAUSE && pause < 2 * LONGEST_PAUSE)
+          notice(`waiting up to a minute for another command's claim on s3://${bucket}/${name} …`);
+        await sleep(Math.min(pause, LONGEST_PAUSE));
+        signal?.throwIfAborted();
+      }
+      return false;
+    } finally {
+      await withdraw(claim);
+    }
+  }
+
+  return async (name, send) => {
+    // With a hash instead of the name, a claim stays within the limits of servers for a segment.
+    const hash = createHash('sha256').update(name).digest('hex').slice(0, 8);
+    const start = `${name.slice(0, name.lastIndexOf('/') + 1)}.gossip-claim-${hash}-`;
+    const claim = claims.get(send) ?? start + randomBytes(8).toString('hex');
+    claims.set(send, claim);
+    hasConditions ??= tryCondition(claim).catch((error: unknown) => {
+      hasConditions = null;
+      throw error;
+    });
+    return (await hasConditions) ? send(true) : inTurn(name, send, claim, start);
+  };
+}
