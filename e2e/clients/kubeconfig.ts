@@ -68,7 +68,9 @@ for (const one of cases)
     const verdict = !isRight ? 'FAILED' : one.kubectl ? 'differs' : 'same';
     counts[verdict]++;
     const name = `${one.name}${isExec ? ' (pods/exec)' : ''}`;
-    const other = verdict === 'same' ? '' : `  |  kubectl: ${kubectl.outcome}`;
+    const why =
+      kubectl.outcome === REFUSED ? ` (…${kubectl.said.replace(/\s+/g, ' ').slice(-70)})` : '';
+    const other = verdict === 'same' && !why ? '' : `  |  kubectl: ${kubectl.outcome}${why}`;
     console.log(`${verdict.padEnd(8)}${name.padEnd(62)}${gossip.outcome}${other}`);
     if (!isRight)
       console.log(

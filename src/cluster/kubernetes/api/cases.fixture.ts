@@ -165,7 +165,7 @@ const IMPERSONATING = {
   as: 'jürgen',
   'as-uid': '7',
   'as-groups': ['dev', 'a, b'],
-  'as-user-extra': { 'example.org/scope': ['x', 'y'] },
+  'as-user-extra': { 'example.org/scope': ['x', 'z'] },
 };
 
 function users(mock: MockCluster): KubeconfigCase[] {
@@ -211,6 +211,12 @@ function users(mock: MockCluster): KubeconfigCase[] {
       expected: 'Bearer a, certificate',
     },
     {
+      name: 'client certificate and key in one file',
+      user: { 'client-certificate': 'both', 'client-key': 'both' },
+      files: { 'home/both': CLIENT.cert + CLIENT.key },
+      expected: 'certificate',
+    },
+    {
       name: 'a client key that is not PEM',
       user: { ...CERTIFICATE, 'client-key': 'token' },
       expected: /certificate and its key are not both PEM/,
@@ -233,7 +239,7 @@ function users(mock: MockCluster): KubeconfigCase[] {
       name: 'as, as-uid, as-groups, as-user-extra',
       user: IMPERSONATING,
       expected:
-        'Bearer a, extra-example.org%2fscope=x, extra-example.org%2fscope=y, group=a, b, group=dev, uid=7, user=jürgen',
+        'Bearer a, extra-example.org%2fscope=x, extra-example.org%2fscope=z, group=a, b, group=dev, uid=7, user=jürgen',
       exec: true,
     },
     {

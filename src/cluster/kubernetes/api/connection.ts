@@ -117,9 +117,13 @@ export async function connectKubernetes(
 /** Checks a client certificate and its key. Otherwise their errors would look like those of the server. */
 function checkCertificate({ cert, key }: ApiCredentials['tls'], server: string): void {
   if (cert === undefined || key === undefined) return;
+  // One file may have both, and Deno reads only the first block.
+  const block = (pem: Buffer | string, label: string) =>
+    new RegExp(`-----BEGIN [A-Z0-9 ]*${label}-----[^]*?-----END .*`).exec(String(pem))?.[0] ?? '';
   let problem = 'belong to different pairs';
   try {
-    if (new X509Certificate(cert).checkPrivateKey(createPrivateKey(key))) return;
+    const certificate = new X509Certificate(block(cert, 'CERTIFICATE'));
+    if (certificate.checkPrivateKey(createPrivateKey(block(key, 'PRIVATE KEY')))) return;
   } catch {
     problem = 'are not both PEM without a password';
   }

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import type { KubeConfig } from '@kubernetes/client-node';
 import { GossipError, inputError, visibleLine } from '../../../base/errors/index.ts';
 import { type IssuedCredential, runPlugin } from './exec-plugin.ts';
 import type { Environment, KubeContext } from './kube-config.ts';
@@ -43,12 +44,14 @@ export function credentialsOf(
     fileOrData(cluster['certificate-authority'], cluster['certificate-authority-data']);
   const { exec, username, password = '' } = user;
   const hasCertificate = Boolean(user['client-certificate'] ?? user['client-certificate-data']);
+  let provider: KubeConfig | undefined;
   const issuer = createIssuer(async (signal) => {
     if (exec) return runPlugin({ exec, cluster, ca: authority(), environment }, signal);
-    const credential = await askProvider(user);
+    provider ??= await openProvider(user['auth-provider']!);
+    const credential = await askProvider(provider);
     if (credential.token || credential.certificate || hasCertificate) return credential;
     throw wrong(
-      `the auth-provider ${user['auth-provider']?.name} has no valid token; log in again, or use an exec plugin`,
+      `the auth-provider ${user['auth-provider']?.name} has no valid token; log in again, let a kubectl command refresh it, or use an exec plugin`,
     );
   });
   // kubectl runs no plugin for a user with a certificate. We do so once the server has refused the certificate.
@@ -172,23 +175,34 @@ function createIssuer(issue: (signal: AbortSignal) => Promise<IssuedCredential>)
   };
 }
 
-/** Gets the credential of an auth-provider (oidc, gcp, azure) from the library, which keeps refreshed tokens in its config. */
-async function askProvider(user: KubeContext['user']): Promise<IssuedCredential> {
+/** Hands an auth-provider (oidc, gcp, azure) to the library. */
+async function openProvider({
+  name,
+  config,
+}: {
+  name?: string;
+  config?: unknown;
+}): Promise<KubeConfig> {
   // Loaded lazily, because the library is large.
   const { KubeConfig } = await import('@kubernetes/client-node');
-  // One that has refreshed an OIDC token would do so again for every request.
   const kubeConfig = new KubeConfig();
+  // Gossip contacts no issuer: a refresh could invalidate the refresh token in the file, which kubectl needs.
+  const authProvider = { name, config: { ...(config as object), 'refresh-token': undefined } };
   kubeConfig.loadFromClusterAndUser(
     { name: 'cluster', server: 'https://unused', skipTLSVerify: false },
-    { name: 'user', authProvider: user['auth-provider'] },
+    { name: 'user', authProvider },
   );
+  return kubeConfig;
+}
+
+async function askProvider(kubeConfig: KubeConfig): Promise<IssuedCredential> {
   const options: { headers?: Record<string, string>; cert?: string; key?: string } = {};
   await kubeConfig.applyToHTTPSOptions(options);
   const { headers, cert, key } = options;
   return {
     token: headers?.Authorization?.replace('Bearer ', ''),
     certificate: cert && key ? { cert, key } : undefined,
-    // Long enough for a burst of requests. The provider knows the real time.
-    expires: Date.now() + 1000,
+    // The library has its own cache.
+    expires: 0,
   };
 }

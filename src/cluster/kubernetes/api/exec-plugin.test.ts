@@ -14,6 +14,7 @@ import { execute } from './exec.ts';
 import { runPlugin } from './exec-plugin.ts';
 import { CONFIG_MAP } from './kinds.ts';
 import { loadKubeConfig } from './kube-config.ts';
+import { refusal } from './kubernetes-error.ts';
 import { startMockCluster, useCluster } from './mock-cluster.fixture.ts';
 import { openCluster } from './open-cluster.ts';
 
@@ -128,8 +129,27 @@ test('after a 401, pods/exec runs the plugin again, and a second 401 is final', 
   await useCluster(prepare(mock, { user, files: { 'home/token': 'stale' } }), true);
   assert.is(outcomeOf(mock, true), 'Bearer stale → Bearer fresh');
   const always = prepare(mock, { user, files: plugin('', { token: 'stale' }) });
-  assert.is((await useCluster(always, false).catch((error) => error)).status, 401);
+  const error = await useCluster(always, false).catch((error) => error);
+  assert.match(error.message, /does not accept the credentials \(401 Unauthorized: not now\)/);
   assert.is(outcomeOf(mock, false), 'Bearer stale → Bearer stale');
+});
+
+test('a user with a certificate gets a token from the plugin once the server has refused the certificate', async () => {
+  const user = { ...withPlugin(), 'client-certificate': 'cert.pem', 'client-key': 'key.pem' };
+  const connection = await connectKubernetes(prepare(mock, { user }));
+  const headers = await connection.withAccess(async ({ headers }) => {
+    if (headers.Authorization) return headers;
+    throw refusal({ verb: 'get', resource: 'pods', server: mock.server }, 401, {});
+  });
+  assert.equal(headers, { Authorization: ['Bearer from-file'] });
+});
+
+test('a relative command that is not beside the kubeconfig is found in the working directory', async () => {
+  const environment = prepare(mock, { user: withPlugin({ command: 'home/bin/login' }) });
+  const before = process.cwd();
+  process.chdir(mock.folder);
+  await useCluster(environment, false).finally(() => process.chdir(before));
+  assert.is(outcomeOf(mock, false), 'Bearer from-file');
 });
 
 test('an abort of pods/exec ends the login', async () => {

@@ -83,7 +83,7 @@ export function refusal(
     case 401:
       return because(
         'input',
-        `${server} does not accept the credentials (401 Unauthorized); they may have expired, or be of another cluster`,
+        `${server} does not accept the credentials (401 Unauthorized${/^(Unauthorized|status 401)$/.test(said) ? '' : `: ${said}`}); they may have expired, or be of another cluster`,
       );
     case 403: {
       // Quotas, Pod Security and other admission checks also use this status, with an explanation.

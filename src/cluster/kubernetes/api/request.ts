@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import { GossipError } from '../../../base/errors/index.ts';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
 import { retry } from '../../../base/runtime/index.ts';
 import type { ExactKey, ListOptions, ObjectKey, RequestCount, RequestOptions } from './cluster.ts';
 import {
@@ -277,6 +277,6 @@ export function selectionQuery({ labels, fields }: Pick<ListOptions, 'labels' | 
 
 /** Encodes a segment of a path. An empty segment, or one of dots, would lead to another path. */
 function segment(text: string, what: string): string {
-  if (/^(|\.|\.\.)$/.test(text)) throw new Error(`"${text}" is not a valid ${what}`);
+  if (/^(|\.|\.\.)$/.test(text)) throw inputError(`"${text}" is not a valid ${what}`);
   return encodeURIComponent(text);
 }
