@@ -161,7 +161,7 @@ function enforceAdmission(): void {
   });
 }
 
-/** Installs deploy/try-volume on a disk. With components, the operator also gets another Secret of the storage. */
+/** Installs deploy/try-volume on a disk. With components, the operator also gets another Secret, with the names of AWS. */
 function install(disk: string, components: readonly string[]): void {
   addVolume(disk);
   const add = (kind: string, name: string, path: string, value: string) => ({
@@ -170,8 +170,12 @@ function install(disk: string, components: readonly string[]): void {
   });
   const patches = [add('PersistentVolumeClaim', 'minio', '/spec/storageClassName', '')];
   if (components.length > 0) {
-    const { apiVersion, kind, data } = read('get', 'secret', 'gossip-storage');
-    apply({ apiVersion, kind, metadata: { name: NAME }, data });
+    const stringData = {
+      AWS_ENDPOINT_URL: 'http://minio:9000',
+      AWS_ACCESS_KEY_ID: 'gossip',
+      AWS_SECRET_ACCESS_KEY: 'only-to-try',
+    };
+    apply({ apiVersion: 'v1', kind: 'Secret', metadata: { name: NAME }, stringData });
     const args = '/spec/template/spec/containers/0/args/-';
     patches.push(add('Deployment', 'gossip-operator', args, `--storage-secret=${NAME}`));
   }
