@@ -3,6 +3,7 @@
  * ignore case, and an invalid value is reported and ignored. This file loads no library.
  */
 import { quoted } from '../../base/errors/index.ts';
+import { LONGEST_DELAY } from '../../base/runtime/longest-delay.ts';
 
 /** A variable that is set. */
 export interface Variable {
@@ -54,9 +55,9 @@ export function oneOf<const T extends string>(...words: T[]): Syntax<T> {
 
 /** A count, or a time in milliseconds, up to the longest delay of a timer. */
 export function integerFrom(least: number): Syntax<number> {
-  const most = 2 ** 31 - 1;
   return {
-    expected: `an integer from ${least} to ${most}`,
-    parse: (text) => (/^\d+$/.test(text) && +text >= least && +text <= most ? +text : undefined),
+    expected: `an integer from ${least} to ${LONGEST_DELAY}`,
+    parse: (text) =>
+      /^\d+$/.test(text) && +text >= least && +text <= LONGEST_DELAY ? +text : undefined,
   };
 }

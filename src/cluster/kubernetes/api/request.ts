@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
 import { retry } from '../../../base/runtime/index.ts';
+import { LONGEST_DELAY } from '../../../base/runtime/longest-delay.ts';
 import type { ExactKey, ListOptions, ObjectKey, RequestCount, RequestOptions } from './cluster.ts';
 import {
   type ApiAccess,
@@ -86,8 +87,6 @@ const FIRST_PAUSE = 100;
 const LONGEST_PAUSE = 10_000;
 /** How much longer than requested a stream may last, in milliseconds. */
 const GRACE = 10_000;
-/** The longest delay of a timer, in milliseconds. */
-const LONGEST_TIMER = 2 ** 31 - 1;
 
 /** Sends requests with deadlines and retries, and counts them. Failures are KubernetesErrors. */
 export interface Sender {
@@ -211,7 +210,7 @@ export function createSender(connection: ApiConnection, patience: number): Sende
       const how = { lasting: seconds * 1000 + GRACE, unfinished: false };
       for await (const line of read(request, how, signal)) yield object(line, request);
     },
-    lines: (request, signal) => read(request, { lasting: LONGEST_TIMER, unfinished: true }, signal),
+    lines: (request, signal) => read(request, { lasting: LONGEST_DELAY, unfinished: true }, signal),
   };
 }
 

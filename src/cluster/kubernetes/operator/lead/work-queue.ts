@@ -1,4 +1,6 @@
 // Our own queue, because p-queue processes a key as often as it is added.
+import { LONGEST_DELAY } from '../../../../base/runtime/longest-delay.ts';
+
 /** The clock of a queue, which tests replace. */
 export interface Clock {
   /** Returns the milliseconds since a fixed moment. */
@@ -37,8 +39,6 @@ export interface WorkQueue {
 
 const FIRST_PAUSE = 500;
 const LONGEST_PAUSE = 60_000;
-/** The longest delay of a timer. A key with a longer one is processed early, which does no harm. */
-const LONGEST_WAIT = 2 ** 31 - 1;
 const CLOCK: Clock = {
   after(milliseconds, call) {
     const timer = setTimeout(call, milliseconds);
@@ -63,7 +63,8 @@ export function createQueue(options: QueueOptions): WorkQueue {
   }
 
   function addAfter(key: string, milliseconds: number): void {
-    const wait = Math.min(Math.max(0, milliseconds), LONGEST_WAIT);
+    // A key with a longer delay is processed early, which does no harm.
+    const wait = Math.min(Math.max(0, milliseconds), LONGEST_DELAY);
     const at = clock.now() + wait;
     const before = later.get(key);
     if (before !== undefined && before.at <= at) return;
