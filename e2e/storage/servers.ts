@@ -1,10 +1,15 @@
 // node e2e/storage/servers.ts: runs the tests for all storages with each S3 server, on Node and Deno. Then plays simulations
 // with what users bring: temporary credentials of MinIO's STS, and Garage's region and virtual hosts.
 import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { AssumeRoleProvider } from 'minio/dist/esm/AssumeRoleProvider.mjs';
 import { openStorage } from '../../src/simulation/storage/index.ts';
+import { startS3Server } from '../../src/simulation/storage/s3-server.fixture.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { S3_SERVERS } from '../../testing/s3-servers.ts';
 
@@ -37,6 +42,7 @@ for (const [name, start] of Object.entries(S3_SERVERS)) {
     await stop();
   }
 }
+await check('mock: Ctrl-C during an import leaves no claim', interruptedImport);
 process.exitCode = exitCode();
 
 async function temporaryCredentials(environment: Variables): Promise<void> {
@@ -62,7 +68,10 @@ async function temporaryCredentials(environment: Variables): Promise<void> {
   await check('MinIO: credentials of its STS in AWS_*', () => playsAndRepeats(aws));
   await check('MinIO: credentials of its STS in MINIO_*', () => playsAndRepeats(own));
   await check('MinIO: credentials of its STS without their token', () =>
-    isRefused({ ...aws, AWS_SESSION_TOKEN: '' }, /status 403 InvalidTokenId: .*AWS_ACCESS_KEY_ID/),
+    isRefused(
+      { ...aws, AWS_SESSION_TOKEN: '' },
+      /AWS_SESSION_TOKEN is missing \(status 403 InvalidTokenId: /,
+    ),
   );
 }
 
@@ -86,6 +95,27 @@ async function garageSettings(environment: Variables): Promise<void> {
   await check('Garage: an unknown user', () =>
     isRefused({ ...environment, MINIO_USER: 'no' }, /does not know MINIO_USER .*No such key/),
   );
+}
+
+async function interruptedImport(): Promise<string[]> {
+  const { environment, objects, stop } = await startS3Server('refused');
+  const folder = mkdtempSync(join(tmpdir(), 'gossip-import-'));
+  const file = join(folder, 'club.tar.gz');
+  const claims = () => [...objects.keys()].filter((key) => key.includes('.gossip-claim-'));
+  try {
+    await gossip(['run', 'examples/karate.yaml', '--repetitions', '300', '--results', folder], {});
+    await gossip(['results', 'export', folder, '--output', file], {});
+    const args = ['bin/gossip.js', 'results', 'import', file, '--results', 's3://bucket'];
+    const child = execFile(process.execPath, args, { env: { ...CLEAN, ...environment } });
+    const ended = once(child, 'exit');
+    while (child.exitCode === null && claims().length < 2) await sleep(1);
+    child.kill('SIGINT');
+    const [code] = await ended;
+    return code === 130 ? claims() : [`exit code ${code}`];
+  } finally {
+    await stop();
+    rmSync(folder, { recursive: true });
+  }
 }
 
 /** Plays a simulation in a new bucket twice. A manifest has the time of its first start, so a second one would differ. */

@@ -130,7 +130,8 @@ export function resultsCommand(done: (code: number) => void): Command {
     .option('--results <where>', 'results folder or s3://bucket[/prefix]', DEFAULT_RESULTS)
     .option('--most <gb>', 'maximum unpacked size, in GB', numberFlag, 10)
     .action((file: string, { results, most }: { results: string; most: number }) =>
-      runStoppable(done, async (signal) => {
+      // On some servers, writes hold claims, which the next import would wait for.
+      runInterruptible(done, async (signal) => {
         const storage = await openStorageToWrite(results, process.env, { notice, signal });
         const unpacked = await unpackSimulation(file, storage, most * 1e9, signal);
         const { folder, written, found, manifest } = unpacked;

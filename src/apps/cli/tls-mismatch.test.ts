@@ -5,6 +5,7 @@ import { VERSION } from '../../base/runtime/version.ts';
 import { withHosts } from '../../cluster/host/server/host.fixture.ts';
 import type { Credentials } from '../../cluster/tls/credentials.ts';
 import { makeCertificates } from '../../cluster/tls/make-certificates.ts';
+import { findTlsMismatch } from '../../cluster/tls/mismatch.ts';
 import { timedTest } from '../../cluster/transport/within.fixture.ts';
 import { gossip, inFolder, KARATE } from './command.fixture.ts';
 
@@ -57,5 +58,20 @@ for (const [name, [credentials, caller, message]] of Object.entries(CASES)) {
     ),
   );
 }
+
+timedTest("if a host only closes the connection, the caller's own certificate is examined", () =>
+  withHosts(
+    1,
+    async ([{ port }]) => {
+      const cause = (caller: Required<Credentials>, ca = ours.runner.ca) =>
+        findTlsMismatch(`127.0.0.1:${port}`, { ...caller, ca });
+      assert.is(await cause(ours.runner), null);
+      assert.match((await cause(other.runner))!, /--tls-cert must be valid now, and from/);
+      const both = `${ours.runner.ca}\n${old.runner.ca}`;
+      assert.match((await cause(old.runner, both))!, /--tls-cert must be valid now, and from/);
+    },
+    { credentials: ours.host, version: VERSION.gossip },
+  ),
+);
 
 test.run();

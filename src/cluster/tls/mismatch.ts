@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { get } from 'node:http';
 import { checkServerIdentity, connect } from 'node:tls';
@@ -63,9 +64,29 @@ export async function findTlsMismatch(
       `has a certificate that --tls-ca does not verify (${authorizationError}): use ca.pem, runner.pem and runner-key.pem from the folder of its certificates`,
     );
   }
-  if (checkServerIdentity(ROLE_NAMES.host, certificate) === undefined) return null;
+  if (checkServerIdentity(ROLE_NAMES.host, certificate) !== undefined) {
+    return said(
+      `has a certificate without the name ${ROLE_NAMES.host}: start it with host.pem and host-key.pem as --tls-cert and --tls-key`,
+    );
+  }
+  // A host may close the connection of such a caller before it can refuse the call.
+  if (isVerified(credentials)) return null;
   return said(
-    `has a certificate without the name ${ROLE_NAMES.host}: start it with host.pem and host-key.pem as --tls-cert and --tls-key`,
+    'does not answer, and --tls-cert must be valid now, and from the authority in the --tls-ca of the server: use runner.pem and runner-key.pem from the folder of its certificates',
+  );
+}
+
+/** Whether the caller's own chain of certificates is valid now, and leads to one of its authorities. */
+function isVerified({ cert, ca }: Required<Credentials>): boolean {
+  const parsed = (pem: string) =>
+    (pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).map(
+      (block) => new X509Certificate(block),
+    );
+  const [chain, now] = [parsed(cert), Date.now()];
+  return (
+    chain.every(
+      ({ validFrom, validTo }) => Date.parse(validFrom) <= now && now <= Date.parse(validTo),
+    ) && parsed(ca).some(({ publicKey }) => chain.some((one) => one.verify(publicKey)))
   );
 }
 

@@ -7,9 +7,9 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client } from 'minio';
-import { GossipError } from '../../base/errors/index.ts';
+import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { StorageListener } from './minio-connection.ts';
-import { delayOf, statusOf } from './minio-errors.ts';
+import { delayOf, isForbidden, shortly, statusOf } from './minio-errors.ts';
 
 /** A bucket. Its calls throw the errors of the `minio` client. */
 interface Bucket {
@@ -64,16 +64,27 @@ export function createPutIfAbsent(
     return isHonored;
   }
 
+  /** Throws the error of a look at objects. The usual message would ask for the permission to write, which the user has. */
+  function cannotLook(cause: unknown): never {
+    if (!isForbidden(cause)) throw cause;
+    throw inputError(
+      `cannot take turns in s3://${bucket}: ${server} forbids reading or listing (${shortly(cause)}); without conditional writes, its user needs the permissions to read, list and delete`,
+      { reason: 'StorageSettings', cause },
+    );
+  }
+
   const exists = (name: string) =>
     client.statObject(bucket, name).then(
       () => true,
-      (error: unknown) => (statusOf(error) === 404 ? false : Promise.reject(error)),
+      (error: unknown) => (statusOf(error) === 404 ? false : cannotLook(error)),
     );
 
   /** Stores a claim, and returns the claims of others that are not stale; null if the listing lacks this one. */
   async function rivalsOf(claim: string, start: string): Promise<string[] | null> {
     await write(claim, '', {});
-    const { objects } = await client.listObjectsV2Query(bucket, start, '', '', 1000, '');
+    const { objects } = await client
+      .listObjectsV2Query(bucket, start, '', '', 1000, '')
+      .catch(cannotLook);
     const now = objects.find(({ name }) => name === claim)?.lastModified;
     if (now === undefined) return null;
     const rivals: string[] = [];

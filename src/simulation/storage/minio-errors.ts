@@ -132,7 +132,7 @@ export function minioError(
   { server, bucket, settings }: ErrorSource,
 ): GossipError {
   if (error instanceof GossipError) return error;
-  const { endpoint, user, password, token, region } = settings.variables;
+  const { endpoint, user, password, token, region, authorities } = settings.variables;
   const [message] = String((error as Error | null)?.message).split('\n', 1);
   const text = (problem: string, fix: string) =>
     `cannot ${action} ${url}: ${problem} (${shortly(error) || message}); ${fix}`;
@@ -156,10 +156,12 @@ export function minioError(
       return setting(`${token} has expired`, renew);
     case 'InvalidToken':
     case 'InvalidTokenId':
-      return setting(
-        `${server} rejects ${token}`,
-        `set it to the token that came with ${user}, or unset it for permanent credentials`,
-      );
+      return settings.token === null
+        ? setting(`${token} is missing`, `set it to the token that came with ${user}`)
+        : setting(
+            `${server} rejects ${token}`,
+            `set it to the token that came with ${user}, or unset it for permanent credentials`,
+          );
     case 'AccessDenied':
       return setting(
         `${user} has no permission for this at ${server}`,
@@ -219,7 +221,9 @@ export function minioError(
         )
       : setting(
           `the certificate of ${server} is not trusted`,
-          'set MINIO_CA to the certificate of its CA, or NODE_EXTRA_CA_CERTS to a file with it',
+          settings.authorities === null
+            ? 'set MINIO_CA to the certificate of its CA, or NODE_EXTRA_CA_CERTS to a file with it'
+            : `only the certificates of ${authorities} count: add that of its CA, as PEM`,
         );
   }
   if (action === 'open' && isConnectionError(error)) {
@@ -241,6 +245,12 @@ export function minioError(
   if (action !== 'open') return failed(says);
   if (error instanceof ServerError && error.code !== '')
     return inputError(says, { reason: 'StorageSettings', cause: error });
+  if (settings.isVirtual) {
+    return setting(
+      `${server} does not speak S3 with the bucket in the host name`,
+      `set MINIO_ADDRESSING_STYLE to path, or ${endpoint} to the address of the API`,
+    );
+  }
   return setting(
     `${server} does not speak S3`,
     `set ${endpoint} to the address of the API, not of the console, with https:// in front if the server uses TLS`,

@@ -40,7 +40,7 @@ const VARIABLES = {
   useSsl: ['MINIO_USE_SSL'],
   style: ['MINIO_ADDRESSING_STYLE'],
   region: ['MINIO_REGION', 'AWS_REGION', 'AWS_DEFAULT_REGION'],
-  authorities: ['MINIO_CA'],
+  authorities: ['MINIO_CA', 'AWS_CA_BUNDLE'],
 } as const;
 
 /** Text that matches a pattern, or null if the variable is missing or empty. */
@@ -88,7 +88,8 @@ export function minioSettings(environment: Environment, what: string): MinioSett
     Object.entries(variables).map(([setting, name]) => [setting, environment[name]]),
   );
   if (hasAws) texts.endpoint ||= AMAZON;
-  const result = schema.safeParse(texts);
+  // Unlike our own variable, Amazon's names a file.
+  const result = schema.safeParse({ ...texts, authorities: environment.MINIO_CA });
   if (!result.success) {
     throw wrong(
       ...result.error.issues.map(
@@ -122,7 +123,7 @@ export function minioSettings(environment: Environment, what: string): MinioSett
   }
   function bundle(file: string | undefined): string | null {
     try {
-      return hasAws && useSsl && file ? readFileSync(file, 'utf8') : null;
+      return useSsl && file ? readFileSync(file, 'utf8') : null;
     } catch (error) {
       throw wrong(`AWS_CA_BUNDLE cannot be read (${codeOf(error)}): it must name a PEM file`);
     }
@@ -136,7 +137,7 @@ export function minioSettings(environment: Environment, what: string): MinioSett
     password,
     token: token || null,
     region,
-    authorities: authorities ?? bundle(environment.AWS_CA_BUNDLE),
+    authorities: authorities ?? bundle(texts.authorities),
     variables,
   };
 }

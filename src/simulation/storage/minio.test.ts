@@ -8,6 +8,7 @@ import {
 } from 'node:http';
 import { createServer as createHttpsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
+import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { CERTIFICATE, KEY } from './certificate.fixture.ts';
@@ -94,6 +95,13 @@ test('trusts a self-signed certificate only if it is in MINIO_CA', () =>
       const settings = { ...environment, MINIO_USE_SSL: 'true' };
       const refused = await failure(openStorage('s3://bucket', settings));
       assert.match(refused.message, /certificate.*MINIO_CA/);
+      const AWS = {
+        AWS_ENDPOINT_URL: `https://${environment.MINIO_ENDPOINT}`,
+        ...{ AWS_ACCESS_KEY_ID: 'a', AWS_SECRET_ACCESS_KEY: 'b' },
+        AWS_CA_BUNDLE: fileURLToPath(import.meta.url),
+      };
+      const { message } = await failure(openStorage('s3://bucket', AWS));
+      assert.match(message, /is not trusted .* only the certificates of AWS_CA_BUNDLE count/);
       const storage = await openStorage('s3://bucket', { ...settings, MINIO_CA: CERTIFICATE });
       assert.is(new TextDecoder().decode((await storage.get('a'))!), 'secret');
     },
@@ -147,7 +155,7 @@ test('reports a permanent error without a retry, and with a fix', async () => {
     [400, 'EntityTooLarge', 'input', /store less/],
     [400, 'XMinioInvalidObjectName', 'input', /the name is too long/],
     [400, 'ExpiredToken', 'input', /MINIO_SESSION_TOKEN has expired .*get new credentials/],
-    [403, 'InvalidTokenId', 'input', /rejects MINIO_SESSION_TOKEN/],
+    [403, 'InvalidTokenId', 'input', /MINIO_SESSION_TOKEN is missing/],
     [401, 'Unauthorized', 'input', /check MINIO_USER and MINIO_PASSWORD/],
     [400, 'SomethingElse', 'failed', /says: status 400 SomethingElse: Said by a test$/],
   ];
@@ -168,6 +176,33 @@ test('reports a missing permission to create the bucket', () =>
   withStorage([error(404, 'NoSuchBucket'), error(403, 'AccessDenied')], async (storage) => {
     assert.match((await failure(storage.put('a', 'x'))).message, /has no permission/);
   }));
+
+test('names the permissions that taking turns needs', async () => {
+  const tried = [done, error(501, 'NotImplemented'), done];
+  const denied = error(403, 'AccessDenied');
+  for (const answers of [[denied], [error(404, 'NoSuchKey'), done, denied]]) {
+    await withStorage([...tried, ...answers], async (storage) => {
+      const { message } = await failure(storage.put('a', 'x', { ifAbsent: true }));
+      assert.match(message, /\(status 403.*\); .* needs the permissions to read, list and delete$/);
+    });
+  }
+});
+
+test('a fix fits the settings that were given', async () => {
+  const buckets = xml(200, '<ListAllMyBucketsResult/>');
+  const cases: [Record<string, string>, Answer[], RegExp][] = [
+    [{ MINIO_SESSION_TOKEN: 't' }, [error(403, 'InvalidTokenId')], /rejects MINIO_SESSION_TOKEN/],
+    [{ MINIO_SESSION_TOKEN: 't' }, [error(403, 'InvalidAccessKeyId')], /if it has expired/],
+    [{ MINIO_ADDRESSING_STYLE: 'virtual' }, [buckets, buckets], /MINIO_ADDRESSING_STYLE to path/],
+  ];
+  for (const [more, answers, said] of cases) {
+    await withServer(answers, async (environment) => {
+      const MINIO_ENDPOINT = environment.MINIO_ENDPOINT.replace('127.0.0.1', 'localhost');
+      const opened = openStorage('s3://bucket', { ...environment, MINIO_ENDPOINT, ...more });
+      assert.match((await failure(opened)).message, said);
+    });
+  }
+});
 
 test('lists the keys of all pages', () => {
   const page = (keys: readonly string[], next: string) =>

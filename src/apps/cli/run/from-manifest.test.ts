@@ -177,6 +177,12 @@ test('--from does not run the custom strategy of a manifest unless --strategies 
     assert.equal(filesBelow(join(folder, 'again')), files);
   }));
 
+test('--from rejects an address of S3, and says how to get the file', async () => {
+  const { code, stderr } = await gossip('run', '--from', 's3://bucket/a-0123abcd/manifest.json');
+  assert.is(code, 2);
+  assert.match(stderr, /--from reads a file, .* gossip results export/);
+});
+
 test('--from rejects a folder and asks for its manifest.json', () =>
   inFolder({}, async (folder) => {
     const { code, stderr } = await gossip('run', '--from', folder);

@@ -63,6 +63,11 @@ export async function repetitionOf(
 }
 
 async function bytesOf(file: string): Promise<Uint8Array> {
+  if (file.startsWith('s3://')) {
+    throw inputError(
+      `--from reads a file, not ${file}: copy the simulation into a folder with gossip results export and gossip results import`,
+    );
+  }
   try {
     return await readFile(file);
   } catch (error) {

@@ -124,4 +124,13 @@ test('two processes can run the same simulation at once and write the same files
     assert.equal(results(shared), results(join(folder, 'alone')));
   }));
 
+test('--resume does not take a folder without a manifest for another simulation', () =>
+  inFolder({}, async (folder) => {
+    await gossip(...RUN, '--seed', '1', '--results', folder);
+    remove(folder, /manifest\.json$/);
+    const { code, stderr } = await gossip(...RUN, '--seed', '1', '--resume', '--results', folder);
+    assert.is(code, 2);
+    assert.match(stderr, `to resume in ${folder}; start without --resume`);
+  }));
+
 test.run();

@@ -50,7 +50,10 @@ async function seedsOf(
   let others = 0;
   for await (const folder of storage.folders(`${plan.name}-`)) {
     if (!/^[0-9a-f]{8}$/.test(folder.slice(plan.name.length + 1))) continue;
-    const seed = await seedIn(folder, storage);
+    const manifest = await storage.get(manifestKey(folder));
+    // A command was killed before it wrote anything that counts.
+    if (manifest === null) continue;
+    const seed = seedIn(manifest, folder);
     const same = seed !== null && (drawn ? withSeed(plan, seed) : plan).folder === folder;
     if (same) seeds.push(seed);
     else others++;
@@ -58,12 +61,10 @@ async function seedsOf(
   return { seeds, others };
 }
 
-/** Reads the seed from the manifest in a folder; null if there is none of this version. */
-async function seedIn(folder: string, storage: Storage): Promise<number | null> {
-  const bytes = await storage.get(manifestKey(folder));
-  if (bytes === null) return null;
+/** Returns the seed in the manifest of a folder; null if this version cannot read it. */
+function seedIn(manifest: Uint8Array, folder: string): number | null {
   try {
-    return parseManifest(bytes, folder).seed;
+    return parseManifest(manifest, folder).seed;
   } catch {
     return null;
   }

@@ -222,6 +222,17 @@ function users(mock: MockCluster): KubeconfigCase[] {
       expected: /certificate and its key are not both PEM/,
     },
     {
+      name: 'client certificate without a key',
+      user: { 'client-certificate': 'cert.pem' },
+      expected: /has a client certificate but no key; add client-key/,
+    },
+    {
+      name: 'client certificate without a key, beside a token',
+      user: { 'client-certificate': 'cert.pem', token: 'a' },
+      expected: 'Bearer a',
+      kubectl: REFUSED,
+    },
+    {
       name: 'client certificate as file and as data',
       user: { ...CERTIFICATE, 'client-certificate-data': base64('x') },
       expected: 'certificate',
@@ -261,7 +272,7 @@ function users(mock: MockCluster): KubeconfigCase[] {
     {
       name: 'a wrong tls-server-name',
       cluster: { 'tls-server-name': 'other.test' },
-      expected: /certificate of \S+ is not trusted/,
+      expected: /certificate of \S+ is for another name .* tls-server-name/,
       exec: true,
     },
     {

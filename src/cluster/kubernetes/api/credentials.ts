@@ -85,6 +85,9 @@ export function credentialsOf(
       // Node sends each character as one byte, and the server reads UTF-8.
       if (values.length > 0) headers[name] = values.map((v) => Buffer.from(v).toString('latin1'));
     }
+    const hasKey = user['client-key'] ?? user['client-key-data'] ?? issued?.certificate;
+    if (hasCertificate && !hasKey && !exec && headers.Authorization === undefined)
+      throw wrong('the user has a client certificate but no key; add client-key to the kubeconfig');
     return {
       headers,
       tls: {

@@ -123,11 +123,18 @@ export function failure(subject: RequestSubject, error: unknown): KubernetesErro
       ? because('failed', why, 0)
       : because('input', why, null);
   }
+  const whose = proxy?.startsWith('https:') ? `${server} or of the proxy ${proxy}` : server;
+  if (reason === 'ERR_TLS_CERT_ALTNAME_INVALID')
+    return because(
+      'input',
+      `the certificate of ${whose} is for another name (${said}); server or tls-server-name of its entry in KUBECONFIG must be a name in it`,
+      null,
+    );
   // Some codes of certificate errors do not contain the word, such as UNABLE_TO_VERIFY_LEAF_SIGNATURE.
   if (/certificate|CERT_|_CERT|ERR_TLS/i.test(`${reason} ${said}`))
     return because(
       'input',
-      `the certificate of ${server}${proxy?.startsWith('https:') ? ` or of the proxy ${proxy}` : ''} is not trusted (${reason || said}); certificate-authority of its entry in KUBECONFIG must be the cluster's`,
+      `the certificate of ${whose} is not trusted (${reason || said}); certificate-authority of its entry in KUBECONFIG must be the cluster's`,
       null,
     );
   if (proxy !== undefined)
