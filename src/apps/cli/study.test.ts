@@ -165,7 +165,7 @@ test('until adds repetitions for the requested accuracy, with the same results a
     assert.match(again.stderr, `${4 * Number(repetitions)} of ${4 * Number(repetitions)} runs`);
     assert.equal(again.files, first.files);
     rmSync(first.results, { recursive: true });
-    const fixed = await study(folder, STUDY.replace('8', repetitions), '--format', 'json');
+    const fixed = await study(folder, STUDY.replace(': 8', `: ${repetitions}`), '--format', 'json');
     assert.is(fixed.stdout, first.stdout);
     const short = STUDY.replace(
       'repetitions: 8',
