@@ -15,7 +15,8 @@ provide() {
     [ "$need" != page ] || wait
     current=needs run_check by_exit_code "$need" "need_$need"
     case $need in
-      deno | garage | kubectl) PATH=$PATH:$tools/$need/bin ;;
+      deno | garage) PATH=$PATH:$tools/$need/bin ;;
+      kubectl) has_kubectl || PATH=$tools/kubectl/bin:$PATH ;;
       python) export PATH=$tools/python/bin:$PATH PYTHON=$tools/python/bin/python ;;
       cluster) [ -n "${KUBECONFIG:-}" ] || PATH=${MINIKLUSTER_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/minikluster}/bin:$PATH ;;
     esac
@@ -80,7 +81,10 @@ need_minio() { testing/minio-server; }
 need_garage() { command -v garage || from_conda garage garage=2.2.0; }
 
 # need_kubectl: kubectl on the PATH, or else installed from conda-forge
-need_kubectl() { command -v kubectl || from_conda kubectl kubernetes-client; }
+need_kubectl() { has_kubectl || from_conda kubectl kubernetes-client; }
+
+# The kubectl of Google Cloud is a dispatcher, which sends requests of its own.
+has_kubectl() { kubectl version --client 2>/dev/null | grep '^Client Version' | grep -qv dispatcher; }
 
 # need_cluster: the cluster that KUBECONFIG names, with the images of deploy/try, or else one of ../shared/kube (10 minutes, once)
 need_cluster() {
