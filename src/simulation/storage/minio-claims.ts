@@ -10,6 +10,7 @@ import type { Client } from 'minio';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { StorageListener } from './minio-connection.ts';
 import { delayOf, isForbidden, shortly, statusOf } from './minio-errors.ts';
+import type { PutOptions } from './storage.ts';
 
 /** A bucket. Its calls throw the errors of the `minio` client. */
 interface Bucket {
@@ -17,8 +18,8 @@ interface Bucket {
   readonly bucket: string;
   /** Name of the server for messages. */
   readonly server: string;
-  /** Returns false if a condition in the headers does not hold. */
-  write(name: string, content: string, headers: Record<string, string>): Promise<boolean>;
+  /** Returns false if the server keeps an existing object because of `ifAbsent`. */
+  write(name: string, content: string, options?: PutOptions): Promise<boolean>;
 }
 
 /** Writes the object itself, with or without the condition. Returns false if the condition does not hold. */
@@ -52,8 +53,8 @@ export function createPutIfAbsent(
 
   /** Tries to overwrite an object of our own. A server that ignores the condition would damage any other. */
   async function tryCondition(claim: string): Promise<boolean> {
-    await write(claim, '', {});
-    const isHonored = await write(claim, '', { 'If-None-Match': '*' })
+    await write(claim, '');
+    const isHonored = await write(claim, '', { ifAbsent: true })
       .then(
         (isWritten) => !isWritten,
         (error: unknown) => (delayOf(error) === null ? false : Promise.reject(error)),
@@ -81,7 +82,7 @@ export function createPutIfAbsent(
 
   /** Stores a claim, and returns the claims of others that are not stale; null if the listing lacks this one. */
   async function rivalsOf(claim: string, start: string): Promise<string[] | null> {
-    await write(claim, '', {});
+    await write(claim, '');
     const { objects } = await client
       .listObjectsV2Query(bucket, start, '', '', 1000, '')
       .catch(cannotLook);

@@ -157,6 +157,7 @@ test('reports a permanent error without a retry, and with a fix', async () => {
     [400, 'ExpiredToken', 'input', /MINIO_SESSION_TOKEN has expired .*get new credentials/],
     [403, 'InvalidTokenId', 'input', /MINIO_SESSION_TOKEN is missing/],
     [401, 'Unauthorized', 'input', /check MINIO_USER and MINIO_PASSWORD/],
+    [412, 'PreconditionFailed', 'failed', /says: status 412/],
     [400, 'SomethingElse', 'failed', /says: status 400 SomethingElse: Said by a test$/],
   ];
   for (const [status, code, whose, said] of cases) {

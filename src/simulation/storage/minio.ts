@@ -52,8 +52,10 @@ export async function createMinioStorage(
     }
   }
 
-  /** Returns false if a condition in the headers does not hold. */
-  async function write(name: string, content: Content, headers: Record<string, string>) {
+  /** Returns false if the server keeps an existing object because of `ifAbsent`, which not all servers do. */
+  async function write(name: string, content: Content, options: PutOptions = {}): Promise<boolean> {
+    const { contentType = 'application/octet-stream', ifAbsent = false } = options;
+    const headers = { 'Content-Type': contentType, ...(ifAbsent && { 'If-None-Match': '*' }) };
     const send = () => client.putObject(bucket, name, bodyOf(content), sizeOf(content), headers);
     try {
       await send().catch(async (error) => {
@@ -63,7 +65,7 @@ export async function createMinioStorage(
       });
       return true;
     } catch (error) {
-      if (statusOf(error) === 412) return false;
+      if (ifAbsent && statusOf(error) === 412) return false;
       throw error;
     }
   }
@@ -95,14 +97,9 @@ export async function createMinioStorage(
           `cannot write ${urlOf(name)}: the object has ${size} bytes, but the limit of ${server} is ${LARGEST_PUT}; store less, for example with --history changes`,
         );
       }
-      const { contentType = 'application/octet-stream', ifAbsent = false } = options;
-      const send = (isConditional: boolean) =>
-        write(name, content, {
-          'Content-Type': contentType,
-          ...(isConditional && { 'If-None-Match': '*' }),
-        });
+      const send = (ifAbsent: boolean) => write(name, content, { ...options, ifAbsent });
       return request('write', urlOf(name), () =>
-        ifAbsent ? putIfAbsent(name, send) : send(false),
+        options.ifAbsent ? putIfAbsent(name, send) : send(false),
       );
     },
 
