@@ -37,15 +37,13 @@ export function isClaim(name: string): boolean {
 }
 
 /**
- * Returns a function that writes an object unless it exists, and says whether it did. It can be retried. Its first call
- * finds out whether the server has conditional writes.
+ * Returns a function that prepares the attempt to write an object unless it exists. An attempt says whether it wrote, and can
+ * be repeated. The first one finds out whether the server has conditional writes.
  */
-export function createPutIfAbsent(
+export function createIfAbsentAttempts(
   { client, bucket, server, write }: Bucket,
   { notice = () => {}, signal }: StorageListener,
-): (name: string, send: Send) => Promise<boolean> {
-  // A retry uses the same claim, so that it does not wait for the one that it could not remove.
-  const claims = new WeakMap<Send, string>();
+): (name: string, send: Send) => () => Promise<boolean> {
   let hasConditions: Promise<boolean> | null = null;
 
   // A claim that stays is hidden and becomes stale, so this is no reason to fail.
@@ -120,16 +118,18 @@ export function createPutIfAbsent(
     }
   }
 
-  return async (name, send) => {
+  return (name, send) => {
     // With a hash instead of the name, a claim stays within the limits of servers for a segment.
     const hash = createHash('sha256').update(name).digest('hex').slice(0, 8);
     const start = `${name.slice(0, name.lastIndexOf('/') + 1)}.gossip-claim-${hash}-`;
-    const claim = claims.get(send) ?? start + randomBytes(8).toString('hex');
-    claims.set(send, claim);
-    hasConditions ??= tryCondition(claim).catch((error: unknown) => {
-      hasConditions = null;
-      throw error;
-    });
-    return (await hasConditions) ? send(true) : inTurn(name, send, claim, start);
+    // A retry uses the same claim, so that it does not wait for the one that it could not remove.
+    const claim = start + randomBytes(8).toString('hex');
+    return async () => {
+      hasConditions ??= tryCondition(claim).catch((error: unknown) => {
+        hasConditions = null;
+        throw error;
+      });
+      return (await hasConditions) ? send(true) : inTurn(name, send, claim, start);
+    };
   };
 }

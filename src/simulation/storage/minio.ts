@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { GossipError, inputError } from '../../base/errors/index.ts';
-import { createPutIfAbsent, isClaim } from './minio-claims.ts';
+import { createIfAbsentAttempts, isClaim } from './minio-claims.ts';
 import { connectMinio, type StorageListener } from './minio-connection.ts';
 import { isAbsent, statusOf } from './minio-errors.ts';
 import type { MinioSettings } from './minio-settings.ts';
@@ -70,7 +70,7 @@ export async function createMinioStorage(
     }
   }
 
-  const putIfAbsent = createPutIfAbsent({ client, bucket, server, write }, listener);
+  const ifAbsentAttempt = createIfAbsentAttempts({ client, bucket, server, write }, listener);
 
   async function* pages(prefix: string, delimiter: string) {
     let token = '';
@@ -98,9 +98,8 @@ export async function createMinioStorage(
         );
       }
       const send = (ifAbsent: boolean) => write(name, content, { ...options, ifAbsent });
-      return request('write', urlOf(name), () =>
-        options.ifAbsent ? putIfAbsent(name, send) : send(false),
-      );
+      const attempt = options.ifAbsent ? ifAbsentAttempt(name, send) : () => send(false);
+      return request('write', urlOf(name), attempt);
     },
 
     async get(key: string): Promise<Uint8Array | null> {
