@@ -2,15 +2,17 @@
 
 /** A delay that never passes in a test, in milliseconds. `withHeldTimers` recognizes timers by it. */
 export const HELD = 3_600_001;
+/** How much shorter such a delay may be, in milliseconds: grpc-js computes it from a deadline and the current time. */
+const ELAPSED = 60_000;
 
-/** Runs a test in which `expire` fires the pending timers of the global `setTimeout` whose delay is HELD. */
+/** Runs a test in which `expire` fires the pending timers of the global `setTimeout` that were set for HELD. */
 export async function withHeldTimers<T>(use: (expire: () => void) => Promise<T>): Promise<T> {
   const { setTimeout: set, clearTimeout: clear } = globalThis;
   const held = new Map<ReturnType<typeof set>, () => void>();
   Object.assign(globalThis, {
-    setTimeout(action: (...args: unknown[]) => void, delay?: number, ...args: unknown[]) {
+    setTimeout(action: (...args: unknown[]) => void, delay = 0, ...args: unknown[]) {
       const timer = set(action, delay, ...args);
-      if (delay === HELD) held.set(timer, () => action(...args));
+      if (delay <= HELD && delay > HELD - ELAPSED) held.set(timer, () => action(...args));
       return timer;
     },
     clearTimeout(timer: ReturnType<typeof set>) {
