@@ -4,7 +4,9 @@ import type { Aggregate } from './node/aggregate.ts';
 import type { BehaviorSettings } from './node/settings.ts';
 import type { Start } from './node/start.ts';
 import type { MemoryKind } from './partners/memory.ts';
+import type { TimedProtocol } from './protocols/timed-protocol.ts';
 import type { Schedule } from './schedule/schedule.ts';
+import type { TimeSettings } from './time/settings.ts';
 
 /** How nodes weigh their neighbors: their start weights (null: all 1), and how contacts change them. */
 export interface ChoiceSettings {
@@ -38,6 +40,10 @@ export interface HostConfiguration extends ChoiceSettings {
   readonly until?: Until;
   /** Whether a run also ends when its nodes are cut off from each other for good, and no value can change any more. */
   readonly endsCutOff?: true;
+  /** Present if runs are played in time, by the event engine, and not in rounds. */
+  readonly time?: TimeSettings;
+  /** The code of the protocol that `time` names, if its workload is a broadcast. */
+  readonly timedProtocol?: TimedProtocol;
 }
 
 /** When a run ends, unless all nodes that are up agree once. */

@@ -27,6 +27,10 @@ export const Purpose = {
   loss: 13,
   outage: 14,
   partition: 15,
+  latency: 16,
+  jitter: 17,
+  dialer: 18,
+  protocol: 19,
 } as const;
 
 /** Mixes 32 bits. The function is a bijection. */

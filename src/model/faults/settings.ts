@@ -1,4 +1,4 @@
-/** How long something lasts, in rounds: always the same, or drawn for each occurrence. */
+/** How long something lasts, in rounds, or in time in microseconds: always the same, or drawn for each occurrence. */
 export type Duration =
   | { readonly kind: 'fixed'; readonly rounds: number }
   | { readonly kind: 'exponential'; readonly mean: number }
@@ -21,12 +21,14 @@ export interface Outage {
   readonly up: Duration;
   /** Whether it comes back with its start value; otherwise with the state that it had. */
   readonly forgets: boolean;
+  /** Only in time: whether its messages wait for it. Otherwise it has crashed, and they do not reach it. */
+  readonly isPause?: true;
 }
 
 /** Links that fail for a while: all links between the selected nodes and the others. */
 export interface Partition {
   readonly nodes: Selection;
-  /** The first round in which they fail, and the first in which they work again. */
+  /** The first round or microsecond in which they fail, and the first in which they work again. */
   readonly from: number;
   readonly until: number;
   /** Whether only messages from the selected nodes to the others are lost. */

@@ -1,3 +1,5 @@
+export type * from './timed-protocol.ts';
+
 /** How two values become one: the smaller, the greater, or the mean of both. */
 export type Aggregate = 'minimum' | 'maximum' | 'mean';
 

@@ -34,9 +34,13 @@ export function configureRequest(configuration: HostConfiguration, epoch: number
     rates,
     behavior,
     faults,
+    time,
+    timedProtocol,
     ...unsent
   } = others;
   unsent satisfies Record<string, never>;
+  if (time !== undefined)
+    throw inputError('hosts play only rounds: play this simulation in memory');
   const degrees = Array.from(
     { length: graph.nodeCount },
     (_, node) => graph.offsets[node + 1] - graph.offsets[node],

@@ -1,0 +1,49 @@
+/** Durations, sizes and rates, as people write them: 50ms, 128KiB, 20Mbit. */
+
+/** Factors by unit, ascending within each system. The base units are microseconds, bytes, and bits per second. */
+const UNITS = {
+  duration: { us: 1, ms: 1e3, s: 1e6, min: 6e7, h: 3.6e9 },
+  size: { B: 1, kB: 1e3, MB: 1e6, GB: 1e9, KiB: 2 ** 10, MiB: 2 ** 20, GiB: 2 ** 30 },
+  rate: { bit: 1, kbit: 1e3, Mbit: 1e6, Gbit: 1e9 },
+} as const;
+
+/** What a number with a unit measures. */
+export type Dimension = keyof typeof UNITS;
+
+/** Other common spellings. Those that could mean bits or bytes, such as Mb, are missing on purpose. */
+const SPELLINGS: ReadonlyMap<string, string> = new Map([
+  ...Object.entries({ µs: 'us', μs: 'us', m: 'min', KB: 'kB', Kbit: 'kbit' }),
+  ...Object.entries({ bps: 'bit', kbps: 'kbit', Kbps: 'kbit', Mbps: 'Mbit', Gbps: 'Gbit' }),
+]);
+
+/** Returns the units of a dimension. */
+export function unitsOf(dimension: Dimension): string[] {
+  return Object.keys(UNITS[dimension]);
+}
+
+/**
+ * Parses a number with a unit. Only 0 needs none.
+ *
+ * @returns whole microseconds, bytes or bits per second; null if the text is no such amount, or rounds to 0
+ */
+export function amountOf(text: string, dimension: Dimension): number | null {
+  const [, digits, written] = /^(\d+\.?\d*|\.\d+) ?([^\d\s.]*)$/.exec(text.trim()) ?? [];
+  if (digits === undefined) return null;
+  if (written === '') return Number(digits) === 0 ? 0 : null;
+  const unit = SPELLINGS.get(written) ?? written.replace(/(?<=bit)\/s$/, '');
+  const factors: Readonly<Record<string, number>> = UNITS[dimension];
+  if (!Object.hasOwn(factors, unit)) return null;
+  const amount = Math.round(Number(digits) * factors[unit]);
+  return Number.isSafeInteger(amount) && (amount > 0 || Number(digits) === 0) ? amount : null;
+}
+
+/** Returns the one text of an amount of `amountOf`. Equal amounts have equal texts, which are part of ids. */
+export function amountText(amount: number, dimension: Dimension): string {
+  if (dimension === 'duration') {
+    return amount >= 1e6 && amount % 1e3 === 0 ? `${amount / 1e6}s` : `${amount / 1e3}ms`;
+  }
+  const whole = Object.entries(UNITS[dimension])
+    .filter(([, factor]) => factor === 1 || (amount > 0 && amount % factor === 0))
+    .sort(([, one], [, other]) => other - one);
+  return `${amount / whole[0][1]}${whole[0][0]}`;
+}

@@ -1,0 +1,91 @@
+/** What the event engine measures. Times are in milliseconds after the warm-up, and nothing in the warm-up counts. */
+
+/**
+ * What is measured in a run in time. The live nodes are all but those that have crashed for good by its end. Only
+ * what they send, get and count is measured.
+ */
+export interface TimedMeasurements {
+  readonly liveNodes: number;
+  /** The length of the run after the warm-up. Exchanges can end it at time 0. */
+  readonly duration: number;
+  readonly spread: Spread;
+  readonly traffic: Traffic;
+  /** The totals of the protocol's counters, in the order of their declaration. */
+  readonly counters: Readonly<Record<string, number>>;
+  /** With exchanges, the value on which the live nodes agree at the end; otherwise null. */
+  readonly value: number | null;
+  /**
+   * With exchanges that compute the mean: how far the mean of the live nodes' values is from that of all start values,
+   * as a share of the start values' range; otherwise null.
+   */
+  readonly meanError: number | null;
+  /** Number of handlers that were called, also in the warm-up. */
+  readonly events: number;
+}
+
+/** How items have spread. With exchanges, the final value is the one item. */
+export interface Spread {
+  readonly items: number;
+  /** Pairs of an item and a live node that was up when another node published it, and how many were delivered. */
+  readonly pairs: number;
+  readonly delivered: number;
+  /**
+   * The time from publishing to first delivery: for each item with deliveries, the mean and the quantiles by nearest
+   * rank, and then the mean over these items. Null if nothing was delivered.
+   */
+  readonly times: Readonly<Record<'mean' | 'p50' | 'p90' | 'p99' | 'max', number>> | null;
+  /** The mean and the longest path of first deliveries, averaged over items like `times`; null also for a mean. */
+  readonly hops: Readonly<Record<'mean' | 'max', number>> | null;
+  /** Further copies that nodes got of all items, and of the first item alone. */
+  readonly duplicates: number;
+  readonly firstDuplicates: number;
+  /** Entry k is the number of pairs that were delivered within `curveTime(k)`. It ends with the first that has all. */
+  readonly curve: readonly number[];
+}
+
+/** What the live nodes have sent. A message counts when it has left the uplink, and once, also if it is retransmitted. */
+export interface Traffic {
+  readonly bytes: number;
+  readonly messages: number;
+  readonly datagrams: number;
+  /** The bytes of the node that sent most. */
+  readonly busiestBytes: number;
+  /** By the `kinds` of the protocol, in their order; empty if it declares none. */
+  readonly bytesByKind: Readonly<Record<string, number>>;
+  /** Bytes to nodes in other regions; 0 without regions. */
+  readonly crossRegionBytes: number;
+}
+
+/** Returns the time of an entry of a delivery curve, in milliseconds: 1 ms, and then 16 equal steps for each doubling. */
+export function curveTime(entry: number): number {
+  return ((16 + (entry % 16)) * 2 ** Math.floor(entry / 16)) / 16;
+}
+
+/** A message that a node has sent. */
+export interface TracedMessage {
+  /** When the node sent it; negative in the warm-up. */
+  readonly sent: number;
+  /** When it has left the uplink. */
+  readonly left: number;
+  /** When it arrives, which may be after the run; null if it is lost, times out, or finds its receiver crashed. */
+  readonly arrives: number | null;
+  readonly from: number;
+  readonly to: number;
+  readonly transport: 'stream' | 'dialed' | 'datagram';
+  readonly kind: string;
+  readonly bytes: number;
+  /** The receiver's copy. It is valid until the listener returns. */
+  readonly message: unknown;
+}
+
+/** A run in time. It is played in slices, so that its thread can do other work in between. */
+export interface TimedRun {
+  /**
+   * Plays at most this many events. Returns what was measured if the run is over, and else null.
+   *
+   * @throws GossipError `input` if a handler throws, or the protocol exceeds a limit
+   */
+  advance(events: number): TimedMeasurements | null;
+  /** Returns the share of the run's time, with the warm-up, that has been played. */
+  progress(): number;
+}

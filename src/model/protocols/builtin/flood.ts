@@ -1,0 +1,16 @@
+import type { Item, TimedNode, TimedProtocol } from '../timed-protocol.ts';
+import { messageBytes } from './frames.ts';
+
+/** Flooding, as in libp2p's floodsub. Each item reaches each node on a shortest path, and crosses each edge. */
+export default {
+  summary: 'a node forwards a new item to all its neighbors',
+  publish: (node, item) => forward(node, item, node.id),
+  receive(node, from, item) {
+    if (node.deliver(item, from)) forward(node, item, from);
+  },
+} satisfies TimedProtocol<undefined, Item>;
+
+function forward(node: TimedNode<undefined, Item>, item: Item, from: number): void {
+  const bytes = messageBytes(node.itemBytes);
+  for (const peer of node.neighbors()) if (peer !== from) node.send(peer, item, bytes);
+}

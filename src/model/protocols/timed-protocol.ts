@@ -1,0 +1,112 @@
+/**
+ * A timed protocol is a state machine without I/O. A driver calls its handlers, one at a time, and they take no time.
+ * They act only through `node`, and report facts from which the driver computes all outcomes.
+ */
+
+/** Something that is published. Items are numbered from 0, in the order of publishing. */
+export type Item = number;
+
+/** The node whose handler is running. The object is reused for other nodes, so a protocol must not keep it. */
+export interface TimedNode<State = unknown, Message = unknown, Timer = unknown, Values = unknown> {
+  /** From 0 to the number of nodes - 1. */
+  readonly id: number;
+  /** Milliseconds since the nodes started, in whole microseconds. */
+  readonly now: number;
+  /** What `start` returned for this node. */
+  readonly state: State;
+  /** The values of the protocol's parameters. Durations are in milliseconds. */
+  readonly parameters: Values;
+  /** The size of an item's payload, in bytes. */
+  readonly itemBytes: number;
+
+  /** Returns a new array with the node's neighbors in the graph, ascending. */
+  neighbors(): number[];
+  /** Checks whether this node opened the connection to a peer. A seeded coin decides which of the two did. */
+  hasDialed(peer: number): boolean;
+  /** Returns a seeded random number from 0 to below 1. */
+  random(): number;
+  /** Returns `count` random entries of a list, or all if it has no more, in a new array and in random order. */
+  sample<Entry>(entries: Iterable<Entry>, count: number): Entry[];
+  /** Returns a neighbor by the simulation's strategy; undefined without neighbors. It requires `picks`. */
+  pick(): number | undefined;
+
+  /**
+   * Writes a message to the lasting stream to a peer. Messages on it arrive in order, and a loss is a delay. The peer
+   * gets a copy, so a message must be plain data: numbers, strings, booleans, null, arrays, typed arrays and plain objects.
+   *
+   * @param bytes its size on the wire, without transport headers
+   */
+  send(peer: number, message: Message, bytes: number): void;
+  /** Sends a message like `send`, but on a stream that is opened for it, which first takes a round trip. */
+  dial(peer: number, message: Message, bytes: number): void;
+  /** Sends a message like `send`, but as a datagram. It may be lost, and may overtake others. */
+  sendDatagram(peer: number, message: Message, bytes: number): void;
+  /** Has `timeout` called with this value after a delay, in milliseconds. */
+  setTimer(delay: number, timer: Timer): void;
+
+  /** Checks whether the node has published or delivered an item. */
+  has(item: Item): boolean;
+  /** Reports a copy of an item that a peer sent. Returns true for the first copy, and false for a duplicate. */
+  deliver(item: Item, from: number): boolean;
+  /** Adds to one of the protocol's `counters` (default: 1). */
+  count(counter: string, amount?: number): void;
+}
+
+/** A parameter of a timed protocol. Users write durations with a unit; here they are in milliseconds. */
+export type TimedParameter = { readonly description: string } & (
+  | { readonly type: 'boolean'; readonly default: boolean }
+  | {
+      readonly type: 'integer' | 'number' | 'duration';
+      readonly default: number;
+      readonly minimum?: number;
+      readonly maximum?: number;
+    }
+);
+
+/** The values of parameters, by name. */
+export type TimedValues = Readonly<Record<string, number | boolean>>;
+
+/** What a node does when something happens to it. */
+export interface TimedProtocol<
+  State = unknown,
+  Message = unknown,
+  Timer = unknown,
+  Values = TimedValues,
+> {
+  /** A description in one line. */
+  readonly summary: string;
+  readonly parameters?: { readonly [Name in keyof Values]: TimedParameter };
+  /** Named values that replace defaults of parameters. Without `--preset`, none is used. */
+  readonly presets?: Readonly<Record<string, Partial<Values>>>;
+  /** The time that nodes need before items are published, in milliseconds, unless `--warm-up` is given. Default: 0. */
+  readonly warmUp?: number;
+  /**
+   * The values that the field `kind` of its messages can have. Each has a column `bytes_per_s_KIND`. A message without
+   * that field is of the first kind. Default: one kind, without a column.
+   */
+  readonly kinds?: readonly string[];
+  /** What each counter means, by the name of its column. A run has the total of the live nodes, divided by their number. */
+  readonly counters?: Readonly<Record<string, string>>;
+  /** Whether it calls `node.pick`, so that the strategy matters. Default: false. */
+  readonly picks?: boolean;
+  /**
+   * Makes the values of parameters fit each other, before anything is played.
+   *
+   * @param given the names of those that the user has set; the others may be changed
+   * @returns the values to play, or a sentence with the problem and its fix
+   */
+  settle?(values: Values, given: ReadonlySet<keyof Values>): Values | string;
+
+  /** Called at time 0, and when a node comes back with amnesia. Returns the node's state. */
+  start?(node: TimedNode<undefined, Message, Timer, Values>): State;
+  /** Called at the source of an item. */
+  publish(node: TimedNode<State, Message, Timer, Values>, item: Item): void;
+  receive(node: TimedNode<State, Message, Timer, Values>, from: number, message: Message): void;
+  timeout?(node: TimedNode<State, Message, Timer, Values>, timer: Timer): void;
+  /** Called for each write on a stream that was not delivered within the stream timeout. */
+  unreachable?(node: TimedNode<State, Message, Timer, Values>, peer: number): void;
+  /** Called after each `unreachable`, as soon as no crash and no partition separates the two nodes. */
+  reachable?(node: TimedNode<State, Message, Timer, Values>, peer: number): void;
+  /** Called at each live node when the run ends, to `count` something of its state. */
+  end?(node: TimedNode<State, Message, Timer, Values>): void;
+}

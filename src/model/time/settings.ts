@@ -1,0 +1,74 @@
+/** What a simulation in time adds to a configuration. All times here are whole microseconds. */
+import type { CodeOrigin } from '../node/settings.ts';
+import type { TimedValues } from '../protocols/timed-protocol.ts';
+
+/** The one-way delay between two nodes. */
+export type Latency =
+  | { readonly kind: 'constant'; readonly delay: number }
+  /** From `low` to `high`, both included, drawn for each pair of nodes and each run; the same in both directions. */
+  | { readonly kind: 'uniform'; readonly low: number; readonly high: number }
+  /** By slot (position in the graph's `neighbors`). Nodes can then send only to their neighbors. */
+  | { readonly kind: 'edges'; readonly delays: Float64Array }
+  /** Along a great circle, at 200 km per millisecond. The arrays have degrees by node. */
+  | {
+      readonly kind: 'distance';
+      readonly latitudes: Float64Array;
+      readonly longitudes: Float64Array;
+    }
+  /** From region a to region b it is `delays[a * count + b]`. */
+  | {
+      readonly kind: 'regions';
+      readonly count: number;
+      readonly delays: Float64Array;
+      readonly regionOf: Uint32Array;
+    };
+
+/** The network between the nodes. Loss and partitions are among the faults. */
+export interface NetworkSettings {
+  readonly latency: Latency;
+  /** The mean of an exponential extra delay of each message; 0: none. */
+  readonly jitter: number;
+  /** The uplink of each node, in bits per second; null: unlimited. */
+  readonly upload: number | null;
+  /** Whether random loss delays the writes on streams, or spares them. */
+  readonly streams: 'retransmitted' | 'reliable';
+  /** How long a write on a stream is retransmitted. */
+  readonly streamTimeout: number;
+}
+
+/** Items that a timed protocol spreads. The configuration's `start` is of the kind `source`, and says who publishes. */
+export interface Broadcast {
+  readonly kind: 'broadcast';
+  readonly protocol: CodeOrigin;
+  /** A value for each parameter of the protocol. */
+  readonly parameters: TimedValues;
+  /** Item i is published at i * interval after the warm-up, which is before the end of the run. */
+  readonly items: number;
+  readonly interval: number;
+}
+
+/** Turns of the configuration's exchange protocol. The run ends early once the live nodes agree. */
+export interface Exchanges {
+  readonly kind: 'exchanges';
+  /** The time between two turns of a node; with the schedule `asynchronous`, the mean at a clock rate of 1. */
+  readonly period: number;
+  /** Whether all nodes are neighbors of each other, although the graph lists no edge. Picks are then uniform. */
+  readonly isComplete: boolean;
+}
+
+/** The settings of a simulation in time. The lengths and times of its faults are microseconds after the warm-up. */
+export interface TimeSettings {
+  readonly network: NetworkSettings;
+  readonly workload: Broadcast | Exchanges;
+  /** The payload of an item, or the size of a datagram of an exchange, in bytes. */
+  readonly itemBytes: number;
+  /** Nothing is published, failed or counted during the warm-up. */
+  readonly warmUp: number;
+  /** The length of a run after the warm-up. */
+  readonly duration: number;
+}
+
+/** Maximum of the warm-up, of the duration, and of every other time: 5 days. */
+export const LONGEST_TIME = 5 * 24 * 3600 * 1e6;
+/** Maximum number of items in a run. */
+export const MOST_ITEMS = 1_000_000;
