@@ -1,24 +1,31 @@
-/** The sizes of libp2p's pubsub frames, in bytes: protobuf with a topic of 5 bytes, and no signatures. */
+/** The sizes of libp2p's pubsub frames, in bytes: protobuf with a topic of 5 bytes, ids of 20, and no signatures. */
 
-const TOPIC = 5;
-
-/** Returns the size of a length in protobuf. */
-function varint(length: number): number {
-  return length < 2 ** 7
-    ? 1
-    : length < 2 ** 14
-      ? 2
-      : length < 2 ** 21
-        ? 3
-        : length < 2 ** 28
-          ? 4
-          : 5;
+/** Returns the size of a length, which takes one byte for every seven bits. */
+export function varint(length: number): number {
+  return length < 2 ** 7 ? 1 : 1 + varint(Math.floor(length / 2 ** 7));
 }
 
 const field = (length: number): number => 1 + varint(length) + length;
 const frame = (body: number): number => varint(body) + body;
+const control = (body: number): number => frame(field(field(body)));
+
+const TOPIC = field(5);
+const ID = field(20);
+const published = (payload: number): number => field(field(payload) + TOPIC);
 
 /** Returns the size of a frame with one item. */
-export function messageBytes(payload: number): number {
-  return frame(field(field(payload) + field(TOPIC)));
-}
+export const messageBytes = (payload: number): number => frame(published(payload));
+/** Returns the size of an answer to IWANT: the items, and an empty control message. */
+export const answerBytes = (payload: number, items: number): number =>
+  frame(items * published(payload) + field(0));
+/** Returns the size of IHAVE with this many ids. */
+export const ihaveBytes = (ids: number): number => control(TOPIC + ids * ID);
+/** Returns the size of IWANT or IDONTWANT with this many ids. */
+export const wantBytes = (ids: number): number => control(ids * ID);
+
+/** The size of GRAFT. */
+export const GRAFT_BYTES = control(TOPIC);
+/** The size of PRUNE, which states its backoff. */
+export const PRUNE_BYTES = control(TOPIC + 2);
+/** The size of the subscription with which a connection begins. */
+export const SUBSCRIBE_BYTES = frame(field(2 + TOPIC));

@@ -1,0 +1,351 @@
+/**
+ * Gossipsub 1.1 with the IDONTWANT of 1.2, as go-libp2p-pubsub runs it for one topic without scoring.
+ *
+ * A node forwards items to a few of its peers, its mesh. At each heartbeat it keeps the mesh near the size d, with GRAFT
+ * and PRUNE, and announces its latest items to some other peers with IHAVE. A peer that lacks one pulls it with IWANT.
+ *
+ * Left out: scoring, opportunistic grafting, peer exchange, direct peers, fanout, and the limits against spam.
+ */
+import type { Item, TimedNode, TimedProtocol } from '../timed-protocol.ts';
+import {
+  answerBytes,
+  GRAFT_BYTES,
+  ihaveBytes,
+  messageBytes,
+  PRUNE_BYTES,
+  SUBSCRIBE_BYTES,
+  wantBytes,
+} from './frames.ts';
+
+/** How long a pruned link is not grafted again, in milliseconds. */
+const BACKOFF = 60_000;
+/** Every so many heartbeats, a node forgets the backoffs that have been over for the slack, in milliseconds. */
+const BACKOFF_SWEEP = 15;
+const BACKOFF_SLACK = 2000;
+/** IHAVE names the items of this many windows, and goes to at least this share of the peers outside the mesh. */
+const GOSSIP_WINDOWS = 3;
+const GOSSIP_FACTOR = 0.25;
+/** How often one peer can pull one item. */
+const RETRANSMISSIONS = 3;
+/** IDONTWANT is sent for payloads of at least this many bytes, and holds for this many heartbeats. */
+const IDONTWANT_THRESHOLD = 1024;
+const IDONTWANT_HEARTBEATS = 3;
+
+type Values = Readonly<
+  Record<'d' | 'dLow' | 'dHigh' | 'dOut' | 'dLazy' | 'heartbeat' | 'windows' | 'validate', number> &
+    Record<'floodPublish' | 'idontwant', boolean>
+>;
+
+interface State {
+  /** The neighbors to which a connection stands. */
+  readonly peers: Set<number>;
+  readonly mesh: Set<number>;
+  /** When the backoff of a peer ends. */
+  readonly backoff: Map<number, number>;
+  /** The latest items, each with its window and an entry for each time that a peer has pulled it. */
+  readonly cache: Map<Item, { readonly window: number; readonly pulledBy: number[] }>;
+  /** The senders of the copies of each item that is being validated. */
+  readonly validating: Map<Item, number[]>;
+  /** The peers that do not want an item, each with the window in which it said so. */
+  readonly unwanted: Map<Item, Map<number, number>>;
+  /** The number of the newest window. Each heartbeat opens one. */
+  window: number;
+}
+
+/** A bare item is of the first kind. */
+type Message =
+  | Item
+  | { readonly kind: 'ihave' | 'iwant' | 'answer'; readonly items: readonly Item[] }
+  | { readonly kind: 'idontwant'; readonly item: Item }
+  | { readonly kind: 'graft' | 'prune' | 'subscribe' };
+
+/** The next heartbeat, or the item whose validation ends. */
+type Timer = 'heartbeat' | Item;
+
+type Node = TimedNode<State, Message, Timer, Values>;
+
+const count = (description: string, value: number, minimum = 0) =>
+  ({ description, type: 'integer', default: value, minimum }) as const;
+
+export default {
+  summary:
+    "libp2p's protocol: a node forwards items to a mesh of peers, and announces them to others",
+  parameters: {
+    d: count('the size of the mesh that a node aims at; bounds that are not given follow it', 6),
+    dLow: count('a smaller mesh is filled up to d', 5),
+    dHigh: count('a mesh of this size is cut down to d', 12),
+    dOut: count('the least number of peers in the mesh that the node has dialed', 2),
+    dLazy: count('the least number of peers that get IHAVE at a heartbeat', 6),
+    heartbeat: {
+      description: 'the time between two heartbeats',
+      type: 'duration',
+      default: 1000,
+      minimum: 1,
+    },
+    windows: count('the number of heartbeats for which an item can be pulled', 5, GOSSIP_WINDOWS),
+    floodPublish: {
+      description: 'whether the source sends an item to all its peers',
+      type: 'boolean',
+      default: false,
+    },
+    idontwant: {
+      description: 'whether a node tells its mesh at once that it has an item of 1KiB or more',
+      type: 'boolean',
+      default: true,
+    },
+    validate: {
+      description: 'the time that a node checks an item before it delivers and forwards it',
+      type: 'duration',
+      default: 0,
+      minimum: 0,
+    },
+  },
+  presets: { default: {}, ethereum: { d: 8, dLow: 6, heartbeat: 700, windows: 6 } },
+  warmUp: 90_000,
+  kinds: ['message', 'ihave', 'iwant', 'answer', 'idontwant', 'graft', 'prune', 'subscribe'],
+  counters: {
+    mesh_degree: "peers in a node's mesh at the end",
+    pulled_items: 'items whose first copy a node pulled with IWANT',
+  },
+  settle,
+
+  start(node) {
+    node.setTimer(node.random() * node.parameters.heartbeat, 'heartbeat');
+    const peers = new Set(node.neighbors());
+    // The first connections stand from the beginning. After a restart, they are new.
+    if (node.now > 0) for (const peer of peers) node.send(peer, SUBSCRIBE, SUBSCRIBE_BYTES);
+    return {
+      peers,
+      mesh: new Set(),
+      backoff: new Map(),
+      cache: new Map(),
+      validating: new Map(),
+      unwanted: new Map(),
+      window: 0,
+    };
+  },
+
+  publish(node, item) {
+    const { peers, mesh } = node.state;
+    forward(node, item, node.parameters.floodPublish ? peers : mesh, node.id);
+  },
+
+  receive(node, from, message) {
+    if (typeof message === 'number') return onItem(node, from, message);
+    switch (message.kind) {
+      case 'ihave':
+        return onIHave(node, from, message.items);
+      case 'iwant':
+        return onIWant(node, from, message.items);
+      case 'answer':
+        return onAnswer(node, from, message.items);
+      case 'idontwant':
+        return onIDontWant(node, from, message.item);
+      case 'graft':
+        return onGraft(node, from);
+      case 'prune':
+        return backOff(node, from);
+      case 'subscribe':
+        // The sender has closed the old connection, which ends it on this side too.
+        node.state.mesh.delete(from);
+    }
+  },
+
+  timeout: (node, timer) => (timer === 'heartbeat' ? heartbeat(node) : onValidated(node, timer)),
+
+  unreachable({ state }, peer) {
+    state.peers.delete(peer);
+    state.mesh.delete(peer);
+  },
+
+  reachable(node, peer) {
+    if (node.state.peers.has(peer)) return;
+    node.state.peers.add(peer);
+    node.send(peer, SUBSCRIBE, SUBSCRIBE_BYTES);
+  },
+
+  end: (node) => node.count('mesh_degree', node.state.mesh.size),
+} satisfies TimedProtocol<State, Message, Timer, Values>;
+
+const SUBSCRIBE: Message = { kind: 'subscribe' };
+
+/**
+ * Lets the bounds that are not given follow d, in the proportions of the presets, and refuses what the Go library
+ * refuses. Only dOut=0 is always allowed here, so that d can be 1.
+ */
+function settle(values: Values, given: ReadonlySet<keyof Values>): Values | string {
+  const { d } = values;
+  let { dLow, dHigh, dOut } = values;
+  if (!given.has('dLow')) dLow = Math.round(0.75 * d);
+  if (!given.has('dHigh')) dHigh = Math.min(Math.max(dHigh, Math.ceil(1.5 * d)), 2 * d);
+  const mostOut = Math.max(0, Math.min(dLow, Math.floor(d / 2)) - 1);
+  if (!given.has('dOut')) dOut = Math.min(dOut, mostOut);
+
+  const fix = 'or leave it out, so that it follows d';
+  if (dLow > d) return `dLow=${dLow} is above d=${d}: give at most ${d}, ${fix}`;
+  if (dHigh < d) return `dHigh=${dHigh} is below d=${d}: give at least ${d}, ${fix}`;
+  if (dOut > mostOut) {
+    return `dOut=${dOut} must be below dLow=${dLow} and below half of d=${d}, rounded down: give at most ${mostOut}, ${fix}`;
+  }
+  return { ...values, dLow, dHigh, dOut };
+}
+
+// Items
+
+const hasSeen = (node: Node, item: Item): boolean =>
+  node.has(item) || node.state.validating.has(item);
+
+function onItem(node: Node, from: number, item: Item): void {
+  const { mesh, validating } = node.state;
+  if (node.has(item)) return void node.deliver(item, from);
+  if (validating.has(item)) return void validating.get(item)!.push(from);
+
+  const { idontwant, validate } = node.parameters;
+  if (idontwant && node.itemBytes >= IDONTWANT_THRESHOLD) {
+    for (const peer of mesh) {
+      if (peer !== from) node.send(peer, { kind: 'idontwant', item }, wantBytes(1));
+    }
+  }
+  validating.set(item, [from]);
+  if (validate === 0) onValidated(node, item);
+  else node.setTimer(validate, item);
+}
+
+/** As in Go, peers whose duplicates arrived during the validation get the item too. */
+function onValidated(node: Node, item: Item): void {
+  const { mesh, validating } = node.state;
+  const senders = validating.get(item)!;
+  validating.delete(item);
+  for (const sender of senders) node.deliver(item, sender);
+  forward(node, item, mesh, senders[0]);
+}
+
+function forward(node: Node, item: Item, peers: ReadonlySet<number>, from: number): void {
+  const { cache, unwanted, window } = node.state;
+  cache.set(item, { window, pulledBy: [] });
+  const unwilling = unwanted.get(item);
+  const bytes = messageBytes(node.itemBytes);
+  for (const peer of peers)
+    if (peer !== from && !unwilling?.has(peer)) node.send(peer, item, bytes);
+}
+
+function onIDontWant({ state: { unwanted, window } }: Node, from: number, item: Item): void {
+  unwanted.set(item, (unwanted.get(item) ?? new Map()).set(from, window));
+}
+
+// Gossip
+
+function emitGossip(node: Node): void {
+  const { peers, mesh, cache, window } = node.state;
+  const items: Item[] = [];
+  for (const [item, cached] of cache) if (window - cached.window < GOSSIP_WINDOWS) items.push(item);
+  if (items.length === 0) return;
+  const others = [...peers].filter((peer) => !mesh.has(peer));
+  const targets = Math.max(node.parameters.dLazy, Math.floor(GOSSIP_FACTOR * others.length));
+  const bytes = ihaveBytes(items.length);
+  for (const peer of node.sample(others, targets)) node.send(peer, { kind: 'ihave', items }, bytes);
+}
+
+/** As in Go, a node does not remember what it has asked for, so it asks everybody who announces an item. */
+function onIHave(node: Node, from: number, announced: readonly Item[]): void {
+  const items = announced.filter((item) => !hasSeen(node, item));
+  if (items.length > 0) node.send(from, { kind: 'iwant', items }, wantBytes(items.length));
+}
+
+function onIWant(node: Node, from: number, wanted: readonly Item[]): void {
+  const { cache, unwanted } = node.state;
+  const items: Item[] = [];
+  for (const item of wanted) {
+    const pulledBy = cache.get(item)?.pulledBy;
+    if (pulledBy === undefined || unwanted.get(item)?.has(from)) continue;
+    if (pulledBy.filter((peer) => peer === from).length >= RETRANSMISSIONS) continue;
+    pulledBy.push(from);
+    items.push(item);
+  }
+  if (items.length === 0) return;
+  node.send(from, { kind: 'answer', items }, answerBytes(node.itemBytes, items.length));
+}
+
+function onAnswer(node: Node, from: number, items: readonly Item[]): void {
+  for (const item of items) {
+    if (!hasSeen(node, item)) node.count('pulled_items');
+    onItem(node, from, item);
+  }
+}
+
+// The mesh
+
+function onGraft(node: Node, from: number): void {
+  const { peers, mesh, backoff } = node.state;
+  if (mesh.has(from) || !peers.has(from)) return;
+  const isBackingOff = node.now < (backoff.get(from) ?? 0);
+  const isFull = mesh.size >= node.parameters.dHigh && !node.hasDialed(from);
+  if (isBackingOff || isFull) prune(node, from);
+  else mesh.add(from);
+}
+
+/** Grafts random peers outside the mesh that have no backoff. */
+function graft(node: Node, wanted: number, isFit = (_peer: number) => true): void {
+  const { peers, mesh, backoff } = node.state;
+  const candidates = [...peers].filter(
+    (peer) => !mesh.has(peer) && !backoff.has(peer) && isFit(peer),
+  );
+  for (const peer of node.sample(candidates, wanted)) {
+    mesh.add(peer);
+    node.send(peer, { kind: 'graft' }, GRAFT_BYTES);
+  }
+}
+
+function prune(node: Node, peer: number): void {
+  backOff(node, peer);
+  node.send(peer, { kind: 'prune' }, PRUNE_BYTES);
+}
+
+function backOff({ state, now }: Node, peer: number): void {
+  state.mesh.delete(peer);
+  state.backoff.set(peer, now + BACKOFF);
+}
+
+function maintainMesh(node: Node): void {
+  const { mesh } = node.state;
+  const { d, dLow, dHigh, dOut } = node.parameters;
+  const isOutbound = (peer: number) => node.hasDialed(peer);
+
+  if (mesh.size < dLow) graft(node, d - mesh.size);
+  if (mesh.size >= dHigh) {
+    const shuffled = node.sample(mesh, mesh.size);
+    const outboundFirst = new Set([...shuffled.filter(isOutbound).slice(0, dOut), ...shuffled]);
+    for (const peer of [...outboundFirst].slice(d)) prune(node, peer);
+  }
+  if (mesh.size >= dLow) {
+    let lacking = dOut;
+    for (const peer of mesh) if (lacking > 0 && isOutbound(peer)) lacking--;
+    if (lacking > 0) graft(node, lacking, isOutbound);
+  }
+}
+
+// The heartbeat
+
+function heartbeat(node: Node): void {
+  const { backoff, window } = node.state;
+  if ((window + 1) % BACKOFF_SWEEP === 0) {
+    for (const [peer, end] of backoff) if (end + BACKOFF_SLACK < node.now) backoff.delete(peer);
+  }
+  maintainMesh(node);
+  emitGossip(node);
+  openWindow(node);
+  node.setTimer(node.parameters.heartbeat, 'heartbeat');
+}
+
+function openWindow({ state, parameters }: Node): void {
+  const { cache, unwanted } = state;
+  const window = ++state.window;
+  for (const [item, cached] of cache) {
+    if (window - cached.window >= parameters.windows) cache.delete(item);
+  }
+  for (const [item, peers] of unwanted) {
+    for (const [peer, since] of peers)
+      if (window - since >= IDONTWANT_HEARTBEATS) peers.delete(peer);
+    if (peers.size === 0) unwanted.delete(item);
+  }
+}

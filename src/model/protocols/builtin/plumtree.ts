@@ -1,0 +1,218 @@
+/**
+ * Plumtree (Leitão, Pereira and Rodrigues, "Epidemic Broadcast Trees", 2007) as iroh-gossip runs it, on the given graph.
+ *
+ * A node pushes items to its eager peers, and only announces them to its lazy peers. All peers begin eager, so the first
+ * item floods. Each duplicate makes its link lazy, which leaves a spanning tree that all sources share. If an announced
+ * item does not arrive in time, the node grafts the announcer: that fetches the item and repairs the tree.
+ *
+ * Left out: the expiry of ids and payloads. A node can serve every item that it has.
+ */
+import type { Item, TimedNode, TimedProtocol } from '../timed-protocol.ts';
+import { varint } from './frames.ts';
+
+/** The sizes of iroh's messages in bytes, with ids of 32 bytes and hops below 128, without the topic and framing. */
+const gossipBytes = (payload: number): number => 36 + varint(payload) + payload;
+const ihaveBytes = (ids: number): number => 3 + 33 * ids;
+const GRAFT_BYTES = 36;
+const EMPTY_GRAFT_BYTES = 4;
+const PRUNE_BYTES = 2;
+
+type Values = Readonly<
+  Record<'graftTimeout' | 'graftRetry' | 'dispatchTimeout' | 'threshold', number>
+>;
+
+/** An item, and the number of hops that it took to the node that sends or announces it. */
+interface Copy {
+  readonly item: Item;
+  readonly hop: number;
+}
+
+interface Announcement {
+  readonly peer: number;
+  readonly hop: number;
+}
+
+interface State {
+  readonly eager: Set<number>;
+  readonly lazy: Set<number>;
+  /** Who has announced each item that the node lacks, the oldest first. */
+  readonly missing: Map<Item, Announcement[]>;
+  /** The items for which `graftTimeout` is running. */
+  readonly awaited: Set<Item>;
+  /** The announcements that wait for the next dispatch, by peer. */
+  readonly unsent: Map<number, Copy[]>;
+}
+
+type Message =
+  | ({ readonly kind: 'gossip' } & Copy)
+  | { readonly kind: 'ihave'; readonly copies: readonly Copy[] }
+  | { readonly kind: 'graft'; readonly wanted: Copy | null }
+  | { readonly kind: 'prune' };
+
+/** The next dispatch of announcements, or the item for which the node has waited. */
+type Timer = 'dispatch' | Item;
+
+type Node = TimedNode<State, Message, Timer, Values>;
+
+const duration = (description: string, value: number) =>
+  ({ description, type: 'duration', default: value, minimum: 0 }) as const;
+
+export default {
+  summary:
+    "iroh's protocol: a node forwards items along a tree, and announces them to its other peers",
+  parameters: {
+    graftTimeout: duration('the wait for an announced item, before the announcer is grafted', 80),
+    graftRetry: duration('the wait after a graft, before the next announcer is grafted', 40),
+    dispatchTimeout: duration('the time for which announcements are collected', 5),
+    threshold: {
+      description: 'a lazy link replaces an eager one if it saves this many hops',
+      type: 'integer',
+      default: 7,
+      minimum: 1,
+    },
+  },
+  kinds: ['gossip', 'ihave', 'graft', 'prune'],
+  counters: { eager_degree: "a node's eager peers at the end; just under 2 in a tree" },
+
+  start: (node) => ({
+    eager: new Set(node.neighbors()),
+    lazy: new Set(),
+    missing: new Map(),
+    awaited: new Set(),
+    unsent: new Map(),
+  }),
+
+  publish: (node, item) => spread(node, { item, hop: 0 }, node.id),
+
+  receive(node, from, message) {
+    switch (message.kind) {
+      case 'gossip':
+        return onGossip(node, from, message);
+      case 'ihave':
+        return onIHave(node, from, message.copies);
+      case 'graft':
+        return onGraft(node, from, message.wanted);
+      case 'prune':
+        return makeLazy(node, from);
+    }
+  },
+
+  timeout: (node, timer) => (timer === 'dispatch' ? dispatch(node) : onOverdue(node, timer)),
+
+  unreachable({ state: { eager, lazy, missing } }, lost) {
+    eager.delete(lost);
+    lazy.delete(lost);
+    for (const [item, announcements] of missing) {
+      missing.set(
+        item,
+        announcements.filter(({ peer }) => peer !== lost),
+      );
+    }
+  },
+
+  reachable: makeEager,
+
+  end: (node) => node.count('eager_degree', node.state.eager.size),
+} satisfies TimedProtocol<State, Message, Timer, Values>;
+
+// Spreading
+
+/** Unlike the paper, iroh does not make the sender of a first copy eager. */
+function onGossip(node: Node, from: number, { item, hop }: Copy): void {
+  if (!node.deliver(item, from)) return prune(node, from);
+  spread(node, { item, hop: hop + 1 }, from);
+  const { missing } = node.state;
+  optimize(node, from, hop + 1, missing.get(item) ?? []);
+  missing.delete(item);
+}
+
+function spread(node: Node, copy: Copy, from: number): void {
+  const { eager, lazy, unsent } = node.state;
+  for (const peer of eager) if (peer !== from) push(node, peer, copy);
+  for (const peer of lazy) {
+    if (peer === from) continue;
+    if (unsent.size === 0) node.setTimer(node.parameters.dispatchTimeout, 'dispatch');
+    append(unsent, peer, copy);
+  }
+}
+
+function push(node: Node, peer: number, { item, hop }: Copy): void {
+  node.send(peer, { kind: 'gossip', item, hop }, gossipBytes(node.itemBytes));
+}
+
+function dispatch(node: Node): void {
+  const { unsent } = node.state;
+  for (const [peer, copies] of unsent) {
+    node.send(peer, { kind: 'ihave', copies }, ihaveBytes(copies.length));
+  }
+  unsent.clear();
+}
+
+// Repair
+
+function onIHave(node: Node, from: number, copies: readonly Copy[]): void {
+  const { missing, awaited } = node.state;
+  for (const { item, hop } of copies) {
+    if (node.has(item)) continue;
+    append(missing, item, { peer: from, hop });
+    if (!awaited.has(item)) node.setTimer(node.parameters.graftTimeout, item);
+    awaited.add(item);
+  }
+}
+
+/** As in iroh, a retry does not count as awaiting: an announcement that arrives meanwhile starts another timer. */
+function onOverdue(node: Node, item: Item): void {
+  const { missing, awaited } = node.state;
+  awaited.delete(item);
+  const oldest = missing.get(item)?.shift();
+  if (oldest === undefined) return void missing.delete(item);
+  graft(node, oldest.peer, { item, hop: oldest.hop });
+  node.setTimer(node.parameters.graftRetry, item);
+}
+
+function onGraft(node: Node, from: number, wanted: Copy | null): void {
+  makeEager(node, from);
+  if (wanted !== null && node.has(wanted.item)) push(node, from, wanted);
+}
+
+/** Replaces the link over which an item came by that of the announcer with the fewest hops, if that saves enough. */
+function optimize(
+  node: Node,
+  from: number,
+  hop: number,
+  announcements: readonly Announcement[],
+): void {
+  if (announcements.length === 0) return;
+  const best = announcements.reduce((best, next) => (next.hop < best.hop ? next : best));
+  if (hop - best.hop < node.parameters.threshold || best.peer === from) return;
+  graft(node, best.peer, null);
+  prune(node, from);
+}
+
+// The tree
+
+function graft(node: Node, peer: number, wanted: Copy | null): void {
+  makeEager(node, peer);
+  node.send(peer, { kind: 'graft', wanted }, wanted === null ? EMPTY_GRAFT_BYTES : GRAFT_BYTES);
+}
+
+function prune(node: Node, peer: number): void {
+  makeLazy(node, peer);
+  node.send(peer, { kind: 'prune' }, PRUNE_BYTES);
+}
+
+function makeEager({ state }: Node, peer: number): void {
+  state.lazy.delete(peer);
+  state.eager.add(peer);
+}
+
+function makeLazy({ state }: Node, peer: number): void {
+  state.eager.delete(peer);
+  state.lazy.add(peer);
+}
+
+function append<Entry>(queues: Map<number, Entry[]>, key: number, entry: Entry): void {
+  const queue = queues.get(key);
+  if (queue === undefined) queues.set(key, [entry]);
+  else queue.push(entry);
+}
