@@ -1,5 +1,12 @@
 import { wordsOf } from '../base/errors/index.ts';
-import { type SettingName, type SimulationSpec, settingsWhere } from './settings.ts';
+import {
+  appliesIn,
+  modeOf,
+  numberOf,
+  type SettingName,
+  type SimulationSpec,
+  settingsWhere,
+} from './settings.ts';
 
 /** Settings and their fields as single values, by the names of their columns: `fan_out`, `loss`, `crash_share`. */
 export type SettingValues = Readonly<Record<string, number | string>>;
@@ -7,7 +14,7 @@ export type SettingValues = Readonly<Record<string, number | string>>;
 /** Settings that are part of the graph or of its start values, choose the runs, or do not affect them. */
 const LEFT_OUT: readonly SettingName[] = [
   ...(['orderNodes', 'connect', 'randomInitialization', 'seed', 'repetitions'] as const),
-  ...(['visualize', 'simulationProperties'] as const),
+  ...(['visualize', 'simulationProperties', 'nodes'] as const),
 ];
 /** Parameters belong to executions. */
 const PLAYED = settingsWhere(({ role }) => role !== 'parameter').filter(
@@ -17,11 +24,18 @@ const PLAYED = settingsWhere(({ role }) => role !== 'parameter').filter(
 /**
  * Returns the settings of a spec with their defaults, and nested ones field by field. Leaves out what does not apply,
  * such as `source` without a rumor, and the fields of a fault that the spec does not have; `loss` is always there.
+ * An amount is a number whose name has the unit: `jitter_ms`, `crash_at_ms`. So is a constant latency; any other is the
+ * text `latency`.
  */
 export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
   const isSource = spec.start === 'source';
+  const mode = modeOf(spec);
+  const values = PLAYED.filter(([, setting]) => appliesIn(setting, mode)).map(([name, setting]) => {
+    const value = spec[name] ?? setting.default;
+    return numberOf(name, setting, value) ?? [name, value];
+  });
   const filled: Record<string, unknown> = {
-    ...Object.fromEntries(PLAYED.map(([name, setting]) => [name, spec[name] ?? setting.default])),
+    ...Object.fromEntries(values),
     source: isSource ? String(spec.source ?? 'random') : undefined,
     ...(!isSource && { sources: undefined }),
     ...(spec.aggregate !== 'mean' && { tolerance: undefined }),
@@ -33,12 +47,16 @@ export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
   );
 }
 
+/** The fields of faults that are rounds, or durations. */
+const TIMES = ['at', 'from', 'until', 'recover', 'mean'];
+
 function fieldsOf(fields: object, prefix: string): [string, number | string][] {
   return Object.entries(fields).flatMap(([field, value]): [string, number | string][] => {
     const name = prefix + wordsOf(field, '_');
     if (value === undefined) return [];
     if (Array.isArray(value)) return [[name, value.join(' ')]];
     if (typeof value === 'object') return fieldsOf(value, `${name}_`);
-    return [[name, typeof value === 'number' ? value : String(value)]];
+    const time = TIMES.includes(field) ? numberOf(name, { dimension: 'duration' }, value) : null;
+    return [time ?? [name, typeof value === 'number' ? value : String(value)]];
   });
 }

@@ -4,12 +4,19 @@
  */
 
 import { z } from 'zod';
+import { wordsOf } from '../base/errors/index.ts';
+import { amountIn, amountProblem, withUnit } from '../base/schema/amount.ts';
 import { isList, mapOf, orOne } from '../base/schema/index.ts';
+import { amountOf, amountText, type Dimension } from '../base/schema/units.ts';
 import { CONNECT } from '../graph/generators/connect.ts';
 import { NODE_ORDERS } from '../graph/index.ts';
 import { faultSpec, untilSpec } from './faults/fault-spec.ts';
 import { AGGREGATES } from './node/aggregate.ts';
 import { SCHEDULES } from './schedule/schedule.ts';
+import { LONGEST_TIME, MOST_ITEMS } from './time/settings.ts';
+
+/** How a simulation is played: in rounds, or in time with an exchange protocol or with a timed one. */
+export type Mode = 'rounds' | 'exchanges' | 'broadcasts';
 
 /** All that is known of a setting. Only `schema`, `help` and `role` are needed for it to work everywhere. */
 export interface Setting {
@@ -24,6 +31,10 @@ export interface Setting {
    * - `other`: it is none of these.
    */
   readonly role: 'condition' | 'compared' | 'parameter' | 'other';
+  /** Where it has a meaning. Elsewhere, any value but its default is refused. Default: everywhere. */
+  readonly modes?: readonly Mode[];
+  /** What it measures, if its values are numbers with a unit. Tables then have it as a number: see `numberOf`. */
+  readonly dimension?: Dimension;
   /** The value that means the same as none. Ids, manifests and rows leave it out. */
   readonly default?: unknown;
   /** The default in words, if it is not one value. */
@@ -34,7 +45,7 @@ export interface Setting {
   readonly isInId?: false;
   /** The name of its flag's value in the help; null: it has no flag. The flag is its name with hyphens. */
   readonly flag?: string | null;
-  /** Its column in simulations that set it; null: none. Default: its name with underscores. */
+  /** Its column in simulations that set it; null: none. Default: its name with underscores, and its unit. */
   readonly column?: string | null;
   /** Returns a value as text for columns and comparisons. Default: its fields with their names. */
   text?(value: never): string;
@@ -87,6 +98,29 @@ const clock = z.strictObject({
     ),
 });
 
+const ROUNDS = ['rounds'] as const;
+const TIME = ['exchanges', 'broadcasts'] as const;
+const TURNS = ['rounds', 'exchanges'] as const;
+const BROADCASTS = ['broadcasts'] as const;
+
+const TIMES = { least: 0, most: LONGEST_TIME };
+const time = { schema: amountIn('duration', TIMES), dimension: 'duration', modes: TIME } as const;
+const positiveTime = { ...time, schema: amountIn('duration', { ...TIMES, least: 1 }) } as const;
+
+/** A duration or a range of two gets its one text. The planner reads all other texts. */
+const latency = withUnit((text, refuse) => {
+  if (text.trim() === '') return refuse('it is empty: give a duration, such as 50ms');
+  if (!/^-?\.?\d/.test(text.trim()) || /\.csv$|[/\\]/i.test(text)) return text;
+  const ends = text.split('..');
+  const problem = ends.map((end) => amountProblem(end, 'duration', TIMES)).find(Boolean);
+  if (problem) return refuse(problem);
+  const [low, high = low] = ends.map((end) => amountOf(end, 'duration')!);
+  if (ends.length > 2 || high < low) {
+    return refuse('a range has two ends, the lower one first, such as 10ms..150ms');
+  }
+  return [...new Set([low, high])].map((end) => amountText(end, 'duration')).join('..');
+});
+
 /** All settings. Manifests have them in this order, so it must not change; new ones can go anywhere. */
 export const SETTINGS = {
   algorithm: {
@@ -107,6 +141,7 @@ export const SETTINGS = {
     help: 'draw start values from 0 to 100',
     defaultText: 'true if the graph has no valueList',
     role: 'condition',
+    modes: TURNS,
     column: null,
     isInLibrary: false,
   },
@@ -114,6 +149,7 @@ export const SETTINGS = {
     schema: z.boolean().default(false),
     help: 'write pictures of each run: every round as GEXF, all rounds as GIF and PNG',
     role: 'other',
+    modes: ROUNDS,
     column: null,
     whyOne: 'pictures do not change the runs',
     isInStudy: false,
@@ -158,6 +194,7 @@ export const SETTINGS = {
     schema: z.enum(AGGREGATES).default('minimum'),
     help: 'how the two nodes of an exchange combine their values',
     role: 'condition',
+    modes: TURNS,
   },
   protocol: {
     schema: text,
@@ -170,6 +207,7 @@ export const SETTINGS = {
     help: 'number of partners that a node chooses per turn',
     default: 1,
     role: 'compared',
+    modes: TURNS,
     isOfNodes: true,
     flag: 'k',
   },
@@ -178,6 +216,7 @@ export const SETTINGS = {
     help: 'when nodes that spread a rumor lose interest in it',
     defaultText: 'never',
     role: 'compared',
+    modes: ROUNDS,
     isOfNodes: true,
     text: (rule?: z.output<typeof interest>) =>
       rule === undefined ? 'never lost' : `${rule.after} ${rule.by} ${rule.k}`,
@@ -186,11 +225,13 @@ export const SETTINGS = {
     schema: z.number().gt(0).lt(1).default(0.001),
     help: 'with aggregate: mean, a run has converged when max - min has fallen to this share of its start',
     role: 'condition',
+    modes: TURNS,
   },
   schedule: {
     schema: z.enum(SCHEDULES).default('ascending'),
     help: 'the order in which nodes start their exchanges in a round',
     role: 'condition',
+    modes: TURNS,
   },
   orderNodes: {
     schema: z.enum(NODE_ORDERS),
@@ -228,12 +269,14 @@ export const SETTINGS = {
     help: 'with start: source, the number of informed nodes; they are random unless source names them',
     default: 1,
     role: 'condition',
+    modes: TURNS,
   },
   clock: {
     schema: clock,
     help: 'with schedule: asynchronous, the clocks of the nodes',
     default: { rate: 1 },
     role: 'condition',
+    modes: TURNS,
     column: 'clock_rate',
     text: ({ rate }: z.output<typeof clock>) => String(rate),
   },
@@ -243,11 +286,13 @@ export const SETTINGS = {
     help: 'when a run ends',
     defaultText: 'when all nodes that are up agree',
     role: 'condition',
+    modes: ROUNDS,
   },
   redraw: {
     schema: z.enum(['graph', 'run']).default('graph'),
     help: 'draw start values once per graph, or anew for each run',
     role: 'condition',
+    modes: TURNS,
     flag: 'when',
   },
   communities: {
@@ -268,12 +313,114 @@ export const SETTINGS = {
     help: 'stop a run after this many rounds, even if it has not converged',
     defaultText: '10000',
     role: 'other',
+    modes: ROUNDS,
   },
   measureDecimals: {
     schema: z.int().min(1).max(15),
     help: 'decimals that measures are rounded to',
     defaultText: '4 up to 1,000 nodes, full precision above',
     role: 'other',
+  },
+  nodes: {
+    schema: z.int().min(2).max(10_000_000),
+    help: 'play on this many nodes, without a graph file',
+    defaultText: 'the nodes of the graph',
+    role: 'other',
+    column: null,
+  },
+  peers: {
+    schema: z.int().min(1).max(10_000),
+    help: 'with nodes: the number of neighbors of each node in the random graph of a broadcast protocol',
+    defaultText: '20, or fewer on few nodes',
+    role: 'other',
+    modes: BROADCASTS,
+  },
+  latency: {
+    ...time,
+    schema: latency,
+    help: "the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge in ms; distance, from the nodes' coordinates; regions or regions:A,B,C; or a CSV file with a table of regions",
+    defaultText: 'rounds instead of time; 50ms for a broadcast protocol; 0ms with a period',
+    role: 'condition',
+    flag: 'delay',
+  },
+  jitter: {
+    ...time,
+    help: 'mean of a random extra delay of each message',
+    default: '0ms',
+    role: 'condition',
+  },
+  upload: {
+    schema: amountIn('rate', { least: 1, most: 1e13 }),
+    help: 'the uplink of each node, per second, such as 20Mbit',
+    defaultText: 'unlimited',
+    role: 'condition',
+    modes: TIME,
+    dimension: 'rate',
+  },
+  streams: {
+    schema: z.enum(['retransmitted', 'reliable']),
+    help: 'whether a lost message on a stream arrives late, or streams lose nothing',
+    default: 'retransmitted',
+    role: 'other',
+    modes: BROADCASTS,
+    flag: 'kind',
+  },
+  streamTimeout: {
+    ...positiveTime,
+    help: 'how long a message on a stream is retransmitted',
+    defaultText: '10s',
+    role: 'other',
+    modes: BROADCASTS,
+  },
+  items: {
+    schema: z.int().min(1).max(MOST_ITEMS),
+    help: 'number of items that are published in a run',
+    defaultText: '20, or as many as the duration has room for',
+    role: 'other',
+    modes: BROADCASTS,
+  },
+  itemSize: {
+    schema: amountIn('size', { least: 1, most: 2 ** 30 }),
+    help: 'the payload of an item, or the size of a message of an exchange',
+    defaultText: '200B',
+    role: 'condition',
+    modes: TIME,
+    dimension: 'size',
+    column: 'item_bytes',
+  },
+  itemInterval: {
+    ...time,
+    help: 'the time between two items',
+    defaultText: '3s',
+    role: 'other',
+    modes: BROADCASTS,
+  },
+  warmUp: {
+    ...time,
+    help: 'the time before anything is published, fails or is counted; all other times count from its end',
+    defaultText: "the protocol's",
+    role: 'other',
+    modes: BROADCASTS,
+  },
+  duration: {
+    ...positiveTime,
+    help: 'the length of a run after the warm-up; a run of an exchange protocol ends earlier if the live nodes agree',
+    defaultText:
+      'items times their interval, plus 10s; for an exchange protocol, 1000 periods after the latest fault',
+    role: 'other',
+  },
+  period: {
+    ...positiveTime,
+    help: 'the time between two turns of a node with an exchange protocol',
+    defaultText: 'rounds instead of time; 200ms with a latency',
+    role: 'compared',
+    modes: ['exchanges'],
+  },
+  preset: {
+    schema: text,
+    help: 'named values for the parameters of a broadcast protocol; gossip protocols lists them',
+    role: 'compared',
+    modes: BROADCASTS,
   },
   simulationProperties: {
     schema: mapOf(1000, text, 1000).default({}),
@@ -309,6 +456,41 @@ export function namesWhere(test: (setting: Setting) => unknown): SettingName[] {
 
 /** The settings whose values are lists of a strategy's parameter. Each value is played. */
 export const SWEEPS = namesWhere(({ role, schema }) => role === 'parameter' && isList(schema));
+
+/** Checks whether a planned spec is played in time. The planner gives each such spec a latency. */
+export function isTimed(spec: Partial<SimulationSpec>): boolean {
+  return spec.latency !== undefined;
+}
+
+/** Returns how a planned spec is played. */
+export function modeOf(spec: Partial<SimulationSpec>): Mode {
+  if (!isTimed(spec)) return 'rounds';
+  return spec.period === undefined ? 'broadcasts' : 'exchanges';
+}
+
+/** Checks whether a setting has a meaning in a mode. */
+export function appliesIn({ modes }: Setting, mode: Mode): boolean {
+  return modes?.includes(mode) ?? true;
+}
+
+/** The unit of each dimension in tables, and how many microseconds, bytes or bits per second it has. */
+const IN_TABLES = { duration: ['ms', 1e3], size: ['bytes', 1], rate: ['mbit', 1e6] } as const;
+
+/**
+ * Returns an amount as tables have it, such as `['jitter_ms', 5]`; null if the value is no amount.
+ *
+ * @param name the name of the setting or field
+ */
+export function numberOf(
+  name: string,
+  { dimension, column }: Pick<Setting, 'dimension' | 'column'>,
+  value: unknown,
+): [column: string, value: number] | null {
+  const amount = dimension && typeof value === 'string' ? amountOf(value, dimension) : null;
+  if (amount === null) return null;
+  const [unit, factor] = IN_TABLES[dimension!];
+  return [column ?? `${wordsOf(name, '_')}_${unit}`, amount / factor];
+}
 
 /** Returns the schema of a setting's values, without a default. */
 export function valuesOf({ schema }: Setting): z.ZodType {

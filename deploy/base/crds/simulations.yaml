@@ -171,6 +171,48 @@ spec:
                 - rule: has(self.measureDecimals) == has(oldSelf.measureDecimals) && (!has(self.measureDecimals) || self.measureDecimals == oldSelf.measureDecimals)
                   message: "spec.measureDecimals cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
+                - rule: has(self.nodes) == has(oldSelf.nodes) && (!has(self.nodes) || self.nodes == oldSelf.nodes)
+                  message: "spec.nodes cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.peers) == has(oldSelf.peers) && (!has(self.peers) || self.peers == oldSelf.peers)
+                  message: "spec.peers cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.latency) == has(oldSelf.latency) && (!has(self.latency) || self.latency == oldSelf.latency)
+                  message: "spec.latency cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.jitter) == has(oldSelf.jitter) && (!has(self.jitter) || self.jitter == oldSelf.jitter)
+                  message: "spec.jitter cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.upload) == has(oldSelf.upload) && (!has(self.upload) || self.upload == oldSelf.upload)
+                  message: "spec.upload cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.streams) == has(oldSelf.streams) && (!has(self.streams) || self.streams == oldSelf.streams)
+                  message: "spec.streams cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.streamTimeout) == has(oldSelf.streamTimeout) && (!has(self.streamTimeout) || self.streamTimeout == oldSelf.streamTimeout)
+                  message: "spec.streamTimeout cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.items) == has(oldSelf.items) && (!has(self.items) || self.items == oldSelf.items)
+                  message: "spec.items cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.itemSize) == has(oldSelf.itemSize) && (!has(self.itemSize) || self.itemSize == oldSelf.itemSize)
+                  message: "spec.itemSize cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.itemInterval) == has(oldSelf.itemInterval) && (!has(self.itemInterval) || self.itemInterval == oldSelf.itemInterval)
+                  message: "spec.itemInterval cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.warmUp) == has(oldSelf.warmUp) && (!has(self.warmUp) || self.warmUp == oldSelf.warmUp)
+                  message: "spec.warmUp cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.duration) == has(oldSelf.duration) && (!has(self.duration) || self.duration == oldSelf.duration)
+                  message: "spec.duration cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.period) == has(oldSelf.period) && (!has(self.period) || self.period == oldSelf.period)
+                  message: "spec.period cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.preset) == has(oldSelf.preset) && (!has(self.preset) || self.preset == oldSelf.preset)
+                  message: "spec.preset cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
                 - rule: has(self.simulationProperties) == has(oldSelf.simulationProperties) && (!has(self.simulationProperties) || self.simulationProperties == oldSelf.simulationProperties)
                   message: "spec.simulationProperties cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
@@ -642,6 +684,85 @@ spec:
                   type: integer
                   minimum: 1
                   maximum: 15
+                nodes:
+                  description: "play on this many nodes, without a graph file (default: the nodes of the graph)"
+                  type: integer
+                  minimum: 2
+                  maximum: 10000000
+                peers:
+                  description: "with nodes: the number of neighbors of each node in the random graph of a broadcast protocol (default: 20, or fewer on few nodes)"
+                  type: integer
+                  minimum: 1
+                  maximum: 10000
+                latency:
+                  description: "the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge in ms; distance, from the nodes' coordinates; regions or regions:A,B,C; or a CSV file with a table of regions (default: rounds instead of time; 50ms for a broadcast protocol; 0ms with a period)"
+                  minimum: -9007199254740991
+                  maximum: 9007199254740991
+                  maxLength: 1000
+                  x-kubernetes-int-or-string: true
+                jitter:
+                  description: "mean of a random extra delay of each message (default: 0ms)"
+                  minimum: -9007199254740991
+                  maximum: 9007199254740991
+                  maxLength: 1000
+                  x-kubernetes-int-or-string: true
+                upload:
+                  description: "the uplink of each node, per second, such as 20Mbit (default: unlimited)"
+                  minimum: -9007199254740991
+                  maximum: 9007199254740991
+                  maxLength: 1000
+                  x-kubernetes-int-or-string: true
+                streams:
+                  description: "whether a lost message on a stream arrives late, or streams lose nothing (default: retransmitted)"
+                  type: string
+                  enum:
+                    - retransmitted
+                    - reliable
+                streamTimeout:
+                  description: "how long a message on a stream is retransmitted (default: 10s)"
+                  minimum: -9007199254740991
+                  maximum: 9007199254740991
+                  maxLength: 1000
+                  x-kubernetes-int-or-string: true
+                items:
+                  description: "number of items that are published in a run (default: 20, or as many as the duration has room for)"
+                  type: integer
+                  minimum: 1
+                  maximum: 1000000
+                itemSize:
+                  description: "the payload of an item, or the size of a message of an exchange (default: 200B)"
+                  minimum: -9007199254740991
+                  maximum: 9007199254740991
+                  maxLength: 1000
+                  x-kubernetes-int-or-string: true
+                itemInterval:
+                  description: "the time between two items (default: 3s)"
+                  minimum: -9007199254740991
+                  maximum: 9007199254740991
+                  maxLength: 1000
+                  x-kubernetes-int-or-string: true
+                warmUp:
+                  description: "the time before anything is published, fails or is counted; all other times count from its end (default: the protocol's)"
+                  minimum: -9007199254740991
+                  maximum: 9007199254740991
+                  maxLength: 1000
+                  x-kubernetes-int-or-string: true
+                duration:
+                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if the live nodes agree (default: items times their interval, plus 10s; for an exchange protocol, 1000 periods after the latest fault)"
+                  minimum: -9007199254740991
+                  maximum: 9007199254740991
+                  maxLength: 1000
+                  x-kubernetes-int-or-string: true
+                period:
+                  description: "the time between two turns of a node with an exchange protocol (default: rounds instead of time; 200ms with a latency)"
+                  minimum: -9007199254740991
+                  maximum: 9007199254740991
+                  maxLength: 1000
+                  x-kubernetes-int-or-string: true
+                preset:
+                  description: "named values for the parameters of a broadcast protocol; gossip protocols lists them (default: none)"
+                  type: string
+                  maxLength: 1000
                 simulationProperties:
                   description: further properties of the simulation, copied into its results
                   type: object

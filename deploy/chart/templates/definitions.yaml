@@ -577,6 +577,12 @@ spec:
                     - hosts
                     - memory
                   type: string
+                duration:
+                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if the live nodes agree (default: items times their interval, plus 10s; for an exchange protocol, 1000 periods after the latest fault)"
+                  maxLength: 1000
+                  maximum: 9007199254740991
+                  minimum: -9007199254740991
+                  x-kubernetes-int-or-string: true
                 factor:
                   description: "weight of the neighbors that favor selects; other neighbors have weight 1; multiple values define a sweep (default: 1.5)"
                   items:
@@ -850,6 +856,35 @@ spec:
                       minimum: 1
                       type: integer
                   type: object
+                itemInterval:
+                  description: "the time between two items (default: 3s)"
+                  maxLength: 1000
+                  maximum: 9007199254740991
+                  minimum: -9007199254740991
+                  x-kubernetes-int-or-string: true
+                itemSize:
+                  description: "the payload of an item, or the size of a message of an exchange (default: 200B)"
+                  maxLength: 1000
+                  maximum: 9007199254740991
+                  minimum: -9007199254740991
+                  x-kubernetes-int-or-string: true
+                items:
+                  description: "number of items that are published in a run (default: 20, or as many as the duration has room for)"
+                  maximum: 1000000
+                  minimum: 1
+                  type: integer
+                jitter:
+                  description: "mean of a random extra delay of each message (default: 0ms)"
+                  maxLength: 1000
+                  maximum: 9007199254740991
+                  minimum: -9007199254740991
+                  x-kubernetes-int-or-string: true
+                latency:
+                  description: "the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge in ms; distance, from the nodes' coordinates; regions or regions:A,B,C; or a CSV file with a table of regions (default: rounds instead of time; 50ms for a broadcast protocol; 0ms with a period)"
+                  maxLength: 1000
+                  maximum: 9007199254740991
+                  minimum: -9007199254740991
+                  x-kubernetes-int-or-string: true
                 maxRounds:
                   description: "stop a run after this many rounds, even if it has not converged (default: 10000)"
                   maximum: 1000000000
@@ -859,6 +894,11 @@ spec:
                   description: "decimals that measures are rounded to (default: 4 up to 1,000 nodes, full precision above)"
                   maximum: 15
                   minimum: 1
+                  type: integer
+                nodes:
+                  description: "play on this many nodes, without a graph file (default: the nodes of the graph)"
+                  maximum: 10000000
+                  minimum: 2
                   type: integer
                 nodesPerHost:
                   description: "with deployment: hosts, number of nodes per pod (default: 1)"
@@ -887,6 +927,17 @@ spec:
                   description: "parameters of a custom strategy, by name: a value, or a list of values to sweep"
                   maxProperties: 100
                   type: object
+                peers:
+                  description: "with nodes: the number of neighbors of each node in the random graph of a broadcast protocol (default: 20, or fewer on few nodes)"
+                  maximum: 10000
+                  minimum: 1
+                  type: integer
+                period:
+                  description: "the time between two turns of a node with an exchange protocol (default: rounds instead of time; 200ms with a latency)"
+                  maxLength: 1000
+                  maximum: 9007199254740991
+                  minimum: -9007199254740991
+                  x-kubernetes-int-or-string: true
                 pod:
                   description: further settings of the pods
                   properties:
@@ -1010,6 +1061,10 @@ spec:
                       maxItems: 100
                       type: array
                   type: object
+                preset:
+                  description: "named values for the parameters of a broadcast protocol; gossip protocols lists them (default: none)"
+                  maxLength: 1000
+                  type: string
                 priorPartnerFactor:
                   description: "with memory, the factor from 0 to 1 that the weight of a previous partner is multiplied by; multiple values define a sweep (default: 0.5)"
                   items:
@@ -1095,6 +1150,18 @@ spec:
                   maxLength: 253
                   minLength: 1
                   type: string
+                streamTimeout:
+                  description: "how long a message on a stream is retransmitted (default: 10s)"
+                  maxLength: 1000
+                  maximum: 9007199254740991
+                  minimum: -9007199254740991
+                  x-kubernetes-int-or-string: true
+                streams:
+                  description: "whether a lost message on a stream arrives late, or streams lose nothing (default: retransmitted)"
+                  enum:
+                    - retransmitted
+                    - reliable
+                  type: string
                 suspend:
                   description: "true removes the pods and keeps finished runs; false resumes (default: false)"
                   type: boolean
@@ -1139,9 +1206,21 @@ spec:
                       minimum: 1
                       type: integer
                   type: object
+                upload:
+                  description: "the uplink of each node, per second, such as 20Mbit (default: unlimited)"
+                  maxLength: 1000
+                  maximum: 9007199254740991
+                  minimum: -9007199254740991
+                  x-kubernetes-int-or-string: true
                 visualize:
                   description: "write pictures of each run: every round as GEXF, all rounds as GIF and PNG (default: false)"
                   type: boolean
+                warmUp:
+                  description: "the time before anything is published, fails or is counted; all other times count from its end (default: the protocol's)"
+                  maxLength: 1000
+                  maximum: 9007199254740991
+                  minimum: -9007199254740991
+                  x-kubernetes-int-or-string: true
                 weightingParamA:
                   description: "for strategies that mix weights, the share from 0 to 1 of the community weights beside the measure; multiple values define a sweep (default: 0.5)"
                   items:
@@ -1260,6 +1339,48 @@ spec:
                 - message: "spec.measureDecimals cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.measureDecimals) == has(oldSelf.measureDecimals) && (!has(self.measureDecimals) || self.measureDecimals == oldSelf.measureDecimals)
+                - message: "spec.nodes cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.nodes) == has(oldSelf.nodes) && (!has(self.nodes) || self.nodes == oldSelf.nodes)
+                - message: "spec.peers cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.peers) == has(oldSelf.peers) && (!has(self.peers) || self.peers == oldSelf.peers)
+                - message: "spec.latency cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.latency) == has(oldSelf.latency) && (!has(self.latency) || self.latency == oldSelf.latency)
+                - message: "spec.jitter cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.jitter) == has(oldSelf.jitter) && (!has(self.jitter) || self.jitter == oldSelf.jitter)
+                - message: "spec.upload cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.upload) == has(oldSelf.upload) && (!has(self.upload) || self.upload == oldSelf.upload)
+                - message: "spec.streams cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.streams) == has(oldSelf.streams) && (!has(self.streams) || self.streams == oldSelf.streams)
+                - message: "spec.streamTimeout cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.streamTimeout) == has(oldSelf.streamTimeout) && (!has(self.streamTimeout) || self.streamTimeout == oldSelf.streamTimeout)
+                - message: "spec.items cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.items) == has(oldSelf.items) && (!has(self.items) || self.items == oldSelf.items)
+                - message: "spec.itemSize cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.itemSize) == has(oldSelf.itemSize) && (!has(self.itemSize) || self.itemSize == oldSelf.itemSize)
+                - message: "spec.itemInterval cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.itemInterval) == has(oldSelf.itemInterval) && (!has(self.itemInterval) || self.itemInterval == oldSelf.itemInterval)
+                - message: "spec.warmUp cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.warmUp) == has(oldSelf.warmUp) && (!has(self.warmUp) || self.warmUp == oldSelf.warmUp)
+                - message: "spec.duration cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.duration) == has(oldSelf.duration) && (!has(self.duration) || self.duration == oldSelf.duration)
+                - message: "spec.period cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.period) == has(oldSelf.period) && (!has(self.period) || self.period == oldSelf.period)
+                - message: "spec.preset cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.preset) == has(oldSelf.preset) && (!has(self.preset) || self.preset == oldSelf.preset)
                 - message: "spec.simulationProperties cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.simulationProperties) == has(oldSelf.simulationProperties) && (!has(self.simulationProperties) || self.simulationProperties == oldSelf.simulationProperties)

@@ -1,7 +1,12 @@
 /** What a row of a comparison is, apart from its graph, its conditions and its seed. */
 import { wordsOf } from '../../base/errors/index.ts';
 import type { SettingValues } from '../../model/setting-values.ts';
-import { type SimulationSpec, settingsWhere, settingText } from '../../model/settings.ts';
+import {
+  appliesIn,
+  type SimulationSpec,
+  settingsWhere,
+  settingText,
+} from '../../model/settings.ts';
 
 /** The settings that comparisons compare, such as the protocol, as texts by readable name. */
 export type BehaviorTexts = Readonly<Record<string, string>>;
@@ -35,8 +40,11 @@ export function otherSettings({ settings }: Combination): [name: string, value: 
 
 /** Returns the compared settings of a spec, with the defaults. */
 export function behaviorTexts(spec: Partial<SimulationSpec>): BehaviorTexts {
+  const shown = COMPARED.filter(
+    ([name, one]) => appliesIn(one, 'rounds') || spec[name] !== undefined,
+  );
   return Object.fromEntries(
-    COMPARED.map(([name, setting]) => [wordsOf(name, '-'), settingText(setting, spec[name])]),
+    shown.map(([name, setting]) => [wordsOf(name, '-'), settingText(setting, spec[name])]),
   );
 }
 

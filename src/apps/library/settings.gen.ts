@@ -148,4 +148,32 @@ export interface SettingOptions {
   readonly maxRounds?: number;
   /** decimals that measures are rounded to (default: 4 up to 1,000 nodes, full precision above) */
   readonly measureDecimals?: number;
+  /** play on this many nodes, without a graph file (default: the nodes of the graph) */
+  readonly nodes?: number;
+  /** with nodes: the number of neighbors of each node in the random graph of a broadcast protocol (default: 20, or fewer on few nodes) */
+  readonly peers?: number;
+  /** the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge in ms; distance, from the nodes' coordinates; regions or regions:A,B,C; or a CSV file with a table of regions (default: rounds instead of time; 50ms for a broadcast protocol; 0ms with a period) */
+  readonly latency?: number | string;
+  /** mean of a random extra delay of each message (default: 0ms) */
+  readonly jitter?: number | string;
+  /** the uplink of each node, per second, such as 20Mbit (default: unlimited) */
+  readonly upload?: number | string;
+  /** whether a lost message on a stream arrives late, or streams lose nothing (default: retransmitted) */
+  readonly streams?: "retransmitted" | "reliable";
+  /** how long a message on a stream is retransmitted (default: 10s) */
+  readonly streamTimeout?: number | string;
+  /** number of items that are published in a run (default: 20, or as many as the duration has room for) */
+  readonly items?: number;
+  /** the payload of an item, or the size of a message of an exchange (default: 200B) */
+  readonly itemSize?: number | string;
+  /** the time between two items (default: 3s) */
+  readonly itemInterval?: number | string;
+  /** the time before anything is published, fails or is counted; all other times count from its end (default: the protocol's) */
+  readonly warmUp?: number | string;
+  /** the length of a run after the warm-up; a run of an exchange protocol ends earlier if the live nodes agree (default: items times their interval, plus 10s; for an exchange protocol, 1000 periods after the latest fault) */
+  readonly duration?: number | string;
+  /** the time between two turns of a node with an exchange protocol (default: rounds instead of time; 200ms with a latency) */
+  readonly period?: number | string;
+  /** named values for the parameters of a broadcast protocol; gossip protocols lists them (default: none) */
+  readonly preset?: string;
 }

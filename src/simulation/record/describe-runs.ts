@@ -1,5 +1,5 @@
 import { wordsOf } from '../../base/errors/index.ts';
-import { isInteger, settingsWhere, settingText } from '../../model/settings.ts';
+import { isInteger, numberOf, settingsWhere, settingText } from '../../model/settings.ts';
 import { connectionOf, endsCutOff, type Manifest } from '../plan/manifest.ts';
 import { type Cell, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { outcomesOf } from './record-of.ts';
@@ -123,6 +123,9 @@ function settingsOf(spec: Manifest['spec']): (Column & { readonly cell: Cell })[
     const name = setting.column ?? wordsOf(field, '_');
     const value = spec[field];
     if (value === undefined || fixed.includes(name)) return [];
+    // A latency need not be a number, and its column has one type.
+    const amount = field === 'latency' ? null : numberOf(field, setting, value);
+    if (amount !== null) return [{ name: amount[0], type: 'number', cell: amount[1] }];
     if (typeof value !== 'number')
       return [{ name, type: 'text', cell: settingText(setting, value) }];
     return [{ name, type: isInteger(setting) ? 'integer' : 'number', cell: value }];

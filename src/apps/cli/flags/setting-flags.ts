@@ -153,6 +153,7 @@ function plainFlag(name: string, setting: Setting): Flag {
     const parse = (text: string) => wordFlag(['true', 'false'])(text) === 'true';
     return [`${named} [boolean]`, help, each(parse)];
   }
+  if (setting.dimension) return [flag(setting.dimension), help, each(String)];
   if (isList(values)) return [flag('x,…'), help, sweepFlag];
   if (!(values instanceof z.ZodNumber)) return [flag('name'), help, each(String)];
   if (!values.isInt) return [flag('x'), help, each(numberFlag, severalNumbers)];

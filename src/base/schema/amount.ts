@@ -1,0 +1,57 @@
+/** Schemas for numbers with a unit. units.ts, which reads them, loads without zod. */
+import { z } from 'zod';
+import { amountOf, amountText, type Dimension, unitsOf } from './units.ts';
+
+const EXAMPLES = { duration: '50ms or 30s', size: '200B or 128KiB', rate: '20Mbit' } as const;
+
+/** The range of an amount, in microseconds, bytes or bits per second. */
+export interface Range {
+  readonly least: number;
+  readonly most: number;
+}
+
+/** Returns why a text is no amount in a range, with the fix; null if it is one. */
+export function amountProblem(text: string, dimension: Dimension, range: Range): string | null {
+  const amount = amountOf(text, dimension);
+  const [least, most] = [range.least, range.most].map((bound) => boundText(bound, dimension));
+  if (amount !== null && amount >= range.least && amount <= range.most) return null;
+  const unit = /^-?[\d.]+ ?(\D+)$/.exec(text.trim())?.[1];
+  const isKnown = unit !== undefined && amountOf(`1${unit}`, dimension) !== null;
+  if (amount !== null || isKnown) return `it must be from ${least} to ${most}`;
+  const units = `${unitsOf(dimension).join(', ')}`;
+  return /^[\d.]+$/.test(text.trim())
+    ? `add a unit (${units}), as in ${EXAMPLES[dimension]}`
+    : `it must be a number with a unit (${units}), such as ${EXAMPLES[dimension]}`;
+}
+
+function boundText(bound: number, dimension: Dimension): string {
+  const isHours = dimension === 'duration' && bound > 0 && bound % 3.6e9 === 0;
+  return isHours ? `${bound / 3.6e9}h` : amountText(bound, dimension);
+}
+
+/**
+ * Returns the schema of a text that has a unit. A number passes as far as `read`, which can then ask for the unit.
+ *
+ * @param read returns the one text of the value, or reports its problem
+ */
+export function withUnit(read: (text: string, refuse: (problem: string) => never) => string) {
+  return z
+    .union(
+      [z.int(), z.string().max(1000)],
+      'it must be a text with a unit, such as 50ms, 200B or 20Mbit: add a unit',
+    )
+    .transform((input, context) =>
+      read(String(input), (message) => {
+        context.issues.push({ code: 'custom', input, message });
+        return z.NEVER;
+      }),
+    );
+}
+
+/** Returns the schema of an amount. Its output is the `amountText`. */
+export function amountIn(dimension: Dimension, range: Range) {
+  return withUnit((text, refuse) => {
+    const problem = amountProblem(text, dimension, range);
+    return problem === null ? amountText(amountOf(text, dimension)!, dimension) : refuse(problem);
+  });
+}
