@@ -6,7 +6,13 @@
  * in this thread, in worker threads, or in hosts that the caller passes in. record/ turns each finished run into objects
  * and a row, and writes them to storage/: a folder or S3. pictures/ draws the rounds of a run.
  */
-export { type Column, describeRuns, mergeColumns } from './record/describe-runs.ts';
+export {
+  type Column,
+  describeRuns,
+  firstColumnsOf,
+  mergeColumns,
+  rowFormOf,
+} from './record/describe-runs.ts';
 export { createRoundsRecorder, type RecordedRun } from './record/history.ts';
 export { createDrawer, type Drawer } from './record/pictures.ts';
 export { playedAlgorithm, recordOf } from './record/record-of.ts';

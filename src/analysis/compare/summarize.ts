@@ -101,7 +101,7 @@ export function summarize(runs: readonly SummarizedRun[]): RunsSummary {
     meanRounds: num_rounds!.mean,
     interval: num_rounds!.interval,
     medianRounds: Number.isFinite(middle) ? middle : null,
-    lowerBound: mean(runs.map((run) => run.num_rounds)),
+    lowerBound: mean(runs.map((run) => run.num_rounds!)),
     t99: t99?.mean ?? null,
     maxLoad: max_load?.mean ?? null,
     messages: messages?.mean ?? null,

@@ -1,13 +1,13 @@
 import { fileWriter, parquetWriteRows } from 'hyparquet-writer';
 import type { Column } from '../../simulation/index.ts';
 import { OUTCOMES, type OutcomeName } from '../../simulation/record/outcomes.ts';
-import { type Cell, RUN_COLUMNS } from '../../simulation/storage/index.ts';
+import type { Cell, RunRow } from '../../simulation/storage/index.ts';
 import type { RunsTable } from './runs-table.ts';
 
 type Type = 'STRING' | 'BOOLEAN' | 'DOUBLE' | 'INT64';
 
 /** Types of the columns of a run's row, other than outcomes. Integers have 64 bits, because seeds go up to 2^53. */
-const ROW_TYPES: Readonly<Record<Exclude<(typeof RUN_COLUMNS)[number], OutcomeName>, Type>> = {
+const ROW_TYPES: Readonly<Record<Exclude<keyof RunRow, OutcomeName>, Type>> = {
   simulation: 'STRING',
   graph: 'STRING',
   algorithm: 'STRING',
@@ -36,13 +36,16 @@ export interface TypedColumn {
 const ROW_GROUP = 10_000;
 
 /** Writes a table as a Parquet file with the columns of runs.csv; unknown values are null. */
-export async function writeParquet(path: string, { columns, rows }: RunsTable): Promise<void> {
+export async function writeParquet(
+  path: string,
+  { first, columns, rows }: RunsTable,
+): Promise<void> {
   const types: Readonly<Record<string, Type>> = {
     ...ROW_TYPES,
     ...Object.fromEntries(OUTCOMES.map(({ name, type }) => [name, TYPES[type]])),
   };
   const typed = [
-    ...RUN_COLUMNS.map((name) => ({ name, type: types[name] })),
+    ...first.map((name) => ({ name, type: types[name] })),
     ...columns.map(({ name, type }) => ({ name, type: TYPES[type] })),
   ];
   await writeParquetRows(path, typed, rows);

@@ -7,6 +7,7 @@ import {
   createRecorder,
   describeRuns,
   drawerOf,
+  firstColumnsOf,
   type RecordedExecution,
   type RecordedRun,
   type RecordingPlayer,
@@ -32,7 +33,6 @@ import {
   csvRecords,
   firstLines,
   manifestKey,
-  RUN_COLUMNS,
   type RunRow,
   recordLine,
   rowOfRecord,
@@ -219,7 +219,7 @@ async function createCompareRow(
   const lines = firstLines(records);
   const { columns, cellsOf } = describeRuns(manifest);
   const further = manifest.format === 1 ? [] : columns.map(({ name }) => name);
-  const names = [...RUN_COLUMNS, ...further];
+  const names = [...firstColumnsOf([manifest]), ...further];
   const { executions, graphs, spec } = manifest;
   const wholeTable = 1 + graphs.length * executions.length * spec.repetitions;
   const last = records.length - 1;
@@ -234,7 +234,7 @@ async function createCompareRow(
       const played = 'nothing: its manifest has no such run';
       return { key, where: `line ${lines[wholeTable]}`, stored: 'a run', played };
     }
-    const text = runsCsvLine({ ...row, ...cellsOf(row.graph, row.execution) }, further);
+    const text = runsCsvLine({ ...row, ...cellsOf(row.graph, row.execution) }, names);
     const played = csvRecords(text).next().value!;
     const line = lines[Math.min(record, records.length)];
     return lineDifference(key, line, names, records[record] ?? null, played);

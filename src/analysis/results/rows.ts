@@ -1,6 +1,7 @@
 import { pMapIterable } from 'p-map';
 import { inputError } from '../../base/errors/index.ts';
 import type { Manifest } from '../../simulation/plan/index.ts';
+import { rowFormOf } from '../../simulation/record/describe-runs.ts';
 import {
   blockOfKey,
   csvRecords,
@@ -63,7 +64,13 @@ export async function* readRecords(
   const repetitions = simulation.manifest?.spec.repetitions ?? 1;
   const read = async ({ key, block }: (typeof blocks)[number]) => {
     const bytes = await objectOf(storage, key);
-    return parseBlock(bytes, block, repetitions, `${storage.describe()}/${key}`);
+    return parseBlock(
+      bytes,
+      block,
+      repetitions,
+      `${storage.describe()}/${key}`,
+      rowFormOf(simulation.manifest),
+    );
   };
   const all = pMapIterable(blocks, read, { concurrency: BLOCKS_AT_ONCE });
   for await (const records of all) yield* records;
@@ -84,7 +91,7 @@ async function* tableOf(
       `${place}, line ${line}: ${why}; remove the file, and its runs are read from their own objects`,
     );
   };
-  for (const row of parseRunsCsv(bytes, place)) {
+  for (const row of parseRunsCsv(bytes, place, rowFormOf(manifest))) {
     const wanted = expected.next().value;
     if (wanted === undefined) throw edited('there are more runs than in its manifest');
     if (

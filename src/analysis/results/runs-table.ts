@@ -1,6 +1,6 @@
 import { inputError } from '../../base/errors/index.ts';
 import { type Measures, measureBy } from '../../graph/measures/index.ts';
-import { type Column, describeRuns, mergeColumns } from '../../simulation/index.ts';
+import { type Column, describeRuns, firstColumnsOf, mergeColumns } from '../../simulation/index.ts';
 import { CONNECTION_COLUMNS } from '../../simulation/record/describe-runs.ts';
 import type { TidyRuns } from '../../simulation/record/tidy-runs.ts';
 import {
@@ -18,7 +18,9 @@ import { differingFields, fieldsOf } from './tell-apart.ts';
 
 /** The runs of several simulations as one table. */
 export interface RunsTable {
-  /** The columns after RUN_COLUMNS, from all of the simulations. */
+  /** The first columns: those of RUN_COLUMNS that the simulations have. */
+  readonly first: readonly string[];
+  /** The columns after them, from all of the simulations. */
   readonly columns: readonly Column[];
   /** The columns in which the runs differ, and those that say what was played of graphs in several parts. */
   readonly telling: readonly Column[];
@@ -50,7 +52,8 @@ export function runsTable(
       }
     }
   }
-  return { columns, telling: tellingColumns(columns, simulations), rows: rows() };
+  const first = firstColumnsOf(simulations.map(({ manifest }) => manifest));
+  return { first, columns, telling: tellingColumns(columns, simulations), rows: rows() };
 }
 
 /** Returns the columns in which the runs of these simulations differ, except for differences that graph names show. */
@@ -118,6 +121,7 @@ export function withMeasures(
   }
   const columns = names.map((name) => ({ name, type: 'number' as const }));
   return {
+    first: table.first,
     columns: [...table.columns, ...columns],
     telling: [...table.telling, ...columns],
     rows: rows(),
@@ -125,20 +129,20 @@ export function withMeasures(
 }
 
 /** Yields a table as the lines of a runs.csv, for people: texts cannot be taken for formulas. */
-export async function* csvLines({ columns, rows }: RunsTable): AsyncGenerator<string> {
-  const further = columns.map(({ name }) => name);
-  let header = runsCsvHeader(further, guardedField);
+export async function* csvLines({ first, columns, rows }: RunsTable): AsyncGenerator<string> {
+  const names = [...first, ...columns.map(({ name }) => name)];
+  let header = runsCsvHeader(names, guardedField);
   for await (const row of rows) {
     // The header is not printed before the first row, so that an error in this row is the only output.
-    yield header + runsCsvLine(row, further, guardedField);
+    yield header + runsCsvLine(row, names, guardedField);
     header = '';
   }
   if (header !== '') yield header;
 }
 
 /** Yields a table as a JSON array with one object per line; unknown values are null. */
-export async function* jsonLines({ columns, rows }: RunsTable): AsyncGenerator<string> {
-  const names = [...RUN_COLUMNS, ...columns.map(({ name }) => name)];
+export async function* jsonLines({ first, columns, rows }: RunsTable): AsyncGenerator<string> {
+  const names = [...first, ...columns.map(({ name }) => name)];
   let before = '[\n';
   for await (const row of rows) {
     yield `${before}${JSON.stringify(Object.fromEntries(names.map((name) => [name, row[name] ?? null])))}`;

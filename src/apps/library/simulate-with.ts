@@ -107,7 +107,7 @@ async function play(plan: SimulationPlan, settings: PlaySettings): Promise<void>
   const measured = { communities: null, betweennessSample: isMeasured ? sample : null };
   const manifest = manifestOf(plan, [measured], 'none', '');
   const { cellsOf } = describeRuns(manifest);
-  const outcomes = outcomesOf(plan.spec, plan.endsCutOff);
+  const outcomes = outcomesOf(plan);
   const graph = plan.graphs[0].source.name;
   const host = createHost();
   for (const [index, parameters] of plan.executions.entries()) {

@@ -11,7 +11,7 @@ import { createMeasurer, playRows } from '../../simulation/index.ts';
 import { plainSimulation, planResources } from '../../simulation/plan/index.ts';
 import { openStrategies } from '../../simulation/plugins/index.ts';
 import { storedCsvOf } from '../../simulation/record/rows.ts';
-import { RUN_COLUMNS, runsCsv } from '../../simulation/storage/index.ts';
+import { runsCsv } from '../../simulation/storage/index.ts';
 import { GossipError, type Row, readGraph, type SimulateOptions, simulate } from './index.ts';
 
 const KARATE = fileURLToPath(new URL('../../../examples/karate.yaml', import.meta.url));
@@ -51,7 +51,7 @@ test('rows are those that gossip run writes, for every built-in algorithm', asyn
   const tables = expected.map(({ manifest, rows }) => storedCsvOf(manifest, rows));
   const left = [...rows] as Parameters<typeof runsCsv>[0][];
   for (const [index, csv] of tables.entries()) {
-    const columns = csv.split('\n', 1)[0].split(',').slice(RUN_COLUMNS.length);
+    const columns = csv.split('\n', 1)[0].split(',');
     assert.is(runsCsv(left.splice(0, expected[index].rows.length), columns), csv);
   }
   assert.equal(left, []);

@@ -23,6 +23,7 @@ export function manifestOf(
     format: 2,
     rules: RULES,
     ...(plan.endsCutOff && { endsCutOff: true }),
+    ...(plan.timedKind && { timedKind: plan.timedKind }),
     versions: VERSION,
     simulation: plan.name,
     id: plan.id,
@@ -71,6 +72,7 @@ const LARGEST_HISTORY = 10_000;
 
 /** Returns which histories a simulation writes. The default depends on the size of its largest graph. */
 export function historyOf(plan: SimulationPlan, asked: HistoryKind | null): HistoryKind {
+  if (plan.timedKind !== undefined) return 'none';
   const largest = Math.max(...plan.graphs.map(({ source }) => source.graph.nodeCount));
   return asked ?? (largest <= LARGEST_HISTORY ? 'rounds' : 'none');
 }
@@ -86,6 +88,8 @@ const MOST_RUNS = 4096;
  * is necessary for histories and pictures.
  */
 export function blockSizeOf(plan: SimulationPlan, history: HistoryKind): number | null {
+  // A run in time can take minutes or throw, so no finished one waits for the others of a block.
+  if (plan.timedKind !== undefined) return 1;
   if (history !== 'none' || plan.spec.visualize) return null;
   const { graphs, executions, spec } = plan;
   const runs = graphs.length * executions.length * spec.repetitions;

@@ -1,9 +1,10 @@
 import { z } from 'zod';
 import { inputError } from '../../base/errors/index.ts';
-import { listOf } from '../../base/schema/index.ts';
+import { listOf, mapOf } from '../../base/schema/index.ts';
 import { originSpec, type Reading, readingSpec } from '../../graph/formats/index.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { namesOf } from '../../model/strategies/index.ts';
+import type { TimedKind } from '../record/timed-outcomes.ts';
 import type { Connection } from './graphs/connection.ts';
 
 /** Maximum size of a manifest, in bytes. The communities of ten million nodes fit. */
@@ -62,6 +63,16 @@ const connection = z.strictObject({
   addedEdges: z.int().min(0),
 }) satisfies z.ZodType<Connection>;
 
+const column = z.string().min(1).max(200);
+
+const timedKind: z.ZodType<TimedKind> = z.strictObject({
+  isBroadcast: z.boolean(),
+  isMean: z.boolean(),
+  hasRegions: z.boolean(),
+  kinds: z.array(column).max(1000),
+  counters: mapOf(200, z.string(), 1000),
+});
+
 /** The first format. Each run has its own objects and no curve. */
 const format1 = z.strictObject({
   format: z.literal(1),
@@ -78,6 +89,8 @@ const format2 = z
     rules: z.int().min(1),
     /** Whether its runs end when they are cut off. Absent if they cannot be, or if they then go on to maxRounds. */
     endsCutOff: z.literal(true).optional(),
+    /** What decides the columns of runs in time, so that reading them needs no code. Absent in rounds. */
+    timedKind: timedKind.optional(),
     ...identity,
     history: z.enum(['rounds', 'changes', 'summaries', 'none']),
     /** Number of runs on a graph per object; null if each run has its own objects, as in the published system. */
@@ -110,6 +123,10 @@ const format2 = z
   .refine(({ history, runsPerBlock }) => history === 'none' || runsPerBlock === null, {
     path: ['runsPerBlock'],
     error: 'it must be null if there are histories',
+  })
+  .refine(({ timedKind, runsPerBlock }) => timedKind === undefined || runsPerBlock !== null, {
+    path: ['runsPerBlock'],
+    error: 'it must be a number in a simulation in time',
   });
 
 const manifest = z
@@ -195,6 +212,11 @@ export function rulesOf(manifest: Manifest): number {
 /** Checks whether the runs of a manifest end when they are cut off. */
 export function endsCutOff(manifest: Manifest): boolean {
   return manifest.format !== 1 && manifest.endsCutOff === true;
+}
+
+/** Returns what decides the outcomes of a simulation in time; undefined in rounds, and without a manifest. */
+export function timedKindOf(manifest: Manifest | null): TimedKind | undefined {
+  return manifest?.format === 2 ? manifest.timedKind : undefined;
 }
 
 /** Returns the number of runs on a graph per object; null if each run has its own objects. */

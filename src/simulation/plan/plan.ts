@@ -22,6 +22,7 @@ import type { Setup } from '../../model/setup.ts';
 import type { LoadedStrategy, Parameters, Strategies } from '../../model/strategies/index.ts';
 import { executions, typedParameters } from '../../model/strategies/parameters.ts';
 import { leftOut } from '../pictures/limits.ts';
+import type { TimedKind } from '../record/timed-outcomes.ts';
 import { executionFolder, simulationFolder } from '../storage/layout.ts';
 import { at } from './error-place.ts';
 import type { Connection } from './graphs/connection.ts';
@@ -64,6 +65,8 @@ export interface SimulationPlan {
    * rule. It is no part of the id, so that the same command finds and resumes those.
    */
   readonly endsCutOff: boolean;
+  /** What decides the outcomes of its runs; absent in rounds. */
+  readonly timedKind?: TimedKind;
   readonly executions: readonly Parameters[];
   readonly graphs: readonly PlannedGraph[];
   readonly warnings: readonly string[];

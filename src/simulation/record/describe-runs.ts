@@ -1,8 +1,10 @@
 import { wordsOf } from '../../base/errors/index.ts';
 import { isInteger, numberOf, settingsWhere, settingText } from '../../model/settings.ts';
-import { connectionOf, endsCutOff, type Manifest } from '../plan/manifest.ts';
+import { connectionOf, type Manifest } from '../plan/manifest.ts';
+import { ROUNDS_FORM, type RowForm, timedForm } from '../storage/run-record.ts';
 import { type Cell, RUN_COLUMNS } from '../storage/runs-csv.ts';
-import { outcomesOf } from './record-of.ts';
+import { OUTCOME } from './outcomes.ts';
+import { type OutcomesOrigin, outcomesOf } from './record-of.ts';
 
 /** A column of a table of runs. */
 export interface Column {
@@ -54,6 +56,41 @@ const SHORT_HASH = 12;
 /** Parameters that have columns in every table. The columns are numeric, except for `favor`. */
 const BUILT_IN = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor'];
 
+/** A plan or a manifest; null for a simulation of the published system. */
+type Described = (OutcomesOrigin & { readonly executions: readonly object[] }) | null;
+
+/** Checks whether one of RUN_COLUMNS or of the fixed columns means something for a simulation. In rounds, all count. */
+function applies(column: string, simulation: Described): boolean {
+  const kind = simulation?.timedKind;
+  if (simulation === null || kind === undefined) return true;
+  const parameter = BUILT_IN.find((name) => wordsOf(name, '_') === column);
+  if (parameter !== undefined) return simulation.executions.some((values) => parameter in values);
+  if (Object.hasOwn(OUTCOME, column) || column === 'max_rounds') return false;
+  if (column === 'tolerance') return kind.isMean;
+  if (column === 'measure_decimals' || column === 'betweenness_sample') {
+    return simulation.spec.algorithm !== 'default';
+  }
+  const isOfExchanges = ['value', 'schedule', 'aggregate', 'start', 'redraw'].includes(column);
+  return !(isOfExchanges && kind.isBroadcast);
+}
+
+/** Returns the first columns of a table of runs: those of RUN_COLUMNS that mean something for one of its simulations. */
+export function firstColumnsOf(simulations: readonly Described[]): readonly string[] {
+  if (simulations.length === 0) return RUN_COLUMNS;
+  return RUN_COLUMNS.filter((column) => simulations.some((one) => applies(column, one)));
+}
+
+const forms = new WeakMap<object, RowForm>();
+
+/** Returns what the stored runs of a simulation must look like. */
+export function rowFormOf(simulation: Described): RowForm {
+  if (simulation?.timedKind === undefined) return ROUNDS_FORM;
+  if (!forms.has(simulation)) {
+    forms.set(simulation, timedForm(firstColumnsOf([simulation]), outcomesOf(simulation)));
+  }
+  return forms.get(simulation)!;
+}
+
 /**
  * Describes runs by every field in which their simulation may differ from another one in the same folder. Custom
  * parameters of a strategy and simulationProperties (`property_…`) come last.
@@ -63,8 +100,8 @@ export function describeRuns(manifest: Manifest): RunsDescription {
   const own = Object.entries(executions[0] ?? {})
     .filter(([name, value]) => !BUILT_IN.includes(name) || isWord(name, value))
     .map(([name]) => name);
-  const counted = outcomesOf(spec, endsCutOff(manifest))
-    .filter(({ exists }) => exists)
+  const counted = outcomesOf(manifest)
+    .filter(({ name }) => !RUN_COLUMNS.includes(name))
     .map(({ name, type }): Column => ({ name, type }));
   const settings = settingsOf(spec);
   const connected = spec.connect === undefined ? [] : [spec.connect === 'edges' ? ADDED : LEFT_OUT];
@@ -85,7 +122,9 @@ export function describeRuns(manifest: Manifest): RunsDescription {
   return {
     columns: [
       ...counted,
-      ...Object.entries(FIXED).map(([name, type]) => ({ name, type })),
+      ...Object.entries(FIXED).flatMap(([name, type]) =>
+        applies(name, manifest) ? { name, type } : [],
+      ),
       ...[...connected, ...settings].map(({ name, type }) => ({ name, type })),
       ...own.map(
         (name): Column => ({
@@ -102,8 +141,9 @@ export function describeRuns(manifest: Manifest): RunsDescription {
       const parameters = executions[execution - 1] ?? {};
       const entry = manifest.graphs.find(({ name }) => name === graph);
       const connection = entry && connectionOf(entry);
+      const fixed = Object.entries(fixedCells(manifest, graph, parameters.favor ?? null));
       const cells = {
-        ...fixedCells(manifest, graph, parameters.favor ?? null),
+        ...Object.fromEntries(fixed.filter(([name]) => applies(name, manifest))),
         ...Object.fromEntries(connected.map(({ name, field }) => [name, connection?.[field] ?? 0])),
         ...Object.fromEntries(settings.map(({ name, cell }) => [name, cell])),
         ...Object.fromEntries(own.map((name) => [columnOf(name), parameters[name] ?? null])),

@@ -1,33 +1,41 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { COMMON_OUTCOMES, OUTCOMES } from './outcomes.ts';
+import { COMMON_OUTCOMES, OUTCOMES, OUTCOMES_IN_TIME } from './outcomes.ts';
 import { outcomesOf } from './record-of.ts';
 
 const DOCS = new URL('../../../docs/statistics.md', import.meta.url);
-const TABLE = /^\| outcome \|.*\n(\|.*\n)*/m;
+const TABLES = { outcome: OUTCOMES, 'outcome in time': OUTCOMES_IN_TIME };
 const SUMMARIES = {
   mean: 'mean',
   interval: 'mean with interval',
   censored: 'mean with interval, median',
 };
 
-function markdownTable(): string {
-  const head = ['outcome', 'definition', 'unit', 'better', 'over runs', 'exists with'];
-  const rows = OUTCOMES.map(({ name, definition, unit, lessIsBetter, summary, existsWith }) => [
-    ...[`\`${name}\``, definition, unit],
-    lessIsBetter === null ? '-' : lessIsBetter ? 'less' : 'more',
-    ...[SUMMARIES[summary?.kind] ?? '-', existsWith ?? 'always'],
-  ]);
+function markdownTable(title: keyof typeof TABLES): string {
+  const head = [title, 'definition', 'unit', 'better', 'over runs', 'exists with'];
+  const rows = TABLES[title].map(
+    ({ name, definition, unit, lessIsBetter, summary, existsWith }) => [
+      ...[`\`${name}\``, definition, unit],
+      lessIsBetter === null ? '-' : lessIsBetter ? 'less' : 'more',
+      ...[SUMMARIES[summary?.kind] ?? '-', existsWith ?? 'always'],
+    ],
+  );
   const [first, ...rest] = [head, ...rows].map((cells) => `| ${cells.join(' | ')} |\n`);
   return [first, `${'|---'.repeat(head.length)}|\n`, ...rest].join('');
 }
 
-test('docs/statistics.md has the table of outcomes; npm run generate writes it', () => {
-  if (process.argv.includes('--update')) {
-    writeFileSync(DOCS, readFileSync(DOCS, 'utf8').replace(TABLE, markdownTable));
+test('docs/statistics.md has the tables of outcomes; npm run generate writes them', () => {
+  for (const title of Object.keys(TABLES)) {
+    const table = new RegExp(`^\\| ${title} \\|.*\\n(\\|.*\\n)*`, 'm');
+    if (process.argv.includes('--update')) {
+      writeFileSync(
+        DOCS,
+        readFileSync(DOCS, 'utf8').replace(table, () => markdownTable(title)),
+      );
+    }
+    assert.is(table.exec(readFileSync(DOCS, 'utf8'))?.[0], markdownTable(title));
   }
-  assert.is(TABLE.exec(readFileSync(DOCS, 'utf8'))?.[0], markdownTable());
 });
 
 test('no outcome is added to all simulations, since stored results would lack its column', () => {
@@ -54,7 +62,9 @@ test('the settings of a simulation decide which other outcomes it has', () => {
     [{ faults, aggregate: 'mean', protocol: 'custom' }, 'messages lost reached'],
   ];
   for (const [settings, expected] of cases) {
-    const found = outcomesOf({ schedule: 'ascending', aggregate: 'minimum', ...settings });
+    const found = outcomesOf({
+      spec: { schedule: 'ascending', aggregate: 'minimum', ...settings },
+    });
     const names = found.slice(COMMON_OUTCOMES.length).map(({ name }) => name);
     assert.is(names.join(' '), expected, JSON.stringify(settings));
   }

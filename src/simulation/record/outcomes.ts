@@ -1,10 +1,11 @@
 /**
  * The outcomes of a run, each declared once. Rows, runs.csv, Parquet, summaries, tables, captions and the page follow
- * from this table. It imports only types, so that a browser loads nothing else with it.
+ * from this table, and from that of runs in time. Both import only types, so that a browser loads nothing else.
  */
 import type { Counts } from '../../model/node/counters.ts';
 import type { Protocol } from '../../model/protocols/index.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
+import { TIMED_OUTCOMES, type TimedOutcomeDeclaration } from './timed-outcomes.ts';
 
 /** What is measured in every run. Outcomes are computed from it. */
 export interface Measurements {
@@ -76,7 +77,7 @@ export interface OutcomeDeclaration {
 /** The cells of a row from which outcomes follow that it lacks. */
 interface ImplyingRow {
   readonly converged: boolean;
-  readonly exchanges: number | null;
+  readonly exchanges?: number | null;
   readonly t99?: number | null;
   readonly residue?: number;
   readonly reached?: number;
@@ -207,7 +208,7 @@ const TABLE = {
     existsWith: '`protocol`, `fanOut`, `interest` or `faults`',
     of: (run) => run.counts.messages,
     // The plain exchange has a request and a reply.
-    implied: ({ exchanges }) => (exchanges === null ? null : 2 * exchanges),
+    implied: ({ exchanges }) => (typeof exchanges === 'number' ? 2 * exchanges : null),
     summary: {
       kind: 'mean',
       decimals: 1,
@@ -296,47 +297,64 @@ const TABLE = {
   },
 } as const satisfies Record<string, OutcomeDeclaration>;
 
-type Table = typeof TABLE;
+type Table = typeof TABLE & typeof TIMED_OUTCOMES;
 
-/** The name of an outcome's column. */
+/** The name of an outcome's column. The columns that a timed protocol declares count as such names too. */
 export type OutcomeName = keyof Table;
-
-/** The outcomes that only some simulations have. */
-export type OptionalOutcomeName = {
-  [Name in OutcomeName]: Table[Name] extends { exists: unknown } ? Name : never;
-}[OutcomeName];
 
 type ValueOf<Name extends OutcomeName> = Table[Name] extends { isNullable: true }
   ? number | null
   : number;
 
-/** The outcomes in the row of every run. */
+/** The outcomes in the row of every run in rounds. */
 export type CommonOutcomeCells = {
-  readonly [Name in Exclude<OutcomeName, OptionalOutcomeName>]: ValueOf<Name>;
+  readonly [Name in keyof typeof TABLE as Table[Name] extends { exists: unknown }
+    ? never
+    : Name]: ValueOf<Name>;
 };
 
-/** The outcomes in the row of a run. */
-export type OutcomeCells = CommonOutcomeCells & {
-  readonly [Name in OptionalOutcomeName]?: ValueOf<Name>;
-};
+/** The outcomes in the row of a run. A run in rounds has none of those in time, and the other way around. */
+export type OutcomeCells = { readonly [Name in OutcomeName]?: ValueOf<Name> };
 
-/** An outcome with its name. */
-export interface RunOutcome extends OutcomeDeclaration {
+/** An outcome in rounds or in time, with its name. */
+export interface RunOutcome extends Omit<OutcomeDeclaration, 'exists' | 'of'> {
   readonly name: OutcomeName;
+  /** Computes it from what its engine measures. */
+  of(run: never): number | null;
 }
 
-/** All outcomes, in the order of runs.csv. */
-export const OUTCOMES: readonly RunOutcome[] = Object.entries(TABLE).map(([name, declared]) => ({
-  ...declared,
-  name: name as OutcomeName,
-}));
+/** Returns the outcomes of a table with their names, in its order. */
+export function namedOutcomes<Declaration>(
+  table: Readonly<Record<string, Declaration>>,
+): (Declaration & { readonly name: OutcomeName })[] {
+  return Object.entries(table).map(([name, declared]) => ({
+    ...declared,
+    name: name as OutcomeName,
+  }));
+}
 
-/** The outcomes by name. */
+/** All outcomes in rounds, in the order of runs.csv. */
+export const OUTCOMES: readonly (RunOutcome & OutcomeDeclaration)[] =
+  namedOutcomes<OutcomeDeclaration>(TABLE);
+
+/** All outcomes in time, in the order of runs.csv, without those that protocols declare. */
+export const OUTCOMES_IN_TIME: readonly (RunOutcome & TimedOutcomeDeclaration)[] =
+  namedOutcomes<TimedOutcomeDeclaration>(TIMED_OUTCOMES);
+
+/** The outcomes in rounds and in time, by name. */
 export const OUTCOME = Object.fromEntries(
-  OUTCOMES.map((outcome) => [outcome.name, outcome]),
+  [...OUTCOMES, ...OUTCOMES_IN_TIME].map((outcome): [string, RunOutcome] => [
+    outcome.name,
+    outcome,
+  ]),
 ) as Readonly<Record<OutcomeName, RunOutcome>>;
 
-/** The outcomes that all simulations have. */
+/** Checks whether a row is that of a run in time. */
+export function isTimedRow(row: Pick<OutcomeCells, 'duration_ms'>): boolean {
+  return row.duration_ms !== undefined;
+}
+
+/** The outcomes that all simulations in rounds have. */
 export const COMMON_OUTCOMES = OUTCOMES.filter(({ exists }) => exists === undefined);
 
 /** Says how many runs were cut off, and what that means. It has no period. */

@@ -1,3 +1,4 @@
+import type { TimedMeasurements } from '../../engine/events/measurements.ts';
 import type { Aggregate } from '../../model/index.ts';
 import { BUILTIN_PROTOCOLS, type Protocol } from '../../model/protocols/index.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
@@ -5,7 +6,8 @@ import { isBeyondPlain } from '../../model/settings.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
 import type { RunResult } from '../run/players/tally.ts';
 import type { RunPlace, RunRecord, Summary } from '../storage/index.ts';
-import { OUTCOMES, type RunOutcome } from './outcomes.ts';
+import { namedOutcomes, OUTCOMES, OUTCOMES_IN_TIME, type RunOutcome } from './outcomes.ts';
+import { outcomesOfProtocol, type TimedKind } from './timed-outcomes.ts';
 
 /** The values that all rows of an execution share. */
 export interface RowsOrigin {
@@ -16,6 +18,8 @@ export interface RowsOrigin {
   readonly played: PlayedAlgorithm;
   /** The outcomes that the simulation has; see outcomesOf. */
   readonly outcomes: readonly RunOutcome[];
+  /** Whether a timed protocol spreads items. */
+  readonly isBroadcast?: boolean;
 }
 
 /** An algorithm and the parameters that the published system has; null if the algorithm lacks them. */
@@ -24,8 +28,21 @@ export type PlayedAlgorithm = Pick<
   'algorithm' | 'factor' | 'priorPartnerFactor' | 'weightingParamA'
 >;
 
-/** Returns the outcomes that the runs of a simulation have, in the order of runs.csv. */
-export function outcomesOf(spec: SimulationSpec, endsCutOff = false): RunOutcome[] {
+/** What a plan and a manifest say about the outcomes of their runs. */
+export interface OutcomesOrigin {
+  readonly spec: SimulationSpec;
+  readonly endsCutOff?: boolean;
+  readonly timedKind?: TimedKind;
+}
+
+/** Returns the outcomes that the runs of a plan or a manifest have, in the order of runs.csv. */
+export function outcomesOf({ spec, endsCutOff = false, timedKind }: OutcomesOrigin): RunOutcome[] {
+  if (timedKind !== undefined) {
+    return [
+      ...OUTCOMES_IN_TIME.filter(({ exists }) => exists?.(timedKind) ?? true),
+      ...namedOutcomes(outcomesOfProtocol(timedKind.kinds, timedKind.counters)),
+    ];
+  }
   const builtIn: Readonly<Record<string, Protocol>> = BUILTIN_PROTOCOLS;
   const protocol = builtIn[spec.protocol ?? 'push-pull'];
   const isPlain = !isBeyondPlain(spec);
@@ -34,9 +51,9 @@ export function outcomesOf(spec: SimulationSpec, endsCutOff = false): RunOutcome
 
 /** Returns the record of a run. */
 export function recordOf(
-  { place, seed, played, aggregate, outcomes }: RowsOrigin,
+  { place, seed, played, aggregate, outcomes, isBroadcast = false }: RowsOrigin,
   run: number,
-  result: RunResult,
+  result: RunResult | TimedMeasurements,
 ): RunRecord {
   const record: Record<string, unknown> = {
     simulation: place.simulation,
@@ -49,15 +66,25 @@ export function recordOf(
     run,
     seed,
     // Stored records have this outcome in front of the next two fields.
-    num_rounds: result.rounds,
-    converged: result.converged,
+    ...('rounds' in result && { num_rounds: result.rounds }),
+    converged: 'rounds' in result ? result.converged : hasConverged(result, isBroadcast),
     value: result.value,
   };
   for (const { name, of, storedDecimals } of outcomes) {
-    record[name] = rounded(of(result), storedDecimals);
+    record[name] = rounded(of(result as never), storedDecimals);
   }
-  record[aggregate === 'mean' ? 'spread' : 'holding'] = result.curve;
+  if ('rounds' in result) record[aggregate === 'mean' ? 'spread' : 'holding'] = result.curve;
+  else record.delivery = deliveryOf(result);
   return record as RunRecord;
+}
+
+function hasConverged({ spread, value }: TimedMeasurements, isBroadcast: boolean): boolean {
+  return isBroadcast ? spread.delivered === spread.pairs : value !== null;
+}
+
+/** Returns the shares of a delivery curve with 4 decimals. They are rounded down, so that 1 means all. */
+function deliveryOf({ spread: { curve, pairs } }: TimedMeasurements): number[] {
+  return curve.map((count) => (pairs === 0 ? 1 : Math.floor((count * 1e4) / pairs) / 1e4));
 }
 
 function rounded(value: number | null, decimals: number | undefined): number | null {

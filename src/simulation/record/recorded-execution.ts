@@ -5,13 +5,16 @@ import {
   type Manifest,
   type SimulationPlan,
 } from '../plan/index.ts';
-import type { RunPlace, Summary } from '../storage/index.ts';
+import type { RowForm, RunPlace, Summary } from '../storage/index.ts';
+import { rowFormOf } from './describe-runs.ts';
 import { outcomesOf, playedAlgorithm, type RowsOrigin } from './record-of.ts';
 
 /** The properties of a simulation, a graph and an execution that the objects of runs contain. */
 export interface RecordedExecution extends RowsOrigin {
   readonly place: Omit<RunPlace, 'run'>;
   readonly history: HistoryKind;
+  /** What its stored runs look like; absent: those in rounds. */
+  readonly form?: RowForm;
   /** Whether the curves of runs are stored with their rows. */
   readonly hasCurves: boolean;
   /** Returns what the summaries of runs contain. It takes a pass over the graph, which runs in blocks do not need. */
@@ -38,7 +41,9 @@ export function recordedExecution(
     aggregate: plan.aggregate,
     seed: plan.seed,
     played,
-    outcomes: outcomesOf(plan.spec, plan.endsCutOff),
+    outcomes: outcomesOf(plan),
+    isBroadcast: plan.timedKind?.isBroadcast,
+    form: rowFormOf(manifest),
     summarize: () => summaryOf(plan, manifest, graphIndex, played),
   };
 }

@@ -9,6 +9,7 @@ import {
   historyKey,
   parseBlock,
   parseRunObject,
+  type RowForm,
   type RunBlock,
   type RunPlace,
   type RunRecord,
@@ -71,7 +72,7 @@ export function createRecorder(
     },
     async average(rows) {
       if (recorded.place.repetitions === 1) return;
-      const rounds = mean(rows.map((row) => row.num_rounds));
+      const rounds = mean(rows.map((row) => row.num_rounds!));
       await storage.put(averageKey(place(1)), averageObject({ ...summary, rounds }), JSON_TYPE);
     },
   };
@@ -105,7 +106,7 @@ export function createBlockRecorder(
     async finished(run) {
       const place = placeOf(run);
       const key = blockKey(blockOfRun(place, size));
-      const rows = read.get(key) ?? readStoredRows(storage, place, size);
+      const rows = read.get(key) ?? readStoredRows(storage, place, size, recorded.form);
       read.set(key, rows);
       const [oldest] = read.keys();
       if (read.size > MOST_READ) read.delete(oldest);
@@ -138,12 +139,14 @@ function blockOfRun(place: RunPlace, size: number): RunBlock {
  * Reads the rows of the object that stores a run; empty if the object does not exist.
  *
  * @param size number of runs per object; null: each run has its own object
+ * @param form default: that of rounds
  * @throws GossipError `input` if the object is invalid
  */
 export async function readStoredRows(
   storage: Storage,
   place: RunPlace,
   size: number | null,
+  form?: RowForm,
 ): Promise<readonly RunRow[]> {
   const block = size === null ? null : blockOfRun(place, size);
   const key = block === null ? runKey(place) : blockKey(block);
@@ -151,7 +154,7 @@ export async function readStoredRows(
   if (bytes === null) return [];
   const where = `${storage.describe()}/${key}`;
   if (block === null) return [parseRunObject(bytes, where, place)];
-  return parseBlock(bytes, block, place.repetitions, where).map(rowOfRecord);
+  return parseBlock(bytes, block, place.repetitions, where, form).map(rowOfRecord);
 }
 
 /** Reads the row of a run; null if it is not stored. Throws like readStoredRows. */

@@ -18,7 +18,13 @@ import {
   runsCsvKey,
   type Storage,
 } from '../storage/index.ts';
-import { type Cells, type Column, describeRuns } from './describe-runs.ts';
+import {
+  type Cells,
+  type Column,
+  describeRuns,
+  firstColumnsOf,
+  rowFormOf,
+} from './describe-runs.ts';
 import { recordedExecution, runPlaceAt } from './recorded-execution.ts';
 import { createRecorder, readStoredRows } from './recorder.ts';
 import { tidyRow, tidyRuns } from './tidy-runs.ts';
@@ -41,17 +47,16 @@ export async function complete(
   storage: Storage,
 ): Promise<void> {
   const { repetitions } = plan.spec;
-  const size = runsPerBlockOf(manifest);
   const executions = new Set(
     [part.first, part.end - 1].map((run) => Math.floor(run / repetitions)),
   );
   for (const execution of executions) {
     const runs = { first: execution * repetitions, end: (execution + 1) * repetitions };
     if (sizeOfPart(overlapOf(runs, part)) === repetitions) continue;
-    if (!(await findRows(plan, runs, rows, storage, size))) continue;
+    if (!(await findRows(plan, runs, rows, storage, manifest))) continue;
     await writeAverage(plan, manifest, execution, rows, storage);
   }
-  if (!(await findRows(plan, wholeOf(plan), rows, storage, size))) return;
+  if (!(await findRows(plan, wholeOf(plan), rows, storage, manifest))) return;
   await storage.put(runsCsvKey(plan.folder), storedCsvOf(manifest, rows), {
     contentType: 'text/csv',
   });
@@ -61,7 +66,7 @@ export async function complete(
 export function storedCsvOf(manifest: Manifest, rows: readonly RunRow[]): string {
   if (manifest.format === 1) return runsCsv(rows);
   const { columns, cellsOf } = describeRuns(manifest);
-  const names = columns.map(({ name }) => name);
+  const names = [...firstColumnsOf([manifest]), ...columns.map(({ name }) => name)];
   return runsCsv(rows, names, ({ graph, execution }) => cellsOf(graph, execution));
 }
 
@@ -87,7 +92,12 @@ export function runsCsvOf(
     const cells = cellsOf(simulation, graph, execution);
     return ofGraphs.columns.length === 0 ? cells : { ...cells, ...ofGraphs.cellsOn(graph) };
   };
-  const names = [...namesOf(described), ...ofGraphs.columns, ...namesOf(appended)];
+  const names = [
+    ...firstColumnsOf(manifests),
+    ...namesOf(described),
+    ...ofGraphs.columns,
+    ...namesOf(appended),
+  ];
   return runsCsv(all(), names, cellsOfRow, guardedField);
 }
 
@@ -115,8 +125,9 @@ async function findRows(
   runs: Part,
   rows: RunRow[],
   storage: Storage,
-  size: number | null,
+  manifest: Manifest,
 ): Promise<boolean> {
+  const [size, form] = [runsPerBlockOf(manifest), rowFormOf(manifest)];
   let all = true;
   function* missing() {
     for (const run of spread(runs)) {
@@ -125,7 +136,7 @@ async function findRows(
     }
   }
   async function find(run: number) {
-    const found = await readStoredRows(storage, runPlaceAt(plan, run), size);
+    const found = await readStoredRows(storage, runPlaceAt(plan, run), size, form);
     if (found.length === 0) all = false;
     for (const row of found) rows[placeOfRun(plan, row)] = row;
   }

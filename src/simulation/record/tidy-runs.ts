@@ -6,10 +6,11 @@ import { wordsOf } from '../../base/errors/index.ts';
 import type { Origin } from '../../graph/index.ts';
 import { type SettingValues, settingValues } from '../../model/setting-values.ts';
 import { SETTINGS, type SimulationSpec, settingText } from '../../model/settings.ts';
-import type { Manifest } from '../plan/manifest.ts';
+import { type Manifest, timedKindOf } from '../plan/manifest.ts';
 import { type Cell, type PartialRunRow, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { type Cells, type Column, describeRuns, mergeColumns } from './describe-runs.ts';
-import { OUTCOME, OUTCOMES } from './outcomes.ts';
+import { isTimedRow, OUTCOME, OUTCOMES } from './outcomes.ts';
+import { outcomesOf } from './record-of.ts';
 
 /** The columns of the runs of several simulations after RUN_COLUMNS, and the cells of their settings. */
 export interface TidyRuns {
@@ -134,8 +135,13 @@ export function tidyRuns(
   ]);
   const originOf = (graph?: Manifest['graphs'][number]) =>
     originCells(graph && 'origin' in graph ? graph.origin : undefined, (name) => others.has(name));
+  const hasRounds = manifests.length === 0 || manifests.some((one) => !timedKindOf(one));
+  // The outcomes that protocols declare stay empty in the rows of others, like all outcomes.
+  const outcomes = new Set<string>(
+    manifests.flatMap((one) => (one ? outcomesOf(one) : [])).map(({ name }) => name),
+  );
   const appended = mergeColumns([
-    IMPLIED.map(({ name, type }) => ({ name, type })),
+    hasRounds ? IMPLIED.map(({ name, type }) => ({ name, type })) : [],
     ...manifests.flatMap((manifest, index) => [
       columnsOf(settings[index]),
       ...(manifest?.graphs ?? []).map((graph) => columnsOf(originOf(graph))),
@@ -156,6 +162,7 @@ export function tidyRuns(
       const known = { ...settings[simulation], ...originOf(entry) };
       const cells: Record<string, Cell> = {};
       for (const column of [...described, ...appended]) {
+        if (outcomes.has(column.name) && !(column.name in stored)) continue;
         const given = stored[column.name] ?? known[column.name] ?? '';
         const isAbsent = given === '' || (given === NO_NUMBER && !(column.name in stored));
         const cell = hasNull && isAbsent ? null : given === '' ? absentCell(column) : given;
@@ -176,6 +183,7 @@ export function tidyRow(row: PartialRunRow): PartialRunRow {
 
 function withImplied(row: PartialRunRow): PartialRunRow {
   const whole: Record<string, Cell | undefined> = { ...row };
+  if (isTimedRow(row)) return whole as PartialRunRow;
   for (const { name, implied } of IMPLIED) whole[name] ??= implied!(row);
   return whole as PartialRunRow;
 }

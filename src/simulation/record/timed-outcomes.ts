@@ -9,6 +9,9 @@ export interface TimedKind {
   /** Whether they compute the mean. */
   readonly isMean: boolean;
   readonly hasRegions: boolean;
+  /** The kinds of messages and the counters that a timed protocol declares. */
+  readonly kinds: readonly string[];
+  readonly counters: Readonly<Record<string, string>>;
 }
 
 /** The declaration of an outcome in time. */

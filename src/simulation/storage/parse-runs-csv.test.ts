@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parseRunsCsv } from './parse-runs-csv.ts';
-import { type RunRow, runsCsv } from './runs-csv.ts';
+import { RUN_COLUMNS, type RunRow, runsCsv } from './runs-csv.ts';
 
 const bytesOf = (text: string) => new TextEncoder().encode(text);
 
@@ -68,7 +68,7 @@ test('rejects an invalid runs.csv with the line and the field', () => {
       { ...row, note: 'two\nlines' },
       { ...row, run: 2, note: '' },
     ],
-    ['note'],
+    [...RUN_COLUMNS, 'note'],
   );
   refused(noted.replace(',1,2,1,', ',1,2.5,1,'), 'line 4, field run');
   refused(Uint8Array.of(0xff), /encoded|valid/i);

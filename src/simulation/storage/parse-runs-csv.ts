@@ -1,6 +1,7 @@
 import { inputError } from '../../base/errors/index.ts';
 import { csvRecords, firstLines } from './csv-records.ts';
-import { OPTIONAL_COLUMNS, RUN_COLUMNS, type RunRow, runRow } from './runs-csv.ts';
+import { ROUNDS_FORM } from './run-record.ts';
+import { RUN_COLUMNS, type RunRow } from './runs-csv.ts';
 
 const TEXTS: readonly string[] = ['simulation', 'graph', 'algorithm'];
 
@@ -10,19 +11,27 @@ const TEXTS: readonly string[] = ['simulation', 'graph', 'algorithm'];
  * @param place the name of the file in messages
  * @throws GossipError `input` with the line and the field if the file is invalid
  */
-export function* parseRunsCsv(bytes: Uint8Array, place: string): Generator<RunRow> {
+export function* parseRunsCsv(
+  bytes: Uint8Array,
+  place: string,
+  { first, row } = ROUNDS_FORM,
+): Generator<RunRow> {
   const text = textOf(bytes, place);
   const records = csvRecords(text);
   const header = records.next().value;
-  if (!header || RUN_COLUMNS.some((column, index) => header[index] !== column)) {
-    throw notOne(`${place}, line 1`, `its first columns must be ${RUN_COLUMNS.join(',')}`);
+  if (!header || first.some((column, index) => header[index] !== column)) {
+    throw notOne(`${place}, line 1`, `its first columns must be ${first.join(',')}`);
   }
   // Optional outcomes are in front of those that describe its simulation, the first of which is the id.
-  const described = header.indexOf('id', RUN_COLUMNS.length);
-  const own = header.slice(0, Math.max(described, RUN_COLUMNS.length));
+  const described = header.indexOf('id', first.length);
+  const own = header.slice(0, Math.max(described, first.length));
   const columns = own.filter(
-    (column, index) => index < RUN_COLUMNS.length || OPTIONAL_COLUMNS.includes(column),
+    (column, index) =>
+      index < first.length || (Object.hasOwn(row.shape, column) && !first.includes(column)),
   );
+  // A table in time leaves out those of the first columns that would be empty.
+  const empty = RUN_COLUMNS.filter((name) => name in row.shape && !first.includes(name));
+  const nulls = empty.map((name) => [name, null]);
   let record = 0;
   const wrong = (why: string, field = '') =>
     notOne(`${place}, line ${firstLines(csvRecords(text).take(record))[record]}${field}`, why);
@@ -33,12 +42,12 @@ export function* parseRunsCsv(bytes: Uint8Array, place: string): Generator<RunRo
       throw wrong(`it has ${fields.length} fields, not ${header.length}`);
     }
     const entries = columns.map((column, index) => [column, cellOf(column, fields[index])]);
-    const result = runRow.safeParse(Object.fromEntries(entries));
+    const result = row.safeParse(Object.fromEntries([...nulls, ...entries]));
     if (!result.success) {
       const { path, message } = result.error.issues[0];
       throw wrong(message, `, field ${path.join('.')}`);
     }
-    yield result.data;
+    yield result.data as RunRow;
   }
 }
 

@@ -1,6 +1,13 @@
 import { inputError } from '../../base/errors/index.ts';
 import type { RunPlace } from './layout.ts';
-import { parseRecord, type RunName, type RunRecord, recordLine, textOf } from './run-record.ts';
+import {
+  parseRecord,
+  type RowForm,
+  type RunName,
+  type RunRecord,
+  recordLine,
+  textOf,
+} from './run-record.ts';
 
 /**
  * Several runs of a simulation on one graph that are stored in one object. `first` and `last` are positions (from 1) in
@@ -56,6 +63,7 @@ export function blockObject(records: readonly RunRecord[]): string {
  *
  * @param repetitions the number of repetitions in the simulation
  * @param place the name of the block in messages
+ * @param form default: that of rounds
  * @throws GossipError `input` with the line and the field if the block is invalid
  */
 export function parseBlock(
@@ -63,6 +71,7 @@ export function parseBlock(
   block: RunBlock,
   repetitions: number,
   place: string,
+  form?: RowForm,
 ): RunRecord[] {
   const runs = block.last - block.first + 1;
   const lines = textOf(bytes, place).split('\n', runs + 2);
@@ -79,6 +88,7 @@ export function parseBlock(
         line,
         `${place}, line ${index + 1}`,
         runAt(block, block.first + index, repetitions),
+        form,
       ),
     );
 }

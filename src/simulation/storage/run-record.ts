@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { inputError } from '../../base/errors/index.ts';
-import { RUN_COLUMNS, type RunRow, runRow } from './runs-csv.ts';
+import type { RunOutcome } from '../record/outcomes.ts';
+import { RUN_COLUMNS, type RunRow, rowSchema } from './runs-csv.ts';
 
 /**
  * Returns a schema for a list of numbers >= 0. Zod's own list schema would create a message for each invalid number.
@@ -11,22 +12,50 @@ function curveOf(message: string, isValue: (value: unknown) => boolean) {
   return z.custom<number[]>(isCurve, message);
 }
 
-/**
- * The stored data of every run: its row, and its curve from round 0. A curve ends at its last change, and its last
- * value stays until the end of the run.
- */
-const runRecord = runRow.extend({
+/** The curves in rounds, from round 0. One ends at its last change, and its last value stays until the end of the run. */
+const inRounds = {
   /** Number of nodes with the final value after each round; for minimum and maximum. */
   holding: curveOf('it must be a list of node counts', Number.isSafeInteger).optional(),
   /** Largest value - smallest value after each round, to 4 digits; for mean. */
   spread: curveOf('it must be a list of distances', Number.isFinite).optional(),
-});
+};
 
-/** A run's row and its curve. Results of format 1 have no curves. */
-export type RunRecord = Readonly<z.infer<typeof runRecord>>;
+const inTime = {
+  /** Entry k is the share of the pairs of an item and a node that were delivered within `curveTime(k)`. */
+  delivery: curveOf(
+    'it must be a list of shares',
+    (share) => typeof share === 'number' && share <= 1,
+  ),
+};
 
-/** A run's curve. The aggregate determines which of the two exists. */
-export type RunCurve = Pick<RunRecord, 'holding' | 'spread'>;
+/** A run's curve. It has at most one of them. */
+export type RunCurve = Readonly<Partial<z.infer<z.ZodObject<typeof inRounds & typeof inTime>>>>;
+
+/** The stored data of every run: its row and its curve. Results of format 1 have no curves. */
+export type RunRecord = RunRow & RunCurve;
+
+/** What the stored runs of a simulation must look like. */
+export interface RowForm {
+  /** The first columns of its runs.csv. */
+  readonly first: readonly string[];
+  readonly row: z.ZodObject;
+  readonly record: z.ZodObject;
+}
+
+const roundsRow = rowSchema();
+
+/** The form of all runs in rounds. */
+export const ROUNDS_FORM: RowForm = {
+  first: RUN_COLUMNS,
+  row: roundsRow,
+  record: roundsRow.extend(inRounds),
+};
+
+/** Returns the form of the runs of a simulation in time that has these first columns and outcomes. */
+export function timedForm(first: readonly string[], outcomes: readonly RunOutcome[]): RowForm {
+  const row = rowSchema(outcomes);
+  return { first, row, record: row.extend(inTime) };
+}
 
 /** Identifies a run of a simulation. */
 export type RunName = Pick<RunRow, 'graph' | 'execution' | 'run'>;
@@ -66,6 +95,7 @@ export function parseRunRecord(bytes: Uint8Array, key: string, run?: RunName): R
 export function rowOfRecord<Record extends RunCurve>({
   holding: _,
   spread: __,
+  delivery: ___,
   ...row
 }: Record): Omit<Record, keyof RunCurve> {
   return row;
@@ -76,7 +106,12 @@ const ADVICE = 'remove the file to play its runs again';
 const LONGEST = 2 ** 24;
 
 /** Reads a record from text. Parameters and errors are those of parseRunObject. */
-export function parseRecord(text: string, place: string, run?: RunName): RunRecord {
+export function parseRecord(
+  text: string,
+  place: string,
+  run?: RunName,
+  form = ROUNDS_FORM,
+): RunRecord {
   if (text.length > LONGEST) throw inputError(`${place} is too long for a run; ${ADVICE}`);
   let json: unknown;
   try {
@@ -86,10 +121,11 @@ export function parseRecord(text: string, place: string, run?: RunName): RunReco
       cause: error,
     });
   }
-  const result = runRecord.safeParse(json);
+  const result = form.record.safeParse(json);
   if (result.success) {
-    const [found, wanted] = [result.data, run ?? result.data].map(describeRun);
-    if (found === wanted) return result.data;
+    const record = result.data as RunRecord;
+    const [found, wanted] = [record, run ?? record].map(describeRun);
+    if (found === wanted) return record;
     throw inputError(`${place}: expected ${wanted}, found ${found}; ${ADVICE}`);
   }
   const { path, message } = result.error.issues[0];

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import {
-  type OptionalOutcomeName,
+  COMMON_OUTCOMES,
+  type CommonOutcomeCells,
   OUTCOMES,
   type OutcomeCells,
-  type OutcomeName,
   type RunOutcome,
 } from '../record/outcomes.ts';
 import { csvField } from './csv-field.ts';
@@ -12,30 +12,15 @@ import { pythonFloat } from './python-json.ts';
 const count = z.int().min(0);
 const parameter = z.number().nullable();
 
-function schemaOf({ type, min, max, isNullable, exists }: RunOutcome): z.ZodType {
+function schemaOf({ type, min, max, isNullable }: RunOutcome): z.ZodType {
   let number = type === 'integer' ? z.int() : z.number();
   if (min !== undefined) number = number.min(min);
   if (max !== undefined) number = number.max(max);
-  const cell = isNullable ? number.nullable() : number;
-  return exists ? cell.optional() : cell;
+  return isNullable ? number.nullable() : number;
 }
 
-type OutcomeSchemas = {
-  readonly [Name in OutcomeName]: Name extends OptionalOutcomeName
-    ? z.ZodOptional<z.ZodType<OutcomeCells[Name]>>
-    : z.ZodType<OutcomeCells[Name]>;
-};
-
-const outcomes = Object.fromEntries(
-  OUTCOMES.map((outcome) => [outcome.name, schemaOf(outcome)]),
-) as OutcomeSchemas;
-
-/** The names of the outcomes that only some simulations have. */
-export const OPTIONAL_COLUMNS: readonly string[] = OUTCOMES.flatMap(({ name, exists }) =>
-  exists ? name : [],
-);
-
-const columns = {
+/** The columns that say which run a row is. */
+const identity = {
   simulation: z.string(),
   graph: z.string(),
   algorithm: z.string(),
@@ -48,24 +33,42 @@ const columns = {
   run: z.int().min(1),
   /** Null if the runner did not know the seeds of the nodes. */
   seed: count.nullable(),
-  // Files have this outcome in front of the next two columns.
-  ...{ num_rounds: outcomes.num_rounds },
-  converged: z.boolean(),
-  /** The final value of all nodes; null if the run did not converge. */
-  value: z.number().nullable(),
-  ...outcomes,
 };
 
-/** A row of runs.csv. */
-export const runRow = z.strictObject(columns);
+const end = {
+  /** In time, whether all items were delivered, or all live nodes agree. */
+  converged: z.boolean(),
+  /** The final value of all nodes; null if the run did not converge, or spreads items. */
+  value: z.number().nullable(),
+};
 
 /** One run, with the column names of runs.csv. */
-export type RunRow = Readonly<z.infer<typeof runRow>>;
+export type RunRow = Readonly<z.infer<z.ZodObject<typeof identity & typeof end>>> & OutcomeCells;
+
+/** One run in rounds. */
+export type RoundsRow = RunRow & CommonOutcomeCells;
+
+/**
+ * Returns the schema of a row of runs.csv.
+ *
+ * @param inTime the outcomes of a simulation in time; absent: rounds
+ */
+export function rowSchema(inTime?: readonly RunOutcome[]): z.ZodObject {
+  if (inTime !== undefined) {
+    const outcomes = inTime.map((outcome) => [outcome.name, schemaOf(outcome)]);
+    return z.strictObject({ ...identity, ...end, ...Object.fromEntries(outcomes) });
+  }
+  const { num_rounds, ...outcomes } = Object.fromEntries(
+    OUTCOMES.map((one) => [one.name, one.exists ? schemaOf(one).optional() : schemaOf(one)]),
+  );
+  // Files have this outcome in front of the next two columns.
+  return z.strictObject({ ...identity, num_rounds, ...end, ...outcomes });
+}
 
 type Counted = 'exchanges' | 'useful' | 'max_load';
 
 /** A run with some unknown values, as in results of the published system. */
-export type PartialRunRow = Omit<RunRow, Counted> & { readonly [Name in Counted]: number | null };
+export type PartialRunRow = Omit<RunRow, Counted> & { readonly [Name in Counted]?: number | null };
 
 /** A cell of a table; null: empty. */
 export type Cell = string | number | boolean | null;
@@ -73,10 +76,13 @@ export type Cell = string | number | boolean | null;
 /** A run's row with further columns that describe its simulation and its graph. */
 export type DescribedRow = PartialRunRow & Readonly<Record<string, Cell>>;
 
-/** The names of the columns that all simulations have, in order. */
-export const RUN_COLUMNS = Object.keys(columns).filter(
-  (name) => !OPTIONAL_COLUMNS.includes(name),
-) as readonly Exclude<keyof RunRow, OptionalOutcomeName>[];
+/** The names of the columns that all simulations in rounds have, in order. Tables in time begin with some of them. */
+export const RUN_COLUMNS: readonly string[] = [
+  ...new Set([
+    ...[...Object.keys(identity), 'num_rounds', ...Object.keys(end)],
+    ...COMMON_OUTCOMES.map(({ name }) => name),
+  ]),
+];
 
 const PARAMETERS: readonly string[] = [
   'factor',
@@ -87,18 +93,17 @@ const PARAMETERS: readonly string[] = [
 /**
  * Returns the text of runs.csv: the header and one line per run (RFC 4180, but lines end with \n).
  *
- * @param further the names of the columns after RUN_COLUMNS
+ * @param names the names of all columns
  * @param cellsOf returns cells that a row lacks. If rows share the same object, its text is made only once.
  * @param textField returns the field of a text
  */
 export function runsCsv<Row extends PartialRunRow>(
   rows: Iterable<Row>,
-  further: readonly string[] = [],
+  names = RUN_COLUMNS,
   cellsOf: (row: Row) => Readonly<Record<string, Cell>> = () => NO_CELLS,
   textField = csvField,
 ): string {
-  const names = [...RUN_COLUMNS, ...further];
-  const lines = [runsCsvHeader(further, textField)];
+  const lines = [runsCsvHeader(names, textField)];
   // Most cells are the same as in the row before, and keep their text.
   const values: unknown[] = names.map(() => null);
   const fields = names.map(() => '');
@@ -116,7 +121,7 @@ export function runsCsv<Row extends PartialRunRow>(
       shared = cells;
       own = [];
       for (const [index, name] of names.entries()) {
-        if (index >= RUN_COLUMNS.length && name in cells) take(cells, index);
+        if (name in cells && !RUN_COLUMNS.includes(name)) take(cells, index);
         else own.push(index);
       }
     }
@@ -128,9 +133,9 @@ export function runsCsv<Row extends PartialRunRow>(
 
 const NO_CELLS: Readonly<Record<string, Cell>> = {};
 
-/** Returns the first line of runs.csv: RUN_COLUMNS, then the further columns. */
-export function runsCsvHeader(further: readonly string[] = [], textField = csvField): string {
-  return `${[...RUN_COLUMNS, ...further].map(textField).join(',')}\n`;
+/** Returns the first line of runs.csv. */
+export function runsCsvHeader(names: readonly string[], textField = csvField): string {
+  return `${names.map(textField).join(',')}\n`;
 }
 
 /**
@@ -139,10 +144,10 @@ export function runsCsvHeader(further: readonly string[] = [], textField = csvFi
  */
 export function runsCsvLine(
   row: DescribedRow,
-  further: readonly string[] = [],
+  names: readonly string[],
   textField = csvField,
 ): string {
-  return `${[...RUN_COLUMNS, ...further].map((column) => fieldOf(row, column, textField)).join(',')}\n`;
+  return `${names.map((column) => fieldOf(row, column, textField)).join(',')}\n`;
 }
 
 function fieldOf(

@@ -158,7 +158,7 @@ function meanTest(
   const bound = sign === 1 ? max : -min;
   if (!isAssuming(requirement))
     return { isPromising, probability: boundedMeanTest(signed, limit, bound) };
-  const rounds = mean(samples.flatMap(({ runs }) => runs.map((run) => run.num_rounds)));
+  const rounds = mean(samples.flatMap(({ runs }) => runs.map((run) => run.num_rounds!)));
   const wait = sign === 1 ? Math.max(...samples.map(longestWait)) : 1;
   const [least, most] = [signed[0], signed.at(-1)!];
   const reach = Math.max(most - least, (wait * Math.abs(center)) / Math.max(1, rounds)) || 1;

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { inputError } from '../../../base/errors/index.ts';
 import { customCodeOf, type Manifest, parseManifest } from '../../../simulation/plan/index.ts';
+import { rowFormOf } from '../../../simulation/record/describe-runs.ts';
 import {
   blockOfKey,
   codeKey,
@@ -125,10 +126,11 @@ const CHECKS: Readonly<Partial<Record<ObjectKind, Check>>> = {
   },
   block(bytes, key, place, simulation) {
     const { repetitions } = simulation.manifest!.spec;
-    refuseOther(parseBlock(bytes, blockOfKey(key)!, repetitions, place), place, simulation);
+    const form = rowFormOf(simulation.manifest);
+    refuseOther(parseBlock(bytes, blockOfKey(key)!, repetitions, place, form), place, simulation);
   },
   runs(bytes, _, place, simulation) {
-    refuseOther(parseRunsCsv(bytes, place), place, simulation);
+    refuseOther(parseRunsCsv(bytes, place, rowFormOf(simulation.manifest)), place, simulation);
   },
   summary: (bytes, _, place) => void parseSummary(bytes, place),
   code(bytes, key, place, { folder, manifest }) {

@@ -59,7 +59,7 @@ export function checkQuestion({ outcome, ...flags }: QuestionFlags): void {
 /** Checks before any run that these plans have the outcomes, and vary what --by and --panels name. Throws GossipError `input`. */
 export function checkAnswerable(plans: readonly SimulationPlan[], flags: QuestionFlags): void {
   const { by, panels, outcome, minimize, require = [] } = flags;
-  const had = new Set(plans.flatMap(({ spec, endsCutOff }) => outcomesOf(spec, endsCutOff)));
+  const had = new Set(plans.flatMap(outcomesOf));
   for (const [flag, text] of [
     ['--outcome', outcome],
     ['--minimize', minimize],

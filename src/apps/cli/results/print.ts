@@ -17,7 +17,7 @@ import { inputError, visibleLine } from '../../../base/errors/index.ts';
 import { knownMeasures, loadMeasures } from '../../../graph/measures/index.ts';
 import { connectionNote } from '../../../simulation/plan/graphs/connection.ts';
 import { tidyRuns } from '../../../simulation/record/tidy-runs.ts';
-import { type DescribedRow, RUN_COLUMNS, writeWhole } from '../../../simulation/storage/index.ts';
+import { type DescribedRow, writeWhole } from '../../../simulation/storage/index.ts';
 import { measureNames } from '../flags/measure-names.ts';
 import { notice } from '../terminal/print.ts';
 import { plainTable } from '../terminal/table.ts';
@@ -159,8 +159,8 @@ const TEXTS: readonly string[] = ['simulation', 'graph', 'algorithm'];
 /**
  * Formats runs as tables of at most 1,000 rows each, since the widths of columns are known only after all their rows.
  */
-async function* runTables({ telling, rows }: RunsTable): AsyncGenerator<string> {
-  const columns = [...RUN_COLUMNS, ...telling.map(({ name }) => name)];
+async function* runTables({ first, telling, rows }: RunsTable): AsyncGenerator<string> {
+  const columns = [...first, ...telling.map(({ name }) => name)];
   let batch: DescribedRow[] = [];
   for await (const row of rows) {
     batch.push(row);

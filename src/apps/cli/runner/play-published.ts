@@ -44,7 +44,9 @@ export async function playPublished({
     });
     end();
     if (format === 'csv')
-      process.stdout.write(forReader(runsCsv(rows.map(tidyRow), [], undefined, guardedField)));
+      process.stdout.write(
+        forReader(runsCsv(rows.map(tidyRow), undefined, undefined, guardedField)),
+      );
     else if (format === 'json') console.log(JSON.stringify(rows, null, 2));
     else for (const line of linesOf(rows, variables.REPETITIONS)) console.log(line);
     console.error(`Results: ${storage.describe()}/${folder}`);
@@ -59,7 +61,7 @@ function* linesOf(rows: readonly RunRow[], repetitions: number): Generator<strin
     const parameters = Object.entries({ factor, prior_partner_factor, weighting_param_a })
       .filter(([, value]) => value !== null)
       .map(([name, value]) => ` ${name}=${value}`);
-    const rounds = mean(runs.map(({ num_rounds }) => num_rounds));
+    const rounds = mean(runs.map(({ num_rounds }) => num_rounds!));
     const lost = runs.filter(({ converged }) => !converged).length;
     const note = lost === 0 ? '' : `, ${lost} not converged`;
     yield `${graph} ${algorithm}${parameters.join('')}: ${Number(rounds.toFixed(2))} rounds (${runs.length} ${runs.length === 1 ? 'run' : 'runs'}${note})`;

@@ -27,6 +27,7 @@ import {
   sizeOfPart,
   wholeOf,
 } from '../../../simulation/plan/index.ts';
+import { rowFormOf } from '../../../simulation/record/describe-runs.ts';
 import { runPlaceAt } from '../../../simulation/record/recorded-execution.ts';
 import { readStoredRows } from '../../../simulation/record/recorder.ts';
 import {
@@ -144,7 +145,7 @@ export function createLeases(options: LeaseOptions): Leases {
         const check = async (stretch: number) => {
           const part = partOf(stretch);
           const run = runPlaceAt(plan, part.end - 1);
-          if ((await readStoredRows(storage, run, size)).length === 0) return;
+          if ((await readStoredRows(storage, run, size, rowFormOf(plan))).length === 0) return;
           left.delete(stretch);
           found.push(part);
           onFound(part);

@@ -151,7 +151,7 @@ function aloneMessage({ simulation, graph, sample }: Entered) {
     parameters: wellFormed(sample.parameters),
     seed: seed === null ? undefined : BigInt(seed),
     runs: runs.map(({ run }) => run),
-    rounds: runs.map((run) => run.num_rounds),
+    rounds: runs.map((run) => run.num_rounds!),
     converged: runs.map((run) => run.converged),
     summary: summaryMessage(graph, execution, summarize(runs)),
     quartiles: rounds.every(Number.isFinite) ? QUARTILES.map((q) => quantile(rounds, q)) : [],

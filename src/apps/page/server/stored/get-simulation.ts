@@ -200,7 +200,7 @@ function createRunCells({ manifest }: StoredSimulation) {
   const namesOf = (columns: readonly Column[]) => columns.map(({ name }) => name);
   // Formats and parses a line, so that numbers have the same format as in the file.
   const textsOf = (row: DescribedRow, columns: readonly Column[]) => {
-    const [cells] = csvRecords(runsCsvLine(row, namesOf(columns)));
+    const [cells] = csvRecords(runsCsvLine(row, [...RUN_COLUMNS, ...namesOf(columns)]));
     return cells!.map(wellFormed);
   };
   return {

@@ -6,7 +6,7 @@ import { createMeasurer, playRows } from '../../../../simulation/index.ts';
 import { plainSimulation, planResources } from '../../../../simulation/plan/index.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { storedCsvOf } from '../../../../simulation/record/rows.ts';
-import { RUN_COLUMNS, runsCsv } from '../../../../simulation/storage/index.ts';
+import { runsCsv } from '../../../../simulation/storage/index.ts';
 import { createReplay } from '../../replay/index.ts';
 import type { GameChoices } from './game.ts';
 import { playChoices } from './play-choices.ts';
@@ -55,7 +55,7 @@ test('50 random games have the rows of gossip run', async () => {
     const plans = planned.map(({ plan }) => plan);
     const expected = await playRows(plans, { first: 1, end: 3 }, { measurer, jobs: 1, notice });
     const csv = storedCsvOf(expected[0].manifest, expected[0].rows);
-    const columns = csv.split('\n', 1)[0].split(',').slice(RUN_COLUMNS.length);
+    const columns = csv.split('\n', 1)[0].split(',');
     const rows = played[0].rows as Parameters<typeof runsCsv>[0];
     assert.is(runsCsv(rows, columns), csv, JSON.stringify({ draw, graph, algorithm }));
   }
