@@ -9,7 +9,12 @@
  *
  * rounds/loops.ts lists the settings that each fast one supports, and chooses.
  * rounds/steps.ts and rounds/explain.ts show single exchanges. testing/ has the naive implementation that checks all loops.
+ *
+ * events/ plays simulations in time. run.ts joins a workload, such as broadcast.ts, with driver.ts, which calls the
+ * handlers of nodes. post.ts carries their messages, and scheduler.ts and queue.ts keep the order of events.
  */
+export type { TimedMeasurements, TimedRun, TracedMessage } from './events/measurements.ts';
+export { createTimedRun } from './events/run.ts';
 export { createHost, type Host } from './host.ts';
 export type { ExplainedPick } from './rounds/explain.ts';
 export { createLanes, type LaneCount, type Lanes } from './rounds/lanes/lanes.ts';

@@ -1,3 +1,5 @@
+import { firstFrom } from './search.ts';
+
 /**
  * An undirected graph without self-loops and duplicate edges, in compressed sparse rows. Nodes are 0..nodeCount-1, in
  * ascending order of their numbers. They take their turns in this order.
@@ -29,6 +31,12 @@ export function labelOf(graph: Graph, node: number): string {
 /** Returns the number of a node's neighbors. */
 export function degreeOf(graph: Graph, node: number): number {
   return graph.offsets[node + 1] - graph.offsets[node];
+}
+
+/** Returns the slot (position in `neighbors`) of the edge from a node to another; -1 if they are no neighbors. */
+export function slotOf({ offsets, neighbors }: Graph, from: number, to: number): number {
+  const slot = firstFrom(neighbors, to, offsets[from], offsets[from + 1]);
+  return slot < offsets[from + 1] && neighbors[slot] === to ? slot : -1;
 }
 
 /**

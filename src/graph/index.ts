@@ -8,7 +8,15 @@
 export { adjacencyLines, adjacencyText } from './adjacency-text.ts';
 export { components } from './components.ts';
 export { graphFromEdges } from './csr.ts';
-export { degreeOf, type Graph, labelOf, numberOf, reverseEdges, shareGraph } from './graph.ts';
+export {
+  degreeOf,
+  type Graph,
+  labelOf,
+  numberOf,
+  reverseEdges,
+  shareGraph,
+  slotOf,
+} from './graph.ts';
 export { NODE_ORDERS, orderNodes, pickNodes } from './order-nodes.ts';
 export { firstAbove } from './search.ts';
 export type { GraphSource, Origin } from './source.ts';

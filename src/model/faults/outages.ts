@@ -27,7 +27,7 @@ export function createOutage(outage: Outage, nodeCount: number): OutageState {
   let lengths: Key = { k0: 0, k1: 0 };
 
   const lengthOf = (duration: Duration, node: number, change: number) =>
-    draw(duration, unit(lengths.k0, lengths.k1, node, change));
+    drawDuration(duration, unit(lengths.k0, lengths.k1, node, change));
 
   return {
     begin(key) {
@@ -57,7 +57,7 @@ export function createOutage(outage: Outage, nodeCount: number): OutageState {
 }
 
 /** Returns the duration for a uniform draw, by the inverse of its distribution. */
-function draw(duration: Duration, uniform: number): number {
+export function drawDuration(duration: Duration, uniform: number): number {
   const rest = 1 - uniform;
   switch (duration.kind) {
     case 'fixed':

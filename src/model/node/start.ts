@@ -63,7 +63,8 @@ export function startValues(
   }
 }
 
-function sourceNode(
+/** Returns the one node that a source stands for. `key` identifies the draw of a random one. */
+export function sourceNode(
   graph: Graph,
   source: 'random' | 'max-degree' | { readonly node: number },
   key: Key,

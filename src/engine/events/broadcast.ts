@@ -1,0 +1,83 @@
+/** The workload of a timed protocol: items that nodes publish one after the other. */
+import { deriveKey, integer, keyOf, Purpose } from '../../base/random/index.ts';
+import { reverseEdges } from '../../graph/index.ts';
+import { sourceNode } from '../../model/node/start.ts';
+import { createChoice } from '../../model/partners/choice.ts';
+import { forget, remember } from '../../model/partners/memory.ts';
+import { createPartners } from '../../model/partners/partners.ts';
+import type { Broadcast } from '../../model/time/settings.ts';
+import { createDeliveries } from './deliveries.ts';
+import { createDriver, type Workload } from './driver.ts';
+import type { Program } from './node.ts';
+import type { RunContext } from './post.ts';
+
+/** Creates the workload of a run, and schedules its items. */
+export function createBroadcast(run: RunContext, broadcast: Broadcast): Workload {
+  const { configuration, time, faults } = run;
+  const { protocol: origin, parameters, items, interval } = broadcast;
+  const protocol = configuration.timedProtocol!;
+  const deliveries = createDeliveries(configuration.graph.nodeCount, faults);
+  const driver = createDriver(run, {
+    ...{ protocol, parameters, file: origin.file ?? origin.name },
+    ...{ has: deliveries.has, deliver: deliveries.deliver, pick: refusePick },
+    ...(protocol.picks && createPicks(run, deliveries.deliver)),
+  });
+
+  function publish(item: number): void {
+    const source = sourceOf(run, item, driver.now());
+    deliveries.publish(source === null ? [] : [source], driver.now());
+    if (source !== null) driver.publish(source, item);
+  }
+
+  faults.goneAt.forEach((when, node) => {
+    if (when < Infinity) driver.at(when, deliveries.leave, node);
+  });
+  for (let item = 0; item < items; item++) driver.at(time.warmUp + item * interval, publish, item);
+  return { driver, end: () => ({ spread: deliveries.end(), value: null, meanError: null }) };
+}
+
+/** Returns the node that publishes an item: named ones take turns. Null if it is random, and no live node is up. */
+function sourceOf({ configuration, repetition, faults }: RunContext, item: number, now: number) {
+  const { graph, start } = configuration;
+  const source = start.kind === 'source' ? start.source : 'random';
+  const key = keyOf(configuration, Purpose.source, repetition, item);
+  if (typeof source === 'object' && 'nodes' in source)
+    return source.nodes[item % source.nodes.length];
+  if (source !== 'random' || !faults.hasOutages) return sourceNode(graph, source, key);
+  const up = Array.from(faults.goneAt.keys()).filter(
+    (node) => faults.goneAt[node] === Infinity && !faults.isCrashed(node, now),
+  );
+  return up[integer(key.k0, key.k1, 0, up.length)] ?? null;
+}
+
+function refusePick(): never {
+  throw new Error('pick needs picks: true in the protocol');
+}
+
+/** Returns the picks by the strategy. With memory, a pick is a contact of the node that picks, and a new item is a change. */
+function createPicks(
+  { configuration, repetition }: RunContext,
+  deliver: Program['deliver'],
+): Pick<Program, 'pick' | 'deliver'> {
+  const { graph, weights } = configuration;
+  const { offsets, neighbors } = graph;
+  const choice = createChoice(graph, configuration, () => reverseEdges(graph));
+  const { memory } = choice;
+  const partners = createPartners(choice, weights, 1, null);
+  const key = keyOf(configuration, Purpose.choice, repetition);
+  const picks = new Uint32Array(graph.nodeCount);
+  return {
+    pick(node) {
+      if (offsets[node] === offsets[node + 1]) return undefined;
+      partners.choose(node, 0, 0, node, deriveKey([picks[node]++], key));
+      const slot = partners.slots[0];
+      if (memory !== null) remember(memory, slot);
+      return neighbors[slot];
+    },
+    deliver(node, item, from, time) {
+      const isFirst = deliver(node, item, from, time);
+      if (isFirst && memory !== null) forget(memory, offsets[node], offsets[node + 1]);
+      return isFirst;
+    },
+  };
+}

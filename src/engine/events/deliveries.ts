@@ -1,0 +1,155 @@
+import type { TimedFaults } from '../../model/time/faults.ts';
+import { curveTime, type Spread } from './measurements.ts';
+
+/** Which nodes have which items, and when they got them. Times are microseconds since the nodes started. */
+export interface Deliveries {
+  /** Adds the next item, which these nodes have from now on. Throws if too many items are unfinished. */
+  publish(sources: readonly number[], time: number): void;
+  has(node: number, item: number): boolean;
+  /** Notes a copy, and returns whether it is the node's first. Throws if the sender cannot have sent it. */
+  deliver(node: number, item: number, from: number, time: number): boolean;
+  /** Notes that a node has crashed for good, so that no item waits for it. */
+  leave(node: number): void;
+  /** Returns how the items have spread. Nothing may be added afterwards. */
+  end(): Spread;
+}
+
+/** An item that some node may still get. Once all have it, only sums remain. */
+interface Unfinished {
+  readonly published: number;
+  /** By node, 1 + the length of the path of its first copy; 0: it has none. */
+  readonly hops: Uint32Array;
+  /** Of the deliveries that count: the times since publishing, ascending, and the total and the longest path. */
+  readonly times: number[];
+  totalHops: number;
+  mostHops: number;
+  /** Number of nodes that lack it, and have not left. */
+  missing: number;
+}
+
+/** Maximum of unfinished items times nodes. They take up to 12 bytes each. */
+const MOST_UNFINISHED = 2 ** 27;
+
+const QUANTILES = { p50: 50, p90: 90, p99: 99, max: 100 } as const;
+
+/** Creates the deliveries of a run, before its first item. */
+export function createDeliveries(nodeCount: number, faults: TimedFaults): Deliveries {
+  const { hasOutages, goneAt } = faults;
+  /** By item; null once it is finished. */
+  const items: (Unfinished | null)[] = [];
+  const unfinished = new Set<number>();
+  let present = nodeCount;
+  const counts = { pairs: 0, delivered: 0, duplicates: 0, firstDuplicates: 0 };
+  /** Sums over the items with deliveries, and their number. */
+  const sums = { mean: 0, p50: 0, p90: 0, p99: 0, max: 0, hops: 0, mostHops: 0, items: 0 };
+  /** By entry of the curve, the deliveries that the entry before it lacks. */
+  const steps: number[] = [];
+
+  const isCounted = (node: number, published: number) =>
+    !hasOutages || (goneAt[node] === Infinity && !faults.isCrashed(node, published));
+
+  function stateOf(item: number): Unfinished | null {
+    const state = items[item];
+    if (state !== undefined && typeof item === 'number') return state;
+    throw new Error(`${String(item)} is not the number of an item that was published`);
+  }
+
+  function finish(item: number): void {
+    const { times, totalHops, mostHops } = items[item]!;
+    items[item] = null;
+    unfinished.delete(item);
+    if (times.length === 0) return;
+    let total = 0;
+    let entry = -1;
+    let limit = -1;
+    for (const time of times) {
+      total += time;
+      while (time > limit) {
+        limit = 1000 * curveTime(++entry);
+        steps[entry] ??= 0;
+      }
+      steps[entry]++;
+    }
+    counts.delivered += times.length;
+    sums.items++;
+    sums.mean += total / times.length;
+    for (const [name, percent] of Object.entries(QUANTILES)) {
+      sums[name as keyof typeof QUANTILES] += times[Math.ceil((percent * times.length) / 100) - 1];
+    }
+    sums.hops += totalHops / times.length;
+    sums.mostHops += mostHops;
+  }
+
+  function deliverFirst(state: Unfinished, node: number, item: number, from: number, time: number) {
+    const path = state.hops[from];
+    if (!(path > 0)) {
+      throw new Error(
+        `deliver(${item}, ${from}) must name the sender, but ${from} is no node that has published or delivered this item`,
+      );
+    }
+    state.hops[node] = path + 1;
+    if (isCounted(node, state.published)) {
+      state.times.push(time - state.published);
+      state.totalHops += path;
+      if (path > state.mostHops) state.mostHops = path;
+    }
+    if (--state.missing === 0) finish(item);
+  }
+
+  return {
+    publish(sources, published) {
+      if (unfinished.size * nodeCount > MOST_UNFINISHED) {
+        throw new Error(
+          `${unfinished.size} items have not reached all nodes, which is the limit with ${nodeCount} nodes: use fewer items`,
+        );
+      }
+      const hops = new Uint32Array(nodeCount);
+      for (const source of sources) hops[source] = 1;
+      for (let node = 0; node < nodeCount; node++) {
+        if (hops[node] === 0 && isCounted(node, published)) counts.pairs++;
+      }
+      const missing = present - sources.filter((source) => goneAt[source] > published).length;
+      unfinished.add(items.length);
+      items.push({ published, hops, times: [], totalHops: 0, mostHops: 0, missing });
+    },
+    has(node, item) {
+      const state = stateOf(item);
+      return state === null || state.hops[node] !== 0;
+    },
+    deliver(node, item, from, time) {
+      const state = stateOf(item);
+      if (state !== null && state.hops[node] === 0) {
+        deliverFirst(state, node, item, from, time);
+        return true;
+      }
+      if (hasOutages && goneAt[node] !== Infinity) return false;
+      counts.duplicates++;
+      if (item === 0) counts.firstDuplicates++;
+      return false;
+    },
+    leave(node) {
+      present--;
+      for (const item of unfinished) {
+        const state = items[item]!;
+        if (state.hops[node] === 0 && --state.missing === 0) finish(item);
+      }
+    },
+    end() {
+      for (const item of unfinished) finish(item);
+      const ms = (sum: number) => sum / sums.items / 1000;
+      const { mean, p50, p90, p99, max } = sums;
+      const times = { mean: ms(mean), p50: ms(p50), p90: ms(p90), p99: ms(p99), max: ms(max) };
+      const hops = { mean: sums.hops / sums.items, max: sums.mostHops / sums.items };
+      const curve = [...steps];
+      for (let entry = 1; entry < curve.length; entry++) curve[entry] += curve[entry - 1];
+      const any = sums.items > 0;
+      return {
+        ...counts,
+        items: items.length,
+        times: any ? times : null,
+        hops: any ? hops : null,
+        curve,
+      };
+    },
+  };
+}

@@ -1,0 +1,187 @@
+/**
+ * The driver of a timed protocol in virtual time. It calls the handlers, event by event. Events at one time happen in
+ * the order in which they were added: first those of outages, then the starts of all nodes, then the workload's.
+ */
+import { inputError } from '../../base/errors/index.ts';
+import { amountText } from '../../base/schema/units.ts';
+import type { TimedMeasurements } from './measurements.ts';
+import { createNodeView, type Program } from './node.ts';
+import { createPost, type RunContext } from './post.ts';
+import { createScheduler } from './scheduler.ts';
+
+/** Plays the events of one run. Times are microseconds since the nodes started. */
+export interface Driver {
+  /** Returns the present. */
+  now(): number;
+  /** Has `action` called with a 32-bit integer at a time that is not in the past. */
+  at(time: number, action: (argument: number) => void, argument: number): void;
+  /** Calls `publish` at a node: now, or at the end of its pause, or never if it has crashed. */
+  publish(node: number, item: number): void;
+  /** Ends the run after the current event. */
+  stop(): void;
+  /** Plays at most this many events, and returns whether the run goes on. Throws as TimedRun.advance does. */
+  advance(events: number): boolean;
+  /** Calls `end` at the live nodes, and returns what the driver has measured. Throws like `advance`. */
+  end(): Pick<TimedMeasurements, 'liveNodes' | 'duration' | 'traffic' | 'counters' | 'events'>;
+}
+
+/** What makes the nodes of a run act, and judges what they achieve. */
+export interface Workload {
+  readonly driver: Driver;
+  end(): Pick<TimedMeasurements, 'spread' | 'value' | 'meanError'>;
+}
+
+/** The types of events. All but actions call the handler of their name. An event has its node and its type in one word. */
+const HANDLERS = ['receive', 'timeout', 'start', 'publish', 'unreachable', 'reachable', 'end'];
+const [RECEIVE, TIMEOUT, START, PUBLISH, UNREACHABLE, REACHABLE, END] = HANDLERS.keys();
+const ACTION = 7;
+
+const [UP, PAUSED, CRASHED] = [0, 1, 2];
+
+type Call = readonly [type: number, node: number, argument: number, payload: unknown];
+
+/** Creates the driver of a run, before its first event. */
+export function createDriver(run: RunContext, program: Program): Driver {
+  const { time, faults } = run;
+  const { protocol } = program;
+  const { nodeCount } = run.configuration.graph;
+  const scheduler = createScheduler(time.warmUp + time.duration);
+  const { event, add, next, hold } = scheduler;
+  const states: unknown[] = Array.from({ length: protocol.start ? nodeCount : 0 });
+  const statuses = new Uint8Array(nodeCount);
+  /** By node, how often it has lost its state. Timers of an earlier life are void. */
+  const lives = new Uint32Array(nodeCount);
+  /** The calls that wait for nodes that are not up. */
+  const waiting = new Map<number, Call[]>();
+  /** The type and the node of the latest event, and the number of handlers so far. */
+  const latest = { type: ACTION, id: 0, events: 0 };
+  let isStopped = false;
+
+  const at: Driver['at'] = (when, action, argument) => add(when, ACTION, argument, action);
+  const post = createPost(run, protocol.kinds ?? [], {
+    ...{ scheduler, at },
+    arrive: (when, from, to, message) => add(when, (to << 3) | RECEIVE, from, message),
+    timeOut: (when, from, to) => add(when, (from << 3) | UNREACHABLE, to, 0),
+  });
+  const { node, enter, counters } = createNodeView(run, program, post.send, (when, id, timer) =>
+    add(when, (id << 3) | TIMEOUT, lives[id], timer),
+  );
+
+  function call(type: number, id: number, argument: number, payload: unknown): void {
+    if (faults.hasOutages && !isDue([type, id, argument, payload])) return;
+    latest.type = type;
+    latest.id = id;
+    latest.events++;
+    enter(id, event.time, states.length > 0 && type !== START ? states[id] : undefined);
+    if (type === RECEIVE) protocol.receive(node, argument, payload);
+    else if (type === TIMEOUT) protocol.timeout!(node, payload);
+    else if (type === START) states[id] = protocol.start!(node);
+    else if (type === PUBLISH) protocol.publish(node, argument);
+    else if (type === REACHABLE) protocol.reachable!(node, argument);
+    else {
+      protocol.unreachable?.(node, argument);
+      const joined = protocol.reachable ? faults.joinedAt(id, argument, event.time) : Infinity;
+      if (joined < Infinity) add(joined, (id << 3) | REACHABLE, argument, 0);
+    }
+  }
+
+  /** A crashed node misses messages and items. Its timers wait, as everything does in a pause. */
+  function isDue(wanted: Call): boolean {
+    const [type, id, life] = wanted;
+    if (type === TIMEOUT && life !== lives[id]) return false;
+    if (statuses[id] === UP) return true;
+    if (statuses[id] === CRASHED && (type === RECEIVE || type === PUBLISH)) return false;
+    if (!waiting.has(id)) waiting.set(id, []);
+    waiting.get(id)!.push(wanted);
+    hold(1);
+    return false;
+  }
+
+  /** Stops a node or lets it go on. The lowest bit of `change` says whether it forgets its state. */
+  function onChange(change: number): void {
+    const [id, forgets] = [change >> 1, (change & 1) === 1];
+    const isCrashed = faults.isCrashed(id, event.time);
+    statuses[id] = isCrashed ? CRASHED : faults.isPaused(id, event.time) ? PAUSED : UP;
+    if (isCrashed) post.discard(id);
+    if (statuses[id] !== UP && !forgets) return;
+    const calls = waiting.get(id) ?? [];
+    waiting.delete(id);
+    hold(-calls.length);
+    if (forgets) lives[id]++;
+    if (forgets && protocol.start) call(START, id, 0, 0);
+    if (!forgets) for (const one of calls) call(...one);
+  }
+
+  function play(most: number): boolean {
+    for (let left = most; left > 0; left--) {
+      if (isStopped || !next()) return false;
+      const { first, second, payload } = event;
+      latest.type = ACTION;
+      if (first === ACTION) (payload as (argument: number) => void)(second);
+      else call(first & 7, first >> 3, second, payload);
+    }
+    return true;
+  }
+
+  function end(): ReturnType<Driver['end']> {
+    const duration = isStopped ? Math.max(0, event.time - time.warmUp) : time.duration;
+    const traffic = post.end();
+    let liveNodes = 0;
+    for (let id = 0; id < nodeCount; id++) {
+      if (faults.goneAt[id] !== Infinity) continue;
+      liveNodes++;
+      // A node that is still waiting for its start has no state.
+      if (!protocol.end || waiting.get(id)?.some(([type]) => type === START)) continue;
+      Object.assign(latest, { type: END, id });
+      enter(id, time.warmUp + duration, states[id]);
+      protocol.end(node);
+    }
+    const { events } = latest;
+    return { liveNodes, duration: duration / 1000, traffic, counters: counters(), events };
+  }
+
+  function located<Result>(work: () => Result): Result {
+    try {
+      return work();
+    } catch (error) {
+      const when = latest.type === END ? time.warmUp + time.duration : event.time;
+      throw locate(error, run, program.file, { ...latest, when });
+    }
+  }
+
+  faults.forEachChange((id, when, forgets) => at(when, onChange, (id << 1) | +forgets));
+  for (let id = 0; id < states.length; id++) add(0, (id << 3) | START, 0, 0);
+  return {
+    now: () => event.time,
+    at,
+    publish: (source, item) => call(PUBLISH, source, item, 0),
+    stop() {
+      isStopped = true;
+    },
+    advance: (most) => located(() => play(most)),
+    end: () => located(end),
+  };
+}
+
+/** Returns an error that says in which file, at which node and when another one was thrown. */
+function locate(
+  error: unknown,
+  { time, repetition }: RunContext,
+  file: string,
+  { type, id, when }: Readonly<Record<'type' | 'id' | 'when', number>>,
+): Error {
+  const what = type === ACTION ? 'stopped' : `${HANDLERS[type]} of node ${id} failed`;
+  const instant =
+    when < time.warmUp
+      ? `${amountText(when, 'duration')} of the warm-up`
+      : amountText(when - time.warmUp, 'duration');
+  const { message = String(error), stack = '' } = error instanceof Error ? error : {};
+  // The first frame in the protocol's file has thrown, or has called what threw.
+  const name = file.replace(/^.*[/\\]/s, '');
+  const frame = stack.split('\n').find((one) => /^\s+at /.test(one) && one.includes(`/${name}`));
+  const line = name.includes('.') ? /:(\d+):\d+\)?$/.exec(frame ?? '')?.[1] : undefined;
+  return inputError(`${what} at ${instant} in run ${repetition}: ${message}`, {
+    place: { file, ...(line !== undefined && { line: Number(line) }) },
+    cause: error,
+  });
+}

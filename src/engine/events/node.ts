@@ -1,0 +1,109 @@
+/** The node that handlers see. One object stands for all nodes in turn, so that an event touches no memory for it. */
+import { keyOf, Purpose, word } from '../../base/random/index.ts';
+import type {
+  TimedNode,
+  TimedProtocol,
+  TimedValues,
+} from '../../model/protocols/timed-protocol.ts';
+import { createDraws } from '../../model/time/network.ts';
+import type { Post, RunContext } from './post.ts';
+
+/** What the nodes run, and the parts of TimedNode that depend on the workload. */
+export interface Program {
+  readonly protocol: TimedProtocol;
+  readonly parameters: TimedValues;
+  /** The protocol's file or name, for messages. */
+  readonly file: string;
+  has(node: number, item: number): boolean;
+  deliver(node: number, item: number, from: number, time: number): boolean;
+  pick(node: number): number | undefined;
+}
+
+type Node = TimedNode<undefined, unknown, unknown, TimedValues>;
+
+/** The node, and the means to say which it is. */
+export interface NodeView {
+  readonly node: Node;
+  /** Makes it another node, at a time in microseconds since the nodes started. */
+  enter(id: number, time: number, state: unknown): void;
+  /** Returns the totals of the protocol's counters. */
+  counters(): Record<string, number>;
+}
+
+/** Creates the node of a run. `addTimer` has `timeout` called at a node at a time. */
+export function createNodeView(
+  { configuration, time, repetition, faults }: RunContext,
+  { protocol, parameters, has, deliver, pick }: Program,
+  send: Post['send'],
+  addTimer: (time: number, node: number, timer: unknown) => void,
+): NodeView {
+  const { nodeCount, offsets, neighbors } = configuration.graph;
+  const random = createDraws(keyOf(configuration, Purpose.protocol, repetition), nodeCount);
+  const dialers = keyOf(configuration, Purpose.dialer, repetition);
+  const counters = new Map(Object.keys(protocol.counters ?? {}).map((name) => [name, 0]));
+  // A protocol could overwrite the fields of the node, but not these.
+  const current = { id: 0, time: 0 };
+
+  const node: { -readonly [Name in keyof Node]: Node[Name] } = {
+    id: 0,
+    now: 0,
+    state: undefined,
+    parameters: Object.freeze({ ...parameters }),
+    itemBytes: time.itemBytes,
+    neighbors() {
+      const first = offsets[current.id];
+      const peers = new Array<number>(offsets[current.id + 1] - first);
+      for (let index = 0; index < peers.length; index++) peers[index] = neighbors[first + index];
+      return peers;
+    },
+    hasDialed(peer) {
+      const { id } = current;
+      const coin = word(dialers.k0, dialers.k1, Math.min(id, peer), Math.max(id, peer));
+      return coin >= 2 ** 31 ? id < peer : id > peer;
+    },
+    random: () => random(current.id),
+    sample(entries, count) {
+      const list = [...entries];
+      const size = Math.max(0, Math.min(list.length, Math.floor(count)));
+      for (let place = 0; place < size; place++) {
+        const other = place + Math.floor(random(current.id) * (list.length - place));
+        const held = list[place];
+        list[place] = list[other];
+        list[other] = held;
+      }
+      return list.slice(0, size);
+    },
+    pick: () => pick(current.id),
+    send: (peer, message, bytes) => send(current.id, peer, 'stream', message, bytes),
+    dial: (peer, message, bytes) => send(current.id, peer, 'dialed', message, bytes),
+    sendDatagram: (peer, message, bytes) => send(current.id, peer, 'datagram', message, bytes),
+    setTimer(delay, timer) {
+      if (protocol.timeout === undefined) throw new Error('setTimer needs the handler timeout');
+      if (typeof delay !== 'number' || !(delay >= 0)) {
+        throw new Error(`the delay of a timer is ${delay}, but must be milliseconds from 0`);
+      }
+      addTimer(current.time + Math.round(delay * 1000), current.id, timer);
+    },
+    has: (item) => has(current.id, item),
+    deliver: (item, from) => deliver(current.id, item, from, current.time),
+    count(counter, amount = 1) {
+      const total = counters.get(counter);
+      if (total === undefined) throw new Error(`${counter} is not among the protocol's counters`);
+      if (!Number.isFinite(amount)) throw new Error(`count needs a finite number, not ${amount}`);
+      const isMeasured = current.time >= time.warmUp && faults.goneAt[current.id] === Infinity;
+      if (isMeasured) counters.set(counter, total + amount);
+    },
+  };
+
+  return {
+    node,
+    enter(id, now, state) {
+      current.id = id;
+      current.time = now;
+      node.id = id;
+      node.now = now / 1000;
+      node.state = state as undefined;
+    },
+    counters: () => Object.fromEntries(counters),
+  };
+}

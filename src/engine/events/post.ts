@@ -1,0 +1,149 @@
+/** The way of a message: from a handler, through its node's uplink and the network, into the queue of events. */
+import type { HostConfiguration } from '../../model/index.ts';
+import { copyMessage } from '../../model/time/copy-message.ts';
+import type { TimedFaults } from '../../model/time/faults.ts';
+import { createNetwork, TIMED_OUT, type Transport } from '../../model/time/network.ts';
+import type { TimeSettings } from '../../model/time/settings.ts';
+import { createUplink, type Uplink } from '../../model/time/uplink.ts';
+import type { TracedMessage, Traffic } from './measurements.ts';
+import type { Scheduler } from './scheduler.ts';
+import { createTrafficMeter } from './traffic.ts';
+
+/** A run, with all that its parts share. Times are microseconds since the nodes started. */
+export interface RunContext {
+  readonly configuration: HostConfiguration;
+  readonly time: TimeSettings;
+  readonly repetition: number;
+  readonly faults: TimedFaults;
+  readonly onMessage?: (message: TracedMessage) => void;
+}
+
+/** Sends the messages of a run, and counts them. */
+export interface Post {
+  /** Sends a message now. Throws if the arguments, which come from a protocol, are invalid. */
+  send(from: number, to: number, transport: Transport, message: unknown, bytes: number): void;
+  /** Drops what a node has not sent yet. */
+  discard(node: number): void;
+  /** Returns what was sent. Later messages are ignored. */
+  end(): Traffic;
+}
+
+/** What the post needs of the driver. */
+interface Events {
+  readonly scheduler: Scheduler;
+  at(time: number, action: (argument: number) => void, argument: number): void;
+  arrive(time: number, from: number, to: number, message: unknown): void;
+  timeOut(time: number, from: number, to: number): void;
+}
+
+/** Maximum size of a message. Sums of sizes then stay exact. */
+const LARGEST = 2 ** 40;
+
+/** Creates the post for messages of these kinds. */
+export function createPost(run: RunContext, kinds: readonly string[], events: Events): Post {
+  const { configuration, time, repetition, faults, onMessage } = run;
+  const { scheduler, arrive } = events;
+  const { event } = scheduler;
+  const { nodeCount } = configuration.graph;
+  const { warmUp } = time;
+  const { upload, streamTimeout, latency } = time.network;
+  const travel = createNetwork(configuration, time, faults, repetition);
+  const { add: count, end } = createTrafficMeter(faults, latency, kinds);
+  /** The uplinks that are in use. */
+  const uplinks = new Map<number, Uplink<Parameters<typeof leave>>>();
+  let isOver = false;
+
+  function leave(
+    from: number,
+    to: number,
+    transport: Transport,
+    message: unknown,
+    bytes: number,
+    kind: number,
+    sent: number,
+  ): void {
+    const now = event.time;
+    const arrival = travel(from, to, transport, now);
+    if (now >= warmUp) count(from, to, transport, kind, bytes);
+    if (arrival >= 0) arrive(arrival, from, to, message);
+    else if (arrival === TIMED_OUT) events.timeOut(now + streamTimeout, from, to);
+    if (onMessage === undefined) return;
+    const ms = (at: number) => (at - warmUp) / 1000;
+    const arrives = arrival < 0 || faults.isCrashed(to, arrival) ? null : ms(arrival);
+    const name = kinds[kind] ?? 'item';
+    onMessage({
+      sent: ms(sent),
+      left: ms(now),
+      arrives,
+      from,
+      to,
+      transport,
+      kind: name,
+      bytes,
+      message,
+    });
+  }
+
+  /** Lets the messages go that have left a node's uplink by now. A call that has become too early does nothing. */
+  function drain(node: number): void {
+    const uplink = uplinks.get(node);
+    if (uplink === undefined || uplink.nextTime() > event.time) return;
+    while (uplink.nextTime() <= event.time) {
+      scheduler.hold(-1);
+      leave(...uplink.take());
+    }
+    if (uplink.size() === 0) uplinks.delete(node);
+    else events.at(uplink.nextTime(), drain, node);
+  }
+
+  function enqueue(...outgoing: Parameters<typeof leave>): void {
+    const [from, to, , , bytes] = outgoing;
+    drain(from);
+    const uplink = uplinks.get(from) ?? createUplink(upload!);
+    uplinks.set(from, uplink);
+    const before = uplink.nextTime();
+    scheduler.hold(1);
+    uplink.add(event.time, to, bytes, outgoing);
+    if (uplink.nextTime() !== before) events.at(uplink.nextTime(), drain, from);
+  }
+
+  function kindOf(message: unknown): number {
+    const kind = (message as { readonly kind?: string } | null)?.kind;
+    const index = kind === undefined || kinds.length === 0 ? 0 : kinds.indexOf(kind);
+    if (index !== -1) return index;
+    throw new Error(`a message has the kind ${kind}, which is not among the protocol's kinds`);
+  }
+
+  function refuse(from: number, to: number, bytes: number): never {
+    throw new Error(
+      isSize(bytes)
+        ? `the receiver of a message is ${to === from ? 'its sender' : to}, but must be another node, from 0 to ${nodeCount - 1}`
+        : `the size of a message is ${bytes}, but must be a number of bytes from 0 to 2^40`,
+    );
+  }
+
+  return {
+    send(from, to, transport, message, bytes) {
+      if (to >>> 0 !== to || to >= nodeCount || to === from || !isSize(bytes))
+        refuse(from, to, bytes);
+      if (isOver) return;
+      const isNumber = typeof message === 'number';
+      const kind = isNumber ? 0 : kindOf(message);
+      const copy = isNumber ? message : copyMessage(message);
+      if (upload === null) leave(from, to, transport, copy, bytes, kind, event.time);
+      else enqueue(from, to, transport, copy, bytes, kind, event.time);
+    },
+    discard(node) {
+      scheduler.hold(-(uplinks.get(node)?.size() ?? 0));
+      uplinks.delete(node);
+    },
+    end() {
+      isOver = true;
+      return end();
+    },
+  };
+}
+
+function isSize(bytes: number): boolean {
+  return typeof bytes === 'number' && bytes >= 0 && bytes <= LARGEST;
+}
