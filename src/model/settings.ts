@@ -59,7 +59,7 @@ export interface Setting {
 
 const text = z.string().max(1000);
 const list = <T extends z.ZodType>(item: T) => z.array(item).min(1).max(1000);
-const numberOrText = z.union([z.number(), text]);
+const parameter = z.union([z.number(), text, z.boolean().transform(String)]);
 /** Maximum length of a label's key: a prefix, a slash and a name. */
 const LONGEST_KEY = 317;
 
@@ -185,8 +185,8 @@ export const SETTINGS = {
     flag: 'side',
   },
   parameters: {
-    schema: mapOf(1000, z.union([z.number(), text, list(numberOrText)]), 100).default({}),
-    help: 'parameters of a custom strategy, by name: a value, or a list of values to sweep',
+    schema: mapOf(1000, z.union([...parameter.options, list(parameter)]), 100).default({}),
+    help: 'parameters of a custom strategy or a broadcast protocol, by name: a value, or a list of values to sweep',
     role: 'parameter',
     isInId: false,
   },
@@ -400,7 +400,6 @@ export const SETTINGS = {
     help: 'the time before anything is published, fails or is counted; all other times count from its end',
     defaultText: "the protocol's",
     role: 'other',
-    modes: BROADCASTS,
   },
   duration: {
     ...positiveTime,

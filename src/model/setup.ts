@@ -8,12 +8,14 @@ import type { Graph } from '../graph/index.ts';
 import type { HostConfiguration } from './configuration.ts';
 import { AGGREGATES } from './node/aggregate.ts';
 import type { BehaviorOrigin, BehaviorSettings, CodeOrigin } from './node/settings.ts';
-import type { Protocol } from './protocols/index.ts';
+import type { Protocol, TimedProtocol } from './protocols/index.ts';
+import { isTimedProtocol } from './protocols/timed-protocol.ts';
 import { SCHEDULES } from './schedule/schedule.ts';
 import { mostTicks } from './schedule/ticks.ts';
 import { settingsWhere } from './settings.ts';
 import type { Strategy } from './strategies/index.ts';
 import { createLearnerOf } from './strategies/learner.ts';
+import { LONGEST_TIME, MOST_ITEMS } from './time/settings.ts';
 
 /**
  * Loads the code that nodes run. Each place where nodes live has one: createCodeOfPlan for the thread that planned the
@@ -21,7 +23,7 @@ import { createLearnerOf } from './strategies/learner.ts';
  */
 export interface NodeCode {
   /** Throws GossipError `input` if the protocol is missing or its file has another SHA-256. */
-  loadProtocol(origin: CodeOrigin): Promise<Protocol>;
+  loadProtocol(origin: CodeOrigin): Promise<Protocol | TimedProtocol>;
   /** Throws GossipError `input` if the strategy is missing or its file has another SHA-256. */
   loadStrategy(origin: CodeOrigin): Promise<Strategy>;
 }
@@ -30,6 +32,8 @@ export interface NodeCode {
 async function loadBehavior(origin: BehaviorOrigin, code: NodeCode): Promise<BehaviorSettings> {
   const { learning, ...settings } = origin;
   const protocol = await code.loadProtocol(origin.protocol);
+  if (isTimedProtocol(protocol))
+    throw inputError(`${origin.protocol.name} is no exchange protocol`);
   const createLearner =
     learning === undefined
       ? null
@@ -39,7 +43,7 @@ async function loadBehavior(origin: BehaviorOrigin, code: NodeCode): Promise<Beh
 
 /** Returns the code that a plan has already loaded. */
 export function createCodeOfPlan(plan: {
-  readonly protocol: { readonly protocol: Protocol };
+  readonly protocol: { readonly protocol: Protocol | TimedProtocol };
   readonly algorithm: { readonly strategy: Strategy };
 }): NodeCode {
   return {
@@ -49,12 +53,12 @@ export function createCodeOfPlan(plan: {
 }
 
 /** A configuration that names the code of its nodes, since functions cannot be sent. */
-export interface Setup extends Omit<HostConfiguration, 'behavior'> {
+export interface Setup extends Omit<HostConfiguration, 'behavior' | 'timedProtocol'> {
   readonly behavior?: BehaviorOrigin;
 }
 
 /** Returns the setup of a configuration. It shares the arrays. */
-export function toSetup({ behavior, ...data }: HostConfiguration): Setup {
+export function toSetup({ behavior, timedProtocol: _, ...data }: HostConfiguration): Setup {
   return behavior === undefined ? data : { ...data, behavior: behavior.origin };
 }
 
@@ -62,7 +66,13 @@ export function toSetup({ behavior, ...data }: HostConfiguration): Setup {
 export async function loadSetup<Given extends Setup>(
   { behavior, ...data }: Given,
   code: NodeCode,
-): Promise<Omit<Given, 'behavior'> & Pick<HostConfiguration, 'behavior'>> {
+): Promise<Omit<Given, 'behavior'> & Pick<HostConfiguration, 'behavior' | 'timedProtocol'>> {
+  const workload = data.time?.workload;
+  if (workload?.kind === 'broadcast') {
+    const timedProtocol = await code.loadProtocol(workload.protocol);
+    if (isTimedProtocol(timedProtocol)) return { ...data, timedProtocol };
+    throw inputError(`${workload.protocol.name} is no timed protocol`);
+  }
   return behavior === undefined ? data : { ...data, behavior: await loadBehavior(behavior, code) };
 }
 
@@ -131,7 +141,14 @@ const nodes = z.discriminatedUnion('kind', [
 const faults = z.strictObject({
   loss: share,
   outages: few(
-    z.strictObject({ nodes, first: duration(0), down: pause, up: pause, forgets: z.boolean() }),
+    z.strictObject({
+      nodes,
+      first: duration(0),
+      down: pause,
+      up: pause,
+      forgets: z.boolean(),
+      isPause: z.literal(true).optional(),
+    }),
   ),
   partitions: few(z.strictObject({ nodes, from: count, until: count, isOneWay: z.boolean() })),
 });
@@ -160,6 +177,35 @@ const behavior = z.strictObject({
     })
     .optional(),
 }) as unknown as z.ZodType<BehaviorOrigin>;
+
+const delay = count.max(LONGEST_TIME);
+const time = z.strictObject({
+  network: z.strictObject({
+    latency: z.discriminatedUnion('kind', [
+      kind('constant', { delay }),
+      kind('uniform', { low: delay, high: delay }),
+      kind('edges', { delays: amounts }),
+      kind('distance', { latitudes: numbers, longitudes: numbers }),
+      kind('regions', { count, delays: amounts, regionOf: z.instanceof(Uint32Array) }),
+    ]),
+    jitter: delay,
+    upload: atLeast(1).nullable(),
+    streams: word(['retransmitted', 'reliable']),
+    streamTimeout: delay,
+  }),
+  workload: z.discriminatedUnion('kind', [
+    kind('broadcast', {
+      protocol: code,
+      parameters: z.record(z.string(), z.union([z.number(), z.boolean()])),
+      items: count.min(1).max(MOST_ITEMS),
+      interval: delay,
+    }),
+    kind('exchanges', { period: delay.min(1), isComplete: z.boolean() }),
+  ]),
+  itemBytes: count,
+  warmUp: delay,
+  duration: delay,
+});
 
 const setup: z.ZodType<Setup> = z.strictObject({
   graph: z.custom<Graph>((graph) => graph instanceof Object, 'is missing'),
@@ -196,6 +242,7 @@ const setup: z.ZodType<Setup> = z.strictObject({
     ])
     .optional(),
   endsCutOff: z.literal(true).optional(),
+  time: time.optional(),
 });
 
 function areAmounts(values: Float64Array): boolean {
@@ -215,7 +262,14 @@ function mismatchOf(given: Setup): [path: string[], problem: string] | undefined
       path: [...learning, field, name.slice(0, 60)],
       array,
     }));
+  const latency = given.time?.network.latency;
+  const ofLatency = (...fields: string[]) =>
+    fields.map((field) => ({
+      path: ['time', 'network', 'latency', field],
+      array: Object(latency)[field] as ArrayLike<number> | undefined,
+    }));
   const bySlot = [
+    ...(latency?.kind === 'edges' ? ofLatency('delays') : []),
     { path: ['weights'], array: weights },
     ...named('measures', measures),
     ...named('attributes', attributes),
@@ -226,6 +280,7 @@ function mismatchOf(given: Setup): [path: string[], problem: string] | undefined
     return [path, `has ${array.length} numbers, but graph.neighbors has ${neighbors.length}`];
   }
   const byNode = [
+    ...ofLatency('latitudes', 'longitudes', 'regionOf'),
     { path: ['rates'], array: rates },
     { path: ['start', 'values'], array: start.kind === 'values' ? start.values : null },
     { path: [...learning, 'numbers'], array: numbers },

@@ -81,8 +81,8 @@ spec:
                 - rule: has(self.strategies) || !has(self.algorithm) || self.algorithm in ["default","default_memory","default_complex_memory","weighted_factor","weighted_factor_memory","weighted_factor_complex_memory","community_probabilities","community_probabilities_memory","community_probabilities_complex_memory","betweenness_weighted","betweenness_weighted_memory","betweenness_weighted_complex_memory","eigenvector_weighted","eigenvector_weighted_memory","eigenvector_weighted_complex_memory","hub_score_weighted","hub_score_weighted_memory","hub_score_weighted_complex_memory","betweenness_community_probabilities","betweenness_community_probabilities_memory","betweenness_community_probabilities_complex_memory","eigenvector_community_probabilities","eigenvector_community_probabilities_memory","eigenvector_community_probabilities_complex_memory","hub_score_community_probabilities","hub_score_community_probabilities_memory","hub_score_community_probabilities_complex_memory","community_based","community_label_propagation","community_label_propagation_memory","community_label_propagation_complex_memory","edge_weighted","edge_weighted_memory","edge_weighted_complex_memory"]
                   message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based, community_label_propagation, community_label_propagation_memory, community_label_propagation_complex_memory, edge_weighted, edge_weighted_memory, edge_weighted_complex_memory"
                   fieldPath: .algorithm
-                - rule: has(self.protocols) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating"]
-                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. Built-in protocols: push-pull, push, pull, push-sum, flow-updating"
+                - rule: has(self.protocols) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating","flood","gossipsub","plumtree"]
+                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. Built-in protocols: push-pull, push, pull, push-sum, flow-updating, flood, gossipsub, plumtree"
                   fieldPath: .protocol
                 - rule: has(self.graphSelector) == has(oldSelf.graphSelector) && (!has(self.graphSelector) || self.graphSelector == oldSelf.graphSelector)
                   message: "spec.graphSelector cannot be changed: create a Simulation with another name"
@@ -306,7 +306,7 @@ spec:
                     - inside
                     - outside
                 parameters:
-                  description: "parameters of a custom strategy, by name: a value, or a list of values to sweep"
+                  description: "parameters of a custom strategy or a broadcast protocol, by name: a value, or a list of values to sweep"
                   type: object
                   maxProperties: 100
                   additionalProperties:
@@ -451,21 +451,27 @@ spec:
                             maxLength: 1000
                             x-kubernetes-int-or-string: true
                         at:
-                          description: the round from which on the nodes are down
-                          type: integer
+                          description: the round or time from which on the nodes are down
                           minimum: 1
                           maximum: 1000000000
+                          maxLength: 1000
+                          x-kubernetes-int-or-string: true
                         rate:
-                          description: probability per round that a node crashes, instead of at
+                          description: probability per round, or in time per second, that a node crashes, instead of at
                           type: number
                           minimum: 0.000001
                           maximum: 1
                           exclusiveMaximum: true
                         recover:
-                          description: "mean number of rounds until a node is up again (default: never)"
-                          type: number
+                          description: "mean number of rounds, or mean time, until a node is up again (default: never)"
                           minimum: 0.1
                           maximum: 1000000000
+                          maxLength: 1000
+                          minItems: 1
+                          maxItems: 0
+                          minProperties: 1
+                          maxProperties: 0
+                          x-kubernetes-preserve-unknown-fields: true
                         amnesia:
                           description: "nodes come back with their start value, instead of their last state (default: false)"
                           type: boolean
@@ -504,10 +510,15 @@ spec:
                           description: how long a node is up each time
                           properties:
                             mean:
-                              type: number
+                              description: mean length, in rounds or as a duration
                               minimum: 0.1
                               maximum: 1000000000
-                              description: mean length, in rounds
+                              maxLength: 1000
+                              minItems: 1
+                              maxItems: 0
+                              minProperties: 1
+                              maxProperties: 0
+                              x-kubernetes-preserve-unknown-fields: true
                             distribution:
                               description: "distribution of the lengths (default: exponential)"
                               type: string
@@ -527,10 +538,15 @@ spec:
                           description: how long it is down each time
                           properties:
                             mean:
-                              type: number
+                              description: mean length, in rounds or as a duration
                               minimum: 0.1
                               maximum: 1000000000
-                              description: mean length, in rounds
+                              maxLength: 1000
+                              minItems: 1
+                              maxItems: 0
+                              minProperties: 1
+                              maxProperties: 0
+                              x-kubernetes-preserve-unknown-fields: true
                             distribution:
                               description: "distribution of the lengths (default: exponential)"
                               type: string
@@ -581,15 +597,17 @@ spec:
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         from:
-                          type: integer
+                          description: the round or time from which on links between the two sides fail
                           minimum: 1
                           maximum: 1000000000
-                          description: the first round in which links between the two sides fail
+                          maxLength: 1000
+                          x-kubernetes-int-or-string: true
                         until:
-                          type: integer
+                          description: the round or time from which on they work again
                           minimum: 1
                           maximum: 1000000000
-                          description: the first round in which they work again
+                          maxLength: 1000
+                          x-kubernetes-int-or-string: true
                         oneWay:
                           description: "lose only messages from the chosen nodes to the others (default: false)"
                           type: boolean
@@ -622,15 +640,17 @@ spec:
                             maxLength: 1000
                             x-kubernetes-int-or-string: true
                         from:
-                          type: integer
+                          description: the round or time from which on the nodes are down
                           minimum: 1
                           maximum: 1000000000
-                          description: the first round in which the nodes are down
+                          maxLength: 1000
+                          x-kubernetes-int-or-string: true
                         until:
-                          type: integer
+                          description: the round or time from which on they are up again
                           minimum: 1
                           maximum: 1000000000
-                          description: the first round in which they are up again
+                          maxLength: 1000
+                          x-kubernetes-int-or-string: true
                 until:
                   description: "when a run ends (default: when all nodes that are up agree)"
                   type: object

@@ -632,10 +632,15 @@ spec:
                                 - pareto
                               type: string
                             mean:
-                              description: mean length, in rounds
+                              description: mean length, in rounds or as a duration
+                              maxItems: 0
+                              maxLength: 1000
+                              maxProperties: 0
                               maximum: 1000000000
+                              minItems: 1
+                              minProperties: 1
                               minimum: 0.1
-                              type: number
+                              x-kubernetes-preserve-unknown-fields: true
                             shape:
                               description: shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1)
                               maximum: 100
@@ -655,10 +660,15 @@ spec:
                                 - pareto
                               type: string
                             mean:
-                              description: mean length, in rounds
+                              description: mean length, in rounds or as a duration
+                              maxItems: 0
+                              maxLength: 1000
+                              maxProperties: 0
                               maximum: 1000000000
+                              minItems: 1
+                              minProperties: 1
                               minimum: 0.1
-                              type: number
+                              x-kubernetes-preserve-unknown-fields: true
                             shape:
                               description: shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1)
                               maximum: 100
@@ -684,10 +694,11 @@ spec:
                           description: "nodes come back with their start value, instead of their last state (default: false)"
                           type: boolean
                         at:
-                          description: the round from which on the nodes are down
+                          description: the round or time from which on the nodes are down
+                          maxLength: 1000
                           maximum: 1000000000
                           minimum: 1
-                          type: integer
+                          x-kubernetes-int-or-string: true
                         count:
                           description: number of nodes that it affects; each run draws them
                           maximum: 9007199254740991
@@ -704,16 +715,21 @@ spec:
                           minItems: 1
                           type: array
                         rate:
-                          description: probability per round that a node crashes, instead of at
+                          description: probability per round, or in time per second, that a node crashes, instead of at
                           exclusiveMaximum: true
                           maximum: 1
                           minimum: 0.000001
                           type: number
                         recover:
-                          description: "mean number of rounds until a node is up again (default: never)"
+                          description: "mean number of rounds, or mean time, until a node is up again (default: never)"
+                          maxItems: 0
+                          maxLength: 1000
+                          maxProperties: 0
                           maximum: 1000000000
+                          minItems: 1
+                          minProperties: 1
                           minimum: 0.1
-                          type: number
+                          x-kubernetes-preserve-unknown-fields: true
                         share:
                           description: share of the nodes that it affects, above 0 to 1; each run draws them
                           exclusiveMinimum: true
@@ -742,10 +758,11 @@ spec:
                           minimum: 1
                           type: integer
                         from:
-                          description: the first round in which links between the two sides fail
+                          description: the round or time from which on links between the two sides fail
+                          maxLength: 1000
                           maximum: 1000000000
                           minimum: 1
-                          type: integer
+                          x-kubernetes-int-or-string: true
                         nodes:
                           description: the nodes that it affects, by id or name
                           items:
@@ -766,10 +783,11 @@ spec:
                           minimum: 0
                           type: number
                         until:
-                          description: the first round in which they work again
+                          description: the round or time from which on they work again
+                          maxLength: 1000
                           maximum: 1000000000
                           minimum: 1
-                          type: integer
+                          x-kubernetes-int-or-string: true
                       required:
                         - from
                         - until
@@ -783,10 +801,11 @@ spec:
                           minimum: 1
                           type: integer
                         from:
-                          description: the first round in which the nodes are down
+                          description: the round or time from which on the nodes are down
+                          maxLength: 1000
                           maximum: 1000000000
                           minimum: 1
-                          type: integer
+                          x-kubernetes-int-or-string: true
                         nodes:
                           description: the nodes that it affects, by id or name
                           items:
@@ -804,10 +823,11 @@ spec:
                           minimum: 0
                           type: number
                         until:
-                          description: the first round in which they are up again
+                          description: the round or time from which on they are up again
+                          maxLength: 1000
                           maximum: 1000000000
                           minimum: 1
-                          type: integer
+                          x-kubernetes-int-or-string: true
                       required:
                         - from
                         - until
@@ -924,7 +944,7 @@ spec:
                     minItems: 1
                     minProperties: 1
                     x-kubernetes-preserve-unknown-fields: true
-                  description: "parameters of a custom strategy, by name: a value, or a list of values to sweep"
+                  description: "parameters of a custom strategy or a broadcast protocol, by name: a value, or a list of values to sweep"
                   maxProperties: 100
                   type: object
                 peers:
@@ -1250,8 +1270,8 @@ spec:
                   message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based, community_label_propagation, community_label_propagation_memory, community_label_propagation_complex_memory, edge_weighted, edge_weighted_memory, edge_weighted_complex_memory"
                   rule: has(self.strategies) || !has(self.algorithm) || self.algorithm in ["default","default_memory","default_complex_memory","weighted_factor","weighted_factor_memory","weighted_factor_complex_memory","community_probabilities","community_probabilities_memory","community_probabilities_complex_memory","betweenness_weighted","betweenness_weighted_memory","betweenness_weighted_complex_memory","eigenvector_weighted","eigenvector_weighted_memory","eigenvector_weighted_complex_memory","hub_score_weighted","hub_score_weighted_memory","hub_score_weighted_complex_memory","betweenness_community_probabilities","betweenness_community_probabilities_memory","betweenness_community_probabilities_complex_memory","eigenvector_community_probabilities","eigenvector_community_probabilities_memory","eigenvector_community_probabilities_complex_memory","hub_score_community_probabilities","hub_score_community_probabilities_memory","hub_score_community_probabilities_complex_memory","community_based","community_label_propagation","community_label_propagation_memory","community_label_propagation_complex_memory","edge_weighted","edge_weighted_memory","edge_weighted_complex_memory"]
                 - fieldPath: .protocol
-                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. Built-in protocols: push-pull, push, pull, push-sum, flow-updating"
-                  rule: has(self.protocols) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating"]
+                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. Built-in protocols: push-pull, push, pull, push-sum, flow-updating, flood, gossipsub, plumtree"
+                  rule: has(self.protocols) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating","flood","gossipsub","plumtree"]
                 - message: "spec.graphSelector cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.graphSelector) == has(oldSelf.graphSelector) && (!has(self.graphSelector) || self.graphSelector == oldSelf.graphSelector)

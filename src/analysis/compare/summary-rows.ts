@@ -270,7 +270,7 @@ function lateFaultsOf(
 ): LateFault[] {
   const rounds = { crash: crash?.at, partition: partition?.from, pause: pause?.from };
   return Object.entries(rounds).flatMap(([fault, round]) => {
-    if (round === undefined) return [];
+    if (typeof round !== 'number') return [];
     const late = runs.filter(({ num_rounds }) => num_rounds! < round).length;
     return late === 0 ? [] : [{ fault: fault as LateFault['fault'], round, runs: late }];
   });

@@ -2,6 +2,7 @@
 import Table from 'cli-table3';
 import { Command } from 'commander';
 import { CHECK_LIMIT } from '../../base/plugins/index.ts';
+import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { describeStrategy, type ParameterSchema } from '../../model/strategies/index.ts';
 import {
   checkProtocolFile,
@@ -102,17 +103,18 @@ export function protocolsCommand(done: (code: number) => void): Command {
       const protocols = openProtocols(codeFolders(flags).protocols);
       return protocols.names().map(async (name) => {
         const { protocol } = await protocols.load(name);
+        if (isTimedProtocol(protocol)) return { name, summary: protocol.summary };
         const { summary, speakers, aggregates, keepsMean = false, supports } = protocol;
         return { name, summary, speakers, aggregates, keepsMean, supports };
       });
     },
     columns: { protocol: 24, 'what it does': 50, computes: 20, supports: 26 },
-    cellsOf({ name, summary, aggregates, keepsMean, supports }) {
+    cellsOf({ name, summary, aggregates = [], keepsMean, supports }) {
       const computed = aggregates.map((aggregate) =>
         aggregate === 'mean' && !keepsMean ? 'mean (about)' : aggregate,
       );
       const features = (['synchronous', 'fanOut', 'interest'] as const)
-        .filter((feature) => supports[feature])
+        .filter((feature) => supports?.[feature])
         .map((feature) => FEATURES[feature]);
       return [name, summary, computed.join('\n'), features.join('\n')];
     },

@@ -58,12 +58,12 @@ export interface SettingOptions {
       readonly count?: number;
       /** the nodes that it affects, by id or name */
       readonly nodes?: number | string | readonly (number | string)[];
-      /** the round from which on the nodes are down */
-      readonly at?: number;
-      /** probability per round that a node crashes, instead of at */
+      /** the round or time from which on the nodes are down */
+      readonly at?: number | string;
+      /** probability per round, or in time per second, that a node crashes, instead of at */
       readonly rate?: number;
-      /** mean number of rounds until a node is up again (default: never) */
-      readonly recover?: number;
+      /** mean number of rounds, or mean time, until a node is up again (default: never) */
+      readonly recover?: number | string;
       /** nodes come back with their start value, instead of their last state (default: false) */
       readonly amnesia?: boolean;
     };
@@ -77,8 +77,8 @@ export interface SettingOptions {
       readonly nodes?: number | string | readonly (number | string)[];
       /** how long a node is up each time */
       readonly session: {
-        /** mean length, in rounds */
-        readonly mean: number;
+        /** mean length, in rounds or as a duration */
+        readonly mean: number | string;
         /** distribution of the lengths (default: exponential) */
         readonly distribution?: "exponential" | "weibull" | "pareto";
         /** shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1) */
@@ -86,8 +86,8 @@ export interface SettingOptions {
       };
       /** how long it is down each time */
       readonly pause: {
-        /** mean length, in rounds */
-        readonly mean: number;
+        /** mean length, in rounds or as a duration */
+        readonly mean: number | string;
         /** distribution of the lengths (default: exponential) */
         readonly distribution?: "exponential" | "weibull" | "pareto";
         /** shape of a Weibull distribution (from 0.5) or of a Pareto distribution (from 1.1) */
@@ -106,10 +106,10 @@ export interface SettingOptions {
       readonly nodes?: number | string | readonly (number | string)[];
       /** the community that is cut off; requires communities: planted */
       readonly community?: number | string;
-      /** the first round in which links between the two sides fail */
-      readonly from: number;
-      /** the first round in which they work again */
-      readonly until: number;
+      /** the round or time from which on links between the two sides fail */
+      readonly from: number | string;
+      /** the round or time from which on they work again */
+      readonly until: number | string;
       /** lose only messages from the chosen nodes to the others (default: false) */
       readonly oneWay?: boolean;
     };
@@ -121,10 +121,10 @@ export interface SettingOptions {
       readonly count?: number;
       /** the nodes that it affects, by id or name */
       readonly nodes?: number | string | readonly (number | string)[];
-      /** the first round in which the nodes are down */
-      readonly from: number;
-      /** the first round in which they are up again */
-      readonly until: number;
+      /** the round or time from which on the nodes are down */
+      readonly from: number | string;
+      /** the round or time from which on they are up again */
+      readonly until: number | string;
     };
   };
   /** when a run ends (default: when all nodes that are up agree) */

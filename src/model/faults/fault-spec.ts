@@ -1,5 +1,8 @@
 import { z } from 'zod';
+import { amountProblem } from '../../base/schema/amount.ts';
 import { orOne } from '../../base/schema/index.ts';
+import { amountOf, amountText } from '../../base/schema/units.ts';
+import { LONGEST_TIME } from '../time/settings.ts';
 
 const longestText = 1000;
 const longestList = 1000;
@@ -7,6 +10,33 @@ const latestRound = 1_000_000_000;
 /** The id of a node or a community, written as a number or as text. */
 const name = z.union([z.int().min(0), z.string().max(longestText)]).transform(String);
 const round = z.int().min(1).max(latestRound);
+
+const inRounds = new WeakMap<z.core.$ZodType, z.ZodNumber>();
+
+/** Returns the schema of rounds, or of a duration of at least `least` microseconds, which gets its `amountText`. */
+function orDuration(rounds: z.ZodNumber, least: number) {
+  const either = z.union(
+    [rounds, z.string().max(longestText)],
+    `it must be ${rounds.isInt ? 'an integer' : 'a number'} of rounds, or a duration such as 30s`,
+  );
+  inRounds.set(either, rounds);
+  return either.transform((input, context) => {
+    if (typeof input === 'number') return input;
+    const message = amountProblem(input, 'duration', { least, most: LONGEST_TIME });
+    if (message === null) return amountText(amountOf(input, 'duration')!, 'duration');
+    context.issues.push({ code: 'custom', input, message });
+    return z.NEVER;
+  });
+}
+
+/** Returns the schema of the rounds of a field that may also be a duration; undefined for other fields. */
+export function roundsOf(field: z.ZodType): z.ZodNumber | undefined {
+  return field instanceof z.ZodPipe ? inRounds.get(field.in) : undefined;
+}
+
+const moment = orDuration(round, 0);
+/** Shorter lengths would make a run consist of little but faults. */
+const length = orDuration(z.number().min(0.1).max(latestRound), 1000);
 
 /** Which nodes a fault affects. Exactly one of the fields is given, or none where all nodes are the default. */
 const selection = {
@@ -24,7 +54,7 @@ const selection = {
 
 /** Random lengths of time. */
 const lengths = z.strictObject({
-  mean: z.number().min(0.1).max(latestRound).describe('mean length, in rounds'),
+  mean: length.describe('mean length, in rounds or as a duration'),
   distribution: z
     .enum(['exponential', 'weibull', 'pareto'])
     .default('exponential')
@@ -53,19 +83,18 @@ export const faultSpec = z.strictObject({
   crash: z
     .strictObject({
       ...selection,
-      at: round.optional().describe('the round from which on the nodes are down'),
+      at: moment.optional().describe('the round or time from which on the nodes are down'),
       rate: z
         .number()
         .min(1e-6)
         .lt(1)
         .optional()
-        .describe('probability per round that a node crashes, instead of at'),
-      recover: z
-        .number()
-        .min(0.1)
-        .max(latestRound)
+        .describe(
+          'probability per round, or in time per second, that a node crashes, instead of at',
+        ),
+      recover: length
         .optional()
-        .describe('mean number of rounds until a node is up again (default: never)'),
+        .describe('mean number of rounds, or mean time, until a node is up again (default: never)'),
       amnesia,
     })
     .optional()
@@ -85,8 +114,8 @@ export const faultSpec = z.strictObject({
       community: name
         .optional()
         .describe('the community that is cut off; requires communities: planted'),
-      from: round.describe('the first round in which links between the two sides fail'),
-      until: round.describe('the first round in which they work again'),
+      from: moment.describe('the round or time from which on links between the two sides fail'),
+      until: moment.describe('the round or time from which on they work again'),
       oneWay: z
         .boolean()
         .default(false)
@@ -97,8 +126,8 @@ export const faultSpec = z.strictObject({
   pause: z
     .strictObject({
       ...selection,
-      from: round.describe('the first round in which the nodes are down'),
-      until: round.describe('the first round in which they are up again'),
+      from: moment.describe('the round or time from which on the nodes are down'),
+      until: moment.describe('the round or time from which on they are up again'),
     })
     .optional()
     .describe('nodes that are down for a while and keep their state'),

@@ -7,11 +7,14 @@ import {
 } from '../../base/plugins/registry.ts';
 import { BUILTIN_PROTOCOLS } from './builtin-protocols.ts';
 import type { Protocol } from './protocol.ts';
+import { isTimedProtocol, type TimedProtocol } from './timed-protocol.ts';
+import { TIMED_PROTOCOLS, timedShape } from './timed-protocols.ts';
 
 /** A protocol with its name and its origin. */
 export interface LoadedProtocol extends Omit<Plugin<Protocol>, 'code'> {
   readonly name: string;
-  readonly protocol: Protocol;
+  /** `isTimedProtocol` tells which of the two it is. */
+  readonly protocol: Protocol | TimedProtocol;
 }
 
 /** The available protocols: the built-in ones, the default first, and the user's. */
@@ -29,8 +32,8 @@ const count = (least: number) => {
 const method = (parameters: string) =>
   z.custom((value) => typeof value === 'function', `it must be a function (${parameters})`);
 
-/** The shape of a custom protocol: the default export of its file. */
-const protocolShape = z.object(
+/** The shape of a custom exchange protocol: the default export of its file. */
+const exchangeShape = z.object(
   {
     summary: z
       .string('it must be a string of one line')
@@ -66,14 +69,18 @@ const protocolShape = z.object(
     hear: method('node, message'),
     isNews: method('node, message'),
   },
-  'it must be a protocol: an object with summary, speakers, aggregates, supports, numbers, say, hear and isNews',
+  'it must be a protocol: an object with summary, speakers, aggregates, supports, numbers, say, hear and isNews, or with summary, publish and receive',
 );
 
 /** Protocols as a kind of plugin. */
-export const PROTOCOL: PluginKind<Protocol> = {
+export const PROTOCOL: PluginKind<Protocol | TimedProtocol> = {
   noun: 'protocol',
-  builtin: BUILTIN_PROTOCOLS,
-  shape: protocolShape,
+  builtin: { ...BUILTIN_PROTOCOLS, ...TIMED_PROTOCOLS },
+  replaceable: Object.keys(TIMED_PROTOCOLS),
+  shape: z.unknown().superRefine((code, context) => {
+    const { error } = (isTimedProtocol(code) ? timedShape : exchangeShape).safeParse(code);
+    for (const issue of error?.issues ?? []) context.addIssue({ ...issue });
+  }),
   isName: (name) => /^[a-z][a-z0-9_-]{0,62}$/.test(name),
   nameRule: 'has up to 63 lower case letters, digits, - and _, and begins with a letter',
 };

@@ -110,3 +110,8 @@ export interface TimedProtocol<
   /** Called at each live node when the run ends, to `count` something of its state. */
   end?(node: TimedNode<State, Message, Timer, Values>): void;
 }
+
+/** Checks whether a protocol, or what a file exports as one, is a timed one and no exchange protocol. */
+export function isTimedProtocol(protocol: unknown): protocol is TimedProtocol {
+  return 'receive' in Object(protocol) || 'publish' in Object(protocol);
+}

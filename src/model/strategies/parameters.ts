@@ -10,7 +10,7 @@ const SWEPT = ['factor', 'priorPartnerFactor', 'weightingParamA'];
 const KNOWN = [...SWEPT, 'favor'];
 
 /** Maximum number of executions, so that a mistake in the lists does not exhaust the memory. */
-const MOST_EXECUTIONS = 100_000;
+export const MOST_EXECUTIONS = 100_000;
 
 /** Anything with parameters, such as a LoadedStrategy. */
 export interface Parameterized {
@@ -144,12 +144,16 @@ function refuseUnknown(algorithm: Parameterized, given: string[]): void {
 }
 
 /** Returns the message for an unknown parameter. It lists the parameters that the algorithm has. */
-export function unknownParameter(wrong: string, { name, parameters }: Parameterized): string {
+export function unknownParameter(
+  wrong: string,
+  { name, parameters }: { readonly name: string; readonly parameters: object },
+  noun = 'algorithm',
+): string {
   const known = Object.keys(parameters);
   const near = nearest(wrong, known);
   const meant = near === null ? '.' : `; did you mean ${near}?`;
   const all =
-    known.length === 0 ? ': the algorithm has none' : `${meant} Available: ${known.join(', ')}`;
+    known.length === 0 ? `: the ${noun} has none` : `${meant} Available: ${known.join(', ')}`;
   return `${name} has no parameter ${quoted(wrong)}${all}`;
 }
 

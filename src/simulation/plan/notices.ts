@@ -1,7 +1,9 @@
+import { amountOf } from '../../base/schema/units.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import type { Start } from '../../model/index.ts';
-import { type SimulationSpec, simulationSpec } from '../../model/settings.ts';
+import { isTimed, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
+import { faultTimes } from './model/faults-of.ts';
 
 /** The parts of a plan that its notices depend on. */
 interface Planned {
@@ -17,7 +19,7 @@ const MOST_NAMED = 3;
 
 /** Returns notices about a plan, one sentence each: what determines the order of nodes, and which fields have no effect. */
 export function noticesOf(plan: Planned): string[] {
-  const ofSpec = [...uselessFields(plan), ...repeatedExecutions(plan)];
+  const ofSpec = [...uselessFields(plan), ...lateFaults(plan), ...repeatedExecutions(plan)];
   return [...orderNotices(plan), ...ofSpec.map((text) => `${plan.name}: ${text}`)];
 }
 
@@ -26,7 +28,12 @@ const FILE_ORDER =
 
 /** Whether the order of the lines in a graph's file affects the rounds. */
 export function playsInFileOrder({ graph }: GraphSource, spec: SimulationSpec): boolean {
-  return graph.labels !== null && spec.schedule === 'ascending' && spec.orderNodes !== 'name';
+  return (
+    !isTimed(spec) &&
+    graph.labels !== null &&
+    spec.schedule === 'ascending' &&
+    spec.orderNodes !== 'name'
+  );
 }
 
 /** Returns a plan without its notice about the order of nodes, for callers that show readLines, which say it too. */
@@ -76,6 +83,18 @@ function uselessFields({ spec, graphs }: Planned): string[] {
     );
   }
   return notices;
+}
+
+/** Returns a notice for each fault that would begin when a run in time is over. */
+function lateFaults({ spec: { faults, duration } }: Planned): string[] {
+  if (duration === undefined) return [];
+  const time = (text: number | string) => amountOf(String(text), 'duration')!;
+  return faultTimes(faults)
+    .filter(({ field, value }) => /\.(at|from)$/.test(field) && time(value) >= time(duration))
+    .map(
+      ({ field, value }) =>
+        `${field} is ${value}, but runs end at ${duration}, so this fault never happens: raise duration (--duration)`,
+    );
 }
 
 /** Returns notices about values of a sweep that always give the same runs. */

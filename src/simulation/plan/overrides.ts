@@ -1,7 +1,6 @@
 import { inputError, placeText } from '../../base/errors/index.ts';
 import { type SimulationSpec, simulationSpec } from '../../model/settings.ts';
-import type { LoadedStrategy } from '../../model/strategies/index.ts';
-import { unknownParameter } from '../../model/strategies/parameters.ts';
+import { hasParameter, lackedParameter, type SimulationCode } from './model/executions-of.ts';
 import type { SimulationSource } from './simulation.ts';
 
 /** Values that override the fields of Simulations, such as flags. */
@@ -78,10 +77,9 @@ function nameNumber(_key: string, value: unknown): unknown {
 /** Fields of a Simulation that are parameters of algorithms. */
 const FIELDS = ['factor', 'favor', 'priorPartnerFactor', 'weightingParamA'] as const;
 
-/** A Simulation and its algorithm. */
-export interface Chosen {
+/** A Simulation with its algorithm and its protocol. */
+export interface Chosen extends SimulationCode {
   readonly simulation: SimulationSource;
-  readonly algorithm: LoadedStrategy;
 }
 
 /** Throws GossipError `input` if a parameter is set both as a field of the spec and in `parameters`. */
@@ -94,17 +92,16 @@ export function refuseTwiceGiven({ place, spec }: SimulationSource): void {
   });
 }
 
-/** Throws GossipError `input` if an overriding parameter is not used by any algorithm. */
+/** Throws GossipError `input` if an overriding parameter is not used by any algorithm or protocol. */
 export function refuseUnused(overrides: Overrides, all: readonly Chosen[]): void {
   const { fields, parameters, written } = overrides;
-  const algorithms = all.map(({ algorithm }) => algorithm);
   const given = [
     ...FIELDS.filter((field) => field in fields).map((name) => [name, name]),
     ...Object.keys(parameters).map((name) => [name, 'parameters']),
   ];
   for (const [name, field] of given) {
-    if (algorithms.some((algorithm) => uses(algorithm, name))) continue;
-    throw inputError(`${written(field)}: ${unknownParameter(name, together(algorithms))}`, {
+    if (all.some((one) => hasParameter(one, name))) continue;
+    throw inputError(`${written(field)}: ${lackedParameter(name, all)}`, {
       field: `spec.${field}`,
     });
   }
@@ -112,14 +109,15 @@ export function refuseUnused(overrides: Overrides, all: readonly Chosen[]): void
 
 /** Returns the Simulation without overriding parameters that its algorithm does not use, once for each side. */
 export function withUsedParameters(
-  { simulation, algorithm }: Chosen,
+  chosen: Chosen,
   { parameters: added, sides = [] }: Overrides,
 ): SimulationSource[] {
+  const { simulation } = chosen;
   const { spec } = simulation;
-  const isUsed = (name: string) => !Object.hasOwn(added, name) || uses(algorithm, name);
+  const isUsed = (name: string) => !Object.hasOwn(added, name) || hasParameter(chosen, name);
   const used = Object.entries(spec.parameters).filter(([name]) => isUsed(name));
   const one = { ...simulation, spec: { ...spec, parameters: Object.fromEntries(used) } };
-  if (sides.length < 2 || !uses(algorithm, 'favor')) return [one];
+  if (sides.length < 2 || !hasParameter(chosen, 'favor')) return [one];
   return sides.map((favor) => ({
     ...one,
     name: `${one.name}-${favor}`,
@@ -139,24 +137,11 @@ export function unusedFields(all: readonly Chosen[], overrides: Overrides): stri
       (field) =>
         spec[field] !== undefined &&
         !(field in overrides.fields) &&
-        !played.some(({ algorithm }) => uses(algorithm, field)),
+        !played.some((one) => hasParameter(one, field)),
     );
     const names = played.map(({ algorithm }) => algorithm.name).join(', ');
     return unused.length === 0
       ? []
       : [`${placeText(place)}: not used by ${names}: ${unused.join(', ')}`];
   });
-}
-
-/** Combines all algorithms into one, for messages. */
-function together(algorithms: readonly LoadedStrategy[]) {
-  const names = [...new Set(algorithms.map(({ name }) => name))];
-  return {
-    name: names.length === 1 ? names[0] : `each of ${names.join(', ')}`,
-    parameters: Object.assign({}, ...algorithms.map(({ parameters }) => parameters)),
-  };
-}
-
-function uses({ parameters }: LoadedStrategy, name: string): boolean {
-  return Object.hasOwn(parameters, name);
 }

@@ -1,5 +1,6 @@
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
+import { SETTINGS } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import { drawSeed } from './draw-seed.ts';
 import { at } from './error-place.ts';
@@ -113,7 +114,13 @@ async function choose(simulation: SimulationSource, strategies: Strategies): Pro
   const field = () => 'spec.algorithm';
   const algorithm = await at(place, () => strategies.load(spec.algorithm), field);
   refuseTwiceGiven(simulation);
-  return { simulation, algorithm };
+  const { protocol: name = SETTINGS.protocol.default } = spec;
+  const protocol = await at(
+    place,
+    () => strategies.protocols.load(name),
+    () => 'spec.protocol',
+  );
+  return { simulation, algorithm, protocol };
 }
 
 function twice({ name }: SimulationPlan): GossipError {

@@ -12,15 +12,17 @@ import type {
 } from '../../model/index.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import {
+  isTimed,
+  modeOf,
   SETTINGS,
   type SimulationSpec,
-  SWEEPS,
   simulationSpec,
   withoutDefaults,
 } from '../../model/settings.ts';
 import type { Setup } from '../../model/setup.ts';
 import type { LoadedStrategy, Parameters, Strategies } from '../../model/strategies/index.ts';
-import { executions, typedParameters } from '../../model/strategies/parameters.ts';
+import { typedParameters } from '../../model/strategies/parameters.ts';
+import type { Latency } from '../../model/time/settings.ts';
 import { leftOut } from '../pictures/limits.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
 import { executionFolder, simulationFolder } from '../storage/layout.ts';
@@ -28,6 +30,7 @@ import { at } from './error-place.ts';
 import type { Connection } from './graphs/connection.ts';
 import { edgeAttributesOf } from './graphs/edge-attributes.ts';
 import { graphError } from './graphs/graph-error.ts';
+import { latencyOf } from './graphs/latency.ts';
 import { withNodeLabels } from './graphs/named-nodes.ts';
 import { attributesOf, namedAttributes, ratesOf } from './graphs/node-attributes.ts';
 import { inPart, partsWarnings, playedGraph } from './graphs/parts.ts';
@@ -36,7 +39,9 @@ import { plantedOf, withPlanted } from './graphs/planted.ts';
 import { selectGraphs } from './graphs/select-graphs.ts';
 import { startOf, storedValues, withStartValues } from './graphs/start.ts';
 import { behaviorOf } from './model/behavior-of.ts';
+import { executionsOf } from './model/executions-of.ts';
 import { faultsOf, isWithoutEffect } from './model/faults-of.ts';
+import { kindOf, timeOf, withTime } from './model/time-of.ts';
 import { canBeCutOff, untilOf } from './model/until-of.ts';
 import { noticesOf } from './notices.ts';
 import type { SimulationSource } from './simulation.ts';
@@ -95,6 +100,8 @@ export interface PlannedGraph {
   readonly edgeAttributes: Readonly<Record<string, Float64Array>>;
   /** Simulated faults; null: none. */
   readonly faults: FaultSettings | null;
+  /** The delays between its nodes; null in rounds. */
+  readonly latency: Latency | null;
   /** Decimals that measures are rounded to; null: full precision. */
   readonly decimals: number | null;
   /** The graph's own community for each node; null if Louvain finds them. */
@@ -151,16 +158,17 @@ export async function planOn(
     () => 'spec.protocol',
   );
   const learns = algorithm.strategy.learning !== undefined;
-  const behavior = await at(place, () => behaviorOf(simulation.spec, protocol, learns));
-  const until = await at(place, () => untilOf(simulation.spec));
-  const labeled = withNodeLabels(simulation, graphs);
+  const timed = await at(place, () => withTime(simulation.spec, protocol, algorithm));
+  const behavior = await at(place, () => behaviorOf(timed, protocol, learns));
+  const until = await at(place, () => untilOf(timed));
+  const labeled = withNodeLabels({ ...simulation, spec: timed }, graphs);
   warnings.push(...labeled.notices);
   const spec = {
     ...labeled.spec,
     ...(connections && { connect: 'none' as const }),
     parameters: typedParameters(algorithm, simulation.spec.parameters),
   };
-  const combinations = await at(place, () => executions(algorithm, listsOf(spec)), parameterField);
+  const combinations = await executionsOf(spec, { algorithm, protocol }, place);
   const named = namedAttributes(spec, algorithm.strategy);
   const usedAttributes = named.map(({ name }) => name);
   const used = { usedAttributes, usedEdgeAttributes: algorithm.strategy.edgeAttributes };
@@ -209,9 +217,12 @@ export async function planOn(
   for (const graph of prepared) {
     const { source, communities } = graph;
     const faults = await at(place, () =>
-      inPart(graph, () => faultsOf(source, spec.faults, communities)),
+      inPart(graph, () => faultsOf(source, spec.faults, communities, isTimed(spec))),
     );
-    planned.push({ ...graph, faults });
+    const latency = await at(place, () =>
+      isTimed(spec) ? latencyOf(spec.latency!, source) : null,
+    );
+    planned.push({ ...graph, faults, latency });
   }
   const { name } = simulation;
   warnings.push(...noticesOf({ name, spec, algorithm, executions: combinations, graphs: planned }));
@@ -224,25 +235,11 @@ export async function planOn(
     );
   }
   if (spec.visualize) warnings.push(...planned.flatMap(({ source }) => unpictured(source)));
-  const start = planned.at(0)?.start;
-  // Parsing again puts the fields into the order of the schema, which the manifest keeps.
-  const full = simulationSpec.parse({
-    ...withoutDefaults(spec),
-    graphSelector: { matchLabels: byName(spec.graphSelector.matchLabels) },
-    parameters: byName(spec.parameters),
-    simulationProperties: byName(spec.simulationProperties),
-    // The id of a node can be written as a number or as text.
-    source: spec.source === undefined ? undefined : String(spec.source),
-    // Readers of a manifest cannot count named sources without the graph.
-    ...(start?.kind === 'source' && start.count !== undefined && { sources: start.count }),
-    faults: isWithoutEffect(spec.faults) ? undefined : spec.faults,
-    connect: planned.some(({ connection }) => connection)
-      ? (simulation.spec.connect ?? 'largest')
-      : undefined,
-    until: until === null ? undefined : spec.until,
-    seed,
-    maxRounds: spec.maxRounds ?? DEFAULT_MAX_ROUNDS,
-  });
+  const { connect } = simulation.spec;
+  const full = plannedSpec(
+    { ...spec, connect, seed, until: until === null ? undefined : spec.until },
+    planned,
+  );
   const id = simulationId(full, combinations, { algorithm, protocol }, planned);
   return {
     name: simulation.name,
@@ -258,19 +255,53 @@ export async function planOn(
     behavior,
     until,
     endsCutOff:
+      !isTimed(spec) &&
       // Without crashes, a limit of rounds is how users say for how long to play a graph in several parts.
       (full.faults?.crash !== undefined || full.maxRounds === DEFAULT_MAX_ROUNDS) &&
       planned.some(({ source }) => canBeCutOff(full, source.graph)),
+    ...(isTimed(spec) && {
+      timedKind: await at(
+        place,
+        () => kindOf(full, protocol),
+        () => 'spec.protocol',
+      ),
+    }),
     executions: combinations,
     graphs: planned,
     warnings,
   };
 }
 
-/** Returns the setup of a simulation on one of its graphs, before the strategy has weighed neighbors. */
-export function plannedSetup(plan: SimulationPlan, planned: PlannedGraph): Setup {
+/** Returns a spec as plans and manifests have it. Specs that mean the same become equal. */
+function plannedSpec(spec: SimulationSpec, planned: readonly PlannedGraph[]): SimulationSpec {
+  const start = planned.at(0)?.start;
+  // Parsing again puts the fields into the order of the schema, which the manifest keeps.
+  return simulationSpec.parse({
+    ...withoutDefaults(spec),
+    graphSelector: { matchLabels: byName(spec.graphSelector.matchLabels) },
+    parameters: byName(spec.parameters),
+    simulationProperties: byName(spec.simulationProperties),
+    // The id of a node can be written as a number or as text.
+    source: spec.source === undefined ? undefined : String(spec.source),
+    // Readers of a manifest cannot count named sources without the graph. Those of a broadcast take turns.
+    ...(modeOf(spec) !== 'broadcasts' &&
+      start?.kind === 'source' &&
+      start.count !== undefined && { sources: start.count }),
+    faults: isWithoutEffect(spec.faults) ? undefined : spec.faults,
+    connect: planned.some(({ connection }) => connection) ? (spec.connect ?? 'largest') : undefined,
+    maxRounds: isTimed(spec) ? undefined : (spec.maxRounds ?? DEFAULT_MAX_ROUNDS),
+  });
+}
+
+/**
+ * Returns the setup of a simulation on one of its graphs, before the strategy has weighed neighbors.
+ *
+ * @param execution the index of the execution whose parameters a timed protocol gets
+ */
+export function plannedSetup(plan: SimulationPlan, planned: PlannedGraph, execution = 0): Setup {
   const { seed, aggregate, schedule, behavior, until, spec } = plan;
-  const { source, words, start, rates, faults } = planned;
+  const { source, words, start, rates, faults, latency } = planned;
+  const isComplete = spec.nodes !== undefined && source.graph.edgeCount === 0;
   return {
     ...{ graph: source.graph, graphWords: words, seed, aggregate, schedule },
     ...{ weights: null, memory: plan.algorithm.memory, priorPartnerFactor: 1 },
@@ -280,6 +311,9 @@ export function plannedSetup(plan: SimulationPlan, planned: PlannedGraph): Setup
     ...(faults !== null && { faults }),
     ...(until !== null && { until }),
     ...(plan.endsCutOff && canBeCutOff(spec, source.graph) && { endsCutOff: true }),
+    ...(latency !== null && {
+      time: timeOf(spec, plan.protocol, plan.executions[execution], latency, isComplete),
+    }),
   };
 }
 
@@ -297,21 +331,6 @@ function withFields(plan: SimulationPlan, fields: Partial<SimulationSpec>): Simu
   const spec = { ...plan.spec, ...fields };
   const id = simulationId(spec, plan.executions, plan, plan.graphs);
   return { ...plan, spec, id, folder: simulationFolder(plan.name, id) };
-}
-
-/** Returns the path of a parameter in a spec. */
-function parameterField(name: string | null): string | null {
-  if (name === null) return null;
-  return Object.hasOwn(simulationSpec.shape, name) ? `spec.${name}` : `spec.parameters.${name}`;
-}
-
-/** Returns the lists of values whose combinations are the executions. */
-function listsOf(spec: SimulationSpec): Record<string, readonly unknown[]> {
-  const lists: Record<string, readonly unknown[]> = {};
-  for (const name of SWEEPS) if (spec[name] !== undefined) lists[name] = [spec[name]].flat();
-  if (spec.favor !== undefined) lists.favor = [spec.favor];
-  for (const [name, value] of Object.entries(spec.parameters)) lists[name] = [value].flat();
-  return lists;
 }
 
 function refuseLongName(name: string, place: Place | string): void {

@@ -1,22 +1,16 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { createSha256 } from '../../base/runtime/sha256.ts';
 import { byName } from '../../base/schema/index.ts';
-import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { namesWhere, type SimulationSpec } from '../../model/settings.ts';
-import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
+import type { Parameters } from '../../model/strategies/index.ts';
 import type { Connection } from './graphs/connection.ts';
-
-/** The code that a simulation runs. */
-interface Code {
-  readonly algorithm: LoadedStrategy;
-  readonly protocol: LoadedProtocol;
-}
+import type { SimulationCode } from './model/executions-of.ts';
 
 /** Returns a hash of everything that a simulation's results depend on, 8 hex digits. */
 export function simulationId(
   spec: SimulationSpec,
   combinations: readonly Parameters[],
-  { algorithm, protocol }: Code,
+  { algorithm, protocol }: SimulationCode,
   graphs: readonly { readonly sha256: string; readonly connection?: Connection | null }[],
 ): string {
   const connections = graphs.map(({ connection }) => connection && byName({ ...connection }));

@@ -46,7 +46,7 @@ export async function createRunSetup(
     );
   }
   const graph = share ? shareGraph(source.graph) : source.graph;
-  const setup = plannedSetup(plan, planned);
+  const setup = plannedSetup(plan, planned, executionIndex);
   const host = {
     ...setup,
     graph: { ...graph, labels: null },

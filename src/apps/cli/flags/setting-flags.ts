@@ -47,7 +47,13 @@ type Flag = readonly [flag: string, help: string, parse: (text: string, before: 
 /** The settings whose flags have a syntax of their own, since their values are not one word or number. */
 const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
   algorithm: [['--algorithm <a,b,…>', helpOf(SETTINGS.algorithm), listFlag]],
-  parameters: [['--parameter <name=x,…>', 'parameter of a custom strategy', parameterFlag]],
+  parameters: [
+    [
+      '--parameter <name=x,…>',
+      'parameter of a custom strategy or a broadcast protocol',
+      parameterFlag,
+    ],
+  ],
   interest: [
     [
       '--interest <after,by,k>',
@@ -71,12 +77,12 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
     ],
     [
       '--crash <nodes@round>',
-      'stop nodes for good from this round on: a share such as 0.1@5, or a number such as 3@5; 0 is no crash',
+      'stop nodes for good from this round on: a share such as 0.1@5, or a number such as 3@5; in time, 3@30s; 0 is no crash',
       several(crashFlag),
     ],
     [
       '--partition <nodes@from-until>',
-      'cut off a share or a number of nodes in these rounds: 0.5@5-25 cuts off half, and reconnects them in round 25; 0 is no partition',
+      'cut off a share or a number of nodes in these rounds: 0.5@5-25 cuts off half, and reconnects them in round 25; in time, 0.5@10s-40s; 0 is no partition',
       several(partitionFlag),
     ],
   ],
@@ -87,6 +93,7 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
       several(untilFlag),
     ],
   ],
+  latency: [['--latency <delay>', flagHelp(SETTINGS.latency), several(String, latencies)]],
   source: [['--source <nodes>', flagHelp(SETTINGS.source), String]],
   communities: [
     [
@@ -199,6 +206,19 @@ function withRanges(text: string): string[] {
   });
 }
 
+/** The beginning of a latency. What follows a list of regions and does not begin like this is another region. */
+const LATENCY = /^-?[\d.]+ ?[a-zµμ]*(\.\.|$)|^(edges|regions)(:|$)|^distance$|\.csv$|^$/i;
+
+/** Splits a list of latencies, in which regions:A,B,C is one. */
+function latencies(text: string): string[] {
+  const values: string[] = [];
+  for (const item of listFlag(text)) {
+    const isRegion = values.at(-1)?.startsWith('regions:') && !LATENCY.test(item);
+    values.push(isRegion ? `${values.pop()},${item}` : item);
+  }
+  return values;
+}
+
 /** Parses the values of a strategy's parameter, which are always a list. */
 function sweepFlag(text: string, before?: readonly number[]): number[] {
   return numbersFlag(withRanges(text).join(), before);
@@ -228,20 +248,29 @@ function interestFlag(text: string): { after: string; by: string; k: number } {
   return { after, by, k: Number(k) };
 }
 
-function crashFlag(text: string): Record<string, number> {
+/** A round, or a number with a unit. The schema of the spec checks the unit. */
+const TIME = String.raw`(\d+|[\d.]+ ?[^\d\s.-]+)`;
+const timeOf = (text: string) => (/^\d+$/.test(text) ? Number(text) : text);
+
+function crashFlag(text: string): object {
   if (text === '0') return { count: 0 };
-  const [, nodes, at] = /^([\d.]+)@(\d+)$/.exec(text.trim()) ?? [];
-  if (at === undefined) throw new InvalidArgumentError('It must be nodes@round, such as 0.1@5.');
-  return { ...selected(nodes), at: Number(at) };
+  const [, nodes, at] = new RegExp(`^([\\d.]+)@${TIME}$`).exec(text.trim()) ?? [];
+  if (at === undefined)
+    throw new InvalidArgumentError('It must be nodes@round, such as 0.1@5, or in time 0.1@30s.');
+  return { ...selected(nodes), at: timeOf(at) };
 }
 
-function partitionFlag(text: string): Record<string, number> {
+function partitionFlag(text: string): object {
   if (text === '0') return { count: 0 };
-  const [, nodes, from, until] = /^([\d.]+)@(\d+)-(\d+)$/.exec(text.trim()) ?? [];
+  const [, nodes, from, until] = new RegExp(`^([\\d.]+)@${TIME}-${TIME}$`).exec(text.trim()) ?? [];
   if (until === undefined) {
-    throw new InvalidArgumentError('It must be nodes@from-until, such as 0.5@5-25.');
+    throw new InvalidArgumentError(
+      'It must be nodes@from-until, such as 0.5@5-25, or in time 0.5@10s-40s.',
+    );
   }
-  return { ...selected(nodes), from: Number(from), until: Number(until) };
+  // There is no round 0, so it is a duration.
+  const first = from === '0' && typeof timeOf(until) === 'string' ? '0s' : timeOf(from);
+  return { ...selected(nodes), from: first, until: timeOf(until) };
 }
 
 /** A number with a point is a share, one without is a count. */

@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { isList } from '../../../base/schema/index.ts';
-import { AMOUNTS } from '../../../model/faults/fault-spec.ts';
+import { AMOUNTS, roundsOf } from '../../../model/faults/fault-spec.ts';
 import { MOST_VALUES, rangeOf } from '../flags/flags.ts';
 import { combinationsOf, countCombinations } from '../run/combinations.ts';
 
@@ -73,7 +73,8 @@ export function variedOf<T>(schema: z.ZodType<T>, mayBeZero = false): Values<T> 
   if (schema instanceof z.ZodOptional || schema instanceof z.ZodDefault)
     return variedOf(schema.unwrap() as z.ZodType<T>, mayBeZero).optional() as Values<T>;
   if (schema instanceof z.ZodObject) return eachOf(variedMap(schema)) as Values<T>;
-  const isNumber = schema instanceof z.ZodNumber;
+  const rounds = roundsOf(schema);
+  const isNumber = (rounds ?? schema) instanceof z.ZodNumber;
   const item = z.unknown().transform((value, context): T[] => {
     const range = (isNumber ? rangeOf(value) : null) ?? [value];
     const values = typeof range === 'string' ? [] : range;
@@ -81,7 +82,9 @@ export function variedOf<T>(schema: z.ZodType<T>, mayBeZero = false): Values<T> 
       .map((one) => (one === 0 && isNumber && mayBeZero ? undefined : schema.safeParse(one).error))
       .find((error) => error !== undefined);
     if (typeof range === 'string') context.addIssue(range);
-    if (wrong !== undefined) context.addIssue(formOf(schema, value) ?? wrong.issues[0].message);
+    const isDuration = typeof value === 'string' && /^[\d.]+ ?\p{L}+$/u.test(value);
+    const form = isDuration ? schema : (rounds ?? schema);
+    if (wrong !== undefined) context.addIssue(formOf(form, value) ?? wrong.issues[0].message);
     return values as T[];
   });
   // If one value is a list, only a list of lists has several.

@@ -35,7 +35,6 @@ export function configureRequest(configuration: HostConfiguration, epoch: number
     behavior,
     faults,
     time,
-    timedProtocol,
     ...unsent
   } = others;
   unsent satisfies Record<string, never>;

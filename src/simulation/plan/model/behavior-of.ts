@@ -1,6 +1,8 @@
 import { inputError } from '../../../base/errors/index.ts';
 import type { BehaviorOrigin } from '../../../model/index.ts';
+import type { CodeOrigin } from '../../../model/node/settings.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
+import { isTimedProtocol } from '../../../model/protocols/timed-protocol.ts';
 import {
   isBeyondPlain,
   nodeSettingsOf,
@@ -17,9 +19,11 @@ import {
  */
 export function behaviorOf(
   spec: SimulationSpec,
-  { name, protocol, file, sha256 }: LoadedProtocol,
+  loaded: LoadedProtocol,
   learns: boolean,
 ): BehaviorOrigin | null {
+  const { name, protocol } = loaded;
+  if (isTimedProtocol(protocol)) return null;
   const { aggregate, schedule, start, clock, sources } = spec;
   const settings = nodeSettingsOf(spec);
   const { fanOut, interest } = settings;
@@ -83,5 +87,10 @@ export function behaviorOf(
     }
   }
   if (!learns && !isBeyondPlain(withoutDefaults(spec))) return null;
-  return { protocol: { name, file: sha256 === null ? null : file, sha256 }, ...settings };
+  return { protocol: originOf(loaded), ...settings };
+}
+
+/** Returns what identifies a protocol for threads and hosts. */
+export function originOf({ name, file, sha256 }: LoadedProtocol): CodeOrigin {
+  return { name, file: sha256 === null ? null : file, sha256 };
 }

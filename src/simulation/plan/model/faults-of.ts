@@ -1,5 +1,6 @@
 import { type GossipError, inputError } from '../../../base/errors/index.ts';
 import { gamma, log } from '../../../base/random/index.ts';
+import { amountOf } from '../../../base/schema/units.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import type { FaultSpec, LengthsSpec, SelectionSpec } from '../../../model/faults/fault-spec.ts';
 import type {
@@ -14,23 +15,48 @@ import { namedNode } from '../graphs/named-nodes.ts';
 const FOREVER: Duration = { kind: 'fixed', rounds: Infinity };
 const SMALLEST_PARETO = 1.1;
 
+/** A number of rounds, or a duration. */
+type Time = number | string;
+
+/** Returns a time in rounds or in microseconds. */
+const lengthOf = (time: Time) => (typeof time === 'number' ? time : amountOf(time, 'duration')!);
+/** Returns how long a run has lasted at a time. Rounds count from 1. */
+const elapsedAt = (time: Time) => (typeof time === 'number' ? time - 1 : lengthOf(time));
+
+/** Returns all times of some faults with their paths, such as faults.crash.at: moments, and mean lengths. */
+export function faultTimes({ crash, churn, partition, pause }: FaultSpec = {}) {
+  const all = {
+    ...{ 'crash.at': crash?.at, 'crash.recover': crash?.recover },
+    ...{ 'churn.session.mean': churn?.session.mean, 'churn.pause.mean': churn?.pause.mean },
+    ...{ 'partition.from': partition?.from, 'partition.until': partition?.until },
+    ...{ 'pause.from': pause?.from, 'pause.until': pause?.until },
+  };
+  return Object.entries(all).flatMap(([path, value]) =>
+    value === undefined
+      ? []
+      : [{ field: `faults.${path}`, value, isLength: /recover|mean/.test(path) }],
+  );
+}
+
 /**
  * Returns the faults of the simulations on a graph; null: none.
  *
  * @param communities the graph's own community for each node; null if it is not used
+ * @param isInTime whether the simulation is played in time, so that all times in `spec` are durations
  * @throws GossipError `input` if the fields cannot be combined, or do not fit the graph
  */
 export function faultsOf(
   source: GraphSource,
   spec: FaultSpec | undefined,
   communities: Uint32Array | null,
+  isInTime = false,
 ): FaultSettings | null {
   if (isWithoutEffect(spec)) return null;
   const { loss = 0, churn, partition } = spec!;
   return {
     loss,
     outages: [
-      ...crashOf(source, spec!),
+      ...crashOf(source, spec!, isInTime),
       ...(churn === undefined
         ? []
         : [
@@ -53,7 +79,7 @@ export function isWithoutEffect(spec: FaultSpec | undefined): boolean {
   return Object.entries(spec ?? {}).every(([, fault]) => fault === undefined || fault === 0);
 }
 
-function crashOf(source: GraphSource, { crash }: FaultSpec): Outage[] {
+function crashOf(source: GraphSource, { crash }: FaultSpec, isInTime: boolean): Outage[] {
   if (crash === undefined) return [];
   const field = 'faults.crash';
   const { at, rate, recover, amnesia } = crash;
@@ -73,13 +99,16 @@ function crashOf(source: GraphSource, { crash }: FaultSpec): Outage[] {
       'all nodes would be down for good: choose fewer, or add recover (the mean time until a node is up again)',
     );
   }
-  // With this mean, a node that is up crashes before the next round with the probability `rate`.
-  const random: Duration = { kind: 'exponential', mean: -1 / log(1 - (rate ?? 0.5)) };
+  // With this mean, a node that is up crashes within a round or a second with the probability `rate`.
+  const random: Duration = {
+    kind: 'exponential',
+    mean: -(isInTime ? 1e6 : 1) / log(1 - (rate ?? 0.5)),
+  };
   return [
     {
       nodes,
-      first: at === undefined ? random : { kind: 'fixed', rounds: at - 1 },
-      down: recover === undefined ? FOREVER : { kind: 'exponential', mean: recover },
+      first: at === undefined ? random : { kind: 'fixed', rounds: elapsedAt(at) },
+      down: recover === undefined ? FOREVER : { kind: 'exponential', mean: lengthOf(recover) },
       up: at === undefined ? random : FOREVER,
       forgets: amnesia,
     },
@@ -93,10 +122,11 @@ function pauseOf(source: GraphSource, { pause }: FaultSpec): Outage[] {
   return [
     {
       nodes: selectionOf(source, pause, 'faults.pause', false),
-      first: { kind: 'fixed', rounds: from - 1 },
-      down: { kind: 'fixed', rounds: until - from },
+      first: { kind: 'fixed', rounds: elapsedAt(from) },
+      down: { kind: 'fixed', rounds: lengthOf(until) - lengthOf(from) },
       up: FOREVER,
       forgets: false,
+      ...(typeof from === 'string' && { isPause: true }),
     },
   ];
 }
@@ -116,7 +146,7 @@ function partitionOf(
   if (sizeOf(nodes) >= source.graph.nodeCount) {
     throw refusal(field, 'all nodes are on one side, so no link would fail: choose fewer');
   }
-  return { nodes, from, until, isOneWay };
+  return { nodes, from: lengthOf(from), until: lengthOf(until), isOneWay };
 }
 
 function membersOf(
@@ -145,12 +175,14 @@ function membersOf(
   );
 }
 
-function refuseBackwards(times: { readonly from: number; readonly until: number }, field: string) {
-  if (times.until > times.from) return;
+function refuseBackwards(times: { readonly from: Time; readonly until: Time }, field: string) {
+  if (lengthOf(times.until) > lengthOf(times.from)) return;
   throw refusal(`${field}.until`, `${times.until} must be after from, ${times.from}`);
 }
 
-function durationOf({ mean, distribution, shape }: LengthsSpec, field: string): Duration {
+function durationOf(lengths: LengthsSpec, field: string): Duration {
+  const { distribution, shape } = lengths;
+  const mean = lengthOf(lengths.mean);
   if (distribution === 'exponential') {
     if (shape === undefined) return { kind: 'exponential', mean };
     throw refusal(

@@ -1,9 +1,8 @@
 import { stringify } from 'yaml';
 import { VALIDATIONS } from '../../../../base/schema/index.ts';
 import { graphResource } from '../../../../graph/formats/index.ts';
-import { BUILTIN_PROTOCOLS } from '../../../../model/protocols/index.ts';
 import { simulationResource } from '../../../../simulation/plan/index.ts';
-import { openStrategies } from '../../../../simulation/plugins/index.ts';
+import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
 import { MUTABLE } from '../simulation.ts';
 import { simulationStatus, UNSEEN } from '../status.ts';
 import { isUntyped, type Structural, structural } from './structural.ts';
@@ -108,7 +107,7 @@ const fields = Object.entries(spec.properties as Record<string, Structural>);
 const immutable = fields.filter(([field]) => !MUTABLE.includes(field)).map(immutabilityRule);
 
 const algorithms = openStrategies().names();
-const protocols = Object.keys(BUILTIN_PROTOCOLS);
+const protocols = openProtocols().names();
 
 /** Lets the API server refuse an unknown algorithm, also in a dry run. */
 const knownAlgorithm = {

@@ -1,0 +1,139 @@
+/**
+ * The parameters of a timed protocol. Its code gets numbers and booleans. Specs and executions have them as users write
+ * them: numbers, durations such as `700ms`, and `true` or `false` as texts.
+ */
+import { inputError, quoted } from '../../base/errors/index.ts';
+import { suggestion } from '../../base/plugins/registry.ts';
+import { amountProblem } from '../../base/schema/amount.ts';
+import { amountOf, amountText } from '../../base/schema/units.ts';
+import { LONGEST_TIME } from '../time/settings.ts';
+import type { TimedParameter, TimedProtocol, TimedValues } from './timed-protocol.ts';
+
+type Written = number | string;
+
+/** A timed protocol with the name and the file that messages have for it. */
+interface Named {
+  readonly name: string;
+  readonly file: string;
+  readonly protocol: TimedProtocol;
+}
+
+/** Returns why a protocol cannot get this value for a parameter, beginning with "it must"; null if it can. */
+export function parameterProblem(parameter: TimedParameter, value: unknown): string | null {
+  if (parameter.type === 'boolean') {
+    return typeof value === 'boolean' ? null : 'it must be true or false';
+  }
+  if (typeof value !== 'number' || !Number.isFinite(value)) return 'it must be a finite number';
+  if (parameter.type === 'integer' && !Number.isSafeInteger(value)) return 'it must be an integer';
+  const { minimum, maximum } = boundsOf(parameter);
+  if (value < minimum) return `it must be at least ${writtenValue(parameter, minimum)}`;
+  return value > maximum ? `it must be at most ${writtenValue(parameter, maximum)}` : null;
+}
+
+function boundsOf({ type, minimum, maximum }: Exclude<TimedParameter, { type: 'boolean' }>) {
+  const [least, most] = type === 'duration' ? [0, LONGEST_TIME / 1000] : [-Infinity, Infinity];
+  return { minimum: Math.max(least, minimum ?? least), maximum: Math.min(most, maximum ?? most) };
+}
+
+/** Returns a value as executions have it. */
+export function writtenValue({ type }: TimedParameter, value: number | boolean): Written {
+  if (typeof value === 'boolean') return String(value);
+  return type === 'duration' ? amountText(Math.round(value * 1000), 'duration') : value;
+}
+
+const BOOLEANS = new Map(Object.entries({ true: true, false: false, 1: true, 0: false }));
+
+/** Returns the value that a protocol gets for a written one, or else the problem. */
+function readValue(parameter: TimedParameter, written: Written): number | boolean | string {
+  const text = String(written).trim();
+  if (parameter.type === 'boolean') return BOOLEANS.get(text) ?? 'it must be true or false';
+  if (parameter.type !== 'duration') {
+    const number = text === '' ? NaN : Number(text);
+    return parameterProblem(parameter, number) ?? number;
+  }
+  const { minimum, maximum } = boundsOf(parameter);
+  const range = { least: Math.round(minimum * 1000), most: Math.round(maximum * 1000) };
+  return amountProblem(text, 'duration', range) ?? amountOf(text, 'duration')! / 1000;
+}
+
+/** Returns the values that a protocol gets in an execution. */
+export function timedValuesOf(
+  { parameters = {} }: TimedProtocol,
+  execution: Readonly<Record<string, Written>>,
+): TimedValues {
+  return Object.fromEntries(
+    Object.entries(parameters).map(([name, one]) => [name, readValue(one, execution[name])]),
+  ) as TimedValues;
+}
+
+/**
+ * Returns each combination of the given values, with the preset or the defaults for the other parameters, after
+ * `settle`. The last parameter varies fastest.
+ *
+ * @param given values or lists by name; those that are no parameters of the protocol are ignored
+ * @param most the maximum number of combinations
+ * @throws GossipError `input` with the field of the spec, if the preset is unknown or a value is invalid
+ */
+export function timedExecutions(
+  named: Named,
+  preset: string | undefined,
+  given: Readonly<Record<string, Written | readonly Written[]>>,
+  most: number,
+): Record<string, Written>[] {
+  const { parameters = {} } = named.protocol;
+  const ofPreset = presetOf(named, preset);
+  let all: TimedValues[] = [{}];
+  for (const [name, parameter] of Object.entries(parameters)) {
+    const field = `spec.parameters.${name}`;
+    const values = !Object.hasOwn(given, name)
+      ? [ofPreset[name] ?? parameter.default]
+      : [given[name]].flat().map((written) => {
+          const value = readValue(parameter, written);
+          if (typeof value !== 'string') return value;
+          const shown = typeof written === 'string' ? quoted(written) : written;
+          throw inputError(`${name} is ${shown} in ${named.name}: ${value}`, { field });
+        });
+    if (all.length * values.length > most) {
+      throw inputError(
+        `the parameters of ${named.name} result in more than ${most} executions; use shorter lists`,
+        { field },
+      );
+    }
+    all = all.flatMap((some) => values.map((value) => ({ ...some, [name]: value })));
+  }
+  const names = new Set(Object.keys(parameters).filter((name) => Object.hasOwn(given, name)));
+  return all.map((values) => settled(named, values, names));
+}
+
+function presetOf({ name, protocol }: Named, preset: string | undefined): Partial<TimedValues> {
+  const { presets = {} } = protocol;
+  if (preset === undefined) return {};
+  if (Object.hasOwn(presets, preset)) return presets[preset];
+  const known = Object.keys(presets);
+  throw inputError(
+    known.length === 0
+      ? `${name} has no presets: remove preset (--preset)`
+      : `${name} has no preset ${quoted(preset)}${suggestion(preset, known)} Available: ${known.join(', ')}`,
+    { field: 'spec.preset' },
+  );
+}
+
+function settled({ name, file, protocol }: Named, values: TimedValues, given: ReadonlySet<string>) {
+  const { parameters = {} } = protocol;
+  let result: TimedValues | string;
+  try {
+    result = protocol.settle === undefined ? values : protocol.settle(values, given);
+  } catch (cause) {
+    throw inputError(`${file}: settle has thrown ${cause}`, { cause });
+  }
+  if (typeof result === 'string') {
+    throw inputError(`${name}: ${result}`, { field: 'spec.parameters' });
+  }
+  const written = Object.entries(parameters).map(([key, parameter]): [string, Written] => {
+    const value = Object(result)[key];
+    const problem = parameterProblem(parameter, value);
+    if (problem === null) return [key, writtenValue(parameter, value)];
+    throw inputError(`${file}: settle has returned ${value} for ${key}: ${problem}`);
+  });
+  return Object.fromEntries(written);
+}

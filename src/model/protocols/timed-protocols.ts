@@ -1,0 +1,107 @@
+/** Timed protocols as plugins: the built-in ones, and the shape of a custom one. */
+import { z } from 'zod';
+import { LONGEST_TIME } from '../time/settings.ts';
+import flood from './builtin/flood.ts';
+import gossipsub from './builtin/gossipsub.ts';
+import plumtree from './builtin/plumtree.ts';
+import { parameterProblem } from './timed-parameters.ts';
+import type { TimedProtocol } from './timed-protocol.ts';
+
+/** The built-in timed protocols by name. Their states, messages and timers matter only to themselves. */
+export const TIMED_PROTOCOLS = { flood, gossipsub, plumtree } as unknown as Readonly<
+  Record<string, TimedProtocol>
+>;
+
+/** Maximum number of parameters, of presets, of kinds and of counters. */
+const MOST = 64;
+/** The fields of every Simulation that are parameters of strategies. */
+const OF_STRATEGIES = ['factor', 'favor', 'priorPartnerFactor', 'weightingParamA'];
+
+const line = z
+  .string('it must be a string of one line')
+  .regex(/^[^\r\n]{1,1000}$/, 'it must be a string of one line');
+const method = (parameters: string) =>
+  z.custom((value) => typeof value === 'function', `it must be a function (${parameters})`);
+const name = (pattern: RegExp, rule: string) => {
+  const error = `it must begin with a lower case letter, and have up to 40 ${rule}`;
+  return z
+    .string(error)
+    .regex(pattern, error)
+    .refine((text) => !(text in Object.prototype), 'it must not be a name that every object has');
+};
+const column = name(/^[a-z][a-z0-9_]{0,39}$/, 'lower case letters, digits and _');
+const byName = <Value extends z.ZodType>(key: z.ZodString, value: Value) =>
+  z
+    .record(key, value, 'it must be an object')
+    .refine((all) => Object.keys(all).length <= MOST, `it must have at most ${MOST} entries`);
+const number = z.number('it must be a finite number');
+
+const parameter = z.discriminatedUnion(
+  'type',
+  [
+    z.strictObject({
+      type: z.literal('boolean'),
+      description: line,
+      default: z.boolean('it must be true or false'),
+    }),
+    z.strictObject({
+      type: z.enum(['integer', 'number', 'duration']),
+      description: line,
+      default: number,
+      minimum: number.optional(),
+      maximum: number.optional(),
+    }),
+  ],
+  "it must be an object whose type is 'boolean', 'integer', 'number' or 'duration'",
+);
+const parameterName = name(/^[a-z][a-zA-Z0-9_]{0,39}$/, 'letters, digits and _').refine(
+  (text) => !OF_STRATEGIES.includes(text),
+  'it must have another name, since this one is a parameter of strategies',
+);
+const warmUp = `it must be from 0 to ${LONGEST_TIME / 1000} milliseconds`;
+
+/** The shape of a custom timed protocol: the default export of its file. */
+export const timedShape = z
+  .object({
+    summary: line,
+    parameters: byName(parameterName, parameter).optional(),
+    presets: byName(
+      name(/^[a-z][a-z0-9_-]{0,39}$/, 'lower case letters, digits, - and _'),
+      byName(z.string(), z.unknown()),
+    ).optional(),
+    warmUp: z
+      .number(warmUp)
+      .min(0, warmUp)
+      .max(LONGEST_TIME / 1000, warmUp)
+      .optional(),
+    kinds: z
+      .array(column, 'it must be a list of names')
+      .min(1, 'it must have at least one entry')
+      .max(MOST, `it must have at most ${MOST} entries`)
+      .refine((kinds) => new Set(kinds).size === kinds.length, 'it must name each kind once')
+      .optional(),
+    counters: byName(column, line).optional(),
+    picks: z.boolean('it must be true or false').optional(),
+    settle: method('values, given').optional(),
+    start: method('node').optional(),
+    publish: method('node, item'),
+    receive: method('node, from, message'),
+    timeout: method('node, timer').optional(),
+    unreachable: method('node, peer').optional(),
+    reachable: method('node, peer').optional(),
+    end: method('node').optional(),
+  })
+  .superRefine(({ parameters = {}, presets = {} }, context) => {
+    const check = (key: string, value: unknown, path: string[]) => {
+      const message = Object.hasOwn(parameters, key)
+        ? parameterProblem(parameters[key], value)
+        : 'it must be one of the parameters';
+      if (message !== null) context.addIssue({ code: 'custom', path, message });
+    };
+    for (const [key, one] of Object.entries(parameters)) {
+      check(key, one.default, ['parameters', key, 'default']);
+    }
+    for (const [preset, values] of Object.entries(presets)) {
+      for (const [key, one] of Object.entries(values)) check(key, one, ['presets', preset, key]);
+    }
+  });

@@ -1,0 +1,101 @@
+/** The combinations of parameters that a simulation plays: those of its strategy, and those of a timed protocol. */
+import { inputError, type Place } from '../../../base/errors/index.ts';
+import type { LoadedProtocol } from '../../../model/protocols/index.ts';
+import { timedExecutions } from '../../../model/protocols/timed-parameters.ts';
+import { isTimedProtocol } from '../../../model/protocols/timed-protocol.ts';
+import { type SimulationSpec, SWEEPS } from '../../../model/settings.ts';
+import type { LoadedStrategy, Parameters } from '../../../model/strategies/index.ts';
+import {
+  executions,
+  MOST_EXECUTIONS,
+  unknownParameter,
+} from '../../../model/strategies/parameters.ts';
+import { at } from '../error-place.ts';
+
+/** The code that a simulation runs. */
+export interface SimulationCode {
+  readonly algorithm: LoadedStrategy;
+  readonly protocol: LoadedProtocol;
+}
+
+/** Returns the parameters of a protocol by name. Only a timed one has any. */
+export function parametersOfProtocol({ protocol }: LoadedProtocol): object {
+  return (isTimedProtocol(protocol) && protocol.parameters) || {};
+}
+
+/** Checks whether the strategy or the protocol has a parameter. */
+export function hasParameter({ algorithm, protocol }: SimulationCode, name: string): boolean {
+  return [algorithm.parameters, parametersOfProtocol(protocol)].some((all) =>
+    Object.hasOwn(all, name),
+  );
+}
+
+/** Returns the message for a parameter that none of some simulations has. It lists those that they have. */
+export function lackedParameter(wrong: string, all: readonly SimulationCode[]): string {
+  const isBroadcast = ({ protocol }: SimulationCode) => isTimedProtocol(protocol.protocol);
+  const names = [
+    ...new Set(all.map((one) => one[isBroadcast(one) ? 'protocol' : 'algorithm'].name)),
+  ];
+  const parameters = Object.assign(
+    {},
+    ...all.flatMap((one) => [one.algorithm.parameters, parametersOfProtocol(one.protocol)]),
+  );
+  const name = names.length === 1 ? names[0] : `each of ${names.join(', ')}`;
+  return unknownParameter(
+    wrong,
+    { name, parameters },
+    all.every(isBroadcast) ? 'protocol' : 'algorithm',
+  );
+}
+
+/**
+ * Returns the executions of a spec. The parameters of the protocol vary fastest.
+ *
+ * @throws GossipError `input` if a parameter is unknown or invalid, or both the strategy and the protocol have it
+ */
+export async function executionsOf(
+  spec: SimulationSpec,
+  code: SimulationCode,
+  place: Place | string,
+): Promise<Parameters[]> {
+  const { algorithm } = code;
+  const { name, file, protocol } = code.protocol;
+  const own = Object.keys(parametersOfProtocol(code.protocol));
+  const lists = Object.entries(listsOf(spec)).filter(([key]) => !own.includes(key));
+  const ofStrategy = () =>
+    at(place, () => executions(algorithm, Object.fromEntries(lists)), parameterField);
+  if (!isTimedProtocol(protocol)) return ofStrategy();
+  const shared = own.find((key) => Object.hasOwn(algorithm.parameters, key));
+  if (shared !== undefined) {
+    throw inputError(
+      `both ${algorithm.name} and the protocol ${name} have a parameter ${shared}: rename it in one of their files`,
+      { place, field: 'spec.algorithm' },
+    );
+  }
+  const wrong = Object.keys(spec.parameters).find((key) => !hasParameter(code, key));
+  if (wrong !== undefined) {
+    throw inputError(lackedParameter(wrong, [code]), { place, field: `spec.parameters.${wrong}` });
+  }
+  const some = await ofStrategy();
+  const most = Math.floor(MOST_EXECUTIONS / some.length);
+  const more = await at(place, () =>
+    timedExecutions({ name, file, protocol }, spec.preset, spec.parameters, most),
+  );
+  return some.flatMap((first) => more.map((second) => ({ ...first, ...second })));
+}
+
+/** Returns the path of a parameter in a spec. */
+function parameterField(name: string | null): string | null {
+  if (name === null) return null;
+  const isField = name === 'favor' || SWEEPS.some((sweep) => sweep === name);
+  return isField ? `spec.${name}` : `spec.parameters.${name}`;
+}
+
+/** Returns the lists of values whose combinations are the executions. */
+function listsOf(spec: SimulationSpec): Record<string, readonly unknown[]> {
+  const lists: Record<string, readonly unknown[]> = {};
+  for (const name of SWEEPS) if (spec[name] !== undefined) lists[name] = [spec[name]].flat();
+  if (spec.favor !== undefined) lists.favor = [spec.favor];
+  for (const [name, value] of Object.entries(spec.parameters)) lists[name] = [value].flat();
+  return lists;
+}

@@ -1,0 +1,216 @@
+/** Whether a simulation is played in rounds or in time, which settings it may then have, and their defaults in time. */
+import { flagOf, inputError } from '../../../base/errors/index.ts';
+import { amountOf, amountText } from '../../../base/schema/units.ts';
+import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
+import { timedValuesOf } from '../../../model/protocols/timed-parameters.ts';
+import { isTimedProtocol } from '../../../model/protocols/timed-protocol.ts';
+import {
+  appliesIn,
+  type Mode,
+  SETTINGS,
+  type Setting,
+  type SimulationSpec,
+  settingsWhere,
+} from '../../../model/settings.ts';
+import type { LoadedStrategy, Parameters } from '../../../model/strategies/index.ts';
+import { type Latency, LONGEST_TIME, type TimeSettings } from '../../../model/time/settings.ts';
+import type { TimedKind } from '../../record/timed-outcomes.ts';
+import { originOf } from './behavior-of.ts';
+import { faultTimes } from './faults-of.ts';
+
+/** The latency of a broadcast protocol that is given none. */
+export const DEFAULT_LATENCY = '50ms';
+const DEFAULT_ITEMS = 20;
+/** By default, a broadcast goes on for this many microseconds after the interval of its last item. */
+const AFTER_ITEMS = 10e6;
+/** By default, exchanges go on for at most this many periods after the latest fault. */
+const MOST_PERIODS = 1000;
+
+const microseconds = (text: string) => amountOf(text, 'duration')!;
+const durationText = (time: number) => amountText(time, 'duration');
+
+/** Returns how a spec that is not yet planned is played with its protocol. */
+export function modeWith(
+  spec: Partial<SimulationSpec>,
+  protocol: LoadedProtocol['protocol'],
+): Mode {
+  if (isTimedProtocol(protocol)) return 'broadcasts';
+  return (spec.latency ?? spec.period) === undefined ? 'rounds' : 'exchanges';
+}
+
+/**
+ * Returns a spec with the defaults of time, if it is played in time. A spec that has them stays as it is.
+ *
+ * @throws GossipError `input` if a setting has no meaning for the protocol, or the times do not fit each other
+ */
+export function withTime(
+  spec: SimulationSpec,
+  { name, protocol }: LoadedProtocol,
+  algorithm: LoadedStrategy,
+): SimulationSpec {
+  const mode = modeWith(spec, protocol);
+  for (const [field, setting] of settingsWhere((one) => !appliesIn(one, mode))) {
+    const usual = setting.default ?? setting.schema.safeParse(undefined).data;
+    if (JSON.stringify(spec[field] ?? usual) === JSON.stringify(usual)) continue;
+    throw refusal(field, withoutMeaning(field, setting, mode, name));
+  }
+  refuseOtherUnit(spec, mode);
+  if (mode === 'rounds') return spec;
+  const own = isTimedProtocol(protocol)
+    ? ofBroadcasts(spec, name, protocol, algorithm)
+    : ofExchanges(spec);
+  return { ...spec, itemSize: spec.itemSize ?? '200B', ...own };
+}
+
+function refusal(field: string, message: string) {
+  return inputError(message, { field: `spec.${field}` });
+}
+
+function withoutMeaning(field: string, setting: Setting, mode: Mode, protocol: string): string {
+  const remove = `remove it (${flagOf(field)})`;
+  if (mode === 'rounds' && appliesIn(setting, 'exchanges')) {
+    return `${field} has no meaning in rounds: play in time by adding latency (--latency ${DEFAULT_LATENCY}), or ${remove}`;
+  }
+  if (appliesIn(setting, 'broadcasts')) {
+    return `${field} has no meaning for the exchange protocol ${protocol}: choose a broadcast protocol (--protocol gossipsub), or ${remove}`;
+  }
+  return mode === 'broadcasts'
+    ? `${field} has no meaning for the broadcast protocol ${protocol}: ${remove}`
+    : `${field} has no meaning in time, only in rounds: ${remove}, or remove latency and period`;
+}
+
+/** The times of faults are rounds in rounds, and durations in time. */
+function refuseOtherUnit({ faults }: SimulationSpec, mode: Mode): void {
+  for (const { field, value } of faultTimes(faults)) {
+    if ((typeof value === 'number') === (mode === 'rounds')) continue;
+    throw refusal(
+      field,
+      mode === 'rounds'
+        ? `${field}: ${value} is a duration, but the simulation is played in rounds: write a number of rounds, or play in time by adding latency (--latency ${DEFAULT_LATENCY})`
+        : `${field}: ${value} has no unit, but the simulation is played in time: add a unit, as in ${value}s`,
+    );
+  }
+}
+
+function ofBroadcasts(
+  spec: SimulationSpec,
+  name: string,
+  { picks, warmUp = 0 }: TimedProtocol,
+  algorithm: LoadedStrategy,
+): Partial<SimulationSpec> {
+  if (!picks && algorithm.name !== 'default') {
+    throw refusal(
+      'algorithm',
+      `algorithm has no meaning for ${name}, which picks no partners by a strategy: remove it (--algorithm)`,
+    );
+  }
+  if (algorithm.strategy.learning !== undefined) {
+    throw refusal(
+      'algorithm',
+      `${algorithm.name} learns from exchanges, and the broadcast protocol ${name} has none: choose another algorithm (--algorithm)`,
+    );
+  }
+  if ((spec.start ?? 'source') !== 'source') {
+    throw refusal(
+      'start',
+      `start ${spec.start} has no meaning for the broadcast protocol ${name}, whose nodes publish items: remove it (--start, --values); source (--source) says who publishes`,
+    );
+  }
+  const { itemInterval = '3s' } = spec;
+  const interval = microseconds(itemInterval);
+  const given = spec.duration === undefined ? null : microseconds(spec.duration);
+  const room = given === null ? Infinity : Math.max(1, Math.floor(given / interval));
+  const items = spec.items ?? Math.min(DEFAULT_ITEMS, room);
+  const duration = given ?? items * interval + AFTER_ITEMS;
+  const fewer = 'lower items (--items) or itemInterval (--item-interval)';
+  if (duration > LONGEST_TIME) {
+    throw refusal(
+      'items',
+      `${items} items, one every ${itemInterval}, take longer than a run can last, ${LONGEST_TIME / 3.6e9}h: ${fewer}`,
+    );
+  }
+  if ((items - 1) * interval >= duration) {
+    throw refusal(
+      'duration',
+      `the last of ${items} items is published at ${durationText((items - 1) * interval)}, but the run ends at ${spec.duration}: raise duration (--duration), or ${fewer}`,
+    );
+  }
+  return {
+    ...{ start: 'source', items, itemInterval, duration: durationText(duration) },
+    latency: spec.latency ?? DEFAULT_LATENCY,
+    streamTimeout: spec.streamTimeout ?? '10s',
+    warmUp: spec.warmUp ?? durationText(Math.round(warmUp * 1000)),
+  };
+}
+
+function ofExchanges(spec: SimulationSpec): Partial<SimulationSpec> {
+  const { schedule, latency = '0ms', period = '200ms', warmUp = '0ms' } = spec;
+  if (schedule !== 'ascending' && schedule !== 'asynchronous') {
+    throw refusal(
+      'schedule',
+      `schedule ${schedule} has no meaning in time: remove it for a turn in every period, or choose exponential waits (--schedule asynchronous)`,
+    );
+  }
+  const times = faultTimes(spec.faults).filter(({ isLength }) => !isLength);
+  const latest = Math.max(0, ...times.map(({ value }) => microseconds(String(value))));
+  const limit = Math.min(LONGEST_TIME, latest + MOST_PERIODS * microseconds(period));
+  // Without a graph that could have values, the question is how an update spreads.
+  const isUpdate =
+    (spec.source ?? spec.sources) !== undefined ||
+    (spec.nodes !== undefined && spreadsUpdate(spec));
+  return {
+    ...{ latency, period, warmUp, duration: spec.duration ?? durationText(limit) },
+    ...(spec.start === undefined && isUpdate && { start: 'source' }),
+  };
+}
+
+/** Checks whether nothing speaks against a start at a source. */
+export function spreadsUpdate(spec: Partial<SimulationSpec>): boolean {
+  return spec.aggregate !== 'mean' && (spec.start ?? spec.randomInitialization) === undefined;
+}
+
+/**
+ * Returns the settings of an execution in time.
+ *
+ * @param spec with the defaults of `withTime`
+ * @param isComplete whether all nodes are neighbors, although the graph has no edges
+ */
+export function timeOf(
+  spec: SimulationSpec,
+  loaded: LoadedProtocol,
+  execution: Parameters,
+  latency: Latency,
+  isComplete: boolean,
+): TimeSettings {
+  const { protocol } = loaded;
+  const time = (text = '0ms') => microseconds(text);
+  return {
+    network: {
+      latency,
+      jitter: time(spec.jitter),
+      upload: spec.upload === undefined ? null : amountOf(spec.upload, 'rate'),
+      streams: spec.streams ?? SETTINGS.streams.default,
+      streamTimeout: time(spec.streamTimeout),
+    },
+    workload: isTimedProtocol(protocol)
+      ? {
+          kind: 'broadcast',
+          protocol: originOf(loaded),
+          parameters: timedValuesOf(protocol, execution),
+          items: spec.items!,
+          interval: time(spec.itemInterval),
+        }
+      : { kind: 'exchanges', period: time(spec.period), isComplete },
+    itemBytes: amountOf(spec.itemSize!, 'size')!,
+    warmUp: time(spec.warmUp),
+    duration: time(spec.duration),
+  };
+}
+
+/** Returns what decides the outcomes of a planned spec in time. */
+export function kindOf(spec: SimulationSpec, { protocol }: LoadedProtocol): TimedKind {
+  const isBroadcast = isTimedProtocol(protocol);
+  const { kinds = [], counters = {} } = isBroadcast ? protocol : {};
+  const hasRegions = /^regions(:|$)/.test(spec.latency!);
+  return { isBroadcast, isMean: spec.aggregate === 'mean', hasRegions, kinds, counters };
+}
