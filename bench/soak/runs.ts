@@ -4,6 +4,7 @@ import type { HostConfiguration } from '../../src/model/index.ts';
 import {
   createPlayer,
   type Player,
+  type RecordedRun,
   type RecordingSetup,
   recordRounds,
 } from '../../src/simulation/index.ts';
@@ -46,7 +47,7 @@ export function createRuns(player: Player): Runs {
       const repetitions = Array.from({ length: player.atOnce }, (_, index) => count + index + 1);
       const outcomes = await Promise.all(repetitions.map((one) => elsewhere.play(setup, one)));
       for (const [index, repetition] of repetitions.entries()) {
-        const { timing: _, ...outcome } = outcomes[index];
+        const { timing: _, ...outcome } = outcomes[index] as RecordedRun;
         assert.deepEqual(outcome, await memory.play(setup, repetition));
       }
       count += repetitions.length;

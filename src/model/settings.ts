@@ -407,6 +407,8 @@ export const SETTINGS = {
     defaultText:
       'items times their interval, plus 10s; for an exchange protocol, 1000 periods after the latest fault',
     role: 'other',
+    // The outcome duration_ms says how long a run took.
+    column: 'max_duration_ms',
   },
   period: {
     ...positiveTime,

@@ -13,7 +13,7 @@ export {
   mergeColumns,
   rowFormOf,
 } from './record/describe-runs.ts';
-export { createRoundsRecorder, type RecordedRun } from './record/history.ts';
+export { createRoundsRecorder, type PlayedRun, type RecordedRun } from './record/history.ts';
 export { createDrawer, type Drawer } from './record/pictures.ts';
 export { playedAlgorithm, recordOf } from './record/record-of.ts';
 export { type RecordedExecution, recordedExecution } from './record/recorded-execution.ts';
@@ -22,7 +22,7 @@ export { runsCsvOf } from './record/rows.ts';
 export { graphText, readCode } from './record/sources.ts';
 export { setupOf } from './run/interruptible-setup.ts';
 export { announceBetweenness, createMeasurer, type Measurer } from './run/measures.ts';
-export { tryRounds } from './run/pilot-run.ts';
+export { tryInTime, tryRounds } from './run/pilot-run.ts';
 export { type OnRound, playRun } from './run/players/play-run.ts';
 export { createPlayer, type Player, type RunSetup } from './run/players/player.ts';
 export {

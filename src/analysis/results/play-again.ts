@@ -8,8 +8,8 @@ import {
   describeRuns,
   drawerOf,
   firstColumnsOf,
+  type PlayedRun,
   type RecordedExecution,
-  type RecordedRun,
   type RecordingPlayer,
   type RecordingSetup,
   recordedExecution,
@@ -148,7 +148,7 @@ type CompareRun = (
   /** The graph's index in the plan. */
   graph: number,
   recorded: RecordedExecution,
-  outcome: RecordedRun,
+  outcome: PlayedRun,
 ) => Promise<Difference | null>;
 
 interface Comparison {

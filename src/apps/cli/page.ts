@@ -6,6 +6,7 @@ import type { ResultsLocation } from '../../analysis/results/index.ts';
 import { inputError } from '../../base/errors/index.ts';
 import { GetServerResponseSchema } from '../../base/gen/gossip/v1/simulation_pb.ts';
 import { VERSION } from '../../base/runtime/index.ts';
+import { timedKindOf } from '../../simulation/plan/index.ts';
 import { writeWhole } from '../../simulation/storage/index.ts';
 import { offlineFolder, playgroundFolder } from '../page/server/index.ts';
 import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from './flags/code-folders.ts';
@@ -107,12 +108,20 @@ async function exportPage(
   console.log(`${output}: ${count}, ${runs} runs, ${megabytes(bytes)}`);
 }
 
-/** Returns the folders of the named simulations without duplicates, or of all if no name is given. */
+/** Returns the folders of the named simulations without duplicates, or of all if no name is given. Leaves out those in time. */
 async function foldersOf(location: ResultsLocation, names: readonly string[]): Promise<string[]> {
   const folders = new Set<string>();
+  const inTime = new Set<string>();
   for (const name of names.length === 0 ? [undefined] : names) {
-    for (const { folder } of await simulationsNamed(location, name)) folders.add(folder);
+    for (const { folder, manifest } of await simulationsNamed(location, name)) {
+      (timedKindOf(manifest) === undefined ? folders : inTime).add(folder);
+    }
   }
+  if (inTime.size === 0) return [...folders];
+  const which = inTime.size === 1 ? [...inTime][0] : `${inTime.size} simulations`;
+  const text = `a page cannot show ${which} in time: use gossip results or gossip compare`;
+  if (folders.size === 0) throw inputError(text);
+  notice(text);
   return [...folders];
 }
 

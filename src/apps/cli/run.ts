@@ -56,16 +56,21 @@ export function runCommand(done: (code: number) => void): Command {
         'gossip run graph.yaml simulation.yaml --results s3://simulations',
       ),
     );
-  return whereOptions(runOptions(command)).action(
-    async (paths: string[], flags: RunFlags & WhereFlags) => {
-      refuseElsewhere(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
-      if (flags.on === 'kubernetes') {
-        const { playOnKubernetes } = await import('./run/on-kubernetes.ts');
-        return done(await playOnKubernetes(await askedFor(paths, flags), flags));
-      }
-      done(await play(paths, flags, (_, notice) => processesOf(flags, notice)));
-    },
+  runOptions(command).option(
+    '--trace <file>',
+    'in time, write each message of the first run to this file, as JSON Lines',
   );
+  return whereOptions(command).action(async (paths: string[], flags: RunFlags & WhereFlags) => {
+    refuseElsewhere(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
+    if (flags.on === 'kubernetes') {
+      if (flags.trace !== undefined) {
+        throw inputError('--trace requires --on memory, where the same seed gives the same runs');
+      }
+      const { playOnKubernetes } = await import('./run/on-kubernetes.ts');
+      return done(await playOnKubernetes(await askedFor(paths, flags), flags));
+    }
+    done(await play(paths, flags, (_, notice) => processesOf(flags, notice)));
+  });
 }
 
 /** Adds the options of WhereFlags. */

@@ -2,10 +2,16 @@
 export { GossipError } from '../../base/errors/index.ts';
 export type { Reading } from '../../graph/formats/reading.ts';
 export type { GraphSource } from '../../graph/index.ts';
-export type { Protocol } from '../../model/protocols/protocol.ts';
+export type { Protocol, TimedProtocol } from '../../model/protocols/protocol.ts';
 export type { Strategy } from '../../model/strategies/strategy.ts';
-export type { SimulateOptions, Sweep } from './options.ts';
+export type { SimulateOptions, Sweep, TimedOptions } from './options.ts';
 export type { GraphologyGraph } from './read-graph.ts';
 export { type GraphInput, readGraph } from './read-graph.ts';
 export { simulate } from './simulate.ts';
-export type { Row, Simulation, SimulationWithRounds } from './simulation.ts';
+export type {
+  Row,
+  Simulation,
+  SimulationWithRounds,
+  TimedRow,
+  TimedSimulation,
+} from './simulation.ts';

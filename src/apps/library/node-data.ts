@@ -16,7 +16,11 @@ import type { SimulateOptions } from './options.ts';
  */
 export function withNodeData(
   graph: GraphSource,
-  { communities, values, start = 'values' }: SimulateOptions,
+  {
+    communities,
+    values,
+    start = 'values',
+  }: Pick<SimulateOptions, 'communities' | 'values' | 'start'>,
 ) {
   let source = graph;
   const notices: string[] = [];

@@ -1,4 +1,4 @@
-import type { Protocol } from '../../model/protocols/protocol.ts';
+import type { Protocol, TimedProtocol } from '../../model/protocols/protocol.ts';
 import type { Strategy } from '../../model/strategies/strategy.ts';
 import type { SettingOptions } from './settings.gen.ts';
 
@@ -24,7 +24,7 @@ export interface SimulateOptions extends Omit<SettingOptions, 'communities'> {
    * or `_complex_memory` at the end. A function is a strategy that has no parameters and reads the measure `degree`.
    */
   readonly strategies?: Readonly<Record<string, Strategy | Strategy['weigh']>>;
-  /** Parameters of custom strategies, by name. */
+  /** Parameters of custom strategies and of timed protocols, by name. */
   readonly parameters?: Readonly<Record<string, Sweep<number | string>>>;
   /** Custom protocols by name, in the shape that a protocol file exports. `protocol` may name them. */
   readonly protocols?: Readonly<Record<string, Protocol>>;
@@ -36,4 +36,11 @@ export interface SimulateOptions extends Omit<SettingOptions, 'communities'> {
   readonly rounds?: boolean;
   /** Stops the simulation: `simulate` then throws the signal's reason. */
   readonly signal?: AbortSignal;
+}
+
+/** What `simulate` plays in time. */
+export interface TimedOptions extends Omit<SimulateOptions, 'protocols' | 'rounds'> {
+  /** Custom exchange protocols and timed protocols by name. `protocol` may name them. */
+  // biome-ignore lint/suspicious/noExplicitAny: each protocol has its own state, messages, timers and parameters
+  readonly protocols?: Readonly<Record<string, Protocol | TimedProtocol<any, any, any, any>>>;
 }

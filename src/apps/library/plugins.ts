@@ -2,7 +2,7 @@ import { registryOfValues } from '../../base/plugins/registry.ts';
 import { createProtocols, PROTOCOL } from '../../model/protocols/protocols.ts';
 import { createStrategies, STRATEGY, type Strategies } from '../../model/strategies/algorithms.ts';
 import type { Strategy } from '../../model/strategies/strategy.ts';
-import type { SimulateOptions } from './options.ts';
+import type { TimedOptions } from './options.ts';
 
 /**
  * Returns the built-in strategies and protocols, and those in the options.
@@ -10,7 +10,7 @@ import type { SimulateOptions } from './options.ts';
  * @throws GossipError `input` if a name or a shape is invalid
  */
 export function strategiesWith(
-  options: Pick<SimulateOptions, 'strategies' | 'protocols'>,
+  options: Pick<TimedOptions, 'strategies' | 'protocols'>,
 ): Strategies {
   const protocols = registryOfValues(
     PROTOCOL,

@@ -1,3 +1,4 @@
+import { inputError } from '../../base/errors/index.ts';
 import { sequence } from '../../base/random/index.ts';
 import { createHost } from '../../engine/index.ts';
 import { labelOf } from '../../graph/index.ts';
@@ -17,15 +18,18 @@ import { describeRuns } from '../../simulation/record/describe-runs.ts';
 import { type CommonOutcomeCells, cutOffText } from '../../simulation/record/outcomes.ts';
 import { outcomesOf, playedAlgorithm, recordOf } from '../../simulation/record/record-of.ts';
 import { definedScores, estimateNotice, measureNodes } from '../../simulation/run/node-measures.ts';
-import { playRun } from '../../simulation/run/players/play-run.ts';
+import { playInTime, playRun } from '../../simulation/run/players/play-run.ts';
 import { createRunSetup } from '../../simulation/run/run-setup.ts';
 import { rowOfRecord } from '../../simulation/storage/run-record.ts';
 import { checkOptions, FIELDS, refuseName } from './check-options.ts';
 import { withNodeData } from './node-data.ts';
-import type { SimulateOptions } from './options.ts';
+import type { SimulateOptions, TimedOptions } from './options.ts';
 import { strategiesWith } from './plugins.ts';
 import { type GraphInput, readGraph } from './read-graph.ts';
 import type { Row, Simulation, SimulationWithRounds } from './simulation.ts';
+
+/** Stands for the graph of a simulation with `nodes`. */
+export const NO_GRAPH = Symbol();
 
 /**
  * Does the same as `simulate`.
@@ -33,24 +37,31 @@ import type { Row, Simulation, SimulationWithRounds } from './simulation.ts';
  * @param onSetup called with the settings of each combination of algorithm and parameters, which can replay its runs
  */
 export async function simulateWith(
-  graph: GraphInput,
-  options: SimulateOptions,
+  graph: GraphInput | typeof NO_GRAPH,
+  options: TimedOptions & Pick<SimulateOptions, 'rounds'>,
   onSetup: PlaySettings['onSetup'],
 ): Promise<Simulation | SimulationWithRounds> {
   checkOptions(options);
-  const { source, notices, implied } = withNodeData(await readGraph(graph), options);
-  const { name = source.name, algorithm = 'default', rounds: keepRounds = false } = options;
-  refuseName(name);
+  const { graphs, notices, implied } = await graphsOf(graph, options);
+  const {
+    name = graphs[0]?.name ?? `${options.nodes}-nodes`,
+    algorithm = 'default',
+    rounds: keepRounds = false,
+  } = options;
+  if (graphs.length > 0 || options.name !== undefined) refuseName(name);
   const planning = await planResources({
-    resources: { graphs: [source], simulations: [plainSimulation(name, 'simulate')] },
+    resources: { graphs, simulations: [plainSimulation(name, 'simulate')] },
     strategies: strategiesWith(options),
     overrides: overridesOf({ ...options, ...implied }, [algorithm].flat()),
   });
   if (planning.problems.length > 0) throw planning.problems[0].error;
 
   const plans = planning.planned.map(({ plan }) => plan);
+  if (keepRounds && plans[0].timedKind !== undefined) {
+    throw inputError('rounds: a simulation in time has no rounds: remove this option');
+  }
   const ofPlans = plans.flatMap((plan) => plan.warnings);
-  const warnings = new Set([...source.warnings, ...notices, ...planning.warnings, ...ofPlans]);
+  const warnings = new Set([...notices, ...planning.warnings, ...ofPlans]);
   const rows: Row[] = [];
   const rounds: (readonly Float64Array[])[] = [];
   const notice = (text: string) => void warnings.add(text);
@@ -66,14 +77,26 @@ export async function simulateWith(
   for (const plan of plans) await play(plan, settings);
   const cutOff = rows.filter((row) => row.cut_off).length;
   if (cutOff > 0) notice(`${cutOffText(cutOff, rows.length)}; their rows have cut_off above 0`);
-  const simulation = { rows, read: readLines([source], plans).join(''), warnings: [...warnings] };
+  const simulation = { rows, read: readLines(graphs, plans).join(''), warnings: [...warnings] };
   if (!keepRounds) return simulation;
   const played = plans[0].graphs[0].source.graph;
   const nodes = Array.from({ length: played.nodeCount }, (_, node) => labelOf(played, node));
   return { ...simulation, nodes, rounds };
 }
 
-function overridesOf(options: SimulateOptions, algorithms: readonly string[]): Overrides {
+/** Returns the given graph with the data that the options name, if there is one. */
+async function graphsOf(graph: GraphInput | typeof NO_GRAPH, options: TimedOptions) {
+  if (graph !== NO_GRAPH) {
+    const { source, notices, implied } = withNodeData(await readGraph(graph), options);
+    return { graphs: [source], notices: [...source.warnings, ...notices], implied };
+  }
+  if (options.values !== undefined) {
+    throw inputError('values: they belong to the nodes of a graph: give one in place of nodes');
+  }
+  return { graphs: [], notices: [], implied: {} };
+}
+
+function overridesOf(options: TimedOptions, algorithms: readonly string[]): Overrides {
   const given: Readonly<Record<string, unknown>> = { ...options };
   const fields = FIELDS.filter((name) => given[name] !== undefined).map((name) => [
     name,
@@ -107,12 +130,17 @@ async function play(plan: SimulationPlan, settings: PlaySettings): Promise<void>
   const measured = { communities: null, betweennessSample: isMeasured ? sample : null };
   const manifest = manifestOf(plan, [measured], 'none', '');
   const { cellsOf } = describeRuns(manifest);
-  const outcomes = outcomesOf(plan);
+  const origin = {
+    aggregate,
+    seed,
+    outcomes: outcomesOf(plan),
+    isBroadcast: plan.timedKind?.isBroadcast,
+  };
   const graph = plan.graphs[0].source.name;
   const host = createHost();
   for (const [index, parameters] of plan.executions.entries()) {
     const setup = await createRunSetup(plan, manifest, 0, index, settings, false, (work) => work());
-    await host.configure(setup.host);
+    if (setup.host.time === undefined) await host.configure(setup.host);
     settings.onSetup(setup.host, setup.run.maxRounds);
     const execution = index + 1;
     const place = { simulation: plan.name, graph, execution };
@@ -127,8 +155,10 @@ async function play(plan: SimulationPlan, settings: PlaySettings): Promise<void>
       signal?.throwIfAborted();
       const rounds: Float64Array[] = [];
       const keep = (_round: number, values: Float64Array) => void rounds.push(values.slice());
-      const outcome = await playRun(host, setup.run, run, signal, keepRounds ? keep : undefined);
-      const record = recordOf({ place, aggregate, seed, played, outcomes }, run, outcome);
+      const outcome = await (setup.host.time === undefined
+        ? playRun(host, setup.run, run, signal, keepRounds ? keep : undefined)
+        : playInTime(setup.host, run, { signal }));
+      const record = recordOf({ ...origin, place, played }, run, outcome);
       onRun({ ...rowOfRecord(record), ...described } as Row satisfies CommonOutcomeCells, rounds);
     }
   }

@@ -1,23 +1,41 @@
-import type { SimulateOptions } from './options.ts';
+import type { SimulateOptions, TimedOptions } from './options.ts';
 import type { GraphInput } from './read-graph.ts';
-import { simulateWith } from './simulate-with.ts';
-import type { Simulation, SimulationWithRounds } from './simulation.ts';
+import { NO_GRAPH, simulateWith } from './simulate-with.ts';
+import type { Simulation, SimulationWithRounds, TimedSimulation } from './simulation.ts';
+
+/** A graph and options, or options with a number of nodes. */
+type Arguments<Options> =
+  | [graph: GraphInput, options: Options]
+  | [options: Options & { readonly nodes: number }];
+
+/** Options that are played in time. A custom exchange protocol may have the name of a built-in timed one. */
+type InTime =
+  | { readonly latency: string }
+  | { readonly period: string }
+  | { readonly regions: object }
+  | { readonly protocol: 'flood' | 'gossipsub' | 'plumtree'; readonly protocols?: never };
 
 /**
- * Plays gossip on a graph in memory. The same seed gives the rows that `gossip run` writes to `runs.csv`, on Node, on Deno
- * and in browsers.
+ * Plays gossip in memory, on a graph or on a number of `nodes`. The same seed gives the rows that `gossip run` writes to
+ * `runs.csv`, on Node, on Deno and in browsers. With `latency`, `period` or a timed protocol, it plays in time.
  *
  * @throws GossipError that names the option, or the line of the graph, if something is invalid; the signal's reason if it
  * aborts
  */
 export function simulate(
-  graph: GraphInput,
-  options: SimulateOptions & { readonly rounds: true },
+  ...given: Arguments<SimulateOptions & { readonly rounds: true }>
 ): Promise<SimulationWithRounds>;
+export function simulate(...given: Arguments<TimedOptions & InTime>): Promise<TimedSimulation>;
+export function simulate(...given: Arguments<SimulateOptions>): Promise<Simulation>;
+/** Only options with a custom timed protocol get this far. */
+export function simulate(...given: Arguments<TimedOptions>): Promise<TimedSimulation>;
 export function simulate(graph: GraphInput, options?: SimulateOptions): Promise<Simulation>;
 export function simulate(
-  graph: GraphInput,
-  options: SimulateOptions = {},
-): Promise<Simulation | SimulationWithRounds> {
-  return simulateWith(graph, options, () => {});
+  first: GraphInput | TimedOptions,
+  options?: TimedOptions,
+): Promise<Simulation | TimedSimulation> {
+  // The field `nodes` of a graphology Graph is a function.
+  const isOptions = options === undefined && typeof Object(first).nodes === 'number';
+  if (isOptions) return simulateWith(NO_GRAPH, first as TimedOptions, () => {});
+  return simulateWith(first as GraphInput, options === undefined ? {} : options, () => {});
 }

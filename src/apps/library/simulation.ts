@@ -78,3 +78,43 @@ export interface SimulationWithRounds extends Simulation {
   /** For each row, the values of all nodes: at the start, then after each round. */
   readonly rounds: readonly (readonly Float64Array[])[];
 }
+
+/** The columns of a row in rounds that a row in time has too. */
+type SharedColumn =
+  | ('simulation' | 'graph' | 'algorithm' | 'factor' | 'prior_partner_factor' | 'weighting_param_a')
+  | ('execution' | 'run' | 'seed' | 'value' | 'id' | 'version' | 'nodes' | 'edges' | 'graph_hash');
+
+/** One run in time, with the columns that `runs.csv` has. With an exchange protocol, the final value is the one item. */
+export interface TimedRow extends Pick<Row, SharedColumn> {
+  /** Whether all items were delivered; with an exchange protocol, whether the live nodes agree. */
+  readonly converged: boolean;
+  /** The length of the run after the warm-up. */
+  readonly duration_ms: number;
+  /** The share of the pairs of an item and a live node other than its source that were delivered. */
+  readonly delivered: number;
+  /** From publishing to first delivery, among the nodes that an item reached; the mean over items. Null: none did. */
+  readonly mean_ms: number | null;
+  readonly p50_ms: number | null;
+  readonly p90_ms: number | null;
+  readonly p99_ms: number | null;
+  readonly max_ms: number | null;
+  /** Further copies that a live node gets of an item; absent with `aggregate: 'mean'`, like the hops. */
+  readonly duplicates?: number;
+  /** The mean and the longest path of first deliveries; the mean over items. */
+  readonly hops?: number | null;
+  readonly max_hops?: number | null;
+  /** All bytes that a live node sends, for each item, without transport headers. */
+  readonly bytes_per_item: number;
+  /** What a live node sends per second, and the one that sends most; null if the run ends at once. */
+  readonly bytes_per_s: number | null;
+  readonly datagrams_per_s: number | null;
+  readonly busiest_bytes_per_s: number | null;
+  /** Other outcomes, also those that the protocol declares, settings and parameters, by name; else undefined. */
+  readonly [column: string]: string | number | boolean | null | undefined;
+}
+
+/** The result of `simulate` in time. */
+export interface TimedSimulation extends Omit<Simulation, 'rows'> {
+  /** One row per run, in the order of algorithm, combination of parameters and repetition. */
+  readonly rows: readonly TimedRow[];
+}

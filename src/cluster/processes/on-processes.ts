@@ -1,6 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { inputError } from '../../base/errors/index.ts';
-import { processesFor, type SimulationPlan } from '../../simulation/plan/index.ts';
+import {
+  processesFor,
+  refuseTimeOnHosts,
+  type SimulationPlan,
+} from '../../simulation/plan/index.ts';
 import type { RemotePlayers } from '../../simulation/run/run-options.ts';
 import type { ProcessSettings } from './process-player.ts';
 
@@ -25,6 +29,8 @@ export function refuseOnProcesses(
   plans: readonly SimulationPlan[],
   settings: ProcessSettings,
 ): void {
+  for (const plan of plans)
+    refuseTimeOnHosts(plan, 'use gossip run without --on processes, --nodes-per-host and --hosts');
   for (const { name, algorithm, aggregate, schedule, graphs } of plans) {
     const isFixed = algorithm.memory === 'none' && algorithm.strategy.learning === undefined;
     if (schedule === 'synchronous' && aggregate === 'mean' && !isFixed) {

@@ -112,3 +112,8 @@ export const WORKER = {
   history: 6000,
   histories: 64e6,
 } as const;
+
+/** Seconds per event of a run in time, if no pilot run has measured them. */
+export const EVENT = 1.5e-6;
+/** Bytes of a run in time: per node and per slot, with the state of a built-in protocol, and per message under way. */
+export const IN_TIME = { node: 1000, slot: 60, message: 100 } as const;

@@ -1,12 +1,12 @@
-import type { Loop } from '../../engine/index.ts';
+import { quantityOf } from '../../base/schema/index.ts';
 import { type DeploymentSpec, runsFor, type Sharing } from '../plan/index.ts';
 import { type ClusterNeeds, clusterNeeds, largestOf } from './cluster.ts';
 import { type Limits, misfits } from './fit.ts';
-import { hostBytes, memoryBytes, runnerBytes } from './pods.ts';
+import { hostBytes, memoryBytes, runnerBytes, timedBytes } from './pods.ts';
 import { type ResultsNeeds, resultsOf } from './results.ts';
 import { roomOn } from './room.ts';
 import { modelRounds, type RoundsEstimate } from './rounds.ts';
-import type { SimulationSizes } from './sizes.ts';
+import type { GraphSizes, SimulationSizes } from './sizes.ts';
 import {
   type TimeNeeds,
   timeInMemory,
@@ -29,9 +29,12 @@ export type Way =
  */
 export interface Needs {
   readonly runs: number;
-  readonly rounds: RoundsEstimate;
+  /** Absent in time. */
+  readonly rounds?: RoundsEstimate;
+  /** The same for the events of runs in time; absent in rounds. */
+  readonly events?: RoundsEstimate;
   /** The loops that play: one, unless graphs of different sizes have different ones. Hosts play shards. */
-  readonly loops: readonly (Loop | 'shards')[];
+  readonly loops: readonly (GraphSizes['loop'] | 'shards')[];
   /** Number of host processes, host pods or worker pods; 0 in memory. */
   readonly processes: number;
   /** Maximum memory of all local processes, or the total request of all pods, in bytes. */
@@ -65,7 +68,7 @@ export function needsOf(
   const isOnHosts =
     way.on === 'processes' || (way.on === 'kubernetes' && way.deployment.deployment !== 'memory');
   const loops = [...new Set(sizes.graphs.map(({ loop }) => (isOnHosts ? 'shards' : loop)))];
-  const common = { runs, rounds, loops, results };
+  const common = { runs, ...(eventsOf(sizes) ?? { rounds }), loops, results };
   if (way.on === 'kubernetes')
     return { ...common, ...inCluster(sizes, way.deployment, limits, rounds) };
   const local =
@@ -73,8 +76,38 @@ export function needsOf(
   return { ...common, ...local, cluster: null, problems: tooMuch(local.memory, limits), notes: [] };
 }
 
+function eventsOf({ graphs }: SimulationSizes): Pick<Needs, 'events'> | null {
+  const all = graphs.flatMap(({ inTime }) => inTime ?? []);
+  if (all.length === 0) return null;
+  const total = (field: 'tried' | 'unfinished') =>
+    all.reduce((sum, one) => sum + (one[field] ?? 0), 0);
+  const byGraph = all.map(({ events }) => events);
+  return { events: { byGraph, tried: total('tried'), unfinished: total('unfinished') } };
+}
+
+/** Returns the memory of a process that plays a simulation in time, in bytes; null in rounds. */
+function bytesInTime(
+  { graphs, executions, repetitions }: SimulationSizes,
+  jobs: number,
+): number | null {
+  const threads = Math.min(jobs, graphs.length * executions * repetitions);
+  const all = graphs.flatMap((one) =>
+    one.inTime ? timedBytes(one, one.inTime.inFlight, threads) : [],
+  );
+  return all.length === 0 ? null : Math.max(...all);
+}
+
+/** The operator sizes workers by their graph alone, but many items at a time take more. */
+function tightWorkers(sizes: SimulationSizes, { holders }: ClusterNeeds): string[] {
+  const bytes = bytesInTime(sizes, 1) ?? 0;
+  if (bytes <= (quantityOf(holders.limits.memory ?? '') ?? Number.POSITIVE_INFINITY)) return [];
+  return [
+    `a worker may need up to ${bytesText(bytes)} of memory, but its limit is ${holders.limits.memory}: set spec.pod.resources.limits.memory`,
+  ];
+}
+
 function inMemory(sizes: SimulationSizes, jobs: number, { byGraph }: RoundsEstimate) {
-  const memory = memoryBytes(largestOf(sizes.graphs), jobs);
+  const memory = bytesInTime(sizes, jobs) ?? memoryBytes(largestOf(sizes.graphs), jobs);
   return { processes: 0, memory, time: timeInMemory(sizes, byGraph, jobs) };
 }
 
@@ -116,7 +149,7 @@ function inCluster(
     cluster,
     time,
     problems: [...misfits(cluster, limits), ...(room?.problems ?? [])],
-    notes: [...notesOf(cluster, limits), ...(room?.notes ?? [])],
+    notes: [...notesOf(cluster, limits), ...tightWorkers(sizes, cluster), ...(room?.notes ?? [])],
   };
 }
 

@@ -1,6 +1,6 @@
 import { quantityOf } from '../../base/schema/index.ts';
 import { runsFor } from '../plan/index.ts';
-import { HOST, RUNNER, WORKER } from './costs.ts';
+import { HOST, IN_TIME, RUNNER, WORKER } from './costs.ts';
 
 /** The `resources` of a container ("10m", "64Mi"). */
 export interface PodResources {
@@ -87,6 +87,15 @@ export function memoryBytes(graph: PodGraph, threads: number): number {
     (threads - 1) * (WORKER.thread + slotsOf(graph) * WORKER.threadSlot) +
     slotsOf(graph) * (WORKER.slot + WORKER.community) +
     Math.min(WORKER.histories, graph.nodes * WORKER.history)
+  );
+}
+
+/** Returns the memory of a process that plays runs in time with this number of threads, in bytes. */
+export function timedBytes(graph: PodGraph, inFlight: number, threads: number): number {
+  const run =
+    graph.nodes * IN_TIME.node + slotsOf(graph) * IN_TIME.slot + inFlight * IN_TIME.message;
+  return (
+    WORKER.process + (threads - 1) * WORKER.thread + slotsOf(graph) * WORKER.slot + threads * run
   );
 }
 

@@ -11,6 +11,8 @@ const MANIFEST = 1000;
 const ROW = 360;
 const SUMMARY = 300;
 const CSV_LINE = 270;
+/** The record of a run in time with its curve, and its line. */
+const TIMED_RUN = 1500;
 /** Bytes per value in a history of all rounds, and per node in a history of changes. */
 const HISTORY_VALUE = 17;
 const CHANGED_NODE = 25;
@@ -47,7 +49,7 @@ function ofGraph(sizes: SimulationSizes, graph: GraphSizes, rounds: number): Res
   if (runsPerBlock !== null) {
     return {
       objects: 1 + Math.ceil(runs / runsPerBlock),
-      bytes: adjacency + runs * (ROW + CSV_LINE),
+      bytes: adjacency + runs * (graph.inTime ? TIMED_RUN : ROW + CSV_LINE),
     };
   }
   const communities = measures.includes('sameCommunity') ? nodes * COMMUNITY : 0;

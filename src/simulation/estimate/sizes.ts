@@ -7,9 +7,11 @@ import {
   blockSizeOf,
   type HistoryKind,
   historyOf,
+  type PlannedGraph,
   plannedSetup,
   type SimulationPlan,
 } from '../plan/index.ts';
+import { type EventSizes, guessEvents } from './events.ts';
 
 /** The properties of a simulation that determine its needs. */
 export interface SimulationSizes {
@@ -53,7 +55,9 @@ export interface GraphSizes {
   /** Mean number of turns per node and round; by default 1. */
   readonly turns?: number;
   /** The loop that plays its runs in memory. */
-  readonly loop: Loop;
+  readonly loop: Loop | 'events';
+  /** The work of a run in time; absent in rounds. */
+  readonly inTime?: EventSizes;
   /** Size of its Graph resource as JSON, in bytes. */
   readonly resourceBytes: number;
   /** Maximum rounds of a run with pictures; 0 if none are wanted or the graph is too large. */
@@ -95,12 +99,18 @@ export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null
           ? 1 / RANDOM_VALUES
           : ((start.kind === 'source' && start.count) || 1) / graph.nodeCount,
       ...(rates !== null && { turns: mean(rates) }),
-      loop: chooseLoop(plannedSetup(plan, graphs[index]), spec.repetitions),
+      ...playingOf(plan, graphs[index]),
       resourceBytes: METADATA + (valueList?.length ?? 0) + linesBytes(graph),
       picturedRounds: spec.visualize ? mostRounds(graph) : 0,
       isDrawn: isDrawn(graph),
     })),
   };
+}
+
+function playingOf(plan: SimulationPlan, graph: PlannedGraph): Pick<GraphSizes, 'loop' | 'inTime'> {
+  const setup = plannedSetup(plan, graph);
+  if (setup.time !== undefined) return { loop: 'events', inTime: guessEvents(setup) };
+  return { loop: chooseLoop(setup, plan.spec.repetitions) };
 }
 
 /** Returns the size of a graph's adjacency list and labels as JSON, in bytes. */

@@ -1,4 +1,4 @@
-import { FEW_EXCHANGES } from '../plan/index.ts';
+import { EXCHANGES_AN_EVENT, FEW_EXCHANGES } from '../plan/index.ts';
 import { FIRST_PLAY, OPERATOR, START_HOST, START_POD, START_PROGRAM } from './costs.ts';
 import type { GraphSizes, SimulationSizes } from './sizes.ts';
 import {
@@ -37,7 +37,10 @@ export function timeInMemory(
   jobs: number,
 ): TimeNeeds {
   const runs = sizes.executions * sizes.repetitions;
-  const work = sum(sizes, ({ nodes }) => nodes * runs);
+  const work = sum(
+    sizes,
+    ({ nodes, inTime }) => (inTime ? inTime.events * EXCHANGES_AN_EVENT : nodes) * runs,
+  );
   const threads = work > FEW_EXCHANGES ? Math.min(jobs, runs * sizes.graphs.length) : 1;
   const starting = START_PROGRAM;
   const measuring = measuringAll(sizes, jobs);

@@ -3,6 +3,7 @@ import {
   CACHED_SLOTS,
   CALL,
   CONFIGURE,
+  EVENT,
   EXCHANGE,
   FRAME,
   HISTORY,
@@ -51,7 +52,8 @@ export function measureSeconds(
 
 /** Returns the time of a run in memory, in seconds of one thread. */
 export function runInMemory(sizes: SimulationSizes, graph: GraphSizes, rounds: number): number {
-  const { nodes, edges } = graph;
+  const { nodes, edges, inTime } = graph;
+  if (inTime !== undefined) return RUN + inTime.events * (inTime.secondsEach ?? EVENT);
   const picks =
     graph.loop === 'general'
       ? 'general'

@@ -14,6 +14,7 @@ export {
   parseManifest,
   rulesOf,
   runsPerBlockOf,
+  timedKindOf,
 } from './manifest.ts';
 export {
   alignPart,
@@ -71,7 +72,15 @@ export {
   readResources,
   refuseDoubles,
 } from './resources.ts';
-export { FEW_EXCHANGES, processesFor, RUNS_AT_ONCE, runsFor, type Sharing } from './sharing.ts';
+export {
+  EXCHANGES_AN_EVENT,
+  FEW_EXCHANGES,
+  processesFor,
+  RUNS_AT_ONCE,
+  refuseTimeOnHosts,
+  runsFor,
+  type Sharing,
+} from './sharing.ts';
 export {
   MAXIMUM_SEED,
   partsOf,

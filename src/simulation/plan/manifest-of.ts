@@ -1,3 +1,4 @@
+import { inputError } from '../../base/errors/index.ts';
 import { RULES, VERSION } from '../../base/runtime/version.ts';
 import { storedValues } from './graphs/start.ts';
 import type { Manifest } from './manifest.ts';
@@ -70,9 +71,18 @@ export type HistoryKind = 'rounds' | 'changes' | 'summaries' | 'none';
 /** Maximum number of nodes for which histories are written by default. */
 const LARGEST_HISTORY = 10_000;
 
-/** Returns which histories a simulation writes. The default depends on the size of its largest graph. */
+/**
+ * Returns which histories a simulation writes. The default depends on the size of its largest graph.
+ *
+ * @throws GossipError `input` if some are asked of a simulation in time
+ */
 export function historyOf(plan: SimulationPlan, asked: HistoryKind | null): HistoryKind {
-  if (plan.timedKind !== undefined) return 'none';
+  if (plan.timedKind !== undefined) {
+    if (asked === null || asked === 'none') return 'none';
+    throw inputError(
+      `--history ${asked} (in a study, spec.history) stores rounds, but ${plan.name} is played in time: leave it out. gossip run --trace FILE writes the messages of a run`,
+    );
+  }
   const largest = Math.max(...plan.graphs.map(({ source }) => source.graph.nodeCount));
   return asked ?? (largest <= LARGEST_HISTORY ? 'rounds' : 'none');
 }

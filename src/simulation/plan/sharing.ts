@@ -1,7 +1,10 @@
 import { inputError } from '../../base/errors/index.ts';
+import type { SimulationPlan } from './plan.ts';
 
 /** Minimum nodes times runs for which threads save time. */
 export const FEW_EXCHANGES = 2_000_000;
+/** How many of them an event of a run in time counts. */
+export const EXCHANGES_AN_EVENT = 2;
 
 /** How nodes and runs are distributed over processes. */
 export interface Sharing {
@@ -29,6 +32,16 @@ export function processesFor(nodeCount: number, { nodesPerHost, processes }: Sha
   throw inputError(
     `${nodeCount} nodes with ${nodesPerHost} per host need ${hosts} processes, more than the default limit of ${MOST_PROCESSES}: raise --nodes-per-host, or set --processes`,
   );
+}
+
+/**
+ * Throws GossipError `input` for a simulation in time, whose runs cannot be split among hosts.
+ *
+ * @param fix how to play it instead
+ */
+export function refuseTimeOnHosts({ name, timedKind }: SimulationPlan, fix: string): void {
+  if (timedKind === undefined) return;
+  throw inputError(`${name} is played in time, so hosts cannot share the nodes of a run: ${fix}`);
 }
 
 /** Returns the number of runs to play at once. By default it is lower the more nodes a process has. */

@@ -1,3 +1,4 @@
+import type { TimedMeasurements } from '../../engine/events/measurements.ts';
 import type { HistoryKind } from '../plan/index.ts';
 import type { OnRound } from '../run/players/play-run.ts';
 import type { RunResult } from '../run/players/tally.ts';
@@ -22,6 +23,9 @@ export interface RecordedRounds {
 
 /** The result of a run with its recorded rounds. */
 export interface RecordedRun extends RunResult, RecordedRounds {}
+
+/** The result of a run in rounds or in time. */
+export type PlayedRun = RecordedRun | TimedMeasurements;
 
 /** Records the rounds of one run. */
 export interface RoundsRecorder {
@@ -57,12 +61,9 @@ export function createRoundsRecorder(wanted: RoundsToRecord): RoundsRecorder {
   };
 }
 
-/** Returns the arrays that hold the recorded rounds. */
-export function piecesOf({
-  history,
-  valuesByRound,
-}: RecordedRounds): (Uint8Array | Float64Array)[] {
-  return [...(history ?? []), ...(valuesByRound ?? [])];
+/** Returns the arrays that hold the recorded rounds of a run. */
+export function piecesOf(run: PlayedRun): (Uint8Array | Float64Array)[] {
+  return 'rounds' in run ? [...(run.history ?? []), ...(run.valuesByRound ?? [])] : [];
 }
 
 /** Collects the changes of each round of a run as the text of `<simulation>_changes.jsonl`. */

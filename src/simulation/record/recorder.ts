@@ -22,7 +22,7 @@ import {
   summaryKey,
   summaryObject,
 } from '../storage/index.ts';
-import type { RecordedRun } from './history.ts';
+import type { PlayedRun } from './history.ts';
 import type { Drawer } from './pictures.ts';
 import { recordOf } from './record-of.ts';
 import type { RecordedExecution } from './recorded-execution.ts';
@@ -34,7 +34,7 @@ export interface Recorder {
   /** Returns the row of a run that is already stored, or null. */
   finished(repetition: number): Promise<RunRow | null>;
   /** Records a run. Returns the rows that are now stored: none while a block is incomplete. */
-  record(repetition: number, result: RecordedRun): Promise<readonly RunRow[]>;
+  record(repetition: number, result: PlayedRun): Promise<readonly RunRow[]>;
   /** Writes the average over all repetitions if there are several. */
   average(rows: readonly RunRow[]): Promise<void>;
 }
@@ -56,6 +56,7 @@ export function createRecorder(
     finished: async (repetition) =>
       (await readStoredRows(storage, place(repetition), null))[0] ?? null,
     async record(run, result) {
+      if (!('rounds' in result)) throw new Error('runs in time are stored in blocks');
       const at = place(run);
       const summaryText = summaryObject({ ...summary, rounds: result.rounds });
       const puts: Promise<unknown>[] = [storage.put(summaryKey(at), summaryText, JSON_TYPE)];

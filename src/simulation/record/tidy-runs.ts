@@ -5,7 +5,14 @@
 import { wordsOf } from '../../base/errors/index.ts';
 import type { Origin } from '../../graph/index.ts';
 import { type SettingValues, settingValues } from '../../model/setting-values.ts';
-import { SETTINGS, type SimulationSpec, settingText } from '../../model/settings.ts';
+import {
+  appliesIn,
+  modeOf,
+  SETTINGS,
+  type SimulationSpec,
+  settingsWhere,
+  settingText,
+} from '../../model/settings.ts';
 import { type Manifest, timedKindOf } from '../plan/manifest.ts';
 import { type Cell, type PartialRunRow, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { type Cells, type Column, describeRuns, mergeColumns } from './describe-runs.ts';
@@ -56,7 +63,14 @@ function settingCells(spec: Partial<SimulationSpec>): Cells {
     name,
     settingText(SETTINGS[name], spec[name]),
   ]);
-  return { ...Object.fromEntries(texts), ...valueCells(settingValues(spec)) };
+  const cells = { ...Object.fromEntries(texts), ...valueCells(settingValues(spec)) };
+  const mode = modeOf(spec);
+  for (const [name, { column }] of settingsWhere((setting) => !appliesIn(setting, mode))) {
+    delete cells[column ?? name];
+  }
+  // Items always start at sources.
+  if (mode === 'broadcasts') delete cells.start;
+  return cells;
 }
 
 /** Returns the values of settings with those that tables need besides. */

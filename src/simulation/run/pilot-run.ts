@@ -1,5 +1,6 @@
 import { mean } from '../../base/statistics/index.ts';
 import { createHost } from '../../engine/index.ts';
+import type { HostConfiguration } from '../../model/index.ts';
 import {
   measureSeconds,
   modelOf,
@@ -10,7 +11,7 @@ import {
 import type { SimulationPlan } from '../plan/index.ts';
 import { setupOf } from './interruptible-setup.ts';
 import type { Measurer } from './measures.ts';
-import { playRun } from './players/play-run.ts';
+import { beginInTime, playRun } from './players/play-run.ts';
 
 /** Maximum number of exchanges in all pilot runs: they take a second or less. */
 const MOST_EXCHANGES = 20_000_000;
@@ -73,12 +74,7 @@ async function tryRuns(
   let unfinished = 0;
   let left = Math.floor(exchanges / nodes);
   if (left === 0) return { rounds, unfinished };
-  const uniform = measureSeconds(sizes, sizes.graphs[graph], 1) > LONGEST_MEASURING;
-  const { algorithm } = plan;
-  const strategy = { ...algorithm.strategy, measures: [], weigh: weighAlike };
-  const asked = uniform ? { ...plan, algorithm: { ...algorithm, strategy } } : plan;
-  const quiet = { measurer, notice: () => {} };
-  const setup = await setupOf(asked, { history: 'none' }, graph, execution, quiet, false);
+  const setup = await pilotSetup(plan, sizes, graph, execution, measurer);
   const host = createHost();
   await host.configure(setup.host);
   for (let run = 1; run <= Math.min(RUNS, plan.spec.repetitions) && left > 0; run++) {
@@ -90,6 +86,85 @@ async function tryRuns(
   }
   await host.stop();
   return { rounds, unfinished };
+}
+
+/** Maximum number of events in all pilot runs in time: they take a few seconds or less. */
+const MOST_EVENTS = 2_000_000;
+
+/**
+ * Plays the first few runs of a simulation in time, and returns its sizes with their events and the measured time per
+ * event. Graphs without a finished pilot run keep the guessed number of events.
+ *
+ * @throws GossipError `input` if a handler throws or exceeds a limit
+ */
+export async function tryInTime(
+  plan: SimulationPlan,
+  sizes: SimulationSizes,
+  measurer: Measurer,
+): Promise<SimulationSizes> {
+  const graphs = [...sizes.graphs];
+  const chosen = some(graphs.length, GRAPHS);
+  const executions = some(plan.executions.length, EXECUTIONS);
+  const budget = MOST_EVENTS / chosen.length / executions.length;
+  for (const graph of chosen.filter((index) => graphs[index].nodes <= budget / 10)) {
+    const runs: PilotRun[] = [];
+    for (const execution of executions) {
+      const { host } = await pilotSetup(plan, sizes, graph, execution, measurer);
+      let left = budget;
+      for (let run = 1; run <= Math.min(RUNS, plan.spec.repetitions); run++) {
+        const played = await playEvents(host, run, left);
+        runs.push(played);
+        left -= played.events;
+        if (left < played.events) break;
+      }
+    }
+    const guess = graphs[graph].inTime!;
+    const unfinished = runs.filter(({ isOver }) => !isOver).length;
+    const inTime = {
+      ...{ ...guess, tried: runs.length, unfinished },
+      events: mean(
+        runs.map(({ events, isOver }) => (isOver ? events : Math.max(events, guess.events))),
+      ),
+      // The first runs also compile the code.
+      secondsEach: Math.min(...runs.map(({ seconds, events }) => seconds / Math.max(1, events))),
+    };
+    graphs[graph] = { ...graphs[graph], inTime };
+  }
+  return { ...sizes, graphs };
+}
+
+interface PilotRun {
+  readonly events: number;
+  readonly seconds: number;
+  readonly isOver: boolean;
+}
+
+/** Plays a run in time until it is over, or has had about `most` events. */
+async function playEvents(
+  host: HostConfiguration,
+  repetition: number,
+  most: number,
+): Promise<PilotRun> {
+  const run = await beginInTime(host, repetition);
+  const begin = performance.now();
+  const measured = run.advance(Math.ceil(most));
+  const seconds = (performance.now() - begin) / 1000;
+  return { events: measured?.events ?? most, seconds, isOver: measured !== null };
+}
+
+function pilotSetup(
+  plan: SimulationPlan,
+  sizes: SimulationSizes,
+  graph: number,
+  execution: number,
+  measurer: Measurer,
+) {
+  const uniform = measureSeconds(sizes, sizes.graphs[graph], 1) > LONGEST_MEASURING;
+  const { algorithm } = plan;
+  const strategy = { ...algorithm.strategy, measures: [], weigh: weighAlike };
+  const asked = uniform ? { ...plan, algorithm: { ...algorithm, strategy } } : plan;
+  const quiet = { measurer, notice: () => {} };
+  return setupOf(asked, { history: 'none' }, graph, execution, quiet, false);
 }
 
 function weighAlike({ degree }: { readonly degree: number }, _: unknown, out: Float64Array): void {

@@ -32,6 +32,8 @@ export interface RunOptions {
   readonly notice: (text: string) => void;
   /** Called when a run is finished: `played` is false if it had been finished before. */
   readonly onRun: (row: RunRow, played: boolean) => void;
+  /** Called while runs in time are played, with the sum of the shares of them that are done. */
+  readonly onProgress?: (runs: number) => void;
   /** The runs of a simulation to play here; all by default. The command does not wait for the others. */
   readonly partOf?: (plan: SimulationPlan) => Part;
   /** For workers that share a simulation: the parts to play here, in order. `size` is the result of runsPerBlockOf. */

@@ -1,6 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
 import { inputError } from '../../base/errors/index.ts';
+import { guessEvents } from '../estimate/events.ts';
+import { at } from '../plan/error-place.ts';
 import {
+  EXCHANGES_AN_EVENT,
   FEW_EXCHANGES,
   historyOf,
   isSameSimulation,
@@ -9,13 +12,15 @@ import {
   manifestOf,
   overlapOf,
   type Part,
+  type PlannedGraph,
   partOfGraph,
+  plannedSetup,
   type SimulationPlan,
   sizeOfPart,
   wholeOf,
   withStoredEnds,
 } from '../plan/index.ts';
-import { piecesOf, type RecordedRounds, type RecordedRun } from '../record/history.ts';
+import { type PlayedRun, piecesOf } from '../record/history.ts';
 import { recordOf } from '../record/record-of.ts';
 import { recordedExecution } from '../record/recorded-execution.ts';
 import { createTimings } from '../record/timings.ts';
@@ -26,7 +31,7 @@ import { createPlayer } from './players/player.ts';
 import { type RecordingPlayer, recordRounds } from './players/recording-player.ts';
 import { createThreadPlayer } from './players/thread-player.ts';
 import type { RunOptions } from './run-options.ts';
-import { tasksOf } from './tasks.ts';
+import { type Task, tasksOf } from './tasks.ts';
 
 /**
  * A simulation and its rows, ordered by graph, execution and repetition. Rows of runs that other workers play may be
@@ -80,23 +85,33 @@ export async function runSimulations(
     for (let i = 0; i < (useThreads ? threads : 1); i++) {
       players.push(await playerOf(options, useThreads));
     }
+    /** For each player, the share of its run in time that it has played. */
+    const shares: number[] = [];
     const played = Promise.all(
-      players.flatMap(loopsOf).map(async (player) => {
+      players.flatMap(loopsOf).map(async (player, index) => {
+        const onProgress = (share: number) => {
+          shares[index] = share;
+          options.onProgress?.(shares.reduce((sum, one) => sum + one));
+        };
         for await (const task of takeFrom(tasks)) {
           options.signal.throwIfAborted();
           const { setup, place, repetitions, recorder } = task;
-          const store = async (repetition: number, result: RecordedRun) => {
+          const store = async (repetition: number, result: PlayedRun) => {
             const stored = await recorder.record(repetition, result);
-            const { timing } = result;
+            const timing = 'timing' in result ? result.timing : undefined;
             if (timing !== undefined) await timings.add({ ...place, run: repetition }, timing);
             for (const row of stored) await task.done(row);
           };
-          await player.playAll(
-            setup,
-            repetitions,
-            (run, result) => writing.start(sizeOf(result), () => store(run, result)),
-            (run) => options.watch?.(setup, { ...place, run }),
-          );
+          const playAll = () =>
+            player.playAll(
+              setup,
+              repetitions,
+              (run, result) => writing.start(sizeOf(result), () => store(run, result)),
+              (run) => options.watch?.(setup, { ...place, run }),
+              onProgress,
+            );
+          if (setup.host.time === undefined) await playAll();
+          else await at(nameOfRun(place, repetitions[0]), playAll).then(() => onProgress(0));
         }
       }),
     );
@@ -116,9 +131,17 @@ export async function runSimulations(
   return finished;
 }
 
+/** Returns the name of a run in messages. */
+function nameOfRun(
+  { simulation, graph, execution, executions }: Task['place'],
+  run: number,
+): string {
+  return `${simulation} on ${graph}, ${executions > 1 ? `execution ${execution}, ` : ''}run ${run}`;
+}
+
 /** Returns the memory that a run's history and picture values take, in bytes. */
-function sizeOf(rounds: RecordedRounds): number {
-  return piecesOf(rounds).reduce((sum, { byteLength }) => sum + byteLength, 0);
+function sizeOf(run: PlayedRun): number {
+  return piecesOf(run).reduce((sum, { byteLength }) => sum + byteLength, 0);
 }
 
 /** Returns the player once for each run that it can play at a time. */
@@ -175,10 +198,16 @@ export function countRuns(plans: readonly SimulationPlan[]): number {
   );
 }
 
-/** Returns the number of exchanges if every run played one round. */
+/** Returns the work of a run in the unit of FEW_EXCHANGES: in rounds, the exchanges of one round. */
+function workOfRun(plan: SimulationPlan, graph: PlannedGraph): number {
+  if (plan.timedKind === undefined) return graph.source.graph.nodeCount;
+  return guessEvents(plannedSetup(plan, graph)).events * EXCHANGES_AN_EVENT;
+}
+
+/** Returns the work of all runs that are played here. */
 function work(plans: readonly SimulationPlan[], partOf: (plan: SimulationPlan) => Part): number {
   const ofGraph = (plan: SimulationPlan, index: number) =>
-    plan.graphs[index].source.graph.nodeCount *
+    workOfRun(plan, plan.graphs[index]) *
     sizeOfPart(overlapOf(partOf(plan), partOfGraph(plan, index)));
   return plans.reduce(
     (sum, plan) => plan.graphs.reduce((nodes, _, index) => nodes + ofGraph(plan, index), sum),
@@ -196,13 +225,11 @@ export async function playRows(
   options: Pick<RunOptions, 'measurer' | 'jobs' | 'notice'>,
 ): Promise<PlayedSimulation[]> {
   const count = sizeOfPart(repetitions);
-  const nodes = plans
-    .flatMap(({ graphs, executions }) =>
-      graphs.map(({ source }) => source.graph.nodeCount * executions.length),
-    )
+  const ofRepetition = plans
+    .flatMap((plan) => plan.graphs.map((graph) => workOfRun(plan, graph) * plan.executions.length))
     .reduce((sum, more) => sum + more, 0);
   const threads = Math.min(options.jobs, count);
-  const useThreads = threads > 1 && nodes * count > FEW_EXCHANGES;
+  const useThreads = threads > 1 && ofRepetition * count > FEW_EXCHANGES;
   const players = useThreads
     ? Array.from({ length: threads }, createThreadPlayer)
     : [recordRounds(createPlayer())];

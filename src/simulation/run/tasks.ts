@@ -227,7 +227,7 @@ const MOST_RECORDED = 2 ** 18;
  * @param repetitions number of repetitions that all threads share
  */
 function runsPerTask({ host, run }: RecordingSetup, repetitions: number, threads: number): number {
-  if (chooseLoop(host, repetitions) !== 'lanes') return 1;
+  if (host.time !== undefined || chooseLoop(host, repetitions) !== 'lanes') return 1;
   const isRecorded =
     run.history === 'rounds' || run.history === 'changes' || (run.pictureRounds ?? 0) > 0;
   const most = isRecorded ? Math.floor(MOST_RECORDED / host.graph.nodeCount) : MOST_RUNS;

@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { flagOf, inputError } from '../../../base/errors/index.ts';
 import type { DeploymentSpec } from '../../../simulation/plan/index.ts';
+import { type PlannedSimulation, refuseTimeOnHosts } from '../../../simulation/plan/index.ts';
 import { createChoiceOption, integerFlag } from './flags.ts';
 
 /** The flags of `gossip run --on kubernetes` that describe the deployment. */
@@ -87,4 +88,19 @@ export function deploymentFlags(flags: KubernetesFlags): DeploymentSpec {
     ...(parallelism !== undefined && { parallelism }),
     ...(nodesPerHost !== undefined && { nodesPerHost }),
   };
+}
+
+/** Returns the deployment of a Simulation with that of the flags. Throws GossipError `input` if it cannot be played so. */
+export function deploymentOf(
+  { plan, simulation }: PlannedSimulation,
+  flags: KubernetesFlags,
+): DeploymentSpec {
+  const deployment = { ...simulation.deployment, ...deploymentFlags(flags) };
+  if (deployment.deployment !== 'memory') {
+    refuseTimeOnHosts(
+      plan,
+      'use --deployment memory without --nodes-per-host; its workers (--parallelism) share the runs',
+    );
+  }
+  return deployment;
 }

@@ -21,6 +21,8 @@ export interface RunFlags extends SettingFlags, Reading {
   readonly results?: string;
   readonly resume?: boolean;
   readonly history?: HistoryKind;
+  /** Only `gossip run` has it. */
+  readonly trace?: string;
   readonly format: 'table' | 'json' | 'csv';
   readonly baseline?: string;
   readonly withMeasures?: readonly string[];

@@ -8,13 +8,13 @@ import {
   sizesOf,
   type Way,
 } from '../../../simulation/estimate/index.ts';
-import { createMeasurer, tryRounds } from '../../../simulation/index.ts';
+import { createMeasurer, tryInTime, tryRounds } from '../../../simulation/index.ts';
 import type {
   HistoryKind,
   PlannedSimulation,
   SimulationPlan,
 } from '../../../simulation/plan/index.ts';
-import { deploymentFlags } from '../flags/on-kubernetes-flags.ts';
+import { deploymentOf } from '../flags/on-kubernetes-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { processesOf, type WhereFlags } from '../run.ts';
 
@@ -30,10 +30,10 @@ export function waysOf(
   flags: WhereFlags & Pick<RunFlags, 'jobs'>,
 ): Planned[] {
   if (flags.on === 'kubernetes') {
-    return asked.map(({ plan, simulation }) => {
-      const deployment = { ...simulation.deployment, ...deploymentFlags(flags) };
-      return { plan, way: { on: 'kubernetes', deployment } };
-    });
+    return asked.map((one) => ({
+      plan: one.plan,
+      way: { on: 'kubernetes', deployment: deploymentOf(one, flags) },
+    }));
   }
   const plans = asked.map(({ plan }) => plan);
   const way = localWay(plans, flags);
@@ -68,8 +68,10 @@ export async function* needsOfEach(
 ): AsyncGenerator<Planned & { readonly sizes: SimulationSizes; readonly needs: Needs }> {
   const measurer = createMeasurer({ jobs, exact: true, sample, notice: () => {} });
   for (const { plan, way } of all) {
-    const sizes = sizesOf(plan, history);
-    yield { plan, way, sizes, needs: needsOf(sizes, way, limits, await tryRounds(plan, measurer)) };
+    const guessed = sizesOf(plan, history);
+    const sizes = plan.timedKind ? await tryInTime(plan, guessed, measurer) : guessed;
+    const rounds = plan.timedKind ? undefined : await tryRounds(plan, measurer);
+    yield { plan, way, sizes, needs: needsOf(sizes, way, limits, rounds) };
   }
 }
 

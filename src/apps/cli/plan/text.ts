@@ -5,6 +5,7 @@ import {
   manyText,
   type Needs,
   type Pods,
+  type RoundsEstimate,
   type SimulationSizes,
   secondsText,
   type Way,
@@ -20,7 +21,7 @@ type Line = readonly [what: string, amount: string, details: string];
  * @param fits the sentences to print if there are no problems
  */
 export function needsText(sizes: SimulationSizes, way: Way, needs: Needs, fits: string): string {
-  const lines = [...holderLines(way, needs), ...commonLines(sizes, needs)];
+  const lines = [...holderLines(way, needs), ...commonLines(needs)];
   const table = plainTable(['', 'amount', 'details'], lines, ['left', 'right', 'left']);
   const { problems, notes } = needs;
   const said = [
@@ -41,9 +42,12 @@ function heading({ name, graphs }: SimulationSizes, way: Way, { runs }: Needs): 
 }
 
 /** Returns the rows for the processes or pods that hold the nodes. */
-function holderLines(way: Way, { cluster, processes, memory }: Needs): Line[] {
-  if (way.on === 'memory')
-    return [['memory', bytesText(memory), `at most, with ${manyText(way.jobs, 'thread')}`]];
+function holderLines(way: Way, { cluster, processes, memory, events }: Needs): Line[] {
+  if (way.on === 'memory') {
+    // A protocol may keep any amount of state.
+    const how = events === undefined ? 'at most' : 'rough guess';
+    return [['memory', bytesText(memory), `${how}, with ${manyText(way.jobs, 'thread')}`]];
+  }
   if (way.on === 'processes') {
     return [
       [
@@ -86,25 +90,39 @@ const LOOPS: Readonly<Record<Needs['loops'][number], string>> = {
   lanes: 'in WebAssembly if it is available, or else the fast loop',
   fast: 'in JavaScript, in blocks of turns',
   general: 'exchange by exchange, since no faster loop supports these settings',
+  events: 'event by event, in time',
   shards: 'each host plays its own nodes',
 };
 
-function commonLines({ graphs }: SimulationSizes, { loops, results, rounds, time }: Needs): Line[] {
-  const mean = rounds.byGraph.reduce((sum, count) => sum + count, 0) / graphs.length;
+function commonLines({ loops, results, rounds, events, time }: Needs): Line[] {
+  const { byGraph } = rounds ?? events!;
+  const mean = Number(
+    (byGraph.reduce((sum, count) => sum + count, 0) / byGraph.length).toPrecision(2),
+  );
   return [
     ['loop', loops.join(', '), loops.length === 1 ? LOOPS[loops[0]] : 'depends on the graph'],
     ['results', manyText(results.objects, 'object'), bytesText(results.bytes)],
-    ['rounds', `${Number(mean.toPrecision(2))} per run`, roundsText(rounds)],
+    rounds === undefined
+      ? ['events', `${countText(mean)} per run`, eventsText(events!)]
+      : ['rounds', `${mean} per run`, roundsText(rounds)],
     ['time', secondsText(time.total), timeText(time)],
   ];
 }
 
-function roundsText({ tried, unfinished }: Needs['rounds']): string {
+function roundsText({ tried, unfinished }: RoundsEstimate): string {
   if (tried === 0)
     return 'rough guess from the number of nodes, which is too large for a pilot run';
   if (unfinished > 0)
     return `at least; ${unfinished} of ${manyText(tried, 'pilot run')} did not finish in time`;
   return `estimated from ${manyText(tried, 'pilot run')} in memory`;
+}
+
+function eventsText({ tried, unfinished }: RoundsEstimate): string {
+  const guess = 'rough guess from the graph and the settings';
+  if (tried === 0) return `${guess}, which are too large for a pilot run`;
+  if (unfinished > 0)
+    return `${guess}; ${unfinished} of ${manyText(tried, 'pilot run')} did not finish in time`;
+  return `counted in ${manyText(tried, 'pilot run')} in memory`;
 }
 
 function timeText({ starting, measuring, configuring, playing, storing }: Needs['time']): string {

@@ -30,7 +30,11 @@ import {
 } from '../../../simulation/storage/index.ts';
 import { codeFolders } from '../flags/code-folders.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
-import { deploymentFlags, type KubernetesFlags } from '../flags/on-kubernetes-flags.ts';
+import {
+  deploymentFlags,
+  deploymentOf,
+  type KubernetesFlags,
+} from '../flags/on-kubernetes-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
 import { createProgress } from '../terminal/progress.ts';
@@ -51,6 +55,7 @@ export async function playOnKubernetes(
   print: typeof printAnswer = printAnswer,
 ): Promise<number> {
   const deployment = deploymentFlags(flags);
+  for (const one of asked) deploymentOf(one, flags);
   const answer = answerSettings(
     asked.map(({ plan }) => plan),
     flags,

@@ -1,6 +1,6 @@
 import { inputError } from '../../../base/errors/index.ts';
 import type { ProcessSettings } from '../../../cluster/index.ts';
-import { onProcesses } from '../../../cluster/processes/on-processes.ts';
+import { onProcesses, refuseOnProcesses } from '../../../cluster/processes/on-processes.ts';
 import { countRuns, createMeasurer, runSimulations } from '../../../simulation/index.ts';
 import { gexfBytes } from '../../../simulation/pictures/limits.ts';
 import {
@@ -81,7 +81,7 @@ export async function playAsked(
     : (flags.sample ?? null);
   let plans = asked.map(({ plan }) => plan);
 
-  async function playAll({ signal, step, end, ...runs }: WatchedRuns): Promise<void> {
+  async function playAll({ signal, step, move, end, ...runs }: WatchedRuns): Promise<void> {
     let found = 0;
     const said = new Set<string>();
     const notice = (text: string) => {
@@ -93,15 +93,17 @@ export async function playAsked(
     const storage = await openStorageToWrite(results, process.env, { notice, signal });
     if (flags.resume) plans = await resumePlans(asked, storage);
     const processes = processesOf(plans, notice);
+    const exact = flags.exact === true || isRepeated;
+    const measurer = createMeasurer({ jobs: flags.jobs, exact, sample, signal, notice });
+    if (flags.trace !== undefined) {
+      const { traceFirstRun } = await import('./trace.ts');
+      if (processes !== null) refuseOnProcesses(plans, processes);
+      await traceFirstRun(flags.trace, plans, { measurer, notice, signal });
+    }
     const simulations = await runSimulations(plans, {
       storage,
-      measurer: createMeasurer({
-        jobs: flags.jobs,
-        exact: flags.exact === true || isRepeated,
-        sample,
-        signal,
-        notice,
-      }),
+      measurer,
+      onProgress: move,
       jobs: flags.jobs,
       processes: processes && onProcesses(processes),
       history: manifests[0]?.history ?? flags.history ?? null,

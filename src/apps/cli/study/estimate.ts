@@ -47,8 +47,14 @@ export async function estimateStudy(
     const lines = [...rows, lineOf('all', runs, bytes, seconds)];
     console.log(plainTable(head, lines, ['left', 'right', 'right', 'right']));
     const graphs = manyText(simulations[0].plan.graphs.length, 'graph');
+    const isGuessed = all.some(
+      ({ needs: { events } }) => events && (events.tried === 0 || events.unfinished > 0),
+    );
+    const guessed = isGuessed
+      ? ' Where those in time took too long, their work is a rough guess.'
+      : '';
     console.log(
-      `\n${study.name}: ${manyText(runs, 'run')} on ${graphs}, estimated from a few pilot runs. No results were stored.`,
+      `\n${study.name}: ${manyText(runs, 'run')} on ${graphs}, estimated from a few pilot runs.${guessed} No results were stored.`,
     );
     if (until !== undefined) {
       console.log(

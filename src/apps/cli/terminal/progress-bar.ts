@@ -8,7 +8,7 @@ export function createProgressBar(total: number) {
   const bars = new MultiBar(
     {
       stream: openTerminal(),
-      format: '{bar} {value} of {total} runs, {eta_formatted} left',
+      format: '{bar} {finished} of {total} runs, {eta_formatted} left',
       clearOnComplete: true,
       // A hidden cursor would stay hidden if a signal terminated the process.
       hideCursor: false,
@@ -19,9 +19,19 @@ export function createProgressBar(total: number) {
     },
     Presets.shades_classic,
   );
-  const bar = bars.create(total, 0);
+  const bar = bars.create(total, 0, { finished: 0 });
+  let finished = 0;
+  let begun = 0;
+  const show = () => bar.update(Math.min(total, finished + begun), { finished });
   return {
-    step: () => bar.increment(),
+    step() {
+      finished++;
+      show();
+    },
+    move(runs: number) {
+      begun = runs;
+      show();
+    },
     say: (line: string) => bars.log(`${indented(visible(line))}\n`),
     stop: () => bars.stop(),
   };

@@ -5,6 +5,8 @@ import { indented } from './print.ts';
 export interface TerminalProgress {
   /** Counts one more finished run. */
   step(): void;
+  /** Shows how much of the unfinished runs is done, in runs. */
+  move(runs: number): void;
   /** Prints a line without breaking the bar. */
   say(line: string): void;
   stop(): void;
@@ -13,7 +15,7 @@ export interface TerminalProgress {
 /** Creates a progress bar with the remaining time. Without a terminal, it prints only messages. */
 export async function createProgress(total: number): Promise<TerminalProgress> {
   if (!process.stderr.isTTY)
-    return { step() {}, say: (line) => console.error(indented(line)), stop() {} };
+    return { step() {}, move() {}, say: (line) => console.error(indented(line)), stop() {} };
   // Loaded on demand, so that commands in scripts start sooner.
   const { createProgressBar } = await import('./progress-bar.ts');
   return createProgressBar(total);
@@ -26,6 +28,7 @@ export interface WatchedRuns {
   notice(text: string): void;
   /** Counts one more finished run. */
   step(): void;
+  readonly move: TerminalProgress['move'];
   /**
    * Hides the progress after all results are stored. From then on, a signal terminates the process at once, even if the
    * reader of the output is blocked.
@@ -62,6 +65,7 @@ export async function watchRuns(
         finished++;
         progress.step();
       },
+      move: progress.move,
       end() {
         stop();
         progress.stop();

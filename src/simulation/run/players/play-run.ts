@@ -1,6 +1,18 @@
 import { nextTurn } from '../../../base/runtime/next-turn.ts';
+import type {
+  TimedMeasurements,
+  TimedRun,
+  TracedMessage,
+} from '../../../engine/events/measurements.ts';
 import type { Host, Lanes } from '../../../engine/index.ts';
-import { type Aggregate, type Damage, finalValue, isOver, spread } from '../../../model/index.ts';
+import {
+  type Aggregate,
+  type Damage,
+  finalValue,
+  type HostConfiguration,
+  isOver,
+  spread,
+} from '../../../model/index.ts';
 import { addCounts, type Counts, NO_COUNTS } from '../../../model/node/counters.ts';
 import type { CutOff } from '../../../model/node/cut-off.ts';
 import { createTally, type RunResult, type RunTally } from './tally.ts';
@@ -165,6 +177,48 @@ export async function playLanes(
       await done(repetition, result);
     }
     if (isYieldDue()) await yieldNow(signal);
+  }
+}
+
+/** What controls and watches a run in time. */
+export interface TimedListeners {
+  readonly signal?: AbortSignal;
+  readonly onMessage?: (message: TracedMessage) => void;
+  /** Called about 20 times a second, with the share of the run's time that has been played. */
+  readonly onProgress?: (share: number) => void;
+}
+
+/** Number of events that are played between two looks at the clock. */
+const SLICE = 4096;
+
+/** Begins one repetition in time. The engine is loaded on demand, so that simulations in rounds start sooner. */
+export async function beginInTime(
+  host: HostConfiguration,
+  repetition: number,
+  onMessage?: TimedListeners['onMessage'],
+): Promise<TimedRun> {
+  const { createTimedRun } = await import('../../../engine/events/run.ts');
+  return createTimedRun(host, repetition, onMessage);
+}
+
+/**
+ * Plays one repetition in time.
+ *
+ * @throws GossipError `input` if a handler throws or exceeds a limit; the signal's reason if it aborts
+ */
+export async function playInTime(
+  host: HostConfiguration,
+  repetition: number,
+  { signal, onMessage, onProgress }: TimedListeners,
+): Promise<TimedMeasurements> {
+  const run = await beginInTime(host, repetition, onMessage);
+  for (;;) {
+    if (isYieldDue()) {
+      onProgress?.(run.progress());
+      await yieldNow(signal);
+    }
+    const measured = run.advance(SLICE);
+    if (measured !== null) return measured;
   }
 }
 

@@ -1,10 +1,17 @@
 import {
   createRoundsRecorder,
-  type RecordedRun,
+  type PlayedRun,
   type RoundsRecorder,
   type RoundsToRecord,
 } from '../../record/history.ts';
-import type { ListenTo, OnResult, OnRound, RunSettings } from './play-run.ts';
+import {
+  type ListenTo,
+  type OnResult,
+  type OnRound,
+  playInTime,
+  type RunSettings,
+  type TimedListeners,
+} from './play-run.ts';
 import { type Player, playEach, type RunSetup } from './player.ts';
 
 /** The setup of runs, and which of their rounds to record. */
@@ -14,27 +21,37 @@ export interface RecordingSetup extends RunSetup {
 
 /** A player that also records the rounds of its runs. */
 export interface RecordingPlayer extends Pick<Player, 'atOnce' | 'close'> {
-  play(setup: RecordingSetup, repetition: number, onRound?: OnRound): Promise<RecordedRun>;
+  play(setup: RecordingSetup, repetition: number, onRound?: OnRound): Promise<PlayedRun>;
   /** Plays several repetitions, which may end in any order. */
   playAll(
     setup: RecordingSetup,
     repetitions: readonly number[],
-    done: OnResult<RecordedRun>,
+    done: OnResult<PlayedRun>,
     listenTo?: ListenTo,
+    onProgress?: TimedListeners['onProgress'],
   ): Promise<void>;
 }
 
-/** Wraps a player so that it records the rounds of its runs. */
+/** Wraps a player so that it records the rounds of its runs. Runs in time have none, and are played in this thread. */
 export function recordRounds(player: Player): RecordingPlayer {
   const { playAll = playEach(player.play) } = player;
+  const abort = new AbortController();
+  const { signal } = abort;
   return {
     atOnce: player.atOnce,
     async play(setup, repetition, onRound) {
+      if (setup.host.time) return playInTime(setup.host, repetition, { signal });
       const recorder = createRoundsRecorder(setup.run);
       const result = await player.play(setup, repetition, both(recorder.onRound, onRound));
       return { ...result, ...recorder.recorded() };
     },
-    playAll(setup, repetitions, done, listenTo) {
+    async playAll(setup, repetitions, done, listenTo, onProgress) {
+      if (setup.host.time) {
+        for (const run of repetitions) {
+          await done(run, await playInTime(setup.host, run, { signal, onProgress }));
+        }
+        return;
+      }
       const recorders = new Map<number, RoundsRecorder>();
       return playAll(
         setup,
@@ -51,7 +68,10 @@ export function recordRounds(player: Player): RecordingPlayer {
         },
       );
     },
-    close: player.close,
+    close() {
+      abort.abort();
+      return player.close();
+    },
   };
 }
 

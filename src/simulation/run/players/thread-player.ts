@@ -1,6 +1,7 @@
+import { GossipError } from '../../../base/errors/index.ts';
 import { startThread } from '../../../base/runtime/index.ts';
 import { type Setup, toSetup } from '../../../model/setup.ts';
-import type { RecordedRun } from '../../record/history.ts';
+import type { PlayedRun } from '../../record/history.ts';
 import type { RecordingPlayer, RecordingSetup } from './recording-player.ts';
 
 /** A request to the thread: the setup, or null if it has not changed, and the repetitions to play. */
@@ -9,15 +10,21 @@ export interface ThreadRequest {
   readonly repetitions: readonly number[];
 }
 
-/** The answers of the thread: the result of each repetition, then `over`, or the error that ended them. */
+/**
+ * The answers of the thread: the result of each repetition, then `over`, or the error that ended them. A GossipError
+ * would lose its class on the way, so it is sent as its fields.
+ */
 export type ThreadReply =
-  | { readonly repetition: number; readonly result: RecordedRun }
+  | { readonly repetition: number; readonly result: PlayedRun }
   | { readonly over: true }
-  | { readonly error: unknown };
+  | { readonly share: number }
+  | { readonly error: unknown }
+  | Pick<GossipError, 'code' | 'message' | 'reason'>;
 
 /** The request in progress. */
 interface Waiting {
-  onResult(repetition: number, result: RecordedRun): void;
+  onResult(repetition: number, result: PlayedRun): void;
+  onProgress?(share: number): void;
   resolve(): void;
   reject(error: unknown): void;
 }
@@ -34,20 +41,22 @@ export function createThreadPlayer(): RecordingPlayer {
   const worker = startThread('src/simulation/run/players/thread-player.worker', null, fail);
   worker.on('message', (reply: ThreadReply) => {
     if ('error' in reply) waiting?.reject(reply.error);
+    else if ('code' in reply) {
+      waiting?.reject(
+        new GossipError(reply.code, reply.message, { reason: reply.reason ?? undefined }),
+      );
+    } else if ('share' in reply) waiting?.onProgress?.(reply.share);
     else if ('over' in reply) waiting?.resolve();
     else waiting?.onResult(reply.repetition, reply.result);
   });
 
-  function playAll(
-    setup: RecordingSetup,
-    repetitions: readonly number[],
-    done: (repetition: number, result: RecordedRun) => Promise<void>,
-  ): Promise<void> {
+  const playAll: RecordingPlayer['playAll'] = (setup, repetitions, done, _, onProgress) => {
     return new Promise((resolve, reject) => {
       if (broken !== null) return reject(broken);
       let allDone = Promise.resolve();
       waiting = {
         reject,
+        onProgress,
         resolve: () => void allDone.then(resolve),
         onResult(repetition, result) {
           allDone = allDone.then(() => done(repetition, result));
@@ -60,13 +69,13 @@ export function createThreadPlayer(): RecordingPlayer {
       } satisfies ThreadRequest);
       sent = setup;
     });
-  }
+  };
 
   return {
     atOnce: 1,
     playAll,
     async play(setup, repetition) {
-      const results: RecordedRun[] = [];
+      const results: PlayedRun[] = [];
       await playAll(setup, [repetition], async (_, result) => void results.push(result));
       return results[0];
     },

@@ -90,7 +90,7 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
     );
     const isUploaded = uploaded.length === resources.graphs.length;
     for (const { simulation, plan } of planning.planned) {
-      const error = longMeasures(plan, request.jobs, (text) => notices.add(text));
+      const error = inTime(plan) ?? longMeasures(plan, request.jobs, (text) => notices.add(text));
       if (error !== null) problems.push(...problemsOf(error, simulation.place));
       for (const warning of isUploaded ? withoutOrderNotice(plan).warnings : plan.warnings)
         notices.add(warning);
@@ -105,6 +105,14 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
     if (!(error instanceof GossipError)) throw error;
     return { problems: problemsOf(error) };
   }
+}
+
+/** Returns an error if a plan is in time; else null. */
+function inTime({ name, timedKind }: SimulationPlan): GossipError | null {
+  if (timedKind === undefined) return null;
+  return inputError(
+    `${name} is played in time, which the page does not show: play it with gossip run`,
+  );
 }
 
 /** Returns an error if the measures of a plan would take too long; else null. */

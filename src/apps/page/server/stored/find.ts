@@ -1,10 +1,11 @@
 import { findSimulations, type StoredSimulation } from '../../../../analysis/results/index.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
 import { nameProblem } from '../../../../graph/formats/index.ts';
+import { timedKindOf } from '../../../../simulation/plan/index.ts';
 import type { Storage } from '../../../../simulation/storage/index.ts';
-import { invalid, missing } from './refusals.ts';
+import { impossible, invalid, missing } from './refusals.ts';
 
-/** Finds a stored simulation by its folder. Throws ConnectError if it does not exist or the name is invalid. */
+/** Finds a stored simulation by its folder. Throws ConnectError if it does not exist, is in time, or the name is invalid. */
 export type FindSimulation = (folder: string) => Promise<StoredSimulation>;
 
 /** Time for which a simulation is cached, in milliseconds, so that a page's requests share one read of the storage. */
@@ -29,7 +30,13 @@ async function find(storage: Storage, folder: string): Promise<StoredSimulation>
     const fail = (problem: Error) => {
       throw problem;
     };
-    for await (const simulation of findSimulations(storage, wanted, fail)) return simulation;
+    for await (const simulation of findSimulations(storage, wanted, fail)) {
+      if (timedKindOf(simulation.manifest) !== undefined)
+        throw impossible(
+          `${folder} is played in time, which the page does not show: use gossip results or gossip compare`,
+        );
+      return simulation;
+    }
   }
   throw missing(`the results contain no simulation ${shown(folder)}`);
 }

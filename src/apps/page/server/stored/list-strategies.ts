@@ -7,6 +7,7 @@ import type {
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { MEMORY_CODES } from '../../../../cluster/host/converters/index.ts';
 import { readingSpec } from '../../../../graph/formats/index.ts';
+import { appliesIn, namesWhere } from '../../../../model/settings.ts';
 import { describeStrategy, type Strategies } from '../../../../model/strategies/index.ts';
 import { simulationSpec } from '../../../../simulation/plan/index.ts';
 
@@ -36,9 +37,18 @@ export function listStrategies(strategies: Strategies, notice: (text: string) =>
   return () => {
     answer ??= Promise.all(strategies.names().map(choiceOf)).then((choices) => ({
       strategies: choices.filter((choice) => choice !== null),
-      specSchema: JSON.stringify(z.toJSONSchema(simulationSpec, { io: 'input' })),
+      specSchema: specSchema(),
       readingSchema: JSON.stringify(z.toJSONSchema(readingSpec, { io: 'input' })),
     }));
     return answer;
   };
+}
+
+/** Returns the JSON schema of a Simulation's spec. It marks the settings that the form leaves out. */
+function specSchema(): string {
+  const schema = z.toJSONSchema(simulationSpec, { io: 'input' });
+  for (const name of namesWhere((setting) => !appliesIn(setting, 'rounds'))) {
+    Object.assign(schema.properties![name], { 'x-in-time': true });
+  }
+  return JSON.stringify(schema);
 }

@@ -8,6 +8,7 @@ import type {
   ListSimulationsResponseSchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
+import { timedKindOf } from '../../../../simulation/plan/index.ts';
 import {
   compareKeys,
   type PartialRunRow,
@@ -46,14 +47,17 @@ async function pageAfter(storage: Storage, after: string | null, size: number): 
   const problems: string[] = [];
   const rest = { ...storage, folders: () => foldersAfter(storage, after) };
   let last = '';
+  let inTime = 0;
   for await (const simulation of findSimulations(rest, ALL, addProblem)) {
     if (simulations.length === size) {
-      return { simulations, problems, nextPageToken: pageToken([last]) };
+      return { simulations, problems, inTime, nextPageToken: pageToken([last]) };
     }
-    simulations.push(simulationMessage(simulation));
+    if (timedKindOf(simulation.manifest) === undefined)
+      simulations.push(simulationMessage(simulation));
+    else inTime++;
     last = simulation.folder;
   }
-  return { simulations, problems };
+  return { simulations, problems, inTime };
 
   function addProblem({ message }: Error) {
     problems.push(wellFormed(message));

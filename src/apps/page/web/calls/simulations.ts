@@ -10,12 +10,20 @@ export interface Stored {
   readonly simulations: readonly Simulation[];
   /** Messages about folders that could not be read. */
   readonly problems: readonly string[];
+  /** Number of simulations in time, which the server leaves out. */
+  readonly inTime: number;
   /** Whether all simulations are loaded. */
   readonly isComplete: boolean;
   readonly error: string | undefined;
 }
 
-const NOTHING: Stored = { simulations: [], problems: [], isComplete: false, error: undefined };
+const NOTHING: Stored = {
+  simulations: [],
+  problems: [],
+  inTime: 0,
+  isComplete: false,
+  error: undefined,
+};
 
 /** Loads all stored simulations, page by page. Reloads them when a simulation ends and after an outage. */
 export function useSimulations(): Stored {
@@ -42,6 +50,7 @@ export function useSimulations(): Stored {
           ...read,
           simulations: [...read.simulations, ...page.simulations],
           problems: [...read.problems, ...page.problems],
+          inTime: read.inTime + page.inTime,
           isComplete: pageToken === '',
         };
         const now = read;

@@ -19,7 +19,7 @@ import './simulations.css';
 /** The overview: running simulations, the latest answers, and all stored simulations. */
 const Simulations: PageView = ({ params }) => {
   const jobs = useJobs();
-  const { simulations, problems, isComplete, error } = useSimulations();
+  const { simulations, problems, inTime, isComplete, error } = useSimulations();
   const filter = params.get('filter') ?? '';
   const chosen = params.getAll('with');
   // Running simulations are listed as jobs.
@@ -56,6 +56,12 @@ const Simulations: PageView = ({ params }) => {
         </p>
       )}
       <Problems problems={problems} />
+      {inTime > 0 && (
+        <p class="notice">
+          This page does not show {counted(inTime, 'simulation')} in time: use{' '}
+          <code>gossip results</code> or <code>gossip compare</code>.
+        </p>
+      )}
       {isEmpty && <Welcome />}
       {isComplete && <Answers groups={groups} />}
       {simulations.length > 0 && (

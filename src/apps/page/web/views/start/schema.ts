@@ -10,6 +10,8 @@ export interface FieldSchema {
   readonly exclusiveMaximum?: number;
   readonly maxLength?: number;
   readonly properties?: Schemas;
+  /** Whether it has a meaning only in time, which the page does not play. */
+  readonly 'x-in-time'?: true;
 }
 
 export type Schemas = Readonly<Record<string, FieldSchema>>;
@@ -34,7 +36,7 @@ const DEEPEST = 3;
  */
 export function formFields(schemas: Schemas, depth = 1): Schemas {
   const all = Object.entries(schemas).flatMap(([name, schema]): [string, FieldSchema][] => {
-    if (schema.type === 'array') return [];
+    if (schema.type === 'array' || schema['x-in-time']) return [];
     if (schema.type !== 'object') return [[name, schema]];
     const below = depth < DEEPEST ? formFields(schema.properties ?? {}, depth + 1) : {};
     return Object.entries(below).map(([inner, one]) => [`${name}.${inner}`, one]);

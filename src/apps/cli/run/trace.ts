@@ -1,0 +1,113 @@
+/** The trace of a run in time: a JSON object per line for each message, in the order in which nodes have sent them. */
+import { closeSync, openSync, readSync, statSync, writeFileSync } from 'node:fs';
+import { parametersText } from '../../../analysis/compare/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import type { TracedMessage } from '../../../engine/events/measurements.ts';
+import { type Graph, numberOf } from '../../../graph/index.ts';
+import { manyText } from '../../../simulation/estimate/words.ts';
+import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import { setupOf } from '../../../simulation/run/interruptible-setup.ts';
+import { playInTime } from '../../../simulation/run/players/play-run.ts';
+import type { RunOptions } from '../../../simulation/run/run-options.ts';
+
+/** How each line begins. */
+const BEGINNING = '{"sent_ms":';
+/** Lines are written when they have this many characters together. */
+const PIECE = 2 ** 16;
+
+/**
+ * Plays the first run of the first simulation in time, writes its trace, and says which run that is. Nothing is stored in
+ * the results. If the run throws, the file has the messages until then.
+ *
+ * @throws GossipError `input` if all simulations are in rounds, or the file cannot be written or has something else than
+ * a trace; the errors of the run
+ */
+export async function traceFirstRun(
+  file: string,
+  plans: readonly SimulationPlan[],
+  options: Pick<RunOptions, 'measurer' | 'notice' | 'signal'>,
+): Promise<void> {
+  const plan = plans.find(({ timedKind }) => timedKind !== undefined);
+  if (plan === undefined) {
+    throw inputError(
+      '--trace writes the messages of a run in time: add --latency, or use --history for the values of each round',
+    );
+  }
+  const { host } = await setupOf(plan, { history: 'none' }, 0, 0, options, false);
+  const { graph, name } = plan.graphs[0].source;
+  const descriptor = openTrace(file);
+  let text = '';
+  let count = 0;
+  /** Thrown between two slices of the run, so that it is not taken for an error of the handler that sends. */
+  const failed = new AbortController();
+  const flush = () => {
+    try {
+      if (!failed.signal.aborted) writeFileSync(descriptor, text);
+    } catch (error) {
+      failed.abort(fileError(file, error));
+    }
+    text = '';
+  };
+  const onMessage = (message: TracedMessage) => {
+    count++;
+    text += lineOf(message, graph);
+    if (text.length >= PIECE) flush();
+  };
+  try {
+    const signal = AbortSignal.any([options.signal, failed.signal]);
+    await playInTime(host, 1, { signal, onMessage });
+  } finally {
+    flush();
+    closeSync(descriptor);
+  }
+  failed.signal.throwIfAborted();
+  const execution = plan.executions.length > 1 ? ` with ${parametersText(plan.executions[0])}` : '';
+  options.notice(
+    `${file} has the ${manyText(count, 'message')} of run 1 of ${plan.folder} on ${name}${execution}`,
+  );
+}
+
+function lineOf(traced: TracedMessage, graph: Graph): string {
+  const { sent, left, arrives, from, to, kind, bytes, transport, message } = traced;
+  const nameOf = (node: number) => graph.labels?.[node] ?? numberOf(graph, node);
+  const times = { sent_ms: sent, left_ms: left, arrives_ms: arrives };
+  const head = JSON.stringify({
+    ...times,
+    from: nameOf(from),
+    to: nameOf(to),
+    kind,
+    bytes,
+    transport,
+  });
+  return `${head.slice(0, -1)},"message":${JSON.stringify(message ?? null, withLists)}}\n`;
+}
+
+/** JSON would make an object of a typed array. */
+function withLists(_key: string, value: unknown): unknown {
+  return ArrayBuffer.isView(value) ? Array.from(value as Uint8Array) : value;
+}
+
+/** Opens a file to write. Of the files that exist, it replaces only traces, so that no input can be lost. */
+function openTrace(file: string): number {
+  try {
+    const found = statSync(file, { throwIfNoEntry: false });
+    if (!found?.isFile() || found.size === 0 || isTrace(file)) return openSync(file, 'w');
+  } catch (error) {
+    throw fileError(file, error);
+  }
+  throw inputError(`--trace ${file}: this file exists and is not a trace; name another file`);
+}
+
+function isTrace(file: string): boolean {
+  const first = Buffer.alloc(BEGINNING.length);
+  const descriptor = openSync(file, 'r');
+  readSync(descriptor, first);
+  closeSync(descriptor);
+  return first.toString() === BEGINNING;
+}
+
+function fileError(file: string, cause: unknown): Error {
+  return inputError(`--trace ${file}: cannot write this file: ${(cause as Error).message}`, {
+    cause,
+  });
+}

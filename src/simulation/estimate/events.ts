@@ -1,0 +1,41 @@
+/** The work of runs in time, guessed from their settings. */
+import type { Setup } from '../../model/setup.ts';
+
+/** The work of a run in time. */
+export interface EventSizes {
+  /** Number of handlers that are called. */
+  readonly events: number;
+  /** Maximum number of messages that are under way at a time. */
+  readonly inFlight: number;
+  /** Seconds of one thread per event, if a pilot run has measured them. */
+  readonly secondsEach?: number;
+  /** Number of pilot runs, and of those that were stopped. Without a finished one, `events` is a guess. */
+  readonly tried?: number;
+  readonly unfinished?: number;
+}
+
+/** Periods until the nodes of a well-connected graph agree. */
+const PERIODS = 20;
+/** A turn, a request and a reply. */
+const EVENTS_A_TURN = 3;
+/** Microseconds for which an item is assumed to be under way. */
+const SPREADING = 1e6;
+
+/**
+ * Guesses the work of a run in time without playing it. Each item crosses each edge in both directions, as with flooding,
+ * and each node has a timer per second. Protocols with a mesh or a tree send several times less.
+ */
+export function guessEvents({ graph, time }: Pick<Setup, 'graph' | 'time'>): EventSizes {
+  const { workload, warmUp, duration } = time!;
+  const { nodeCount, edgeCount } = graph;
+  if (workload.kind === 'exchanges') {
+    const periods = Math.min(PERIODS, Math.ceil(duration / workload.period));
+    return { events: nodeCount * periods * EVENTS_A_TURN, inFlight: 2 * nodeCount };
+  }
+  const { items, interval } = workload;
+  const atOnce = Math.min(items, Math.ceil(SPREADING / Math.max(1, interval)));
+  return {
+    events: Math.ceil(items * 2 * edgeCount + (nodeCount * (warmUp + duration)) / 1e6),
+    inFlight: atOnce * 2 * edgeCount,
+  };
+}
