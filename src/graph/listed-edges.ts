@@ -80,6 +80,32 @@ function sumsOf(graph: Graph, { sources, targets, attributes }: ListedEdges, nam
   return { sums, counts, reverse, isMirrored };
 }
 
+/** Begins the name of a used edge attribute that has the latencies which the attribute in the rest of its name gives. */
+export const LATENCY_OF = 'latency:';
+
+/**
+ * Returns an attribute as latencies, in the order of `graph.neighbors`: a repeated edge has the smallest of its numbers, and NaN
+ * if one is missing. Null if the edges have no such attribute.
+ *
+ * @returns also an entry whose edge is listed with different numbers; -1 if there is none
+ */
+export function latenciesByEntry(graph: Graph, edges: ListedEdges, name: string) {
+  const { sources, targets, attributes } = edges;
+  const listed = attributes.get(LATENCY_OF + name) ?? attributes.get(name);
+  if (listed === undefined) return null;
+  const values = new Float64Array(graph.neighbors.length).fill(Infinity);
+  let differing = -1;
+  for (let edge = 0; edge < listed.length; edge++) {
+    if (sources[edge] === targets[edge]) continue;
+    const entry = entryOf(graph, sources[edge], targets[edge]);
+    if (differing === -1 && values[entry] !== Infinity && values[entry] !== listed[edge])
+      differing = entry;
+    values[entry] = Math.min(values[entry], listed[edge]);
+    values[entryOf(graph, targets[edge], sources[edge])] = values[entry];
+  }
+  return { values: values.map((value) => (value === Infinity ? Number.NaN : value)), differing };
+}
+
 /** Returns each edge once, from its smaller node, in ascending order, with its index in `graph.neighbors`. */
 export function ascendingEdges({ nodeCount, edgeCount, offsets, neighbors }: Graph) {
   const sources = new Uint32Array(edgeCount);

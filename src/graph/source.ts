@@ -1,6 +1,12 @@
 import type { Reading } from './formats/reading.ts';
 import { type Graph, labelOf } from './graph.ts';
-import { ascendingEdges, type ListedEdges, valuesByEntry } from './listed-edges.ts';
+import {
+  ascendingEdges,
+  LATENCY_OF,
+  type ListedEdges,
+  latenciesByEntry,
+  valuesByEntry,
+} from './listed-edges.ts';
 
 /** How a graph was generated, so that it can be generated again. The graph itself is defined by its edges. */
 export interface Origin {
@@ -41,6 +47,8 @@ export interface GraphSource {
   /** metadata.labels. Simulations select graphs by the label `series`. */
   readonly labels: Readonly<Record<string, string>>;
   readonly graph: Graph;
+  /** Set if all nodes are neighbors of each other, although `graph` lists no edge. */
+  readonly isComplete?: true;
   /** The resource's graphType; the text `undefined` if there is none. */
   readonly graphType: string;
   /** Start values in the order of the nodes, as written ("51,14,98"); null if there are none. */
@@ -81,6 +89,11 @@ export interface GraphSource {
   readonly warnings: readonly string[];
 }
 
+/** Returns the number of edges, including those that are not listed. */
+export function edgeCountOf({ graph, isComplete }: GraphSource): number {
+  return isComplete ? (graph.nodeCount * (graph.nodeCount - 1)) / 2 : graph.edgeCount;
+}
+
 /** The names of the numeric attributes of nodes and of edges that a Simulation uses. */
 export type UsedAttributes = Pick<GraphSource, 'usedAttributes' | 'usedEdgeAttributes'>;
 
@@ -117,7 +130,10 @@ export function usedEdgeValues(source: GraphSource): [name: string, values: Floa
   if (listedEdges === undefined || usedEdgeAttributes.length === 0) return [];
   const { entries } = ascendingEdges(graph);
   return usedEdgeAttributes.map((name) => {
-    const { values } = valuesByEntry(graph, listedEdges, name);
+    const latencies = name.startsWith(LATENCY_OF)
+      ? latenciesByEntry(graph, listedEdges, name.slice(LATENCY_OF.length))
+      : null;
+    const { values } = latencies ?? valuesByEntry(graph, listedEdges, name);
     return [name, new Float64Array(entries.length).map((_, edge) => values[entries[edge]])];
   });
 }

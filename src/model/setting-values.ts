@@ -14,7 +14,7 @@ export type SettingValues = Readonly<Record<string, number | string>>;
 /** Settings that are part of the graph or of its start values, choose the runs, or do not affect them. */
 const LEFT_OUT: readonly SettingName[] = [
   ...(['orderNodes', 'connect', 'randomInitialization', 'seed', 'repetitions'] as const),
-  ...(['visualize', 'simulationProperties', 'nodes'] as const),
+  ...(['visualize', 'simulationProperties', 'nodes', 'regions'] as const),
 ];
 /** Parameters belong to executions. */
 const PLAYED = settingsWhere(({ role }) => role !== 'parameter').filter(

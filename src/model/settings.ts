@@ -13,6 +13,7 @@ import { NODE_ORDERS } from '../graph/index.ts';
 import { faultSpec, untilSpec } from './faults/fault-spec.ts';
 import { AGGREGATES } from './node/aggregate.ts';
 import { SCHEDULES } from './schedule/schedule.ts';
+import { regionsSpec } from './time/regions.ts';
 import { LONGEST_TIME, MOST_ITEMS } from './time/settings.ts';
 
 /** How a simulation is played: in rounds, or in time with an exchange protocol or with a timed one. */
@@ -343,6 +344,16 @@ export const SETTINGS = {
     role: 'condition',
     flag: 'delay',
   },
+  regions: {
+    schema: regionsSpec,
+    help: 'a table of your own for latency: regions, which is then the default latency',
+    defaultText: 'eight regions of Azure',
+    role: 'other',
+    modes: TIME,
+    flag: null,
+    column: null,
+    whyOne: 'list the files of several tables in latency',
+  },
   jitter: {
     ...time,
     help: 'mean of a random extra delay of each message',
@@ -538,8 +549,9 @@ export const simulationSpec = z.strictObject({
     .strictObject({
       matchLabels: mapOf(LONGEST_KEY, text, 100).describe('the labels that a Graph must have'),
     })
+    .default({ matchLabels: {} })
     .describe(
-      'which Graphs to play on: name: X selects the Graph X, series: X every Graph with this label',
+      'which Graphs to play on: name: X selects the Graph X, series: X every Graph with this label; not with nodes',
     ),
   ...(Object.fromEntries(
     settingsWhere(() => true).map(([name, setting]) => {

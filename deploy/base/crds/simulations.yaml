@@ -63,12 +63,13 @@ spec:
             spec:
               description: Specification of the Simulation.
               type: object
-              required:
-                - graphSelector
               x-kubernetes-validations:
-                - rule: size(self.graphSelector.matchLabels) > 0
-                  message: it must have a label, such as name or series
+                - rule: has(self.nodes) || size(self.graphSelector.matchLabels) > 0
+                  message: it must have a label, such as name or series, unless the spec has nodes
                   fieldPath: .graphSelector.matchLabels
+                - rule: "!has(self.nodes) || size(self.graphSelector.matchLabels) == 0"
+                  message: "it stands in place of a graph: remove nodes or graphSelector"
+                  fieldPath: .nodes
                 - rule: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment == 'hosts'"
                   message: "it is valid only with deployment: hosts"
                   fieldPath: .nodesPerHost
@@ -180,6 +181,9 @@ spec:
                 - rule: has(self.latency) == has(oldSelf.latency) && (!has(self.latency) || self.latency == oldSelf.latency)
                   message: "spec.latency cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
+                - rule: has(self.regions) == has(oldSelf.regions) && (!has(self.regions) || self.regions == oldSelf.regions)
+                  message: "spec.regions cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
                 - rule: has(self.jitter) == has(oldSelf.jitter) && (!has(self.jitter) || self.jitter == oldSelf.jitter)
                   message: "spec.jitter cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
@@ -242,10 +246,10 @@ spec:
                   reason: FieldValueForbidden
               properties:
                 graphSelector:
+                  description: 'which Graphs to play on: name: X selects the Graph X, series: X every Graph with this label; not with nodes (default: {"matchLabels":{}})'
                   type: object
                   required:
                     - matchLabels
-                  description: "which Graphs to play on: name: X selects the Graph X, series: X every Graph with this label"
                   properties:
                     matchLabels:
                       type: object
@@ -720,6 +724,32 @@ spec:
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
+                regions:
+                  description: "a table of your own for latency: regions, which is then the default latency (default: eight regions of Azure)"
+                  type: object
+                  required:
+                    - names
+                    - ms
+                  properties:
+                    names:
+                      minItems: 1
+                      maxItems: 100
+                      type: array
+                      description: names of the regions
+                      items:
+                        type: string
+                        maxLength: 64
+                    ms:
+                      maxItems: 100
+                      type: array
+                      description: "one-way latencies in milliseconds: a row for each region that sends, with a number for each that receives, in the order of the names"
+                      items:
+                        maxItems: 100
+                        type: array
+                        items:
+                          type: number
+                          minimum: 0
+                          maximum: 3600000
                 jitter:
                   description: "mean of a random extra delay of each message (default: 0ms)"
                   minimum: -9007199254740991

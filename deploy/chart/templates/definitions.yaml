@@ -840,7 +840,7 @@ spec:
                     - outside
                   type: string
                 graphSelector:
-                  description: "which Graphs to play on: name: X selects the Graph X, series: X every Graph with this label"
+                  description: 'which Graphs to play on: name: X selects the Graph X, series: X every Graph with this label; not with nodes (default: {"matchLabels":{}})'
                   properties:
                     matchLabels:
                       additionalProperties:
@@ -1112,6 +1112,32 @@ spec:
                     - graph
                     - run
                   type: string
+                regions:
+                  description: "a table of your own for latency: regions, which is then the default latency (default: eight regions of Azure)"
+                  properties:
+                    ms:
+                      description: "one-way latencies in milliseconds: a row for each region that sends, with a number for each that receives, in the order of the names"
+                      items:
+                        items:
+                          maximum: 3600000
+                          minimum: 0
+                          type: number
+                        maxItems: 100
+                        type: array
+                      maxItems: 100
+                      type: array
+                    names:
+                      description: names of the regions
+                      items:
+                        maxLength: 64
+                        type: string
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                  required:
+                    - names
+                    - ms
+                  type: object
                 repetitions:
                   description: "number of runs per graph and combination of parameters (default: 1)"
                   maximum: 1000000
@@ -1250,13 +1276,14 @@ spec:
                   maxItems: 1000
                   minItems: 1
                   type: array
-              required:
-                - graphSelector
               type: object
               x-kubernetes-validations:
                 - fieldPath: .graphSelector.matchLabels
-                  message: it must have a label, such as name or series
-                  rule: size(self.graphSelector.matchLabels) > 0
+                  message: it must have a label, such as name or series, unless the spec has nodes
+                  rule: has(self.nodes) || size(self.graphSelector.matchLabels) > 0
+                - fieldPath: .nodes
+                  message: "it stands in place of a graph: remove nodes or graphSelector"
+                  rule: "!has(self.nodes) || size(self.graphSelector.matchLabels) == 0"
                 - fieldPath: .nodesPerHost
                   message: "it is valid only with deployment: hosts"
                   rule: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment == 'hosts'"
@@ -1368,6 +1395,9 @@ spec:
                 - message: "spec.latency cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.latency) == has(oldSelf.latency) && (!has(self.latency) || self.latency == oldSelf.latency)
+                - message: "spec.regions cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.regions) == has(oldSelf.regions) && (!has(self.regions) || self.regions == oldSelf.regions)
                 - message: "spec.jitter cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.jitter) == has(oldSelf.jitter) && (!has(self.jitter) || self.jitter == oldSelf.jitter)

@@ -64,7 +64,7 @@ export async function graphsOf(
   for (const [index, wanted] of manifest.graphs.entries()) {
     if (matches[index] === null) {
       refuseOther(given, wanted, `${storage.describe()}/${folder}`);
-      const stored = await rebuiltGraph(storage, manifest, folder, index);
+      const stored = await rebuiltGraph(storage, manifest, folder, index, Infinity);
       if (stored !== null) {
         graphs.push(stored);
         continue;
@@ -162,7 +162,7 @@ export async function graphOf(
 ): Promise<GraphSource> {
   const wanted = manifest.graphs[index];
   const found =
-    (await rebuiltGraph(storage, manifest, folder, index)) ??
+    (await rebuiltGraph(storage, manifest, folder, index, Infinity)) ??
     (await fromFile(wanted, manifest.spec));
   return found ?? refuseMissing(wanted, folder);
 }

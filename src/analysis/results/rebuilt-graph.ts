@@ -2,6 +2,7 @@ import { GossipError } from '../../base/errors/index.ts';
 import { sourceHash } from '../../graph/content-hash.ts';
 import { parseGraphResource } from '../../graph/formats/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
+import { graphOfNodes } from '../../simulation/plan/graphs/of-nodes.ts';
 import type { Manifest } from '../../simulation/plan/index.ts';
 import { csvRecords, graphKey, nodesKey, type Storage } from '../../simulation/storage/index.ts';
 import { roundsOf } from './difference.ts';
@@ -10,20 +11,26 @@ import { parseSummary, type StoredSummary } from './summary.ts';
 
 /** Maximum size of a graph in bytes, since strings cannot be much longer. */
 const LARGEST_GRAPH = 2 ** 28;
+/** Maximum size of a generated graph in bytes, unless the user has asked for work on it. */
+const MOST_GENERATED = 2 ** 26;
 
 /**
  * Returns a graph of a manifest from its results, or null if no graph there has the SHA-256 of the manifest. Results of
  * format 1 do not store the graph itself. It is rebuilt from the adjacency list and properties in a summary, the node
- * names in nodes.csv, and the start values in round 0.
+ * names in nodes.csv, and the start values in round 0. The graph of `nodes` is generated again unless it is stored.
+ *
+ * @param mostBytes the memory that a generated graph may take
  */
 export async function rebuiltGraph(
   storage: Storage,
-  { graphs }: Manifest,
+  manifest: Manifest,
   folder: string,
   index: number,
+  mostBytes = MOST_GENERATED,
 ): Promise<GraphSource | null> {
-  const { name, sha256 } = graphs[index];
-  const stored = await storedGraph(storage, folder, name);
+  const { name, sha256 } = manifest.graphs[index];
+  const stored =
+    (await storedGraph(storage, folder, name)) ?? generatedGraph(manifest, index, mostBytes);
   if (stored !== null) return sourceHash(stored) === sha256 ? stored : null;
   const run = await firstRun(storage, folder, name);
   if (run === null) return null;
@@ -57,6 +64,25 @@ export async function summarizedGraph(
   const run = await firstRun(storage, folder, name);
   const summary = run && (await summaryOf(storage, run));
   return summary && resource(name, summary, null, run!.key);
+}
+
+/** Returns the graph of a simulation with `nodes`; null for any other, or if it is too large or impossible. */
+function generatedGraph({ spec, seed, graphs }: Manifest, index: number, mostBytes: number) {
+  const { nodes, peers } = spec;
+  const graph = graphs[index];
+  if (nodes === undefined || !('start' in graph)) return null;
+  try {
+    const shape = { nodes, peers, isListed: graph.origin !== undefined };
+    const communities = spec.communities === 'planted' && graph.communities?.replaceAll(' ', ',');
+    return {
+      ...graphOfNodes(shape, seed, mostBytes),
+      ...(graph.values && { valueList: graph.values.replaceAll(' ', ',') }),
+      ...(communities && { communities }),
+    };
+  } catch (error) {
+    if (error instanceof GossipError) return null;
+    throw error;
+  }
 }
 
 /** Returns the graph from its own object, or null if the object is missing or invalid. */

@@ -63,12 +63,14 @@ export function compareCommand(done: (code: number) => void): Command {
       runStoppable(done, async (signal) => {
         checkQuestion(flags);
         checkWritten(flags);
-        const places = [];
-        for (const one of where) places.push(await resultsIn(one, signal));
-        const results = places.filter((place) => place !== null);
         const given = command.options
           .map((option) => option.attributeName())
           .filter((flag) => command.getOptionValueSource(flag) === 'cli');
+        if (flags.nodes !== undefined && command.args.length === 0)
+          return playAndCompare([], flags, given);
+        const places = [];
+        for (const one of where) places.push(await resultsIn(one, signal));
+        const results = places.filter((place) => place !== null);
         if (results.length === 0) return playAndCompare(where, flags, given);
         if (results.length < places.length) {
           throw inputError(

@@ -154,6 +154,13 @@ export interface SettingOptions {
   readonly peers?: number;
   /** the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge in ms; distance, from the nodes' coordinates; regions or regions:A,B,C; or a CSV file with a table of regions (default: rounds instead of time; 50ms for a broadcast protocol; 0ms with a period) */
   readonly latency?: number | string;
+  /** a table of your own for latency: regions, which is then the default latency (default: eight regions of Azure) */
+  readonly regions?: {
+    /** names of the regions */
+    readonly names: string | readonly (string)[];
+    /** one-way latencies in milliseconds: a row for each region that sends, with a number for each that receives, in the order of the names */
+    readonly ms: number | readonly (number)[] | readonly (number | readonly (number)[])[];
+  };
   /** mean of a random extra delay of each message (default: 0ms) */
   readonly jitter?: number | string;
   /** the uplink of each node, per second, such as 20Mbit (default: unlimited) */

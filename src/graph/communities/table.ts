@@ -25,9 +25,10 @@ const COMMENT = /^[#%]([\s#%]|$)/;
  * Reads a table, also the first sheet of an .xlsx. A JSON object becomes a table with two columns.
  *
  * @param noun what the table has for each node, such as "community"
+ * @param form tells users what to write, if the table is not one of nodes
  * @throws GossipError `input` with the file and the line
  */
-export async function readTable(file: string, noun: string): Promise<Table> {
+export async function readTable(file: string, noun: string, form?: string): Promise<Table> {
   const chunks = readChunks(file);
   const columns: string[][] = [];
   const lines: number[] = [];
@@ -37,7 +38,7 @@ export async function readTable(file: string, noun: string): Promise<Table> {
     const place = { file, line };
     if (cells.length > MOST_COLUMNS) {
       throw inputError(
-        `this line has more than ${MOST_COLUMNS} cells: write one ${noun} per line, or a node and its ${noun}`,
+        `this line has more than ${MOST_COLUMNS} cells: ${form ?? `write one ${noun} per line, or a node and its ${noun}`}`,
         { place },
       );
     }
@@ -71,7 +72,7 @@ export async function readTable(file: string, noun: string): Promise<Table> {
     await chunks.return(undefined);
   }
   if (lines.length > 0) return { file, columns, lines, separator };
-  throw inputError(`the file is empty: write a node and its ${noun} in each line`, {
+  throw inputError(`the file is empty: ${form ?? `write a node and its ${noun} in each line`}`, {
     place: file,
   });
 }

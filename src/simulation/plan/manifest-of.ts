@@ -1,5 +1,6 @@
 import { inputError } from '../../base/errors/index.ts';
 import { RULES, VERSION } from '../../base/runtime/version.ts';
+import { edgeCountOf } from '../../graph/source.ts';
 import { storedValues } from './graphs/start.ts';
 import type { Manifest } from './manifest.ts';
 import { type Part, partOfGraph } from './part.ts';
@@ -45,7 +46,7 @@ export function manifestOf(
         file: source.file,
         sha256,
         nodes: source.graph.nodeCount,
-        edges: source.graph.edgeCount,
+        edges: edgeCountOf(source),
         reading: source.reading,
         origin: source.origin,
         connection: connection ?? undefined,

@@ -110,7 +110,7 @@ const format2 = z
         attributes: listOf(z.string()).optional(),
         /** The same for edge attributes. */
         edgeAttributes: listOf(z.string()).optional(),
-        /** With edge attributes, the hash of the graph without them, by which its runs are compared with others. */
+        /** With edge attributes or latencies from the graph, its hash without them, by which its runs are compared with others. */
         unweightedSha256: sha256.optional(),
         ...measured,
         /** The kind of start values. */

@@ -40,7 +40,12 @@ export async function planOfManifest(
       load: (name) => protocols.load(name, manifest.protocol?.sha256 ?? null),
     },
   };
-  const simulation = { name: manifest.simulation, spec: manifest.spec, place };
+  const simulation = {
+    name: manifest.simulation,
+    spec: manifest.spec,
+    place,
+    isStored: true as const,
+  };
   const connections = graphs.map(({ name }) =>
     connectionOf(manifest.graphs.find((one) => one.name === name)!),
   );

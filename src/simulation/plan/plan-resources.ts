@@ -2,9 +2,11 @@ import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { SETTINGS } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
+import type { Regions } from '../../model/time/regions.ts';
 import { drawSeed } from './draw-seed.ts';
 import { at } from './error-place.ts';
 import { withNodeLabels } from './graphs/named-nodes.ts';
+import { graphOfNodes, withNodes } from './graphs/of-nodes.ts';
 import { type LabeledGraph, selectGraphs } from './graphs/select-graphs.ts';
 import {
   type Chosen,
@@ -35,6 +37,10 @@ export interface PlanRequest {
    * Adds separately given data, such as communities, to a selected graph. Throws GossipError `input` if it does not match.
    */
   readonly complete?: (graph: GraphSource) => GraphSource;
+  /** The tables of the files that values of `latency` name, by value. The planner opens no file. */
+  readonly tables?: ReadonlyMap<string, Regions>;
+  /** The memory that the graph of `nodes` may take, in bytes. Default: no limit. */
+  readonly mostBytes?: number;
 }
 
 /** A planned Simulation, which can be played. */
@@ -95,10 +101,24 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
   const graphs = resources.graphs.toSorted(({ name: a }, { name: b }) => (a < b ? -1 : 1));
   const { drawnSeed = drawSeed() } = request;
   const planned = new Map<string, PlannedSimulation>();
-  for (const simulation of all.flatMap((chosen) => withUsedParameters(chosen, overrides))) {
-    const { seed = drawnSeed } = simulation.spec;
-    await attempt(simulation, async () => {
-      const selected = selectGraphs(simulation, graphs, resources.unread).map(complete);
+  for (const given of all.flatMap((chosen) => withUsedParameters(chosen, overrides))) {
+    const { seed = drawnSeed } = given.spec;
+    await attempt(given, async () => {
+      if (overrides.fields.nodes !== undefined && graphs.length > 0) {
+        throw inputError(
+          `${overrides.written('nodes')} generates a graph, but the graph ${graphs[0].name} is given: remove one of them`,
+          { field: 'spec.nodes' },
+        );
+      }
+      const { simulation, shape } = await withNodes(
+        withTable(given, request),
+        strategies,
+        overrides.fields.redraw !== undefined,
+      );
+      const { unread = [] } = resources;
+      const own =
+        shape && (unread.length > 0 ? [] : [graphOfNodes(shape, seed, request.mostBytes)]);
+      const selected = (own ?? selectGraphs(simulation, graphs, unread)).map(complete);
       const plan = await planOn(simulation, selected, strategies, seed);
       if (planned.has(plan.folder)) throw twice(plan);
       const { spec } = withNodeLabels(simulation, selected);
@@ -107,6 +127,19 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
     });
   }
   return { planned: [...planned.values()], warnings, problems };
+}
+
+/** Replaces the name of a file by its table. An overriding latency replaces the table of a Simulation too. */
+function withTable(
+  simulation: SimulationSource,
+  { tables, overrides }: PlanRequest,
+): SimulationSource {
+  const { regions: own, ...spec } = simulation.spec;
+  const regions = tables?.get(spec.latency ?? '');
+  if (regions) return { ...simulation, spec: { ...spec, latency: 'regions', regions } };
+  const { latency, regions: overriding } = overrides?.fields ?? {};
+  const isReplaced = own && !overriding && latency && !String(latency).startsWith('regions');
+  return isReplaced ? { ...simulation, spec } : simulation;
 }
 
 async function choose(simulation: SimulationSource, strategies: Strategies): Promise<Chosen> {

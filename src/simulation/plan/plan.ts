@@ -30,9 +30,10 @@ import { at } from './error-place.ts';
 import type { Connection } from './graphs/connection.ts';
 import { edgeAttributesOf } from './graphs/edge-attributes.ts';
 import { graphError } from './graphs/graph-error.ts';
-import { latencyOf } from './graphs/latency.ts';
+import { latencyAttributes, latencyOf, withRegions } from './graphs/latency.ts';
 import { withNodeLabels } from './graphs/named-nodes.ts';
 import { attributesOf, namedAttributes, ratesOf } from './graphs/node-attributes.ts';
+import { graphOfNodes } from './graphs/of-nodes.ts';
 import { inPart, partsWarnings, playedGraph } from './graphs/parts.ts';
 import { oncePerSource } from './graphs/per-source.ts';
 import { plantedOf, withPlanted } from './graphs/planted.ts';
@@ -87,7 +88,7 @@ export interface PlannedGraph {
   readonly connection: Connection | null;
   /** SHA-256 of everything in the graph that results depend on. */
   readonly sha256: string;
-  /** The same without edge attributes; absent if the simulation uses none. */
+  /** The same without edge attributes and what latencies are from; absent if the simulation uses none. */
   readonly unweightedSha256?: string;
   /** The hash of edges and labels as integers, which are an input of every random draw. */
   readonly words: readonly number[];
@@ -158,7 +159,7 @@ export async function planOn(
     () => 'spec.protocol',
   );
   const learns = algorithm.strategy.learning !== undefined;
-  const timed = await at(place, () => withTime(simulation.spec, protocol, algorithm));
+  const timed = await at(place, () => withTime(withRegions(simulation), protocol, algorithm));
   const behavior = await at(place, () => behaviorOf(timed, protocol, learns));
   const until = await at(place, () => untilOf(timed));
   const labeled = withNodeLabels({ ...simulation, spec: timed }, graphs);
@@ -180,7 +181,8 @@ export async function planOn(
       ...(connections && { connection: connections[index] }),
     };
     warnings.push(...planted.notices, ...notices, ...partsWarnings(played, spec));
-    const source = useAttributes(played.source, used);
+    const ofLatency = latencyAttributes(spec, played.source);
+    const source = useAttributes(played.source, used, ofLatency);
     refuseName(source);
     const start = inPart(played, () => startOf(source, spec, warnings));
     if (source.hasAddedValues && storedValues(source, graphs.length) === undefined) {
@@ -199,9 +201,9 @@ export async function planOn(
     return {
       ...played,
       source,
-      given: useAttributes(given, used),
+      given: useAttributes(given, used, ofLatency),
       sha256,
-      ...(source.usedEdgeAttributes && {
+      ...((source.usedEdgeAttributes ?? ofLatency.usedAttributes?.[0]) && {
         unweightedSha256: hashesOf(useAttributes(played.source, { usedAttributes })).sha256,
       }),
       words,
@@ -220,7 +222,7 @@ export async function planOn(
       inPart(graph, () => faultsOf(source, spec.faults, communities, isTimed(spec))),
     );
     const latency = await at(place, () =>
-      isTimed(spec) ? latencyOf(spec.latency!, source) : null,
+      isTimed(spec) ? latencyOf(spec, source, warnings) : null,
     );
     planned.push({ ...graph, faults, latency });
   }
@@ -301,7 +303,7 @@ function plannedSpec(spec: SimulationSpec, planned: readonly PlannedGraph[]): Si
 export function plannedSetup(plan: SimulationPlan, planned: PlannedGraph, execution = 0): Setup {
   const { seed, aggregate, schedule, behavior, until, spec } = plan;
   const { source, words, start, rates, faults, latency } = planned;
-  const isComplete = spec.nodes !== undefined && source.graph.edgeCount === 0;
+  const isComplete = source.isComplete === true;
   return {
     ...{ graph: source.graph, graphWords: words, seed, aggregate, schedule },
     ...{ weights: null, memory: plan.algorithm.memory, priorPartnerFactor: 1 },
@@ -319,7 +321,15 @@ export function plannedSetup(plan: SimulationPlan, planned: PlannedGraph, execut
 
 /** Returns the same simulation with another seed. */
 export function withSeed(plan: SimulationPlan, seed: number): SimulationPlan {
-  return { ...withFields(plan, { seed }), seed };
+  const { nodes, peers } = plan.spec;
+  if (nodes === undefined || peers === undefined) return { ...withFields(plan, { seed }), seed };
+  // The random graph of `nodes` depends on the seed, and nothing else of its plan depends on its edges.
+  const { graph, origin } = graphOfNodes({ nodes, peers, isListed: true }, seed);
+  const graphs = plan.graphs.map((planned) => {
+    const source = { ...planned.source, graph, origin };
+    return { ...planned, source, given: source, ...hashesOf(source) };
+  });
+  return { ...withFields({ ...plan, graphs }, { seed }), seed };
 }
 
 /** Returns the same simulation with another number of repetitions. Repetitions that both have are the same runs. */

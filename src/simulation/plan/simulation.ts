@@ -7,6 +7,10 @@ import { type DeploymentSpec, deploymentRules, deploymentSpec } from './deployme
 /** The largest seed. JavaScript numbers represent all integers up to it exactly. */
 export const MAXIMUM_SEED = Number.MAX_SAFE_INTEGER;
 
+function hasLabels({ graphSelector }: SimulationSpec): boolean {
+  return Object.keys(graphSelector.matchLabels).length > 0;
+}
+
 /** A Simulation resource (gossip.io/v1). Its metadata can have further fields that Kubernetes writes. */
 export const simulationResource = z.strictObject({
   apiVersion: z.literal('gossip.io/v1'),
@@ -15,9 +19,15 @@ export const simulationResource = z.strictObject({
   spec: withRules(z.strictObject({ ...simulationSpec.shape, ...deploymentSpec.shape }), [
     {
       field: 'graphSelector.matchLabels',
-      message: 'it must have a label, such as name or series',
-      holds: ({ graphSelector }) => Object.keys(graphSelector.matchLabels).length > 0,
-      cel: 'size(self.graphSelector.matchLabels) > 0',
+      message: 'it must have a label, such as name or series, unless the spec has nodes',
+      holds: (spec) => spec.nodes !== undefined || hasLabels(spec),
+      cel: 'has(self.nodes) || size(self.graphSelector.matchLabels) > 0',
+    },
+    {
+      field: 'nodes',
+      message: 'it stands in place of a graph: remove nodes or graphSelector',
+      holds: (spec) => spec.nodes === undefined || !hasLabels(spec),
+      cel: '!has(self.nodes) || size(self.graphSelector.matchLabels) == 0',
     },
     ...deploymentRules,
   ]),
@@ -46,6 +56,8 @@ export interface SimulationSource {
   readonly deployment?: DeploymentSpec;
   /** The labels of its resource, not validated. Only a cluster reads them. */
   readonly labels?: unknown;
+  /** Set if the spec is that of a manifest, whose table of regions is used as it is. */
+  readonly isStored?: true;
   /** The origin of the spec for messages: a place in a file, or a text such as "the command line". */
   readonly place: Place | string;
 }

@@ -28,7 +28,8 @@ export async function recordGraph(
   const { folder } = plan;
   const { source } = plan.graphs[graphIndex];
   await recordNodes(storage, folder, source);
-  if (manifest.format === 1 || source.graph.edgeCount * SMALLEST_EDGE > LARGEST_GRAPH) return;
+  if (manifest.format === 1 || source.isComplete) return;
+  if (source.graph.edgeCount * SMALLEST_EDGE > LARGEST_GRAPH) return;
   const text = graphText(source);
   if (text.length > LARGEST_GRAPH) return;
   const key = graphKey({ folder, graph: source.name });

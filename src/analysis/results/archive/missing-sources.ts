@@ -27,7 +27,8 @@ export async function* missingSources(
   { withoutGraphs, notice }: MissingSourcesOptions,
 ): AsyncGenerator<PackedObject> {
   if (manifest === null) return;
-  for (const [index, wanted] of manifest.graphs.entries()) {
+  // The graph of `nodes` is generated again.
+  for (const [index, wanted] of manifest.spec.nodes ? [] : manifest.graphs.entries()) {
     const key = graphKey({ folder, graph: wanted.name });
     const isStored = (await storage.get(key)) !== null;
     if (isStored || (await rebuiltGraph(storage, manifest, folder, index)) !== null) continue;

@@ -5,6 +5,8 @@ import { readNodeData } from '../../../graph/communities/index.ts';
 import { nameFromFile, nameFromGraphFile, pickReading } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
+import { nodesName } from '../../../simulation/plan/graphs/of-nodes.ts';
+import { readLatencyTables } from '../../../simulation/plan/graphs/read-regions.ts';
 import {
   isYaml,
   type PlannedSimulation,
@@ -32,8 +34,11 @@ export async function askedFor(
   paths: readonly string[],
   flags: RunFlags,
 ): Promise<readonly PlannedSimulation[]> {
-  if (paths.length === 0)
-    throw inputError('no graphs: name files or folders, such as examples/karate.yaml');
+  if (paths.length === 0 && flags.nodes === undefined) {
+    throw inputError(
+      'no graphs: name files or folders, such as examples/karate.yaml, or a number of nodes, such as --nodes 200',
+    );
+  }
   const strategies = openNamedCode(flags);
   const resources = await readResources(paths, pickReading(flags));
   let planning: Planning | undefined;
@@ -59,7 +64,7 @@ async function planAll(
       `--name cannot be combined with ${simulations.length} Simulations, which have their own names`,
     );
   }
-  if (simulations.length + graphs.length === 0) {
+  if (paths.length > 0 && simulations.length + graphs.length === 0) {
     throw inputError(
       `there is no graph in ${paths.join(', ').slice(0, 200)}: name a file with one, such as examples/karate.yaml`,
     );
@@ -72,6 +77,11 @@ async function planAll(
   return planCombinations({
     strategies,
     complete,
+    tables: await readLatencyTables(
+      flags.latency,
+      (path) => path,
+      (line) => printRead([line]),
+    ),
     resources: { graphs, simulations: isOfFlags ? [simulationOf(paths, flags)] : simulations },
     values: Object.fromEntries(given.filter(isListed)),
     groups: [
@@ -95,7 +105,15 @@ function clocksOf({ clock }: RunFlags, graphs: readonly GraphSource[]) {
 }
 
 /** Returns a Simulation on all graphs. Flags override its other fields. */
-function simulationOf([first]: readonly string[], { name }: RunFlags): SimulationSource {
+function simulationOf([first]: readonly string[], { name, nodes }: RunFlags): SimulationSource {
+  if (first === undefined) {
+    // Each of several numbers adds a word to the name.
+    const [count, ...more] = [nodes!].flat();
+    return plainSimulation(
+      name ?? (more.length > 0 ? 'gossip' : nodesName(count)),
+      'the command line',
+    );
+  }
   const nameFrom =
     isYaml(first) || statSync(first).isDirectory() ? nameFromFile : nameFromGraphFile;
   return plainSimulation(name ?? nameFrom(basename(resolve(first))), 'the command line');

@@ -35,7 +35,8 @@ export async function graphsOfStudy(
   }
   await attempt(['graphs'], () => {
     refuseDoubles(all);
-    if (all.length === 0 && errors.length === before) throw inputError('these files have no graph');
+    if (spec.graphs.length > 0 && all.length === 0 && errors.length === before)
+      throw inputError('these files have no graph');
   });
   return all;
 }

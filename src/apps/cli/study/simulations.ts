@@ -1,3 +1,4 @@
+import { dirname } from 'node:path';
 import {
   collectErrors,
   type GossipError,
@@ -7,6 +8,7 @@ import {
 import { placeOf } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
+import { readLatencyTables } from '../../../simulation/plan/graphs/read-regions.ts';
 import {
   type Overrides,
   type PlannedSimulation,
@@ -18,7 +20,7 @@ import { checkAnswerable, checkQuestion, type QuestionFlags } from '../compare/q
 import { listFlag } from '../flags/flags.ts';
 import { LISTED, planCombinations } from '../run/combinations.ts';
 import { notice, printRead } from '../terminal/print.ts';
-import { graphsOfStudy } from './graphs.ts';
+import { graphsOfStudy, pathFrom } from './graphs.ts';
 import {
   meantField,
   parseStudy,
@@ -53,7 +55,8 @@ export async function planStudy(file: string, strategies: Strategies): Promise<P
   for (;;) {
     const found: GossipError[] = [];
     // The other fields can be checked without graphs.
-    const given = graphs?.length === 0 ? { ...fields, graphs: 'none' } : fields;
+    const given =
+      graphs?.length === 0 && fields.nodes === undefined ? { ...fields, graphs: 'none' } : fields;
     const study = await collectErrors(found, () => parseStudy({ ...read, fields: given }));
     if (study) graphs ??= await graphsOfStudy(study, read.locate, errors);
     const planning =
@@ -76,7 +79,7 @@ export async function planStudy(file: string, strategies: Strategies): Promise<P
     for (const error of placed) if (!study || !isCaused(error)) errors.push(error);
     const named = placed.flatMap(({ field }) => [field, field?.split(/[.[]/)[0]]);
     const wrong = Object.keys(fields).filter((name) => named.includes(name));
-    if (graphs === undefined && fields.graphs === undefined) wrong.push('graphs');
+    if (graphs === undefined && (fields.graphs ?? fields.nodes) === undefined) wrong.push('graphs');
     if (wrong.length === 0) break;
     for (const name of wrong) delete fields[name];
     removed.push(...wrong.map(meantField));
@@ -152,11 +155,16 @@ async function simulationsOf(
   }
   if (errors.length > 0) return undefined;
   const groups = await groupsOf(spec, strategies, errors);
-  if (graphs.length === 0) return undefined;
+  if (graphs.length === 0 && spec.nodes === undefined) return undefined;
   const { ends: until, seed = DEFAULT_SEED } = spec;
   const planning = await planCombinations({
     resources: { graphs, simulations: [plainSimulation(name, file)] },
     strategies,
+    tables: await readLatencyTables(
+      spec.latency,
+      (path) => pathFrom(dirname(file), path),
+      (line) => printRead([line]),
+    ),
     values: { ...Object.fromEntries(LISTED.map((field) => [field, spec[field]])), until, seed },
     groups,
   });
@@ -183,9 +191,10 @@ async function groupsOf(
   strategies: Strategies,
   errors: GossipError[],
 ): Promise<readonly Overrides[]> {
-  const { until, repetitions = until?.atMost, simulationProperties } = spec;
+  const { until, repetitions = until?.atMost, regions, simulationProperties } = spec;
   const common = {
     ...(repetitions && { repetitions }),
+    ...(regions && { regions }),
     ...(simulationProperties && { simulationProperties }),
   };
   const used = new Set<string>();

@@ -184,7 +184,7 @@ function single<Name extends NamesWith<{ whyOne: string }>>(name: Name) {
 const studySpec = z
   .strictObject({
     name: text.optional(),
-    graphs: oneOrMore(graphs, 'file'),
+    graphs: oneOrMore(graphs, 'file').default([]),
     algorithm: oneOrMore(algorithm, 'algorithm').prefault('default'),
     ...parameterFields,
     baseline: text.optional(),
@@ -192,6 +192,7 @@ const studySpec = z
     until: until.optional(),
     seed: variedOf(seed).optional(),
     repetitions: single('repetitions'),
+    regions: single('regions'),
     simulationProperties: single('simulationProperties'),
     measures: oneOrMore(z.enum(MEASURE_NAMES, 'it must be a measure of gossip measure')).optional(),
     outcome: text.optional().describe('what to compare, such as messages or rounds:p90'),
@@ -213,6 +214,10 @@ const studySpec = z
       .optional()
       .describe('file for the tables, as .tex, .md or .csv'),
     history: z.enum(['rounds', 'changes', 'summaries', 'none']).default('none'),
+  })
+  .refine(({ graphs, nodes }) => graphs.length > 0 || nodes !== undefined, {
+    path: ['graphs'],
+    error: 'it is missing: name graphs, or a number of nodes (nodes: 200)',
   })
   .refine(({ repetitions, until }) => repetitions === undefined || until?.accuracy === undefined, {
     path: ['repetitions'],

@@ -13,6 +13,7 @@ import { chunksOf } from '../../../graph/formats/read-chunks.ts';
 import { type GraphSource, useAttributes } from '../../../graph/index.ts';
 import { BUILTIN_STRATEGIES } from '../../../model/strategies/builtin-strategies.ts';
 import { parseAlgorithmName } from '../../../model/strategies/index.ts';
+import { latencyAttributes } from '../../../simulation/plan/graphs/latency.ts';
 import { namedAttributes } from '../../../simulation/plan/graphs/node-attributes.ts';
 import { type Assignment, playedGraph } from '../../../simulation/plan/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
@@ -40,6 +41,8 @@ export async function readAssignedGraphs(
     usedAttributes: namedAttributes(spec, strategy).map(({ name }) => name),
     usedEdgeAttributes: strategy.edgeAttributes,
   };
+  const hashOf = (played: GraphSource) =>
+    sourceHash(useAttributes(played, used, latencyAttributes(spec, played)));
   const read = async ({ name, sha256 }: Assignment['graphs'][number]): Promise<GraphSource> => {
     const place = `Graph ${namespace}/${name}`;
     const resource = await readGraph(namespace, name);
@@ -50,10 +53,7 @@ export async function readAssignedGraphs(
         ? parseGraphResource(resource, place, nowhere)
         : graphFromObject(unlisted, await readObject(unlisted.object, unlisted, storage));
     // sha256 is null for graphs that the operator has not read.
-    if (
-      sha256 !== null &&
-      sourceHash(useAttributes(playedGraph(source, spec).source, used)) !== sha256
-    ) {
+    if (sha256 !== null && hashOf(playedGraph(source, spec).source) !== sha256) {
       throw inputError(
         `${place} was edited after the Simulation was accepted: its SHA-256 differs. Undo the edit or create a new Simulation, so that runs on two graphs are not mixed`,
       );

@@ -1,4 +1,5 @@
 import { inputError } from '../../../base/errors/index.ts';
+import { graphOfNodes, withNodes } from '../../../simulation/plan/graphs/of-nodes.ts';
 import {
   type Assignment,
   alignPart,
@@ -124,9 +125,12 @@ async function planOf(
   { readGraph, storage, strategies, notice }: AssignmentDependencies,
 ): Promise<SimulationPlan> {
   const { simulation, spec } = assignment;
-  const graphs = await readAssignedGraphs(assignment, readGraph, storage);
   const place = `Simulation ${simulation.namespace}/${simulation.name}`;
-  const source = { name: simulation.name, spec, place };
+  const given = { name: simulation.name, spec, place };
+  const { simulation: source, shape } = await withNodes(given, strategies);
+  const graphs = shape
+    ? [graphOfNodes(shape, spec.seed)]
+    : await readAssignedGraphs(assignment, readGraph, storage);
   const plan = await planOn(source, graphs, strategies, spec.seed);
   readLines(graphs, [plan]).forEach(notice);
   for (const { warnings } of [...graphs, plan]) warnings.forEach(notice);

@@ -45,7 +45,9 @@ async function acceptance(
   const { cluster, settings, signal } = context;
   const { matchLabels } = requested.spec.graphSelector;
   try {
-    const selected = await readGraphs(cluster, namespace, matchLabels, signal);
+    const selected = requested.spec.nodes
+      ? { graphs: [], unlisted: [] }
+      : await readGraphs(cluster, namespace, matchLabels, signal);
     const quotas = await quotasIn(cluster, namespace, { signal });
     // A Simulation that has pods is not refused because machines were removed.
     const checksMachines = !settings.autoscaled && jobs.length === 0;

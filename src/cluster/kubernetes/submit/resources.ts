@@ -73,7 +73,7 @@ export function selectorOf(
   graphs: readonly GraphSource[],
 ): Record<string, string> {
   const { matchLabels } = spec.graphSelector;
-  if (Object.keys(matchLabels).length > 0) return matchLabels;
+  if (Object.keys(matchLabels).length > 0 || spec.nodes !== undefined) return matchLabels;
   const names = graphs.map(({ name }) => name);
   return names.length === 1 ? { name: names[0] } : { [setLabel(names)]: 'true' };
 }
@@ -103,7 +103,7 @@ export function simulationResourceOf(
   const defaults: Record<string, unknown> = simulationSpec.parse({ graphSelector });
   const fields = Object.entries({ ...spec, graphSelector, ...(seed !== null && { seed }) }).filter(
     ([field, value]) =>
-      field === 'graphSelector' ||
+      (field === 'graphSelector' && spec.nodes === undefined) ||
       (value !== undefined && !isDeepStrictEqual(value, defaults[field])),
   );
   const resource = {

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { inputError } from '../../../base/errors/index.ts';
+import { isTimed } from '../../../model/settings.ts';
 import {
   type DeploymentSpec,
   type PlannedSimulation,
@@ -74,8 +75,8 @@ export async function submit(
   const seed = commonSeed(all, existing);
   const wanted = all.map((asked) => {
     const { simulation, plan, drawn } = asked;
-    // The graphs as they were read, since the cluster orders their nodes itself.
-    const graphs = plan.graphs.map(({ given }) => given);
+    // The graphs as they were read, since the cluster orders their nodes itself. It generates that of `nodes`.
+    const graphs = plan.spec.nodes ? [] : plan.graphs.map(({ given }) => given);
     const matchLabels = selectorOf(simulation, graphs);
     const deployment = deploymentOf(asked, options);
     const resource = simulationResourceOf(simulation, {
@@ -202,6 +203,8 @@ function deploymentOf(
 ): DeploymentSpec {
   const { simulation, plan } = asked;
   return {
+    // Hosts play only rounds.
+    ...(isTimed(plan.spec) && { deployment: 'memory' as const }),
     ...simulation.deployment,
     ...Object.fromEntries(
       neededCode(asked).map((field) => [

@@ -113,7 +113,7 @@ function checkWeights(source: GraphSource, weights: Float64Array, spec: Simulati
 }
 
 /** Names the edge at a slot. */
-function edgeText({ name, graph }: GraphSource, slot: number): string {
+export function edgeText({ name, graph }: GraphSource, slot: number): string {
   const from = firstAbove(graph.offsets, slot, 0, graph.nodeCount) - 1;
   const [one, other] = [from, graph.neighbors[slot]].map((node) => quoted(labelOf(graph, node)));
   return `the edge between ${one} and ${other} of the graph ${name}`;

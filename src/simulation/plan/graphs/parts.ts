@@ -54,7 +54,8 @@ export function playedGraph(given: GraphSource, spec: SimulationSpec): PlayedGra
   const whole = spec.orderNodes === 'name' ? orderByName(given) : given;
   // With a limit of rounds, the runs on all parts end too.
   const how = spec.connect ?? (spec.maxRounds === undefined ? 'largest' : 'none');
-  if (how === 'none' || partsOf(whole).count === 1) return { source: whole, connection: null };
+  if (how === 'none' || whole.isComplete || partsOf(whole).count === 1)
+    return { source: whole, connection: null };
   const { made } = partsOf(whole);
   const part = how === 'edges' ? 'joined' : choosePart(whole, spec);
   if (!made.has(part)) made.set(part, part === 'joined' ? joined(whole) : onePart(whole, part));
@@ -120,7 +121,7 @@ export function partsWarnings({ source, connection }: PlayedGraph, spec: Simulat
       `${name}: the results are about only ${graph.nodeCount} of its ${all} nodes, since it is in ${connection.parts} parts; --connect edges joins the parts, and --connect none plays them as they are`,
     ];
   }
-  if (spec.connect !== undefined || partsOf(source).count === 1) return [];
+  if (spec.connect !== undefined || source.isComplete || partsOf(source).count === 1) return [];
   return [
     `${name}: all its ${partsOf(source).count} parts are played, since maxRounds is given, but no value can get from one to another; --connect largest (connect: largest) plays one part`,
   ];

@@ -35,7 +35,7 @@ export function modeWith(
   protocol: LoadedProtocol['protocol'],
 ): Mode {
   if (isTimedProtocol(protocol)) return 'broadcasts';
-  return (spec.latency ?? spec.period) === undefined ? 'rounds' : 'exchanges';
+  return (spec.latency ?? spec.regions ?? spec.period) === undefined ? 'rounds' : 'exchanges';
 }
 
 /**
@@ -154,10 +154,7 @@ function ofExchanges(spec: SimulationSpec): Partial<SimulationSpec> {
   const times = faultTimes(spec.faults).filter(({ isLength }) => !isLength);
   const latest = Math.max(0, ...times.map(({ value }) => microseconds(String(value))));
   const limit = Math.min(LONGEST_TIME, latest + MOST_PERIODS * microseconds(period));
-  // Without a graph that could have values, the question is how an update spreads.
-  const isUpdate =
-    (spec.source ?? spec.sources) !== undefined ||
-    (spec.nodes !== undefined && spreadsUpdate(spec));
+  const isUpdate = (spec.source ?? spec.sources) !== undefined;
   return {
     ...{ latency, period, warmUp, duration: spec.duration ?? durationText(limit) },
     ...(spec.start === undefined && isUpdate && { start: 'source' }),
@@ -211,6 +208,6 @@ export function timeOf(
 export function kindOf(spec: SimulationSpec, { protocol }: LoadedProtocol): TimedKind {
   const isBroadcast = isTimedProtocol(protocol);
   const { kinds = [], counters = {} } = isBroadcast ? protocol : {};
-  const hasRegions = /^regions(:|$)/.test(spec.latency!);
+  const hasRegions = spec.regions !== undefined;
   return { isBroadcast, isMean: spec.aggregate === 'mean', hasRegions, kinds, counters };
 }

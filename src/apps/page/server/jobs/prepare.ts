@@ -78,7 +78,7 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
     if (simulations.length === 0)
       throw inputError('these files contain no Simulation, which defines what to run');
     const strategies = openStrategies(request.strategies, openProtocols(request.protocols));
-    const planning = await planResources({ resources, strategies });
+    const planning = await planResources({ resources, strategies, mostBytes: MOST_UNPACKED });
     const problems = planning.problems.flatMap(({ error, simulation }) =>
       problemsOf(error, simulation?.place),
     );

@@ -1,6 +1,8 @@
 import { GossipError, inputError } from '../../../../base/errors/index.ts';
+import { isTimed, namesWhere } from '../../../../model/settings.ts';
 import type { Strategies } from '../../../../model/strategies/index.ts';
 import { type Limits, needsOf, sizesOf } from '../../../../simulation/estimate/index.ts';
+import { listedEdges, nodesName, withNodes } from '../../../../simulation/plan/graphs/of-nodes.ts';
 import {
   type DeploymentSpec,
   planResources,
@@ -55,24 +57,20 @@ export function refusal(error: GossipError, reason = 'InvalidSpec'): Acceptance 
 }
 
 async function judge(request: AcceptRequest): Promise<Acceptance> {
-  const { name, namespace, spec, deployment, selected } = request;
-  const { graphs, unlisted } = selected;
+  const { spec, deployment } = request;
   const strategies = openStrategies();
   const known = await isKnown(spec, deployment, strategies);
   const isProtocolKnown = isKnownProtocol(spec, deployment, strategies);
-  const playable = isProtocolKnown ? spec : { ...spec, protocol: undefined };
-  if (graphs.length + unlisted.length === 0) throw noGraph(spec, namespace);
-  const { planned, warnings, problems } = await planResources({
-    resources: {
-      graphs,
-      unread: unlisted,
-      simulations: [{ name, spec: known ? playable : withoutAlgorithm(playable), place: 'spec' }],
-    },
-    strategies,
-  });
-  if (problems.length > 0) return refusal(problems[0].error);
-  const [{ plan }] = planned;
-  const accepted = acceptedGraphs(plan, selected);
+  const playable = known ? spec : withoutAlgorithm(spec);
+  const { plan, warnings, unlisted } = isProtocolKnown
+    ? await planSpec(playable, request, strategies)
+    : await planUnknown(playable, request, strategies);
+  if (isTimed(plan.spec) && onHosts(deployment)) {
+    throw inputError(
+      'spec.deployment: workers play a simulation in time, not hosts: add deployment: memory',
+    );
+  }
+  const accepted = acceptedGraphs(plan, unlisted);
   const tooMuch = misfits(plan, accepted, request);
   if (tooMuch.length > 0)
     return { accepted: false, reason: 'DoesNotFit', message: tooMuch.join('; ') };
@@ -85,6 +83,40 @@ async function judge(request: AcceptRequest): Promise<Acceptance> {
     folder: isWhole ? (seed) => withSeed(plan, seed).folder : null,
     message: [summaryOf(accepted, deployment, runs), ...warnings, ...plan.warnings].join('; '),
   };
+}
+
+/** Plans a spec on the selected graphs. Only the runner generates the graph of `nodes`, which may be large. */
+async function planSpec(
+  spec: SimulationSpec,
+  { name, namespace, selected }: AcceptRequest,
+  strategies: Strategies,
+) {
+  const simulation = { name, spec, place: 'spec' };
+  const { shape } = await withNodes(simulation, strategies);
+  const { graphs } = selected;
+  const unlisted = shape
+    ? [{ name: nodesName(shape.nodes), labels: {}, nodes: shape.nodes, edges: listedEdges(shape) }]
+    : selected.unlisted;
+  if (graphs.length + unlisted.length === 0) throw noGraph(spec, namespace);
+  const { planned, warnings, problems } = await planResources({
+    resources: { graphs, unread: unlisted, simulations: [simulation] },
+    strategies,
+  });
+  if (problems.length > 0) throw problems[0].error;
+  return { plan: planned[0].plan, warnings, unlisted };
+}
+
+/** Plans a spec with a custom protocol as if it had a built-in one: an exchange protocol, or else a timed one. */
+async function planUnknown(spec: SimulationSpec, request: AcceptRequest, strategies: Strategies) {
+  const timed = { ...spec, protocol: 'flood', preset: undefined, parameters: {} };
+  const asTimed = () => planSpec(timed, request, strategies);
+  const ofBroadcasts = namesWhere(({ modes }) => String(modes) === 'broadcasts');
+  if (ofBroadcasts.some((name) => spec[name] !== undefined)) return asTimed();
+  return planSpec({ ...spec, protocol: undefined }, request, strategies).catch((error) =>
+    onHosts(request.deployment)
+      ? Promise.reject(error)
+      : asTimed().catch(() => Promise.reject(error)),
+  );
 }
 
 /** Returns the limits that the Simulation exceeds, each as a sentence without its full stop. */
@@ -147,7 +179,7 @@ function withoutAlgorithm(spec: SimulationSpec): SimulationSpec {
   };
 }
 
-function acceptedGraphs(plan: SimulationPlan, { unlisted }: SelectedGraphs): AcceptedGraph[] {
+function acceptedGraphs(plan: SimulationPlan, unlisted: readonly AcceptedGraph[]): AcceptedGraph[] {
   return [
     ...plan.graphs.map(({ source: { name, graph }, sha256 }) => ({
       name,

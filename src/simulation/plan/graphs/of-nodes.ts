@@ -1,0 +1,155 @@
+/** Simulations without a graph file: the setting `nodes`. Their graph follows from the spec and the seed. */
+
+import { inputError } from '../../../base/errors/index.ts';
+import { describe, generate } from '../../../graph/generators/index.ts';
+import type { GraphSource } from '../../../graph/index.ts';
+import { SETTINGS, type SimulationSpec } from '../../../model/settings.ts';
+import type { Strategies } from '../../../model/strategies/index.ts';
+import { at } from '../error-place.ts';
+import { modeWith, spreadsUpdate } from '../model/time-of.ts';
+import type { SimulationSource } from '../simulation.ts';
+
+/** What the graph of a Simulation with `nodes` is made from, besides the seed. */
+export interface NodesShape {
+  readonly nodes: number;
+  /** The degree of a random regular graph; absent: all nodes are neighbors. */
+  readonly peers?: number;
+  /** Whether the graph lists its edges. */
+  readonly isListed: boolean;
+}
+
+const DEFAULT_PEERS = 20;
+/** Maximum of nodes times neighbors in a graph that lists its edges. Each takes 4 bytes. */
+const MOST_NEIGHBORS = 100_000_000;
+
+/** Returns the name of the graph. All protocols have the same, so that their runs are compared. */
+export function nodesName(nodes: number): string {
+  return `${nodes}-nodes`;
+}
+
+/**
+ * Returns a Simulation with the defaults that `nodes` brings, and the shape of its graph; null if it has no `nodes`.
+ *
+ * @param isRedrawGiven whether `redraw` was asked for, although it may have its default
+ * @throws GossipError `input` if there is no such graph, or if it is too large
+ */
+export async function withNodes(
+  simulation: SimulationSource,
+  strategies: Strategies,
+  isRedrawGiven = false,
+): Promise<{ simulation: SimulationSource; shape: NodesShape | null }> {
+  const { spec, place } = simulation;
+  const { nodes } = spec;
+  if (nodes === undefined) {
+    if (spec.peers === undefined) return { simulation, shape: null };
+    throw inputError(
+      'peers is the degree of the graph that nodes (--nodes) generates, but a given graph has its own edges: remove peers (--peers), or use nodes in place of the graph',
+      { field: 'spec.peers' },
+    );
+  }
+  const { protocol } = await at(
+    place,
+    () => strategies.protocols.load(spec.protocol ?? SETTINGS.protocol.default),
+    () => 'spec.protocol',
+  );
+  const mode = modeWith(spec, protocol);
+  if (mode === 'broadcasts') {
+    const peers = peersOf(nodes, spec.peers);
+    const shape = { nodes, peers, isListed: true };
+    return { simulation: { ...simulation, spec: { ...spec, peers } }, shape };
+  }
+  const algorithm = await at(
+    place,
+    () => strategies.load(spec.algorithm),
+    () => 'spec.algorithm',
+  );
+  const isTimed = mode === 'exchanges';
+  const isUniform = algorithm.name === 'default' && algorithm.sha256 === null;
+  const isListed = !isTimed || !isUniform || spec.clock?.rate === 'degree';
+  if (isListed && nodes * (nodes - 1) > MOST_NEIGHBORS) {
+    throw inputError(
+      `nodes is ${nodes}, but a complete graph has at most ${Math.sqrt(MOST_NEIGHBORS)} nodes: only the algorithm default in time (--latency), with equal clocks, needs no memory for the pairs; use that, fewer nodes, or a sparse graph of gossip generate`,
+      { field: 'spec.nodes' },
+    );
+  }
+  // Without a graph that could have values, the question is how an update spreads.
+  const update: Partial<SimulationSpec> =
+    isTimed && spreadsUpdate(spec)
+      ? { start: 'source', ...(!isRedrawGiven && isDrawn(spec) && { redraw: 'run' }) }
+      : {};
+  return {
+    simulation: { ...simulation, spec: { ...spec, ...update } },
+    shape: { nodes, isListed },
+  };
+}
+
+function isDrawn({ source = 'random' }: SimulationSpec): boolean {
+  return source === 'random';
+}
+
+function peersOf(nodes: number, peers = Math.min(DEFAULT_PEERS, nodes - 1)): number {
+  const refuse = (problem: string) =>
+    inputError(`${nodes} nodes cannot have ${peers} peers each: ${problem}`, {
+      field: 'spec.peers',
+    });
+  const least = Math.min(2, nodes - 1);
+  if (peers < least || peers >= nodes)
+    throw refuse(`in a connected graph, peers (--peers) must be from ${least} to ${nodes - 1}`);
+  if ((nodes * peers) % 2 === 1) {
+    throw refuse(
+      `an edge has two ends, so nodes times peers must be even; use --peers ${peers + 1} or --nodes ${nodes + 1}`,
+    );
+  }
+  if (nodes * peers <= MOST_NEIGHBORS) return peers;
+  throw refuse(`nodes times peers must be at most ${MOST_NEIGHBORS}; use fewer of either`);
+}
+
+/** Returns the number of edges that the graph of a shape has in memory. */
+export function listedEdges({ nodes, peers = nodes - 1, isListed }: NodesShape): number {
+  return isListed ? (nodes * peers) / 2 : 0;
+}
+
+/** The simulations of a command share their graphs, which stay only as long as a plan has them. */
+const made = new Map<string, WeakRef<GraphSource>>();
+
+/**
+ * Returns the graph of a shape. A random one is that of gossip generate random-regular with the same seed.
+ *
+ * @param mostBytes the memory that it may take
+ * @throws GossipError `input` if it needs more
+ */
+export function graphOfNodes(shape: NodesShape, seed: number, mostBytes = Infinity): GraphSource {
+  const { nodes, peers, isListed } = shape;
+  const neighbors = 2 * listedEdges(shape);
+  if (neighbors > MOST_NEIGHBORS || 4 * (nodes + neighbors) > mostBytes) {
+    throw inputError(`the graph of ${nodes} nodes is too large to generate here: use gossip run`, {
+      field: 'spec.nodes',
+    });
+  }
+  const key = JSON.stringify([nodes, peers, isListed, peers && seed]);
+  const source = made.get(key)?.deref() ?? make(shape, seed);
+  for (const [other, graph] of made) if (graph.deref() === undefined) made.delete(other);
+  made.set(key, new WeakRef(source));
+  return source;
+}
+
+function make({ nodes, peers, isListed }: NodesShape, seed: number): GraphSource {
+  const naming = { name: nodesName(nodes), labels: {}, valueList: null, file: `--nodes ${nodes}` };
+  if (isListed) {
+    const request = {
+      family: peers === undefined ? 'complete' : 'random-regular',
+      parameters: { nodeCount: nodes, ...(peers !== undefined && { degree: peers }) },
+      seed: peers === undefined ? 0 : seed,
+      connect: 'edges' as const,
+    };
+    return describe(request, generate(request), naming);
+  }
+  const rows = { offsets: new Uint32Array(nodes + 1), neighbors: new Uint32Array(0) };
+  return {
+    ...naming,
+    graph: { nodeCount: nodes, edgeCount: 0, ...rows, numbers: null, labels: null },
+    graphType: 'complete',
+    isComplete: true,
+    ...{ properties: { nodeCount: nodes }, adjacencyText: null, warnings: [] },
+  };
+}
