@@ -1,6 +1,7 @@
 /**
  * Measures the host:
- * - `npm run bench`: beside a loop in C, and the SI process beside EoN and NDlib
+ * - `npm run bench`: time and rounds beside loops in C, and the SI process beside EoN and NDlib
+ * - `npm run bench -- --time`: only the event engine
  * - `npm run bench -- --large`: ten million nodes
  * - `npm run bench -- --graphs`: creating and measuring graphs, beside igraph, NetworKit and networkx
  * - `npm run bench -- --sockets`: over TCP
@@ -12,6 +13,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { COMPILE, compile } from './c-loop.ts';
 import { compare } from './compare.ts';
+import { measureEvents } from './events.ts';
 import { compareGraphs } from './graphs.ts';
 import { compareLanes } from './lanes.ts';
 import { playLarge } from './large.ts';
@@ -27,6 +29,7 @@ try {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
     options: {
+      time: { type: 'boolean' },
       large: { type: 'boolean' },
       graphs: { type: 'boolean' },
       sockets: { type: 'boolean' },
@@ -38,20 +41,22 @@ try {
   if (values.graphs) await compareGraphs();
   else if (values.sockets) await sockets();
   else if (values.soak) await soak(Number(positionals[0] ?? SOAK), Number(values.share));
-  else await (values.large ? playLarge() : besideC());
+  else await (values.large ? playLarge() : besideC(values.time === true));
   console.log('Results were not written.');
 } catch (error) {
   console.error(`bench: ${(error as Error).message}`);
   process.exitCode = 1;
 }
 
-async function besideC(): Promise<void> {
+async function besideC(isOnlyTime: boolean): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'gossip-bench-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   process.once('SIGINT', () => process.exit(130));
-  const compiled = await compile(folder);
+  await measureEvents(folder);
+  if (isOnlyTime) return;
+  const compiled = await compile(folder, 'uniform');
   console.log(
-    `The loops in JavaScript.\nRandom graphs of degree ${DEGREE}; aggregate minimum, schedule ascending, start values 0 to 100 at random;\n` +
+    `\nThe loops in JavaScript.\nRandom graphs of degree ${DEGREE}; aggregate minimum, schedule ascending, start values 0 to 100 at random;\n` +
       'as many rounds as uniform choice takes to converge. Million exchanges a second, median of 5 runs after a\n' +
       'warm-up; the time does not include creating graphs and start values.',
   );

@@ -8,7 +8,6 @@ import type { Host } from '../src/engine/index.ts';
 import type { Graph } from '../src/graph/index.ts';
 
 const execute = promisify(execFile);
-const source = fileURLToPath(new URL('uniform.c', import.meta.url));
 
 /** Flags for compiling the C loop. */
 export const COMPILE = 'cc -O3 -march=native';
@@ -20,9 +19,13 @@ export interface CRun {
   readonly checksum: number;
 }
 
-/** Compiles the C loop into a folder. Returns the path of the program, or the reason why it is missing. */
-export async function compile(folder: string): Promise<{ program: string } | { why: string }> {
-  const program = join(folder, 'uniform');
+/** Compiles a C loop into a folder. Returns the path of the program, or the reason why it is missing. */
+export async function compile(
+  folder: string,
+  name: 'uniform' | 'flood',
+): Promise<{ program: string } | { why: string }> {
+  const source = fileURLToPath(new URL(`${name}.c`, import.meta.url));
+  const program = join(folder, name);
   const [command, ...flags] = COMPILE.split(' ');
   try {
     await execute(command, [...flags, '-o', program, source]);
@@ -47,8 +50,14 @@ export function writeInput(
     keys.length,
     ...keys.flatMap(({ k0, k1 }) => [k0, k1]),
   ];
+  writeWords(file, [words, offsets, neighbors, values]);
+}
+
+/** Writes lists of numbers into a file, as 32-bit words. */
+export function writeWords(file: string, lists: readonly ArrayLike<number>[]): void {
   const descriptor = openSync(file, 'w');
-  for (const array of [Uint32Array.from(words), offsets, neighbors, Uint32Array.from(values)]) {
+  for (const list of lists) {
+    const array = new Uint32Array(list);
     const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
     for (let at = 0; at < bytes.length; ) at += writeSync(descriptor, bytes, at);
   }
@@ -57,9 +66,14 @@ export function writeInput(
 
 /** Runs the C loop on a file of `writeInput`. */
 export async function runC(program: string, file: string): Promise<CRun> {
-  const { stdout } = await execute(program, [file]);
-  const [seconds, useful, checksum] = stdout.split(' ').map(Number);
+  const [seconds, useful, checksum] = await numbersOf(program, file);
   return { seconds, useful, checksum };
+}
+
+/** Runs a C loop on a file, and returns the numbers that it prints. */
+export async function numbersOf(program: string, file: string): Promise<number[]> {
+  const { stdout } = await execute(program, [file]);
+  return stdout.split(' ').map(Number);
 }
 
 /** Returns the checksum of uniform.c for a host's participations and values. */

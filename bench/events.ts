@@ -1,0 +1,129 @@
+/** Measures the event engine: flooding beside a loop in C, its growth with items, and gossipsub. */
+import { join } from 'node:path';
+import { deriveKey, sequence } from '../src/base/random/index.ts';
+import { median } from '../src/base/statistics/index.ts';
+import { broadcastOf } from '../src/engine/events/run.fixture.ts';
+import { createTimedRun, type TimedMeasurements } from '../src/engine/index.ts';
+import { randomRegular } from '../src/graph/generators/index.ts';
+import type { Graph } from '../src/graph/index.ts';
+import type { HostConfiguration } from '../src/model/index.ts';
+import flood from '../src/model/protocols/builtin/flood.ts';
+import gossipsub from '../src/model/protocols/builtin/gossipsub.ts';
+import { createDelay } from '../src/model/time/latency.ts';
+import { COMPILE, compile, numbersOf, writeWords } from './c-loop.ts';
+import { collectGarbage } from './collect-garbage.ts';
+import { benchGraph, DEGREE, processorSeconds, REPETITION } from './workload.ts';
+
+const ITEMS = 20;
+const LATENCY = { kind: 'uniform', low: 10_000, high: 150_000 } as const;
+/** Numbers of nodes, and of alternating pairs of runs. */
+const SIZES = [
+  [10 ** 4, 9],
+  [10 ** 5, 3],
+  [10 ** 6, 1],
+];
+
+/** Prints the measurements. Call it first in a process, since it reports the peak of the memory. */
+export async function measureEvents(folder: string): Promise<void> {
+  const compiled = await compile(folder, 'flood');
+  console.log(
+    `The event engine. flood with ${ITEMS} items on random graphs of degree ${DEGREE}, 10 to 150 ms, all outcomes measured.\n` +
+      ('program' in compiled
+        ? `C: a binary heap, ${COMPILE}; it must have the same events and times. Medians of alternating pairs.\n`
+        : `C: not compared, ${compiled.why}\n`),
+  );
+  row('nodes', 'million events/s', 'C', 'ours/C', 'peak GiB');
+  for (const [nodes, pairs] of SIZES) {
+    await besideC(nodes, pairs, 'program' in compiled ? compiled.program : null, folder);
+  }
+  console.log('\nflood on 1,000 nodes, with more items:');
+  row('items', 'seconds', 'MB held');
+  const graph = benchGraph(1000);
+  for (const items of [200, 2000, 20_000]) await growWith(floodOn(graph, items), items);
+  console.log(`\ngossipsub with ${ITEMS} items on degree 20, 170 simulated seconds:`);
+  row('nodes', 'seconds a run', 'first run');
+  for (const [nodes, runs] of [
+    [100, 21],
+    [10_000, 1],
+  ]) {
+    const graph = randomRegular(nodes, 20, sequence(deriveKey([nodes])));
+    const changes = { graph, items: ITEMS, latency: LATENCY, duration: 80e6 };
+    const configuration = broadcastOf(gossipsub, {
+      ...changes,
+      start: { kind: 'source', source: 'random' },
+    });
+    const seconds = Array.from({ length: runs }, (_, run) => timed(configuration, run + 1).seconds);
+    row(nodes, median(seconds).toFixed(3), seconds[0].toFixed(3));
+  }
+}
+
+const sourcesOf = ({ nodeCount }: Graph): number[] =>
+  Array.from({ length: ITEMS }, (_, item) => (item * nodeCount) / ITEMS);
+
+function floodOn(graph: Graph, items: number): HostConfiguration {
+  const start = { kind: 'source', source: { nodes: sourcesOf(graph) } } as const;
+  return broadcastOf(flood, { graph, items, start, latency: LATENCY });
+}
+
+function timed(
+  configuration: HostConfiguration,
+  repetition = REPETITION,
+): TimedMeasurements & { readonly seconds: number } {
+  const start = processorSeconds();
+  const measured = createTimedRun(configuration, repetition).advance(Infinity)!;
+  return { ...measured, seconds: processorSeconds() - start };
+}
+
+async function besideC(
+  nodes: number,
+  pairs: number,
+  program: string | null,
+  folder: string,
+): Promise<void> {
+  const graph = benchGraph(nodes);
+  const configuration = floodOn(graph, ITEMS);
+  const delay = createDelay(configuration, LATENCY, REPETITION);
+  const { offsets, neighbors } = graph;
+  const delays = neighbors.map((neighbor, slot) => delay(Math.floor(slot / DEGREE), neighbor));
+  const file = join(folder, 'flood.bin');
+  writeWords(file, [
+    [nodes, neighbors.length, ITEMS],
+    offsets,
+    neighbors,
+    delays,
+    sourcesOf(graph),
+  ]);
+  const [ours, c]: number[][] = [[], []];
+  for (let pair = 0; pair < pairs; pair++) {
+    const { seconds, events, spread } = timed(configuration);
+    ours.push(events / seconds / 1e6);
+    if (program === null) continue;
+    const [cSeconds, cEvents, cTimes] = await numbersOf(program, file);
+    if (
+      cEvents !== events ||
+      Math.abs(cTimes / spread.delivered - 1000 * spread.times!.mean) > 1e-3
+    ) {
+      throw new Error('flood.c did other work than the engine: their events or times differ');
+    }
+    c.push(events / cSeconds / 1e6);
+  }
+  const ratios = c.map((speed, pair) => ours[pair] / speed);
+  const shown = [ours, c, ratios].map((all) => (all.length > 0 ? median(all).toFixed(2) : '-'));
+  // maxRSS is in KiB.
+  row(nodes, ...shown, (process.resourceUsage().maxRSS / 2 ** 20).toFixed(2));
+}
+
+/** Prints the time of a run, and the memory that it holds just before its end. */
+async function growWith(configuration: HostConfiguration, items: number): Promise<void> {
+  const { seconds, events } = timed(configuration);
+  const before = await collectGarbage();
+  const run = createTimedRun(configuration, REPETITION);
+  run.advance(events - 1);
+  const held = (await collectGarbage()) - before;
+  run.advance(Infinity);
+  row(items, seconds.toFixed(2), (held / 1e6).toFixed(2));
+}
+
+function row(...cells: (string | number)[]): void {
+  console.log(cells.map((cell) => cell.toLocaleString('en').padStart(17)).join(''));
+}

@@ -1,0 +1,86 @@
+/*
+ * The plain loop that the event engine is measured against: flooding with a binary heap, ordered by time and sequence.
+ * Items do not overlap, and nothing is measured but the sum of the times of first deliveries.
+ *
+ * The file, all uint32 in this machine's byte order: nodes n, entries m, items k; n + 1 offsets; m neighbors; m delays
+ * in microseconds; k sources. Printed: seconds, events, the sum of the times.
+ */
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+typedef struct {
+  uint64_t key; /* time, then sequence */
+  uint32_t to, from;
+} Event;
+
+static Event *heap;
+static size_t size;
+
+static void push(Event event) {
+  size_t at = size++;
+  for (; at > 0 && heap[(at - 1) / 2].key > event.key; at = (at - 1) / 2) heap[at] = heap[(at - 1) / 2];
+  heap[at] = event;
+}
+
+static Event pop(void) {
+  const Event first = heap[0], last = heap[--size];
+  size_t at = 0;
+  for (size_t child = 1; child < size; at = child, child = 2 * at + 1) {
+    child += child + 1 < size && heap[child + 1].key < heap[child].key;
+    if (heap[child].key >= last.key) break;
+    heap[at] = heap[child];
+  }
+  heap[at] = last;
+  return first;
+}
+
+static uint32_t *read_words(FILE *file, size_t count) {
+  uint32_t *words = malloc(count * sizeof *words);
+  if (words == NULL || fread(words, sizeof *words, count, file) != count) {
+    fprintf(stderr, "the graph's file is too short, or there is no memory for it\n");
+    exit(1);
+  }
+  return words;
+}
+
+int main(int argc, char **argv) {
+  FILE *file = argc == 2 ? fopen(argv[1], "rb") : NULL;
+  if (file == NULL) {
+    fprintf(stderr, "usage: flood FILE\n");
+    return 1;
+  }
+  const uint32_t *counts = read_words(file, 3);
+  const uint32_t nodes = counts[0], entries = counts[1], items = counts[2];
+  const uint32_t *offsets = read_words(file, nodes + 1);
+  const uint32_t *neighbors = read_words(file, entries);
+  const uint32_t *delays = read_words(file, entries);
+  const uint32_t *sources = read_words(file, items);
+  uint8_t *seen = malloc(nodes);
+  heap = malloc((entries + 1) * sizeof *heap);
+  uint64_t events = 0, times = 0;
+
+  const clock_t start = clock();
+  for (uint32_t item = 0; item < items; item++) {
+    uint32_t sequence = 0;
+    memset(seen, 0, nodes);
+    push((Event){0, sources[item], sources[item]});
+    while (size > 0) {
+      const Event event = pop();
+      events++;
+      if (seen[event.to]) continue;
+      seen[event.to] = 1;
+      const uint64_t now = event.key >> 32;
+      times += now;
+      for (uint32_t slot = offsets[event.to]; slot < offsets[event.to + 1]; slot++) {
+        if (neighbors[slot] == event.from) continue;
+        push((Event){(now + delays[slot]) << 32 | sequence++, neighbors[slot], event.to});
+      }
+    }
+  }
+  const double seconds = (double)(clock() - start) / CLOCKS_PER_SEC;
+  printf("%f %llu %llu\n", seconds, (unsigned long long)events, (unsigned long long)times);
+  return 0;
+}
