@@ -62,7 +62,7 @@ test('a process that is killed while it writes leaves only complete objects', as
   const folder = await temporaryFolder();
   const storage = createDirectoryStorage(folder);
   const unfinished = async () => (await readdir(folder)).filter((name) => name.endsWith('.tmp'));
-  for (let round = 0; round < 3; round++) {
+  for (let caught = 0; caught < 3; ) {
     const child = putter(folder, 4_000_000);
     await once(child.stdout, 'data');
     // Stops the process to check whether it is currently writing an object.
@@ -72,6 +72,9 @@ test('a process that is killed while it writes leaves only complete objects', as
     }
     child.kill('SIGKILL');
     await once(child, 'exit');
+    // The signal takes a moment, in which the process may have finished the object.
+    if ((await unfinished()).length === 0) continue;
+    caught++;
     assert.is((await unfinished()).length, 1);
     let objects = 0;
     for await (const key of storage.list('')) {
