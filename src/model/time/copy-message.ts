@@ -20,7 +20,7 @@ export function copyMessage(message: unknown, depth = 0): unknown {
   if (ArrayBuffer.isView(message) && !(message instanceof DataView)) {
     return Uint8Array.prototype.slice.call(message);
   }
-  throw notPlain(`a ${message.constructor?.name ?? 'object without a prototype'}`);
+  throw notPlain(`an object of the class ${message.constructor?.name ?? 'null'}`);
 }
 
 function notPlain(what: string): Error {

@@ -1,0 +1,47 @@
+import fc from 'fast-check';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { createQueue } from './queue.ts';
+
+/** Delays around the borders of all wheels, and many equal ones. */
+const delay = fc.oneof(
+  fc.integer({ min: 0, max: 3 }),
+  fc
+    .tuple(fc.constantFrom(2 ** 10, 2 ** 20, 2 ** 30), fc.integer({ min: -2, max: 2 }))
+    .map(([border, offset]) => border + offset),
+  fc.integer({ min: 0, max: 2 ** 33 }),
+);
+const payload = fc.constantFrom(0, 7, 2 ** 31 - 1, 2 ** 31, -1, 0.5, 'text', null, undefined, {});
+const step = fc.record({
+  delay,
+  payload,
+  pushes: fc.constantFrom(1, 1, 2, 30, 31, 32, 100),
+  pops: fc.constantFrom(0, 1, 2, 31, 50),
+});
+
+test('events come out by time, and at one time in the order in which they went in', () => {
+  fc.assert(
+    fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => {
+      const queue = createQueue();
+      const sorted = [];
+      let now = 0;
+      let added = 0;
+      for (const { delay, payload, pushes, pops } of [...steps, { pushes: 0, pops: 1e4 }]) {
+        for (let push = 0; push < pushes; push++, added++) {
+          sorted.push({ time: now + delay, first: added, second: ~added, payload });
+          queue.push(now + delay, added, ~added, payload);
+        }
+        sorted.sort((one, other) => one.time - other.time);
+        for (const expected of sorted.splice(0, pops)) {
+          assert.ok(queue.pop());
+          assert.equal(queue.event, expected);
+          now = expected.time;
+        }
+        if (sorted.length === 0) assert.not.ok(queue.pop());
+      }
+    }),
+    { seed: 1, numRuns: 200 },
+  );
+});
+
+test.run();
