@@ -20,6 +20,8 @@ export interface Combination {
   readonly behavior: BehaviorTexts;
   /** All settings that apply to its runs, and the version of the rules. */
   readonly settings: SettingValues;
+  /** Only in a comparison in time: the protocol, and what tells the row from others: "gossipsub (d 8)". */
+  readonly name?: string;
 }
 
 const COMPARED = settingsWhere(({ role }) => role === 'compared');
@@ -27,6 +29,7 @@ const OTHERS = settingsWhere(({ role }) => role === 'other').map(([name]) => nam
 
 /** Returns a key that is equal for rows that differ at most in their graph, their conditions and their seed. */
 export function combinationOf(row: Combination): string {
+  if (row.name !== undefined) return row.name;
   return JSON.stringify([row.algorithm, row.parameters, row.behavior, otherSettings(row)]);
 }
 

@@ -14,7 +14,7 @@ import { byReach, type RunsSummary, roundsOf } from './summarize.ts';
 export interface ComparedRow extends RunsSummary, Omit<Sample, 'runs' | 'conditions'> {
   /** The name of the graph in the row's own simulation. */
   readonly graph: string;
-  /** Rounds of each run, ordered by run number; null: the run did not converge. */
+  /** Rounds of each run, ordered by run number; null: the run did not converge. Empty in time. */
   readonly rounds: readonly (number | null)[];
   /** Standard deviation of the rounds (n - 1); null if a run did not converge or there is only one. */
   readonly deviation: number | null;
@@ -60,12 +60,12 @@ export function compareOnGraph(group: SampleGroup): ComparedGraph {
   const ranks = ranksOf(tested.length, isBetter);
   const rows = members.map((member): ComparedRow => {
     const { runs, conditions: own, ...identity } = member.sample;
-    const rounds = runs.map(roundsOf);
-    const deviation = standardDeviation(rounds);
+    const rounds = own.isTimed ? [] : runs.map(roundsOf);
+    const deviation = own.isTimed ? Number.NaN : standardDeviation(rounds);
     const isBaseline = member.baseline === member.sample;
     return {
       ...identity,
-      graph: own.graph,
+      graph: identity.graph ?? own.graph,
       ...member.summary,
       rounds: rounds.map((count) => (Number.isFinite(count) ? count : null)),
       deviation: Number.isFinite(deviation) ? deviation : null,

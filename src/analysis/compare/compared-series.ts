@@ -7,8 +7,9 @@ import {
 } from '../../base/statistics/index.ts';
 import { type Combination, combinationOf } from './combination.ts';
 import { levelOf, type Ranks, ranksOf, ratioOverGraphs } from './contrast.ts';
-import type { GroupMember, SampleGroup } from './groups.ts';
+import { type GroupMember, rankedOutcome, type SampleGroup } from './groups.ts';
 import type { Sample } from './samples.ts';
+import { outcomeMean } from './summarize.ts';
 
 /** The results of one algorithm with its parameters over several graphs, which are a sample of similar graphs. */
 export interface SeriesRow extends Combination, Pick<Sample, 'knows'> {
@@ -22,7 +23,7 @@ export interface SeriesRow extends Combination, Pick<Sample, 'knows'> {
   readonly probability: number | null;
   /** The ratio on each graph of the series. */
   readonly ratios: readonly number[];
-  /** The mean rounds on each graph of the series, with their 95 % confidence intervals. */
+  /** The mean rounds, or the mean time, on each graph of the series, with their 95 % confidence intervals. */
   readonly means: readonly { readonly value: number | null; readonly interval: Interval | null }[];
   /** The lowest and the highest ratio on one graph. */
   readonly range: Interval;
@@ -66,7 +67,7 @@ export function compareOverGraphs(
     return (meanProbability(logs) ?? 1) < levelOf(comparisons);
   });
   const rows = candidates.map(({ members }, index): SeriesRow => {
-    const { algorithm, parameters, behavior, settings, knows } = members[0].sample;
+    const { algorithm, parameters, behavior, settings, knows, name } = members[0].sample;
     const isBaseline = members.every(isOwnBaseline);
     const contrasts = members.map((member) => (isOwnBaseline(member) ? null : member.contrast));
     const ratios = contrasts.map((contrast) => contrast?.ratio ?? 1);
@@ -74,7 +75,11 @@ export function compareOverGraphs(
     const probability = means.length < members.length ? null : sameRatioProbability(means);
     return {
       ...{ algorithm, parameters, behavior, settings, knows, isBaseline, ratios },
-      means: members.map(({ summary: { meanRounds: value, interval } }) => ({ value, interval })),
+      ...(name !== undefined && { name }),
+      means: members.map(({ summary, sample }) => {
+        const { mean: value, interval } = outcomeMean(summary, rankedOutcome(sample.conditions));
+        return { value, interval };
+      }),
       ranks: graphs.length < FEWEST_FOR_INTERVAL ? null : ranks[index],
       ...ratioOverGraphs(ratios, comparisons),
       range: { low: Math.min(...ratios), high: Math.max(...ratios) },

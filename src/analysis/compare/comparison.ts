@@ -1,14 +1,14 @@
-import { inputError } from '../../base/errors/index.ts';
-import { OUTCOME } from '../../simulation/record/outcomes.ts';
+import { GossipError, inputError } from '../../base/errors/index.ts';
 import { type Choice, type ChoiceRequest, choiceOf } from './choice/choice.ts';
 import { type ComparedGraph, compareOnGraph } from './compared-graph.ts';
 import { type ComparedSeries, compareOverGraphs, seriesOf } from './compared-series.ts';
 import { conditionsKey } from './conditions.ts';
-import { baselineOf, type ComparedBy, groupSamples } from './groups.ts';
+import { baselineOf, type ComparedBy, groupSamples, rankedOutcome } from './groups.ts';
 import type { Sample } from './samples.ts';
 import { findSlowdowns, type Slowdown } from './slowdowns.ts';
 import { baselineName } from './texts/names.ts';
 import { isAsked, type Question, type Trend, trendOf } from './trend/trend.ts';
+import { withNames } from './trend/words.ts';
 
 /** Maximum of samples² × runs per graph. It takes a few seconds to compare. */
 const MOST_WORK = 1e9;
@@ -29,8 +29,12 @@ export interface Comparison {
   readonly choice?: Choice;
   /** The outcome against a variable; absent if the choice or the ranking by rounds is the answer. */
   readonly trend?: Trend;
-  /** Whether texts show the ranking by rounds: the tables of `graphs` and `series`, and their sentences. */
+  /** Whether texts show the ranking by rounds, or by the mean time: the tables of `graphs` and `series`, and their sentences. */
   readonly isRanked: boolean;
+  /** Of samples in rounds and in time, the comparison of those in time. All other fields are then of those in rounds. */
+  readonly inTime?: Comparison;
+  /** Of samples in rounds and in time, why one kind has no answer. */
+  readonly leftOut?: string;
 }
 
 /** What a comparison is asked for. */
@@ -40,18 +44,51 @@ export interface ComparisonRequest
     Partial<Omit<ComparedBy, 'outcome'>> {
   /** Whether to show the ranking by rounds also beside a trend. */
   readonly details?: boolean;
-  /** The outcome of `graphs` and `series` (default: rounds, the only one that their texts speak of). */
+  /** The outcome of `graphs` and `series` (default: rounds or the mean time, the only ones that their texts speak of). */
   readonly rankedBy?: ComparedBy['outcome'];
 }
 
 /**
- * Compares samples. Only samples of the same graph and the same conditions are compared with each other.
+ * Compares samples. Only samples of the same graph and the same conditions are compared with each other, and
+ * rounds never with time.
  *
  * @param by the default baseline is `default`, or else the first algorithm
  * @throws GossipError `input` if there is no sample, none of the baseline, or too many, or if they cannot answer the
  *   question
  */
 export function compare(samples: readonly Sample[], by: ComparisonRequest = {}): Comparison {
+  const { rounds, time } = Object.groupBy(samples, (one) => (one.timedKind ? 'time' : 'rounds'));
+  if (rounds === undefined || time === undefined) return compareAlike(samples, by);
+  const [inRounds, inTime] = [rounds, time].map((some) => {
+    try {
+      return compareAlike(some, by);
+    } catch (error) {
+      if (error instanceof GossipError) return error;
+      throw error;
+    }
+  });
+  const without = (kind: string, { message }: GossipError) =>
+    `The runs in ${kind} are left out: ${message}.`;
+  if (inRounds instanceof GossipError) {
+    if (!(inTime instanceof GossipError))
+      return { ...inTime, leftOut: without('rounds', inRounds) };
+    if (inRounds.message === inTime.message) throw inRounds;
+    throw inputError(`in rounds: ${inRounds.message}\nin time: ${inTime.message}`);
+  }
+  return {
+    ...inRounds,
+    ...(inTime instanceof GossipError ? { leftOut: without('time', inTime) } : { inTime }),
+  };
+}
+
+/** Returns the comparisons that stand each for itself: that in rounds, and that in time. */
+export function partsOf({ inTime, ...first }: Comparison): Comparison[] {
+  return inTime === undefined ? [first] : [first, inTime];
+}
+
+/** Compares samples that are all in rounds, or all in time. */
+function compareAlike(given: readonly Sample[], by: ComparisonRequest): Comparison {
+  const samples = given[0]?.timedKind ? withNames(given) : given;
   const { ranking, control } = rank(samples, by);
   const choice = choiceOf(samples, by);
   const trend = choice && (by.by ?? by.panels) === undefined ? null : trendOf(samples, by, control);
@@ -76,8 +113,12 @@ export function compareByRounds(
 /** Returns the ranking, and its first baseline. */
 function rank(samples: readonly Sample[], by: ComparisonRequest) {
   if (samples.length === 0) throw inputError('there are no finished runs to compare');
-  const outcome = by.rankedBy ?? OUTCOME.num_rounds;
-  const algorithms = samples.map(({ algorithm: name }) => ({ algorithm: { name } }));
+  const outcome = by.rankedBy ?? rankedOutcome(samples[0].conditions);
+  const algorithms = samples.map(({ algorithm: name, behavior: spec, timedKind }) => ({
+    algorithm: { name },
+    spec,
+    timedKind,
+  }));
   const baseline = baselineOf(algorithms, by.baseline);
   const tables = [...Map.groupBy(samples, ({ conditions }) => conditionsKey(conditions)).values()];
   tables.forEach(refuseMany);

@@ -6,7 +6,7 @@ import type { Connection } from '../../simulation/plan/graphs/connection.ts';
  * compared.
  */
 export interface Conditions {
-  /** The graph's name. */
+  /** The graph's name; for a network, its size: "200 nodes". */
   readonly graph: string;
   /** Hash of everything in the graph that results depend on, except edge attributes; null: unknown. */
   readonly sha256: string | null;
@@ -16,6 +16,13 @@ export interface Conditions {
   readonly connection?: Connection;
   /** The family and parameters that the graph was generated from; absent: none are known. */
   readonly origin?: Origin;
+  /** Absent in rounds. */
+  readonly isTimed?: true;
+  /**
+   * Whether the runs are in time on a number of nodes, where each protocol has the graph that suits it. That number then
+   * stands for the hash, so that they are compared with each other.
+   */
+  readonly isNetwork?: true;
   /** Values by readable name: schedule, aggregate, start … Empty: unknown. */
   readonly fields: Readonly<Record<string, string>>;
   /** The population that intervals apply to: "further runs on the same graph with the same start values". */

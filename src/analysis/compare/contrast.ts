@@ -54,6 +54,8 @@ export function contrastOf(
 ): Contrast | null {
   const values = valuesOf([baseline.runs, sample.runs], outcome);
   if (values === null) return null;
+  // Without latency, items can take no time at all, to which there is no ratio.
+  if (sample.conditions.isTimed && values.some((some) => mean(some) === 0)) return null;
   const pairs = pairsOf(baseline, sample);
   const means = meansOf(baseline, sample, outcome);
   const { numerator, denominator } = means ?? separateMeans(...values);
@@ -107,6 +109,8 @@ const FINGERPRINT = [
   't50',
   't90',
   'max_load',
+  'mean_ms',
+  'bytes_per_item',
 ] as const;
 
 /** Checks whether two runs almost certainly had the same exchanges. They must also agree in the outcome, if one is given. */

@@ -1,7 +1,7 @@
 import { inputError } from '../../base/errors/index.ts';
 import { mean } from '../../base/statistics/index.ts';
-import type { RunOutcome } from '../../simulation/record/outcomes.ts';
-import { isPlain } from './combination.ts';
+import { OUTCOME, type RunOutcome } from '../../simulation/record/outcomes.ts';
+import { isPlain, PLAIN_TEXTS } from './combination.ts';
 import { type Conditions, conditionsKey } from './conditions.ts';
 import { type Contrast, contrastOf } from './contrast.ts';
 import type { Sample } from './samples.ts';
@@ -35,10 +35,15 @@ export interface GroupMember {
 /** What samples are compared by, and with. */
 export interface ComparedBy {
   readonly outcome: RunOutcome;
-  /** The algorithm that the others are compared with. */
+  /** The algorithm that the others are compared with; in time, also a protocol. */
   readonly baseline: string;
   /** The sample of this algorithm to use in its group (default: the first with the plain exchange, or else the first). */
   readonly preferred?: Sample;
+}
+
+/** Returns the outcome that samples are ranked by, unless another is asked for. */
+export function rankedOutcome({ isTimed }: Conditions): RunOutcome {
+  return isTimed ? OUTCOME.mean_ms : OUTCOME.num_rounds;
 }
 
 /**
@@ -83,7 +88,10 @@ function groupOf(samples: readonly Sample[], by: ComparedBy): SampleGroup {
 
 /** Returns the samples that can be a baseline: those of its algorithm with one behavior. The first of each seed is one. */
 function baselinesOf(samples: readonly Sample[], { baseline, preferred }: ComparedBy): Sample[] {
-  const own = samples.filter(({ algorithm }) => algorithm === baseline);
+  const own = samples.filter(
+    ({ algorithm, behavior, conditions }) =>
+      algorithm === baseline || (conditions.isTimed && behavior.protocol === baseline),
+  );
   const first =
     own.find((sample) => sample === preferred) ??
     own.find(({ behavior }) => isPlain(behavior)) ??
@@ -98,16 +106,26 @@ export function defaultBaseline(algorithms: readonly string[]): number {
 
 /**
  * Returns the algorithm that the others are compared with: the given one, or else `default`, or else the first.
+ * In time, the given one can also be a protocol.
  * @throws GossipError `input` if no plan has the given algorithm
  */
 export function baselineOf(
-  plans: readonly { readonly algorithm: { readonly name: string } }[],
+  plans: readonly {
+    readonly algorithm: { readonly name: string };
+    readonly spec?: { readonly protocol?: string };
+    readonly timedKind?: unknown;
+  }[],
   named?: string,
 ): string {
   const names = [...new Set(plans.map(({ algorithm }) => algorithm.name))];
   if (named === undefined) return names[defaultBaseline(names)];
-  if (names.includes(named)) return named;
+  const protocols = new Set(
+    plans.flatMap(({ spec, timedKind }) =>
+      timedKind ? (spec?.protocol ?? PLAIN_TEXTS.protocol) : [],
+    ),
+  );
+  if (names.includes(named) || protocols.has(named)) return named;
   throw inputError(
-    `--baseline ${named}: the comparison does not include this algorithm; choose one of ${names.join(', ')}`,
+    `--baseline ${named}: the comparison does not include this ${protocols.size > 0 ? 'protocol or ' : ''}algorithm; choose one of ${[...protocols, ...names].join(', ')}`,
   );
 }

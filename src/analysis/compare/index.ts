@@ -8,7 +8,8 @@
  * trend/ draws any outcome against any variable, and choice/ finds the cheapest combination that meets requirements.
  * Both identify samples by the variables of trend/variables.ts.
  *
- * The rest are views of these groups. summary-rows.ts has the rows of `gossip run`. comparison.ts adds ranks on each graph
+ * The rest are views of these groups. summary-rows.ts has the rows of `gossip run`, and timed-summary.ts those in time.
+ * comparison.ts adds ranks on each graph
  * and over series of graphs; texts/ turns it into sentences and tables, and message.ts into a response for the page.
  */
 
@@ -16,7 +17,7 @@ export { criteriaOf } from './choice/choice.ts';
 export { PLAIN_TEXTS } from './combination.ts';
 export type { ComparedGraph, ComparedRow } from './compared-graph.ts';
 export type { ComparedSeries } from './compared-series.ts';
-export { type Comparison, type ComparisonRequest, compare } from './comparison.ts';
+export { type Comparison, type ComparisonRequest, compare, partsOf } from './comparison.ts';
 export { baselineOf } from './groups.ts';
 export { comparisonMessage, trendMessage } from './message.ts';
 export {
@@ -42,5 +43,6 @@ export { cutOffCells, cutOffSentences, endsText, limitHints } from './texts/ends
 export { differingBehavior } from './texts/names.ts';
 export { type OutcomeColumn, outcomeColumns } from './texts/outcome-columns.ts';
 export { alikeSentences, REACHED_ALL, shareSentences, unconvergedText } from './texts/shares.ts';
+export { timedSummary } from './timed-summary.ts';
 export { lackText, statisticOf } from './trend/statistic.ts';
 export { layoutOf } from './trend/trend.ts';

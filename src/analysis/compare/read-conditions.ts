@@ -1,7 +1,9 @@
 import { wordsOf } from '../../base/errors/index.ts';
 import type { Start } from '../../model/index.ts';
 import {
+  appliesIn,
   describeFields,
+  isTimed,
   type SettingName,
   settingsWhere,
   settingText,
@@ -25,8 +27,36 @@ export function conditionsOf(manifest: Manifest, index: number): Conditions {
   const start = startOn(manifest, index);
   // Weights matter only to the algorithms that read them, so these are compared with all others on the graph.
   const sha256 = ('unweightedSha256' in graph && graph.unweightedSha256) || graph.sha256;
+  if (isTimed(manifest.spec)) return inTime(manifest, { ...graph, sha256 });
   const rules = { rules: rulesOf(manifest), isCutOffEnded: endsCutOff(manifest) };
   return read({ ...manifest, ...rules, graph: { ...graph, sha256 }, start });
+}
+
+/** The conditions that exchanges and broadcasts have alike. Others must not keep the two out of one table. */
+const OF_TIME = settingsWhere(
+  (setting) =>
+    setting.role === 'condition' &&
+    !appliesIn(setting, 'rounds') &&
+    appliesIn(setting, 'exchanges'),
+);
+
+function inTime(manifest: Manifest, graph: Played['graph']): Conditions {
+  const { spec } = manifest;
+  const { nodes, faults, aggregate, tolerance } = spec;
+  const { name, sha256, edges, connection, origin } = graph;
+  return {
+    ...(nodes === undefined
+      ? { graph: name, sha256, nodes: graph.nodes, edges, connection, origin }
+      : { graph: `${nodes} nodes`, sha256: `${nodes} nodes`, nodes, edges: null, isNetwork: true }),
+    isTimed: true,
+    fields: {
+      ...textsOf(spec, OF_TIME),
+      ...(faults !== undefined && { faults: describeFields(faults) }),
+      ...(aggregate === 'mean' && { aggregate, tolerance: String(tolerance) }),
+      rules: String(rulesOf(manifest)),
+    },
+    furtherRuns: `further runs on the same ${nodes === undefined ? 'graph' : 'network'}`,
+  };
 }
 
 /** Returns the kind of start values on a graph of a stored simulation. */
@@ -56,7 +86,11 @@ const OTHERS = settingsWhere(({ role }) => role === 'condition').filter(
 
 /** Returns the conditions of a spec that need no words of their own, as texts by readable name. */
 export function otherConditions(spec: Manifest['spec']): Record<string, string> {
-  const given = OTHERS.filter(([name]) => spec[name] !== undefined);
+  return textsOf(spec, OTHERS);
+}
+
+function textsOf(spec: Manifest['spec'], settings: typeof OTHERS): Record<string, string> {
+  const given = settings.filter(([name]) => spec[name] !== undefined);
   return Object.fromEntries(
     given.map(([name, setting]) => [wordsOf(name, ' '), settingText(setting, spec[name])]),
   );

@@ -8,7 +8,9 @@ import {
   rulesOf,
   type SimulationPlan,
 } from '../../simulation/plan/index.ts';
+import { timedKindOf } from '../../simulation/plan/manifest.ts';
 import type { OutcomeName } from '../../simulation/record/outcomes.ts';
+import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import { behaviorTexts, type Combination, PLAIN_TEXTS } from './combination.ts';
 import type { Conditions } from './conditions.ts';
@@ -20,6 +22,10 @@ export type ComparedRun = Pick<PartialRunRow, 'run' | 'converged' | 'value' | Ou
 /** The runs of one algorithm with one combination of parameters on one graph. */
 export interface Sample extends Combination {
   readonly conditions: Conditions;
+  /** What decides the outcomes of runs in time; absent in rounds. */
+  readonly timedKind?: TimedKind;
+  /** Only on a network: the name of its graph in its own simulation. */
+  readonly graph?: string;
   /** Folder of the simulation. */
   readonly folder: string;
   /** Number of the combination of parameters in its simulation, from 1. */
@@ -94,8 +100,11 @@ export function describeSample(
   const index = manifest?.graphs.findIndex(({ name }) => name === graph) ?? -1;
   const isKnown = manifest !== null && index >= 0;
   const parameterValues = manifest?.executions[execution - 1] ?? parametersOf(run);
+  const conditions = isKnown ? conditionsOf(manifest, index) : unknownConditions(graph);
   return {
-    conditions: isKnown ? conditionsOf(manifest, index) : unknownConditions(graph),
+    conditions,
+    ...(conditions.isTimed && { timedKind: timedKindOf(manifest) }),
+    ...(conditions.isNetwork && { graph }),
     ...{ folder, algorithm, execution, knows },
     ...{ parameters: parametersText(parameterValues), parameterValues },
     settings: isKnown

@@ -1,10 +1,13 @@
 import { type Interval, mean, meanInterval, median } from '../../base/statistics/index.ts';
 import {
+  namedOutcomes,
   OUTCOME,
   OUTCOMES,
+  OUTCOMES_IN_TIME,
   type OutcomeName,
   type RunOutcome,
 } from '../../simulation/record/outcomes.ts';
+import { outcomesOfProtocol } from '../../simulation/record/timed-outcomes.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 
@@ -25,7 +28,7 @@ export interface OutcomeMean {
 
 /**
  * Summary statistics of several runs, as JSON output has them. Some outcomes have keys of their own, and all others are
- * in `outcomes`. `outcomeMean` reads both kinds.
+ * in `outcomes`. `outcomeMean` reads both kinds. Runs in time have all their outcomes there, and null for those of rounds.
  */
 export interface RunsSummary {
   readonly runs: number;
@@ -125,6 +128,7 @@ export function summarize(runs: readonly SummarizedRun[]): RunsSummary {
  * @param table the samples that they are shown with
  */
 export function summarizeSamples(samples: readonly Sample[], table = samples): RunsSummary {
+  if (samples[0].conditions.isTimed) return summarizeInTime(samples);
   const summary = summarize(samples.flatMap(({ runs }) => runs));
   if (table.every(({ runs }) => runs[0].residue === undefined)) return summary;
   const all = samples.flatMap((sample) => sample.runs.map((run) => reachesAll(run, sample)));
@@ -133,6 +137,33 @@ export function summarizeSamples(samples: readonly Sample[], table = samples): R
   // Residues that are only rounded to 0 are not all alike.
   const isRounded = rumor?.residue === 0 && reachedAll !== runs;
   return { ...summary, reachedAll, ...(isRounded && { rumor: { ...rumor, interval: null } }) };
+}
+
+function summarizeInTime(samples: readonly Sample[]): RunsSummary {
+  const runs = samples.flatMap((sample) => sample.runs);
+  const had = [...OUTCOMES_IN_TIME, ...ownOutcomes(samples)].filter(({ name }) =>
+    runs.every((run) => run[name] !== undefined),
+  );
+  return {
+    runs: runs.length,
+    converged: runs.filter((run) => run.converged).length,
+    ...{ meanRounds: null, interval: null, medianRounds: null, lowerBound: 0 },
+    ...{ t99: null, maxLoad: null, messages: null },
+    outcomes: Object.fromEntries(had.map((outcome) => [outcome.name, meanOver(runs, outcome)])),
+  };
+}
+
+/** Returns the outcomes that the timed protocols of samples or plans declare. */
+export function ownOutcomes(samples: readonly Pick<Sample, 'timedKind'>[]): RunOutcome[] {
+  const tables = samples.map(({ timedKind: kind }) =>
+    outcomesOfProtocol(kind?.kinds, kind?.counters),
+  );
+  return namedOutcomes(Object.fromEntries(tables.flatMap((table) => Object.entries(table))));
+}
+
+/** Returns the mean share of pairs that runs in time delivered; 1 for runs in rounds. */
+export function deliveredOf({ outcomes }: Pick<RunsSummary, 'outcomes'>): number {
+  return outcomes?.delivered?.mean ?? 1;
 }
 
 /** From this number of nodes on, the share of one node is rounded to 0 in rows. */

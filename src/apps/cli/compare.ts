@@ -6,7 +6,6 @@ import { COMPARISON_FORMATS, type ComparisonFormat, printComparison } from './co
 import {
   answer,
   checkAnswerable,
-  checkQuestion,
   QUESTION,
   type QuestionFlags,
   questionOptions,
@@ -61,7 +60,6 @@ export function compareCommand(done: (code: number) => void): Command {
   return runOptions(writtenOptions(questionOptions(command)), COMPARISON_FORMATS).action(
     (where: string[], flags: CompareFlags) =>
       runStoppable(done, async (signal) => {
-        checkQuestion(flags);
         checkWritten(flags);
         const given = command.options
           .map((option) => option.attributeName())

@@ -6,9 +6,11 @@ import type { Sample } from '../samples.ts';
 import { settingSentences } from '../trend/setting-sentences.ts';
 import {
   checkOutcome,
+  deliveredIn,
   differs,
   type Estimate,
   estimateOf,
+  type Kinds,
   type Statistic,
   statisticOf,
   valuesIn,
@@ -35,7 +37,7 @@ import {
 export interface ChoiceRequest {
   /** Requirements such as "rounds<=20". */
   readonly require?: readonly string[];
-  /** The cost (default: messages, or rounds if only messages are limited). */
+  /** The cost (default: messages, or rounds if only messages are limited; in time, bytes_per_item or mean_ms). */
   readonly minimize?: string;
 }
 
@@ -98,6 +100,9 @@ export interface Candidate extends Alternative {
   readonly isRival: boolean;
   /** Number of runs that ended before all nodes held the final value. */
   readonly incomplete: number;
+  /** Only in time: the mean share of pairs that were delivered, and whether runs end when the nodes agree. */
+  readonly delivered?: number;
+  readonly isExchange?: boolean;
 }
 
 const MOST_REQUIREMENTS = 10;
@@ -107,20 +112,27 @@ const MOST_REQUIREMENTS = 10;
  *
  * @throws GossipError `input` if a requirement or the cost is wrong
  */
-export function criteriaOf({
-  require = [],
-  minimize,
-}: ChoiceRequest): Pick<Choice, 'requirements' | 'cost'> | null {
+export function criteriaOf(
+  { require = [], minimize }: ChoiceRequest,
+  kinds: Kinds = [],
+): Pick<Choice, 'requirements' | 'cost'> | null {
   if (require.length === 0 && minimize === undefined) return null;
   if (require.length > MOST_REQUIREMENTS)
     throw inputError(`--require: give at most ${MOST_REQUIREMENTS} requirements`);
-  const requirements = require.map(requirementOf);
-  const limitsMessages = requirements.every(({ statistic }) => statistic.unit.includes('messages'));
-  const cost = statisticOf(minimize ?? (limitsMessages ? 'rounds' : 'messages'), '--minimize');
+  const requirements = require.map((text) => requirementOf(text, kinds));
+  const [speed, traffic] = usualOutcomes(kinds);
+  const limitsTraffic = requirements.every(({ statistic }) =>
+    /messages|bytes/.test(statistic.unit),
+  );
+  const cost = statisticOf(minimize ?? (limitsTraffic ? speed : traffic), '--minimize', kinds);
   if (cost.lessIsBetter !== false) return { requirements, cost };
   throw inputError(
-    `--minimize ${quoted(minimize!)}: more of this is better, so it is no cost; minimize residue, messages or rounds, or use --require '${cost.name}>=0.99'`,
+    `--minimize ${quoted(minimize!)}: more of this is better, so it is no cost; minimize ${speed === 'rounds' ? 'residue, ' : ''}${traffic} or ${speed}, or use --require '${cost.name}>=0.99'`,
   );
+}
+
+function usualOutcomes([first]: Kinds): [speed: string, traffic: string] {
+  return first?.timedKind ? ['mean_ms', 'bytes_per_item'] : ['rounds', 'messages'];
 }
 
 /**
@@ -132,17 +144,18 @@ export function choiceOf(
   samples: readonly Sample[],
   request: ChoiceRequest & { readonly outcome?: string; readonly details?: boolean },
 ): Choice | null {
-  const criteria = criteriaOf(request);
+  const criteria = criteriaOf(request, samples);
   if (criteria === null) return null;
   const { requirements, cost } = criteria;
   const required = requirements.map(({ statistic }) => statistic);
   for (const statistic of required) checkOutcome(samples, statistic, '--require');
   checkOutcome(samples, cost, '--minimize');
-  const usual = samples.some(({ settings }) => 'interest_k' in settings) ? 'residue' : 'rounds';
+  const [speed, traffic] = usualOutcomes(samples);
+  const usual = samples.some(({ settings }) => 'interest_k' in settings) ? 'residue' : speed;
   const outcome = [
-    ...(request.outcome === undefined ? [] : [statisticOf(request.outcome)]),
+    ...(request.outcome === undefined ? [] : [statisticOf(request.outcome, '--outcome', samples)]),
     ...required,
-    ...[usual, 'messages'].map((name) => statisticOf(name)),
+    ...[usual, traffic].map((name) => statisticOf(name)),
   ].find(({ name }) => name !== cost.name)!;
   if (request.outcome !== undefined) checkOutcome(samples, outcome, '--outcome');
   const design = designOf(samples);
@@ -177,6 +190,7 @@ function candidatesOf(
   const all = withChosen(
     parts.map((part) => {
       const samples = samplesIn(part);
+      const [{ timedKind }] = samples;
       const checks = requirements.map((requirement) => ({
         ...estimateOf(samples, requirement.statistic),
         ...evidenceOf(samples, requirement, level),
@@ -188,6 +202,7 @@ function candidatesOf(
         ...{ checks, verdict, runsToDecide: runs && Math.ceil(runs / samples.length) },
         shortfall: largest(checks.map((check, at) => shortfallOf(check, requirements[at]))),
         incomplete: valuesIn(samples, statisticOf('reached_all')).filter((one) => one === 0).length,
+        ...(timedKind && { delivered: deliveredIn(samples), isExchange: !timedKind.isBroadcast }),
       };
     }),
   );

@@ -1,10 +1,11 @@
 /** What `--require` says, and whether some runs show that it is met. */
 import { inputError, quoted } from '../../../base/errors/index.ts';
+import { amountOf } from '../../../base/schema/units.ts';
 import { binomialTail, boundedMeanTest, mean } from '../../../base/statistics/index.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import type { Sample } from '../samples.ts';
 import { UNSEEN_NODE } from '../summarize.ts';
-import { boundsOf, type Statistic, statisticOf, valuesIn } from '../trend/statistic.ts';
+import { boundsOf, type Kinds, type Statistic, statisticOf, valuesIn } from '../trend/statistic.ts';
 
 /** A limit for the true value of a statistic. */
 export interface Requirement {
@@ -32,11 +33,11 @@ const FEWEST_FOR_MEAN = 10;
 const MOST_RUNS = 1_000_000;
 
 /**
- * Parses a requirement such as "rounds:p99<=20".
+ * Parses a requirement such as "rounds:p99<=20" or "p99_ms<=0.5s".
  *
  * @throws GossipError `input` if the text is not of this form, or if no runs could show that it is met
  */
-export function requirementOf(given: string): Requirement {
+export function requirementOf(given: string, kinds: Kinds = []): Requirement {
   const refuse = (why: string) => inputError(`--require ${quoted(given)}: ${why}`);
   const [, name, sign, number] = /^([^<>=]+)([<>]=?)([^<>=]+)$/.exec(given.trim()) ?? [];
   if (name === undefined) {
@@ -44,12 +45,15 @@ export function requirementOf(given: string): Requirement {
       "write one outcome, <= or >=, and a limit, in quotes for the shell: 'rounds<=20' or 'reached_all>=0.99'",
     );
   }
-  const statistic = statisticOf(name.trim(), '--require');
-  const [relation, limit] = [sign as Requirement['relation'], Number(number)];
+  const statistic = statisticOf(name.trim(), '--require', kinds);
+  const [relation, limit] = [sign as Requirement['relation'], limitOf(number, statistic)];
   const { min, max } = boundsOf(statistic);
   if (!Number.isFinite(limit) || limit < min || limit > max) {
     const range = max === 1 ? ' from 0 to 1, such as 0.99' : min === 0 ? ' of at least 0' : '';
-    throw refuse(`the limit must be a number${range}`);
+    const example = WITH_UNITS[statistic.unit]?.example;
+    throw refuse(
+      `the limit must be a number${range}${example ? `, or one with a unit, such as ${example}` : ''}`,
+    );
   }
   const requirement = { statistic, relation, limit, text: `${statistic.name}${relation}${limit}` };
   const [best, worst] = isUpper(requirement) ? [min, max] : [max, min];
@@ -57,10 +61,32 @@ export function requirementOf(given: string): Requirement {
     throw refuse(`all runs meet this; use ${isUpper(requirement) ? '>=' : '<='}, or another limit`);
   if (limit === best && (statistic.kind !== 'quantile' || !relation.endsWith('='))) {
     throw refuse(
-      "no number of runs can show this, since the next run may differ; leave some room, as in 'reached_all>=0.99'",
+      `no number of runs can show this, since the next run may differ; leave some room, as in '${kinds.some(({ timedKind }) => timedKind) ? 'delivered>=0.999' : 'reached_all>=0.99'}'`,
     );
   }
   return requirement;
+}
+
+/** By the unit of an outcome: how a limit with a unit is read. */
+const WITH_UNITS: Readonly<Record<string, { example: string; read(text: string): number | null }>> =
+  {
+    ms: { example: '0.5s', read: (text) => (amountOf(text, 'duration') ?? Number.NaN) / 1000 },
+    bytes: { example: '2kB', read: (text) => amountOf(text, 'size') },
+    'bytes per second': {
+      example: '2kB/s',
+      read: (text) => amountOf(text.replace(/\/s$/, ''), 'size'),
+    },
+    'share of pairs': {
+      example: '99.9%',
+      read: (text) => Number(text.replace(/(?<=\d) ?%$/, 'e-2')),
+    },
+  };
+
+/** Returns a limit in the unit of its outcome; NaN if it is none. */
+function limitOf(text: string, { unit }: Statistic): number {
+  return Number.isNaN(Number(text))
+    ? (WITH_UNITS[unit]?.read(text.trim()) ?? Number.NaN)
+    : Number(text);
 }
 
 /** Checks whether a requirement sets an upper limit. */
@@ -70,7 +96,9 @@ export function isUpper({ relation }: Requirement): boolean {
 
 /** Checks whether a requirement is tested under an assumption on how far runs stray. All other tests are exact. */
 export function isAssuming({ statistic }: Requirement): boolean {
-  return statistic.kind === 'mean' && boundsOf(statistic).max === Infinity;
+  // Without it, showing that 99.9 % are delivered would take thousands of runs that miss nothing.
+  const isUnbounded = boundsOf(statistic).max === Infinity || statistic.outcome === 'delivered';
+  return statistic.kind === 'mean' && isUnbounded;
 }
 
 /**
@@ -140,8 +168,7 @@ function countTest(values: readonly number[], requirement: Requirement): Test {
 
 /**
  * No test of a mean is valid without a bound on the values. Shares of nodes have one. For other
- * outcomes, it is taken to lie beyond the runs and the limit by the range of the runs, or by what the rounds add that
- * a run may have to wait.
+ * outcomes, it is taken to lie beyond the runs and the limit by the range of the runs, or by `strayOf`.
  */
 function meanTest(
   values: readonly number[],
@@ -158,17 +185,34 @@ function meanTest(
   const bound = sign === 1 ? max : -min;
   if (!isAssuming(requirement))
     return { isPromising, probability: boundedMeanTest(signed, limit, bound) };
-  const rounds = mean(samples.flatMap(({ runs }) => runs.map((run) => run.num_rounds!)));
-  const wait = sign === 1 ? Math.max(...samples.map(longestWait)) : 1;
   const [least, most] = [signed[0], signed.at(-1)!];
-  const reach = Math.max(most - least, (wait * Math.abs(center)) / Math.max(1, rounds)) || 1;
+  const reach = Math.max(most - least, strayOf(samples, requirement, center, sign)) || 1;
   const test = boundedMeanTest(signed, limit, Math.min(bound, Math.max(most, limit) + reach));
   return { isPromising, probability: (runs) => (runs < FEWEST_FOR_MEAN ? 1 : test(runs)) };
 }
 
-/** Returns the rounds for which a fault may hold up a rare run, at least 1. Of random lengths, it takes 3 times the mean. */
+/** Returns how far a rare run may stray, up (1) or down (-1), even if the runs so far are all alike. */
+function strayOf(
+  samples: readonly Sample[],
+  { statistic, limit }: Requirement,
+  center: number,
+  sign: number,
+): number {
+  const wait = sign === 1 ? Math.max(...samples.map(longestWait)) : 1;
+  if (statistic.outcome === 'delivered') return 1 - limit;
+  // A tenth is about what one more hop adds.
+  if (samples[0].timedKind)
+    return Math.max(Math.abs(center) / 10, statistic.unit === 'ms' ? wait : 0);
+  const rounds = mean(samples.flatMap(({ runs }) => runs.map((run) => run.num_rounds!)));
+  return (wait * Math.abs(center)) / Math.max(1, rounds);
+}
+
+/**
+ * Returns the rounds or milliseconds for which a fault may hold up a rare run, at least 1. Of random lengths, it takes 3
+ * times the mean.
+ */
 function longestWait({ settings }: Sample): number {
-  const of = (name: string) => Number(settings[name] ?? 0);
+  const of = (name: string) => Number(settings[name] ?? settings[`${name}_ms`] ?? 0);
   return Math.max(
     1,
     ...['crash_recover', 'churn_pause_mean'].map((name) => 3 * of(name)),

@@ -1,8 +1,11 @@
 /** A choice in words and as a table. */
+
+import { percentText } from '../texts/amounts.ts';
 import { listText } from '../texts/names.ts';
 import { aboutRuns } from '../texts/numbers.ts';
 import type { TextTable } from '../texts/text-table.ts';
-import { levelCell } from '../trend/texts.ts';
+import type { Estimate, Statistic } from '../trend/statistic.ts';
+import { levelCell } from '../trend/variables.ts';
 import { definitionsOf, estimateText, FEW, nameText, placeText } from '../trend/words.ts';
 import type { Alternative, Candidate, Choice } from './choice.ts';
 import { isAssuming } from './requirement.ts';
@@ -58,7 +61,7 @@ function decisionText(
     return `No combination has a known ${cost.label}${where}.`;
   const amount =
     'checks' in chosen
-      ? estimateText(chosen.cost, cost)
+      ? bareText(chosen.cost, cost)
       : `${estimateText({ value, interval: null, runs: 0, unfinished: 0, isAlike: false }, cost)} on average`;
   const rivals = all.filter((one) => 'isRival' in one && one.isRival).map(name);
   const open = openOf(all);
@@ -74,6 +77,7 @@ function decisionText(
     open.length > 0 && `Cheaper, but undecided: ${listText(open.map(name))}; ${effortText(open)}.`,
     open.length === 0 && chosen !== all[0] && 'All cheaper ones fail.',
     incompleteText(choice, chosen),
+    ...timedTexts(choice, chosen),
   ]
     .filter(Boolean)
     .join(' ');
@@ -107,6 +111,30 @@ function incompleteText({ cases, requirements }: Choice, { name }: Alternative):
   return incomplete === 0
     ? ''
     : `${incomplete} of its runs ended before all nodes held the final value; --require 'reached>=0.9' would limit this.`;
+}
+
+/** States what a combination in time leaves undelivered, and what its bytes leave out. */
+function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative): string[] {
+  const own = cases.flatMap(({ candidates }) => candidates.filter((one) => one.name === name));
+  const least = Math.min(...own.map(({ delivered = 1 }) => delivered));
+  const isLimited = requirements.some(({ statistic }) =>
+    /^(delivered|converged)$/.test(statistic.outcome),
+  );
+  const share = `${percentText(least)}${own.length > 1 ? ' in its worst case' : ''}`;
+  return [
+    least < 1 &&
+      (isLimited
+        ? `It delivered ${share}.`
+        : `But it delivered only ${share}; --require 'delivered>=${least < 0.999 ? 0.999 : 0.99999}' would limit this.`),
+    own[0].isExchange === true &&
+      cost.outcome === 'bytes_per_item' &&
+      'Its bytes per item end when the nodes agree, but real nodes go on sending: see --minimize bytes_per_s.',
+  ].filter((text) => text !== false);
+}
+
+/** Returns an estimate without the share delivered, where another sentence or column has it. */
+function bareText(estimate: Estimate, statistic: Statistic): string {
+  return estimateText({ ...estimate, delivered: undefined }, statistic);
 }
 
 /** States how many runs would decide about undecided combinations. */
@@ -167,6 +195,10 @@ export function choiceTable(choice: Choice): TextTable {
   const { requirements, cost, outcome, ofCases, ofCandidates, cases, overall } = choice;
   const hasOutcome = requirements.every(({ statistic }) => statistic.name !== outcome.name);
   const variables = [...ofCases, ...ofCandidates];
+  const hasDelivered =
+    [outcome, ...requirements.map(({ statistic }) => statistic)].every(
+      ({ name }) => name !== 'delivered',
+    ) && cases.some(({ candidates }) => candidates.some(({ delivered = 1 }) => delivered < 1));
   const everywhere = overall.find(({ isChosen }) => isChosen)?.name;
   const shown = (all: readonly Candidate[]) => {
     const named = all.find(({ isChosen }) => isChosen) ?? nearestOf(all) ?? all[0];
@@ -175,16 +207,18 @@ export function choiceTable(choice: Choice): TextTable {
   };
   const rows = cases.flatMap(({ levels, candidates }) =>
     (isShortened(choice) ? shown(candidates) : candidates).map((one) => [
-      ...variables.map(({ name }) => levelCell({ ...levels, ...one.levels }[name])),
-      estimateText(one.cost, cost),
-      ...(hasOutcome ? [estimateText(one.outcome, outcome)] : []),
-      ...requirements.map(({ statistic }, at) => estimateText(one.checks[at], statistic)),
+      ...variables.map((of) => levelCell({ ...levels, ...one.levels }[of.name], of)),
+      ...(hasDelivered ? [percentText(one.delivered!)] : []),
+      bareText(one.cost, cost),
+      ...(hasOutcome ? [bareText(one.outcome, outcome)] : []),
+      ...requirements.map(({ statistic }, at) => bareText(one.checks[at], statistic)),
       ...(requirements.length === 0 ? [] : [verdictText(one)]),
     ]),
   );
   const head = [
     ...variables.map(({ label }) => label),
     ...[
+      ...(hasDelivered ? ['delivered'] : []),
       cost.label,
       ...(hasOutcome ? [outcome.label] : []),
       ...requirements.map(({ text }) => text),

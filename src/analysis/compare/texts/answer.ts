@@ -5,13 +5,15 @@ import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { ComparedSeries } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
 import type { Slowdown } from '../slowdowns.ts';
-import { hasRumors, residueOf } from '../summarize.ts';
+import { deliveredOf, hasRumors, outcomeMean, residueOf } from '../summarize.ts';
 import { trendTitle } from '../trend/texts.ts';
+import { percentText } from './amounts.ts';
 import { includedSentences } from './ends.ts';
 import { createNames, listText, type Names } from './names.ts';
 import { aboutRuns, isAlike, shareText, withInterval } from './numbers.ts';
 import { columnOf } from './outcome-columns.ts';
 import { hasAlike } from './shares.ts';
+import { timedLead } from './timed.ts';
 
 /** With more graphs than this, sentences only cover all graphs together. Each graph still has its table. */
 const MOST_GRAPHS = 3;
@@ -33,7 +35,7 @@ export function answerOf(comparison: Comparison): string[] {
 function rankingOf(comparison: Comparison): string[] {
   const { graphs, series, baseline, slowdowns = [] } = comparison;
   const names = createNames(comparison);
-  const over = series.map((one) => overGraphs(one, baseline, names));
+  const over = series.map((one) => overGraphs(one, comparison, names));
   const isFew = graphs.length <= MOST_GRAPHS || series.length === 0;
   const each = isFew
     ? [
@@ -56,12 +58,15 @@ function describeSlowdown(slowdown: Slowdown, { graphName, rowName }: Names): st
 function scopeOf({ graphs, series }: Comparison): string {
   const rows = graphs.flatMap((graph) => graph.rows);
   const hasRumor = hasRumors({ rows });
-  if (!hasRumor && rows.every(({ interval }) => interval === null || isAlike(interval))) {
+  const intervals = rows.map(
+    (row) => (row.timedKind ? outcomeMean(row, OUTCOME.mean_ms) : row).interval,
+  );
+  if (!hasRumor && intervals.every((interval) => interval === null || isAlike(interval))) {
     return 'These results describe only the runs that were played: without confidence intervals, they allow no conclusions about further runs.';
   }
   const runs = new Set(graphs.map(({ conditions }) => conditions.furtherRuns));
   // What all runs had in common need not hold in further runs.
-  if (hasRumor || rows.some(hasAlike))
+  if (hasRumor || rows.some(hasAlike) || graphs[0].conditions.isTimed)
     return `The 95 % confidence intervals${series.length === 0 ? '' : ' for a single graph'} apply to ${[...runs].join(', or ')}.`;
   const what = series.length === 0 ? 'these results' : 'results for a single graph';
   return `With 95 % confidence, ${what} also apply to ${[...runs].join(', or ')}.`;
@@ -70,6 +75,7 @@ function scopeOf({ graphs, series }: Comparison): string {
 function onGraph(graph: ComparedGraph, index: number, baseline: string, names: Names): string {
   const place = names.graphName(index);
   const { rows, fastest, fastestKnowingNothing: simple } = graph;
+  if (graph.conditions.isTimed) return timedLead(graph, place, baseline, names);
   if (hasRumors(graph)) return reachText(graph, place, names);
   if (rows.length === 1) return alone(rows[0], place, names);
   const ended = rows.some(({ cutOff }) => cutOff) ? 'converged or were cut off' : 'converged';
@@ -171,13 +177,18 @@ function reachedText(row: ComparedRow): string {
     : `${(100 * (1 - residue)).toFixed(1)} % of the nodes`;
 }
 
-function overGraphs(series: ComparedSeries, baseline: string, names: Names): string {
+function overGraphs(series: ComparedSeries, comparison: Comparison, names: Names): string {
+  const { baseline } = comparison;
   const { rows, graphs } = series;
   const [first] = rows;
   const name = names.rowName(first);
   const range = `${first.range.low.toFixed(2)} to ${first.range.high.toFixed(2)} times as fast as ${baseline}`;
   const place = `Over ${names.seriesName(series)}`;
-  if (first.isBaseline) return `${place}, ${name} takes the fewest rounds${surely(rows)}.`;
+  const own = graphs.flatMap((at) => comparison.graphs[at].rows.filter((row) => row.name === name));
+  const least = Math.min(...own.map(deliveredOf));
+  const short = least < 1 ? ` But on one, it delivered only ${percentText(least)}.` : '';
+  const leads = `${place}, ${name} takes the ${own.length > 0 ? 'least time' : 'fewest rounds'}${surely(rows)}`;
+  if (first.isBaseline) return `${leads}.${short}`;
   const mean =
     graphs.length < FEWEST_FOR_INTERVAL
       ? `; ${graphs.length} graphs are too few for conclusions about other graphs`
@@ -185,7 +196,7 @@ function overGraphs(series: ComparedSeries, baseline: string, names: Names): str
         ? ''
         : `; the estimate for similar graphs is ${withInterval(first.ratio, first.interval)}`;
   const differ = first.isHeterogeneous ? ' The speed-up depends on the graph.' : '';
-  return `${place}, ${name} takes the fewest rounds${surely(rows)}: ${range}${mean}.${differ}`;
+  return `${leads}: ${range}${mean}.${differ}${short}`;
 }
 
 function surely(rows: ComparedSeries['rows']): string {
@@ -200,7 +211,7 @@ function surely(rows: ComparedSeries['rows']): string {
 function orderUnderAll(graphs: readonly ComparedGraph[], names: Names): string[] {
   const same = Map.groupBy(graphs, ({ conditions }) => conditions.sha256 ?? '');
   return [...same].flatMap(([sha256, tables]) => {
-    if (sha256 === '' || tables.length < 2) return [];
+    if (sha256 === '' || tables.length < 2 || tables[0].conditions.isTimed) return [];
     const orders = tables.map(({ rows }) =>
       rows.map((row, place) => (row.ranks?.last === place + 1 ? names.rowName(row) : null)),
     );

@@ -6,7 +6,7 @@ import { type Cell, guardedField } from '../../../simulation/storage/index.ts';
 import type { Choice } from '../choice/choice.ts';
 import { isPlain } from '../combination.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
-import type { Comparison } from '../comparison.ts';
+import { type Comparison, partsOf } from '../comparison.ts';
 import { residueOf } from '../summarize.ts';
 import type { Estimate, Statistic } from '../trend/statistic.ts';
 import type { Trend } from '../trend/trend.ts';
@@ -14,15 +14,26 @@ import type { Levels, Variable } from '../trend/variables.ts';
 
 type Cells = Readonly<Record<string, Cell>>;
 
-/** Returns the candidates of a choice, the points of a trend that was asked for, or else the rows of the ranking. */
+/**
+ * Returns the candidates of a choice, the points of a trend that was asked for, or else the rows of the ranking. Rows in
+ * time follow those in rounds, and leave their columns empty.
+ */
 export function csvOf(comparison: Comparison): string {
-  const { choice, trend, isRanked } = comparison;
-  if (isRanked || !(choice || trend?.isAsked)) return rankingCsv(comparison);
-  const rows = choice ? choiceRows(choice) : trendRows(trend!);
-  return linesOf([
-    rows[0].map(([name]) => name),
-    ...rows.map((row) => row.map(([, cell]) => cell)),
-  ]);
+  const tables = partsOf(comparison).map(tableOf);
+  if (tables.length === 1) return linesOf(tables[0]);
+  const columns = [...new Set(tables.flatMap(([head]) => head))];
+  const lines = tables.flatMap(([head, ...rows]) =>
+    rows.map((cells) => columns.map((name) => cells[head.indexOf(name)] ?? null)),
+  );
+  return linesOf([columns, ...lines]);
+}
+
+/** Returns the head and the rows. */
+function tableOf(comparison: Comparison): Cell[][] {
+  const { choice, trend, isRanked, graphs } = comparison;
+  if (isRanked || !(choice || trend?.isAsked)) return rankingTable(comparison);
+  const rows = choice ? choiceRows(choice) : trendRows(trend!, graphs[0].conditions.isTimed);
+  return [rows[0].map(([name]) => name), ...rows.map((row) => row.map(([, cell]) => cell))];
 }
 
 function linesOf(lines: readonly (readonly Cell[])[]): string {
@@ -48,7 +59,11 @@ function estimateCells({ name }: Statistic, { value, interval }: Estimate): Name
   ];
 }
 
-function trendRows({ statistic, by, ofPanels, ofLines, panels }: Trend): NamedCell[][] {
+function trendRows(
+  { statistic, by, ofPanels, ofLines, panels }: Trend,
+  isTimed = false,
+): NamedCell[][] {
+  const hasDelivered = isTimed && statistic.name !== 'delivered';
   return panels.flatMap((panel) =>
     panel.lines.flatMap((line) =>
       line.points.map((point): NamedCell[] => [
@@ -56,6 +71,15 @@ function trendRows({ statistic, by, ofPanels, ofLines, panels }: Trend): NamedCe
         ...(by === null ? [] : [[by.name, point.at] as const]),
         ['runs', point.runs],
         ['unfinished', point.unfinished],
+        ...(hasDelivered
+          ? [
+              [
+                'delivered',
+                point.delivered ??
+                  (point.value === null || statistic.outcome === 'delivered' ? null : 1),
+              ] as const,
+            ]
+          : []),
         ...estimateCells(statistic, point),
       ]),
     ),
@@ -76,6 +100,7 @@ function choiceRows({
       ['runs', one.cost.runs],
       // A statistic may be both limited and drawn.
       ...new Map([
+        ...(one.delivered === undefined ? [] : [['delivered', one.delivered] as NamedCell]),
         ...estimateCells(cost, one.cost),
         ...estimateCells(outcome, one.outcome),
         ...requirements.flatMap(({ statistic }, at) => estimateCells(statistic, one.checks[at])),
@@ -87,7 +112,7 @@ function choiceRows({
 }
 
 /** Returns the tables of all graphs as one. Every setting has a value, as in exported runs; unknown outcomes are empty. */
-function rankingCsv({ graphs, baseline }: Comparison): string {
+function rankingTable({ graphs, baseline }: Comparison): Cell[][] {
   const all = graphs.flatMap((graph) => graph.rows.map((row) => ({ graph, row })));
   const own = all.map(({ graph, row }) => cellsOf(graph, row, baseline));
   const taken = new Set(own.flatMap(Object.keys));
@@ -96,7 +121,10 @@ function rankingCsv({ graphs, baseline }: Comparison): string {
   for (const [name, cell] of further.flatMap(Object.entries)) {
     types.set(name, typeof cell === 'number' ? (types.get(name) ?? 'number') : 'text');
   }
-  const columns = [...new Set([...taken, 'messages', 'residue', 'reached', ...types.keys()])];
+  const { isTimed } = graphs[0].conditions;
+  const columns = [
+    ...new Set([...taken, 'messages', 'residue', 'reached', ...types.keys()]),
+  ].filter((name) => !(isTimed && OF_ROUNDS.test(name)));
   const lines = all.map(({ row }, index) => {
     // Nodes that agree on another value than the mean have no t99.
     const isUnknown =
@@ -115,8 +143,12 @@ function rankingCsv({ graphs, baseline }: Comparison): string {
       return cell ?? (type && absentCell({ name, type })) ?? null;
     });
   });
-  return linesOf([columns, ...lines]);
+  return [columns, ...lines];
 }
+
+/** The columns that have no meaning in time. */
+const OF_ROUNDS =
+  /^(mean_(rounds|low|high)|sd|median|must_know|busiest_node|t99|messages|residue|reached|traffic|t_last|interest)$/;
 
 /** Returns all settings of a row by column; null stands for an absent text. `taken` has the names of the other columns. */
 function settingsOf(
@@ -132,7 +164,7 @@ function settingsOf(
       interest: row.behavior.interest,
       faults: null,
     },
-    ...valueCells(row.settings),
+    ...valueCells(settingsIn(row)),
     ...(taken.has('end') && { end: describeEnd({}) }),
     ...(taken.has('seed_of_the_start') && { seed_of_the_start: -1 }),
     ...(taken.has('left_out_nodes') && { left_out_nodes: 0, added_edges: 0 }),
@@ -147,6 +179,12 @@ function settingsOf(
     ...Object.fromEntries(parameters),
     ...originCells(conditions.origin, isTaken),
   };
+}
+
+/** The setting `duration` has the name of an outcome, so in time it gets another. */
+function settingsIn({ settings }: ComparedRow): ComparedRow['settings'] {
+  const { duration_ms, ...others } = settings;
+  return duration_ms === undefined ? settings : { ...others, duration_limit_ms: duration_ms };
 }
 
 function cellsOf({ conditions }: ComparedGraph, row: ComparedRow, baseline: string): Cells {

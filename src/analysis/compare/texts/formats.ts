@@ -1,5 +1,5 @@
 import { choiceCaption } from '../choice/texts.ts';
-import type { Comparison } from '../comparison.ts';
+import { type Comparison, partsOf } from '../comparison.ts';
 import { ratioCaption, trendCaption } from '../trend/texts.ts';
 import { answerOf } from './answer.ts';
 import { createNames } from './names.ts';
@@ -9,6 +9,7 @@ import type { TextTable } from './text-table.ts';
 
 /** Returns a comparison as GitHub-flavored Markdown. */
 export function markdownOf(comparison: Comparison): string {
+  if (comparison.inTime) return partsOf(comparison).map(markdownOf).join('\n');
   const tables = tablesOf(comparison).map(markdownTable);
   const problems = problemsOf(comparison).map((text) => `- ${markdownText(text)}`);
   return `${[
@@ -41,6 +42,7 @@ export function markdownText(text: string): string {
  * can stand alone. Other sentences are comments, so that a paper can include the file unchanged.
  */
 export function latexOf(comparison: Comparison): string {
+  if (comparison.inTime) return partsOf(comparison).map(latexOf).join('\n');
   const { choice, trend, isRanked, graphs } = comparison;
   const { connections } = createNames({ graphs });
   const captions = [
@@ -75,6 +77,10 @@ const LEFT_OUT = 'must know';
 /** Number of lines that fit on a page below a long caption. */
 const MOST_LINES = 36;
 
+/** Match a value, and what goes below it. */
+const WITH_NOTE = /^([\d.-]+|undecided|\d+ of \d+) \(?([^()]+)\)?$/;
+const WITH_UNIT = /^([\d.]+(?: [a-zA-Z/%]+)?)(?: \(([^()]+)\))?(?:, ([^()]+ delivered))?$/;
+
 /** Returns a table as floats. That of an answer has its intervals below their values, and continues on further pages. */
 function floatsOf(table: TextTable, caption?: readonly string[]): string[] {
   const { title, rows, isNumber } = table;
@@ -84,10 +90,13 @@ function floatsOf(table: TextTable, caption?: readonly string[]): string[] {
   }
   const lines = rows.map((cells) =>
     cells.map((cell, column) => {
-      const [, value, note] = /^([\d.-]+|undecided|\d+ of \d+) \(?([^()]+)\)?$/.exec(cell) ?? [];
+      const [, value, ...notes] = (WITH_UNIT.exec(cell) ?? WITH_NOTE.exec(cell) ?? []).filter(
+        Boolean,
+      );
+      const note = notes.length === 0 ? undefined : notes.join(', ');
       if (note === undefined || !(isNumber[column] || value === 'undecided')) return escaped(cell);
       const below = escaped(note).replace(/(?<=\d) to (?=\d)/, '--');
-      return `\\begin{tabular}[t]{@{}${isNumber[column] ? 'r' : 'l'}@{}}${value}\\\\[-2pt]\\scriptsize ${below}\\\\[2pt]\\end{tabular}`;
+      return `\\begin{tabular}[t]{@{}${isNumber[column] ? 'r' : 'l'}@{}}${escaped(value)}\\\\[-2pt]\\scriptsize ${below}\\\\[2pt]\\end{tabular}`;
     }),
   );
   const pages = Math.ceil((2 * lines.length) / MOST_LINES);
@@ -147,6 +156,7 @@ const SIGNS: Readonly<Record<string, string>> = {
   '<': '$<$',
   '>': '$>$',
   '"': "''",
+  '±': String.raw`$\pm$`,
   // Long names can break only here.
   _: String.raw`\_\allowbreak{}`,
 };
@@ -155,5 +165,5 @@ const SIGNS: Readonly<Record<string, string>> = {
 function escaped(text: string): string {
   return text
     .replace(/\s+/g, ' ')
-    .replace(/[\\~^<>"#$%&_{}]/g, (sign) => SIGNS[sign] ?? `\\${sign}`);
+    .replace(/[\\~^<>"±#$%&_{}]/g, (sign) => SIGNS[sign] ?? `\\${sign}`);
 }

@@ -54,6 +54,7 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
       : [];
   return {
     rowName(row) {
+      if (row.name !== undefined) return row.name;
       const apart = [
         ...behaviorParts(row.behavior, namesOf(row.behavior)),
         ...partsOf(row.parameters)
@@ -173,6 +174,8 @@ export function baselineName(graphs: readonly ComparedGraph[], algorithm: string
   const rows = graphs.flatMap((graph) => graph.rows);
   const namesOf = namedBehavior(graphs);
   const baselines = rows.filter(({ isBaseline }) => isBaseline);
+  if (baselines[0]?.name !== undefined)
+    return [...new Set(baselines.map(({ name }) => name))].join(' or ');
   const texts = new Set(
     baselines.map(({ behavior }) => behaviorParts(behavior, namesOf(behavior)).join(', ')),
   );

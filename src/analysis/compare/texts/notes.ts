@@ -3,11 +3,14 @@ import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import { DIFFERENCE_LEVEL } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
 import { hasRumors, stoppedOf } from '../summarize.ts';
+import { settingSentences } from '../trend/setting-sentences.ts';
 import { ratioCaption, trendCaption } from '../trend/texts.ts';
+import { designOf } from '../trend/variables.ts';
 import { cutOffSentences, endsText, limitHints, RUMOR_END, USUAL_END } from './ends.ts';
 import { createNames, listText, type Names } from './names.ts';
 import { alikeSentences, hasAlike, shareSentences } from './shares.ts';
-import { type Detail, outcomesOf } from './tables.ts';
+import { type Detail, outcomesOf, rankedColumns } from './tables.ts';
+import { timedCaption } from './timed.ts';
 
 /**
  * Returns limitations of a comparison: missing runs, runs that did not converge, unpaired runs, graphs with the same
@@ -17,6 +20,7 @@ export function problemsOf(comparison: Comparison): string[] {
   const { graphs, trend, isRanked } = comparison;
   const names = createNames(comparison);
   return [
+    ...(comparison.leftOut === undefined ? [] : [comparison.leftOut]),
     ...(trend?.problems ?? []),
     ...graphs.flatMap((graph, index) => [
       ...(isRanked ? onGraph(graph, names.graphName(index), comparison, names) : []),
@@ -25,7 +29,7 @@ export function problemsOf(comparison: Comparison): string[] {
     ...cutOffSentences(graphs.flatMap(({ rows }) => rows)),
     ...limitHints(
       graphs.flatMap(({ rows, conditions }) =>
-        rows.map((row) => ({ ...conditions.fields, ...row })),
+        conditions.isTimed ? [] : rows.map((row) => ({ ...conditions.fields, ...row })),
       ),
     ),
     ...ofNames(graphs),
@@ -45,7 +49,7 @@ function onGraph(
     if (some.length > 0) texts.push(`${place}: ${listText(some.map(names.rowName))}: ${text}`);
   };
   say(
-    (row) => stoppedOf(row) > 0,
+    (row) => !row.timedKind && stoppedOf(row) > 0,
     hasRumors({ rows })
       ? 'some runs stopped at the maximum number of rounds, so there are no mean rounds.'
       : 'some runs did not converge, so there is no mean, no speed-up and no rank.',
@@ -136,10 +140,61 @@ export function rankingCaption(comparison: Comparison, detail: Detail = 3): stri
   const { parameters, conditions, connections } = createNames(comparison);
   const texts = [...connections];
   const rows = graphs.flatMap((graph) => graph.rows);
-  // The caption of a trend already names them.
-  if (conditions !== '' && !trend) texts.push(`Conditions: ${conditions}.`);
-  if (parameters !== '' && !trend)
-    texts.push(`Parameters of algorithms that use them: ${parameters}.`);
+  const { isTimed } = graphs[0].conditions;
+  if (isTimed) {
+    const samples = graphs.flatMap((one) =>
+      one.rows.map((row) => ({ ...row, conditions: one.conditions, runs: [] })),
+    );
+    if (!trend) texts.push(...settingSentences(designOf(samples)));
+    texts.push(...timedCaption(rows, rankedColumns(rows, detail)));
+  } else {
+    // The caption of a trend already names them.
+    if (conditions !== '' && !trend) texts.push(`Conditions: ${conditions}.`);
+    if (parameters !== '' && !trend)
+      texts.push(`Parameters of algorithms that use them: ${parameters}.`);
+    texts.push(...roundsCaption(graphs, detail));
+  }
+  if (rows.some(({ ranks }) => ranks !== null)) {
+    texts.push('rank: 95 % confidence set of the true rank; 1 is the fastest.');
+  }
+  const compared = rows.flatMap(({ contrast }) => contrast ?? []);
+  if (compared.length > 0) {
+    texts.push(
+      isTimed
+        ? `speed-up: mean time of ${baseline} / mean time of the row, with intervals that are adjusted for all rows (Bonferroni).`
+        : `speed-up: mean rounds of ${baseline} / mean rounds of the algorithm.${detail < 3 ? '' : ` wins: probability that a run takes fewer rounds than a run of ${baseline}; ties count half.`}`,
+    );
+  }
+  if (
+    detail > 1 &&
+    (!isTimed || series.length > 0) &&
+    compared.some(({ probability }) => probability !== null)
+  ) {
+    texts.push(
+      'p: p-value, adjusted for all comparisons in the table (Bonferroni). The intervals of speed-ups are adjusted in the same way: they exclude 1 exactly if p is below 0.05.',
+    );
+  }
+  if (!isTimed && !graphs.every(hasRumors))
+    texts.push(
+      `must know: what a node must know to choose its partners.${detail < 3 ? '' : ` ${outcomesOf(graphs[0]).load.caption}`}`,
+    );
+  if (series.length > 0) {
+    texts.push(
+      'Over several graphs, the speed-up is the geometric mean; min and max are the lowest and highest speed-up on one graph. Intervals and p-values need at least 5 graphs. They apply to further graphs if these graphs are a random sample.',
+    );
+  }
+  if (series.length > 0 && detail > 2) {
+    texts.push(
+      `graphs differ: whether speed-ups differ significantly between graphs (Welch's analysis of variance, ${100 * DIFFERENCE_LEVEL} % level).`,
+    );
+  }
+  return texts;
+}
+
+/** Explains the columns of outcomes in rounds. */
+function roundsCaption(graphs: readonly ComparedGraph[], detail: Detail): string[] {
+  const rows = graphs.flatMap((graph) => graph.rows);
+  const texts: string[] = [];
   texts.push(
     `rounds: mean number of rounds ${endOf(graphs)}.${detail < 3 || graphs.every(hasRumors) ? '' : ' SD: standard deviation of the rounds.'}`,
   );
@@ -155,33 +210,5 @@ export function rankingCaption(comparison: Comparison, detail: Detail = 3): stri
     ...[reached, messages, ...Object.values(further)].filter((text) => text !== undefined),
   );
   texts.push(...shareSentences(rows), ...alikeSentences(rows.filter(hasAlike)));
-  if (rows.some(({ ranks }) => ranks !== null)) {
-    texts.push('rank: 95 % confidence set of the true rank; 1 is the fastest.');
-  }
-  const compared = rows.flatMap(({ contrast }) => contrast ?? []);
-  if (compared.length > 0) {
-    texts.push(
-      `speed-up: mean rounds of ${baseline} / mean rounds of the algorithm.${detail < 3 ? '' : ` wins: probability that a run takes fewer rounds than a run of ${baseline}; ties count half.`}`,
-    );
-  }
-  if (detail > 1 && compared.some(({ probability }) => probability !== null)) {
-    texts.push(
-      'p: p-value, adjusted for all comparisons in the table (Bonferroni). The intervals of speed-ups are adjusted in the same way: they exclude 1 exactly if p is below 0.05.',
-    );
-  }
-  if (!graphs.every(hasRumors))
-    texts.push(
-      `must know: what a node must know to choose its partners.${detail < 3 ? '' : ` ${outcomes[0].load.caption}`}`,
-    );
-  if (series.length > 0) {
-    texts.push(
-      'Over several graphs, the speed-up is the geometric mean; min and max are the lowest and highest speed-up on one graph. Intervals and p-values need at least 5 graphs. They apply to further graphs if these graphs are a random sample.',
-    );
-  }
-  if (series.length > 0 && detail > 2) {
-    texts.push(
-      `graphs differ: whether speed-ups differ significantly between graphs (Welch's analysis of variance, ${100 * DIFFERENCE_LEVEL} % level).`,
-    );
-  }
   return texts;
 }

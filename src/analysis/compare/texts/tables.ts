@@ -10,6 +10,7 @@ import { probabilityText, rankText, SAME_RUNS, withInterval } from './numbers.ts
 import { type OutcomeColumn, outcomeColumns } from './outcome-columns.ts';
 import { REACHED_ALL, unconvergedText } from './shares.ts';
 import type { TextTable } from './text-table.ts';
+import { timedColumns } from './timed.ts';
 
 interface Column<Row> {
   readonly head: string;
@@ -45,7 +46,13 @@ export function rankingTables(comparison: Comparison, detail: Detail = 3): TextT
   const { graphs, series, baseline } = comparison;
   const names = createNames(comparison);
   const speedUpHead = `speed-up over ${baseline} (95 % CI)`;
-  const name = { head: 'algorithm', cell: names.rowName, isText: true, detail: 1 } as const;
+  const { isTimed } = graphs[0].conditions;
+  const name = {
+    head: isTimed ? 'protocol' : 'algorithm',
+    cell: names.rowName,
+    isText: true,
+    detail: 1,
+  } as const;
   const ofGraph: Column<ComparedRow>[] = [
     ...[RANK, name, RUNS, ROUNDS],
     { head: 'SD', cell: ({ deviation }) => deviation?.toFixed(2) ?? '-' },
@@ -70,11 +77,18 @@ export function rankingTables(comparison: Comparison, detail: Detail = 3): TextT
     { head: 'min', cell: ({ range }) => range.low.toFixed(2), detail: 1 },
     { head: 'max', cell: ({ range }) => range.high.toFixed(2), detail: 1 },
     { head: 'graphs differ', cell: differText, isText: true },
-    { head: 'must know', cell: ({ knows }) => knows ?? 'unknown', isText: true },
   ];
+  if (!isTimed)
+    ofSeries.push({ head: 'must know', cell: ({ knows }) => knows ?? 'unknown', isText: true });
   return [
     ...series.map((one) => tableOf(names.seriesName(one), one.rows, ofSeries, detail)),
     ...graphs.map((graph, index) => {
+      if (isTimed) {
+        const [speedUp] = ofGraph.filter(({ head }) => head === speedUpHead);
+        const outcomes = rankedColumns(graph.rows, detail).map((one) => ({ ...one, detail }));
+        const columns = [RANK, name, RUNS, ...outcomes, speedUp];
+        return tableOf(names.graphName(index), graph.rows, columns, detail);
+      }
       const { rumor, load, others } = outcomesOf(graph);
       const column = (one: OutcomeColumn) => meanColumn(one, graph);
       const columns: Column<ComparedRow>[] = hasRumors(graph)
@@ -85,6 +99,12 @@ export function rankingTables(comparison: Comparison, detail: Detail = 3): TextT
       return tableOf(names.graphName(index), graph.rows, columns, detail);
     }),
   ];
+}
+
+/** Returns the outcomes in the ranking of runs in time. */
+export function rankedColumns(rows: readonly ComparedRow[], detail: Detail) {
+  const columns = timedColumns(rows, detail === 1 ? ['mean_ms'] : ['mean_ms', 'p99_ms']);
+  return columns.filter(({ name }) => detail === 3 || name !== 'duplicates');
 }
 
 /** Returns the outcomes in the table of a graph: those of a rumor, the load of the busiest node, and all others. */

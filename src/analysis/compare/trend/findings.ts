@@ -1,9 +1,11 @@
 /** What a trend says: which combination is best, and what makes its points hard to compare. */
 import { leadersOf, levelOf } from '../contrast.ts';
 import type { Sample } from '../samples.ts';
+import { percentText } from '../texts/amounts.ts';
 import { listText } from '../texts/names.ts';
 import { UNKNOWN_REACH } from '../texts/shares.ts';
 import {
+  deliveredIn,
   differs,
   estimateOf,
   fewestToTest,
@@ -47,7 +49,9 @@ export function leadText(
   const { lessIsBetter, label, unit } = statistic;
   const best = `the ${lessIsBetter ? 'lowest' : 'highest'} ${label}`;
   const [is, may] =
-    unit === 'rounds' ? ['is fastest', 'be the fastest'] : [`has ${best}`, `have ${best}`];
+    unit === 'rounds' || statistic.name === 'mean_ms'
+      ? ['is fastest', 'be the fastest']
+      : [`has ${best}`, `have ${best}`];
   const cases = `${ofPlaces.length > 1 ? 'combinations' : 'values'} of ${listText(ofPlaces.map(({ label }) => label))}`;
   const groups = [
     ...Map.groupBy(places, ({ names, known, count, needed }) =>
@@ -80,6 +84,14 @@ export function leadText(
   if (more > 0) texts.push(`The table shows the other ${more}.`);
   if (groups.length === 1 && places[0].names.length === 1)
     texts.push(valuesText(design, statistic, compared.includes(by!) ? null : by, places[0].leader));
+  const short = places.flatMap((place) => place.short ?? []);
+  if (short.length > 0) {
+    const { name, levels, own, most } = short.reduce((a, b) => (b.own < a.own ? b : a));
+    const [place, others] = [placeText(levels, ofPlaces), short.length - 1];
+    texts.push(
+      `But ${name} delivered only ${percentText(own)}${place && ` ${place}`}, where another delivered ${percentText(most)}${others === 0 ? '' : `; the best delivered less than another in ${others} more ${others === 1 ? 'case' : 'cases'}`}.`,
+    );
+  }
   return texts.join(' ').trim();
 }
 
@@ -104,7 +116,15 @@ function contestIn(
       ? differs(samplesIn(ranked[one]), samplesIn(ranked[other]), statistic, level, tests)
       : ranked[one].value !== ranked[other].value,
   );
+  const shares = ranked.map((one) => deliveredIn(samplesIn(one)));
+  const least = leaders.reduce((a, b) => (shares[b] < shares[a] ? b : a));
+  const [own, most] = [shares[least], Math.max(...shares)];
   return {
+    /** The leader that delivered least, if it may lead only because it left out the hardest deliveries. */
+    short:
+      statistic.lessIsBetter && own < most
+        ? { name: nameText(ranked[least].levels, compared), levels, own, most }
+        : null,
     ...{ levels, count: all.length, known: ranked.length, needed: isTested ? 0 : fewest },
     leader: ranked[0].levels,
     names: leaders.map((index) => nameText(ranked[index].levels, compared)),
@@ -162,6 +182,13 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
   if (statistic.lessIsBetter && statistic.outcome !== 'residue' && reach.includes(0)) {
     texts.push(
       `${reach.filter((one) => one === 0).length} of ${reach.length} runs ended before all nodes held the final value, so a lower value need not be better.`,
+    );
+  }
+  const runs = samples.flatMap((sample) => sample.runs);
+  const missing = runs.filter(({ delivered = 1 }) => delivered < 1).length;
+  if (statistic.lessIsBetter && missing > 0) {
+    texts.push(
+      `${missing} of ${runs.length} runs did not deliver everything, so a lower value need not be better.`,
     );
   }
   const graphsOf = (point: Split) =>

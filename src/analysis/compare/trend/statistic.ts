@@ -17,12 +17,13 @@ import {
 import {
   OUTCOME,
   OUTCOMES,
+  OUTCOMES_IN_TIME,
   type OutcomeName,
   type RunOutcome,
 } from '../../../simulation/record/outcomes.ts';
 import { levelOf } from '../contrast.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
-import { outcomeIn, reachesAll, roundsOf } from '../summarize.ts';
+import { outcomeIn, ownOutcomes, reachesAll, roundsOf } from '../summarize.ts';
 import { UNKNOWN_REACH } from '../texts/shares.ts';
 
 /** An outcome with its summary over runs. */
@@ -55,6 +56,8 @@ export interface Estimate {
   readonly unfinished: number;
   /** Whether there are several runs, and all have the same value. */
   readonly isAlike: boolean;
+  /** The mean share of pairs that runs in time delivered, if it is below 1 and the statistic is of another outcome. */
+  readonly delivered?: number;
 }
 
 interface Source extends Pick<RunOutcome, 'heading' | 'definition' | 'unit' | 'lessIsBetter'> {
@@ -71,18 +74,24 @@ interface Source extends Pick<RunOutcome, 'heading' | 'definition' | 'unit' | 'l
 const LONG_NAMES: Partial<Record<OutcomeName, string>> = {
   ...{ useful: 'useful exchanges', max_load: 'load of the busiest node', lost: 'lost messages' },
   ...{ reached: 'share of nodes reached', cut_off: 'share of nodes cut off' },
+  ...{ delivered: 'share delivered', mean_ms: 'time to delivery', p50_ms: 'time until half' },
+  ...{ p90_ms: 'time until 90 %', p99_ms: 'time until 99 %', max_ms: 'time until the last' },
+  busiest_bytes_per_s: 'bytes per second of the busiest node',
+  cross_region_bytes_per_s: 'bytes per second between regions',
 };
 
 function sourceOf(outcome: RunOutcome): Source {
   const { summary, isNullable, implied } = outcome;
   // What a run would still have sent after its limit of rounds is unknown, so it must not look cheap.
   const isTotal = outcome.lessIsBetter === true && /^(messages|exchanges$)/.test(outcome.unit);
-  const never = isNullable || summary?.kind === 'censored' ? Infinity : Number.NaN;
+  const isWaitedFor = isNullable && /^(rounds|ms|hops)$/.test(outcome.unit);
+  const never = isWaitedFor || summary?.kind === 'censored' ? Infinity : Number.NaN;
   return {
     ...outcome,
     heading: LONG_NAMES[outcome.name] ?? outcome.heading,
     decimals: outcome.max === 1 ? 4 : 2,
-    of(run) {
+    of(run, { timedKind }) {
+      if (timedKind) return run[outcome.name] === null ? never : (run[outcome.name] ?? Number.NaN);
       if (isTotal && roundsOf(run) === Infinity) return Infinity;
       const value = outcomeIn(run, outcome);
       return value === undefined ? (implied?.(run) ?? Number.NaN) : (value ?? never);
@@ -100,7 +109,7 @@ const SHARE = {
 } as const;
 const messages = sourceOf(OUTCOME.messages);
 
-const SOURCES: ReadonlyMap<string, Source> = new Map<string, Source>([
+const IN_ROUNDS: ReadonlyMap<string, Source> = new Map<string, Source>([
   ...OUTCOMES.map((outcome): [string, Source] => [
     outcome.name === 'num_rounds' ? 'rounds' : outcome.name,
     sourceOf(outcome),
@@ -118,7 +127,8 @@ const SOURCES: ReadonlyMap<string, Source> = new Map<string, Source>([
     {
       ...{ ...SHARE, heading: 'share of runs that reach all nodes' },
       definition: 'whether all nodes hold the final value at the end',
-      of: (run, sample) => Number(reachesAll(run, sample) ?? Number.NaN),
+      of: (run, sample) =>
+        Number((sample.timedKind ? null : reachesAll(run, sample)) ?? Number.NaN),
     },
   ],
   [
@@ -131,27 +141,53 @@ const SOURCES: ReadonlyMap<string, Source> = new Map<string, Source>([
   ],
 ]);
 
-/** The names of the outcomes that statistics summarize. */
-export const STATISTIC_OUTCOMES: readonly string[] = [...SOURCES.keys()];
+const IN_TIME: ReadonlyMap<string, Source> = new Map([
+  ...OUTCOMES_IN_TIME.map((outcome): [string, Source] => [outcome.name, sourceOf(outcome)]),
+  [
+    'converged',
+    {
+      ...IN_ROUNDS.get('converged')!,
+      definition: 'whether all items were delivered to all live nodes, or all live nodes agree',
+    },
+  ],
+]);
+
+const SOURCES = new Map([...IN_TIME, ...IN_ROUNDS]);
+
+/** The names of the outcomes in rounds that statistics summarize. */
+export const STATISTIC_OUTCOMES: readonly string[] = [...IN_ROUNDS.keys()];
+
+/** Samples or plans, as far as they decide which outcomes there are. */
+export type Kinds = readonly Pick<Sample, 'timedKind'>[];
+
+/** Returns the outcomes that runs of these kinds can have; in rounds, if there are none. */
+function sourcesOf(kinds: Kinds): Map<string, Source> {
+  return new Map([
+    ...(kinds.some(({ timedKind }) => timedKind) ? IN_TIME : []),
+    ...(kinds.length > 0 && kinds.every(({ timedKind }) => timedKind) ? [] : IN_ROUNDS),
+    ...ownOutcomes(kinds).map((outcome): [string, Source] => [outcome.name, sourceOf(outcome)]),
+  ]);
+}
 
 /**
  * Parses an outcome, optionally followed by `:mean`, `:median` or a percentile such as `:p90`.
  *
  * @param field the flag or field that has the text, for messages
+ * @param kinds what it is asked of, since timed protocols have outcomes of their own
  * @throws GossipError `input` if the text is not of this form
  */
-export function statisticOf(text: string, field = '--outcome'): Statistic {
+export function statisticOf(text: string, field = '--outcome', kinds: Kinds = []): Statistic {
   const [written, summary = 'mean', ...more] = text.trim().split(':');
-  const outcome = columnName(written)
+  const sources = sourcesOf(kinds);
+  const outcome = (sources.has(written) ? written : columnName(written))
     .replace(/^num_rounds$/, 'rounds')
     .replace(/^time$/, 'time100');
-  const source = SOURCES.get(outcome);
+  const source = sources.get(outcome) ?? SOURCES.get(outcome);
   const refuse = (why: string) => inputError(`${field} ${quoted(text)}: ${why}`);
   if (source === undefined) {
-    const near = nearest(outcome, STATISTIC_OUTCOMES);
-    throw refuse(
-      `there is no such outcome; use ${near ?? `one of ${STATISTIC_OUTCOMES.join(', ')}`}`,
-    );
+    const names = [...sources.keys()];
+    const near = nearest(outcome, names);
+    throw refuse(`there is no such outcome; use ${near ?? `one of ${names.join(', ')}`}`);
   }
   const { heading, definition, unit, lessIsBetter, decimals, isShare } = source;
   const common = { outcome, definition, unit, lessIsBetter, decimals };
@@ -177,7 +213,8 @@ export function columnName(name: string): string {
 
 /** Returns the outcome in each run of the samples; Infinity: the run did not get that far; NaN: unknown. */
 export function valuesIn(samples: readonly Sample[], { outcome }: Statistic): number[] {
-  const { of } = SOURCES.get(outcome)!;
+  const of: Source['of'] =
+    SOURCES.get(outcome)?.of ?? ((run) => run[outcome as OutcomeName] ?? Number.NaN);
   return samples.flatMap((sample) => sample.runs.map((run) => of(run, sample)));
 }
 
@@ -185,14 +222,19 @@ export function valuesIn(samples: readonly Sample[], { outcome }: Statistic): nu
 export function checkOutcome(samples: readonly Sample[], statistic: Statistic, flag: string): void {
   if (!valuesIn(samples, statistic).every(Number.isNaN)) return;
   const why =
-    statistic.outcome === 'reached_all'
+    statistic.outcome === 'reached_all' && !samples[0].timedKind
       ? `${UNKNOWN_REACH.replace('From', 'from')}; use reached`
-      : lackText(statistic);
+      : lackText(statistic, samples);
   throw inputError(`${flag} ${statistic.name}: ${why}`);
 }
 
 /** Says what runs need to have the outcome of a statistic. */
-export function lackText({ outcome }: Statistic): string {
+export function lackText({ outcome }: Statistic, kinds: Kinds): string {
+  if (!sourcesOf(kinds).has(outcome)) {
+    return IN_TIME.has(outcome)
+      ? 'these runs are in rounds, but this outcome needs time: play them with --latency, or use an outcome such as rounds'
+      : 'these runs are in time, but this is an outcome of rounds: use one such as mean_ms, delivered or bytes_per_item';
+  }
   const needed = OUTCOME[outcome as OutcomeName]?.existsWith?.replaceAll('`', '');
   return `these runs do not have this outcome${needed ? `, which needs ${needed}` : ''}`;
 }
@@ -207,7 +249,7 @@ export function fewestToTest({ kind, probability }: Statistic, level: number): n
 
 /** Returns the lowest and the highest value that the outcome can have in a run. */
 export function boundsOf({ outcome }: Statistic): { min: number; max: number } {
-  const { min = -Infinity, max = Infinity } = SOURCES.get(outcome)!;
+  const { min = -Infinity, max = Infinity } = SOURCES.get(outcome) ?? {};
   return { min, max };
 }
 
@@ -228,7 +270,8 @@ export function estimateOf(
   if (!Number.isFinite(value) || values.some(Number.isNaN))
     return { value: null, interval: null, runs, unfinished, isAlike: false };
   const isAlike = runs > 1 && values.every((one) => one === values[0]);
-  const known = { value, runs, unfinished, isAlike };
+  const delivered = statistic.outcome === 'delivered' ? 1 : deliveredIn(samples);
+  const known = { value, runs, unfinished, isAlike, ...(delivered < 1 && { delivered }) };
   if (kind === 'share')
     return { ...known, interval: shareInterval(Math.round(value * runs), runs, level) };
   const interval =
@@ -242,6 +285,11 @@ export function estimateOf(
     ...known,
     interval: { low: Math.max(min, interval.low), high: Math.min(max, interval.high) },
   };
+}
+
+/** Returns the mean share of pairs that the runs of samples delivered; 1 in rounds. */
+export function deliveredIn(samples: readonly Sample[]): number {
+  return mean(samples.flatMap(({ runs }) => runs.map(({ delivered = 1 }) => delivered)));
 }
 
 /** The ratio of a statistic in two lists of samples. */

@@ -3,7 +3,7 @@ import { rangeText, withInterval } from '../texts/numbers.ts';
 import type { TextTable } from '../texts/text-table.ts';
 import type { Degradation } from './robustness.ts';
 import type { Trend, TrendPoint } from './trend.ts';
-import { type Level, levelText } from './variables.ts';
+import { type Level, levelCell, levelText } from './variables.ts';
 import { capitalized, definitionsOf, endsOf, estimateText } from './words.ts';
 
 /** With more levels of `by` than this, a table has a row for each. */
@@ -58,7 +58,7 @@ export function trendTable(trend: Trend, isNarrow = false): TextTable {
     ranked(panel.lines, trend).flatMap(({ name, levels: own, points, versus }) => {
       const levels = { ...panel.levels, ...own };
       const named = (at: Level | null) =>
-        variables.map((one) => levelCell(one === by ? at! : levels[one.name]));
+        variables.map((one) => levelCell(one === by ? at! : levels[one.name], one));
       const isOwn = (one: Degradation) =>
         one.fault === by?.name &&
         Object.entries(one.levels).every(([name, level]) => levels[name] === level);
@@ -112,9 +112,4 @@ export function ranked<Line extends { readonly points: readonly TrendPoint[] }>(
   const rank = ({ points: [{ value }] }: Line) =>
     value === null ? Number.MAX_VALUE : sign * value;
   return by === null ? lines.toSorted((a, b) => rank(a) - rank(b)) : lines;
-}
-
-/** Returns a level as the cell of a table. */
-export function levelCell(level?: Level): string {
-  return typeof level === 'number' ? `${Number(level.toPrecision(6))}` : (level ?? '-');
 }

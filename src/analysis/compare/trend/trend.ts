@@ -20,8 +20,10 @@ import {
 import {
   type Design,
   designOf,
+  isCalled,
   type Level,
   type Levels,
+  levelCell,
   levelsText,
   type MeasuredGraphs,
   type Placed,
@@ -226,14 +228,18 @@ export function isAsked({ outcome, by, panels }: Question): boolean {
 function designFor(samples: readonly Sample[], { by = '', panels = [], measured }: Question) {
   const name = columnName(by);
   const graphs = [by, ...panels].includes('graph') ? 'graph' : 'family';
-  const design = designOf(samples, graphs);
+  const asked = [by, ...panels];
+  const design = designOf(samples, graphs, asked);
   const role = design.variables.find((one) => one.name === name)?.role;
   const having = design.placed.filter(({ levels }) => name in levels).map(({ sample }) => sample);
   const isMeasure = measured !== undefined && (role ?? 'graph') === 'graph';
   if (having.length === samples.length || (role !== 'graph' && !isMeasure))
     return { samples, design, notes: [] };
   const known = isMeasure
-    ? samples.filter(({ conditions }) => typeof measured.get(conditions.sha256) === 'number')
+    ? samples.filter(
+        ({ conditions }) =>
+          !conditions.isNetwork && typeof measured.get(conditions.sha256) === 'number',
+      )
     : having;
   if (known.length === 0) throw inputError(`--by ${by}: no graph has a value of this measure`);
   const lacking = new Set(
@@ -241,7 +247,7 @@ function designFor(samples: readonly Sample[], { by = '', panels = [], measured 
   );
   return {
     samples: known,
-    design: designOf(known, isMeasure ? { name, values: measured } : graphs),
+    design: designOf(known, isMeasure ? { name, values: measured } : graphs, asked),
     notes:
       lacking.size === 0 ? [] : [`Left out, without a value of ${by}: ${listText([...lacking])}.`],
   };
@@ -250,13 +256,13 @@ function designFor(samples: readonly Sample[], { by = '', panels = [], measured 
 function variableOf({ variables, shared }: Design, given: string, flag: string): Variable {
   const name = columnName(given).replace(/^faults_/, '');
   const named = (all: readonly Variable[]) =>
-    all.find((one) => one.name === name) ?? all.find(({ fault }) => fault === name);
+    all.find((one) => isCalled(one, given)) ?? all.find(({ fault }) => fault === name);
   const variable = named(variables);
   if (variable !== undefined) return variable;
   const names = variables.map((one) => one.name);
   const same = named(shared);
   const why = same
-    ? `all runs have the value ${same.levels[0]}`
+    ? `all runs have the value ${same.unit ? levelCell(same.levels[0], same) : same.levels[0]}`
     : 'no setting that varies, and no measure, has this name';
   const near = same ? null : nearest(name, names);
   const fix =
@@ -283,7 +289,7 @@ function defaultBy({ variables, placed }: Design, panels: readonly string[] = []
     return by.role === 'fault' ? counts.some((count) => count > 1) : isMostly(counts);
   };
   return (
-    candidates.find((one) => !panels.map(columnName).includes(one.name) && isCrossed(one)) ?? null
+    candidates.find((one) => !panels.some((name) => isCalled(one, name)) && isCrossed(one)) ?? null
   );
 }
 
@@ -325,7 +331,11 @@ export function statisticFor(samples: readonly Sample[], outcome?: string): Stat
   const has = (setting: string) => samples.some(({ settings }) => setting in settings);
   // Rounds say little if runs end before all nodes have the value, or in a fixed round.
   const usual = has('interest_k') ? 'residue' : has('until_fixed') ? 'reached' : 'rounds';
-  const statistic = statisticOf(outcome ?? usual);
+  const statistic = statisticOf(
+    outcome ?? (samples[0].timedKind ? 'mean_ms' : usual),
+    '--outcome',
+    samples,
+  );
   checkOutcome(samples, statistic, '--outcome');
   return statistic;
 }

@@ -1,10 +1,11 @@
 /** Everything in which samples differ. Lines, panels and choices are identified by these variables, and by nothing else. */
 import { wordsOf } from '../../../base/errors/index.ts';
 import { AMOUNTS, faultSpec } from '../../../model/faults/fault-spec.ts';
-import { settingsWhere } from '../../../model/settings.ts';
+import { numberOf, settingsWhere } from '../../../model/settings.ts';
 import { type Conditions, conditionsKey, cutOffRuleOf } from '../conditions.ts';
 import { isSameRun } from '../contrast.ts';
 import type { Sample } from '../samples.ts';
+import { settingAmount, type Unit } from '../texts/amounts.ts';
 import { columnName } from './statistic.ts';
 
 /** A value of a variable. */
@@ -24,6 +25,8 @@ export interface Variable {
   /** Sorted, so that a line has the same place and color however the runs were found. */
   readonly levels: readonly Level[];
   readonly isNumeric: boolean;
+  /** The unit of the numbers among its levels, if they are amounts. Its name ends in it, but not its label. */
+  readonly unit?: Unit;
   /** The fault, such as "crash", if this variable says whether there is one and how much of it. */
   readonly fault?: string;
 }
@@ -40,6 +43,8 @@ export interface Design {
   readonly placed: readonly Placed[];
   /** What has the same value wherever it applies. */
   readonly shared: readonly Variable[];
+  /** In time, what differs only as the protocol or other variables do, such as a protocol's warm-up. */
+  readonly following: readonly Variable[];
 }
 
 /** A measure of graphs, with its values by the hashes of the graphs. */
@@ -58,12 +63,15 @@ const CONDITIONS = settingsWhere(({ role }) => role === 'condition').map(([name]
  *
  * @param graphs what tells graphs apart: their family with its parameters, so that graphs that differ only in their seed
  *   have the same levels; their name; or their family and a measure
+ * @param asked names that users gave. These variables follow no others.
  */
 export function designOf(
   given: readonly Sample[],
   graphs: 'family' | 'graph' | MeasuredGraphs = 'family',
+  asked: readonly string[] = [],
 ): Design {
   const samples = withoutContained(given);
+  const isTimed = samples[0]?.conditions.isTimed === true;
   const cells = samples.map((): Record<string, Level> => ({}));
   const found = new Map<string, Pick<Variable, 'role' | 'fault'>>();
   /** Adds variables. A name that is taken gets a prefix. */
@@ -75,13 +83,15 @@ export function designOf(
         if (Object.hasOwn(levels, name)) cells[index][own] = levels[name];
     }
   }
-  const settings = samples.map(({ algorithm, settings }) => ({ algorithm, ...settings }));
+  const settings = isTimed
+    ? settingsInTime(samples)
+    : samples.map(({ algorithm, settings }) => ({ algorithm, ...settings }));
   const markers = [...FAULTS, 'interest', 'until'].map((group) => [group, mark(settings, group)]);
   add(settings, roleOfSetting);
   for (const [group, name] of markers)
     if (name !== null && FAULTS.includes(group!)) found.set(name, { role: 'fault', fault: group! });
   add(
-    samples.map(({ parameterValues }) => named(parameterValues)),
+    samples.map(({ parameterValues }) => (isTimed ? parametersInTime : named)(parameterValues)),
     () => 'compared',
     'parameter',
   );
@@ -111,14 +121,92 @@ export function designOf(
     const isNumeric = levels.every((level) => typeof level === 'number');
     levels.sort(inOrder);
     const label = name === 'fan_out' ? 'fan-out' : name.replaceAll('_', ' ');
-    return { name, label, ...kind, levels, isNumeric };
+    return { name, label, ...kind, levels, isNumeric, ...(isTimed && amountOfName(name)) };
   });
-  const variables = all.filter(({ levels }) => levels.length > 1);
+  const varying = all.filter(({ levels }) => levels.length > 1);
+  const following = isTimed ? followingOf(varying, cells, asked) : [];
+  const variables = varying.filter((one) => !following.includes(one));
   return {
     variables,
     placed: samples.map((sample, index) => ({ sample, levels: pick(cells[index], variables) })),
     shared: all.filter(({ levels }) => levels.length === 1),
+    following,
   };
+}
+
+/** Returns the settings of samples in time, with a value wherever an absent one means something. */
+function settingsInTime(samples: readonly Sample[]): Record<string, Level>[] {
+  const has = (name: string) => samples.some(({ settings }) => name in settings);
+  const [hasTexts, hasUpload, hasPreset] = ['latency', 'upload_mbit', 'preset'].map(has);
+  return samples.map(({ algorithm, settings, timedKind }) => {
+    const { latency, latency_ms, ...others } = settings;
+    return {
+      ...{ protocol: settings.protocol, algorithm },
+      ...(hasPreset && timedKind?.isBroadcast && { preset: settings.preset ?? 'default' }),
+      ...(hasTexts
+        ? { latency: latency ?? settingAmount(Number(latency_ms), 'ms') }
+        : { latency_ms }),
+      ...(hasUpload && { upload_mbit: 'unlimited' }),
+      ...others,
+    };
+  });
+}
+
+/** Returns parameters like `named`, and durations as numbers: `heartbeat_ms`. */
+function parametersInTime(parameters: Sample['parameterValues']): Levels {
+  return Object.fromEntries(
+    Object.entries(named(parameters)).map(
+      ([name, value]) => numberOf(name, { dimension: 'duration' }, value) ?? [name, value],
+    ),
+  );
+}
+
+function amountOfName(name: string): Pick<Variable, 'label' | 'unit'> | null {
+  if (name === 'item_bytes') return { label: 'item size', unit: 'bytes' };
+  const [, stem, unit] = /^(.+)_(ms|mbit)$/.exec(name) ?? [];
+  return stem ? { label: stem.replaceAll('_', ' '), unit: unit === 'ms' ? 'ms' : 'Mbit' } : null;
+}
+
+/** Checks whether a variable has a name that a user wrote. That of an amount needs no unit. */
+export function isCalled({ name, label, unit }: Variable, written: string): boolean {
+  const wanted = columnName(written).replace(/^faults_/, '');
+  return wanted === name || (unit !== undefined && wanted === label.replaceAll(' ', '_'));
+}
+
+/** Checks whether a variable in time is one of the conditions that all rows of a table share. */
+export function isOfNetwork({ name, role }: Variable): boolean {
+  return role === 'graph' || role === 'fault' || OF_NETWORK.test(name);
+}
+
+const OF_NETWORK = /^(latency(_ms)?|jitter_ms|upload_mbit|item_bytes|aggregate|tolerance|rules)$/;
+
+/**
+ * Returns the variables whose levels follow from those of earlier ones. Specs in time have all their defaults filled in,
+ * and these depend on the protocol, its preset and each other.
+ */
+function followingOf(
+  varying: readonly Variable[],
+  cells: readonly Levels[],
+  asked: readonly string[],
+): Variable[] {
+  const isFree = (one: Variable) =>
+    /^(protocol|algorithm|preset)$/.test(one.name) || asked.some((name) => isCalled(one, name));
+  const leading = varying.filter((one) => isFree(one) && !isOfNetwork(one));
+  const following: Variable[] = [];
+  for (const one of varying) {
+    if (isFree(one) || isOfNetwork(one) || /^(seed|folder|execution)$/.test(one.name)) continue;
+    // The limit of exchanges counts from the latest fault.
+    const faults = varying.filter(({ role }) => role === 'fault' && one.name === 'duration_ms');
+    const groups = Map.groupBy(
+      cells.filter((levels) => one.name in levels),
+      (levels) => JSON.stringify(pick(levels, [...leading, ...faults])),
+    );
+    const follows = [...groups.values()].every((same) =>
+      same.every((levels) => levels[one.name] === same[0][one.name]),
+    );
+    (follows ? following : leading).push(one);
+  }
+  return following;
 }
 
 /** Levels that stand for a control come first. */
@@ -149,7 +237,7 @@ function withoutContained(samples: readonly Sample[]): Sample[] {
 function roleOfSetting(name: string): Variable['role'] {
   const isOf = (setting: string) => name === setting || name.startsWith(`${setting}_`);
   if (FAULTS.some(isOf)) return 'fault';
-  return [...CONDITIONS, 'max_rounds', 'rules'].some(isOf) ? 'condition' : 'compared';
+  return [...CONDITIONS, 'item_bytes', 'max_rounds', 'rules'].some(isOf) ? 'condition' : 'compared';
 }
 
 /**
@@ -190,6 +278,8 @@ function graphLevels(
   graphs: 'family' | 'graph' | MeasuredGraphs,
 ): Levels[] {
   const all = samples.map(({ conditions }) => conditions);
+  if (graphs === 'family' && all.every(({ isNetwork }) => isNetwork))
+    return all.map(({ nodes }) => ({ nodes: nodes! }));
   const twins = Map.groupBy(all, ({ graph, origin }) => JSON.stringify(origin ?? graph));
   /** Returns what tells a graph from others with its name or its origin; empty if there are none. */
   const variantOf = ({ graph, origin, sha256, connection }: Conditions) => {
@@ -287,11 +377,18 @@ export function samplesIn({ placed }: Split): Sample[] {
 const PLAIN = ['algorithm', 'protocol', 'family', 'graph', 'folder'];
 
 /** Returns a level in words: "push", "fan-out 2", "no churn". */
-export function levelText({ name, label }: Variable, level: Level): string {
+export function levelText(variable: Variable, level: Level): string {
+  const { name, label } = variable;
   if (name === 'interest') return level === 'no' ? 'no loss of interest' : 'loss of interest';
   if (FAULTS.includes(name) && name !== 'loss') return level === 'no' ? `no ${label}` : label;
-  const value = typeof level === 'number' ? Number(level.toPrecision(6)) : level;
-  return PLAIN.includes(name) ? String(value) : `${label} ${value}`;
+  const value = levelCell(level, variable);
+  return PLAIN.includes(name) ? value : `${label} ${value}`;
+}
+
+/** Returns a level of a variable as the cell of a table. */
+export function levelCell(level: Level | undefined, { unit }: Variable): string {
+  if (typeof level !== 'number') return level ?? '-';
+  return unit === undefined ? `${Number(level.toPrecision(6))}` : settingAmount(level, unit);
 }
 
 /** Returns levels in words, in the order of the variables: "push, fan-out 2". */

@@ -1,7 +1,17 @@
 /** Levels and estimates as parts of sentences. */
+import type { Sample } from '../samples.ts';
+import { measuredText, notationOf, percentText } from '../texts/amounts.ts';
 import { withInterval } from '../texts/numbers.ts';
 import type { Estimate, Statistic } from './statistic.ts';
-import { type Level, type Levels, levelsText, levelText, type Variable } from './variables.ts';
+import {
+  designOf,
+  isOfNetwork,
+  type Level,
+  type Levels,
+  levelsText,
+  levelText,
+  type Variable,
+} from './variables.ts';
 
 /** Sentences list at most this many places or groups of leaders. */
 export const FEW = 3;
@@ -42,18 +52,29 @@ export function nameText(levels: Levels, variables: readonly Variable[]): string
   return rest.length === 0 ? first : `${first} (${rest.join(', ')})`;
 }
 
+/** Returns samples in time with their names. Those whose runs another one has too are left out. */
+export function withNames(samples: readonly Sample[]): Sample[] {
+  const { variables, placed } = designOf(samples);
+  const naming = variables.filter((one) => !isOfNetwork(one) && one.name !== 'protocol');
+  return placed.map(({ sample, levels }) => {
+    const apart = levelsText(levels, naming);
+    return { ...sample, name: `${sample.behavior.protocol}${apart && ` (${apart})`}` };
+  });
+}
+
 /** Returns the levels of a fault that a ratio compares: the lowest and the highest. */
 export function endsOf({ levels, isNumeric }: Variable): [Level, Level] {
   return isNumeric ? [levels[0], levels.at(-1)!] : ['no', 'yes'];
 }
 
-/** Returns "5.40 (5.20 to 5.61)", "7.00 (all 20 runs)" or "3 of 20 runs unfinished". */
-export function estimateText(estimate: Estimate, { decimals }: Statistic): string {
-  const { value, interval, runs, unfinished, isAlike } = estimate;
+/** Returns "5.40 (5.20 to 5.61)", "7.00 (all 20 runs)", "3 of 20 runs unfinished" or "412 ms (405 to 419), 97 % delivered". */
+export function estimateText(estimate: Estimate, { decimals, unit }: Statistic): string {
+  const { value, interval, runs, unfinished, isAlike, delivered } = estimate;
   if (value === null)
     return unfinished > 0 ? `${unfinished} of ${runs} runs unfinished` : 'unknown';
-  const text = withInterval(value, interval, (number) =>
-    number.toFixed(Math.abs(value) < 1000 ? decimals : 0),
-  );
-  return isAlike && interval === null ? `${text} (all ${runs} runs)` : text;
+  const text = notationOf(value, unit)
+    ? measuredText(value, interval, unit)
+    : withInterval(value, interval, (one) => one.toFixed(Math.abs(value) < 1000 ? decimals : 0));
+  const alike = isAlike && interval === null ? ` (all ${runs} runs)` : '';
+  return `${text}${alike}${delivered === undefined ? '' : `, ${percentText(delivered)} delivered`}`;
 }

@@ -1,4 +1,4 @@
-import type { Comparison } from '../../../analysis/compare/index.ts';
+import { type Comparison, partsOf } from '../../../analysis/compare/index.ts';
 import {
   answerOf,
   captionOf,
@@ -44,6 +44,10 @@ const LAYOUTS: readonly [detail: Detail, isNarrow: boolean][] = [
  * @param width the maximum length of a line in characters; wider tables are broken into more lines and fewer columns
  */
 export function comparisonText(comparison: Comparison, width = Number.POSITIVE_INFINITY): string {
+  if (comparison.inTime) {
+    const [inRounds, inTime] = partsOf(comparison).map((part) => comparisonText(part, width));
+    return `In rounds\n\n${inRounds}\n\nIn time\n\n${inTime}`;
+  }
   const layoutOf = ([detail, isNarrow]: (typeof LAYOUTS)[number]) => {
     const tables = tablesOf(comparison, detail);
     return { detail, tables: (isNarrow ? tables.map(narrow) : tables).map(textOf) };
@@ -69,9 +73,9 @@ function textOf({ title, head, rows, isNumber }: TextTable): string {
 /** Returns a narrower table, with intervals and parameters on separate lines. */
 function narrow(table: TextTable): TextTable {
   const cell = (text: string, column: number) =>
-    table.head[column] === 'algorithm'
+    table.head[column] === 'algorithm' || table.head[column] === 'protocol'
       ? nameLines(text)
-      : text.replace(/ (?=\(|graph$|neighbors$)/g, '\n');
+      : text.replace(/ (?=\(|graph$|neighbors$|[\d.]+ % delivered$)/g, '\n');
   return {
     ...table,
     head: table.head.map((text) => text.replace(/ (?=\(|over|node$|know$|differ$)/g, '\n')),

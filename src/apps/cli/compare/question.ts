@@ -13,7 +13,7 @@ import {
 import { measureNamed, storedMeasure } from '../../../analysis/report/stored-measures.ts';
 import { inputError, quoted } from '../../../base/errors/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import { OUTCOMES } from '../../../simulation/record/outcomes.ts';
+import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { outcomesOf } from '../../../simulation/record/record-of.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import { listFlag } from '../flags/flags.ts';
@@ -30,7 +30,7 @@ export function questionOptions(command: Command): Command {
   return command
     .option(
       '--outcome <name>',
-      'what to compare, such as rounds, messages, residue or reached_all; add :median or :p90 for a quantile over runs (default: rounds, or residue with --interest)',
+      'what to compare, such as rounds, messages, residue or reached_all, or in time p99_ms, delivered or bytes_per_item; add :median or :p90 for a quantile over runs (default: rounds, residue with --interest, mean_ms in time)',
     )
     .option(
       '--by <setting>',
@@ -43,34 +43,55 @@ export function questionOptions(command: Command): Command {
     )
     .option(
       '--require <limit,…>',
-      "name the cheapest combination that meets this with 95 % confidence, such as 'rounds<=20', 'rounds:p99<=30' or 'reached_all>=0.99'; repeat it for several",
+      "name the cheapest combination that meets this with 95 % confidence, such as 'rounds<=20', 'rounds:p99<=30', 'reached_all>=0.99' or 'p99_ms<=0.5s'; repeat it for several",
       listFlag,
     )
-    .option('--minimize <outcome>', 'the cost of a combination (default with --require: messages)')
-    .option('--details', 'also rank by rounds, for each graph and set of conditions');
+    .option(
+      '--minimize <outcome>',
+      'the cost of a combination (default with --require: messages, or bytes_per_item in time)',
+    )
+    .option(
+      '--details',
+      'also rank by rounds or by the mean time, for each graph and set of conditions',
+    );
 }
 
-/** Checks before any run what can be checked of a question. Throws GossipError `input`. */
-export function checkQuestion({ outcome, ...flags }: QuestionFlags): void {
-  criteriaOf(flags);
-  if (outcome !== undefined) statisticOf(outcome);
+/**
+ * Checks the form of a question, and the names of its outcomes. Throws GossipError `input`.
+ *
+ * @param plans what it is asked of (default: simulations in rounds)
+ */
+export function checkQuestion(
+  { outcome, ...flags }: QuestionFlags,
+  plans: readonly SimulationPlan[] = [],
+): void {
+  criteriaOf(flags, plans);
+  if (outcome !== undefined) statisticOf(outcome, '--outcome', plans);
 }
 
 /** Checks before any run that these plans have the outcomes, and vary what --by and --panels name. Throws GossipError `input`. */
 export function checkAnswerable(plans: readonly SimulationPlan[], flags: QuestionFlags): void {
   const { by, panels, outcome, minimize, require = [] } = flags;
-  const had = new Set(plans.flatMap(outcomesOf));
+  checkQuestion(flags, plans);
+  const had = new Set(plans.flatMap(outcomesOf).map(({ name }) => name));
+  const hasRounds = had.has('num_rounds');
   for (const [flag, text] of [
     ['--outcome', outcome],
     ['--minimize', minimize],
     ...require.map((one) => ['--require', one]),
   ]) {
-    const statistic = text === undefined ? null : statisticOf(text.replace(/[<>].*/, ''), flag);
-    const declared = OUTCOMES.find(({ name }) => name === statistic?.outcome);
-    if (declared !== undefined && !declared.implied && !had.has(declared))
-      throw inputError(`${flag} ${quoted(text!)}: ${lackText(statistic!)}`);
+    const statistic =
+      text === undefined ? null : statisticOf(text.replace(/[<>].*/, ''), flag, plans);
+    if (statistic === null) continue;
+    const name = statistic.outcome as OutcomeName;
+    // What is not in the table of outcomes follows from those of rounds.
+    const isImplied = hasRounds && (!Object.hasOwn(OUTCOME, name) || OUTCOME[name].implied);
+    if (!had.has(name) && !isImplied && statistic.outcome !== 'converged')
+      throw inputError(`${flag} ${quoted(text!)}: ${lackText(statistic, plans)}`);
   }
   if ((by ?? panels) === undefined) return;
+  // Of plans in rounds and in time, one kind may answer alone.
+  if (hasRounds && had.has('mean_ms')) return;
   const samples = plans.flatMap(samplesPlanned);
   // Until the graphs are measured, each has a value of its own.
   const values = new Map(samples.map(({ conditions }, index) => [conditions.sha256, index]));

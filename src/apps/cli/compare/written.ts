@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
-import { extname } from 'node:path';
+import { extname, join } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
-import type { Comparison } from '../../../analysis/compare/index.ts';
+import { type Comparison, partsOf } from '../../../analysis/compare/index.ts';
 import { csvOf, latexOf, markdownOf } from '../../../analysis/compare/texts/index.ts';
 import { inputError, shellWord } from '../../../base/errors/index.ts';
 import type { PlayedSimulation } from '../../../simulation/index.ts';
@@ -68,6 +68,15 @@ export async function writeAsked(
     console.error(`Table: ${table}`);
   }
   if (report === undefined && figures === undefined) return;
+  if (comparison.inTime) {
+    const [inRounds, inTime] = partsOf(comparison);
+    await writeAsked(inRounds, { report, figures, allFigures }, storages, more);
+    const beside = {
+      report: report?.replace(/(\.html?)?$/i, '-time$1'),
+      figures: figures && join(figures, 'time'),
+    };
+    return writeAsked(inTime, { ...beside, allFigures }, storages, more);
+  }
   const { readFigureData, writeFigures, writeReport } = await import(
     '../../../analysis/report/index.ts'
   );

@@ -1,4 +1,9 @@
-import { baselineOf, summaryRows } from '../../../analysis/compare/index.ts';
+import {
+  baselineOf,
+  samplesPlayed,
+  summaryRows,
+  timedSummary,
+} from '../../../analysis/compare/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
 import { type PlayedSimulation, runsCsvOf } from '../../../simulation/index.ts';
@@ -7,13 +12,22 @@ import type { Storage } from '../../../simulation/storage/index.ts';
 import { measureNames } from '../flags/measure-names.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { forReader, notice } from '../terminal/print.ts';
-import { errorsText, measureGraphs, valuesOf } from './measured-graphs.ts';
+import {
+  errorsText,
+  measureGraphs,
+  measureMeanings,
+  measureTables,
+  valuesOf,
+} from './measured-graphs.ts';
 import { summaryTable } from './summary-table.ts';
+import { timedTable } from './timed-table.ts';
 
 /** How to print the results of a command. */
 export interface AnswerSettings extends Pick<RunFlags, 'format' | 'jobs'> {
   /** The algorithm that the others are compared with. */
   readonly baseline: string;
+  /** Whether a flag names it. Only then does a table in time have speed-ups. */
+  readonly isBaselineNamed: boolean;
   /** The measures to print for each graph. */
   readonly measures: readonly MeasureName[];
 }
@@ -39,7 +53,13 @@ export function answerSettings(
     );
   }
   if (measures.length > 0) refuseSeveralParts(plans);
-  return { format, jobs, baseline: baselineOf(plans, baseline), measures };
+  return {
+    format,
+    jobs,
+    baseline: baselineOf(plans, baseline),
+    isBaselineNamed: baseline !== undefined,
+    measures,
+  };
 }
 
 /** Measures are printed by the name of a graph, so all simulations must play the same of it. */
@@ -57,7 +77,7 @@ function refuseSeveralParts(plans: readonly SimulationPlan[]): void {
 /** Prints the results of simulations and the measures of their graphs. */
 export async function printAnswer(
   simulations: readonly PlayedSimulation[],
-  { format, jobs, baseline, measures }: AnswerSettings,
+  { format, jobs, baseline, isBaselineNamed, measures }: AnswerSettings,
 ): Promise<void> {
   const plans = simulations.map(({ plan }) => plan);
   const measured = await measureGraphs(plans, measures, { jobs, notice });
@@ -74,7 +94,11 @@ export async function printAnswer(
     );
     return;
   }
-  const rows = summaryRows(simulations, baseline);
+  const rows = summaryRows(
+    simulations.filter(({ plan }) => !plan.timedKind),
+    baseline,
+  );
+  const timed = simulations.filter(({ plan }) => plan.timedKind).flatMap(samplesPlayed);
   if (format === 'json') {
     const names = simulations.map(({ plan }) => ({
       name: plan.name,
@@ -82,11 +106,21 @@ export async function printAnswer(
       folder: plan.folder,
       seed: plan.seed,
     }));
-    const described = rows.map((row) => ({ ...row, ...valuesOn(row.graph) }));
+    const all = [...rows, ...(timed.length > 0 ? timedSummary(timed, baseline).rows : [])];
+    const described = all.map((row) => ({ ...row, ...valuesOn(row.graph) }));
     console.log(JSON.stringify({ simulations: names, baseline, rows: described }, null, 2));
     return;
   }
-  console.log(summaryTable(rows, baseline, process.stdout.columns, measured));
+  const width = process.stdout.columns;
+  const texts = rows.length > 0 ? [summaryTable(rows, baseline, width, measured)] : [];
+  if (timed.length > 0)
+    texts.push(timedTable(timed, isBaselineNamed ? baseline : undefined, width));
+  if (rows.length === 0 && measures.length > 0)
+    texts.push(
+      ...measureTables(measured, width ?? Number.POSITIVE_INFINITY),
+      ...measureMeanings(measured),
+    );
+  console.log(texts.join('\n\n'));
 }
 
 /** Maximum number of simulations that a message names. */

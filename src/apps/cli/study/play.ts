@@ -53,7 +53,6 @@ export async function playStudy(planned: PlannedStudy, flags: StudyFlags): Promi
     minimize,
     ...flags,
   };
-  checkQuestion(written);
   checkAnswerable(
     planned.simulations.map(({ plan }) => plan),
     written,
@@ -86,9 +85,12 @@ export async function playStudy(planned: PlannedStudy, flags: StudyFlags): Promi
 
 /** Repeats the study of a manifest, which writes the same bytes. Returns the exit code. */
 export async function repeatStudy(file: string, flags: StudyFlags): Promise<number> {
-  checkQuestion(flags);
   checkWritten(flags);
   const { manifest, simulations } = await repetitionOfStudy(file, flags);
+  checkQuestion(
+    flags,
+    simulations.map(({ plan }) => plan),
+  );
   const { measures } = manifest;
   const storage = await storageOf(flags);
   await keepStudy(storage, manifest);

@@ -2,6 +2,7 @@ import {
   baselineOf,
   type Comparison,
   compare,
+  partsOf,
   samplesPlayed,
 } from '../../../analysis/compare/index.ts';
 import { ratioInterval, ratioProbability, type TwoMeans } from '../../../base/statistics/index.ts';
@@ -18,7 +19,7 @@ interface Deciding {
 
 /**
  * Finds the number of repetitions that gives all ratios to the baseline the accuracy of `until`, up to `atMost`. It
- * depends only on the plans. The runs are played in memory, where they take the same rounds as anywhere else, and are
+ * depends only on the plans. The runs are played in memory, where they have the same outcomes as anywhere else, and are
  * not stored. So the size of each simulation is known before it starts.
  */
 export async function enoughRepetitions(
@@ -47,10 +48,13 @@ export async function enoughRepetitions(
 /** Returns a sentence on the accuracy that was reached. */
 export function untilText(until: Accuracy, repetitions: number, comparison: Comparison): string {
   const confidence = `with ${percent(until.confidence)} confidence`;
-  const others = comparison.graphs.flatMap(({ rows }) => rows.filter((row) => !row.isBaseline));
+  const others = tablesIn(comparison).flatMap(({ rows }) => rows.filter((row) => !row.isBaseline));
   const compared = others.filter(({ contrast }) => contrast !== null).length;
   if (compared === 0) {
-    const why = others.length === 0 ? 'there is only one algorithm' : 'runs did not converge';
+    const [alone, lacking] = comparison.graphs[0].conditions.isTimed
+      ? ['nothing is compared under the same conditions', 'runs have no mean time above 0']
+      : ['there is only one algorithm', 'runs did not converge'];
+    const why = others.length === 0 ? alone : lacking;
     return `${repetitions} repetitions: there are no speed-ups, because ${why}`;
   }
   const known = exactness(comparison, until.confidence);
@@ -59,6 +63,10 @@ export function untilText(until: Accuracy, repetitions: number, comparison: Comp
     return `${repetitions} repetitions: ${which} are accurate to ±${percent(known)} or better, ${confidence}`;
   }
   return `${repetitions} repetitions, the maximum (atMost): speed-ups are accurate only to ±${percent(known)} instead of ±${percent(until.ratioCI)}, ${confidence}`;
+}
+
+function tablesIn(comparison: Comparison): Comparison['graphs'] {
+  return partsOf(comparison).flatMap(({ graphs }) => graphs);
 }
 
 function percent(share: number): string {
@@ -70,8 +78,8 @@ function percent(share: number): string {
  * ratio. The intervals hold for all comparisons of a table together, as the printed ones do. Returns 0 if no run
  * differs from another. Ignores algorithms whose runs did not converge.
  */
-export function exactness({ graphs }: Comparison, confidence: number): number {
-  const halves = graphs.flatMap(({ rows, comparisons }) =>
+export function exactness(comparison: Comparison, confidence: number): number {
+  const halves = tablesIn(comparison).flatMap(({ rows, comparisons }) =>
     rows.flatMap(({ contrast }) =>
       contrast?.means ? halfWidth(contrast.means, (1 - confidence) / comparisons) : [],
     ),

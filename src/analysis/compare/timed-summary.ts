@@ -1,0 +1,97 @@
+/** What `gossip run` shows of runs in time. */
+import type { Interval } from '../../base/statistics/index.ts';
+import { connectionSentences } from '../../simulation/plan/graphs/connection.ts';
+import { OUTCOME } from '../../simulation/record/outcomes.ts';
+import { baselineOf, groupSamples } from './groups.ts';
+import type { Sample } from './samples.ts';
+import type { RunsSummary } from './summarize.ts';
+import { withInterval } from './texts/numbers.ts';
+import type { TextTable } from './texts/text-table.ts';
+import { timedCaption, timedColumns } from './texts/timed.ts';
+import { playedSentences } from './trend/setting-sentences.ts';
+import { designOf, type Levels, levelCell } from './trend/variables.ts';
+import { withNames } from './trend/words.ts';
+
+/** The results of one execution in time on one graph. Plain JSON. */
+interface TimedRow
+  extends Pick<RunsSummary, 'runs' | 'converged' | 'outcomes'>,
+    Pick<Sample, 'folder' | 'algorithm' | 'parameterValues' | 'settings' | 'seed'> {
+  /** The protocol, and what tells the row from others under the same conditions: "gossipsub (d 8)". */
+  readonly name: string;
+  readonly protocol: string;
+  readonly graph: string;
+  readonly nodes: number | null;
+  /** Its values of all that differs between the rows. */
+  readonly levels: Levels;
+  readonly isBaseline: boolean;
+  /** Mean time of the baseline / mean time of this, with its 95 % interval; null without a baseline under the same conditions. */
+  readonly speedUp: { readonly ratio: number; readonly interval: Interval | null } | null;
+}
+
+/**
+ * Summarizes samples in time, in the order given.
+ *
+ * @param baseline the algorithm or protocol that the others are compared with; with it, tables have speed-ups
+ */
+export function timedSummary(given: readonly Sample[], baseline?: string) {
+  const samples = withNames(given);
+  const isNetwork = samples.every(({ conditions }) => conditions.isNetwork);
+  const design = designOf(samples, isNetwork ? 'family' : 'graph');
+  const usual = baselineOf(samples.map(({ algorithm: name }) => ({ algorithm: { name } })));
+  const groups = groupSamples(samples, { baseline: baseline ?? usual, outcome: OUTCOME.mean_ms });
+  const members = new Map(groups.flatMap((group) => group.members.map((one) => [one.sample, one])));
+  const rows = design.placed.map(({ sample, levels }): TimedRow => {
+    const { summary, contrast, baseline: control } = members.get(sample)!;
+    const { folder, algorithm, parameterValues, settings, seed, conditions } = sample;
+    return {
+      ...{ name: sample.name!, protocol: sample.behavior.protocol, algorithm, folder },
+      ...{ graph: sample.graph ?? conditions.graph, nodes: conditions.nodes },
+      ...{ levels, settings, parameterValues, seed },
+      ...{ runs: summary.runs, converged: summary.converged, outcomes: summary.outcomes },
+      isBaseline: control === sample,
+      speedUp: contrast && { ratio: contrast.ratio, interval: contrast.interval },
+    };
+  });
+  const variables = design.variables.filter(({ name }) => name !== 'protocol');
+  const baselines = new Set(rows.flatMap(({ isBaseline, name }) => (isBaseline ? name : [])));
+  const hasSpeedUps = baseline !== undefined && baselines.size > 0;
+  const speedUpText = ({ isBaseline, speedUp }: TimedRow) =>
+    isBaseline ? '1' : speedUp ? withInterval(speedUp.ratio, speedUp.interval) : '-';
+
+  /** Returns the table without the columns of these outcomes, and its caption. */
+  function tableWithout(
+    leftOut: readonly string[],
+  ): Omit<TextTable, 'title'> & { caption: string[] } {
+    const outcomes = timedColumns(rows, ['p50_ms', 'p99_ms', 'max_ms']).filter(
+      ({ name }) => !leftOut.includes(name),
+    );
+    const numbers = [
+      ...outcomes,
+      ...(hasSpeedUps ? [{ head: 'speed-up', cell: speedUpText }] : []),
+    ];
+    return {
+      head: [
+        'protocol',
+        ...variables.map(({ label }) => label),
+        ...numbers.map(({ head }) => head),
+      ],
+      isNumber: [false, ...variables.map(({ isNumeric }) => isNumeric), ...numbers.map(() => true)],
+      rows: rows.map((row) => [
+        row.protocol,
+        ...variables.map((one) => levelCell(row.levels[one.name], one)),
+        ...numbers.map(({ cell }) => cell(row)),
+      ]),
+      caption: [
+        ...connectionSentences(groups.map(({ conditions }) => conditions)),
+        ...playedSentences(design),
+        ...timedCaption(rows, outcomes),
+        ...(hasSpeedUps
+          ? [
+              `speed-up: mean time of ${[...baselines].join(' or ')} / mean time of the row, under the same conditions. Its 95 % interval is adjusted for all rows of these.`,
+            ]
+          : []),
+      ],
+    };
+  }
+  return { rows, tableWithout };
+}
