@@ -106,7 +106,7 @@ export function timedLead(
   if (timed.length === 0) return `On ${place}, there is no mean time: some runs delivered nothing.`;
   const leaders = fastest.length === 0 ? [timed[0]] : fastest.map((index) => rows[index]);
   const [first] = leaders;
-  const valueOf = (row: ComparedRow, name: OutcomeName) => {
+  const textOf = (row: ComparedRow, name: OutcomeName) => {
     const { mean, interval } = outcomeMean(row, OUTCOME[name]);
     return measuredText(
       mean!,
@@ -114,9 +114,9 @@ export function timedLead(
       OUTCOME[name].unit,
     );
   };
-  const time = `a mean time of ${valueOf(first, 'mean_ms')}`;
+  const time = `a mean time of ${textOf(first, 'mean_ms')}`;
   if (rows.length === 1) {
-    return `On ${place}, ${rowName(first)} delivers ${percentText(deliveredOf(first))} in ${time}, with ${valueOf(first, 'bytes_per_item')} per node and item.`;
+    return `On ${place}, ${rowName(first)} delivers ${percentText(deliveredOf(first))} in ${time}, with ${textOf(first, 'bytes_per_item')} per node and item.`;
   }
   const runs = Math.min(...leaders.map((row) => row.runs));
   const { contrast } = first;
@@ -124,7 +124,7 @@ export function timedLead(
   const texts = [
     `On ${place}, ${isPart ? 'among those with a time in each of at least 5 runs, ' : ''}${
       leaders.length > 1
-        ? `${listText(leaders.map(rowName))} may each be the fastest: their mean times, ${valueOf(first, 'mean_ms')} to ${valueOf(leaders.at(-1)!, 'mean_ms')}, do not differ significantly with ${runs} runs`
+        ? `${listText(leaders.map(rowName))} may each be the fastest: their mean times, ${textOf(first, 'mean_ms')} to ${textOf(leaders.at(-1)!, 'mean_ms')}, do not differ significantly with ${runs} runs`
         : fastest.length === 0
           ? `${rowName(first)} is fastest in these runs, with ${time}, but a test needs at least 5 runs`
           : `${rowName(first)} is fastest, with ${time}${contrast ? `, ${withInterval(contrast.ratio, contrast.interval)} times as fast as ${baseline}` : ''}`
@@ -144,7 +144,7 @@ export function timedLead(
     texts.push(`But ${listText(shares)}, and times leave out what never arrived.`);
     if (!short.includes(fullest))
       texts.push(
-        `Of those that delivered ${percentText(most)}, ${rowName(fullest)} has the lowest mean time: ${valueOf(fullest, 'mean_ms')}.`,
+        `Of those that delivered ${percentText(most)}, ${rowName(fullest)} has the lowest mean time: ${textOf(fullest, 'mean_ms')}.`,
       );
   }
   // The bytes of an exchange end with its run, so they do not compete with those of a broadcast.
@@ -155,7 +155,7 @@ export function timedLead(
     const cheapest = rivals.reduce((best, row) => (bytes(row) < bytes(best) ? row : best));
     const share = deliveredOf(cheapest);
     texts.push(
-      `In these runs, ${rowName(cheapest)} sends the fewest bytes${rivals.length < timed.length ? ' of the broadcast protocols' : ''}: ${valueOf(cheapest, 'bytes_per_item')} per node and item${share < 1 ? `, with ${percentText(share)} delivered` : ''}.`,
+      `In these runs, ${rowName(cheapest)} sends the fewest bytes${rivals.length < timed.length ? ' of the broadcast protocols' : ''}: ${textOf(cheapest, 'bytes_per_item')} per node and item${share < 1 ? `, with ${percentText(share)} delivered` : ''}.`,
     );
   }
   return texts.join(' ');
