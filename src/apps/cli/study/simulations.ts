@@ -1,4 +1,5 @@
 import { dirname } from 'node:path';
+import { baselineOf } from '../../../analysis/compare/index.ts';
 import {
   collectErrors,
   type GossipError,
@@ -147,8 +148,10 @@ async function simulationsOf(
         await check(`${field}[${index}]`, one, (it) => test({ [field]: [it] }));
     }
   }
-  await checkEach(checkQuestion);
-  if (spec.baseline !== undefined && !names.includes(spec.baseline)) {
+  // In time, the outcomes depend on the protocols, so the question is checked once these are planned.
+  if ((spec.protocol ?? spec.latency ?? spec.period) === undefined) await checkEach(checkQuestion);
+  const isProtocol = (name: string) => spec.protocol?.includes(name) ?? name === 'push-pull';
+  if (spec.baseline !== undefined && !names.includes(spec.baseline) && !isProtocol(spec.baseline)) {
     const choices = [...new Set(names)].join(', ');
     const words = `${spec.baseline} is not an algorithm of the study: choose one of ${choices}`;
     errors.push(inputError(words, { field: 'baseline' }));
@@ -172,6 +175,8 @@ async function simulationsOf(
   errors.push(...different.values());
   const plans = planning.planned.map(({ plan }) => plan);
   if (errors.length === 0) await checkEach((question) => checkAnswerable(plans, question));
+  if (errors.length === 0 && spec.baseline !== undefined)
+    await check('baseline', spec.baseline, (it) => baselineOf(plans, it));
   return planning;
 }
 
