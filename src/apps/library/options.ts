@@ -25,7 +25,7 @@ export interface SimulateOptions extends Omit<SettingOptions, 'communities'> {
    */
   readonly strategies?: Readonly<Record<string, Strategy | Strategy['weigh']>>;
   /** Parameters of custom strategies and of timed protocols, by name. */
-  readonly parameters?: Readonly<Record<string, Sweep<number | string>>>;
+  readonly parameters?: Readonly<Record<string, Sweep<number | string | boolean>>>;
   /** Custom protocols by name, in the shape that a protocol file exports. `protocol` may name them. */
   readonly protocols?: Readonly<Record<string, Protocol>>;
   /** Estimates betweenness from this many nodes. Default: it is exact. */

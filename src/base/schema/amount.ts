@@ -1,24 +1,31 @@
 /** Schemas for numbers with a unit. units.ts, which reads them, loads without zod. */
 import { z } from 'zod';
+import { VALIDATIONS } from './schema.ts';
 import { amountOf, amountText, type Dimension, unitsOf } from './units.ts';
 
 const EXAMPLES = { duration: '50ms or 30s', size: '200B or 128KiB', rate: '20Mbit' } as const;
 
+const NO_UNIT = 'it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit';
+
 /** The range of an amount, in microseconds, bytes or bits per second. */
-export interface Range {
+interface AmountRange {
   readonly least: number;
   readonly most: number;
 }
 
 /** Returns why a text is no amount in a range, with the fix; null if it is one. */
-export function amountProblem(text: string, dimension: Dimension, range: Range): string | null {
+export function amountProblem(
+  text: string,
+  dimension: Dimension,
+  range: AmountRange,
+): string | null {
   const amount = amountOf(text, dimension);
   const [least, most] = [range.least, range.most].map((bound) => boundText(bound, dimension));
   if (amount !== null && amount >= range.least && amount <= range.most) return null;
   const unit = /^-?[\d.]+ ?(\D+)$/.exec(text.trim())?.[1];
   const isKnown = unit !== undefined && amountOf(`1${unit}`, dimension) !== null;
   if (amount !== null || isKnown) return `it must be from ${least} to ${most}`;
-  const units = `${unitsOf(dimension).join(', ')}`;
+  const units = unitsOf(dimension).join(', ');
   return /^[\d.]+$/.test(text.trim())
     ? `add a unit (${units}), as in ${EXAMPLES[dimension]}`
     : `it must be a number with a unit (${units}), such as ${EXAMPLES[dimension]}`;
@@ -36,10 +43,8 @@ function boundText(bound: number, dimension: Dimension): string {
  */
 export function withUnit(read: (text: string, refuse: (problem: string) => never) => string) {
   return z
-    .union(
-      [z.int(), z.string().max(1000)],
-      'it must be a text with a unit, such as 50ms, 200B or 20Mbit: add a unit',
-    )
+    .union([z.int(), z.string().max(1000)], NO_UNIT)
+    .meta({ [VALIDATIONS]: [{ rule: 'type(self) == string || self == 0', message: NO_UNIT }] })
     .transform((input, context) =>
       read(String(input), (message) => {
         context.issues.push({ code: 'custom', input, message });
@@ -49,7 +54,7 @@ export function withUnit(read: (text: string, refuse: (problem: string) => never
 }
 
 /** Returns the schema of an amount. Its output is the `amountText`. */
-export function amountIn(dimension: Dimension, range: Range) {
+export function amountIn(dimension: Dimension, range: AmountRange) {
   return withUnit((text, refuse) => {
     const problem = amountProblem(text, dimension, range);
     return problem === null ? amountText(amountOf(text, dimension)!, dimension) : refuse(problem);

@@ -30,7 +30,7 @@ function orDuration(rounds: z.ZodNumber, least: number) {
 }
 
 /** Returns the schema of the rounds of a field that may also be a duration; undefined for other fields. */
-export function roundsOf(field: z.ZodType): z.ZodNumber | undefined {
+export function roundsOf(field: z.core.$ZodType): z.ZodNumber | undefined {
   return field instanceof z.ZodPipe ? inRounds.get(field.in) : undefined;
 }
 

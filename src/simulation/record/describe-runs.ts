@@ -5,6 +5,7 @@ import { ROUNDS_FORM, type RowForm, timedForm } from '../storage/run-record.ts';
 import { type Cell, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { OUTCOME } from './outcomes.ts';
 import { type OutcomesOrigin, outcomesOf } from './record-of.ts';
+import { TIMED_OUTCOMES } from './timed-outcomes.ts';
 
 /** A column of a table of runs. */
 export interface Column {
@@ -55,6 +56,21 @@ export const CONNECTION_COLUMNS: readonly string[] = [LEFT_OUT.name, ADDED.name]
 const SHORT_HASH = 12;
 /** Parameters that have columns in every table. The columns are numeric, except for `favor`. */
 const BUILT_IN = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor'];
+
+/** The beginnings of columns whose ends depend on a simulation. */
+const PREFIXES =
+  /^(bytes_per_s|property|parameter|setting|graph|crash|churn|partition|pause|until|interest)_/;
+
+/** Checks whether tables of runs can have a column of this name that is no counter of a timed protocol. */
+export function isReservedColumn(name: string): boolean {
+  const settings = settingsWhere(() => true).flatMap(([field, setting]) => [
+    wordsOf(field, '_'),
+    setting.column ?? numberOf(field, setting, '0')?.[0],
+  ]);
+  const outcomes = [...Object.keys(OUTCOME), ...Object.keys(TIMED_OUTCOMES)];
+  const others = [...RUN_COLUMNS, ...Object.keys(FIXED), ...CONNECTION_COLUMNS, 'loss', 'family'];
+  return PREFIXES.test(name) || [...others, ...outcomes, ...settings].includes(name);
+}
 
 /** A plan or a manifest; null for a simulation of the published system. */
 type Described = (OutcomesOrigin & { readonly executions: readonly object[] }) | null;

@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { flagOf } from '../../../base/errors/index.ts';
 import { isList } from '../../../base/schema/index.ts';
 import {
+  appliesIn,
   helpOf,
   SETTINGS,
   type Setting,
@@ -109,11 +110,15 @@ const WITH_FLAGS = settingsWhere(({ flag }) => flag !== null);
 /** The names of all these flags, as commander has them. */
 export const SETTING_FLAGS = WITH_FLAGS.flatMap(([name]) => namesOf(name));
 
+const TIME_GROUP =
+  'Time (with --latency, --period or a broadcast protocol; units as in 50ms, 30s, 128KiB, 20Mbit):';
+
 /** Adds the options of SettingFlags. */
 export function settingOptions(command: Command): Command {
   for (const [name, setting] of WITH_FLAGS) {
     for (const [flag, help, parse] of SYNTAX[name] ?? [plainFlag(name, setting)]) {
-      command.addOption(new Option(flag, help).argParser(parse as (text: string) => unknown));
+      const option = new Option(flag, help).argParser(parse as (text: string) => unknown);
+      command.addOption(appliesIn(setting, 'rounds') ? option : option.helpGroup(TIME_GROUP));
     }
   }
   return command;

@@ -3,6 +3,7 @@
 import { inputError } from '../../../base/errors/index.ts';
 import { AMOUNTS, faultSpec } from '../../../model/faults/fault-spec.ts';
 import {
+  appliesIn,
   describeFields,
   type NamesWith,
   namesWhere,
@@ -20,6 +21,7 @@ import {
   type SimulationPlan,
   withoutOrderNotice,
 } from '../../../simulation/plan/index.ts';
+import { sharesOfProtocols } from '../../../simulation/plan/model/protocol-lists.ts';
 
 /** Maximum number of combinations, since planning each takes time. */
 const MOST = 10_000;
@@ -80,14 +82,20 @@ export async function planCombinations({
   const problems: PlanProblem[] = [];
   const said = new Set<string>();
   const doubles: PlannedSimulation[] = [];
-  for (const combination of playedCombinations(lists)) {
+  const specs = resources.simulations.map(({ spec }) => spec);
+  const shares = await sharesOfProtocols(lists, groups, specs, request.strategies);
+  const played = shares.flatMap((share) =>
+    playedCombinations(share.lists).map((combination) => ({ share, combination })),
+  );
+  for (const { share, combination } of played) {
     const words = Object.entries(combination)
       .filter(([field]) => lists[field].length > 1)
       .map(([field, value]) => nameWord(field, value));
-    for (const { name, ...group } of groups) {
+    for (const { name, ...group } of share.groups) {
       const simulations = resources.simulations.map((one) => ({
         ...one,
         name: [name ?? one.name, ...words].join('-'),
+        spec: share.specFor(one.spec, { ...combination, ...group.fields }),
       }));
       const planning = await planResources({
         ...{ ...request, drawnSeed, resources: { ...resources, simulations } },
@@ -217,7 +225,8 @@ function nameWord(field: string, value: unknown): string {
     .replace(/^-|-$/g, '');
   const isClear =
     (isGroup || typeof value === 'string') &&
-    !['clock', 'until', 'connect', 'orderNodes'].includes(field);
+    !['clock', 'until', 'connect', 'orderNodes'].includes(field) &&
+    appliesIn(SETTINGS[field as SettingName], 'rounds');
   return isClear ? word : `${field.toLowerCase()}-${word}`;
 }
 

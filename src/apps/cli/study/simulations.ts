@@ -17,6 +17,7 @@ import {
   plainSimulation,
   readLines,
 } from '../../../simulation/plan/index.ts';
+import { parametersOfProtocol } from '../../../simulation/plan/model/executions-of.ts';
 import { checkAnswerable, checkQuestion, type QuestionFlags } from '../compare/question.ts';
 import { listFlag } from '../flags/flags.ts';
 import { LISTED, planCombinations } from '../run/combinations.ts';
@@ -209,6 +210,9 @@ async function groupsOf(
       const loaded = await strategies.load(algorithm);
       names.push(...Object.keys(loaded.parameters));
     }
+    for (const protocol of spec.protocol ?? []) {
+      names.push(...Object.keys(parametersOfProtocol(await strategies.protocols.load(protocol))));
+    }
     const entries = Object.entries(given).filter(([name]) => names.includes(name));
     for (const [name] of entries) used.add(name);
     return Object.fromEntries(entries);
@@ -233,7 +237,8 @@ async function groupsOf(
   const given = Object.keys({ ...fieldsOf(spec), ...spec.parameters });
   for (const name of given.filter((one) => !used.has(one))) {
     const field = Object.hasOwn(spec.parameters, name) ? `parameters.${name}` : name;
-    errors.push(inputError('none of the algorithms has this parameter: remove it', { field }));
+    const owners = spec.protocol === undefined ? 'algorithms' : 'algorithms and protocols';
+    errors.push(inputError(`none of the ${owners} has this parameter: remove it`, { field }));
   }
   return groups;
 }

@@ -14,6 +14,7 @@ import {
 } from '../../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../../model/strategies/index.ts';
 import { type Latency, LONGEST_TIME, type TimeSettings } from '../../../model/time/settings.ts';
+import { isReservedColumn } from '../../record/describe-runs.ts';
 import type { TimedKind } from '../../record/timed-outcomes.ts';
 import { originOf } from './behavior-of.ts';
 import { faultTimes } from './faults-of.ts';
@@ -154,10 +155,10 @@ function ofExchanges(spec: SimulationSpec): Partial<SimulationSpec> {
   const times = faultTimes(spec.faults).filter(({ isLength }) => !isLength);
   const latest = Math.max(0, ...times.map(({ value }) => microseconds(String(value))));
   const limit = Math.min(LONGEST_TIME, latest + MOST_PERIODS * microseconds(period));
-  const isUpdate = (spec.source ?? spec.sources) !== undefined;
+  const hasSource = (spec.source ?? spec.sources) !== undefined;
   return {
     ...{ latency, period, warmUp, duration: spec.duration ?? durationText(limit) },
-    ...(spec.start === undefined && isUpdate && { start: 'source' }),
+    ...(spec.start === undefined && hasSource && { start: 'source' }),
   };
 }
 
@@ -204,10 +205,18 @@ export function timeOf(
   };
 }
 
-/** Returns what decides the outcomes of a planned spec in time. */
-export function kindOf(spec: SimulationSpec, { protocol }: LoadedProtocol): TimedKind {
+/**
+ * Returns what decides the outcomes of a planned spec in time.
+ *
+ * @throws GossipError `input` if a counter of the protocol has the name of another column
+ */
+export function kindOf(spec: SimulationSpec, { protocol, file }: LoadedProtocol): TimedKind {
   const isBroadcast = isTimedProtocol(protocol);
   const { kinds = [], counters = {} } = isBroadcast ? protocol : {};
+  const taken = Object.keys(counters).find(isReservedColumn);
+  if (taken !== undefined) {
+    throw inputError(`${file}: the counter ${taken} has the name of another column: rename it`);
+  }
   const hasRegions = spec.regions !== undefined;
   return { isBroadcast, isMean: spec.aggregate === 'mean', hasRegions, kinds, counters };
 }

@@ -7,6 +7,7 @@ import type {
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { MEMORY_CODES } from '../../../../cluster/host/converters/index.ts';
 import { readingSpec } from '../../../../graph/formats/index.ts';
+import { roundsOf } from '../../../../model/faults/fault-spec.ts';
 import { appliesIn, namesWhere } from '../../../../model/settings.ts';
 import { describeStrategy, type Strategies } from '../../../../model/strategies/index.ts';
 import { simulationSpec } from '../../../../simulation/plan/index.ts';
@@ -46,7 +47,14 @@ export function listStrategies(strategies: Strategies, notice: (text: string) =>
 
 /** Returns the JSON schema of a Simulation's spec. It marks the settings that the form leaves out. */
 function specSchema(): string {
-  const schema = z.toJSONSchema(simulationSpec, { io: 'input' });
+  const schema = z.toJSONSchema(simulationSpec, {
+    io: 'input',
+    // The form has the times of faults in rounds only.
+    override({ zodSchema, jsonSchema }) {
+      if (roundsOf(zodSchema) === undefined) return;
+      Object.assign(jsonSchema, jsonSchema.anyOf?.[0], { anyOf: undefined });
+    },
+  });
   for (const name of namesWhere((setting) => !appliesIn(setting, 'rounds'))) {
     Object.assign(schema.properties![name], { 'x-in-time': true });
   }

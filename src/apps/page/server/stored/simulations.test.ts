@@ -280,6 +280,9 @@ test('returns strategies with summaries and parameters', async () => {
   const spec = JSON.parse(specSchema);
   assert.equal(Object.keys(spec.properties), Object.keys(simulationSpec.shape));
   assert.equal(spec.required, ['graphSelector']);
+  const { at, recover } = spec.properties.faults.properties.crash.properties;
+  assert.equal([at.type, at.minimum, recover.type, at.anyOf], ['integer', 1, 'number', undefined]);
+  assert.is(spec.properties.faults.properties.partition.properties.from.type, 'integer');
   assert.equal(spec.properties.aggregate.enum, ['minimum', 'maximum', 'mean']);
 });
 

@@ -1,0 +1,168 @@
+/**
+ * Lists of protocols with a timed one. All are then played in time, and each gets the settings, presets, algorithms and
+ * parameters that it uses. What none of them uses is left to all, so that planning refuses it.
+ */
+import { collectErrors, type GossipError, inputError } from '../../../base/errors/index.ts';
+import type { LoadedProtocol } from '../../../model/protocols/index.ts';
+import { isTimedProtocol } from '../../../model/protocols/timed-protocol.ts';
+import { appliesIn, SETTINGS, type Setting, type SimulationSpec } from '../../../model/settings.ts';
+import type { LoadedStrategy, Strategies } from '../../../model/strategies/index.ts';
+import type { Overrides } from '../overrides.ts';
+import { hasParameter, lackedParameter, type SimulationCode } from './executions-of.ts';
+import { DEFAULT_LATENCY, spreadsUpdate } from './time-of.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+type Lists = Readonly<Record<string, readonly unknown[]>>;
+
+/** What is played with some protocols: each group with each combination of the values of the lists. */
+export interface ProtocolShare {
+  readonly lists: Lists;
+  readonly groups: readonly Overrides[];
+  /** Returns the spec of a Simulation to which these fields are then applied. */
+  specFor(spec: SimulationSpec, overriding: Fields): SimulationSpec;
+}
+
+/** The listed protocols, and the algorithms that are named with them. */
+interface Listed {
+  readonly protocols: readonly LoadedProtocol[];
+  readonly algorithms: ReadonlyMap<string, LoadedStrategy>;
+  /** Whether exchanges start at a source in some simulation. */
+  readonly hasSource: boolean;
+}
+
+/**
+ * Returns a share for each protocol, or one with everything if there is nothing to divide.
+ *
+ * @param lists the values of settings, by name
+ * @param specs those of the Simulations that the lists and groups override
+ * @throws GossipError `input` if no protocol and no algorithm has a parameter
+ */
+export async function sharesOfProtocols(
+  lists: Lists,
+  groups: readonly Overrides[],
+  specs: readonly SimulationSpec[],
+  strategies: Strategies,
+): Promise<ProtocolShare[]> {
+  const whole = [{ lists, groups, specFor: (spec: SimulationSpec) => spec }];
+  if ((lists.protocol?.length ?? 0) < 2) return whole;
+  const names = groups.flatMap((group) => group.algorithms ?? specs.map((one) => one.algorithm));
+  const protocols: LoadedProtocol[] = [];
+  const algorithms = new Map<string, LoadedStrategy>();
+  const errors: GossipError[] = [];
+  await collectErrors(errors, async () => {
+    for (const name of lists.protocol) protocols.push(await strategies.protocols.load(`${name}`));
+    for (const name of ['default', ...names]) algorithms.set(name, await strategies.load(name));
+  });
+  // Planning reports what cannot be loaded, with its place.
+  if (errors.length > 0 || !protocols.some((one) => isTimedProtocol(one.protocol))) return whole;
+  const starts = lists.start ?? specs.map(({ start = 'source' }) => start);
+  const listed = { protocols, algorithms, hasSource: starts.includes('source') };
+  const all = codesOf(listed, protocols, names);
+  for (const { parameters, written } of groups) {
+    const wrong = Object.keys(parameters).find(
+      (name) => !all.some((one) => hasParameter(one, name)),
+    );
+    if (wrong === undefined) continue;
+    throw inputError(`${written('parameters')}: ${lackedParameter(wrong, all)}`, {
+      field: 'spec.parameters',
+    });
+  }
+  return protocols.map((protocol) => shareOf(protocol, listed, lists, groups, specs));
+}
+
+function shareOf(
+  protocol: LoadedProtocol,
+  listed: Listed,
+  lists: Lists,
+  groups: readonly Overrides[],
+  specs: readonly SimulationSpec[],
+): ProtocolShare {
+  const { protocols } = listed;
+  const isKept = (field: string, value: unknown) =>
+    uses(protocol, field, value, listed) ||
+    !protocols.some((other) => uses(other, field, value, listed));
+
+  /** Returns the settings and parameters that the protocol gets with some algorithms. */
+  function ownOf(algorithms: readonly string[], fields: object, parameters: object) {
+    const kept = algorithms.filter((name) => isKept('algorithm', name));
+    const played = kept.length > 0 ? kept : ['default'];
+    const own = codesOf(listed, [protocol], played);
+    const all = codesOf(listed, protocols, algorithms);
+    const isOwn = ([name]: [string, unknown]) =>
+      own.some((one) => hasParameter(one, name)) || !all.some((one) => hasParameter(one, name));
+    const settings = Object.entries(fields).filter(([name, value]) =>
+      settingOf(name)?.role === 'parameter' ? isOwn([name, value]) : isKept(name, value),
+    );
+    return {
+      algorithms: played,
+      fields: Object.fromEntries(settings),
+      parameters: Object.fromEntries(Object.entries(parameters).filter(isOwn)),
+    };
+  }
+
+  const ownGroups = groups.map((group): Overrides => {
+    const named = group.algorithms ?? specs.map((one) => one.algorithm);
+    const { algorithms, ...own } = ownOf(named, group.fields, group.parameters);
+    return { ...group, ...own, ...(group.algorithms && { algorithms }) };
+  });
+  const ownLists = Object.entries({ ...lists, protocol: [protocol.name] })
+    .map(([field, values]) => [field, values.filter((value) => isKept(field, value))] as const)
+    .filter(([, values]) => values.length > 0);
+  return {
+    lists: Object.fromEntries(ownLists),
+    // Groups that differed only in what the protocol does not use are now equal.
+    groups: [...new Map(ownGroups.map((group) => [JSON.stringify(group), group])).values()],
+    specFor(spec, overriding) {
+      const { algorithms, fields, parameters } = ownOf([spec.algorithm], spec, spec.parameters);
+      const own = { ...fields, algorithm: algorithms[0], parameters } as SimulationSpec;
+      return isTimedProtocol(protocol.protocol) ? own : likeBroadcasts(own, overriding);
+    },
+  };
+}
+
+/** Gives an exchange protocol the defaults under which it does the work of the broadcast protocols beside it. */
+function likeBroadcasts(spec: SimulationSpec, overriding: Fields): SimulationSpec {
+  const given = { ...spec, ...overriding };
+  const isRandom = (given.source ?? 'random') === 'random';
+  return {
+    ...spec,
+    ...((given.latency ?? given.regions) === undefined && { latency: DEFAULT_LATENCY }),
+    ...(spreadsUpdate(given) && { start: 'source', ...(isRandom && { redraw: 'run' }) }),
+  };
+}
+
+function settingOf(field: string): Setting | undefined {
+  return Object(SETTINGS)[field];
+}
+
+/** Checks whether a value of a setting has a meaning for a protocol in time. */
+function uses(
+  { protocol }: LoadedProtocol,
+  field: string,
+  value: unknown,
+  listed: Listed,
+): boolean {
+  const isBroadcast = isTimedProtocol(protocol);
+  const setting = settingOf(field);
+  if (setting && !appliesIn(setting, isBroadcast ? 'broadcasts' : 'exchanges')) return false;
+  if (!isBroadcast) return field !== 'source' || listed.hasSource;
+  if (field === 'preset') return Object.hasOwn(protocol.presets ?? {}, `${value}`);
+  if (field === 'start') return value === 'source';
+  if (field !== 'algorithm' || value === 'default') return true;
+  return protocol.picks === true && !listed.algorithms.get(`${value}`)?.strategy.learning;
+}
+
+/** Returns each protocol with each of the algorithms that it uses, or else with the default. */
+function codesOf(
+  listed: Listed,
+  protocols: readonly LoadedProtocol[],
+  names: readonly string[],
+): SimulationCode[] {
+  return protocols.flatMap((protocol) => {
+    const used = names.filter((name) => uses(protocol, 'algorithm', name, listed));
+    return ['default', ...used].flatMap((name) => {
+      const algorithm = listed.algorithms.get(name);
+      return algorithm === undefined ? [] : [{ protocol, algorithm }];
+    });
+  });
+}
