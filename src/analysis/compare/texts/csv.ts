@@ -164,7 +164,7 @@ function settingsOf(
       interest: row.behavior.interest,
       faults: null,
     },
-    ...valueCells(settingsIn(row)),
+    ...valueCells(row.settings),
     ...(taken.has('end') && { end: describeEnd({}) }),
     ...(taken.has('seed_of_the_start') && { seed_of_the_start: -1 }),
     ...(taken.has('left_out_nodes') && { left_out_nodes: 0, added_edges: 0 }),
@@ -179,12 +179,6 @@ function settingsOf(
     ...Object.fromEntries(parameters),
     ...originCells(conditions.origin, isTaken),
   };
-}
-
-/** The setting `duration` has the name of an outcome, so in time it gets another. */
-function settingsIn({ settings }: ComparedRow): ComparedRow['settings'] {
-  const { duration_ms, ...others } = settings;
-  return duration_ms === undefined ? settings : { ...others, duration_limit_ms: duration_ms };
 }
 
 function cellsOf({ conditions }: ComparedGraph, row: ComparedRow, baseline: string): Cells {

@@ -78,7 +78,7 @@ export function playedSentences(design: Design): string[] {
 }
 
 /** The settings that `workloadSentences` state, or that have no bearing on broadcasts. */
-const OF_WORKLOAD = /^(start|sources?|redraw|duration_ms|warm_up_ms|items|peers)$/;
+const OF_WORKLOAD = /^(start|sources?|redraw|max_duration_ms|warm_up_ms|items|peers)$/;
 
 /** Names the settings that differ between rows, but have no column. */
 function followingSentences({ following }: Design): string[] {
@@ -107,7 +107,7 @@ function workloadSentences(samples: readonly DescribedSample[]): string[] {
           : `${said('items')} items, one every ${said('item_interval_ms')},`;
       const warmUp =
         said('warm_up_ms') === '0ms' ? '' : ` after a warm-up of ${said('warm_up_ms')}`;
-      return `With ${listText(protocols)}, ${isNetwork ? `each node has ${said('peers')} peers, and ` : ''}a run has ${items} in ${said('duration_ms')}${warmUp}; bytes per second depend on this workload.`;
+      return `With ${listText(protocols)}, ${isNetwork ? `each node has ${said('peers')} peers, and ` : ''}a run has ${items} in ${said('max_duration_ms')}${warmUp}; bytes per second depend on this workload.`;
     }
     const isRumor = some.every(({ settings }) => settings.start === 'source');
     const item = some.every(({ timedKind }) => timedKind?.isMean)

@@ -163,6 +163,7 @@ function parametersInTime(parameters: Sample['parameterValues']): Levels {
 
 function amountOfName(name: string): Pick<Variable, 'label' | 'unit'> | null {
   if (name === 'item_bytes') return { label: 'item size', unit: 'bytes' };
+  if (name === 'max_duration_ms') return { label: 'duration', unit: 'ms' };
   const [, stem, unit] = /^(.+)_(ms|mbit)$/.exec(name) ?? [];
   return stem ? { label: stem.replaceAll('_', ' '), unit: unit === 'ms' ? 'ms' : 'Mbit' } : null;
 }
@@ -196,7 +197,7 @@ function followingOf(
   for (const one of varying) {
     if (isFree(one) || isOfNetwork(one) || /^(seed|folder|execution)$/.test(one.name)) continue;
     // The limit of exchanges counts from the latest fault.
-    const faults = varying.filter(({ role }) => role === 'fault' && one.name === 'duration_ms');
+    const faults = varying.filter(({ role }) => role === 'fault' && one.name === 'max_duration_ms');
     const groups = Map.groupBy(
       cells.filter((levels) => one.name in levels),
       (levels) => JSON.stringify(pick(levels, [...leading, ...faults])),
