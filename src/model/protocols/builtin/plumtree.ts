@@ -119,7 +119,10 @@ export default {
 
 /** Unlike the paper, iroh does not make the sender of a first copy eager. */
 function onGossip(node: Node, from: number, { item, hop }: Copy): void {
-  if (!node.deliver(item, from)) return prune(node, from);
+  if (!node.deliver(item, from)) {
+    prune(node, from);
+    return;
+  }
   spread(node, { item, hop: hop + 1 }, from);
   const { missing } = node.state;
   optimize(node, from, hop + 1, missing.get(item) ?? []);
