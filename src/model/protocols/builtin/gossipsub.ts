@@ -71,7 +71,7 @@ export default {
   summary:
     "libp2p's protocol: a node forwards items to a mesh of peers, and announces them to others",
   parameters: {
-    d: count('the size of the mesh that a node aims at; bounds that are not given follow it', 6),
+    d: count('the aim for the size of the mesh; bounds that are not given follow it', 6),
     dLow: count('a smaller mesh is filled up to d', 5),
     dHigh: count('a mesh of this size is cut down to d', 12),
     dOut: count('the least number of peers in the mesh that the node has dialed', 2),
