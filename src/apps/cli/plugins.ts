@@ -2,7 +2,9 @@
 import Table from 'cli-table3';
 import { Command } from 'commander';
 import { CHECK_LIMIT } from '../../base/plugins/index.ts';
-import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
+import type { Protocol } from '../../model/protocols/protocol.ts';
+import { writtenValue } from '../../model/protocols/timed-parameters.ts';
+import { isTimedProtocol, type TimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { describeStrategy, type ParameterSchema } from '../../model/strategies/index.ts';
 import {
   checkProtocolFile,
@@ -24,11 +26,14 @@ interface PluginCommand<Row> {
   readonly help: Readonly<Record<'command' | 'list' | 'check' | 'file' | 'exampleFile', string>>;
   readonly folderFlag: readonly [flags: string, description: string];
   list(flags: CodeFlags): Promise<Row>[];
-  /** The width of each column in characters, by its heading. */
-  readonly columns: Readonly<Record<string, number>>;
-  cellsOf(row: Row): string[];
+  readonly tables: readonly {
+    /** The width of each column in characters, by its heading. */
+    readonly columns: Readonly<Record<string, number>>;
+    /** Returns null for a row of another table. */
+    cellsOf(row: Row): string[] | null;
+  }[];
   /** Returns a line for each broken rule. */
-  check(file: string): Promise<string[]>;
+  check(file: string): Promise<{ readonly line: string; readonly isHarmless?: boolean }[]>;
 }
 
 /** Creates `gossip strategies` and `gossip strategies check FILE`. */
@@ -51,22 +56,26 @@ export function strategiesCommand(done: (code: number) => void): Command {
         return row;
       });
     },
-    columns: {
-      algorithm: 42,
-      'what it does': 44,
-      'each node must know': 14,
-      'parameters (default)': 34,
-    },
-    cellsOf: ({ name, summary, knows, parameters }) => [
-      name,
-      summary,
-      knows,
-      Object.entries(parameters).map(describe).join('\n'),
+    tables: [
+      {
+        columns: {
+          algorithm: 42,
+          'what it does': 44,
+          'each node must know': 14,
+          'parameters (default)': 34,
+        },
+        cellsOf: ({ name, summary, knows, parameters }) => [
+          name,
+          summary,
+          knows,
+          Object.entries(parameters).map(describe).join('\n'),
+        ],
+      },
     ],
     check: async (file) =>
-      (await checkStrategyFile(file)).map(
-        ({ check, message, view }) => `${check}: ${message} (${view})`,
-      ),
+      (await checkStrategyFile(file)).map(({ check, message, view }) => ({
+        line: `${check}: ${message} (${view})`,
+      })),
   });
 }
 
@@ -93,41 +102,101 @@ export function protocolsCommand(done: (code: number) => void): Command {
     name: 'protocols',
     help: {
       command: 'list all protocols, or check a custom one',
-      list: 'list all protocols with what they compute and support',
-      check: 'check that nodes agree with a protocol, in each way that it supports',
+      list: 'list all protocols with what they compute and support, or their parameters and presets',
+      check: 'play a protocol on small graphs, and name the rules that it breaks',
       file: 'protocol file (.ts, .js)',
       exampleFile: 'protocols/hear-twice.ts',
     },
     folderFlag: PROTOCOLS_FLAG,
     list(flags) {
       const protocols = openProtocols(codeFolders(flags).protocols);
-      return protocols.names().map(async (name) => {
+      return protocols.names().map(async (name): Promise<ProtocolRow> => {
         const { protocol } = await protocols.load(name);
-        if (isTimedProtocol(protocol)) return { name, summary: protocol.summary };
+        if (isTimedProtocol(protocol)) return timedRow(name, protocol);
         const { summary, speakers, aggregates, keepsMean = false, supports } = protocol;
         return { name, summary, speakers, aggregates, keepsMean, supports };
       });
     },
-    columns: { protocol: 24, 'what it does': 50, computes: 20, supports: 26 },
-    cellsOf({ name, summary, aggregates = [], keepsMean, supports }) {
-      const computed = aggregates.map((aggregate) =>
-        aggregate === 'mean' && !keepsMean ? 'mean (about)' : aggregate,
-      );
-      const features = (['synchronous', 'fanOut', 'interest'] as const)
-        .filter((feature) => supports?.[feature])
-        .map((feature) => FEATURES[feature]);
-      return [name, summary, computed.join('\n'), features.join('\n')];
-    },
+    tables: [
+      {
+        columns: { protocol: 24, 'what it does': 50, computes: 20, supports: 26 },
+        cellsOf({ name, summary, aggregates, keepsMean, supports, timed }) {
+          if (timed) return null;
+          const computed = aggregates.map((aggregate) =>
+            aggregate === 'mean' && !keepsMean ? 'mean (about)' : aggregate,
+          );
+          const features = (['synchronous', 'fanOut', 'interest'] as const)
+            .filter((feature) => supports[feature])
+            .map((feature) => FEATURES[feature]);
+          return [name, summary, computed.join('\n'), features.join('\n')];
+        },
+      },
+      {
+        columns: {
+          'timed protocol': 24,
+          'what it does; its parameters with their defaults; its presets': 98,
+        },
+        cellsOf: ({ name, summary, timed }) =>
+          timed ? [name, [summary, ...timedLines(timed)].join('\n')] : null,
+      },
+    ],
     check: async (file) =>
-      (await checkProtocolFile(file)).map(
-        ({ check, message, testCase }) => `${check}: ${message} (${testCase})`,
-      ),
+      (await checkProtocolFile(file)).map(({ check, message, testCase, ...more }) => ({
+        ...more,
+        line: `${check}: ${message} (${testCase})`,
+      })),
   });
+}
+
+/** An entry of `gossip protocols`. A timed protocol has no speakers, and computes and supports nothing of exchanges. */
+interface ProtocolRow extends Pick<Protocol, 'summary' | 'aggregates' | 'keepsMean' | 'supports'> {
+  readonly name: string;
+  readonly speakers: Protocol['speakers'] | null;
+  /** Durations are in milliseconds. */
+  readonly timed?: Required<
+    Pick<TimedProtocol, 'parameters' | 'presets' | 'warmUp' | 'kinds' | 'counters'>
+  >;
+}
+
+function timedRow(name: string, protocol: TimedProtocol): ProtocolRow {
+  const {
+    summary,
+    parameters = {},
+    presets = {},
+    warmUp = 0,
+    kinds = [],
+    counters = {},
+  } = protocol;
+  return {
+    ...{ name, summary, speakers: null, aggregates: [], keepsMean: false },
+    supports: { synchronous: false, fanOut: false, interest: false },
+    timed: { parameters, presets, warmUp, kinds, counters },
+  };
+}
+
+/** Returns a line for each parameter and each preset, with values as `--parameter` takes them. */
+function timedLines({ parameters, presets }: NonNullable<ProtocolRow['timed']>): string[] {
+  const setting = (name: string, value: number | boolean) =>
+    `${name}=${writtenValue(parameters[name], value)}`;
+  const pairs = [
+    ...Object.entries(parameters).map(([name, one]) => [
+      setting(name, one.default),
+      one.description,
+    ]),
+    ...Object.entries(presets).map(([preset, values]) => [
+      `--preset ${preset}`,
+      Object.entries(values)
+        .map(([name, value]) => setting(name, value!))
+        .join(' ') || 'the defaults',
+    ]),
+  ];
+  const width = Math.max(...pairs.map(([left]) => left.length));
+  return pairs.map(([left, right]) => `  ${left.padEnd(width)}  ${right}`);
 }
 
 function createCommand<Row>(
   done: (code: number) => void,
-  { name, help, folderFlag, list, columns, cellsOf, check }: PluginCommand<Row>,
+  { name, help, folderFlag, list, tables, check }: PluginCommand<Row>,
 ): Command {
   const command = new Command(name)
     .description(help.command)
@@ -145,14 +214,16 @@ function createCommand<Row>(
     .action(async (flags: CodeFlags & { readonly format: string }) => {
       const rows = await Promise.all(list(flags));
       if (flags.format === 'json') return console.log(JSON.stringify(rows, null, 2));
-      const table = new Table({
-        head: Object.keys(columns),
-        style: { head: [], border: [] },
-        colWidths: Object.values(columns),
-        wordWrap: true,
-      });
-      table.push(...rows.map(cellsOf));
-      console.log(table.toString());
+      for (const { columns, cellsOf } of tables) {
+        const table = new Table({
+          head: Object.keys(columns),
+          style: { head: [], border: [] },
+          colWidths: Object.values(columns),
+          wordWrap: true,
+        });
+        table.push(...rows.map(cellsOf).filter((cells) => cells !== null));
+        console.log(table.toString());
+      }
     });
   command
     .command('check')
@@ -160,9 +231,10 @@ function createCommand<Row>(
     .description(`${help.check} (takes up to ${CHECK_LIMIT} s)`)
     .action(async (file: string) => {
       const findings = await check(file);
-      for (const finding of findings) console.log(`${file}: ${finding}`);
-      if (findings.length === 0) console.log(`${file}: no problems found`);
-      done(findings.length === 0 ? 0 : 1);
+      for (const { line } of findings) console.log(`${file}: ${line}`);
+      const isGood = findings.every(({ isHarmless }) => isHarmless);
+      if (isGood) console.log(`${file}: no problems found`);
+      done(isGood ? 0 : 1);
     });
   return command;
 }

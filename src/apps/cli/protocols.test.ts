@@ -29,18 +29,70 @@ test('gossip protocols lists all protocols, with those of a folder', async () =>
   );
   assert.is(code, 0);
   const rows = JSON.parse(stdout);
-  assert.equal(rows.at(-1), {
-    name: 'hear-twice',
-    summary:
-      'both nodes tell each other their value, and believe a better one when they hear it twice',
-    speakers: 'both',
-    aggregates: ['minimum', 'maximum'],
-    keepsMean: false,
-    supports: { synchronous: false, fanOut: true, interest: true },
-  });
+  assert.equal(
+    rows.find(({ name }) => name === 'hear-twice'),
+    {
+      name: 'hear-twice',
+      summary:
+        'both nodes tell each other their value, and believe a better one when they hear it twice',
+      speakers: 'both',
+      aggregates: ['minimum', 'maximum'],
+      keepsMean: false,
+      supports: { synchronous: false, fanOut: true, interest: true },
+    },
+  );
   const table = await gossip('protocols');
   assert.match(table.stdout, /push-sum .*--schedule synchronous/);
 });
+
+test('gossip protocols lists timed protocols with their parameters and presets', async () => {
+  const { stdout } = await gossip('protocols');
+  assert.match(stdout, /heartbeat=1s +the time between two heartbeats/);
+  assert.match(stdout, /--preset ethereum +d=8 dLow=6 heartbeat=700ms windows=6/);
+  const rows = JSON.parse((await gossip('protocols', '--format', 'json')).stdout);
+  const { timed, aggregates } = rows.find(({ name }) => name === 'gossipsub');
+  assert.equal([timed.parameters.d.default, timed.warmUp, aggregates], [6, 90_000, []]);
+});
+
+const TIMED = readFileSync(join(dirname(EXAMPLE), 'announce.ts'), 'utf8');
+
+for (const [what, text, code, printed] of [
+  ['nothing', TIMED, 0, /mine\.ts: no problems found/],
+  [
+    'a misspelled handler',
+    TIMED.replace('receive(', 'recieve('),
+    2,
+    /should recieve be called receive\?/,
+  ],
+  [
+    'two misnamed handlers',
+    TIMED.replace('receive(', 'onReceive(').replace('publish:', 'onPublish:'),
+    2,
+    /should onPublish be called publish\?/,
+  ],
+  [
+    'the line that throws',
+    TIMED.replace('node.has(', 'node.hat('),
+    1,
+    /mine\.ts: runs: line 18: receive of node \d+ failed/,
+  ],
+  [
+    'a harmless fault',
+    TIMED.replace(
+      '{ kind, item }) {',
+      'message) { const { kind, item } = message; message.item++;',
+    ),
+    0,
+    /message changed: .*\n.*no problems found/,
+  ],
+] as const) {
+  test(`gossip protocols check names ${what} in a timed protocol`, () =>
+    inFolder({ 'mine.ts': text }, async (folder) => {
+      const result = await gossip('protocols', 'check', join(folder, 'mine.ts'));
+      assert.match(result.stdout + result.stderr, printed);
+      assert.is(result.code, code);
+    }));
+}
 
 test('gossip protocols check exits with 1 if there are problems', () =>
   inFolder(FILES, async (folder) => {

@@ -6,7 +6,7 @@ import { join, parse, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import type { z } from 'zod';
-import { inputError } from '../errors/index.ts';
+import { inputError, nearest } from '../errors/index.ts';
 import { withDefaultSignals } from '../runtime/default-signals.ts';
 import {
   createRegistry,
@@ -118,7 +118,10 @@ export async function loadPluginFile<Code>(
   if (result.success) return { code: module.default as Code, file, sha256 };
   const [issue] = result.error.issues;
   const place = issue.path.length === 0 ? 'its default export' : issue.path.join('.');
-  throw inputError(`${file}: ${place} is invalid: ${messageOf(issue)}`);
+  const fields = Object.keys(Object(module.default));
+  const similar = issue.path.length === 1 && !fields.includes(place) && nearest(place, fields);
+  const hint = similar ? `; should ${similar} be called ${place}?` : '';
+  throw inputError(`${file}: ${place} is invalid: ${messageOf(issue)}${hint}`);
 }
 
 /**

@@ -78,7 +78,10 @@ export const PROTOCOL: PluginKind<Protocol | TimedProtocol> = {
   builtin: { ...BUILTIN_PROTOCOLS, ...TIMED_PROTOCOLS },
   replaceable: Object.keys(TIMED_PROTOCOLS),
   shape: z.unknown().superRefine((code, context) => {
-    const { error } = (isTimedProtocol(code) ? timedShape : exchangeShape).safeParse(code);
+    // Both handlers may be misnamed, as in onPublish and onReceive.
+    const isTimed =
+      isTimedProtocol(code) || ('onReceive' in Object(code) && !('hear' in Object(code)));
+    const { error } = (isTimed ? timedShape : exchangeShape).safeParse(code);
     for (const issue of error?.issues ?? []) context.addIssue({ ...issue });
   }),
   isName: (name) => /^[a-z][a-z0-9_-]{0,62}$/.test(name),

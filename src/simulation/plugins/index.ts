@@ -7,6 +7,7 @@ import { createProtocols, PROTOCOL, type Protocols } from '../../model/protocols
 import type { NodeCode } from '../../model/setup.ts';
 import { createStrategies, STRATEGY, type Strategies } from '../../model/strategies/algorithms.ts';
 import type { StrategyFinding } from '../../model/strategies/conformance.ts';
+import type { TimedFinding } from './timed-check.ts';
 
 /** Finds the built-in protocols and those in these folders. Throws the errors of openRegistry. */
 export function openProtocols(directories: readonly string[] = []): Protocols {
@@ -73,14 +74,14 @@ export function checkStrategyFile(
   return checkPluginFile(file, { noun: STRATEGY.noun, functions: 'weigh', module: WORKER, limit });
 }
 
-/** Checks the protocol in a file as checkProtocol does, for up to `limit` seconds. Throws the errors of checkPluginFile. */
+/** Checks the protocol in a file as checkProtocol or checkTimedProtocol does, for up to `limit` seconds. Throws the errors of checkPluginFile. */
 export function checkProtocolFile(
   file: string,
   limit?: number,
-): Promise<readonly ProtocolFinding[]> {
+): Promise<readonly (ProtocolFinding | TimedFinding)[]> {
   return checkPluginFile(file, {
     noun: PROTOCOL.noun,
-    functions: 'say or hear',
+    functions: 'say, hear or a handler',
     module: WORKER,
     limit,
   });

@@ -106,7 +106,7 @@ test('checks a file in its own thread', async ({ directory }) => {
   writeFileSync(file, GOOD.replace('message[0] = node.value;', 'while (true);'));
   assert.match(
     await refusal(() => checkProtocolFile(file, 1)),
-    /is still in say or hear after 1 s/,
+    /is still in say, hear or a handler after 1 s/,
   );
 });
 

@@ -1,0 +1,293 @@
+/** The check of a timed protocol: it plays on small graphs, with and without faults, while its handlers are watched. */
+import { GossipError, nearest } from '../../base/errors/index.ts';
+import { createTimedRun } from '../../engine/events/run.ts';
+import { type Graph, graphFromEdges } from '../../graph/index.ts';
+import type { HostConfiguration } from '../../model/configuration.ts';
+import type { FaultSettings, Outage } from '../../model/faults/settings.ts';
+import type { TimedProtocol, TimedValues } from '../../model/protocols/timed-protocol.ts';
+import { HANDLERS, type Observer, type TimedRule, watchProtocol } from './timed-watch.ts';
+
+/** A rule that a timed protocol breaks. */
+export interface TimedFinding {
+  readonly check: TimedRule;
+  /** Describes the first case that shows it. */
+  readonly testCase: string;
+  /** Describes what is wrong, and the fix. */
+  readonly message: string;
+  /** Whether the results of the protocol are right nevertheless. */
+  readonly isHarmless: boolean;
+}
+
+const FIELDS = [
+  'summary',
+  'parameters',
+  'presets',
+  'warmUp',
+  'kinds',
+  'counters',
+  'picks',
+  'settle',
+];
+
+const SECOND = 1e6;
+const ITEMS = 5;
+/** Seconds after the warm-up: from `QUIET` on, no timer fires, so that all messages should cease before the `END`. */
+const QUIET = 20;
+const END = 30;
+
+/** Returns the graph with the edges between those nodes a < b that pass a test. */
+function graphOf(nodes: number, isEdge: (a: number, b: number) => boolean): Graph {
+  const all = Array.from({ length: nodes }, (_, node) => node);
+  const edges = all.flatMap((b) => all.filter((a) => a < b && isEdge(a, b)).map((a) => [a, b]));
+  const ends = (side: number) => Uint32Array.from(edges, (edge) => edge[side]);
+  return graphFromEdges(nodes, ends(0), ends(1));
+}
+
+const fixed = (seconds: number) => ({ kind: 'fixed', rounds: seconds * SECOND }) as const;
+const crash = (node: number, down: number, forgets: boolean): Outage => ({
+  ...{ nodes: { kind: 'nodes', nodes: [node] }, forgets },
+  ...{ first: fixed(1.03), down: fixed(down), up: fixed(Infinity) },
+});
+const RING = graphOf(12, (a, b) => [1, 3, 9, 11].includes(b - a));
+
+/** The first cases have no faults. */
+const CASES: readonly { name: string; graph: Graph; faults?: FaultSettings }[] = [
+  { name: '12 nodes with 4 neighbors each', graph: RING },
+  { name: 'a tree of 7 nodes', graph: graphOf(7, (a, b) => a === (b - 1) >> 1) },
+  { name: '8 nodes that all know each other', graph: graphOf(8, () => true) },
+  { name: '12 nodes, 20 % loss', graph: RING, faults: { loss: 0.2, outages: [], partitions: [] } },
+  {
+    name: '12 nodes, crashes and a partition',
+    graph: RING,
+    faults: {
+      loss: 0,
+      outages: [crash(0, Infinity, false), crash(4, 2, true), crash(7, 4, false)],
+      partitions: [
+        {
+          nodes: { kind: 'nodes', nodes: [9, 10] },
+          from: 2 * SECOND,
+          until: 6 * SECOND,
+          isOneWay: false,
+        },
+      ],
+    },
+  },
+];
+
+/**
+ * Plays a protocol in each case, with its defaults and with each preset. No findings mean that it keeps the contract of
+ * TimedProtocol, as far as these cases show. Its shape is not checked here: loadPluginFile does that.
+ *
+ * @param file its file, in which a thrown error's line is looked up
+ * @returns the first case that breaks each rule
+ */
+export function checkTimedProtocol(protocol: TimedProtocol, file: string): TimedFinding[] {
+  const findings = new Map<string, TimedFinding>();
+  const used = new Set<string>();
+  const add = (key: string, check: TimedRule, message: string, testCase: string) => {
+    const isHarmless = check === 'message changed';
+    if (!findings.has(key)) findings.set(key, { check, testCase, message, isHarmless });
+  };
+  const [spied, strangers] = withSpiedStrangers(protocol, used);
+  let isComplete = true;
+  for (const [preset, values] of settledValues(spied)) {
+    if (typeof values === 'string') {
+      add('runs', 'runs', `settle refuses the protocol's own values: ${values}`, preset);
+      isComplete = false;
+      continue;
+    }
+    for (const { name, graph, faults } of CASES) {
+      const report: Observer['report'] = (rule, message) =>
+        add(rule, rule, message, `${name}, ${preset}`);
+      isComplete &&= play(configurationOf(spied, file, values, graph, faults), report, used);
+    }
+  }
+  // What was not called may well be called in a run that is not cut short.
+  for (const message of uncalled(protocol, strangers, used, isComplete)) {
+    add(message, 'handlers called', message, 'all cases');
+  }
+  return [...findings.values()];
+}
+
+/** Returns the defaults, and the values of each preset that differs from them. */
+function settledValues(protocol: TimedProtocol): [string, TimedValues | string][] {
+  const defaults = Object.entries(protocol.parameters ?? {}).map(([name, parameter]) => [
+    name,
+    parameter.default,
+  ]);
+  const presets = Object.entries(protocol.presets ?? {})
+    .filter(([, preset]) => Object.keys(preset).length > 0)
+    .map(([name, preset]) => [`preset ${name}`, preset] as const);
+  return [['default parameters', {}] as const, ...presets].map(([name, preset]) => {
+    const values = { ...Object.fromEntries(defaults), ...preset };
+    try {
+      return [name, protocol.settle?.(values, new Set()) ?? values];
+    } catch (error) {
+      return [name, `it throws ${error}`];
+    }
+  });
+}
+
+function configurationOf(
+  protocol: TimedProtocol,
+  file: string,
+  parameters: TimedValues,
+  graph: Graph,
+  faults: FaultSettings | undefined,
+): HostConfiguration {
+  const origin = { name: file, file, sha256: null };
+  return {
+    ...{ graph, graphWords: [graph.nodeCount], seed: 1, faults, timedProtocol: protocol },
+    ...{ weights: null, memory: 'none', priorPartnerFactor: 1, tolerance: 0, redraw: 'run' },
+    ...{ aggregate: 'minimum', schedule: 'ascending', start: { kind: 'source', source: 'random' } },
+    time: {
+      network: {
+        ...{ latency: { kind: 'uniform', low: 10_000, high: 50_000 }, jitter: 5000, upload: null },
+        ...{ streams: 'retransmitted', streamTimeout: SECOND },
+      },
+      workload: { kind: 'broadcast', protocol: origin, parameters, items: ITEMS, interval: SECOND },
+      itemBytes: 2048,
+      warmUp: Math.round((protocol.warmUp ?? 0) * 1000),
+      duration: END * SECOND,
+    },
+  };
+}
+
+/** Plays one case. Returns whether it came to its end. */
+function play(
+  configuration: HostConfiguration,
+  say: Observer['report'],
+  used: Set<string>,
+): boolean {
+  const protocol = configuration.timedProtocol!;
+  const broken = new Set<TimedRule>();
+  const report: Observer['report'] = (rule, message) => {
+    broken.add(rule);
+    say(rule, message);
+  };
+  let isEchoing = false;
+  const { watched, finish } = watchProtocol(protocol, {
+    report,
+    used: (method) => used.add(method),
+    admits(handler, now) {
+      const seconds = (now - (protocol.warmUp ?? 0)) / 1000;
+      if (handler === 'receive' && seconds > END - 1) isEchoing = true;
+      return handler !== 'timeout' || seconds < QUIET;
+    },
+  });
+  try {
+    const run = createTimedRun({ ...configuration, timedProtocol: watched }, 1);
+    const { spread } = withoutAmbience(report, () => run.advance(Infinity)!);
+    // Math.random and clocks would also look like shared state.
+    if (!broken.has('deterministic')) finish();
+    if (configuration.faults !== undefined) return true;
+    if (isEchoing) {
+      report(
+        'ends',
+        `nodes still answer each other's messages ${END - QUIET - 1} s after the last timer; forward an item only if node.deliver returns true`,
+      );
+    } else if (spread.delivered < spread.pairs && !broken.has('own state')) {
+      report(
+        'delivery',
+        `without any fault, only ${spread.delivered} of ${spread.pairs} deliveries happen; nodes must call node.deliver, and pass items on until all have them`,
+      );
+    }
+    return true;
+  } catch (error) {
+    if (!broken.has('ends') && !broken.has('own state')) {
+      report('runs', thrownText(error));
+    }
+    return false;
+  }
+}
+
+/** Returns the engine's message without the file, with which each finding begins anyway. */
+function thrownText(error: unknown): string {
+  if (!(error instanceof GossipError)) throw error;
+  const line = error.place?.line;
+  return line === undefined ? error.words : `line ${line}: ${error.words}`;
+}
+
+/** What a handler must not call, with the fix. */
+const AMBIENCE = [
+  [Math, 'random', 'Math.random', 'node.random'],
+  [Date, 'now', 'Date.now', 'node.now'],
+  [performance, 'now', 'performance.now', 'node.now'],
+  [globalThis, 'Date', 'Date', 'node.now'],
+  [globalThis, 'setTimeout', 'setTimeout', 'node.setTimer'],
+  [globalThis, 'setInterval', 'setInterval', 'node.setTimer'],
+] as const;
+
+/** Runs the work, and reports its calls of the runtime's clocks, timers and random numbers. */
+function withoutAmbience<Result>(report: Observer['report'], work: () => Result): Result {
+  const restorers = AMBIENCE.map(([owner, key, name, fix]) => {
+    const original = Reflect.get(owner, key);
+    const note = () =>
+      report(
+        'deterministic',
+        `a handler calls ${name}, so a seed does not repeat a run; use ${fix}`,
+      );
+    const spy = new Proxy(original, {
+      apply(...call) {
+        note();
+        // A real timer would outlive the check.
+        return fix === 'node.setTimer' ? undefined : Reflect.apply(...call);
+      },
+      construct(...call) {
+        note();
+        return Reflect.construct(...call);
+      },
+    });
+    Reflect.set(owner, key, spy);
+    return () => Reflect.set(owner, key, original);
+  });
+  try {
+    return work();
+  } finally {
+    for (const restore of restorers) restore();
+  }
+}
+
+/** Returns the fields that no driver knows, and a protocol that notes which of them its handlers read through `this`. */
+function withSpiedStrangers(protocol: TimedProtocol, used: Set<string>): [TimedProtocol, string[]] {
+  const known: readonly string[] = [...HANDLERS, ...FIELDS];
+  const strangers = Object.keys(protocol).filter((name) => !known.includes(name));
+  const spied = new Proxy(protocol, {
+    get(target, name) {
+      if (strangers.includes(name as string)) used.add(`this.${String(name)}`);
+      return Reflect.get(target, name);
+    },
+  });
+  return [spied, strangers];
+}
+
+/** Describes the handlers that are never called. The engine itself refuses a timer without a handler. */
+function uncalled(
+  { timeout, unreachable, reachable }: TimedProtocol,
+  strangers: readonly string[],
+  used: ReadonlySet<string>,
+  isComplete: boolean,
+): string[] {
+  const problems = strangers
+    .filter((name) => !used.has(`this.${name}`))
+    .map((name) => {
+      const plain = name.replace(/^(on|handle)_?(.)/, (_, __, first) => first.toLowerCase());
+      const meant = nearest(plain, [...HANDLERS, ...FIELDS]);
+      const fix =
+        meant === null ? `the handlers are ${HANDLERS.join(', ')}` : `did you mean ${meant}?`;
+      return `${name} is never used, because a timed protocol has no such field; ${fix}`;
+    });
+  if (!isComplete) return problems;
+  if (timeout !== undefined && !used.has('setTimer')) {
+    problems.push(
+      'timeout is never called, because no node sets a timer; call node.setTimer, such as in start',
+    );
+  }
+  for (const [name, handler] of Object.entries({ unreachable, reachable })) {
+    if (handler === undefined || used.has('send') || used.has('dial')) continue;
+    problems.push(
+      `${name} is never called, because no node writes to a stream, and a lost datagram goes unnoticed; use node.send, or a timer`,
+    );
+  }
+  return problems;
+}

@@ -1,0 +1,253 @@
+/** Stands between the event engine and a timed protocol, and notes the rules that its handlers break in one run. */
+import { inspect, isDeepStrictEqual } from 'node:util';
+import type { TimedNode, TimedProtocol } from '../../model/protocols/timed-protocol.ts';
+
+/** The functions of a timed protocol that a run calls. */
+export const HANDLERS = [
+  'start',
+  'publish',
+  'receive',
+  'timeout',
+  'unreachable',
+  'reachable',
+  'end',
+] as const;
+type Handler = (typeof HANDLERS)[number];
+
+/** The methods of `node` that add an event, and all its methods. */
+const EVENTS = ['send', 'dial', 'sendDatagram', 'setTimer'];
+const METHODS = [
+  'neighbors',
+  'hasDialed',
+  'random',
+  'sample',
+  'pick',
+  'has',
+  'deliver',
+  'count',
+].concat(EVENTS);
+
+/** The rules of timed protocols. */
+export type TimedRule =
+  | 'runs'
+  | 'handlers called'
+  | 'own state'
+  | 'deterministic'
+  | 'message changed'
+  | 'ends'
+  | 'neighbors'
+  | 'delivery';
+
+/** The most messages and timers of all nodes in one simulated second. */
+const MOST_PER_SECOND = 50_000;
+/** The number of calls of handlers, from the start of a run, that are recorded and repeated. */
+const RECORDED_CALLS = 5000;
+
+/** One call of a handler, with all that it asked of `node`. */
+interface Call {
+  readonly handler: Handler;
+  readonly facts: Pick<TimedNode, 'id' | 'now' | 'parameters' | 'itemBytes'>;
+  /** A timer is given by its number at the node, because it need not be plain data. */
+  readonly given: unknown[];
+  readonly requests: { method: string; given: unknown[]; answer: unknown }[];
+}
+
+/** What the watch keeps for a node in place of the engine. */
+interface Kept {
+  state?: unknown;
+  readonly timers: Map<unknown, unknown>;
+  timersSet: number;
+}
+
+/** What a watch reports to. */
+export interface Observer {
+  report(rule: TimedRule, message: string): void;
+  /** Is told each method of `node` that the protocol calls. */
+  used(method: string): void;
+  /** Checks whether the engine's call of a handler is passed on. */
+  admits(handler: Handler, now: number): boolean;
+}
+
+/** Returns a protocol that acts like the given one, and `finish`, which looks for shared state after a whole run. */
+export function watchProtocol(
+  protocol: TimedProtocol,
+  { report, used, admits }: Observer,
+): { readonly watched: TimedProtocol; finish(): void } {
+  const nodes: Kept[] = [];
+  const calls: Call[] = [];
+  const sharing = createSharing();
+  const load = { second: 0, events: 0 };
+
+  function checkRequest(node: TimedNode, method: string, [peer]: unknown[]): void {
+    used(method);
+    if (!EVENTS.includes(method)) return;
+    const second = Math.floor(node.now / 1000);
+    if (second !== load.second) Object.assign(load, { second, events: 0 });
+    if (++load.events > MOST_PER_SECOND) {
+      const problem = `the nodes send more than ${MOST_PER_SECOND.toLocaleString('en-US')} messages or set as many timers within a second`;
+      report(
+        'ends',
+        `${problem}; forward an item only if node.deliver returns true, and repeat no timer of 0`,
+      );
+      throw new Error(problem);
+    }
+    if (method !== 'setTimer' && !node.neighbors().includes(peer as number)) {
+      report(
+        'neighbors',
+        `node ${node.id} sends to ${inspect(peer)}, which is not its neighbor; take peers from node.neighbors()`,
+      );
+    }
+  }
+
+  function handle(handler: Handler, node: TimedNode, given: unknown[]): void {
+    const { id, now, parameters, itemBytes } = node;
+    if (!admits(handler, now)) return;
+    const facts = { id, now, parameters, itemBytes };
+    const isRecorded = calls.length < RECORDED_CALLS;
+    const call: Call = { handler, facts, given: isRecorded ? copyOf(given) : [], requests: [] };
+    if (isRecorded) calls.push(call);
+    nodes[id] ??= { timers: new Map(), timersSet: 0 };
+    callHandler(protocol, { ...call, given }, nodes[id], report, (method, asked) => {
+      checkRequest(node, method, asked);
+      const answer = Reflect.apply(Reflect.get(node, method), node, asked);
+      if (isRecorded) call.requests.push({ method, given: copyOf(asked), answer: copyOf(answer) });
+      return answer;
+    });
+    if (handler === 'start') sharing.add(id, nodes[id].state);
+    if (handler === 'receive' && isRecorded && !isDeepStrictEqual(call.given, given)) {
+      report(
+        'message changed',
+        'receive changes the message; that is harmless, but it has its own copy, so the sender and other receivers will not see that',
+      );
+    }
+  }
+
+  const handlers = HANDLERS.filter((handler) => protocol[handler] !== undefined).map((handler) => [
+    handler,
+    { value: (node: TimedNode, ...given: unknown[]) => handle(handler, node, given) },
+  ]);
+  return {
+    watched: Object.create(protocol, Object.fromEntries(handlers)),
+    finish() {
+      const changed = sharing.changed();
+      if (changed !== null) report('own state', `${changed}; create it in start`);
+      const differing = firstDifference(protocol, calls);
+      if (differing === null) return;
+      const { handler, facts } = differing;
+      report(
+        'own state',
+        `${handler} of node ${facts.id} at ${facts.now} ms acts differently when the same things happen to that node again, without the others; keep all that changes in the state that start returns, and nothing in variables of the module`,
+      );
+    },
+  };
+}
+
+const copyOf = <Value>(value: Value): Value =>
+  typeof value === 'object' ? structuredClone(value) : value;
+
+/** Calls a handler with a `node` of its own, which passes all requests to `ask`. */
+function callHandler(
+  protocol: TimedProtocol,
+  { handler, facts, given }: Call,
+  kept: Kept,
+  report: Observer['report'],
+  ask: (method: string, given: unknown[]) => unknown,
+): void {
+  const methods = METHODS.map((name) => [name, (...asked: unknown[]) => ask(name, asked)]);
+  const own = {
+    ...facts,
+    ...Object.fromEntries(methods),
+    state: handler === 'start' ? undefined : kept.state,
+    // It asks for positions, so that the answer is plain data.
+    sample(entries: Iterable<unknown>, count: number) {
+      const all = [...entries];
+      return (ask('sample', [[...all.keys()], count]) as number[]).map((index) => all[index]);
+    },
+    setTimer(delay: number, timer: unknown) {
+      kept.timers.set(++kept.timersSet, timer);
+      ask('setTimer', [delay, kept.timersSet]);
+    },
+  };
+  let isOver = false;
+  const node = new Proxy(own, {
+    get(target, name) {
+      if (!isOver || typeof name === 'symbol') return target[name];
+      report(
+        'own state',
+        `the node that ${handler} was given is used after ${handler} has returned; it stands for another node by then, so use the one that each handler is given`,
+      );
+      throw new Error('node was kept');
+    },
+    set(_, name) {
+      throw new Error(`node.${String(name)} cannot be set; change the object that start returns`);
+    },
+  });
+  const passed = handler === 'timeout' ? [kept.timers.get(given[0])] : given;
+  if (handler === 'timeout') kept.timers.delete(given[0]);
+  const result = Reflect.apply(protocol[handler]!, protocol, [node, ...passed]);
+  isOver = true;
+  if (handler === 'start') kept.state = result;
+  if (result instanceof Promise) {
+    result.catch(() => {});
+    report(
+      'deterministic',
+      `${handler} is async, but a handler must be done when it returns; wait with node.setTimer`,
+    );
+  }
+}
+
+/**
+ * Repeats the recorded calls, all of one node before those of the next, and answers requests from the record. A node
+ * that depends only on what happens to it asks for the same again.
+ */
+function firstDifference(protocol: TimedProtocol, calls: readonly Call[]): Call | null {
+  for (const ofNode of Map.groupBy(calls, ({ facts }) => facts.id).values()) {
+    const kept: Kept = { timers: new Map(), timersSet: 0 };
+    for (const call of ofNode) {
+      const open = [...call.requests];
+      try {
+        callHandler(
+          protocol,
+          call,
+          kept,
+          () => {},
+          (method, given) => {
+            const next = open.shift();
+            if (next?.method === method && isDeepStrictEqual(next.given, copyOf(given)))
+              return next.answer;
+            throw new Error('another request');
+          },
+        );
+      } catch {
+        return call;
+      }
+      if (open.length > 0) return call;
+    }
+  }
+  return null;
+}
+
+/** Finds objects that are in the states of several nodes from the start, and change. Constants may be shared. */
+function createSharing() {
+  const owners = new Map<object, number>();
+  const shared = new Map<object, { readonly place: string; readonly text: string }>();
+  const textOf = (value: object) => inspect(value, { depth: 8, maxArrayLength: null });
+
+  function add(id: number, value: unknown, path = 'node.state'): void {
+    if (typeof value !== 'object' || value === null) return;
+    const owner = owners.get(value);
+    if (owner === undefined) {
+      owners.set(value, id);
+      if (ArrayBuffer.isView(value)) return;
+      for (const [name, part] of Object.entries(value)) add(id, part, `${path}.${name}`);
+    } else if (owner !== id && !shared.has(value)) {
+      const place = `${path} is one object for the nodes ${owner} and ${id}`;
+      shared.set(value, { place, text: textOf(value) });
+    }
+  }
+  return {
+    add,
+    changed: () =>
+      [...shared].find(([value, { text }]) => textOf(value) !== text)?.[1].place ?? null,
+  };
+}
