@@ -125,10 +125,10 @@ export function createDriver(run: RunContext, program: Program): Driver {
 
   function end(): ReturnType<Driver['end']> {
     const duration = isStopped ? Math.max(0, event.time - time.warmUp) : time.duration;
-    const traffic = post.end();
+    const traffic = post.end(time.warmUp + duration);
     let liveNodes = 0;
     for (let id = 0; id < nodeCount; id++) {
-      if (faults.goneAt[id] !== Infinity) continue;
+      if (faults.goneAt[id] <= time.warmUp + duration) continue;
       liveNodes++;
       // A node that is still waiting for its start has no state.
       if (!protocol.end || waiting.get(id)?.some(([type]) => type === START)) continue;

@@ -12,18 +12,18 @@ export interface TimedMeasurements {
   readonly traffic: Traffic;
   /** The totals of the protocol's counters, in the order of their declaration. */
   readonly counters: Readonly<Record<string, number>>;
-  /** With exchanges, the value on which the live nodes agree at the end; otherwise null. */
+  /** With exchanges, the value on which the nodes that are up agree, or the mean of their values; null unless they agree. */
   readonly value: number | null;
   /**
-   * With exchanges that compute the mean: how far the mean of the live nodes' values is from that of all start values,
-   * as a share of the start values' range; otherwise null.
+   * With exchanges that compute the mean: how far the mean of the nodes that are up is from that of all start values,
+   * as a share of the start values' range; otherwise, or if none is up, null.
    */
   readonly meanError: number | null;
   /** Number of handlers that were called, also in the warm-up. */
   readonly events: number;
 }
 
-/** How items have spread. With exchanges, the final value is the one item. */
+/** How items have spread. With exchanges, the final value is the one item: see agreement.ts. */
 export interface Spread {
   readonly items: number;
   /** Pairs of an item and a live node that was up when another node published it, and how many were delivered. */

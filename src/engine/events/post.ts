@@ -24,8 +24,8 @@ export interface Post {
   send(from: number, to: number, transport: Transport, message: unknown, bytes: number): void;
   /** Drops what a node has not sent yet. */
   discard(node: number): void;
-  /** Returns what was sent. Later messages are ignored. */
-  end(): Traffic;
+  /** Returns what was sent in a run that ends at this time. Later messages are ignored. */
+  end(time: number): Traffic;
 }
 
 /** What the post needs of the driver. */
@@ -137,9 +137,9 @@ export function createPost(run: RunContext, kinds: readonly string[], events: Ev
       scheduler.hold(-(uplinks.get(node)?.size() ?? 0));
       uplinks.delete(node);
     },
-    end() {
+    end(when) {
       isOver = true;
-      return end();
+      return end(when);
     },
   };
 }

@@ -1,7 +1,9 @@
 import { BASE } from '../../model/configuration.fixture.ts';
 import type { HostConfiguration } from '../../model/index.ts';
+import { PLAIN } from '../../model/node/settings.ts';
+import { BUILTIN_PROTOCOLS } from '../../model/protocols/index.ts';
 import type { TimedProtocol, TimedValues } from '../../model/protocols/timed-protocol.ts';
-import type { NetworkSettings } from '../../model/time/settings.ts';
+import type { Exchanges, NetworkSettings } from '../../model/time/settings.ts';
 import type { TimedMeasurements, TracedMessage } from './measurements.ts';
 import { createTimedRun } from './run.ts';
 
@@ -49,6 +51,30 @@ export function broadcastOf(code: object, changes: BroadcastChanges = {}): HostC
       ...{ itemBytes, warmUp, duration },
     },
   };
+}
+
+/** For tests: what differs from a rumor from node 0 by push-pull, with a period of 200 ms, for at most 1,000 periods. */
+export interface ExchangesChanges extends BroadcastChanges, Partial<Omit<Exchanges, 'kind'>> {
+  readonly protocol?: keyof typeof BUILTIN_PROTOCOLS;
+  readonly fanOut?: number;
+}
+
+/** For tests: returns the configuration of an exchange protocol in time. */
+export function exchangesOf(changes: ExchangesChanges = {}): HostConfiguration {
+  const {
+    protocol = 'push-pull',
+    fanOut = 1,
+    period = 200_000,
+    isComplete = false,
+    ...others
+  } = changes;
+  const behavior = { ...PLAIN, protocol: BUILTIN_PROTOCOLS[protocol], fanOut };
+  const {
+    time,
+    timedProtocol: _,
+    ...rest
+  } = broadcastOf({}, { behavior, duration: 1000 * period, ...others });
+  return { ...rest, time: { ...time!, workload: { kind: 'exchanges', period, isComplete } } };
 }
 
 /** For tests: plays a whole run, and returns what was measured, with its messages. */

@@ -1,7 +1,7 @@
 import type { HostConfiguration } from '../../model/index.ts';
 import { createTimedFaults } from '../../model/time/faults.ts';
-import type { Broadcast } from '../../model/time/settings.ts';
 import { createBroadcast } from './broadcast.ts';
+import { createExchanges } from './exchanges.ts';
 import type { TimedRun, TracedMessage } from './measurements.ts';
 
 /**
@@ -18,7 +18,9 @@ export function createTimedRun(
   const time = configuration.time!;
   const faults = createTimedFaults(configuration, time, repetition);
   const run = { configuration, time, repetition, faults, onMessage };
-  const { driver, end } = createBroadcast(run, time.workload as Broadcast);
+  const { workload } = time;
+  const { driver, end } =
+    workload.kind === 'broadcast' ? createBroadcast(run, workload) : createExchanges(run, workload);
   return {
     advance: (events) => (driver.advance(events) ? null : { ...driver.end(), ...end() }),
     progress: () => driver.now() / (time.warmUp + time.duration),

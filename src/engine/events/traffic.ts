@@ -7,8 +7,15 @@ import type { Traffic } from './measurements.ts';
 export interface TrafficMeter {
   /** Counts a message; `kind` is an index into the protocol's kinds, or 0. */
   add(from: number, to: number, transport: Transport, kind: number, bytes: number): void;
-  end(): Traffic;
+  /** Returns the totals of the nodes that are live at this time, the end of the run. */
+  end(time: number): Traffic;
 }
+
+/** The columns of a row of totals. */
+const MESSAGES = 0;
+const DATAGRAMS = 1;
+const CROSS_REGION = 2;
+const BY_KIND = 3;
 
 /** Creates a meter for messages of these kinds. */
 export function createTrafficMeter(
@@ -18,22 +25,38 @@ export function createTrafficMeter(
 ): TrafficMeter {
   const regionOf = latency.kind === 'regions' ? latency.regionOf : null;
   const byNode = new Float64Array(goneAt.length);
-  const byKind = new Float64Array(Math.max(1, kinds.length));
-  const totals = { messages: 0, datagrams: 0, crossRegionBytes: 0 };
+  const width = BY_KIND + Math.max(1, kinds.length);
+  // Exchanges can end before a node crashes, so each node that will has a row of its own. All others share the first.
+  let count = 1;
+  const rowOf = hasOutages
+    ? Uint32Array.from(goneAt, (when) => (when === Infinity ? 0 : width * count++))
+    : null;
+  const rows = new Float64Array(width * count);
   return {
     add(from, to, transport, kind, bytes) {
-      if (hasOutages && goneAt[from] !== Infinity) return;
+      const row = rowOf === null ? 0 : rowOf[from];
       byNode[from] += bytes;
-      byKind[kind] += bytes;
-      totals.messages++;
-      if (transport === 'datagram') totals.datagrams++;
-      if (regionOf !== null && regionOf[from] !== regionOf[to]) totals.crossRegionBytes += bytes;
+      rows[row + BY_KIND + kind] += bytes;
+      rows[row + MESSAGES]++;
+      if (transport === 'datagram') rows[row + DATAGRAMS]++;
+      if (regionOf !== null && regionOf[from] !== regionOf[to]) rows[row + CROSS_REGION] += bytes;
     },
-    end: () => ({
-      ...totals,
-      bytes: byKind.reduce((sum, bytes) => sum + bytes, 0),
-      busiestBytes: byNode.reduce((most, bytes) => Math.max(most, bytes), 0),
-      bytesByKind: Object.fromEntries(kinds.map((kind, index) => [kind, byKind[index]])),
-    }),
+    end(time) {
+      const totals = rows.slice(0, width);
+      let busiestBytes = 0;
+      for (let node = 0; node < byNode.length; node++) {
+        if (goneAt[node] <= time) continue;
+        busiestBytes = Math.max(busiestBytes, byNode[node]);
+        const row = rowOf?.[node] ?? 0;
+        for (let column = 0; row > 0 && column < width; column++)
+          totals[column] += rows[row + column];
+      }
+      const [messages, datagrams, crossRegionBytes, ...byKind] = totals;
+      return {
+        ...{ messages, datagrams, crossRegionBytes, busiestBytes },
+        bytes: byKind.reduce((sum, bytes) => sum + bytes, 0),
+        bytesByKind: Object.fromEntries(kinds.map((kind, index) => [kind, byKind[index]])),
+      };
+    },
   };
 }

@@ -47,7 +47,7 @@ export interface Broadcast {
   readonly interval: number;
 }
 
-/** Turns of the configuration's exchange protocol. The run ends early once the live nodes agree. */
+/** Turns of the configuration's exchange protocol. The run ends early once the nodes that are up agree. */
 export interface Exchanges {
   readonly kind: 'exchanges';
   /** The time between two turns of a node; with the schedule `asynchronous`, the mean at a clock rate of 1. */

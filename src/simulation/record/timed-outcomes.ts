@@ -67,7 +67,8 @@ export const TIMED_OUTCOMES = {
     ...AMOUNT,
     heading: 'duration',
     unit: 'ms',
-    definition: 'length of the run after the warm-up; exchanges end when the live nodes agree',
+    definition:
+      'length of the run after the warm-up; exchanges end when the nodes that are up agree',
     lessIsBetter: null,
     isDetail: true,
     of: (run) => run.duration,
@@ -77,7 +78,7 @@ export const TIMED_OUTCOMES = {
     heading: 'delivered',
     unit: 'share of pairs',
     definition:
-      'share of the pairs of an item and a live node other than its source that were delivered',
+      'share of the pairs of an item and a live node other than its source that were delivered. With exchanges, the item is the final value and only nodes that are up at the end count; a mean is delivered to all of them at once, when they agree',
     lessIsBetter: false,
     max: 1,
     // One miss among many pairs must not be rounded away.
@@ -170,7 +171,7 @@ export const TIMED_OUTCOMES = {
     heading: 'error of the mean',
     unit: 'share of the range',
     definition:
-      'distance of the mean of the live nodes at the end from the mean at the start, as a share of max - min at the start',
+      'distance of the mean of the nodes that are up at the end from the mean at the start, as a share of max - min at the start',
     storedDecimals: 12,
     exists: ({ isMean }) => isMean,
     existsWith: '`aggregate: mean`',

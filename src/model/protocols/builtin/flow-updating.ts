@@ -30,8 +30,10 @@ export default {
     const repaired = partner[1] + partner[0] + initiator[0];
     const mean = initiator[1] + (repaired - initiator[1]) / 2;
     const flow = initiator[0] + initiator[1] - mean;
+    // In time, the node may have had other exchanges since it spoke. What they added to its value stays.
+    const meanwhile = node.value - said[1] + (node.keptForNeighbor[0] - said[0]);
     node.keptForNeighbor[0] = isInitiator ? flow : -flow;
-    node.value = mean;
+    node.value = mean + meanwhile;
   },
   isNews: ({ value }, heard) => heard[1] !== value,
 } satisfies Protocol;

@@ -1,0 +1,163 @@
+/**
+ * The adapter that plays an exchange protocol in time. At its turn, a node picks partners as in rounds, and sends each a
+ * request. Requests and replies are datagrams. A node does not wait for a reply, so its exchanges can overlap.
+ */
+import { deriveKey, keyOf, log, Purpose } from '../../base/random/index.ts';
+import { degreeOf, reverseEdges, slotOf } from '../../graph/index.ts';
+import { createBehavior } from '../../model/node/behavior.ts';
+import { EMPTY, type Message } from '../../model/node/message.ts';
+import { beginningOf } from '../../model/node/progress.ts';
+import { createChoice } from '../../model/partners/choice.ts';
+import { forget, remember } from '../../model/partners/memory.ts';
+import { createPartners, type Partners } from '../../model/partners/partners.ts';
+import type { TimedNode, TimedProtocol } from '../../model/protocols/timed-protocol.ts';
+import type { Exchanges } from '../../model/time/settings.ts';
+import { createAgreement } from './agreement.ts';
+import { createDriver, type Workload } from './driver.ts';
+import type { RunContext } from './post.ts';
+
+/** A request or a reply. Its size is that of an item, whatever it has. */
+export interface Datagram {
+  readonly kind: 'request' | 'reply';
+  /** What the protocol says, and then what the strategy tells. */
+  readonly numbers: readonly number[];
+  /** If it has the final value of a minimum or maximum, the length of that value's path; otherwise 0. */
+  readonly hops: number;
+  /** When the initiator started. After amnesia, it ignores the replies to earlier requests. */
+  readonly started: number;
+  /** In a reply, the numbers of its request. They stand for what the initiator keeps of an open exchange. */
+  readonly request?: readonly number[];
+}
+
+/** The state of a node is the time at which it started. */
+type Node = TimedNode<number, Datagram, number>;
+
+/** Creates the workload of a run, which ends when the nodes agree. */
+export function createExchanges(run: RunContext, { period, isComplete }: Exchanges): Workload {
+  const { configuration, time, repetition, faults } = run;
+  const { graph, schedule, rates } = configuration;
+  const { nodeCount, offsets, neighbors } = graph;
+  const choice = createChoice(graph, configuration, () => reverseEdges(graph));
+  const { memory } = choice;
+  // The balance of sums is not an outcome in time.
+  const behavior = createBehavior({ ...configuration, faults: undefined }, choice);
+  const { values } = behavior;
+  const beginning = beginningOf(configuration, repetition);
+  behavior.begin(repetition, beginning.values, beginning.final);
+  const partners = isComplete ? amongAll(run, behavior.partners.fanOut) : behavior.partners;
+  const picks = keyOf(configuration, Purpose.choice, repetition);
+  const turns = new Uint32Array(nodeCount);
+  // The flags of all requests are the same, and so are those of all replies. So only numbers travel.
+  const request = behavior.createMessage();
+  const reply = behavior.createMessage();
+
+  const round = () => 1 + Math.floor((driver.now() - time.warmUp) / period);
+  const hopsOf = (id: number, { flags }: Message) => (flags & EMPTY ? 0 : agreement.hopsFrom(id));
+
+  /** Returns the microseconds until a node's next turn; without exponential waits, it is `fixed`. */
+  function wait(node: Pick<Node, 'id' | 'random'>, fixed: number): number {
+    if (schedule !== 'asynchronous') return fixed;
+    const rate = rates?.[node.id] ?? 1;
+    return rate === 0 ? Infinity : Math.max(1, (-log(1 - node.random()) * period) / rate);
+  }
+
+  function takeTurn(node: Node): void {
+    const { id, state: started } = node;
+    const key = deriveKey([turns[id]++], picks);
+    const count = partners.choose(isComplete ? 0 : id, values[id], round(), id, key);
+    for (let index = 0; index < count; index++) {
+      const slot = partners.slots[index];
+      behavior.ask(id, slot, round(), request);
+      if (memory !== null) remember(memory, slot);
+      const partner = isComplete ? slot + +(slot >= id) : neighbors[slot];
+      const [numbers, hops] = [listOf(request), hopsOf(id, request)];
+      node.sendDatagram(partner, { kind: 'request', numbers, hops, started }, time.itemBytes);
+    }
+    node.setTimer(wait(node, period) / 1000, 0);
+  }
+
+  function receive(node: Node, from: number, datagram: Datagram): void {
+    const { id } = node;
+    const { started } = datagram;
+    const isReply = datagram.kind === 'reply';
+    if (isReply && started !== node.state) return;
+    const slot = isComplete ? 0 : slotOf(graph, id, from);
+    fill(request, datagram.request ?? datagram.numbers);
+    if (isReply) fill(reply, datagram.numbers);
+    else behavior.answer(id, slot, round(), request, reply);
+    if (!isReply && behavior.hasReplies) {
+      const [numbers, hops] = [listOf(reply), hopsOf(id, reply)];
+      const answer: Datagram = { kind: 'reply', numbers, hops, started, request: datagram.numbers };
+      node.sendDatagram(from, answer, time.itemBytes);
+    }
+    const [heard, said] = isReply ? [reply, request] : [request, reply];
+    const hasChanged = behavior.hear(id, slot, round(), isReply, heard, said, 0);
+    agreement.hear(id, datagram.hops, hasChanged);
+    if (memory === null) return;
+    if (hasChanged) forget(memory, offsets[id], offsets[id + 1]);
+    // An initiator has remembered the contact at its turn.
+    if (hasChanged || !isReply) remember(memory, slot);
+  }
+
+  const protocol: TimedProtocol<number, Datagram, number> = {
+    summary: 'nodes take turns of an exchange protocol',
+    kinds: ['request', 'reply'],
+    start(node) {
+      behavior.restart(node.id);
+      agreement.restart(node.id);
+      if ((isComplete ? nodeCount - 1 : degreeOf(graph, node.id)) === 0) return node.now;
+      const phase = Math.floor(node.random() * period);
+      node.setTimer((Math.max(0, time.warmUp - driver.now()) + wait(node, phase)) / 1000, 0);
+      return node.now;
+    },
+    publish: unused,
+    receive,
+    timeout: takeTurn,
+  };
+  const { name = 'push-pull', file } = configuration.behavior?.origin.protocol ?? {};
+  const onMessage: RunContext['onMessage'] = (traced) => {
+    const { arrives, message } = traced;
+    if (arrives !== null && (message as Datagram).hops > 0) {
+      agreement.expect(time.warmUp + Math.round(arrives * 1000));
+    }
+    run.onMessage?.(traced);
+  };
+  const driver = createDriver(faults.hasOutages ? { ...run, onMessage } : run, {
+    ...{ protocol: protocol as TimedProtocol, parameters: {}, file: file ?? name },
+    ...{ has: unused, deliver: unused, pick: unused },
+  });
+  const agreement = createAgreement(run, driver, values, beginning);
+  return { driver, end: agreement.end };
+}
+
+/** Returns the picks of a node 0 with as many neighbors as a complete graph has. Slots are places among the other nodes. */
+function amongAll({ configuration }: RunContext, fanOut: number): Partners {
+  const { graph, behavior, weights, memory } = configuration;
+  if (
+    weights ||
+    memory !== 'none' ||
+    behavior?.createLearner ||
+    behavior?.protocol.numbers.neighbor
+  ) {
+    throw new Error('numbers for each neighbor need a graph that lists its edges');
+  }
+  const offsets = Uint32Array.of(0, graph.nodeCount - 1);
+  const neighbors = new Uint32Array(graph.nodeCount - 1);
+  return createPartners({ offsets, neighbors, tables: null, memory: null }, null, fanOut, null);
+}
+
+// For so few numbers, loops are several times as fast as the methods of typed arrays.
+
+function listOf({ numbers }: Message): number[] {
+  const list = new Array<number>(numbers.length);
+  for (let index = 0; index < list.length; index++) list[index] = numbers[index];
+  return list;
+}
+
+function fill({ numbers }: Message, list: readonly number[]): void {
+  for (let index = 0; index < list.length; index++) numbers[index] = list[index];
+}
+
+function unused(): never {
+  throw new Error('exchanges have no items');
+}
