@@ -58,11 +58,12 @@ export function timedSummary(given: readonly Sample[], baseline?: string) {
   const speedUpText = ({ isBaseline, speedUp }: TimedRow) =>
     isBaseline ? '1' : speedUp ? withInterval(speedUp.ratio, speedUp.interval) : '-';
 
-  /** Returns the table without the columns of these outcomes, and its caption. */
+  /** Returns the table without the columns of these outcomes, and its caption. A brief one has fewer intervals. */
   function tableWithout(
     leftOut: readonly string[],
+    isBrief: boolean,
   ): Omit<TextTable, 'title'> & { caption: string[] } {
-    const outcomes = timedColumns(rows, ['p50_ms', 'p99_ms', 'max_ms']).filter(
+    const outcomes = timedColumns(rows, ['p50_ms', 'p99_ms', 'max_ms'], isBrief).filter(
       ({ name }) => !leftOut.includes(name),
     );
     const numbers = [

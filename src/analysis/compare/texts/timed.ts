@@ -12,23 +12,27 @@ type Row = Pick<RunsSummary, 'outcomes'>;
 export interface TimedColumn {
   readonly name: OutcomeName;
   readonly head: string;
+  /** Whether its cells have only those intervals that are wide. */
+  readonly hasWideOnly: boolean;
   cell(row: Row): string;
 }
 
-/** Other outcomes than times show their interval only if it is wider than this share of the mean, to each side. */
+/** A wide interval reaches further than this share of the mean. */
 const NOTABLE = 0.05;
 
-function columnOf(name: OutcomeName, head: string): TimedColumn {
+function timedColumn(name: OutcomeName, head: string, isBrief: boolean): TimedColumn {
   const { unit } = OUTCOME[name];
+  const isMain = isBrief ? name === 'mean_ms' || name === 'p99_ms' : unit === 'ms';
+  const hasWideOnly = !isMain && !isBrief;
   const plain = { digits: (value: number) => value.toFixed(value < 9.995 ? 2 : 1), symbol: '' };
   return {
-    ...{ name, head },
+    ...{ name, head, hasWideOnly },
     cell({ outcomes }) {
       const { mean = null, interval = null } = outcomes?.[name] ?? {};
       if (mean === null) return '-';
       const { digits, symbol } = notationOf(mean, unit) ?? plain;
       const half = interval === null ? 0 : Math.max(interval.high - mean, mean - interval.low);
-      const isShown = unit === 'ms' ? interval !== null : half > NOTABLE * mean;
+      const isShown = isMain ? interval !== null : hasWideOnly && half > NOTABLE * mean;
       return `${digits(mean)}${isShown ? ` ±${digits(half)}` : ''}${symbol}`;
     },
   };
@@ -38,8 +42,14 @@ function columnOf(name: OutcomeName, head: string): TimedColumn {
  * Returns the columns of outcomes for these rows, beginning with `delivered`.
  *
  * @param times the outcomes among the times that get a column
+ * @param isBrief whether to save room by showing fewer intervals
  */
-export function timedColumns(rows: readonly Row[], times: readonly OutcomeName[]): TimedColumn[] {
+export function timedColumns(
+  rows: readonly Row[],
+  times: readonly OutcomeName[],
+  isBrief: boolean,
+): TimedColumn[] {
+  const columnOf = (name: OutcomeName, head: string) => timedColumn(name, head, isBrief);
   const has = (name: OutcomeName) => rows.some(({ outcomes }) => outcomes?.[name] !== undefined);
   const duplicates = columnOf('duplicates', 'duplicates');
   const [first, later] = (['first_duplicates', 'later_duplicates'] as const).map((name) =>
@@ -84,7 +94,7 @@ export function timedCaption(rows: readonly Row[], columns: readonly TimedColumn
     [
       'Values are means over items and runs.',
       means.some(({ interval }) => interval !== null) &&
-        `±: 95 % confidence interval for further runs; other values than times have it only if it exceeds ±${100 * NOTABLE} %.`,
+        `±: 95 % confidence interval for further runs${columns.some(({ hasWideOnly }) => hasWideOnly) ? `; values other than times have it only if it exceeds ±${100 * NOTABLE} %` : ''}.`,
       means.some(({ mean, interval }) => mean !== null && interval === null) &&
         'Intervals need at least 5 repetitions.',
       means.some(({ mean }) => mean === null) && 'There is no time (-) if a run delivered nothing.',

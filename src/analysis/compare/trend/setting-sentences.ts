@@ -1,6 +1,6 @@
 import { wordsOf } from '../../../base/errors/index.ts';
 import type { Conditions } from '../conditions.ts';
-import type { DescribedSample } from '../samples.ts';
+import type { Sample } from '../samples.ts';
 import { settingAmount } from '../texts/amounts.ts';
 import { distinctEnds, USUAL_END } from '../texts/ends.ts';
 import { listText } from '../texts/names.ts';
@@ -19,12 +19,9 @@ const UNSAID: Readonly<Record<string, unknown>> = {
 
 /** Returns sentences on the graphs and the settings of a design, so that a caption can stand alone in a paper. */
 export function settingSentences(design: Design): string[] {
-  const { variables, shared, placed } = design;
+  const { variables, placed } = design;
   const conditions = placed.map(({ sample }) => sample.conditions);
-  const fixed = shared.filter(
-    ({ name, role, levels: [level] }) =>
-      role !== 'graph' && !name.startsWith('until_') && level !== 'false' && UNSAID[name] !== level,
-  );
+  const fixed = fixedOf(design);
   const varied = variables.filter(({ role }) => role !== 'graph');
   const ends = distinctEnds(conditions.map(({ fields }) => fields.end ?? USUAL_END));
   const widest = ends.filter((end) => !ends.some((other) => other.startsWith(`${end}, or`)));
@@ -38,31 +35,40 @@ export function settingSentences(design: Design): string[] {
     ...(isDrawnOnce
       ? ['The start is drawn once per graph and seed, and is the same in all its runs.']
       : []),
-    ...(conditions[0].isTimed
-      ? [...followingSentences(design), ...workloadSentences(placed.map(({ sample }) => sample))]
-      : [`Runs last ${widest.join('; or ')}.`]),
+    ...(conditions[0].isTimed ? timedSentences(design) : [`Runs last ${widest.join('; or ')}.`]),
   ];
 }
 
-/** Settings that a short caption in time names beside those of the network, unless they have these values. */
-const USUAL: Readonly<Record<string, unknown>> = {
-  ...{ algorithm: 'default', preset: 'default', fan_out: 1, schedule: 'ascending' },
+/** Values that go without saying in time. A short caption names these settings only with other values. */
+const USUAL_IN_TIME: Readonly<Record<string, unknown>> = {
+  ...{
+    algorithm: 'default',
+    preset: 'default',
+    fan_out: 1,
+    schedule: 'ascending',
+    start: 'source',
+  },
   ...{ streams: 'retransmitted', source: 'random', sources: 1, aggregate: 'minimum' },
 };
 
-/** Like `settingSentences`, but short, for a table in time that has a column for each variable. */
+/** The settings that the sentences on workloads state. */
+const OF_WORKLOAD = /^(peers|items|(item_interval|warm_up|max_duration|period)_ms)$/;
+
+/** Returns the settings that do not vary and are worth stating. */
+function fixedOf({ shared, placed }: Design): Variable[] {
+  const { isTimed } = placed[0].sample.conditions;
+  return shared.filter(({ name, role, levels: [level] }) => {
+    if (isTimed && (OF_WORKLOAD.test(name) || USUAL_IN_TIME[name] === level)) return false;
+    return (
+      role !== 'graph' && !name.startsWith('until_') && level !== 'false' && UNSAID[name] !== level
+    );
+  });
+}
+
+/** Like `settingSentences`, but without parameters, for a table in time that has a column for each variable. */
 export function playedSentences(design: Design): string[] {
   const samples = design.placed.map(({ sample }) => sample);
-  const fixed = design.shared.filter((one) => {
-    const {
-      name,
-      role,
-      levels: [level],
-    } = one;
-    if (role === 'graph' || level === 'false' || [USUAL[name], UNSAID[name]].includes(level))
-      return false;
-    return isOfNetwork(one) || name in USUAL;
-  });
+  const fixed = fixedOf(design).filter((one) => isOfNetwork(one) || one.name in USUAL_IN_TIME);
   const seeds = new Set(samples.map(({ seed }) => seed));
   const runs = rangeText(samples.map((sample) => sample.runs.length));
   const parts = [
@@ -72,51 +78,62 @@ export function playedSentences(design: Design): string[] {
   ];
   return [
     `${describeGraphs(samples.map(({ conditions }) => conditions))} ${capitalized(parts.join('; '))}.`,
-    ...workloadSentences(samples),
-    ...followingSentences(design),
+    ...timedSentences(design),
   ];
 }
 
-/** The settings that `workloadSentences` state, or that have no bearing on broadcasts. */
-const OF_WORKLOAD = /^(start|sources?|redraw|max_duration_ms|warm_up_ms|items|peers)$/;
-
-/** Names the settings that differ between rows, but have no column. */
-function followingSentences({ following }: Design): string[] {
+/** Names what differs without a column, and states the workloads, since these decide what bytes mean. */
+function timedSentences({ following, placed }: Design): string[] {
   const labels = following.filter(({ name }) => !OF_WORKLOAD.test(name)).map(({ label }) => label);
-  return labels.length === 0
-    ? []
-    : [`With the varied settings, these differ too: ${labels.join(', ')}.`];
+  const kinds = Map.groupBy(
+    placed.map(({ sample }) => sample),
+    ({ timedKind }) => timedKind?.isBroadcast,
+  );
+  return [
+    ...(labels.length === 0
+      ? []
+      : [`Along with what is varied, these differ too: ${labels.join(', ')}.`]),
+    ...[...kinds].map(([isBroadcast, some]) => (isBroadcast ? broadcastText : exchangeText)(some)),
+  ];
 }
 
-/** States what each kind of protocol plays in time, since this decides what its bytes mean. */
-function workloadSentences(samples: readonly DescribedSample[]): string[] {
-  const kinds = Map.groupBy(samples, ({ timedKind }) => timedKind?.isBroadcast);
-  return [...kinds].map(([isBroadcast, some]) => {
-    const valuesOf = (name: string) => {
-      const values = [...new Set(some.flatMap(({ settings }) => settings[name] ?? []))];
-      values.sort((a, b) => Number(a) - Number(b) || 0);
-      return values.map((one) => (name.endsWith('_ms') ? settingAmount(Number(one), 'ms') : one));
-    };
-    const said = (name: string) => valuesOf(name).join(' or ');
-    const protocols = valuesOf('protocol').map(String);
-    const isNetwork = some.every(({ conditions }) => conditions.isNetwork);
-    if (isBroadcast) {
-      const items =
-        said('items') === '1'
-          ? '1 item'
-          : `${said('items')} items, one every ${said('item_interval_ms')},`;
-      const warmUp =
-        said('warm_up_ms') === '0ms' ? '' : ` after a warm-up of ${said('warm_up_ms')}`;
-      return `With ${listText(protocols)}, ${isNetwork ? `each node has ${said('peers')} peers, and ` : ''}a run has ${items} in ${said('max_duration_ms')}${warmUp}; bytes per second depend on this workload.`;
-    }
-    const isRumor = some.every(({ settings }) => settings.start === 'source');
-    const item = some.every(({ timedKind }) => timedKind?.isMean)
-      ? 'the mean'
-      : isRumor
-        ? 'a rumor'
-        : `the final value, which several nodes may have at the start`;
-    return `With ${listText(protocols)}, each node ${isNetwork ? 'knows all others and ' : ''}takes a turn every ${said('period_ms')}, and the one item is ${item}. A run ends when the live nodes agree, and so do its bytes per item; real nodes go on sending at their bytes per second.`;
-  });
+/** Returns the values that samples have of a setting, in ascending order if they are numbers. */
+function valuesOf(samples: readonly Sample[], name: string): string[] {
+  const values = [...new Set(samples.flatMap(({ settings }) => settings[name] ?? []))];
+  values.sort((a, b) => Number(a) - Number(b) || 0);
+  return values.map((one) => (name.endsWith('_ms') ? settingAmount(Number(one), 'ms') : `${one}`));
+}
+
+function broadcastText(samples: readonly Sample[]): string {
+  const said = (name: string, some = samples) => valuesOf(some, name).join(' or ');
+  const protocolsOf = (some: readonly Sample[]) => listText(valuesOf(some, 'protocol'));
+  const peers = said('peers') && `each node has ${said('peers')} peers, and `;
+  const items =
+    said('items') === '1'
+      ? '1 item'
+      : `${said('items')} items, one every ${said('item_interval_ms')}`;
+  const warm = samples.filter(({ settings }) => settings.warm_up_ms);
+  const whose = protocolsOf(warm) === protocolsOf(samples) ? '' : ` for ${protocolsOf(warm)}`;
+  const warmUp =
+    warm.length === 0
+      ? ''
+      : ` (after a warm-up of ${said('warm_up_ms', whose ? warm : samples)}${whose})`;
+  return `With ${protocolsOf(samples)}, ${peers}a run of ${said('max_duration_ms')}${warmUp} has ${items}. Bytes per second depend on this workload.`;
+}
+
+function exchangeText(samples: readonly Sample[]): string {
+  const said = (name: string) => valuesOf(samples, name).join(' or ');
+  const knows = samples.every(({ conditions }) => conditions.isNetwork)
+    ? 'knows all others and '
+    : '';
+  const item = samples.every(({ timedKind }) => timedKind?.isMean)
+    ? 'the mean'
+    : said('start') === 'source' && !said('aggregate').includes('mean')
+      ? 'a rumor'
+      : 'the final value';
+  const faults = ['crash_at_ms', 'partition_from_ms', 'pause_from_ms'];
+  const isLate = samples.some(({ settings }) => faults.some((name) => settings[name]));
+  return `With ${listText(valuesOf(samples, 'protocol'))}, each node ${knows}takes a turn every ${said('period_ms')}, and a run has one item, ${item}. It ends after at most ${said('max_duration_ms')}, when the live nodes agree${isLate ? ', even if a fault has not begun yet' : ''}. Bytes per item count only until then; real nodes go on sending at their bytes per second.`;
 }
 
 function levelsOf(variable: Variable): string {

@@ -27,7 +27,8 @@ export function definitionsOf(...statistics: readonly Statistic[]): string[] {
   return [
     ...new Set(
       named.map(
-        ({ outcome, definition }) => `${capitalized(outcome.replaceAll('_', ' '))}: ${definition}.`,
+        ({ outcome, definition }) =>
+          `${/_ms$|_per_s(_|$)/.test(outcome) ? outcome : capitalized(outcome.replaceAll('_', ' '))}: ${definition}.`,
       ),
     ),
   ];
