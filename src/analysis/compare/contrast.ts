@@ -110,7 +110,9 @@ const FINGERPRINT = [
   't90',
   'max_load',
   'mean_ms',
+  'duplicates',
   'bytes_per_item',
+  'busiest_bytes_per_s',
 ] as const;
 
 /** Checks whether two runs almost certainly had the same exchanges. They must also agree in the outcome, if one is given. */

@@ -186,7 +186,7 @@ function cellsOf({ conditions }: ComparedGraph, row: ComparedRow, baseline: stri
   const { connection } = conditions;
   return {
     graph: conditions.graph,
-    graph_hash: conditions.sha256,
+    graph_hash: conditions.isNetwork ? null : conditions.sha256,
     algorithm: row.algorithm,
     parameters: row.parameters,
     seed: row.seed,

@@ -59,6 +59,8 @@ function fixedOf({ shared, placed }: Design): Variable[] {
   const { isTimed } = placed[0].sample.conditions;
   return shared.filter(({ name, role, levels: [level] }) => {
     if (isTimed && (OF_WORKLOAD.test(name) || USUAL_IN_TIME[name] === level)) return false;
+    // A parameter of a protocol that is off is no absent feature.
+    if (isTimed && role === 'compared' && level === 'false') return true;
     return (
       role !== 'graph' && !name.startsWith('until_') && level !== 'false' && UNSAID[name] !== level
     );
@@ -133,7 +135,7 @@ function exchangeText(samples: readonly Sample[]): string {
       : 'the final value';
   const faults = ['crash_at_ms', 'partition_from_ms', 'pause_from_ms'];
   const isLate = samples.some(({ settings }) => faults.some((name) => settings[name]));
-  return `With ${listText(valuesOf(samples, 'protocol'))}, each node ${knows}takes a turn every ${said('period_ms')}, and a run has one item, ${item}. It ends after at most ${said('max_duration_ms')}, when the live nodes agree${isLate ? ', even if a fault has not begun yet' : ''}. Bytes per item count only until then; real nodes go on sending at their bytes per second.`;
+  return `With ${listText(valuesOf(samples, 'protocol'))}, each node ${knows}takes a turn every ${said('period_ms')}, and a run has one item, ${item}. It ends when the live nodes agree${isLate ? ', even before a fault begins' : ''}, or else after ${said('max_duration_ms')}. Bytes per item count only until then; real nodes go on sending at their bytes per second.`;
 }
 
 function levelsOf(variable: Variable): string {
