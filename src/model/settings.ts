@@ -13,7 +13,7 @@ import { NODE_ORDERS } from '../graph/index.ts';
 import { faultSpec, untilSpec } from './faults/fault-spec.ts';
 import { AGGREGATES } from './node/aggregate.ts';
 import { SCHEDULES } from './schedule/schedule.ts';
-import { regionsSpec } from './time/regions.ts';
+import { regionsSpec, SHIPPED_REGIONS } from './time/regions.ts';
 import { LONGEST_TIME, MOST_ITEMS } from './time/settings.ts';
 
 /** How a simulation is played: in rounds, or in time with an exchange protocol or with a timed one. */
@@ -339,7 +339,7 @@ export const SETTINGS = {
   latency: {
     ...time,
     schema: latency,
-    help: "the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge in ms; distance, from the nodes' coordinates; regions or regions:A,B,C; or a CSV file with a table of regions",
+    help: `the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge in ms; distance, from the nodes' coordinates; regions, or some of them as in regions:east-us,west-europe (${SHIPPED_REGIONS.names.join(', ')}); or a CSV file with a table of regions`,
     defaultText: 'rounds instead of time; 50ms for a broadcast protocol; 0ms with a period',
     role: 'condition',
     flag: 'delay',

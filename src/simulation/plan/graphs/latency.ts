@@ -18,7 +18,7 @@ import {
   regionKey,
   SHIPPED_REGIONS,
 } from '../../../model/time/regions.ts';
-import { type Latency, LONGEST_TIME } from '../../../model/time/settings.ts';
+import type { Latency } from '../../../model/time/settings.ts';
 import type { SimulationSource } from '../simulation.ts';
 import { edgeText } from './edge-attributes.ts';
 import { graphError } from './graph-error.ts';
@@ -30,6 +30,8 @@ const COORDINATES = [
   { what: 'latitude', names: /^lat(itude)?$/i, most: 90 },
   { what: 'longitude', names: /^(lon|long|lng|longitude)$/i, most: 180 },
 ];
+/** The weight, and what stands for it in files without one. Not every list's third column is read as weights. */
+const WEIGHTS = ['weight', 'latency', 'delay', 'ms', 'column3'];
 const REGION = /^region$/i;
 
 /** Splits a latency such as edges:delay. A table of one's own is played like `regions`. */
@@ -122,10 +124,17 @@ function chooseRegions({ names }: Regions, list: string): number[] {
 
 /** Returns the attributes of a graph that the latencies are from. */
 export function latencyAttributes(spec: SimulationSpec, source: GraphSource): UsedAttributes {
-  const { kind, argument = 'weight' } = formOf(spec.latency ?? (spec.regions && 'regions'));
-  if (kind === 'edges') return { usedEdgeAttributes: [LATENCY_OF + argument] };
+  const { kind, argument } = formOf(spec.latency ?? (spec.regions && 'regions'));
+  if (kind === 'edges')
+    return { usedEdgeAttributes: [LATENCY_OF + (argument ?? weightOf(source))] };
   const wanted = kind === 'distance' ? COORDINATES.map(({ names }) => names) : kind ? [REGION] : [];
   return { usedAttributes: wanted.flatMap((names) => attributeNamed(source, names) ?? []) };
+}
+
+/** Returns the number of edges that `edges` means. */
+function weightOf({ listedEdges }: GraphSource): string {
+  const has = (name: string) => listedEdges?.attributes.has(name);
+  return WEIGHTS.find((name) => has(name) || has(LATENCY_OF + name)) ?? WEIGHTS[0];
 }
 
 function attributeNamed({ attributes, numericAttributes }: GraphSource, names: RegExp) {
@@ -142,8 +151,9 @@ function attributeNamed({ attributes, numericAttributes }: GraphSource, names: R
  */
 export function latencyOf(spec: SimulationSpec, source: GraphSource, warnings: string[]): Latency {
   const { latency = '', regions } = spec;
-  const { kind, argument = 'weight' } = formOf(latency);
-  if (kind === 'edges') return { kind, delays: edgeDelays(source, argument, warnings) };
+  const { kind, argument } = formOf(latency);
+  if (kind === 'edges')
+    return { kind, delays: edgeDelays(source, argument ?? weightOf(source), warnings) };
   if (kind === 'distance') {
     const [latitudes, longitudes] = COORDINATES.map((one) => degreesOf(source, one));
     return { kind, latitudes, longitudes };
@@ -161,9 +171,6 @@ export function latencyOf(spec: SimulationSpec, source: GraphSource, warnings: s
     );
   }
   const [low, high] = range;
-  if (low > high)
-    throw inputError(`latency: ${latency} goes backwards: write the smaller end first`, FIELD);
-  if (high > LONGEST_TIME) throw inputError(`latency: ${latency} is more than 5 days`, FIELD);
   return low === high ? { kind: 'constant', delay: low } : { kind: 'uniform', low, high };
 }
 

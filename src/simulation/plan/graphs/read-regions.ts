@@ -1,9 +1,11 @@
 /** Tables of latencies between regions, from the files that the command line and studies name. */
+
 import { existsSync } from 'node:fs';
 import { inputError, quoted } from '../../../base/errors/index.ts';
 import { amountOf } from '../../../base/schema/units.ts';
 import { readTable, type Table } from '../../../graph/communities/table.ts';
 import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
+import { SETTINGS } from '../../../model/settings.ts';
 import {
   INSIDE_REGION,
   LONGEST_LATENCY,
@@ -51,10 +53,12 @@ export async function readLatencyTables(
   const tables = new Map<string, Regions>();
   for (const text of [values].flat()) {
     if (typeof text !== 'string' || isLatency(text)) continue;
+    // The planner says what is wrong with a duration.
+    if (!SETTINGS.latency.schema.safeParse(text).success) continue;
     const file = pathOf(text);
     if (!existsSync(file)) {
       throw inputError(
-        `latency: ${quoted(text)} is neither a file nor one of 50ms, 10ms..150ms (with units), edges, edges:NAME, distance, regions and regions:A,B,C`,
+        `latency: ${quoted(text)} is neither a file nor one of 50ms, 10ms..150ms, edges, edges:NAME, distance, regions and regions:A,B,C`,
         { field: 'spec.latency' },
       );
     }

@@ -188,4 +188,24 @@ test('refuses a Simulation that exceeds a ResourceQuota, and suggests nodesPerHo
   assert.is(fewer.accepted, true);
 });
 
+const NODES = { graphSelector: { matchLabels: {} }, randomInitialization: undefined, nodes: 5000 };
+
+test('accepts nodes without a Graph, and leaves generating it to the workers', async () => {
+  const fields = { ...NODES, protocol: 'flood', latency: 'regions' };
+  const { graphs, folder } = await accepted(fields, [], [], { deployment: 'memory' });
+  assert.equal(graphs, [{ name: '5000-nodes', nodes: 5000, edges: 50_000 }]);
+  assert.is(folder, null);
+  assert.match((await judge(fields, [])).message, /in time.*add deployment: memory/);
+  assert.match((await judge({ ...fields, peers: 5000 }, [])).message, /from 2 to 4999/);
+});
+
+test('a custom protocol may be a timed one', async () => {
+  const own = { deployment: 'memory', protocols: 'mine' } as const;
+  const fields = { ...NODES, nodes: 20_000, protocol: 'own' };
+  for (const more of [{}, { items: 3, preset: 'x' }, { parameters: { d: 4 } }])
+    assert.is((await accepted({ ...fields, ...more }, [], [], own)).graphs[0].edges, 200_000);
+  const { message } = await judge({ ...fields, items: 3, latency: 'regions:mars' }, [], [], own);
+  assert.match(message, /unknown region "mars"/);
+});
+
 test.run();
