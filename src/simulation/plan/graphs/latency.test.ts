@@ -101,6 +101,7 @@ test('reads a table in each of its forms', async () => {
     'from,to,ms\na,b,42.5\n',
     'a,b,42.5\nB,A,42.5\n',
     'a b 42.5ms\n',
+    'Latencies,,,\n,,,\nfrom,,to,ms\na,,b,42.5\n',
     '\uFEFFlatency (ms);source;target\r\n42,5;a;b\r\n',
     ',from,to,ms\n0,a,b,42.5\n',
     ',a,b\na,,42.5\nb,,\n',
@@ -138,6 +139,8 @@ test('says what is wrong with a table, and where', async () => {
     ['a,b,5\na,,5\n', /"" is no name/],
     ['from,to,rtt_ms\na,b,80\n', /one-way milliseconds/],
     ['from,to,latency (s)\na,b,0.08\n', /one-way milliseconds/],
+    [',a,b\na,1,2\nbb,3,4\n', /line 3: the row "bb" has no column/],
+    ['a,b,slow\nb,a,5\n', /line 1.*is "slow"/],
     [many, /more than 100 regions/],
   ])
     assert.match(await problemOf(tableOf(text)), problem);

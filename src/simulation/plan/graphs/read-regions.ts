@@ -78,7 +78,7 @@ export async function readLatencyTables(
  * @throws GossipError `input` with the file and the line
  */
 async function readRegions(file: string): Promise<Regions> {
-  const table = await readTable(file, 'latency', FORMS);
+  const table = trimmed(await readTable(file, 'latency', FORMS));
   const { names: header, entries } = entriesOf(table);
   const refuse = (problem: string, line?: number) =>
     inputError(problem, { place: line === undefined ? file : { file, line } });
@@ -129,13 +129,21 @@ async function readRegions(file: string): Promise<Regions> {
   return { names, ms: names.map((_, from) => names.map((_, to) => between(from, to))) };
 }
 
+/** Returns a table without the titles and the empty columns that spreadsheets save. */
+function trimmed({ columns, lines, ...table }: Table): Table {
+  const isWide = (_: number, row: number) => columns.filter((cells) => cells[row]).length > 1;
+  const first = columns.length > 2 ? Math.max(0, lines.findIndex(isWide)) : 0;
+  const filled = columns.map((cells) => cells.slice(first)).filter((cells) => cells.some(Boolean));
+  return { ...table, columns: filled, lines: lines.slice(first) };
+}
+
 /** Finds the form of a table. Returns its cells, and the names above a matrix. */
 function entriesOf({ file, columns, lines }: Table): { names: string[]; entries: Iterable<Entry> } {
-  // Spreadsheets save empty columns.
-  const filled = columns.filter((cells) => cells.some((cell) => cell !== ''));
-  const header = filled.map(([cell]) => cell);
-  const place = { file, line: lines[0] };
-  const senders = new Set(filled[0].slice(1).map(regionKey));
+  const header = columns.map(([cell]) => cell);
+  const refuse = (problem: string, line = lines[0]) =>
+    inputError(problem, { place: { file, line } });
+  const keysBelow = (cells: readonly string[]) => new Set(cells.slice(1).map(regionKey));
+  const senders = keysBelow(columns[0]);
   const sending = header.slice(1).filter((name) => senders.has(regionKey(name)));
   const named = COLUMNS.map((names) => header.findIndex((name) => names.test(name)));
   const isNamed = new Set([-1, ...named]).size === 4;
@@ -143,14 +151,26 @@ function entriesOf({ file, columns, lines }: Table): { names: string[]; entries:
   const isMatrix =
     header.length === 3 ? sending.length === 2 || header[0] === '' : !isNamed && sending.length > 0;
   if (!isMatrix && !isNamed && header.length !== 3)
-    throw inputError(`this is no table of latencies: ${FORMS}`, { place });
-  const [from, to, ms] = (isNamed ? named : [0, 1, 2]).map((column) => filled[column]);
-  const hasHeader = isMatrix || !(/^[-+.\d]/.test(ms[0]) || NONE.test(ms[0]));
+    throw refuse(`this is no table of latencies: ${FORMS}`);
+  const [from, to, ms] = (isNamed ? named : [0, 1, 2]).map((column) => columns[column]);
+  const isRegion = (name: string) =>
+    [from, to].some((cells) => keysBelow(cells).has(regionKey(name)));
+  const hasHeader = isMatrix || !(/^[-+.\d]/.test(ms[0]) || [from[0], to[0]].some(isRegion));
   const measure = isMatrix ? header[0] : ms[0];
   if (hasHeader && OTHER_MEASURE.test(measure)) {
-    throw inputError(
+    throw refuse(
       `the numbers are called ${quoted(measure)}, but must be one-way milliseconds: convert them (halve round trips), and call them ms`,
-      { place },
+    );
+  }
+  // Otherwise a misspelled name, or a row of totals, would become a region.
+  const receivers = keysBelow(header);
+  const stray = isMatrix
+    ? columns[0].findIndex((name, row) => row > 0 && !receivers.has(regionKey(name)))
+    : -1;
+  if (stray !== -1) {
+    throw refuse(
+      `the row ${quoted(columns[0][stray])} has no column: a matrix has the same regions in its first row and its first column`,
+      lines[stray],
     );
   }
 
@@ -159,8 +179,8 @@ function entriesOf({ file, columns, lines }: Table): { names: string[]; entries:
       const line = lines[row];
       if (!isMatrix) yield { from: from[row], to: to[row], text: ms[row], line };
       else
-        for (const cells of filled.slice(1))
-          yield { from: filled[0][row], to: cells[0], text: cells[row], line };
+        for (const cells of columns.slice(1))
+          yield { from: columns[0][row], to: cells[0], text: cells[row], line };
     }
   }
   return { names: isMatrix ? header.slice(1) : [], entries: entries() };
