@@ -1,4 +1,5 @@
 /** Finds the stored simulations of a comparison, and measures their graphs. */
+
 import { GossipError } from '../../base/errors/index.ts';
 import {
   type GraphMeasures,
@@ -6,6 +7,7 @@ import {
   type MeasureName,
   measureGraph,
 } from '../../graph/measures/index.ts';
+import { withAllEdges } from '../../simulation/plan/graphs/of-nodes.ts';
 import type { Storage } from '../../simulation/storage/index.ts';
 import type { Sample } from '../compare/index.ts';
 import { conditionsOf } from '../compare/read-conditions.ts';
@@ -46,7 +48,7 @@ export async function measureStored(
     (_, at) => conditionsOf(manifest!, at).sha256 === conditions.sha256,
   );
   try {
-    const { graph } = await graphOf(storage, folder, manifest!, index);
+    const graph = withAllEdges(await graphOf(storage, folder, manifest!, index));
     const options = { seed: manifest!.seed, jobs: 1 };
     const { findings, remarks } = await measureGraph(graph, options, names);
     for (const remark of remarks) notice(`${conditions.graph}: ${remark}`);

@@ -1,6 +1,7 @@
 import { inputError } from '../../base/errors/index.ts';
 import { type Measures, measureBy } from '../../graph/measures/index.ts';
 import { type Column, describeRuns, firstColumnsOf, mergeColumns } from '../../simulation/index.ts';
+import { withAllEdges } from '../../simulation/plan/graphs/of-nodes.ts';
 import { CONNECTION_COLUMNS } from '../../simulation/record/describe-runs.ts';
 import type { TidyRuns } from '../../simulation/record/tidy-runs.ts';
 import {
@@ -99,7 +100,7 @@ export function withMeasures(
           ({ name, sha256 }) => name === graphName && sha256.startsWith(hash),
         ) ?? -1;
       if (manifest === null || index === -1) continue;
-      const { graph } = await graphOf(storage, folder, manifest, index);
+      const graph = withAllEdges(await graphOf(storage, folder, manifest, index));
       const options = { seed: manifest.seed, jobs };
       const { findings, remarks } = await measureBy(graph, options, measures);
       for (const remark of remarks) notice(`${graphName}: ${remark}`);

@@ -1,10 +1,12 @@
 import type { SummaryRow } from '../../../analysis/compare/index.ts';
+import type { GraphSource } from '../../../graph/index.ts';
 import {
   type Finding,
   MEASURES,
   type MeasureName,
   measureGraph,
 } from '../../../graph/measures/index.ts';
+import { withAllEdges } from '../../../simulation/plan/graphs/of-nodes.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { fits, plainTable } from '../terminal/table.ts';
 
@@ -31,13 +33,25 @@ export async function measureGraphs(
   const graphs = plans.flatMap(({ graphs, seed }) =>
     measures.length === 0 ? [] : graphs.map(({ source }) => ({ ...source, seed })),
   );
-  for (const { name, graph, seed } of graphs) {
-    if (measured.has(name)) continue;
-    const { findings, remarks } = await measureGraph(graph, { seed, jobs }, measures);
+  for (const [name, [first, ...others]] of Map.groupBy(graphs, ({ name }) => name)) {
+    // Only --nodes gives one name to several generated graphs.
+    if (others.some((other) => kindOf(other) !== kindOf(first))) {
+      notice(
+        `${name} is not measured, since it stands for several graphs: gossip results --with-measures measures that of each run`,
+      );
+      measured.set(name, new Map());
+      continue;
+    }
+    const { seed } = first;
+    const { findings, remarks } = await measureGraph(withAllEdges(first), { seed, jobs }, measures);
     for (const remark of remarks) notice(`${name}: ${remark}`);
     measured.set(name, findings);
   }
   return { measures, findings: measured };
+}
+
+function kindOf({ graphType, properties, origin }: GraphSource): string {
+  return graphType === 'random-regular' ? JSON.stringify([properties, origin?.seed]) : graphType;
 }
 
 /**

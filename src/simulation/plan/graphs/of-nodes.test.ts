@@ -133,4 +133,25 @@ test('flags, studies and Simulations take nodes', () =>
     },
   ));
 
+test('measures are those of the graph that was played', () =>
+  inFolder({}, async (folder) => {
+    const run = [
+      'run',
+      '--nodes',
+      '11',
+      '--latency',
+      '5ms',
+      '--repetitions',
+      '1',
+      '--results',
+      folder,
+    ];
+    const measured = ['--with-measures', 'density', '--format', 'json'];
+    assert.match((await gossip(...run, ...measured)).stdout, /"density": 1\b/);
+    const both = await gossip(...run, ...measured, '--protocol', 'push,flood', '--peers', '4');
+    assert.match(both.stderr, /11-nodes is not measured, since it stands for several graphs/);
+    const rows = JSON.parse((await gossip('results', folder, ...measured)).stdout);
+    assert.equal(rows.map(({ density }) => density).sort(), [0.4, 1, 1]);
+  }));
+
 test.run();

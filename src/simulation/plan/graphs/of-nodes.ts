@@ -1,8 +1,8 @@
 /** Simulations without a graph file: the setting `nodes`. Their graph follows from the spec and the seed. */
 
 import { inputError } from '../../../base/errors/index.ts';
-import { describe, generate } from '../../../graph/generators/index.ts';
-import type { GraphSource } from '../../../graph/index.ts';
+import { complete, describe, generate } from '../../../graph/generators/index.ts';
+import type { Graph, GraphSource } from '../../../graph/index.ts';
 import { SETTINGS, type SimulationSpec } from '../../../model/settings.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
 import { at } from '../error-place.ts';
@@ -21,6 +21,7 @@ export interface NodesShape {
 const DEFAULT_PEERS = 20;
 /** Maximum of nodes times neighbors in a graph that lists its edges. Each takes 4 bytes. */
 const MOST_NEIGHBORS = 100_000_000;
+const MOST_COMPLETE = Math.sqrt(MOST_NEIGHBORS);
 
 /** Returns the name of the graph. All protocols have the same, so that their runs are compared. */
 export function nodesName(nodes: number): string {
@@ -66,9 +67,9 @@ export async function withNodes(
   const isTimed = mode === 'exchanges';
   const isUniform = algorithm.name === 'default' && algorithm.sha256 === null;
   const isListed = !isTimed || !isUniform || spec.clock?.rate === 'degree';
-  if (isListed && nodes * (nodes - 1) > MOST_NEIGHBORS) {
+  if (isListed && nodes > MOST_COMPLETE) {
     throw inputError(
-      `nodes is ${nodes}, but a complete graph has at most ${Math.sqrt(MOST_NEIGHBORS)} nodes: only the algorithm default in time (--latency), with equal clocks, needs no memory for the pairs; use that, fewer nodes, or a sparse graph of gossip generate`,
+      `nodes is ${nodes}, but a complete graph has at most ${MOST_COMPLETE} nodes: only the algorithm default in time (--latency), with equal clocks, needs no memory for the pairs; use that, fewer nodes, or a sparse graph of gossip generate`,
       { field: 'spec.nodes' },
     );
   }
@@ -107,6 +108,19 @@ function peersOf(nodes: number, peers = Math.min(DEFAULT_PEERS, nodes - 1)): num
 /** Returns the number of edges that the graph of a shape has in memory. */
 export function listedEdges({ nodes, peers = nodes - 1, isListed }: NodesShape): number {
   return isListed ? (nodes * peers) / 2 : 0;
+}
+
+/**
+ * Returns the graph of a source with all its edges, to measure it.
+ *
+ * @throws GossipError `input` if they are too many to list
+ */
+export function withAllEdges({ name, graph, isComplete }: GraphSource): Graph {
+  if (!isComplete) return graph;
+  if (graph.nodeCount <= MOST_COMPLETE) return complete(graph.nodeCount);
+  throw inputError(
+    `the graph ${name} is complete, and only one of up to ${MOST_COMPLETE} nodes can be measured: leave out the measures`,
+  );
 }
 
 /** The simulations of a command share their graphs, which stay only as long as a plan has them. */
