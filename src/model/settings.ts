@@ -331,7 +331,7 @@ export const SETTINGS = {
   },
   peers: {
     schema: z.int().min(1).max(10_000),
-    help: 'with nodes: the number of neighbors of each node in the random graph of a broadcast protocol',
+    help: 'number of neighbors of each node in the random graph that a broadcast protocol gets without a graph file',
     defaultText: '20, or fewer on few nodes',
     role: 'other',
     modes: BROADCASTS,

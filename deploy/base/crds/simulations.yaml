@@ -714,7 +714,7 @@ spec:
                   minimum: 2
                   maximum: 10000000
                 peers:
-                  description: "with nodes: the number of neighbors of each node in the random graph of a broadcast protocol (default: 20, or fewer on few nodes)"
+                  description: "number of neighbors of each node in the random graph that a broadcast protocol gets without a graph file (default: 20, or fewer on few nodes)"
                   type: integer
                   minimum: 1
                   maximum: 10000

@@ -963,7 +963,7 @@ spec:
                   maxProperties: 100
                   type: object
                 peers:
-                  description: "with nodes: the number of neighbors of each node in the random graph of a broadcast protocol (default: 20, or fewer on few nodes)"
+                  description: "number of neighbors of each node in the random graph that a broadcast protocol gets without a graph file (default: 20, or fewer on few nodes)"
                   maximum: 10000
                   minimum: 1
                   type: integer

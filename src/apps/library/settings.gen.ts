@@ -150,7 +150,7 @@ export interface SettingOptions {
   readonly measureDecimals?: number;
   /** play on this many nodes, without a graph file (default: the nodes of the graph) */
   readonly nodes?: number;
-  /** with nodes: the number of neighbors of each node in the random graph of a broadcast protocol (default: 20, or fewer on few nodes) */
+  /** number of neighbors of each node in the random graph that a broadcast protocol gets without a graph file (default: 20, or fewer on few nodes) */
   readonly peers?: number;
   /** the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge in ms; distance, from the nodes' coordinates; regions, or some of them as in regions:east-us,west-europe (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a CSV file with a table of regions (default: rounds instead of time; 50ms for a broadcast protocol; 0ms with a period) */
   readonly latency?: number | string;

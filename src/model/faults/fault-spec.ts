@@ -34,7 +34,10 @@ export function roundsOf(field: z.core.$ZodType): z.ZodNumber | undefined {
   return field instanceof z.ZodPipe ? inRounds.get(field.in) : undefined;
 }
 
-const moment = orDuration(round, 0);
+const moment = orDuration(
+  z.int().min(1, 'rounds count from 1; in time, write 0s').max(latestRound),
+  0,
+);
 /** Shorter lengths would make a run consist of little but faults. */
 const length = orDuration(z.number().min(0.1).max(latestRound), 1000);
 

@@ -104,7 +104,7 @@ function checkWeights(source: GraphSource, weights: Float64Array, spec: Simulati
   const cut = entries.find((_, edge) => partOf[sources[edge]] !== partOf[targets[edge]]);
   if (cut === undefined) return [];
   const problem = `${edgeText(source, cut)} has the weight 0, and such edges divide the graph into ${count} parts, so values may never reach all nodes`;
-  if (spec.maxRounds !== undefined) return [`${name}: ${problem}`];
+  if ((spec.maxRounds ?? spec.duration) !== undefined) return [`${name}: ${problem}`];
   throw graphError(
     file,
     `${problem}: give these edges weights above 0, or limit the rounds with --max-rounds (maxRounds)`,

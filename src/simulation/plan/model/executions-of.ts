@@ -32,20 +32,14 @@ export function hasParameter({ algorithm, protocol }: SimulationCode, name: stri
 
 /** Returns the message for a parameter that none of some simulations has. It lists those that they have. */
 export function lackedParameter(wrong: string, all: readonly SimulationCode[]): string {
-  const isBroadcast = ({ protocol }: SimulationCode) => isTimedProtocol(protocol.protocol);
-  const names = [
-    ...new Set(all.map((one) => one[isBroadcast(one) ? 'protocol' : 'algorithm'].name)),
-  ];
+  const noun = all.some((one) => isTimedProtocol(one.protocol.protocol)) ? 'protocol' : 'algorithm';
+  const names = [...new Set(all.map((one) => one[noun].name))];
   const parameters = Object.assign(
     {},
     ...all.flatMap((one) => [one.algorithm.parameters, parametersOfProtocol(one.protocol)]),
   );
   const name = names.length === 1 ? names[0] : `each of ${names.join(', ')}`;
-  return unknownParameter(
-    wrong,
-    { name, parameters },
-    all.every(isBroadcast) ? 'protocol' : 'algorithm',
-  );
+  return unknownParameter(wrong, { name, parameters }, noun);
 }
 
 /**

@@ -145,7 +145,8 @@ function uses(
   const isBroadcast = isTimedProtocol(protocol);
   const setting = settingOf(field);
   if (setting && !appliesIn(setting, isBroadcast ? 'broadcasts' : 'exchanges')) return false;
-  if (!isBroadcast) return field !== 'source' || listed.hasSource;
+  // Exchanges only wait during a warm-up, so each would give the same runs.
+  if (!isBroadcast) return field === 'source' ? listed.hasSource : field !== 'warmUp';
   if (field === 'preset') return Object.hasOwn(protocol.presets ?? {}, `${value}`);
   if (field === 'start') return value === 'source';
   if (field !== 'algorithm' || value === 'default') return true;

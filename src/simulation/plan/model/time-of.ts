@@ -77,7 +77,7 @@ function withoutMeaning(field: string, setting: Setting, mode: Mode, protocol: s
   }
   return mode === 'broadcasts'
     ? `${field} has no meaning for the broadcast protocol ${protocol}: ${remove}`
-    : `${field} has no meaning in time, only in rounds: ${remove}, or remove latency and period`;
+    : `${field} has no meaning in time, only in rounds: ${remove}`;
 }
 
 /** The times of faults are rounds in rounds, and durations in time. */
