@@ -31,11 +31,6 @@ function fieldOf(path: Path): string {
   return field;
 }
 
-/** Fields that do not exist yet, with the reason. */
-const RESERVED: Readonly<Record<string, string>> = {
-  latency: 'messages take no time yet: remove this field, which is reserved for later versions',
-};
-
 /**
  * Creates the error for a resource that does not match its schema. The first unknown field comes first, with the most
  * similar known field, then the first invalid field. The remaining problems are in `others`.
@@ -84,7 +79,7 @@ function findings(
     };
     return issue.keys.slice(0, MOST_ERRORS).map((key) => ({
       path: [...path, key],
-      text: (Object.hasOwn(RESERVED, key) && RESERVED[key]) || `unknown field${meant(key)}`,
+      text: `unknown field${meant(key)}`,
     }));
   }
   if (found === undefined) return [{ path, text: 'this field is missing' }];

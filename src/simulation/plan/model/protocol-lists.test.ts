@@ -83,7 +83,7 @@ test('what no protocol of a list uses is refused', async () => {
 });
 
 test('a study and a Simulation give the simulations of the same flags', () =>
-  inFolder(async (folder) => {
+  inFolder({}, async (folder) => {
     const file = join(folder, 'karate.yaml');
     const ids = (planned) => planned.map(({ id }) => id);
     const fields = [
