@@ -720,9 +720,6 @@ spec:
                   maximum: 10000
                 latency:
                   description: "the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge in ms; distance, from the nodes' coordinates; regions, or some of them as in regions:east-us,west-europe (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a CSV file with a table of regions (default: rounds instead of time; 50ms for a broadcast protocol; 0ms with a period)"
-                  x-kubernetes-validations:
-                    - rule: type(self) == string || self == 0
-                      message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
@@ -755,18 +752,12 @@ spec:
                           maximum: 3600000
                 jitter:
                   description: "mean of a random extra delay of each message (default: 0ms)"
-                  x-kubernetes-validations:
-                    - rule: type(self) == string || self == 0
-                      message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 upload:
                   description: "the uplink of each node, per second, such as 20Mbit (default: unlimited)"
-                  x-kubernetes-validations:
-                    - rule: type(self) == string || self == 0
-                      message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
@@ -779,9 +770,6 @@ spec:
                     - reliable
                 streamTimeout:
                   description: "how long a message on a stream is retransmitted (default: 10s)"
-                  x-kubernetes-validations:
-                    - rule: type(self) == string || self == 0
-                      message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
@@ -793,45 +781,30 @@ spec:
                   maximum: 1000000
                 itemSize:
                   description: "the payload of an item, or the size of a message of an exchange (default: 200B)"
-                  x-kubernetes-validations:
-                    - rule: type(self) == string || self == 0
-                      message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 itemInterval:
                   description: "the time between two items (default: 3s)"
-                  x-kubernetes-validations:
-                    - rule: type(self) == string || self == 0
-                      message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 warmUp:
                   description: "the time before anything is published, fails or is counted; all other times count from its end (default: the protocol's)"
-                  x-kubernetes-validations:
-                    - rule: type(self) == string || self == 0
-                      message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 duration:
                   description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if the live nodes agree (default: items times their interval, plus 10s; for an exchange protocol, 1000 periods after the latest fault)"
-                  x-kubernetes-validations:
-                    - rule: type(self) == string || self == 0
-                      message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 period:
                   description: "the time between two turns of a node with an exchange protocol (default: rounds instead of time; 200ms with a latency)"
-                  x-kubernetes-validations:
-                    - rule: type(self) == string || self == 0
-                      message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000

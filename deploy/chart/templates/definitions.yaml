@@ -583,9 +583,6 @@ spec:
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
-                  x-kubernetes-validations:
-                    - message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
-                      rule: type(self) == string || self == 0
                 factor:
                   description: "weight of the neighbors that favor selects; other neighbors have weight 1; multiple values define a sweep (default: 1.5)"
                   items:
@@ -885,18 +882,12 @@ spec:
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
-                  x-kubernetes-validations:
-                    - message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
-                      rule: type(self) == string || self == 0
                 itemSize:
                   description: "the payload of an item, or the size of a message of an exchange (default: 200B)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
-                  x-kubernetes-validations:
-                    - message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
-                      rule: type(self) == string || self == 0
                 items:
                   description: "number of items that are published in a run (default: 20, or as many as the duration has room for)"
                   maximum: 1000000
@@ -908,18 +899,12 @@ spec:
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
-                  x-kubernetes-validations:
-                    - message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
-                      rule: type(self) == string || self == 0
                 latency:
                   description: "the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge in ms; distance, from the nodes' coordinates; regions, or some of them as in regions:east-us,west-europe (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a CSV file with a table of regions (default: rounds instead of time; 50ms for a broadcast protocol; 0ms with a period)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
-                  x-kubernetes-validations:
-                    - message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
-                      rule: type(self) == string || self == 0
                 maxRounds:
                   description: "stop a run after this many rounds, even if it has not converged (default: 10000)"
                   maximum: 1000000000
@@ -973,9 +958,6 @@ spec:
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
-                  x-kubernetes-validations:
-                    - message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
-                      rule: type(self) == string || self == 0
                 pod:
                   description: further settings of the pods
                   properties:
@@ -1220,9 +1202,6 @@ spec:
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
-                  x-kubernetes-validations:
-                    - message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
-                      rule: type(self) == string || self == 0
                 streams:
                   description: "whether a lost message on a stream arrives late, or streams lose nothing (default: retransmitted)"
                   enum:
@@ -1279,9 +1258,6 @@ spec:
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
-                  x-kubernetes-validations:
-                    - message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
-                      rule: type(self) == string || self == 0
                 visualize:
                   description: "write pictures of each run: every round as GEXF, all rounds as GIF and PNG (default: false)"
                   type: boolean
@@ -1291,9 +1267,6 @@ spec:
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
-                  x-kubernetes-validations:
-                    - message: "it must be a number with a unit: add a unit, as in 50ms, 200B or 20Mbit"
-                      rule: type(self) == string || self == 0
                 weightingParamA:
                   description: "for strategies that mix weights, the share from 0 to 1 of the community weights beside the measure; multiple values define a sweep (default: 0.5)"
                   items:

@@ -1,6 +1,5 @@
 /** Schemas for numbers with a unit. units.ts, which reads them, loads without zod. */
 import { z } from 'zod';
-import { VALIDATIONS } from './schema.ts';
 import { amountOf, amountText, type Dimension, unitsOf } from './units.ts';
 
 const EXAMPLES = { duration: '50ms or 30s', size: '200B or 128KiB', rate: '20Mbit' } as const;
@@ -42,15 +41,12 @@ function boundText(bound: number, dimension: Dimension): string {
  * @param read returns the one text of the value, or reports its problem
  */
 export function withUnit(read: (text: string, refuse: (problem: string) => never) => string) {
-  return z
-    .union([z.int(), z.string().max(1000)], NO_UNIT)
-    .meta({ [VALIDATIONS]: [{ rule: 'type(self) == string || self == 0', message: NO_UNIT }] })
-    .transform((input, context) =>
-      read(String(input), (message) => {
-        context.issues.push({ code: 'custom', input, message });
-        return z.NEVER;
-      }),
-    );
+  return z.union([z.int(), z.string().max(1000)], NO_UNIT).transform((input, context) =>
+    read(String(input), (message) => {
+      context.issues.push({ code: 'custom', input, message });
+      return z.NEVER;
+    }),
+  );
 }
 
 /** Returns the schema of an amount. Its output is the `amountText`. */
