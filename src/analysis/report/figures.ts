@@ -1,12 +1,13 @@
 import { parseHTML } from 'linkedom';
 import { visibleLine } from '../../base/errors/index.ts';
 import { isPlain } from '../compare/combination.ts';
-import type { ComparedGraph, Comparison } from '../compare/index.ts';
-import { hasRumors } from '../compare/summarize.ts';
+import { type ComparedGraph, type Comparison, partsOf } from '../compare/index.ts';
+import { deliveredOf, hasRumors } from '../compare/summarize.ts';
+import { percentText } from '../compare/texts/amounts.ts';
 import { createNames, type Named, type Names } from '../compare/texts/names.ts';
 import { rangeText } from '../compare/texts/numbers.ts';
 import { settingSentences } from '../compare/trend/setting-sentences.ts';
-import { designOf } from '../compare/trend/variables.ts';
+import { designIn } from '../compare/trend/variables.ts';
 import { type Figure, fileName, svgText } from './charts/canvas.ts';
 import { choiceFigure, costsOf, drawCosts } from './charts/costs.ts';
 import { drawCurves, panelsOf } from './charts/curves.ts';
@@ -15,6 +16,7 @@ import { drawLoad } from './charts/load.ts';
 import { differing, drawMeasures, FITTED, MOST_OTHERS } from './charts/measures.ts';
 import { type FigurePalette, LIGHT_DARK, VARIABLES } from './charts/palette.ts';
 import { drawOverGraphs, drawSpeedUps } from './charts/speed-ups.ts';
+import { bytesFigure, deliveryFigure, MOST_CURVES } from './charts/timed.ts';
 import { trendFigure } from './charts/trend.ts';
 import type { ComparedMeasure } from './measured.ts';
 import type { Spread } from './spread.ts';
@@ -23,12 +25,16 @@ import type { Spread } from './spread.ts';
 export interface FigureData {
   readonly spreads: readonly Spread[];
   readonly measures: readonly ComparedMeasure[];
+  /** The data of the comparison's `inTime`. */
+  readonly inTime?: FigureData;
 }
 
 /** The figures of a comparison. Within a series or a graph, the most important one is first. */
 export interface Figures {
   /** The figures of the choice and the trend. */
   readonly answers: readonly Figure[];
+  /** In time, the figures with a panel for each table; none if there is too much for one figure. */
+  readonly overviews: readonly Figure[];
   /** The figures of each table of the ranking: first by series of graphs, then by graph. */
   readonly rankings: readonly (readonly Figure[])[];
   /** The few that a paper needs most. */
@@ -37,6 +43,26 @@ export interface Figures {
 
 /** Maximum number of main figures. With two formats and two files of captions, these are 12 files. */
 const MOST_MAIN = 5;
+/** Maximum number of tables that share a figure. */
+const MOST_PANELS = 6;
+
+/** Returns a comparison with its figures; of runs in rounds and in time, one for each kind. */
+export function partsWithFigures(comparison: Comparison, figureData: FigureData) {
+  return partsOf(comparison).map((part, index) => {
+    const { answers, overviews, rankings, main } = figuresOf(
+      part,
+      index === 0 ? figureData : (figureData.inTime ?? { spreads: [], measures: [] }),
+    );
+    // Both kinds can have figures of the same name.
+    const named = (some: readonly Figure[]) =>
+      some.map((one) => (index === 0 ? one : { ...one, name: `in-time-${one.name}` }));
+    const figures: Figures = {
+      ...{ answers: named(answers), overviews: named(overviews) },
+      ...{ rankings: rankings.map(named), main: named(main) },
+    };
+    return { comparison: part, figures };
+  });
+}
 
 /** Returns the figures of a comparison. Figures without data are omitted. */
 export function figuresOf(compared: Comparison, { spreads, measures }: FigureData): Figures {
@@ -50,22 +76,28 @@ export function figuresOf(compared: Comparison, { spreads, measures }: FigureDat
     ...(trend ? [trendFigure(trend)] : []),
   ];
   const series = comparison.series.map((_, index) => ofSeries(comparison, index, measures, names));
-  const graphs = comparison.graphs.map((_, index) => ofGraph(comparison, index, spreads, names));
+  const { isTimed } = comparison.graphs[0].conditions;
+  const all = [...comparison.graphs.keys()];
+  const combinations = new Set(comparison.graphs.flatMap(({ rows }) => rows.map(names.rowName)));
+  const isShared =
+    all.length === 1 || (all.length <= MOST_PANELS && combinations.size <= MOST_CURVES);
+  const overviews = isTimed && isShared ? inTime(comparison, all, spreads, names) : [];
+  const graphs = all.map((index) => [
+    ...(isTimed && !isShared ? inTime(comparison, [index], spreads, names) : []),
+    ...ofGraph(comparison, index, spreads, names),
+  ]);
   // Each table gets its first figure before any gets its second.
   const ranked = (series.length > 0 ? series : graphs)
     .flatMap((figures) => [...figures.entries()])
     .sort(([one], [other]) => one - other)
     .map(([, figure]) => figure);
-  const main = [...answers, ...(isRanked ? ranked : [])].slice(0, MOST_MAIN);
-  return { answers, rankings: [...series, ...graphs], main };
+  const main = [...answers, ...overviews, ...(isRanked ? ranked : [])].slice(0, MOST_MAIN);
+  return { answers, overviews, rankings: [...series, ...graphs], main };
 }
 
 /** Returns sentences on the runs, the graphs and the settings of some tables. */
 export function settingOf(graphs: readonly ComparedGraph[]): string[] {
-  const samples = graphs.flatMap(({ rows, conditions }) =>
-    rows.map((row) => ({ ...row, conditions, runs: [] })),
-  );
-  return [...settingSentences(designOf(samples)), ...createNames({ graphs }).connections];
+  return [...settingSentences(designIn(graphs)), ...createNames({ graphs }).connections];
 }
 
 /** Completes the captions of the figures of some tables. */
@@ -74,7 +106,8 @@ function captioned(
   figures: readonly (Figure | false)[],
 ): Figure[] {
   const runs = rangeText(graphs.flatMap(({ rows }) => rows.map((row) => row.runs)));
-  const each = `Each combination has ${runs} run${runs === '1' ? '' : 's'}${graphs.length > 1 ? ' on each graph' : ''}.`;
+  const where = graphs[0].conditions.isTimed ? ' under each set of conditions' : ' on each graph';
+  const each = `Each combination has ${runs} run${runs === '1' ? '' : 's'}${graphs.length > 1 ? where : ''}.`;
   const setting = [each, ...settingOf(graphs)].join(' ');
   return figures
     .filter((figure) => figure !== false)
@@ -91,6 +124,57 @@ function baselineIn(
   return row ? rowName({ ...row, seed: undefined, folder: undefined }) : baseline;
 }
 
+/** Says what the speed-ups of some tables divide. */
+function ratioText([{ conditions }]: readonly ComparedGraph[], baseline: string): string {
+  return conditions.isTimed
+    ? `Mean time of ${baseline} / mean time of the combination. Times leave out what was never delivered.`
+    : `Mean rounds of ${baseline} / mean rounds of the algorithm.`;
+}
+
+/** Returns names that say if a row in time delivered less than everything in one of these tables. */
+function withShare(tables: readonly ComparedGraph[], { rowName }: Names): Names['rowName'] {
+  const rows = tables.flatMap((table) => table.rows).filter((row) => deliveredOf(row) < 1);
+  return (row) => {
+    const least = Math.min(...rows.filter(({ name }) => name === row.name).map(deliveredOf));
+    if (least > 1) return rowName(row);
+    return `${rowName(row)}, ${tables.length > 1 ? 'at worst ' : ''}${percentText(least)} delivered`;
+  };
+}
+
+/** Returns the name of a figure of one table. */
+function fileOf(index: number, place: string, what: string): string {
+  return [index + 1, fileName(place), what].filter(Boolean).join('-');
+}
+
+/** Returns delivery over time, and time against bytes, with a panel for each of these tables. */
+function inTime(
+  { graphs }: Comparison,
+  indices: readonly number[],
+  spreads: readonly Spread[],
+  { graphName }: Names,
+): Figure[] {
+  const place = visibleLine(graphName(indices[0]));
+  const tables = indices.map((index) => graphs[index]);
+  const drawings = {
+    'Delivery over time': deliveryFigure(tables, spreads),
+    'Time against bytes': bytesFigure(tables),
+  };
+  return captioned(
+    tables,
+    Object.entries(drawings).map(([what, drawing]) => {
+      const file = fileName(what.toLowerCase());
+      const name = indices.length === graphs.length ? file : fileOf(indices[0], place, file);
+      return (
+        drawing !== null && {
+          ...drawing,
+          name,
+          title: tables.length === 1 ? `${what} on ${place}` : what,
+        }
+      );
+    }),
+  );
+}
+
 function ofSeries(
   comparison: Comparison,
   index: number,
@@ -104,30 +188,31 @@ function ofSeries(
   const measured = differing(measures, one);
   const name = series.length === 1 ? 'over-graphs' : `over-graphs-${index + 1}`;
   const place = visibleLine(names.seriesName(one));
-  return captioned(
-    graphs.map((graph) => comparison.graphs[graph]),
-    [
-      {
-        name,
-        title: `Speed-up over ${place}`,
-        caption: `Mean rounds of ${baseline} / mean rounds of the algorithm. Large dots: one per graph. Small dot: geometric mean${rows.some(({ interval }) => interval) ? ' with its 95 % confidence interval for further graphs' : ''}.`,
-        draw: (canvas) => drawOverGraphs(canvas, { ...comparison, baseline }, one, names),
-      },
-      measured.length > 0 && {
-        name: `${name}-measures`,
-        title: `Rounds by graph measure${series.length === 1 ? '' : ` on ${place}`}`,
-        caption: [
-          'Mean rounds on each graph with 95 % confidence intervals.',
-          graphs.length >= FITTED && 'Lines: least-squares fits with 95 % confidence bands.',
-          rows.length > MOST_OTHERS + 1 &&
-            `Shown are ${baseline} and the ${MOST_OTHERS} fastest others of ${rows.length} algorithms.`,
-        ]
-          .filter(Boolean)
-          .join(' '),
-        draw: (canvas) => drawMeasures(canvas, one, measured, names),
-      },
-    ],
-  );
+  const tables = graphs.map((graph) => comparison.graphs[graph]);
+  const isTimed = tables[0].conditions.isTimed === true;
+  const named = { ...names, rowName: withShare(tables, names) };
+  const outcome = isTimed ? 'time' : 'rounds';
+  return captioned(tables, [
+    {
+      name,
+      title: `Speed-up over ${place}`,
+      caption: `${ratioText(tables, baseline)} Large dots: one per graph. Small dot: geometric mean${rows.some(({ interval }) => interval) ? ' with its 95 % confidence interval for further graphs' : ''}.`,
+      draw: (canvas) => drawOverGraphs(canvas, { ...comparison, baseline }, one, named),
+    },
+    measured.length > 0 && {
+      name: `${name}-measures`,
+      title: `${isTimed ? 'Time' : 'Rounds'} by graph measure${series.length === 1 ? '' : ` on ${place}`}`,
+      caption: [
+        `Mean ${outcome} on each graph with 95 % confidence intervals.`,
+        graphs.length >= FITTED && 'Lines: least-squares fits with 95 % confidence bands.',
+        rows.length > MOST_OTHERS + 1 &&
+          `Shown are ${baseline} and the ${MOST_OTHERS} fastest others of ${rows.length} ${isTimed ? 'combinations' : 'algorithms'}.`,
+      ]
+        .filter(Boolean)
+        .join(' '),
+      draw: (canvas) => drawMeasures(canvas, one, measured, named, isTimed),
+    },
+  ]);
 }
 
 function ofGraph(
@@ -141,7 +226,7 @@ function ofGraph(
   const { rows, conditions } = graph;
   const baseline = baselineIn(rows, comparison, names);
   const place = visibleLine(graphName(index));
-  const file = (what: string) => [index + 1, fileName(place), what].filter(Boolean).join('-');
+  const file = (what: string) => fileOf(index, place, what);
   const panels = panelsOf(graph, spreads);
   const isReach = hasRumors(graph);
   const costs = costsOf(graph, isReach, rowName);
@@ -158,8 +243,8 @@ function ofGraph(
       rows.some(({ contrast }) => contrast !== null) && {
         name: file('speed-up'),
         title: `Speed-up over ${baseline} on ${place}`,
-        caption: `Mean rounds of ${baseline} / mean rounds of the algorithm. Lines: simultaneous 95 % confidence intervals. If a line crosses 1, the difference is not significant.`,
-        draw: (canvas) => drawSpeedUps(canvas, graph, baseline, rowName),
+        caption: `${ratioText([graph], baseline)} Lines: simultaneous 95 % confidence intervals. If a line crosses 1, the difference is not significant.`,
+        draw: (canvas) => drawSpeedUps(canvas, graph, baseline, withShare([graph], names)),
       },
       panels.length > 0 && {
         name: file('curves'),
@@ -194,11 +279,11 @@ export interface PageFigure {
   readonly narrow: string;
 }
 
-/** Draws the figures of the choice and the trend, the curves of all runs by round, and the rounds by graph measure. */
+/** Draws the figures of the choice and the trend, the curves of all runs, time against bytes, and the results by graph measure. */
 export function pageFigures(comparison: Comparison, figureData: FigureData): PageFigure[] {
-  const { answers, rankings } = figuresOf(comparison, figureData);
+  const { answers, overviews, rankings } = figuresOf(comparison, figureData);
   const others = rankings.flat().filter(({ name }) => /-(curves|measures)$/.test(name));
-  return [...answers, ...others].map((figure) => ({
+  return [...answers, ...overviews, ...others].map((figure) => ({
     title: figure.title,
     caption: figure.caption,
     wide: drawn(figure, false),

@@ -35,11 +35,15 @@ export async function measureCompared(
   // A graph without a hash is not known.
   const known = new Map<string | null, GraphMeasures['findings'] | null>([[null, null]]);
   for (const graph of graphs) {
-    const { sha256 } = graph.conditions;
+    const { sha256, isNetwork } = graph.conditions;
+    // On a network, each protocol has its own graph.
+    if (isNetwork) known.set(sha256, null);
     if (!known.has(sha256)) known.set(sha256, await measure(graph, MEASURED));
   }
   return MEASURED.map((name) => ({
     name,
-    values: graphs.map(({ conditions }) => known.get(conditions.sha256)?.get(name)?.value ?? null),
+    values: graphs.map(({ conditions: { sha256, isNetwork, nodes } }) =>
+      isNetwork && name === 'nodeCount' ? nodes : (known.get(sha256)?.get(name)?.value ?? null),
+    ),
   }));
 }

@@ -33,7 +33,8 @@ export async function readFigureData(
   const measures = await measureCompared(comparison, ({ conditions, rows }, names) =>
     measureStored(found.get(rows[0].folder)!, conditions, names, notice),
   );
-  return { spreads, measures };
+  const inTime = comparison.inTime && (await readFigureData(comparison.inTime, storages, notice));
+  return { spreads, measures, inTime };
 }
 
 async function spreadsOf({ storage, simulation }: Found, graph: string): Promise<Spread[]> {

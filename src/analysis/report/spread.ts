@@ -1,27 +1,42 @@
-import { quantile } from '../../base/statistics/index.ts';
+import { mean, quantile } from '../../base/statistics/index.ts';
 import type { RunCurve } from '../../simulation/storage/index.ts';
 
-/** The spread of a value by round, over the runs of one sample. All lists are parallel. */
-export interface Spread {
-  /** Folder, graph and parameters identify the sample, as in the rows of a comparison. */
-  readonly folder: string;
-  readonly graph: string;
-  readonly parameters: string;
-  /** `holding`: number of nodes with the final value; `spread`: maximum - minimum of the values. */
-  readonly kind: keyof RunCurve;
-  readonly rounds: readonly number[];
+/** The curves of one sample, over its runs. All lists are parallel. */
+type Band = {
   /** 10th percentile of the runs. */
   readonly low: readonly number[];
-  readonly median: readonly number[];
   /** 90th percentile of the runs. */
   readonly high: readonly number[];
+} & (
+  | {
+      /** `holding`: number of nodes with the final value; `spread`: maximum - minimum of the values. */
+      readonly kind: 'holding' | 'spread';
+      readonly rounds: readonly number[];
+      readonly median: readonly number[];
+    }
+  /** Entry k is the share of pairs that were delivered within `curveTime(k)`. */
+  | { readonly kind: 'delivery'; readonly mean: readonly number[] }
+);
+
+/** Folder, graph and parameters identify a sample, as in the rows of a comparison. */
+type Whose = Readonly<Record<'folder' | 'graph' | 'parameters', string>>;
+
+/** The spread of a value by round, or of items in time, over the runs of one sample. */
+export type Spread = Band & Whose;
+
+/** Returns the spread of a row. */
+export function spreadOf(row: Whose, spreads: readonly Spread[]): Spread | undefined {
+  return spreads.find(
+    ({ folder, graph, parameters }) =>
+      folder === row.folder && graph === row.graph && parameters === row.parameters,
+  );
 }
 
 /** Collects the curves of one sample. Samples only some of the rounds of long runs, to save memory. */
 export interface SpreadCollector {
   add(curve: RunCurve): void;
   /** Returns null if a run has no curve, as in results of format 1 and of the published system. */
-  spread(): Omit<Spread, 'folder' | 'graph' | 'parameters'> | null;
+  spread(): Band | null;
 }
 
 /** Every round up to EACH is sampled. After that, each sampled round is STEP times the previous one. */
@@ -33,11 +48,13 @@ export function createSpreadCollector(): SpreadCollector {
   const curves: Float64Array[] = [];
   const kinds = new Set<keyof RunCurve | null>();
   return {
-    add({ holding, spread }) {
-      kinds.add(holding ? 'holding' : spread ? 'spread' : null);
+    add({ holding, spread, delivery }) {
+      kinds.add(holding ? 'holding' : spread ? 'spread' : delivery ? 'delivery' : null);
       const values = holding ?? spread ?? [];
       curves.push(
-        Float64Array.from(roundsUntil(values.length - 1), (round) => valueAt(values, round)),
+        delivery
+          ? Float64Array.from(delivery.length === 0 ? [0] : delivery)
+          : Float64Array.from(roundsUntil(values.length - 1), (round) => valueAt(values, round)),
       );
     },
     spread() {
@@ -45,15 +62,15 @@ export function createSpreadCollector(): SpreadCollector {
       if (kinds.size !== 1 || kind === null) return null;
       // Math.max fails with very many arguments.
       const count = curves.reduce((most, { length }) => Math.max(most, length), 0);
-      const rounds = [...roundsUntil(Number.MAX_SAFE_INTEGER, count)];
-      const at = (share: number) =>
-        rounds.map((_, place) =>
-          quantile(
-            curves.map((curve) => valueAt(curve, place)),
-            share,
-          ),
+      const over = (summary: (values: number[]) => number) =>
+        Array.from({ length: count }, (_, place) =>
+          summary(curves.map((curve) => valueAt(curve, place))),
         );
-      return { kind, rounds, low: at(0.1), median: at(0.5), high: at(0.9) };
+      const at = (share: number) => over((values) => quantile(values, share));
+      const band = { low: at(0.1), high: at(0.9) };
+      if (kind === 'delivery') return { kind, ...band, mean: over(mean) };
+      const rounds = [...roundsUntil(Number.MAX_SAFE_INTEGER, count)];
+      return { kind, ...band, rounds, median: at(0.5) };
     },
   };
 }

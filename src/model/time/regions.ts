@@ -46,6 +46,10 @@ const ROUND_TRIPS = {
   'Australia East': [203, 167, 298, 265, 154, 96, 105, null],
 };
 
+/** The credit that the license of the shipped table asks for, for reports. */
+export const REGIONS_CREDIT =
+  'Latencies between regions are halves of the median round trips in Microsoft\'s "Azure network round-trip latency statistics" for the 30 days up to July 2, 2026 (CC BY 4.0), with 1 ms inside a region.';
+
 /** The shipped table. Simulations store what they use of it, so it can be updated. */
 export const SHIPPED_REGIONS: Regions = {
   names: Object.keys(ROUND_TRIPS),

@@ -13,7 +13,7 @@ export function settingAmount(value: number, unit: Unit): string {
 }
 
 /** By the unit of an outcome: its symbols, each 1,000 times the one before. */
-const SYMBOLS: Readonly<Record<string, readonly string[]>> = {
+export const SYMBOLS: Readonly<Record<string, readonly string[]>> = {
   ms: ['ms', 's'],
   bytes: ['B', 'kB', 'MB', 'GB'],
   'bytes per second': ['B/s', 'kB/s', 'MB/s', 'GB/s'],

@@ -5,7 +5,7 @@ import type { Comparison } from '../comparison.ts';
 import { hasRumors, stoppedOf } from '../summarize.ts';
 import { settingSentences } from '../trend/setting-sentences.ts';
 import { ratioCaption, trendCaption } from '../trend/texts.ts';
-import { designOf } from '../trend/variables.ts';
+import { designIn } from '../trend/variables.ts';
 import { cutOffSentences, endsText, limitHints, RUMOR_END, USUAL_END } from './ends.ts';
 import { createNames, listText, type Names } from './names.ts';
 import { alikeSentences, hasAlike, shareSentences } from './shares.ts';
@@ -142,10 +142,7 @@ export function rankingCaption(comparison: Comparison, detail: Detail = 3): stri
   const rows = graphs.flatMap((graph) => graph.rows);
   const { isTimed } = graphs[0].conditions;
   if (isTimed) {
-    const samples = graphs.flatMap((one) =>
-      one.rows.map((row) => ({ ...row, conditions: one.conditions, runs: [] })),
-    );
-    if (!trend) texts.push(...settingSentences(designOf(samples)));
+    if (!trend) texts.push(...settingSentences(designIn(graphs)));
     texts.push(...timedCaption(rows, rankedColumns(rows, detail)));
   } else {
     // The caption of a trend already names them.

@@ -2,6 +2,7 @@
 import { wordsOf } from '../../../base/errors/index.ts';
 import { AMOUNTS, faultSpec } from '../../../model/faults/fault-spec.ts';
 import { numberOf, settingsWhere } from '../../../model/settings.ts';
+import type { ComparedGraph } from '../compared-graph.ts';
 import { type Conditions, conditionsKey, cutOffRuleOf } from '../conditions.ts';
 import { isSameRun } from '../contrast.ts';
 import type { Sample } from '../samples.ts';
@@ -132,6 +133,13 @@ export function designOf(
     shared: all.filter(({ levels }) => levels.length === 1),
     following,
   };
+}
+
+/** Returns the design of the rows of some tables. */
+export function designIn(tables: readonly ComparedGraph[]): Design {
+  return designOf(
+    tables.flatMap(({ rows, conditions }) => rows.map((row) => ({ ...row, conditions, runs: [] }))),
+  );
 }
 
 /** Returns the settings of samples in time, with a value wherever an absent one means something. */

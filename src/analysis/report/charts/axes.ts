@@ -1,4 +1,5 @@
 /** Axes that contain all their values, with round ticks whose labels do not overlap. */
+import { SYMBOLS } from '../../compare/texts/amounts.ts';
 import { textWidth } from './canvas.ts';
 
 /** An axis of a panel. */
@@ -10,6 +11,8 @@ export interface Axis {
   share(value: number): number;
   /** Lists of ticks, from the best to the sparsest. */
   readonly ticks: readonly (readonly number[])[];
+  /** Returns the label of a tick. */
+  text(tick: number): string;
 }
 
 /** Font size of the labels of ticks. */
@@ -32,6 +35,15 @@ export function valueAxis(values: readonly number[], isLog?: boolean): Axis {
   return linearAxis(ends[0] * step, ends[1] * step, step);
 }
 
+/** Times get a logarithmic axis from this ratio on, since one slow protocol would hide how the others differ. */
+export const TIMES_APART = 10;
+
+/** Returns an axis for the results of an outcome with this unit. */
+export function outcomeAxis(values: readonly number[], unit: string): Axis {
+  const [least, most] = extentOf(values);
+  return valueAxis(values, unit === 'ms' ? most > TIMES_APART * least : undefined);
+}
+
 /**
  * Returns an axis for the ascending values of a setting or a measure. They are its ticks if their labels fit, unless it
  * is to be linear with round ticks.
@@ -49,6 +61,26 @@ export function levelAxis(levels: readonly number[], { hasRoundTicks = false } =
   return !hasRoundTicks && isShort && levels.length <= 10
     ? { ...axis, ticks: [levels, ...axis.ticks] }
     : axis;
+}
+
+/**
+ * Returns an axis whose ticks are in a unit that suits them, and its label with that unit: "time (s)". Other units than those
+ * of runs in time change nothing.
+ */
+export function withUnit(axis: Axis, label: string, unit = ''): { axis: Axis; label: string } {
+  const scaled = (factor: number, symbol: string) => ({
+    axis: { ...axis, text: (tick: number) => tickText(tick / factor) },
+    label: `${label} (${symbol})`,
+  });
+  if (unit === 'share of pairs' || unit === 'share of the range') return scaled(0.01, '%');
+  if (unit === 'Mbit') return scaled(1, 'Mbit/s');
+  if (!Object.hasOwn(SYMBOLS, unit)) return { axis, label };
+  const [best = []] = axis.ticks;
+  const least = best.find((tick) => tick > 0) ?? 0;
+  const step = SYMBOLS[unit].findLastIndex(
+    (_, at) => at === 0 || (axis.ends[1] >= 2 * 1000 ** at && least >= 1000 ** at / 10),
+  );
+  return scaled(1000 ** step, SYMBOLS[unit][step]);
 }
 
 /** Says which axes are logarithmic, given their labels. */
@@ -83,6 +115,7 @@ function linearAxis(from: number, to: number, step: number): Axis {
     ends: [from, to],
     share: (value) => (value - from) / (to - from),
     ticks,
+    text: tickText,
   };
 }
 
@@ -107,6 +140,7 @@ function logAxis(from: number, to: number, hasZero = false): Axis {
     ends: [hasZero ? 0 : from, to],
     share: (value) => (value === 0 ? 0 : (Math.log10(value) - low) / (high - low)),
     ticks: ticks.filter(({ length }) => length > 1),
+    text: tickText,
   };
 }
 
@@ -118,7 +152,7 @@ function thinned(ticks: readonly number[]): (readonly number[])[] {
 /** Returns the best ticks that fit on an axis of this length, in pixels. */
 export function fittingTicks(axis: Axis, length: number, isAcross: boolean): readonly number[] {
   const room = (tick: number) =>
-    isAcross ? textWidth(tickText(tick), TICK_SIZE) / 2 + 3 : 0.8 * TICK_SIZE;
+    isAcross ? textWidth(axis.text(tick), TICK_SIZE) / 2 + 3 : 0.8 * TICK_SIZE;
   const isApart = (one: number, next: number) =>
     (axis.share(next) - axis.share(one)) * length >= room(one) + room(next);
   const fits = (ticks: readonly number[]) =>

@@ -6,7 +6,7 @@ import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
 import { residueOf } from '../../compare/summarize.ts';
 import type { Statistic } from '../../compare/trend/statistic.ts';
 import { capitalized } from '../../compare/trend/words.ts';
-import { type Axis, logSentences, valueAxis } from './axes.ts';
+import { type Axis, logSentences, outcomeAxis, valueAxis, withUnit } from './axes.ts';
 import { type Canvas, type Figure, fileName } from './canvas.ts';
 import { cellsOf, drawGrid, type GridPanel, keyOf } from './grid.ts';
 import {
@@ -19,16 +19,17 @@ import {
   spotOf,
   stylesOf,
 } from './lines.ts';
+import { pointLabels, shareSentence, shareText } from './point-labels.ts';
 
 /** Returns the figure of a choice, with a caption that can stand alone. */
 export function choiceFigure(choice: Choice): Figure {
   const { cost, outcome, cases, ofCases, requirements } = choice;
   const all = cases.flatMap(({ candidates }) => candidates);
   const [x, y] = (['cost', 'outcome'] as const).map((what) =>
-    valueAxis([
-      ...numbersIn(all.map((one) => spotOf(null, one[what]))),
-      ...limitsOf(choice, choice[what]),
-    ]),
+    outcomeAxis(
+      [...numbersIn(all.map((one) => spotOf(null, one[what]))), ...limitsOf(choice, choice[what])],
+      choice[what].unit,
+    ),
   );
   const [drawn, others] = [true, false].map((isDrawn) => requirementsText(choice, isDrawn));
   const sentences = [
@@ -40,6 +41,7 @@ export function choiceFigure(choice: Choice): Figure {
     all.some(({ isChosen }) => isChosen) &&
       `Chosen: the cheapest${requirements.length > 0 ? ' that is shown to meet all requirements' : ''}.`,
     !all.every(isKnown) && 'A dot is missing where runs lack an outcome or did not get that far.',
+    shareSentence(all.map(({ cost }) => cost)),
     ...logSentences({ [cost.label]: x, [outcome.label]: y }),
     ...choiceCaption(choice, true),
     ...choice.setting,
@@ -73,6 +75,7 @@ function drawChoice(canvas: Canvas, choice: Choice, x: Axis, y: Axis): SVGSVGEle
   const { palette, isNarrow } = canvas;
   const all = cases.flatMap(({ candidates }) => candidates);
   const styles = stylesOf(palette, all, ofCandidates, false);
+  const across = withUnit(x, cost.label, cost.unit);
   const frontier = { color: palette.quiet, dash: 'none', width: 0.8 };
   const limit = { color: palette.ink, dash: '5,3', width: 1 };
   const { columns, cells } = cellsOf(cases, ofCases, isNarrow ? 2 : 3);
@@ -109,8 +112,8 @@ function drawChoice(canvas: Canvas, choice: Choice, x: Axis, y: Axis): SVGSVGEle
     const verdict = chosen ? chosen.name && `chosen: ${chosen.name}` : 'none chosen';
     return {
       title: [title, verdict].filter(Boolean).map(visibleLine).join('\n'),
-      ...{ cell: cells[index], x, xLabel: cost.label },
-      marks: (toX, toY) => [
+      ...{ cell: cells[index], x: across.axis, xLabel: across.label },
+      marks: (toX, toY, frame) => [
         ...lineMarks(
           known.map((one) => {
             const { y: at, low, high } = spotOf(null, one.cost);
@@ -121,6 +124,14 @@ function drawChoice(canvas: Canvas, choice: Choice, x: Axis, y: Axis): SVGSVGEle
           true,
         ),
         ...lineMarks(inPixels(lines, toX, toY), palette),
+        ...pointLabels(
+          known.map((one) => ({
+            ...{ x: toX(one.cost.value!), y: toY(one.outcome.value!) },
+            text: shareText(one.cost),
+          })),
+          frame,
+          palette,
+        ).marks,
       ],
     };
   });
@@ -133,7 +144,7 @@ function drawChoice(canvas: Canvas, choice: Choice, x: Axis, y: Axis): SVGSVGEle
       ? [{ name: 'chosen', style: { color: palette.ink, ...RING } }]
       : []),
   ];
-  return drawGrid(canvas, { panels, columns, y: { axis: y, label: outcome.label }, key });
+  return drawGrid(canvas, { panels, columns, y: withUnit(y, outcome.label, outcome.unit), key });
 }
 
 /** A row of a ranking as a point: its messages per node, and its rounds or the share of nodes that it reaches. */

@@ -1,5 +1,5 @@
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
-import type { Spread } from '../spread.ts';
+import { type Spread, spreadOf } from '../spread.ts';
 import { levelAxis, valueAxis } from './axes.ts';
 import type { Canvas } from './canvas.ts';
 import { columnsFor, drawGrid, type GridPanel } from './grid.ts';
@@ -10,17 +10,14 @@ import { knowledgeColor } from './palette.ts';
 /** An algorithm and its curves. */
 interface Panel {
   readonly row: ComparedRow;
-  readonly spread: Spread;
+  readonly spread: Exclude<Spread, { kind: 'delivery' }>;
 }
 
 /** Returns the algorithms of a graph that have curves, in the order of the table. */
 export function panelsOf({ rows }: ComparedGraph, spreads: readonly Spread[]): Panel[] {
   return rows.flatMap((row) => {
-    const { folder, graph, parameters } = row;
-    const spread = spreads.find(
-      (one) => one.folder === folder && one.graph === graph && one.parameters === parameters,
-    );
-    return spread === undefined ? [] : [{ row, spread }];
+    const spread = spreadOf(row, spreads);
+    return spread === undefined || spread.kind === 'delivery' ? [] : [{ row, spread }];
   });
 }
 

@@ -2,9 +2,12 @@
 import { link, type Markish, rect, type TextOptions, text } from '@observablehq/plot';
 import { visibleLine } from '../../../base/errors/index.ts';
 import { type Levels, levelsText, type Variable } from '../../compare/trend/variables.ts';
-import { type Axis, fittingTicks, TICK_SIZE, tickText } from './axes.ts';
+import { type Axis, fittingTicks, TICK_SIZE } from './axes.ts';
 import { type Canvas, drawPlot, textWidth, widthOf, wrapName } from './canvas.ts';
 import { type LineStyle, lineMarks, type ToPixels, withoutInterval } from './lines.ts';
+
+/** A rectangle, or a line between two corners. */
+export type Box = Readonly<Record<'x1' | 'y1' | 'x2' | 'y2', number>>;
 
 /** A panel of a grid. */
 export interface GridPanel {
@@ -15,7 +18,7 @@ export interface GridPanel {
   readonly xLabel: string;
   /** The names of its rows, if the grid has no vertical axis. Row i is then at `y(i)`. */
   readonly rows?: readonly string[];
-  marks(x: ToPixels, y: ToPixels): Markish[];
+  marks(x: ToPixels, y: ToPixels, frame: Box): Markish[];
 }
 
 /** An entry of a legend. */
@@ -147,7 +150,7 @@ function framesOf(canvas: Canvas, { panels, columns, y }: Grid, margin: number, 
     const yTicks = typeof y === 'number' ? [] : fittingTicks(y.axis, y2 - y1 - INSET, false);
     return row.map((panel, index) => {
       const x1 = margin + (panel.cell % columns) * step + named;
-      const inset = Math.max(INSET, widest(panel.x.ticks.flat().map(tickText)) / 2 - 4);
+      const inset = Math.max(INSET, widest(panel.x.ticks.flat().map(panel.x.text)) / 2 - 4);
       const toX: ToPixels = (value) => x1 + inset + panel.x.share(value) * (width - 2 * inset);
       return {
         ...{ ...panel, x1, x2: x1 + width, y1, y2, toX, toY, yTicks, isFirst: index === 0 },
@@ -163,7 +166,7 @@ function framesOf(canvas: Canvas, { panels, columns, y }: Grid, margin: number, 
 function leftOf(canvas: Canvas, grid: Grid): { label: string; margin: number } {
   const { y } = grid;
   if (typeof y === 'number') return { label: '', margin: 0 };
-  const ticks = widest(y.axis.ticks.flat().map(tickText)) + 16;
+  const ticks = widest(y.axis.ticks.flat().map(y.axis.text)) + 16;
   const { frames } = framesOf(canvas, grid, ticks + 2 * SIZE, 0);
   const label = wrapped(y.label, SIZE, frames.at(-1)!.y2 - frames[0].y1 + 16);
   return { label, margin: ticks + SIZE * linesIn([label]) };
@@ -195,11 +198,13 @@ export function drawGrid(canvas: Canvas, grid: Grid): SVGSVGElement {
     across(frame, frame.y2),
     ...frame.xTicks.map((tick) => down(frame.toX(tick), frame.y2, frame.y2 + 3)),
   ]);
-  const xTicks = frames.flatMap(({ xTicks, toX, y2 }) =>
-    xTicks.map((tick) => ({ x: toX(tick), y: y2 + 11, text: tickText(tick) })),
+  const xTicks = frames.flatMap(({ x, xTicks, toX, y2 }) =>
+    xTicks.map((tick) => ({ x: toX(tick), y: y2 + 11, text: x.text(tick) })),
   );
   const yTicks = frames.flatMap(({ yTicks, toY, x1, isFirst }) =>
-    isFirst ? yTicks.map((tick) => ({ x: x1 - 5, y: toY(tick), text: tickText(tick) })) : [],
+    isFirst && typeof y !== 'number'
+      ? yTicks.map((tick) => ({ x: x1 - 5, y: toY(tick), text: y.axis.text(tick) }))
+      : [],
   );
   const rows = frames.flatMap(({ rows, x1, toY }) =>
     rows.map((name, at) => ({ x: x1 - 4, y: toY(at), text: name })),
@@ -234,7 +239,7 @@ export function drawGrid(canvas: Canvas, grid: Grid): SVGSVGElement {
       }),
       labels('x-labels', xLabels, { fill: ink, lineAnchor: 'top' }),
       labels('y-label', [yLabel], { fill: ink, rotate: -90, lineHeight: 1 }),
-      ...frames.flatMap(({ marks, toX, toY }) => marks(toX, toY)),
+      ...frames.flatMap((frame) => frame.marks(frame.toX, frame.toY, frame)),
     ],
   });
 }

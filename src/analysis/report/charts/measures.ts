@@ -3,7 +3,7 @@ import type { ComparedSeries } from '../../compare/index.ts';
 import type { Names } from '../../compare/texts/names.ts';
 import { columnName } from '../../compare/trend/statistic.ts';
 import type { ComparedMeasure } from '../measured.ts';
-import { levelAxis, valueAxis } from './axes.ts';
+import { levelAxis, valueAxis, withUnit } from './axes.ts';
 import type { Canvas } from './canvas.ts';
 import { columnsFor, drawGrid, type GridPanel } from './grid.ts';
 import {
@@ -38,12 +38,13 @@ export function differing(
   });
 }
 
-/** Draws rounds against graph measures: one panel per measure, with a line for the baseline and each of the fastest. */
+/** Draws rounds, or the time, against graph measures: one panel per measure, with a line for the baseline and each of the fastest. */
 export function drawMeasures(
   canvas: Canvas,
   { rows, graphs }: ComparedSeries,
   measures: readonly ComparedMeasure[],
   names: Names,
+  isTimed: boolean,
 ): SVGSVGElement {
   const { isNarrow, palette } = canvas;
   const others = rows.filter(({ isBaseline }) => !isBaseline).slice(0, MOST_OTHERS);
@@ -78,8 +79,10 @@ export function drawMeasures(
       marks: (x, y) => lineMarks(inPixels(panel.lines, x, y), palette),
     }),
   );
-  const rounds = numbersIn(drawn.flatMap(spotsIn));
-  const y = { axis: valueAxis(rounds, false), label: 'mean rounds' };
+  const axis = valueAxis(numbersIn(drawn.flatMap(spotsIn)), false);
+  const y = isTimed
+    ? withUnit(axis, 'mean time to delivery', 'ms')
+    : { axis, label: 'mean rounds' };
   return drawGrid(canvas, { panels, columns: columnsFor(panels.length, isNarrow ? 2 : 3), y, key });
 }
 

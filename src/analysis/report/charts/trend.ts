@@ -2,18 +2,19 @@
 import { visibleLine } from '../../../base/errors/index.ts';
 import { pointsIn, ranked, trendCaption, trendTitle } from '../../compare/trend/texts.ts';
 import type { Trend, TrendPoint } from '../../compare/trend/trend.ts';
-import { levelText } from '../../compare/trend/variables.ts';
+import { levelCell, levelText, type Variable } from '../../compare/trend/variables.ts';
 import { estimateText } from '../../compare/trend/words.ts';
-import { type Axis, levelAxis, logSentences, valueAxis } from './axes.ts';
+import { type Axis, levelAxis, logSentences, outcomeAxis, withUnit } from './axes.ts';
 import { type Canvas, type Figure, fileName, textWidth } from './canvas.ts';
-import { cellsOf, drawGrid, type GridPanel, keyOf, labels } from './grid.ts';
+import { type Box, cellsOf, drawGrid, type GridPanel, keyOf, labels } from './grid.ts';
 import { HUES, inPixels, lineMarks, numbersIn, spotOf, stylesOf, type ToPixels } from './lines.ts';
+import { pointLabels, shareSentence, shareText } from './point-labels.ts';
 
 /** Returns the figure of a trend, with a caption that can stand alone. */
 export function trendFigure(trend: Trend): Figure {
   const { statistic, by, ofPanels, panels } = trend;
   const points = pointsIn(trend);
-  const axis = valueAxis(numbersIn(points.map((point) => spotOf(null, point))));
+  const axis = outcomeAxis(numbersIn(points.map((point) => spotOf(null, point))), statistic.unit);
   const isLine = by?.isNumeric === true;
   const isBare = ({ isAlike, interval }: TrendPoint) => isAlike && interval === null;
   const hasBars = panels.some(({ lines }) =>
@@ -30,6 +31,7 @@ export function trendFigure(trend: Trend): Figure {
     points.some(({ interval }) => interval) &&
       `${isLine ? (hasBars ? 'Bands and bars' : 'Bands') : 'Bars'}: 95 % confidence intervals.`,
     points.some(isBare) && 'Where all runs have the same value, there is no interval.',
+    shareSentence(points),
     ...logSentences({ [statistic.label]: axis }),
     ...(isLine ? logSentences({ [by.label]: levelAxis(by.levels as number[]) }) : []),
   ];
@@ -53,7 +55,7 @@ function drawLines(canvas: Canvas, trend: Trend, axis: Axis): SVGSVGElement {
     ofLines,
     true,
   );
-  const x = levelAxis(by!.levels as number[]);
+  const { axis: x, label } = axisOf(by!);
   const { columns, cells } = cellsOf(trend.panels, ofPanels, isNarrow ? 3 : 5);
   const panels = trend.panels.map(({ title, lines }, index): GridPanel => {
     const drawn = lines.map(({ name, points }) => ({
@@ -61,21 +63,36 @@ function drawLines(canvas: Canvas, trend: Trend, axis: Axis): SVGSVGElement {
       spots: points.map((point) => spotOf(point.at as number, point)),
     }));
     return {
-      ...{ title: visibleLine(title), cell: cells[index], x, xLabel: visibleLine(by!.label) },
-      marks: (toX, toY) => lineMarks(inPixels(drawn, toX, toY), palette),
+      ...{ title: visibleLine(title), cell: cells[index], x, xLabel: visibleLine(label) },
+      marks(toX, toY, frame) {
+        const placed = inPixels(drawn, toX, toY);
+        const shares = placed.flatMap(({ spots }, line) =>
+          spots.map((spot, at) => ({ ...spot, text: shareText(lines[line].points[at]) })),
+        );
+        return [...lineMarks(placed, palette), ...pointLabels(shares, frame, palette).marks];
+      },
     };
   });
-  const y = { axis, label: statistic.label };
+  const y = withUnit(axis, statistic.label, statistic.unit);
   return drawGrid(canvas, { panels, columns, y, key: keyOf(styles) });
+}
+
+/** Returns the axis of a numeric variable, and its label. */
+function axisOf(by: Variable): { axis: Axis; label: string } {
+  const axis = levelAxis(by.levels as number[]);
+  // Users write sizes in multiples of 1,000 or of 1,024, so each tick has its own unit.
+  if (by.unit !== 'bytes') return withUnit(axis, by.label, by.unit);
+  return { axis: { ...axis, text: (tick) => levelCell(tick, by) }, label: by.label };
 }
 
 /** Distance of the dots of one row, in pixels. */
 const DODGE = 8;
 
 /** Draws a row for each level of `by`, with a dot for each combination. Without `by`, each combination has a row. */
-function drawDots(canvas: Canvas, given: Trend, x: Axis): SVGSVGElement {
+function drawDots(canvas: Canvas, given: Trend, axis: Axis): SVGSVGElement {
   const trend = given.by === null && given.ofLines.length === 0 ? asOnePanel(given) : given;
   const { by, statistic } = trend;
+  const { axis: x, label: xLabel } = withUnit(axis, statistic.label, statistic.unit);
   const { palette } = canvas;
   const styles = stylesOf(
     palette,
@@ -94,14 +111,16 @@ function drawDots(canvas: Canvas, given: Trend, x: Axis): SVGSVGElement {
       lines.some(({ points }) => points.some(({ at }) => at === level)),
     );
     const rows = levels?.map((level) => levelText(by!, level)) ?? lines.map(({ name }) => name);
-    const marks = (toX: ToPixels, toY: ToPixels) => {
+    const marks = (toX: ToPixels, toY: ToPixels, frame: Box) => {
       const yOf = ({ at }: TrendPoint, line: number) =>
         levels ? toY(levels.indexOf(at!)) + (line - (lines.length - 1) / 2) * DODGE : toY(line);
       const drawn = lines.map(({ name, points }, line) => ({
         style: isPlain ? plain : styles.get(name)!,
         spots: points.map((point) => {
           const { y, low, high } = spotOf(null, point);
-          return { x: toX(y), y: yOf(point, line), low: toX(low), high: toX(high) };
+          const across = [toX(low), toX(high)] as const;
+          const spot = { x: toX(y), y: yOf(point, line), low: across[0], high: across[1] };
+          return { ...spot, across, text: shareText(point) };
         }),
       }));
       const gaps = lines.flatMap(({ points: [point] }, line) =>
@@ -110,13 +129,18 @@ function drawDots(canvas: Canvas, given: Trend, x: Axis): SVGSVGElement {
           : [],
       );
       const note = { fill: palette.quiet, fontSize: 9, textAnchor: 'start' } as const;
-      return [...lineMarks(drawn, palette, true), labels('gaps', gaps, note)];
+      const shares = pointLabels(
+        drawn.flatMap(({ spots }) => spots),
+        frame,
+        palette,
+      );
+      return [...lineMarks(drawn, palette, true), labels('gaps', gaps, note), ...shares.marks];
     };
     return {
       title: visibleLine(panel.title),
       rows: rows.map(visibleLine),
       x,
-      xLabel: statistic.label,
+      xLabel,
       marks,
     };
   });

@@ -15,55 +15,91 @@ const FEW = { paragraphs: 4, problems: 3, rows: 24, tables: 6 };
 /** The rankings get figures until these have this many rows. Each figure counts as 10 more, for its axes and caption. */
 const MOST_DRAWN = 1000;
 
+/** A comparison whose runs are all in rounds, or all in time. */
+interface Part {
+  readonly comparison: Comparison;
+  readonly figures: Figures;
+}
+
 /** Returns the content of a report, from the answer to the sources. `command` reproduces the report. */
-export function contentOf(
-  comparison: Comparison,
-  figures: Figures,
-  command: string,
-  document: Document,
-): Html {
+export function contentOf(parts: readonly Part[], command: string, document: Document): Html {
+  const comparisons = parts.map(({ comparison }) => comparison);
+  const isMixed = parts.length > 1;
+  const answers = comparisons.map(
+    (one) => html`${isMixed ? html`<h2>In ${kindOf(one)}</h2>` : null}${answerIn(one)}`,
+  );
+  const sections = parts.map((part, index) => {
+    const { shown, details } = sectionsOf(part, document);
+    const kind = isMixed ? ` in ${kindOf(part.comparison)}` : '';
+    return html`<section>
+${isMixed ? html`<h2>Figures and tables${kind}</h2>` : html`<h2 class="unseen">Figures and tables</h2>`}
+${shown}
+</section>
+<section>
+<h2>Methods${kind}</h2>
+${paragraphs(methodsOf(part.comparison))}
+</section>
+<section>
+<div class="heading"><h2>Details${kind}</h2>${index === 0 ? html`<button type="button" id="unfold" hidden>Unfold all</button>` : null}</div>
+${details}
+${
+  index === parts.length - 1
+    ? sourcesOf(
+        comparisons.flatMap(({ graphs }) => graphs),
+        command,
+      )
+    : null
+}
+</section>`;
+  });
+  return html`<header>
+<h1>${titleOf(...comparisons)}</h1>
+${answers}
+</header>
+<main>
+${sections}
+</main>`;
+}
+
+function kindOf({ graphs }: Comparison): 'rounds' | 'time' {
+  return graphs[0].conditions.isTimed ? 'time' : 'rounds';
+}
+
+function answerIn(comparison: Comparison): Html {
   const [first, ...further] = answerOf(comparison);
   const [lead, ...rest] = first.split(/(?<=\.) (?=[A-Z])/);
   const answer = [lead, rest.join(' '), ...further].filter(Boolean);
+  return html`<div class="answer">${paragraphs(answer.slice(0, FEW.paragraphs))}</div>
+${answer.length > FEW.paragraphs ? fold('More of the answer', paragraphs(answer.slice(FEW.paragraphs))) : null}`;
+}
+
+/** Returns the figures and tables of the first screens, and those that are folded. */
+function sectionsOf({ comparison, figures }: Part, document: Document) {
+  const { answers, overviews } = figures;
   const problems = problemsOf(comparison);
   const draw = (some: readonly Figure[]) => some.map((figure) => drawnFigure(figure, document));
   const [shown, ...folded] = rankingsOf(comparison, figures);
-  const isAnswered = figures.answers.length > 0;
+  const isAnswered = answers.length > 0;
   const parts = (isAnswered ? [shown, ...folded] : folded).map(({ table, drawn, note }) =>
     fold(table.title, html`${tableOf(table)}${draw(drawn)}${note}`, 'ranking'),
   );
   const columns = paragraphs(rankingCaption({ ...comparison, trend: undefined }));
-  return html`<header>
-<h1>${titleOf(comparison)}</h1>
-<div class="answer">${paragraphs(answer.slice(0, FEW.paragraphs))}</div>
-${answer.length > FEW.paragraphs ? fold('More of the answer', paragraphs(answer.slice(FEW.paragraphs))) : null}
-</header>
-<main>
-<section>
-<h2 class="unseen">Figures and tables</h2>
-${draw(isAnswered ? figures.answers : shown.drawn.slice(0, 1))}
+  const [first, ...more] = isAnswered ? [] : [...overviews.slice(0, 1), ...shown.drawn];
+  return {
+    shown: html`${draw(first ? [first] : answers)}
 ${problems.length > FEW.problems ? fold(`${problems.length} limitations`, listOf(problems)) : problems.length > 0 ? html`<p class="limitations">Limitations:</p>${listOf(problems)}` : null}
-${isAnswered ? answerTables(comparison) : shownTable(shown.table, [])}
-</section>
-<section>
-<h2>Methods</h2>
-${paragraphs(methodsOf(comparison))}
-</section>
-<section>
-<div class="heading"><h2>Details</h2><button type="button" id="unfold" hidden>Unfold all</button></div>
-${isAnswered || shown.drawn.length < 2 ? null : fold(`More figures of ${shown.table.title}`, html`${draw(shown.drawn.slice(1))}`, 'ranking')}
+${isAnswered ? answerTables(comparison) : shownTable(shown.table, [])}${draw(overviews.filter((one) => one !== first))}`,
+    details: html`${more.length === 0 ? null : fold(`More figures of ${shown.table.title}`, html`${draw(more)}`, 'ranking')}
 ${
   isAnswered
     ? fold(
-        `Rankings by rounds (${parts.length})`,
+        `Rankings by ${kindOf(comparison)} (${parts.length})`,
         html`${hiddenRanking(comparison, problems)}${parts}${fold('Columns', columns, 'ranking')}`,
         'ranking',
       )
     : html`${parts.length > FEW.tables ? fold(`${parts.length} more rankings`, html`${parts}`, 'ranking') : parts}${fold('Columns', columns)}`
-}
-${sourcesOf(comparison, command)}
-</section>
-</main>`;
+}`,
+  };
 }
 
 function paragraphs(texts: readonly string[]): Html {
@@ -118,18 +154,30 @@ ${problems.length === 0 ? null : fold('Limitations', listOf(problems), 'ranking'
 }
 
 /** Returns a title such as "Gossip: 30 algorithms on ba-1000". */
-export function titleOf(comparison: Comparison): string {
+export function titleOf(...parts: readonly Comparison[]): string {
+  const subjects = parts.map(
+    (one) => `${parts.length > 1 ? `in ${kindOf(one)}, ` : ''}${subjectOf(one)}`,
+  );
+  return `Gossip: ${subjects.join('; ')}`;
+}
+
+function subjectOf(comparison: Comparison): string {
   const { graphs, trend } = comparison;
   const { graphName, rowName } = createNames(comparison);
   const algorithms = new Set(graphs.flatMap(({ rows }) => rows.map(rowName))).size;
   const names = new Set(graphs.map(({ conditions }) => conditions.graph));
-  const where = graphs.length === 1 ? graphName(0) : `${names.size} graphs`;
-  const what = trend ? trendTitle(trend) : `${algorithms} algorithm${algorithms === 1 ? '' : 's'}`;
-  return `Gossip: ${what} on ${names.size === 1 ? [...names][0] : where}`;
+  const where =
+    graphs.length === 1
+      ? graphName(0)
+      : `${names.size} ${graphs.every(({ conditions }) => conditions.isNetwork) ? 'networks' : 'graphs'}`;
+  const what = trend
+    ? trendTitle(trend)
+    : `${algorithms} ${kindOf(comparison) === 'time' ? 'combination' : 'algorithm'}${algorithms === 1 ? '' : 's'}`;
+  return `${what} on ${names.size === 1 ? [...names][0] : where}`;
 }
 
 /** Returns the sources of a report: the command that reproduces it, its graphs and results, and the citation. */
-function sourcesOf({ graphs }: Comparison, command: string): Html {
+function sourcesOf(graphs: Comparison['graphs'], command: string): Html {
   const rows = graphs.flatMap((graph) => graph.rows);
   const versions = [...new Set(rows.flatMap(({ version }) => version ?? []))];
   const texts = (
@@ -143,7 +191,10 @@ function sourcesOf({ graphs }: Comparison, command: string): Html {
   const graphTable = texts(
     'Graphs',
     ['graph', 'nodes', 'edges', 'SHA-256'],
-    graphs.map(({ conditions: { graph, nodes, edges, sha256 } }) => [graph, nodes, edges, sha256]),
+    // The graphs of a network follow from the settings of each folder.
+    graphs.flatMap(({ conditions: { graph, nodes, edges, sha256, isNetwork } }) =>
+      isNetwork ? [] : [[graph, nodes, edges, sha256]],
+    ),
   );
   const resultTable = texts(
     'Results',
@@ -153,8 +204,7 @@ function sourcesOf({ graphs }: Comparison, command: string): Html {
   const version = versions.length === 0 ? '' : ` (version ${versions.join(', ')})`;
   return html`<details class="printed"><summary>Reproduce this report</summary>
 <pre>${command}</pre>
-<h3>Graphs</h3>
-${tableOf(graphTable)}
+${graphTable.rows.length === 0 ? null : html`<h3>Graphs</h3>\n${tableOf(graphTable)}`}
 <h3>Results</h3>
 ${
   versions.length === 0

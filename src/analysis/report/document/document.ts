@@ -3,9 +3,9 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { parseHTML } from 'linkedom';
 import { ownFile } from '../../../base/runtime/index.ts';
 import { writeWhole } from '../../../simulation/storage/index.ts';
-import type { Comparison } from '../../compare/index.ts';
+import { type Comparison, partsOf } from '../../compare/index.ts';
 import { LIGHT_DARK } from '../charts/palette.ts';
-import { type FigureData, figuresOf } from '../figures.ts';
+import { type FigureData, partsWithFigures } from '../figures.ts';
 import { contentOf, titleOf } from './content.ts';
 import { type Html, html } from './html.ts';
 
@@ -18,9 +18,8 @@ export interface ReportData extends FigureData {
 /** Returns a comparison as one self-contained HTML document. */
 export async function reportText(comparison: Comparison, reported: ReportData): Promise<string> {
   const { document } = parseHTML('<html></html>');
-  const figures = figuresOf(comparison, reported);
-  const content = contentOf(comparison, figures, reported.command, document);
-  return documentOf(titleOf(comparison), content);
+  const content = contentOf(partsWithFigures(comparison, reported), reported.command, document);
+  return documentOf(titleOf(...partsOf(comparison)), content);
 }
 
 /**

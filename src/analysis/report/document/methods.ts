@@ -1,6 +1,8 @@
 import type { Choice } from '../../compare/choice/choice.ts';
 import { isAssuming } from '../../compare/choice/requirement.ts';
+import { rankedOutcome } from '../../compare/groups.ts';
 import type { ComparedSeries, Comparison } from '../../compare/index.ts';
+import { outcomeMean } from '../../compare/summarize.ts';
 import { listText } from '../../compare/texts/names.ts';
 import { rangeText } from '../../compare/texts/numbers.ts';
 import type { Estimate, Statistic, TestName } from '../../compare/trend/statistic.ts';
@@ -8,6 +10,7 @@ import { pointsIn } from '../../compare/trend/texts.ts';
 import type { Trend } from '../../compare/trend/trend.ts';
 import { pick } from '../../compare/trend/variables.ts';
 import { settingOf } from '../figures.ts';
+import { modelOfTime } from './model-of-time.ts';
 
 /** Describes how the numbers were computed, for the methods section of a paper. Mentions only tests that were used. */
 export function methodsOf(comparison: Comparison): string[] {
@@ -22,6 +25,7 @@ export function methodsOf(comparison: Comparison): string[] {
       `The comparison has ${runsText(comparison)}.`,
       ...settingOf(graphs),
     ]),
+    ...modelOfTime(graphs).map(paragraph),
     choice ? choiceMethods(choice) : '',
     trend ? trendMethods(trend) : '',
     isRanked ? rankingMethods(comparison) : '',
@@ -112,12 +116,14 @@ function areRatiosTested({ degradations, ofLines, ofPanels }: Trend): boolean {
   return new Set(keys).size < keys.length;
 }
 
-/** Describes the intervals and tests of the ranking by rounds. */
+/** Describes the intervals and tests of the ranking by rounds, or by the mean time. */
 export function rankingMethods(comparison: Comparison): string {
   const { graphs, series } = comparison;
   return paragraph([
-    graphs.some(({ rows }) => rows.some(({ interval }) => interval !== null)) &&
-      `95 % confidence intervals of mean rounds are ${INTERVALS.mean}.`,
+    graphs.some(({ rows, conditions }) =>
+      rows.some((row) => outcomeMean(row, rankedOutcome(conditions)).interval !== null),
+    ) &&
+      `95 % confidence intervals of ${graphs[0].conditions.isTimed ? 'means' : 'mean rounds'} are ${INTERVALS.mean}.`,
     ...comparedText(comparison),
     ...(series.length === 0 ? [] : overGraphsText(series)),
   ]);
@@ -130,20 +136,29 @@ function runsText({ graphs }: Comparison): string {
   const each = rangeText(rows.map(({ runs }) => runs));
   const samples = rangeText(graphs.map((graph) => graph.rows.length));
   const sets = new Set(graphs.map(({ conditions }) => JSON.stringify(conditions.fields)));
+  const { isTimed } = graphs[0].conditions;
+  const place = graphs.every(({ conditions }) => conditions.isNetwork) ? 'network' : 'graph';
   const where =
     graphs.length === 1
-      ? 'one graph'
-      : `${graphs.length} ${sets.size === 1 ? 'graphs' : 'combinations of graph and conditions'}`;
+      ? `one ${place}`
+      : `${graphs.length} ${sets.size === 1 ? `${place}s` : `combinations of ${place} and conditions`}`;
   const endless = rows.reduce((sum, { runs, converged }) => sum + runs - converged, 0);
   const cutOff = rows.reduce((sum, row) => sum + (row.cutOff ?? 0), 0);
   const why =
     cutOff === 0
       ? ''
       : `; in ${cutOff}, nodes were cut off for good, and the rounds were counted until no value could change`;
-  const end =
-    endless === 0 ? 'all of which converged' : `${endless} of which did not converge${why}`;
-  const which =
-    samples === '1' ? 'one algorithm configuration' : `each of ${samples} algorithm configurations`;
+  const [done, undone] = !isTimed
+    ? ['converged', 'did not converge']
+    : rows.some(({ timedKind }) => timedKind!.isMean)
+      ? [
+          'delivered everything or ended in agreement',
+          'did not deliver everything or end in agreement',
+        ]
+      : ['delivered everything', 'did not deliver everything'];
+  const end = endless === 0 ? `all of which ${done}` : `${endless} of which ${undone}${why}`;
+  const what = `${isTimed ? 'protocol' : 'algorithm'} configuration`;
+  const which = samples === '1' ? `one ${what}` : `each of ${samples} ${what}s`;
   return `${each} runs of ${which} on ${where} (${all.toLocaleString('en-US')} runs in total, ${end})`;
 }
 
@@ -154,7 +169,8 @@ function comparedText({ graphs, baseline }: Comparison): string[] {
   const ranked = graphs.some((graph) => graph.rows.some(({ ranks }) => ranks !== null));
   const paired = tested.filter(({ pairs }) => pairs !== null).length;
   const counts = rangeText(graphs.map(({ comparisons }) => comparisons));
-  const compared = `Mean rounds were compared with those of ${baseline}`;
+  const { isTimed } = graphs[0].conditions;
+  const compared = `Mean ${isTimed ? 'times' : 'rounds'} were compared with those of ${baseline}`;
   return [
     paired === 0
       ? ''
@@ -164,9 +180,9 @@ function comparedText({ graphs, baseline }: Comparison): string[] {
       : `${paired === 0 ? compared : 'Other runs were compared'} by Welch's t-test, since the runs are not known to have common random numbers.`,
     tested.length === 0
       ? ''
-      : `P-values and confidence intervals of speed-ups are adjusted for ${counts} comparison${counts === '1' ? '' : 's'} per graph (Bonferroni).`,
+      : `P-values and confidence intervals of speed-ups are adjusted for ${counts} comparison${counts === '1' ? '' : 's'} per ${isTimed ? 'table' : 'graph'} (Bonferroni).`,
     ranked
-      ? 'Ranks are 95 % confidence sets based on tests of all pairs of algorithms (Mogstad, Romano, Shaikh and Wilhelm 2024).'
+      ? `Ranks are 95 % confidence sets based on tests of all pairs of ${isTimed ? 'configurations' : 'algorithms'} (Mogstad, Romano, Shaikh and Wilhelm 2024).`
       : '',
   ];
 }

@@ -7,7 +7,7 @@ import type { Comparison } from '../../compare/index.ts';
 import { latexCaption, markdownText } from '../../compare/texts/formats.ts';
 import { type Figure, POINTS, svgText } from '../charts/canvas.ts';
 import { PAPER } from '../charts/palette.ts';
-import { type FigureData, figuresOf } from '../figures.ts';
+import { type FigureData, partsWithFigures } from '../figures.ts';
 
 /** File name endings for the widths of one column (88 mm) and two columns (180 mm) of a paper. */
 const NARROW = '1-column';
@@ -29,8 +29,10 @@ export async function writeFigures(
   await mkdir(directory, { recursive: true }).catch((error) => {
     throw directoryError(error, 'write', directory);
   });
-  const { answers, rankings, main } = figuresOf(comparison, figureData);
-  const figures = isAll ? [...answers, ...rankings.flat()] : main;
+  const figures = partsWithFigures(comparison, figureData).flatMap(
+    ({ figures: { answers, overviews, rankings, main } }) =>
+      isAll ? [...answers, ...overviews, ...rankings.flat()] : main,
+  );
   const font = await readFile(ownFile('src/simulation/pictures/font/inter-latin-400.woff'));
   const names: string[] = [];
   async function write(name: string, content: string | Buffer): Promise<void> {

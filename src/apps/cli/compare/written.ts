@@ -1,5 +1,5 @@
 import { writeFile } from 'node:fs/promises';
-import { extname, join } from 'node:path';
+import { extname } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import { type Comparison, partsOf } from '../../../analysis/compare/index.ts';
 import { csvOf, latexOf, markdownOf } from '../../../analysis/compare/texts/index.ts';
@@ -68,21 +68,15 @@ export async function writeAsked(
     console.error(`Table: ${table}`);
   }
   if (report === undefined && figures === undefined) return;
-  if (comparison.inTime) {
-    const [inRounds, inTime] = partsOf(comparison);
-    await writeAsked(inRounds, { report, figures, allFigures }, storages, more);
-    const beside = {
-      report: report?.replace(/(\.html?)?$/i, '-time$1'),
-      figures: figures && join(figures, 'time'),
-    };
-    return writeAsked(inTime, { ...beside, allFigures }, storages, more);
-  }
   const { readFigureData, writeFigures, writeReport } = await import(
     '../../../analysis/report/index.ts'
   );
-  // Only the figures of the ranking need the curves of runs and the measures of graphs.
+  // Only the figures of rankings and of runs in time need the curves of runs and the measures of graphs.
+  const isNeeded = partsOf(comparison).some(
+    (one) => one.isRanked || one.graphs[0].conditions.isTimed,
+  );
   const figureData =
-    report !== undefined || allFigures || comparison.isRanked
+    report !== undefined || allFigures || isNeeded
       ? await readFigureData(comparison, storages, notice)
       : { spreads: [], measures: [] };
   if (report !== undefined) {

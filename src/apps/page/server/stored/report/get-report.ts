@@ -93,16 +93,16 @@ async function curvesOf(storage: Storage, entered: readonly Entered[]): Promise<
     if (finished > MOST_READ) throw tooLarge(`${folder} has over ${MOST_READ} runs: ${ELSEWHERE}`);
     const runs = new Map(some.map(({ sample }): [number, RunCurve[]] => [sample.execution, []]));
     for await (const record of yielding(readRecords(storage, simulation, graph))) {
-      const { execution, holding, spread } = record;
+      const { execution, holding, spread, delivery } = record;
       if (!runs.has(execution)) continue;
-      numbers += (holding ?? spread ?? []).length;
+      numbers += (holding ?? spread ?? delivery ?? []).length;
       if (numbers > MOST_NUMBERS) {
         throw tooLarge(`the curves of these runs have over ${MOST_NUMBERS} numbers: ${ELSEWHERE}`);
       }
-      runs.get(execution)!.push({ holding, spread });
+      runs.get(execution)!.push({ holding, spread, delivery });
     }
-    for (const { conditions, parameters, execution } of some.map(({ sample }) => sample))
-      all.push({ folder, graph: conditions.graph, parameters, runs: runs.get(execution)! });
+    for (const { parameters, execution } of some.map(({ sample }) => sample))
+      all.push({ folder, graph, parameters, runs: runs.get(execution)! });
   }
   return all;
 }

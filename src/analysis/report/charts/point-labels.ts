@@ -1,0 +1,154 @@
+/** Texts beside points, each where it covers the least. All positions are pixels. */
+import { link, type Markish } from '@observablehq/plot';
+import { percentText } from '../../compare/texts/amounts.ts';
+import type { Estimate } from '../../compare/trend/statistic.ts';
+import { textWidth } from './canvas.ts';
+import { type Box, labels } from './grid.ts';
+import type { FigurePalette } from './palette.ts';
+
+/** A point with the ends of its bars, if it has some. With an empty text, it is only in the way of others. */
+export interface LabeledPoint {
+  readonly x: number;
+  readonly y: number;
+  readonly text: string;
+  readonly across?: readonly [number, number];
+  readonly down?: readonly [number, number];
+}
+
+const SIZE = 10;
+const HEIGHT = 12;
+/** Room around the middle of a symbol. */
+const RADIUS = 4.5;
+/** Distances from a point to its text. At all but the first, a line leads to it. */
+const DISTANCES = [6, 14, 24, 36, 50, 68, 90, 120];
+/** Directions, from the most legible: right, left, the diagonals, up and down, and those between. */
+const ANGLES = [0, 8, 2, 14, 6, 10, 4, 12, 1, 15, 7, 9, 3, 13, 5, 11].map(
+  (at) => (at * Math.PI) / 8,
+);
+/** What a place costs, in pixels of distance, for each thing that it touches. */
+const COST = { text: 10_000, bar: 30, leader: 60, doubt: 25 };
+
+/** Returns the marks of the texts, and whether all are near their points, and none covers or crosses another. */
+export function pointLabels(
+  given: readonly LabeledPoint[],
+  frame: Box,
+  { ink, quiet }: FigurePalette,
+): { marks: Markish[]; isLegible: boolean } {
+  const points = given.filter(({ x, y }) => !Number.isNaN(x + y));
+  const taken = points.map((point) => around(point, RADIUS));
+  const bars = points.flatMap(({ x, y, across, down }) =>
+    [
+      across && { x1: Math.min(...across), x2: Math.max(...across), y1: y - 1, y2: y + 1 },
+      down && { x1: x - 1, x2: x + 1, y1: Math.min(...down), y2: Math.max(...down) },
+    ].filter((bar) => bar !== undefined),
+  );
+  const leaders: Box[] = [];
+  const crowd = (one: LabeledPoint) =>
+    points.filter(({ x, y }) => Math.hypot(x - one.x, y - one.y) < 40).length;
+  // Points in a crowd have the fewest places, so they choose first.
+  const order = points
+    .filter(({ text }) => text !== '')
+    .map((point) => ({ point, near: crowd(point) }));
+  const placed = order
+    .sort((a, b) => b.near - a.near)
+    .map(({ point }) => {
+      const own = around(point, 2 * RADIUS);
+      const others = taken.filter((box, at) => at >= points.length || !overlap(box, own));
+      let best = { cost: Infinity, ...placeOf(point, 0, 0) };
+      for (const distance of DISTANCES) {
+        if (best.cost <= distance) break;
+        for (const angle of ANGLES) {
+          const place = placeOf(point, distance, angle);
+          const { box, leader } = place;
+          const isInside =
+            box.x1 >= frame.x1 && box.x2 <= frame.x2 && box.y1 >= frame.y1 && box.y2 <= frame.y2;
+          const covered = taken.filter((one) => overlap(one, box)).length + Number(!isInside);
+          const crossed = [
+            ...leaders.filter((one) => crosses(one, box)),
+            ...others.filter((one) => leader && crosses(leader, one)),
+          ];
+          // Without a line, a text must be nearer to its own point than to any other.
+          const isDoubtful =
+            !leader && points.some((one) => one !== point && overlap(around(one, 9), box));
+          const cost =
+            distance +
+            COST.text * covered +
+            COST.leader * crossed.length +
+            COST.bar * bars.filter((one) => overlap(one, box)).length +
+            COST.doubt * Number(isDoubtful);
+          if (cost < best.cost) best = { cost, ...place };
+        }
+      }
+      taken.push(best.box);
+      if (best.leader) leaders.push(best.leader);
+      return { ...best, point };
+    });
+  // Widths are estimates, so a text is anchored at its side toward the point.
+  const texts = (['end', 'middle', 'start'] as const).map((textAnchor, at) => {
+    const own = placed
+      .filter(({ side }) => side === at - 1)
+      .map(({ box: { x1, x2, y1 }, point: { text } }) => ({
+        x: [x2 - 2, (x1 + x2) / 2, x1 + 2][at],
+        y: y1 + HEIGHT / 2,
+        text,
+      }));
+    return labels('point-labels', own, { fill: ink, fontSize: SIZE, textAnchor });
+  });
+  const ends = { x1: 'x1', x2: 'x2', y1: 'y1', y2: 'y2' };
+  return {
+    marks: [
+      leaders.length === 0
+        ? null
+        : link(leaders, { ...ends, stroke: quiet, strokeWidth: 0.5, className: 'leaders' }),
+      ...texts,
+    ],
+    isLegible: placed.every(({ cost }) => cost < COST.leader + DISTANCES[1]),
+  };
+}
+
+/** Returns the text of a point that did not deliver everything; else an empty one. */
+export function shareText({ delivered }: Estimate): string {
+  return delivered === undefined ? '' : percentText(delivered);
+}
+
+/** Explains `shareText`, if one of these estimates has it. */
+export function shareSentence(estimates: readonly Estimate[]): string | false {
+  return (
+    estimates.some((one) => one.value !== null && shareText(one) !== '') &&
+    'A percentage beside a point is its share delivered, where that is below 100 %.'
+  );
+}
+
+/** Returns the box of a text, whether it is left (-1) or right (1) of its point, and the line from the point to it. */
+function placeOf({ x, y, text }: LabeledPoint, distance: number, angle: number) {
+  const [right, down] = [Math.cos(angle), -Math.sin(angle)];
+  const [x2, y2] = [x + distance * right, y + distance * down];
+  const width = textWidth(text, SIZE) + 4;
+  const side = (part: number) => (Math.abs(part) < 0.5 ? 0 : Math.sign(part));
+  const [x1, y1] = [x2 + ((side(right) - 1) * width) / 2, y2 + ((side(down) - 1) * HEIGHT) / 2];
+  return {
+    box: { x1, y1, x2: x1 + width, y2: y1 + HEIGHT },
+    side: side(right),
+    leader:
+      distance > DISTANCES[0] ? { x1: x + RADIUS * right, y1: y + RADIUS * down, x2, y2 } : null,
+  };
+}
+
+function around({ x, y }: LabeledPoint, radius: number): Box {
+  return { x1: x - radius, x2: x + radius, y1: y - radius, y2: y + radius };
+}
+
+function overlap(a: Box, b: Box): boolean {
+  return a.x1 < b.x2 && b.x1 < a.x2 && a.y1 < b.y2 && b.y1 < a.y2;
+}
+
+/** Checks whether a line goes through a box, which it does if the box has corners on both its sides. */
+function crosses({ x1, y1, x2, y2 }: Box, box: Box): boolean {
+  const [left, top] = [Math.min(x1, x2), Math.min(y1, y2)];
+  if (!overlap({ x1: left, x2: Math.max(x1, x2), y1: top, y2: Math.max(y1, y2) }, box))
+    return false;
+  const sides = [box.x1, box.x2].flatMap((x) =>
+    [box.y1, box.y2].map((y) => (x2 - x1) * (y - y1) > (y2 - y1) * (x - x1)),
+  );
+  return new Set(sides).size === 2;
+}

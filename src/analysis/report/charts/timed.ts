@@ -1,0 +1,238 @@
+/** The figures of runs in time: delivery over time, and time against bytes. Each table has a panel. */
+import { visibleLine } from '../../../base/errors/index.ts';
+import { curveTime } from '../../../engine/events/measurements.ts';
+import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
+import { deliveredOf, outcomeMean } from '../../compare/summarize.ts';
+import { percentText } from '../../compare/texts/amounts.ts';
+import { byLevels, designIn, isOfNetwork, levelsText } from '../../compare/trend/variables.ts';
+import { type Spread, spreadOf } from '../spread.ts';
+import { logSentences, outcomeAxis, TIMES_APART, valueAxis, withUnit } from './axes.ts';
+import type { Canvas, Figure } from './canvas.ts';
+import { columnsFor, drawGrid, type GridPanel } from './grid.ts';
+import {
+  HUES,
+  inPixels,
+  type LineStyle,
+  lineMarks,
+  numbersIn,
+  type Spot,
+  spotOf,
+  styleOf,
+  withoutInterval,
+} from './lines.ts';
+import { pointLabels } from './point-labels.ts';
+
+/** A figure without its name and its title. */
+type Drawing = Pick<Figure, 'caption' | 'draw'>;
+
+/** With more combinations than this, each curve has a panel of its own. */
+export const MOST_CURVES = HUES + 1;
+
+/** Returns the titles of the panels, and the names and the order of the combinations, which are those of a trend. */
+function layoutOf(tables: readonly ComparedGraph[]) {
+  const { variables, placed } = designIn(tables);
+  const compared = variables.filter((one) => !isOfNetwork(one));
+  const ordered = placed.toSorted(byLevels(compared));
+  const isOneProtocol = compared.every(({ name }) => name !== 'protocol');
+  // The caption names a protocol that all have.
+  const nameOf = ({ name }: Pick<ComparedRow, 'name'>) =>
+    visibleLine(isOneProtocol ? name!.replace(/^\S+ \((.*)\)$/s, '$1') : name!);
+  const groups = new Map(
+    ordered.map(({ sample, levels }) => [nameOf(sample), levelsText(levels, compared.slice(0, 1))]),
+  );
+  // Of rows that differ only in their folder, the design has one.
+  for (const name of tables.flatMap(({ rows }) => rows.map(nameOf)))
+    if (!groups.has(name)) groups.set(name, '');
+  const hues = [...new Set(groups.values())];
+  const panels = tables.map(({ rows, conditions }) => {
+    const { levels } = placed.find(({ sample }) => sample.conditions === conditions)!;
+    return { rows, levels, title: visibleLine(levelsText(levels, variables.filter(isOfNetwork))) };
+  });
+  return {
+    panels: panels.sort(byLevels(variables.filter(isOfNetwork))),
+    ...{ nameOf, names: [...groups.keys()] },
+    /** Of many combinations, those with the same level of the first variable look alike. */
+    hueOf: (name: string) =>
+      groups.size > MOST_CURVES
+        ? hues.indexOf(groups.get(name)!) % HUES
+        : [...groups.keys()].indexOf(name),
+  };
+}
+
+/** Returns the share of pairs delivered against the time since publishing; null without curves. */
+export function deliveryFigure(
+  tables: readonly ComparedGraph[],
+  spreads: readonly Spread[],
+): Drawing | null {
+  const { panels: titled, names, nameOf } = layoutOf(tables);
+  const curvesIn = ({ rows }: Pick<ComparedGraph, 'rows'>) =>
+    rows.flatMap((row) => {
+      const spread = spreadOf(row, spreads);
+      if (spread?.kind !== 'delivery') return [];
+      const spots = spread.mean.map((share, at) => ({
+        ...{ x: curveTime(at), y: 100 * share },
+        ...{ low: 100 * spread.low[at], high: 100 * spread.high[at] },
+      }));
+      return [{ row, spots }];
+    });
+  const drawn = titled.map((table) => ({ ...table, curves: curvesIn(table) }));
+  const all = drawn.flatMap(({ curves }) => curves);
+  if (all.length === 0) return null;
+  const x = withUnit(timeAxis(all.map(({ spots }) => spots)), 'time since publishing', 'ms');
+  const [from, to] = x.axis.ends;
+  // The last value of a curve stays until the end of the axis.
+  const onAxis = (spots: readonly Spot[]) => [
+    ...spots.filter((spot) => spot.x >= from),
+    ...(spots.at(-1)!.x < from ? [from, to] : [to]).map((end) => ({ ...spots.at(-1)!, x: end })),
+  ];
+  const isApart = names.length > MOST_CURVES;
+  const hasBands = all.some(({ row }) => row.runs > 1);
+  const baseline = isApart ? all.find(({ row }) => row.isBaseline) : undefined;
+
+  function draw(canvas: Canvas): SVGSVGElement {
+    const { palette, isNarrow } = canvas;
+    const dashed = { color: palette.quiet, dash: '3,2', width: 1 };
+    const styleAt = (place: number): LineStyle => {
+      const { color, dash } = styleOf(palette, place, place);
+      return { color, dash };
+    };
+    const panelOf = (title: string, curves: typeof all): GridPanel => {
+      const lines = curves.map(({ row, spots }) => ({
+        style: styleAt(isApart ? 0 : names.indexOf(nameOf(row))),
+        spots: onAxis(spots),
+      }));
+      if (baseline && !curves.includes(baseline))
+        lines.unshift({ style: dashed, spots: onAxis(baseline.spots).map(withoutInterval) });
+      const short = curves.flatMap(({ row }) => {
+        const share = percentText(deliveredOf(row)).replace(' ', '\u00a0');
+        return deliveredOf(row) === 1 ? [] : isApart ? share : `${nameOf(row)} ${share}`;
+      });
+      return {
+        title: [title, short.length > 0 && `Delivered: ${short.join('; ')}`]
+          .filter(Boolean)
+          .join('\n'),
+        ...{ x: x.axis, xLabel: x.label },
+        marks: (toX, toY) => lineMarks(inPixels(lines, toX, toY), palette),
+      };
+    };
+    const panels = isApart
+      ? all
+          .toSorted((a, b) => names.indexOf(nameOf(a.row)) - names.indexOf(nameOf(b.row)))
+          .map((curve) => panelOf(nameOf(curve.row), [curve]))
+      : drawn.map(({ title, curves }) => panelOf(title, curves));
+    const y = { axis: valueAxis([0, 100]), label: 'delivered (% of pairs)' };
+    return drawGrid(canvas, {
+      panels,
+      columns: columnsFor(panels.length, isApart ? (isNarrow ? 2 : 4) : isNarrow ? 1 : 3),
+      y: isApart ? { ...y, height: 72 } : y,
+      key: isApart
+        ? [...(baseline ? [{ name: nameOf(baseline.row), style: dashed }] : [])]
+        : names.map((name, place) => ({ name, style: styleAt(place) })),
+    });
+  }
+
+  const sentences = [
+    'Share of the pairs of an item and a live node other than its source that were delivered within this time.',
+    hasBands && 'Lines: means of the runs. Bands: 10th to 90th percentile of the runs.',
+    'Shares are known at 16 times in each doubling from 1 ms on, and are joined by straight lines. A run keeps its last share after its last delivery.',
+    all.some(({ row }) => deliveredOf(row) < 1) &&
+      'Final shares below 100 % are stated above their panel.',
+    ...logSentences({ time: x.axis }),
+  ];
+  return { caption: sentences.filter(Boolean).join(' '), draw };
+}
+
+/** Returns an axis on which all curves end. A logarithmic one begins where the first leaves 0. */
+function timeAxis(curves: readonly (readonly Spot[])[]) {
+  const last = Math.max(...curves.map((spots) => spots.at(-1)!.x));
+  const rising = curves.filter((spots) => spots.at(-1)!.y > 0);
+  const half = Math.min(...rising.map((all) => all.find(({ y }) => y >= all.at(-1)!.y / 2)!.x));
+  if (last <= TIMES_APART * half) return valueAxis([0, last]);
+  const first = Math.min(...rising.map((spots) => spots.findIndex(({ y }) => y > 0)));
+  return valueAxis([curveTime(Math.max(0, first - 1)), last], true);
+}
+
+/** Returns the mean time against the bytes per item, with a labeled point for each row; null without two such points. */
+export function bytesFigure(tables: readonly ComparedGraph[]): Drawing | null {
+  const { panels: titled, names, nameOf, hueOf } = layoutOf(tables);
+  const drawn = titled.map(({ title, rows }) => ({
+    title,
+    points: rows.flatMap((row) => {
+      const [bytes, time] = [OUTCOME.bytes_per_item, OUTCOME.mean_ms].map((outcome) => {
+        const { mean: value, interval } = outcomeMean(row, outcome);
+        return spotOf(null, { value, interval });
+      });
+      return Number.isNaN(bytes.y + time.y) ? [] : [{ row, bytes, time }];
+    }),
+  }));
+  const all = drawn.flatMap(({ points }) => points);
+  if (all.length < 2) return null;
+  const x = withUnit(
+    valueAxis(numbersIn(all.map(({ bytes }) => bytes))),
+    'sent per node and item',
+    'bytes',
+  );
+  const y = withUnit(
+    outcomeAxis(numbersIn(all.map(({ time }) => time)), 'ms'),
+    'mean time to delivery',
+    'ms',
+  );
+
+  /** @param isNumbered whether points have numbers, which the legend explains, instead of their names */
+  function draw(canvas: Canvas, isNumbered = false): SVGSVGElement {
+    const { palette, isNarrow } = canvas;
+    const lookOf = (name: string) => ({ ...styleOf(palette, hueOf(name)), dash: undefined });
+    let isLegible = true;
+    const panels = drawn.map(
+      ({ title, points }): GridPanel => ({
+        ...{ title, x: x.axis, xLabel: x.label },
+        marks(toX, toY, frame) {
+          const placed = points.map(({ row, bytes, time }) => ({
+            ...{ x: toX(bytes.y), y: toY(time.y) },
+            style: { ...lookOf(nameOf(row)), isHollow: deliveredOf(row) < 1 },
+            across: [toX(bytes.low), toX(bytes.high)] as const,
+            down: [toY(time.low), toY(time.high)] as const,
+            text: [
+              isNumbered ? `${names.indexOf(nameOf(row)) + 1}` : nameOf(row),
+              ...(deliveredOf(row) < 1 ? [percentText(deliveredOf(row))] : []),
+            ].join(': '),
+          }));
+          const labeled = pointLabels(placed, frame, palette);
+          isLegible &&= labeled.isLegible;
+          const barsOf = (side: 'across' | 'down') =>
+            placed.map(({ style, x, y, [side]: [low, high] }) => ({
+              style: side === 'down' ? style : { color: style.color },
+              spots: [{ x, y, low, high }],
+            }));
+          return [
+            ...labeled.marks,
+            ...lineMarks(barsOf('across'), palette, true),
+            ...lineMarks(barsOf('down'), palette),
+          ];
+        },
+      }),
+    );
+    const key = names.map((name, at) => ({ name: `${at + 1}: ${name}`, style: lookOf(name) }));
+    const svg = drawGrid(canvas, {
+      ...{ panels, columns: columnsFor(panels.length, isNarrow ? 1 : 2) },
+      y: { ...y, height: names.length > MOST_CURVES ? 340 : 220 },
+      key: isNumbered ? key : [],
+    });
+    return isLegible || isNumbered ? svg : draw(canvas, true);
+  }
+
+  const missing = tables.flatMap(({ rows }) => rows).length - all.length;
+  const sentences = [
+    'Each point is a combination, at the means of its runs. Lower is faster, and further left is cheaper.',
+    all.some(({ bytes, time }) => !Number.isNaN(bytes.low) || !Number.isNaN(time.low)) &&
+      'Bars: 95 % confidence intervals, which a symbol may hide.',
+    'Time is from publishing an item until a node first gets it. Bytes are all that a node sends, without transport headers.',
+    all.some(({ row }) => deliveredOf(row) < 1) &&
+      'A hollow point delivered only the share in its label, and its time leaves out what never arrived.',
+    missing > 0 &&
+      `${missing} of ${missing + all.length} points are missing, since some of their runs delivered nothing.`,
+    ...logSentences({ bytes: x.axis, time: y.axis }),
+  ];
+  return { caption: sentences.filter(Boolean).join(' '), draw: (canvas) => draw(canvas) };
+}

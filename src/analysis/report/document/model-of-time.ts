@@ -1,0 +1,69 @@
+import { REGIONS_CREDIT } from '../../../model/time/regions.ts';
+import type { ComparedGraph } from '../../compare/index.ts';
+
+/** By the form of a latency, what it means. A constant one needs no words. */
+const LATENCIES: readonly (readonly [form: RegExp, sentence: string])[] = [
+  [
+    /^[\d.].*\.\./,
+    'From a range, a latency is drawn uniformly for each pair of nodes and each run, and is the same in both directions.',
+  ],
+  [/^edges/, 'With the latency edges, each edge of the graph gives its own.'],
+  [
+    /^distance$/,
+    'With the latency distance, a message travels along a great circle at 200 km per millisecond.',
+  ],
+  [
+    /^(regions|table)/,
+    "Regions have equal shares of the nodes, unless the graph names each node's region.",
+  ],
+  [/^regions/, REGIONS_CREDIT],
+  [
+    /^table/,
+    'A latency called table is by regions, from a table that the user gave and the manifest contains.',
+  ],
+];
+
+/** Describes the network and the outcomes of runs in time, in paragraphs of sentences. Mentions only what the runs had. */
+export function modelOfTime(graphs: readonly ComparedGraph[]): (string | false)[][] {
+  if (!graphs[0].conditions.isTimed) return [];
+  const rows = graphs.flatMap((graph) => graph.rows);
+  const [broadcasts, exchanges] = [true, false].map((isBroadcast) =>
+    rows.filter(({ timedKind }) => timedKind!.isBroadcast === isBroadcast),
+  );
+  const has = (name: RegExp, some = rows) =>
+    some.some(({ settings }) =>
+      Object.entries(settings).some(([key, value]) => name.test(key) && value !== 0),
+    );
+  const retransmitted = broadcasts.filter(({ settings }) => settings.streams !== 'reliable');
+  const reliable = broadcasts.filter((row) => !retransmitted.includes(row));
+  const protocols = new Set(rows.map(({ behavior }) => behavior.protocol));
+  return [
+    [
+      'Runs are discrete-event simulations with a virtual clock in microseconds. A message takes the one-way latency from its sender to its receiver.',
+      ...LATENCIES.map(
+        ([form, text]) => rows.some(({ settings }) => form.test(`${settings.latency}`)) && text,
+      ),
+      has(/^jitter_ms$/) && 'Jitter is the mean of an exponential extra delay of each message.',
+      has(/^upload_mbit$/)
+        ? 'A limited uplink is shared equally among the peers that its node is sending to, first in, first out for each peer.'
+        : 'Bandwidth is unlimited, so the size of a message does not delay it.',
+      has(/^loss$/) && 'Loss is drawn for each message, whatever its size.',
+      has(/^loss$/, exchanges) && 'Exchanges use datagrams, which are not sent again.',
+      (has(/^loss$/, retransmitted) || has(/^partition_/, broadcasts)) &&
+        'Streams keep their order. They send a lost message again after 200 ms plus a round trip, and double this wait until the stream timeout.',
+      has(/^loss$/, reliable) && 'Loss does not affect reliable streams.',
+      has(/^(crash|churn)_/) && 'A crashed node is silent.',
+      has(/^pause_/) && 'A paused node handles nothing, and its messages wait.',
+      has(/^warm_up_ms$/) && 'Nothing is published, fails or is counted in the warm-up.',
+      has(/^peers$/) && 'The peers of a broadcast protocol form a random regular graph.',
+      protocols.has('gossipsub') &&
+        'Gossipsub is version 1.1 with the IDONTWANT of 1.2, for one topic and without peer scoring.',
+      'Not modeled are congestion control and slow start, the set-up of lasting connections, CPU time, and limits of downloads.',
+    ],
+    [
+      'The share delivered is of the pairs of an item and a live node other than its source.',
+      'Times are from publishing an item to its first delivery at a node, and leave out what never arrived. Their means and quantiles (nearest rank) are computed for each item, and then averaged over the items of a run.',
+      'Bytes are what one live node sends on average, without transport headers and retransmissions.',
+    ],
+  ];
+}
