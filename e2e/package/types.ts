@@ -16,6 +16,24 @@ await simulate('0 1', { repetition: 3 });
 // @ts-expect-error There is no such schedule.
 await simulate('0 1', { schedule: 'sorted' });
 
+const inTime = [
+  await simulate('0 1', { latency: '50ms' }),
+  await simulate({ nodes: 200, protocol: 'gossipsub' }),
+  await simulate('0 1', {
+    protocol: 'own',
+    protocols: { own: { summary: '', publish() {}, receive() {} } },
+  }),
+];
+export const shares: number[] = inTime.map(({ rows }) => rows[0].delivered);
+// @ts-expect-error A run in time has no rounds.
+export const none: number = inTime[0].rows[0].num_rounds;
+const inRounds = [
+  await simulate('0 1', { protocol: 'push', protocols: {} }),
+  await simulate({ nodes: 10 }),
+  {} as Awaited<ReturnType<typeof simulate>>,
+];
+export const counts: number[] = inRounds.map(({ rows }) => rows[0].num_rounds);
+
 export const uniform: Strategy = {
   summary: 'every neighbor alike',
   parameters: {},

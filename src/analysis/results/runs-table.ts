@@ -3,6 +3,8 @@ import { type Measures, measureBy } from '../../graph/measures/index.ts';
 import { type Column, describeRuns, firstColumnsOf, mergeColumns } from '../../simulation/index.ts';
 import { withAllEdges } from '../../simulation/plan/graphs/of-nodes.ts';
 import { CONNECTION_COLUMNS } from '../../simulation/record/describe-runs.ts';
+import { OUTCOME } from '../../simulation/record/outcomes.ts';
+import { outcomesOf } from '../../simulation/record/record-of.ts';
 import type { TidyRuns } from '../../simulation/record/tidy-runs.ts';
 import {
   type DescribedRow,
@@ -23,10 +25,22 @@ export interface RunsTable {
   readonly first: readonly string[];
   /** The columns after them, from all of the simulations. */
   readonly columns: readonly Column[];
-  /** The columns in which the runs differ, and those that say what was played of graphs in several parts. */
+  /** The main outcomes in time, the columns in which the runs differ, and those that say what was played of graphs in several parts. */
   readonly telling: readonly Column[];
   readonly rows: AsyncIterable<DescribedRow>;
 }
+
+/** The outcomes in time that a table for people has. */
+const SHOWN_IN_TIME = [
+  'delivered',
+  'p50_ms',
+  'p99_ms',
+  'max_ms',
+  'duplicates',
+  'bytes_per_item',
+  'bytes_per_s',
+  'mean_error',
+] as const;
 
 /**
  * Returns the finished runs of several simulations, in their order. Without `tidy`, settings that a simulation lacks
@@ -53,8 +67,18 @@ export function runsTable(
       }
     }
   }
+  const outcomes = new Set(
+    simulations
+      .flatMap(({ manifest }) => (manifest ? outcomesOf(manifest) : []))
+      .map(({ name }) => name),
+  );
+  const shown = SHOWN_IN_TIME.filter((name) => outcomes.has(name));
+  const telling = [
+    ...shown.map((name) => ({ name, type: OUTCOME[name].type })),
+    ...tellingColumns(columns, simulations),
+  ];
   const first = firstColumnsOf(simulations.map(({ manifest }) => manifest));
-  return { first, columns, telling: tellingColumns(columns, simulations), rows: rows() };
+  return { first, columns, telling, rows: rows() };
 }
 
 /** Returns the columns in which the runs of these simulations differ, except for differences that graph names show. */

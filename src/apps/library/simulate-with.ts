@@ -9,6 +9,7 @@ import { communities } from '../../graph/measures/louvain.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { SWEEPS } from '../../model/settings.ts';
 import type { Measurer } from '../../simulation/index.ts';
+import { nodesName } from '../../simulation/plan/graphs/of-nodes.ts';
 import { readLines } from '../../simulation/plan/graphs/read-lines.ts';
 import type { Overrides, SimulationPlan } from '../../simulation/plan/index.ts';
 import { manifestOf } from '../../simulation/plan/manifest-of.ts';
@@ -44,7 +45,7 @@ export async function simulateWith(
   checkOptions(options);
   const { graphs, notices, implied } = await graphsOf(graph, options);
   const {
-    name = graphs[0]?.name ?? `${options.nodes}-nodes`,
+    name = graphs[0]?.name ?? nodesName(options.nodes!),
     algorithm = 'default',
     rounds: keepRounds = false,
   } = options;

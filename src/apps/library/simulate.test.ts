@@ -12,6 +12,7 @@ import { plainSimulation, planResources } from '../../simulation/plan/index.ts';
 import { openStrategies } from '../../simulation/plugins/index.ts';
 import { storedCsvOf } from '../../simulation/record/rows.ts';
 import { runsCsv } from '../../simulation/storage/index.ts';
+import { filesBelow, gossip, inFolder } from '../cli/command.fixture.ts';
 import { GossipError, type Row, readGraph, type SimulateOptions, simulate } from './index.ts';
 
 const KARATE = fileURLToPath(new URL('../../../examples/karate.yaml', import.meta.url));
@@ -268,6 +269,40 @@ test('a signal stops it, and warnings are those of the graph and the plan', asyn
   assert.match(warnings.join('\n'), /redraw: run has no effect/);
   const estimated = await simulate(PATH, { algorithm: 'betweenness_weighted', sample: 2 });
   assert.match(estimated.warnings.join('\n'), /betweenness is estimated from 2 of 4 nodes/);
+});
+
+test('in time, the rows on a number of nodes are those of gossip run', () =>
+  inFolder({}, async (folder) => {
+    for (const protocol of ['plumtree', 'push-pull']) {
+      const options = { nodes: 30, protocol, latency: 'regions', repetitions: 2, seed: 1 };
+      const flags = Object.entries(options).flatMap(([name, value]) => [`--${name}`, `${value}`]);
+      await gossip('run', ...flags, '--results', `${folder}/${protocol}`, '--format', 'csv');
+      const files = Object.entries(filesBelow(`${folder}/${protocol}`));
+      const [, csv] = files.find(([path]) => path.endsWith('runs.csv'));
+      const { rows } = await simulate(options);
+      assert.is(runsCsv(rows, csv.split('\n', 1)[0].split(',')), csv);
+      assert.not('num_rounds' in rows[0]);
+    }
+  }));
+
+test('a timed protocol can be a value, and its errors name the node', async () => {
+  const once = {
+    summary: 'only the source sends',
+    counters: { got: 'copies' },
+    publish: (node, item) => node.send(node.neighbors()[0], item, 10),
+    receive: (node, from, item) => node.deliver(item, from) && node.count('got'),
+  };
+  const options = { protocol: 'once', protocols: { once }, source: 0, items: 3, repetitions: 1 };
+  const [row] = (await simulate('0 1\n1 2', options)).rows;
+  assert.equal(
+    [row.delivered, row.converged, row.max_ms, row.got, row.id],
+    [0.5, false, 50, 1, null],
+  );
+  const failure = (more) =>
+    simulate('0 1', { ...options, ...more }).catch(({ message }) => message);
+  assert.match(await failure({ rounds: true }), /^rounds: a simulation in time has no rounds/);
+  const broken = { ...once, receive: (node) => node.state.missing };
+  assert.match(await failure({ protocols: { once: broken } }), /once.*node 1/);
 });
 
 test.run();

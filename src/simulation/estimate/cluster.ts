@@ -52,7 +52,9 @@ export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec)
   const { nodesPerHost = 1, parallelism = 1, pod } = deployment;
   const onHosts = deployment.deployment !== 'memory';
   const count = onHosts ? Math.ceil(largest.nodes / nodesPerHost) : parallelism;
-  const own = onHosts ? hostResources(largest, nodesPerHost) : workerResources(largest);
+  const own = onHosts
+    ? hostResources(largest, nodesPerHost)
+    : workerResources(largest, sizes.keepsObjects);
   const holders = { count, ...merged(own, pod?.resources) };
   const runner = onHosts ? { count: 1, ...runnerResources(largest, count) } : null;
   const all = runner === null ? [holders] : [holders, runner];

@@ -115,5 +115,11 @@ export const WORKER = {
 
 /** Seconds per event of a run in time, if no pilot run has measured them. */
 export const EVENT = 1.5e-6;
-/** Bytes of a run in time: per node and per slot, with the state of a built-in protocol, and per message under way. */
-export const IN_TIME = { node: 1000, slot: 60, message: 100 } as const;
+/**
+ * Bytes of a run in time, per node, per slot and per message under way: with flooding and exchanges, whose state is in
+ * typed arrays, and with protocols that keep objects, such as gossipsub and Plumtree.
+ */
+export const IN_TIME = {
+  arrays: { node: 600, slot: 60, message: 30 },
+  objects: { node: 5000, slot: 700, message: 160 },
+} as const;

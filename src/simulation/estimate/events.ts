@@ -1,4 +1,6 @@
 /** The work of runs in time, guessed from their settings. */
+import { BUILTIN_PROTOCOLS } from '../../model/protocols/index.ts';
+import { isTimed, type SimulationSpec } from '../../model/settings.ts';
 import type { Setup } from '../../model/setup.ts';
 
 /** The work of a run in time. */
@@ -38,4 +40,11 @@ export function guessEvents({ graph, time }: Pick<Setup, 'graph' | 'time'>): Eve
     events: Math.ceil(items * 2 * edgeCount + (nodeCount * (warmUp + duration)) / 1e6),
     inFlight: atOnce * 2 * edgeCount,
   };
+}
+
+/** Checks whether nodes keep their state in objects, as far as a spec shows. It need not be a planned one. */
+export function keepsObjects(spec: SimulationSpec): boolean {
+  const { protocol = 'push-pull' } = spec;
+  if (protocol === 'flood' || Object.hasOwn(BUILTIN_PROTOCOLS, protocol)) return false;
+  return isTimed(spec) || protocol === 'gossipsub' || protocol === 'plumtree';
 }

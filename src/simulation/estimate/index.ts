@@ -1,4 +1,5 @@
 export type { Pods } from './cluster.ts';
+export { keepsObjects } from './events.ts';
 export type { Limits } from './fit.ts';
 export { type Needs, needsOf, type Way } from './needs.ts';
 export {

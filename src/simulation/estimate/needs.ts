@@ -87,12 +87,12 @@ function eventsOf({ graphs }: SimulationSizes): Pick<Needs, 'events'> | null {
 
 /** Returns the memory of a process that plays a simulation in time, in bytes; null in rounds. */
 function bytesInTime(
-  { graphs, executions, repetitions }: SimulationSizes,
+  { graphs, executions, repetitions, keepsObjects = false }: SimulationSizes,
   jobs: number,
 ): number | null {
   const threads = Math.min(jobs, graphs.length * executions * repetitions);
   const all = graphs.flatMap((one) =>
-    one.inTime ? timedBytes(one, one.inTime.inFlight, threads) : [],
+    one.inTime ? timedBytes(one, one.inTime.inFlight, keepsObjects, threads) : [],
   );
   return all.length === 0 ? null : Math.max(...all);
 }

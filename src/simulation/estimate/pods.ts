@@ -40,9 +40,14 @@ export function runnerResources(graph: PodGraph, hosts: number): PodResources {
   return resourcesOf(RUNNER_CPU, runnerBytes(graph, hosts));
 }
 
-/** Returns the resources of a worker pod (deployment: memory). */
-export function workerResources(graph: PodGraph): PodResources {
-  return resourcesOf(WORKER_CPU, memoryBytes(graph, 1));
+/**
+ * Returns the resources of a worker pod (deployment: memory).
+ *
+ * @param keepsObjects whether a timed protocol does; other runs in time fit where those in rounds do
+ */
+export function workerResources(graph: PodGraph, keepsObjects = false): PodResources {
+  const inTime = keepsObjects ? timedBytes(graph, 2 * graph.edges, true, 1) : 0;
+  return resourcesOf(WORKER_CPU, Math.max(inTime, memoryBytes(graph, 1)));
 }
 
 /**
@@ -90,10 +95,19 @@ export function memoryBytes(graph: PodGraph, threads: number): number {
   );
 }
 
-/** Returns the memory of a process that plays runs in time with this number of threads, in bytes. */
-export function timedBytes(graph: PodGraph, inFlight: number, threads: number): number {
-  const run =
-    graph.nodes * IN_TIME.node + slotsOf(graph) * IN_TIME.slot + inFlight * IN_TIME.message;
+/**
+ * Returns the memory of a process that plays runs in time with this number of threads, in bytes.
+ *
+ * @param inFlight the number of messages that are under way at a time
+ */
+export function timedBytes(
+  graph: PodGraph,
+  inFlight: number,
+  keepsObjects: boolean,
+  threads: number,
+): number {
+  const { node, slot, message } = IN_TIME[keepsObjects ? 'objects' : 'arrays'];
+  const run = graph.nodes * node + slotsOf(graph) * slot + inFlight * message;
   return (
     WORKER.process + (threads - 1) * WORKER.thread + slotsOf(graph) * WORKER.slot + threads * run
   );

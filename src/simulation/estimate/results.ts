@@ -12,7 +12,7 @@ const ROW = 360;
 const SUMMARY = 300;
 const CSV_LINE = 270;
 /** The record of a run in time with its curve, and its line. */
-const TIMED_RUN = 1500;
+const TIMED_RUN = 1600;
 /** Bytes per value in a history of all rounds, and per node in a history of changes. */
 const HISTORY_VALUE = 17;
 const CHANGED_NODE = 25;

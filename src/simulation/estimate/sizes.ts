@@ -11,7 +11,7 @@ import {
   plannedSetup,
   type SimulationPlan,
 } from '../plan/index.ts';
-import { type EventSizes, guessEvents } from './events.ts';
+import { type EventSizes, guessEvents, keepsObjects } from './events.ts';
 
 /** The properties of a simulation that determine its needs. */
 export interface SimulationSizes {
@@ -27,6 +27,8 @@ export interface SimulationSizes {
   readonly aggregate: 'minimum' | 'maximum' | 'mean';
   /** What nodes do beyond the plain exchange; absent: nothing. */
   readonly behavior?: BehaviorSizes;
+  /** Whether a timed protocol keeps its state in objects. */
+  readonly keepsObjects?: boolean;
   readonly history: HistoryKind;
   /** Number of runs per stored object, or null if each run has its own objects. */
   readonly runsPerBlock: number | null;
@@ -82,6 +84,7 @@ export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null
     measures: algorithm.strategy.measures,
     ...(algorithm.strategy.edgeAttributes?.length && { readsEdges: true }),
     aggregate,
+    ...(keepsObjects(spec) && { keepsObjects: true }),
     history: historyOf(plan, history),
     runsPerBlock: blockSizeOf(plan, historyOf(plan, history)),
     ...(plan.behavior !== null && {

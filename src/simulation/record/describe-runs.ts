@@ -5,7 +5,6 @@ import { ROUNDS_FORM, type RowForm, timedForm } from '../storage/run-record.ts';
 import { type Cell, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { OUTCOME } from './outcomes.ts';
 import { type OutcomesOrigin, outcomesOf } from './record-of.ts';
-import { TIMED_OUTCOMES } from './timed-outcomes.ts';
 
 /** A column of a table of runs. */
 export interface Column {
@@ -67,7 +66,8 @@ export function isReservedColumn(name: string): boolean {
     wordsOf(field, '_'),
     setting.column ?? numberOf(field, setting, '0')?.[0],
   ]);
-  const outcomes = [...Object.keys(OUTCOME), ...Object.keys(TIMED_OUTCOMES)];
+  // Records have the curves beside the outcomes.
+  const outcomes = [...Object.keys(OUTCOME), 'holding', 'spread', 'delivery'];
   const others = [...RUN_COLUMNS, ...Object.keys(FIXED), ...CONNECTION_COLUMNS, 'loss', 'family'];
   return PREFIXES.test(name) || [...others, ...outcomes, ...settings].includes(name);
 }

@@ -41,7 +41,8 @@ export function recordedExecution(
     aggregate: plan.aggregate,
     seed: plan.seed,
     played,
-    outcomes: outcomesOf(plan),
+    // A built-in protocol may have gained kinds or counters since the manifest was written.
+    outcomes: outcomesOf(plan.timedKind === undefined ? plan : manifest),
     isBroadcast: plan.timedKind?.isBroadcast,
     form: rowFormOf(manifest),
     summarize: () => summaryOf(plan, manifest, graphIndex, played),

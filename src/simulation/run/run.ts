@@ -111,7 +111,7 @@ export async function runSimulations(
               onProgress,
             );
           if (setup.host.time === undefined) await playAll();
-          else await at(nameOfRun(place, repetitions[0]), playAll).then(() => onProgress(0));
+          else await at(nameOf(place), playAll).then(() => onProgress(0));
         }
       }),
     );
@@ -131,12 +131,9 @@ export async function runSimulations(
   return finished;
 }
 
-/** Returns the name of a run in messages. */
-function nameOfRun(
-  { simulation, graph, execution, executions }: Task['place'],
-  run: number,
-): string {
-  return `${simulation} on ${graph}, ${executions > 1 ? `execution ${execution}, ` : ''}run ${run}`;
+/** Returns the name of an execution on a graph, for errors of its runs. */
+function nameOf({ simulation, graph, execution, executions }: Task['place']): string {
+  return `${simulation} on ${graph}${executions > 1 ? `, execution ${execution}` : ''}`;
 }
 
 /** Returns the memory that a run's history and picture values take, in bytes. */

@@ -139,12 +139,19 @@ function graphsText(graphs: readonly string[], fields: Fields): string {
  * out fields that it does not have.
  */
 function differences(simulations: readonly ListedSimulation[]): string[] {
-  const names = Map.groupBy(simulations, ({ name }) => name);
-  const fields = new Map(
-    [...names].map(([name, some]) => [name, differingFields(some.map((one) => one.fields))]),
-  );
+  // In time, each protocol has its own settings and parameters, which would all be listed.
+  const kindOf = ({ name, fields }: ListedSimulation) =>
+    fields.has('latency') ? `${name} ${textOf(fields.get('protocol'))}` : name;
+  const fields = new Map<string, string[]>();
+  for (const named of Map.groupBy(simulations, ({ name }) => name).values()) {
+    const kinds = Map.groupBy(named, kindOf);
+    for (const [kind, some] of kinds) {
+      const own = differingFields(some.map((one) => one.fields));
+      fields.set(kind, kinds.size === 1 ? own : [...new Set(['protocol', 'latency', ...own])]);
+    }
+  }
   return simulations.map((one) =>
-    (fields.get(one.name) ?? [])
+    (fields.get(kindOf(one)) ?? [])
       .map((field) => [field, textOf(one.fields.get(field))])
       .filter(([, text]) => text !== '-')
       .map((part) => part.join('='))

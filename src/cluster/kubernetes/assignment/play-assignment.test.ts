@@ -72,6 +72,26 @@ test('each worker reports how many runs of the whole simulation were cut off', (
     );
   }));
 
+test('three workers write the same files of a simulation in time as one', () =>
+  inFolder({}, async (folder) => {
+    const inTime = await accepted({
+      protocol: 'plumtree',
+      items: 2,
+      algorithm: 'default',
+      favor: undefined,
+      factor: undefined,
+    });
+    for (const workers of [1, 3]) {
+      const assignment = { ...inTime, play: { on: 'memory', workers } };
+      const play = (_: unknown, worker: number) =>
+        playAssignment(assignment, dependencies(`${folder}/${workers}`, { worker }));
+      await Promise.all(Array.from({ length: workers }, play));
+    }
+    const expected = comparable(`${folder}/1`);
+    assert.is(Object.keys(expected).filter((path) => /\.jsonl$|runs\.csv$/.test(path)).length, 11);
+    assertSame(comparable(`${folder}/3`), expected);
+  }));
+
 test('finished runs stay when a worker is stopped', () =>
   inFolder({}, async (folder) => {
     const leaving = new AbortController();

@@ -264,6 +264,25 @@ test('reports a damaged runs.csv', async () => {
   assert.match(said, /^results\/.*runs\.csv, line 1\b/);
 });
 
+test('counts simulations in time, and says where to see them', () =>
+  inResults(async (storage) => {
+    const spec = { protocol: 'flood', items: 1, randomInitialization: undefined };
+    const timed = (await playInto(storage, 'default', { spec })).plan.folder;
+    const { plan } = await playInto(storage, 'default');
+    const client = reader(storage);
+    const { simulations, problems, inTime } = await client.listSimulations({});
+    assert.equal(
+      [simulations.map(({ folder }) => folder), problems, inTime],
+      [[plan.folder], [], 1],
+    );
+    for (const call of [client.getSimulation, client.listRuns]) {
+      assert.match(
+        await refused(call({ folder: timed }), Code.FailedPrecondition),
+        'gossip results',
+      );
+    }
+  }));
+
 test('returns strategies with summaries and parameters', async () => {
   const { strategies, specSchema } = await reader(memoryStorage().storage).listStrategies({});
   assert.equal(
@@ -279,7 +298,12 @@ test('returns strategies with summaries and parameters', async () => {
   assert.equal(Object.keys(properties).sort(), ['factor', 'favor', 'priorPartnerFactor']);
   const spec = JSON.parse(specSchema);
   assert.equal(Object.keys(spec.properties), Object.keys(simulationSpec.shape));
-  assert.equal(spec.required, ['graphSelector']);
+  assert.equal(
+    [spec.properties.latency['x-in-time'], spec.properties.faults['x-in-time']],
+    [true, undefined],
+  );
+  // A Simulation with nodes needs no graphSelector.
+  assert.is(spec.required, undefined);
   const { at, recover } = spec.properties.faults.properties.crash.properties;
   assert.equal([at.type, at.minimum, recover.type, at.anyOf], ['integer', 1, 'number', undefined]);
   assert.is(spec.properties.faults.properties.partition.properties.from.type, 'integer');

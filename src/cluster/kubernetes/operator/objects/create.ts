@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import {
   hostResources,
+  keepsObjects,
   runnerResources,
   workerResources,
 } from '../../../../simulation/estimate/index.ts';
@@ -48,7 +49,7 @@ export function blueprintOf(
     startTime,
     resources: onHosts(deployment)
       ? hostResources(size, deployment.nodesPerHost)
-      : workerResources(size),
+      : workerResources(size, keepsObjects(spec)),
     runnerResources: runnerResources(size, podsOf(deployment, size.nodes)),
   };
 }
