@@ -60,6 +60,24 @@ export const VALUES: Record<string, readonly [unknown, unknown]> = {
   clock: [{ rate: 'degree' }, { rate: 1 }],
   faults: [{ loss: 0.1 }, { loss: 0.2 }],
   until: [{ fixed: 8 }, { fixed: 9 }],
+  nodes: [10, 20],
+  peers: [4, 6],
+  latency: ['50ms', 'regions:eastus,japaneast'],
+  regions: [
+    { names: ['a'], ms: [[0.5]] },
+    { names: ['a'], ms: [[2]] },
+  ],
+  jitter: ['1ms', '2ms'],
+  upload: ['20Mbit', '1Gbit'],
+  streams: ['reliable', 'retransmitted'],
+  streamTimeout: ['5s', '6s'],
+  items: [3, 4],
+  itemSize: ['200B', '128KiB'],
+  itemInterval: ['1s', '2s'],
+  warmUp: ['1s', '2s'],
+  duration: ['60s', '90s'],
+  period: ['100ms', '1s'],
+  preset: ['ethereum', 'default'],
   pod: [{ labels: { team: 'a' } }, { labels: { team: 'a' }, nodeSelector: { disk: 'fast' } }],
 };
 
@@ -153,7 +171,12 @@ export const badGraphs: readonly Bad[] = [
 ];
 
 export const badSimulations: readonly Bad[] = [
-  ['no selector', { graphSelector: undefined }, /spec\.graphSelector: Required/],
+  [
+    'no selector',
+    { graphSelector: undefined },
+    /graphSelector\.matchLabels: .*it must have a label/,
+  ],
+  ['nodes and a selector', { nodes: 10 }, /spec\.nodes: .*in place of a graph/],
   ['a selector without labels', { graphSelector: {} }, /graphSelector\.matchLabels: Required/],
   ['a selector of no label', selects({}), /graphSelector\.matchLabels: .*it must have a label/],
   ['a number as a label', selects({ name: 3 }), /graphSelector\.matchLabels\.name: .*type string/],

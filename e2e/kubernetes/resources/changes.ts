@@ -13,13 +13,14 @@ export function changes(): void {
   report('every field has test values here', without);
 
   const firsts = Object.entries(VALUES).map(([field, [first]]) => [field, first]);
-  const { parallelism, ...hosts } = Object.fromEntries(firsts);
+  const { parallelism, nodes, ...hosts } = Object.fromEntries(firsts);
   const { nodesPerHost, tls, ...memory } = { ...hosts, parallelism, deployment: 'memory' };
-  for (const [name, spec] of Object.entries({ bare: {}, hosts, memory })) {
+  const generated = { nodes, graphSelector: undefined, suspend: true };
+  for (const [name, spec] of Object.entries({ bare: {}, hosts, memory, generated })) {
     attempt(['create', '-f', '-'], simulation(spec, name));
   }
   for (const [field, [first, second]] of Object.entries(immutable)) {
-    const full = field === 'parallelism' ? 'memory' : 'hosts';
+    const full = { parallelism: 'memory', nodes: 'generated' }[field] ?? 'hosts';
     const tries = [patch(full, field, { op: 'replace', value: second })];
     if (field !== 'graphSelector') {
       tries.push(patch(full, field, { op: 'remove' }));

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { mapOf, orOne, type Rule, withRules } from '../../base/schema/index.ts';
+import { isTimed, type SimulationSpec } from '../../model/settings.ts';
 
 const longestName = 253;
 /** A prefix, a slash and a name. */
@@ -170,6 +171,12 @@ export const deploymentSpec = z.strictObject({
 
 /** The settings by which a cluster plays a Simulation. */
 export type DeploymentSpec = z.infer<typeof deploymentSpec>;
+
+/** Returns the deployment that a command submits for a planned spec. Only workers play in time, so they are its default. */
+export function deploymentFor(spec: SimulationSpec, asked: DeploymentSpec): DeploymentSpec {
+  const isOpen = (asked.deployment ?? asked.nodesPerHost ?? asked.tls) === undefined;
+  return isOpen && isTimed(spec) ? { ...asked, deployment: 'memory' } : asked;
+}
 
 /** Rules for fields that apply to only one kind of deployment. */
 export const deploymentRules: readonly Rule<DeploymentSpec>[] = [

@@ -200,7 +200,7 @@ test('what only rounds have is refused by name, before anything is stored', () =
     const cases = [
       [['--history', 'changes'], /--history changes .* is played in time/],
       [['--on', 'processes'], /is played in time.* without --on processes/],
-      [['--on', 'kubernetes'], /is played in time.* --deployment memory/],
+      [['--on', 'kubernetes', '--deployment', 'hosts'], /is played in time.* --deployment memory/],
       [['--on', 'kubernetes', '--trace', join(folder, 'trace')], /--trace requires --on memory/],
     ];
     for (const [flags, problem] of cases) {

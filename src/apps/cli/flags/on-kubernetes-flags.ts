@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { flagOf, inputError } from '../../../base/errors/index.ts';
+import { deploymentFor } from '../../../simulation/plan/deployment.ts';
 import type { DeploymentSpec } from '../../../simulation/plan/index.ts';
 import { type PlannedSimulation, refuseTimeOnHosts } from '../../../simulation/plan/index.ts';
 import { createChoiceOption, integerFlag } from './flags.ts';
@@ -46,7 +47,7 @@ export function kubernetesOptions(command: Command): Command {
         '--deployment <how>',
         'run nodes in host pods, or whole runs in worker pods',
         ['hosts', 'memory'],
-        'hosts',
+        'hosts; memory in time',
       ),
     )
     .option(
@@ -95,7 +96,10 @@ export function deploymentOf(
   { plan, simulation }: PlannedSimulation,
   flags: KubernetesFlags,
 ): DeploymentSpec {
-  const deployment = { ...simulation.deployment, ...deploymentFlags(flags) };
+  const deployment = deploymentFor(plan.spec, {
+    ...simulation.deployment,
+    ...deploymentFlags(flags),
+  });
   if (deployment.deployment !== 'memory') {
     refuseTimeOnHosts(
       plan,

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { inputError } from '../../../base/errors/index.ts';
-import { isTimed } from '../../../model/settings.ts';
+import { deploymentFor } from '../../../simulation/plan/deployment.ts';
 import {
   type DeploymentSpec,
   type PlannedSimulation,
@@ -202,9 +202,7 @@ function deploymentOf(
   { deployment, ...folders }: SubmitOptions,
 ): DeploymentSpec {
   const { simulation, plan } = asked;
-  return {
-    // Hosts play only rounds.
-    ...(isTimed(plan.spec) && { deployment: 'memory' as const }),
+  return deploymentFor(plan.spec, {
     ...simulation.deployment,
     ...Object.fromEntries(
       neededCode(asked).map((field) => [
@@ -213,7 +211,7 @@ function deploymentOf(
       ]),
     ),
     ...deployment,
-  };
+  });
 }
 
 /** Returns which custom code of a simulation is not in an existing ConfigMap. */
