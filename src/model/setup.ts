@@ -4,10 +4,11 @@
  */
 import { z } from 'zod';
 import { inputError } from '../base/errors/index.ts';
+import type { CodeOrigin } from '../base/plugins/registry.ts';
 import type { Graph } from '../graph/index.ts';
 import type { HostConfiguration } from './configuration.ts';
 import { AGGREGATES } from './node/aggregate.ts';
-import type { BehaviorOrigin, BehaviorSettings, CodeOrigin } from './node/settings.ts';
+import type { BehaviorOrigin, BehaviorSettings } from './node/settings.ts';
 import type { Protocol, TimedProtocol } from './protocols/index.ts';
 import { isTimedProtocol } from './protocols/timed-protocol.ts';
 import { SCHEDULES } from './schedule/schedule.ts';

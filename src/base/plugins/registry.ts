@@ -32,6 +32,15 @@ export interface Plugin<Code> {
   readonly sha256: string | null;
 }
 
+/** What identifies a piece of code that nodes run. */
+export interface CodeOrigin {
+  readonly name: string;
+  /** Path of a custom file on the machine that planned the simulation; null for built-in code. */
+  readonly file: string | null;
+  /** SHA-256 of that file, in hex; null for built-in code. */
+  readonly sha256: string | null;
+}
+
 /** Custom code that may not have run yet. */
 export interface PluginSource<Code> {
   readonly file: string;

@@ -1,16 +1,8 @@
+import type { CodeOrigin } from '../../base/plugins/registry.ts';
 import type { Graph } from '../../graph/index.ts';
 import type { Learner } from '../partners/learner.ts';
 import { type Protocol, PUSH_PULL } from '../protocols/index.ts';
 import { type NodeSettings, nodeSettingsOf } from '../settings.ts';
-
-/** What identifies a piece of code that nodes run. */
-export interface CodeOrigin {
-  readonly name: string;
-  /** Path of a custom file on the machine that planned the simulation; null for built-in code. */
-  readonly file: string | null;
-  /** SHA-256 of that file, in hex; null for built-in code. */
-  readonly sha256: string | null;
-}
 
 /** A strategy that learns from exchanges, as data that can be sent to threads and hosts. */
 export interface LearningOrigin {

@@ -1,5 +1,5 @@
 /** What a simulation in time adds to a configuration. All times here are whole microseconds. */
-import type { CodeOrigin } from '../node/settings.ts';
+import type { CodeOrigin } from '../../base/plugins/registry.ts';
 import type { TimedValues } from '../protocols/timed-protocol.ts';
 
 /** The one-way delay between two nodes. */

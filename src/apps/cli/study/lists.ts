@@ -83,7 +83,8 @@ export function variedOf<T>(schema: z.ZodType<T>, mayBeZero = false): Values<T> 
       .find((error) => error !== undefined);
     if (typeof range === 'string') context.addIssue(range);
     const isDuration = typeof value === 'string' && /^[\d.]+ ?\p{L}+$/u.test(value);
-    const form = isDuration ? schema : (rounds ?? schema);
+    // The schema's own message says how to write a duration, and the start of a run.
+    const form = isDuration || (value === 0 && rounds?.isInt) ? schema : (rounds ?? schema);
     if (wrong !== undefined) context.addIssue(formOf(form, value) ?? wrong.issues[0].message);
     return values as T[];
   });

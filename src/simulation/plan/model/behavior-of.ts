@@ -1,6 +1,6 @@
 import { inputError } from '../../../base/errors/index.ts';
+import type { CodeOrigin } from '../../../base/plugins/registry.ts';
 import type { BehaviorOrigin } from '../../../model/index.ts';
-import type { CodeOrigin } from '../../../model/node/settings.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
 import { isTimedProtocol } from '../../../model/protocols/timed-protocol.ts';
 import {
