@@ -52,7 +52,18 @@ export function timedSummary(given: readonly Sample[], baseline?: string) {
       speedUp: contrast && { ratio: contrast.ratio, interval: contrast.interval },
     };
   });
-  const variables = design.variables.filter(({ name }) => name !== 'protocol');
+  const { variables } = design;
+  // Nodes agree on a mean at one moment.
+  const isMean = samples.every(({ timedKind }) => timedKind?.isMean);
+  const times = isMean ? (['max_ms'] as const) : (['p50_ms', 'p99_ms', 'max_ms'] as const);
+  const names =
+    variables.length > 0
+      ? variables.map((one) => ({
+          head: one.label,
+          isNumber: one.isNumeric,
+          cell: ({ levels }: TimedRow) => levelCell(levels[one.name], one),
+        }))
+      : [{ head: 'protocol', isNumber: false, cell: ({ protocol }: TimedRow) => protocol }];
   const baselines = new Set(rows.flatMap(({ isBaseline, name }) => (isBaseline ? name : [])));
   const hasSpeedUps = baseline !== undefined && baselines.size > 0;
   const speedUpText = ({ isBaseline, speedUp }: TimedRow) =>
@@ -63,32 +74,25 @@ export function timedSummary(given: readonly Sample[], baseline?: string) {
     leftOut: readonly string[],
     isBrief: boolean,
   ): Omit<TextTable, 'title'> & { caption: string[] } {
-    const outcomes = timedColumns(rows, ['p50_ms', 'p99_ms', 'max_ms'], isBrief).filter(
+    const outcomes = timedColumns(rows, times, isBrief).filter(
       ({ name }) => !leftOut.includes(name),
     );
-    const numbers = [
+    const columns = [
+      ...names,
       ...outcomes,
       ...(hasSpeedUps ? [{ head: 'speed-up', cell: speedUpText }] : []),
     ];
     return {
-      head: [
-        'protocol',
-        ...variables.map(({ label }) => label),
-        ...numbers.map(({ head }) => head),
-      ],
-      isNumber: [false, ...variables.map(({ isNumeric }) => isNumeric), ...numbers.map(() => true)],
-      rows: rows.map((row) => [
-        row.protocol,
-        ...variables.map((one) => levelCell(row.levels[one.name], one)),
-        ...numbers.map(({ cell }) => cell(row)),
-      ]),
+      head: columns.map(({ head }) => head),
+      isNumber: columns.map((_, at) => names[at]?.isNumber ?? true),
+      rows: rows.map((row) => columns.map(({ cell }) => cell(row))),
       caption: [
         ...connectionSentences(groups.map(({ conditions }) => conditions)),
         ...playedSentences(design),
         ...timedCaption(rows, outcomes),
         ...(hasSpeedUps
           ? [
-              `speed-up: mean time of ${[...baselines].join(' or ')} / mean time of the row, under the same conditions. Its 95 % interval is adjusted for all rows of these.`,
+              `speed-up: mean time of ${[...baselines].join(' or ')} / mean time of the row, under the same conditions. Its 95 % interval is adjusted for the number of such rows.`,
             ]
           : []),
       ],

@@ -49,7 +49,8 @@ export function timedColumns(
   times: readonly OutcomeName[],
   isBrief: boolean,
 ): TimedColumn[] {
-  const columnOf = (name: OutcomeName, head: string) => timedColumn(name, head, isBrief);
+  const columnOf = (name: OutcomeName, head: string) =>
+    timedColumn(name, head, isBrief && !(times.length === 1 && name === times[0]));
   const has = (name: OutcomeName) => rows.some(({ outcomes }) => outcomes?.[name] !== undefined);
   const duplicates = columnOf('duplicates', 'duplicates');
   const [first, later] = (['first_duplicates', 'later_duplicates'] as const).map((name) =>

@@ -129,10 +129,10 @@ function exchangeText(samples: readonly Sample[]): string {
     ? 'knows all others and '
     : '';
   const item = samples.every(({ timedKind }) => timedKind?.isMean)
-    ? 'the mean'
+    ? 'the mean, which all nodes get at once by agreeing on it'
     : said('start') === 'source' && !said('aggregate').includes('mean')
       ? 'a rumor'
-      : 'the final value';
+      : 'the final value, with which several nodes may start';
   const faults = ['crash_at_ms', 'partition_from_ms', 'pause_from_ms'];
   const isLate = samples.some(({ settings }) => faults.some((name) => settings[name]));
   return `With ${listText(valuesOf(samples, 'protocol'))}, each node ${knows}takes a turn every ${said('period_ms')}, and a run has one item, ${item}. It ends when the live nodes agree${isLate ? ', even before a fault begins' : ''}, or else after ${said('max_duration_ms')}. Bytes per item count only until then; real nodes go on sending at their bytes per second.`;

@@ -186,7 +186,7 @@ export function statisticOf(text: string, field = '--outcome', kinds: Kinds = []
   const refuse = (why: string) => inputError(`${field} ${quoted(text)}: ${why}`);
   if (source === undefined) {
     const names = [...sources.keys()];
-    const near = nearest(outcome, names);
+    const near = names.find((name) => name === `${outcome}_ms`) ?? nearest(outcome, names);
     throw refuse(`there is no such outcome; use ${near ?? `one of ${names.join(', ')}`}`);
   }
   const { heading, definition, unit, lessIsBetter, decimals, isShare } = source;

@@ -202,13 +202,17 @@ function followingOf(
     /^(protocol|algorithm|preset)$/.test(one.name) || asked.some((name) => isCalled(one, name));
   const leading = varying.filter((one) => isFree(one) && !isOfNetwork(one));
   const following: Variable[] = [];
-  for (const one of varying) {
+  const isDuration = ({ name }: Variable) => name === 'max_duration_ms';
+  // The default duration follows from most other settings, also from those after it.
+  for (const one of varying.toSorted((a, b) => Number(isDuration(a)) - Number(isDuration(b)))) {
     if (isFree(one) || isOfNetwork(one) || /^(seed|folder|execution)$/.test(one.name)) continue;
-    // The limit of exchanges counts from the latest fault.
-    const faults = varying.filter(({ role }) => role === 'fault' && one.name === 'max_duration_ms');
+    // The limit of exchanges counts from the latest fault, and few nodes have fewer peers.
+    const given = varying.filter(({ role }) =>
+      isDuration(one) ? role === 'fault' : role === 'graph' && one.name === 'peers',
+    );
     const groups = Map.groupBy(
       cells.filter((levels) => one.name in levels),
-      (levels) => JSON.stringify(pick(levels, [...leading, ...faults])),
+      (levels) => JSON.stringify(pick(levels, [...leading, ...given])),
     );
     const follows = [...groups.values()].every((same) =>
       same.every((levels) => levels[one.name] === same[0][one.name]),

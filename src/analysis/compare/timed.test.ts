@@ -1,0 +1,104 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { compare, criteriaOf, timedSummary } from './index.ts';
+import { sampleOf } from './sample.fixture.ts';
+import { measuredText, percentText } from './texts/amounts.ts';
+import { answerOf, csvOf, latexOf, tablesOf } from './texts/index.ts';
+
+/** Returns 12 runs of a broadcast protocol, whose times vary a little around `time`. */
+function timed(protocol, { time, delivered = 1, bytes = 1000, ...settings }) {
+  const base = sampleOf('default', []);
+  return {
+    ...{ ...base, folder: `${protocol}-${JSON.stringify(settings)}`, planned: 12 },
+    conditions: { ...base.conditions, isTimed: true, fields: { ...settings } },
+    timedKind: { isBroadcast: true, isMean: false, hasRegions: false, kinds: [], counters: {} },
+    behavior: { protocol },
+    settings: { protocol, latency_ms: 50, items: 1, max_duration_ms: 1000, ...settings },
+    runs: Array.from({ length: 12 }, (_, run) => {
+      const ms = time && time * (1 + ((run * protocol.length) % 7) / 100);
+      return {
+        ...{ run: run + 1, converged: delivered === 1, value: null, duration_ms: 1000, delivered },
+        ...{ mean_ms: ms, p50_ms: ms, p99_ms: ms, max_ms: ms, bytes_per_item: bytes + run },
+      };
+    }),
+  };
+}
+
+const HASTY = timed('hasty', { time: 100, delivered: 0.6, bytes: 300 });
+const THOROUGH = timed('thorough', { time: 400 });
+
+test('only 1 is 100 %, and amounts have three digits in a readable unit', () => {
+  assert.equal([1, 0.99996, 1 - 1e-12, 0.9986, 0.623, 0].map(percentText), [
+    ...['100 %', '99.996 %', '99.9999999999 %', '99.86 %', '62.3 %', '0 %'],
+  ]);
+  assert.is(measuredText(999.4, null, 'ms'), '999 ms');
+  assert.is(measuredText(999.6, { low: 950, high: 1049 }, 'ms'), '1.00 s (0.95 to 1.05)');
+  assert.is(measuredText(12_345_678, null, 'bytes per second'), '12.3 MB/s');
+});
+
+test('a protocol that delivers less never wins by time silently', () => {
+  const ranking = compare([HASTY, THOROUGH]);
+  assert.match(answerOf(ranking)[0], /hasty is fastest.* But hasty delivered only 60 %/);
+  assert.match(answerOf(ranking)[0], 'Of those that delivered 100 %, thorough has the lowest');
+  for (const detail of [1, 2, 3]) assert.ok(tablesOf(ranking, detail)[0].rows[0].includes('60 %'));
+  const trend = compare([HASTY, THOROUGH], { outcome: 'p99_ms' });
+  assert.match(answerOf(trend)[0], 'But hasty delivered only 60 %, where another delivered 100 %.');
+  assert.match(tablesOf(trend)[0].rows[0][1], / ms \(.*\), 60 % delivered$/);
+  assert.match(latexOf(trend), String.raw`, 60 \% delivered`);
+  assert.match(csvOf(trend), /^protocol,runs,unfinished,delivered,p99_ms.*\nhasty,12,0,0\.[56]/);
+});
+
+test('a choice says what the cheapest leaves undelivered, and a limit on that excludes it', () => {
+  const loose = compare([HASTY, THOROUGH], { require: ['p99_ms<=1s'] });
+  assert.is(loose.choice.cost.name, 'bytes_per_item');
+  assert.match(answerOf(loose)[0], /hasty meets p99_ms<=1000\..* But it delivered only 60 %/);
+  assert.equal(
+    tablesOf(loose)[0].rows.map((cells) => cells[1]),
+    ['60 %', '100 %'],
+  );
+  const strict = compare([HASTY, THOROUGH], { require: ['p99_ms<=1s', 'delivered>=0.999'] });
+  assert.equal(
+    strict.choice.cases[0].candidates.map(({ verdict }) => verdict),
+    ['fails', 'meets'],
+  );
+});
+
+test('limits have units, and a limit on bytes makes time the cost', () => {
+  const limits = ['p99_ms<=0.5s', 'bytes_per_item<2KiB', 'bytes_per_s<=2kB/s', 'delivered>=99.9%'];
+  const { requirements } = criteriaOf({ require: limits }, [HASTY]);
+  assert.equal(
+    requirements.map(({ limit }) => limit),
+    [500, 2048, 2000, 0.999],
+  );
+  assert.is(criteriaOf({ require: ['bytes_per_s<=2kB'] }, [HASTY]).cost.name, 'mean_ms');
+});
+
+test('runs that deliver nothing or take no time have no speed-up', () => {
+  const odd = [timed('mute', { time: null, delivered: 0 }), timed('instant', { time: 0 })];
+  const comparison = compare([THOROUGH, ...odd]);
+  assert.not.match(JSON.stringify([answerOf(comparison), tablesOf(comparison)]), /NaN|Infinity/);
+  assert.match(answerOf(comparison)[0], /instant is fastest, with a mean time of 0 ms/);
+  const { rows } = timedSummary([THOROUGH, ...odd]);
+  assert.equal(
+    rows.slice(1).map(({ speedUp }) => speedUp),
+    [null, null],
+  );
+});
+
+test('an unlimited uplink and a latency that is no number are levels beside amounts', () => {
+  const samples = [
+    timed('flood', { time: 100 }),
+    timed('flood', { time: 200, upload_mbit: 20, latency_ms: undefined, latency: 'regions' }),
+  ];
+  const { head, rows } = timedSummary(samples).tableWithout([], false);
+  assert.equal(
+    [head, ...rows].map((cells) => cells.slice(0, 2)),
+    [
+      ['latency', 'upload'],
+      ['50ms', 'unlimited'],
+      ['regions', '20Mbit'],
+    ],
+  );
+});
+
+test.run();

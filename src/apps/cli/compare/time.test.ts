@@ -1,0 +1,133 @@
+import { join } from 'node:path';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { gossip, inFolder, KARATE } from '../command.fixture.ts';
+
+const SMALL = ['--nodes', '30', '--seed', '1', '--jobs', '1', '--repetitions', '5'];
+
+async function printed(...args) {
+  const { code, stdout, stderr } = await gossip(...args);
+  assert.is(code, 0, stderr);
+  return stdout;
+}
+
+const json = async (...args) => JSON.parse(await printed(...args, '--format', 'json'));
+const cellsOf = (line) => line.trim().split(/ {2,}/);
+
+test('exchanges and broadcasts share one table, whose caption states both workloads', () =>
+  inFolder({}, async (results) => {
+    const run = ['run', ...SMALL, '--latency', '50ms', '--loss', '0,0.05', '--items', '4'];
+    run.push('--protocol', 'push-pull,flood,plumtree', '--results', results);
+    const [table, caption] = (await printed(...run)).split('\n\n');
+    const lines = table.split('\n');
+    assert.equal(cellsOf(lines[0]), [
+      ...['protocol', 'loss', 'delivered', 'half', '99 %', 'last'],
+      ...['bytes/s', 'bytes/item', 'duplicates'],
+    ]);
+    assert.is(lines.length, 2 + 6);
+    assert.ok(lines.every(({ length }) => length <= 100));
+    // 20 of the 29 other nodes are peers of the source, and the rest are two hops away.
+    assert.match(table, /^flood +0 +100 % +50\.0( ±0\.0)? ms +100 ±0 ms/m);
+    assert.match(table, /^plumtree .* \(first 18\.\d\)$/m);
+    assert.match(caption, 'With push-pull, each node knows all others');
+    assert.match(caption, 'real nodes go on sending');
+    assert.match(caption, 'each node has 20 peers, and a run of 22s has 4 items');
+
+    const { rows } = await json(...run, '--baseline', 'flood');
+    const [flood, plumtree] = ['flood', 'plumtree'].map((name) =>
+      rows.find((row) => row.name === name),
+    );
+    assert.ok(flood.isBaseline);
+    assert.is(plumtree.speedUp.ratio, flood.outcomes.mean_ms.mean / plumtree.outcomes.mean_ms.mean);
+
+    const { graphs } = await json('compare', results, '--baseline', 'flood');
+    assert.equal(
+      graphs.map((graph) => graph.rows.length),
+      [3, 3],
+    );
+    assert.is(graphs[0].rows.find(({ name }) => name === 'push-pull').contrast.pairs, 5);
+  }));
+
+test('a duration is a numeric axis, defaults that follow are no variables, and protocols have outcomes of their own', () =>
+  inFolder({}, async (results) => {
+    const sweep = ['--parameter', 'd=4,8', '--parameter', 'heartbeat=700ms,1s', '--items', '2'];
+    await printed(
+      'run',
+      ...SMALL,
+      '--protocol',
+      'gossipsub',
+      '--warm-up',
+      '5s',
+      ...sweep,
+      '--results',
+      results,
+    );
+    const asked = ['compare', results, '--by', 'heartbeat', '--outcome', 'mesh_degree'];
+    const { by, ofLines, ofPanels, panels, setting } = (await json(...asked)).trend;
+    assert.equal([by.name, by.unit, by.levels], ['heartbeat_ms', 'ms', [700, 1000]]);
+    assert.equal(
+      [...ofPanels, ...ofLines].map(({ name }) => name),
+      ['d'],
+    );
+    const [few, many] = panels[0].lines.map(({ points }) => points[0].value);
+    assert.ok(few < 6 && many > 6, `${few}, ${many}`);
+    assert.match(setting.join(' '), 'these differ too: d low, d high, d out');
+    assert.match(await printed(...asked), /heartbeat 700ms +heartbeat 1s/);
+    assert.equal((await json('compare', results, '--by', 'dLow')).trend.by.levels, [3, 6]);
+  }));
+
+test('rounds and time get separate answers, and a kind that cannot answer says why', () =>
+  inFolder({}, async (folder) => {
+    const [mixed, timed] = [join(folder, 'mixed'), join(folder, 'timed')];
+    const run = ['run', KARATE, '--seed', '1', '--jobs', '1', '--repetitions', '5', '--results'];
+    await printed(...run, mixed);
+    const alone = await json('compare', mixed);
+    for (const results of [mixed, timed]) await printed(...run, results, '--latency', '20ms');
+    const { inTime, ...inRounds } = await json('compare', mixed);
+    assert.equal(inRounds, alone);
+    assert.equal(inTime, await json('compare', timed));
+    assert.match(await printed('compare', mixed), /^In rounds\n.*\nIn time\n/s);
+    const csv = (await printed('compare', mixed, '--format', 'csv')).trim().split('\n');
+    assert.is(csv.length, 3);
+    assert.match(csv[0], /,mean_rounds,.*,mean_ms,/);
+    assert.match(
+      await printed('compare', mixed, '--outcome', 'p99_ms'),
+      'The runs in rounds are left out: --outcome p99_ms: these runs are in rounds',
+    );
+    for (const [args, message] of [
+      [[timed, '--outcome', 'rounds'], 'these runs are in time, but this is an outcome of rounds'],
+      [[timed, '--outcome', 'p99'], 'there is no such outcome; use p99_ms'],
+      [[timed, '--outcome', 'mean_error'], 'which needs aggregate: mean'],
+      [[timed, '--require', 'p99_ms<=2kB'], 'or one with a unit, such as 0.5s'],
+      [[timed, '--baseline', 'flood'], 'choose one of push-pull, default'],
+      [[KARATE, '--results', timed, '--outcome', 'p99_ms'], 'play them with --latency'],
+      [
+        [KARATE, '--results', timed, '--latency', '1ms', '--minimize', 'messages'],
+        'an outcome of rounds',
+      ],
+    ]) {
+      const { code, stderr } = await gossip('compare', ...args);
+      assert.is(code, 2);
+      assert.match(stderr, message);
+    }
+  }));
+
+const STUDY = `nodes: 30
+protocol: [flood, plumtree]
+latency: 10ms..150ms
+items: 3
+baseline: plumtree
+until: {ratioCI: 10 %, atLeast: 20, atMost: 80}
+require: [p99_ms<=2s, delivered>=99.9%]
+`;
+
+test('a study in time finds its repetitions, and the cheapest protocol', () =>
+  inFolder({ 'study.yaml': STUDY }, async (folder) => {
+    const args = [join(folder, 'study.yaml'), '--results', join(folder, 'results'), '--jobs', '1'];
+    const { code, stdout, stderr } = await gossip('study', ...args);
+    assert.is(code, 0, stderr);
+    assert.match(stdout, 'plumtree meets p99_ms<=2000 and delivered>=0.999');
+    assert.match(stderr, /\d+ repetitions: all speed-ups are accurate to ±/);
+  }));
+
+test.run();
