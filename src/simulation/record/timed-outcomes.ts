@@ -45,6 +45,9 @@ const time = (name: keyof NonNullable<Spread['times']>, heading: string, what: s
     summary: interval(1),
   }) as const;
 
+/** If all nodes have crashed, the total is 0. */
+const perNode = ({ liveNodes }: TimedMeasurements, total: number) => total / Math.max(1, liveNodes);
+
 /** A rate is unknown for a run that ends at once. */
 const rate = (heading: string, definition: string, total: (run: TimedMeasurements) => number) =>
   ({
@@ -83,7 +86,9 @@ export const TIMED_OUTCOMES = {
     max: 1,
     // One miss among many pairs must not be rounded away.
     storedDecimals: 12,
-    of: ({ spread }) => (spread.pairs === 0 ? 1 : spread.delivered / spread.pairs),
+    // Without pairs nothing is missed, unless no node is left.
+    of: ({ spread: { pairs, delivered }, liveNodes }) =>
+      pairs === 0 ? Math.min(1, liveNodes) : delivered / pairs,
     summary: { ...interval(1), scale: 'percent' },
   },
   mean_ms: time('mean', 'mean time', 'mean time'),
@@ -96,7 +101,7 @@ export const TIMED_OUTCOMES = {
     ...OF_COPIES,
     heading: 'duplicates',
     definition: 'further copies that a live node gets of an item',
-    of: ({ spread, liveNodes }) => spread.duplicates / liveNodes / spread.items,
+    of: (run) => perNode(run, run.spread.duplicates) / run.spread.items,
   },
   first_duplicates: {
     ...COPIES,
@@ -104,7 +109,7 @@ export const TIMED_OUTCOMES = {
     heading: 'duplicates of the first item',
     definition: 'further copies that a live node gets of the first item',
     isDetail: true,
-    of: ({ spread, liveNodes }) => spread.firstDuplicates / liveNodes,
+    of: (run) => perNode(run, run.spread.firstDuplicates),
   },
   later_duplicates: {
     ...COPIES,
@@ -113,8 +118,10 @@ export const TIMED_OUTCOMES = {
     definition: 'further copies that a live node gets of an item after the first',
     isNullable: true,
     isDetail: true,
-    of: ({ spread: { duplicates, firstDuplicates, items }, liveNodes }) =>
-      items === 1 ? null : (duplicates - firstDuplicates) / liveNodes / (items - 1),
+    of: (run) => {
+      const { duplicates, firstDuplicates, items } = run.spread;
+      return items === 1 ? null : perNode(run, duplicates - firstDuplicates) / (items - 1);
+    },
   },
   hops: {
     ...HOPS,
@@ -135,19 +142,19 @@ export const TIMED_OUTCOMES = {
     heading: 'bytes per item',
     unit: 'bytes',
     definition: 'all bytes that a live node sends, for each item, without transport headers',
-    of: ({ traffic, liveNodes, spread }) => traffic.bytes / liveNodes / spread.items,
+    of: (run) => perNode(run, run.traffic.bytes) / run.spread.items,
     summary: interval(0),
   },
   bytes_per_s: rate(
     'bytes per second',
     'bytes that a live node sends per second of the run',
-    (run) => run.traffic.bytes / run.liveNodes,
+    (run) => perNode(run, run.traffic.bytes),
   ),
   datagrams_per_s: {
     ...rate(
       'datagrams per second',
       'datagrams that a live node sends per second of the run',
-      (run) => run.traffic.datagrams / run.liveNodes,
+      (run) => perNode(run, run.traffic.datagrams),
     ),
     unit: 'datagrams per second',
     summary: interval(1),
@@ -161,7 +168,7 @@ export const TIMED_OUTCOMES = {
     ...rate(
       'between regions',
       'bytes that a live node sends to other regions per second of the run',
-      (run) => run.traffic.crossRegionBytes / run.liveNodes,
+      (run) => perNode(run, run.traffic.crossRegionBytes),
     ),
     exists: ({ hasRegions }) => hasRegions,
     existsWith: '`latency` by regions',
@@ -190,14 +197,14 @@ export function outcomesOfProtocol(
     outcomes[`bytes_per_s_${kind}`] = rate(
       `bytes per second of ${kind}`,
       `bytes that a live node sends in messages of the kind ${kind} per second of the run`,
-      (run) => run.traffic.bytesByKind[kind] / run.liveNodes,
+      (run) => perNode(run, run.traffic.bytesByKind[kind]),
     );
   }
   for (const [name, definition] of Object.entries(counters)) {
     outcomes[name] = {
       ...{ type: 'number', heading: name, unit: 'per node', definition, lessIsBetter: null },
       storedDecimals: AMOUNT.storedDecimals,
-      of: (run) => run.counters[name] / run.liveNodes,
+      of: (run) => perNode(run, run.counters[name]),
       summary: interval(2),
     };
   }
