@@ -49,7 +49,7 @@ export function createDriver(run: RunContext, program: Program): Driver {
   const { event, add, next, hold } = scheduler;
   const states: unknown[] = Array.from({ length: protocol.start ? nodeCount : 0 });
   const statuses = new Uint8Array(nodeCount);
-  /** By node, how often it has lost its state. Timers of an earlier life are void. */
+  /** By node, how often it has lost its state. Timers and writes of an earlier life call no handler. */
   const lives = new Uint32Array(nodeCount);
   /** The calls that wait for nodes that are not up. */
   const waiting = new Map<number, Call[]>();
@@ -61,7 +61,7 @@ export function createDriver(run: RunContext, program: Program): Driver {
   const post = createPost(run, protocol.kinds ?? [], {
     ...{ scheduler, at },
     arrive: (when, from, to, message) => add(when, (to << 3) | RECEIVE, from, message),
-    timeOut: (when, from, to) => add(when, (from << 3) | UNREACHABLE, to, 0),
+    timeOut: (when, from, to) => add(when, (from << 3) | UNREACHABLE, to, lives[from]),
   });
   const { node, enter, counters } = createNodeView(run, program, post.send, (when, id, timer) =>
     add(when, (id << 3) | TIMEOUT, lives[id], timer),
@@ -81,14 +81,15 @@ export function createDriver(run: RunContext, program: Program): Driver {
     else {
       protocol.unreachable?.(node, argument);
       const joined = protocol.reachable ? faults.joinedAt(id, argument, event.time) : Infinity;
-      if (joined < Infinity) add(joined, (id << 3) | REACHABLE, argument, 0);
+      if (joined < Infinity) add(joined, (id << 3) | REACHABLE, argument, lives[id]);
     }
   }
 
   /** A crashed node misses messages and items. Its timers wait, as everything does in a pause. */
   function isDue(wanted: Call): boolean {
-    const [type, id, life] = wanted;
-    if (type === TIMEOUT && life !== lives[id]) return false;
+    const [type, id, argument, payload] = wanted;
+    if (type === TIMEOUT && argument !== lives[id]) return false;
+    if ((type === UNREACHABLE || type === REACHABLE) && payload !== lives[id]) return false;
     if (statuses[id] === UP) return true;
     if (statuses[id] === CRASHED && (type === RECEIVE || type === PUBLISH)) return false;
     if (!waiting.has(id)) waiting.set(id, []);
