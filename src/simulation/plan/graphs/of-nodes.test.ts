@@ -43,6 +43,7 @@ test('exchanges list the pairs only if something reads them', async () => {
     [{ nodes: 1_000_000, latency: '50ms' }, 0],
     [{ nodes: 10, latency: '50ms', algorithm: 'default_memory' }, 45],
     [{ nodes: 10, period: '1s', schedule: 'asynchronous', clock: { rate: 'degree' } }, 45],
+    [{ nodes: 10, latency: '50ms', protocol: 'flow-updating', aggregate: 'mean' }, 45],
     [{ nodes: 10 }, 45],
   ]) {
     const plan = await planOf(fields);

@@ -66,10 +66,11 @@ export async function withNodes(
   );
   const isTimed = mode === 'exchanges';
   const isUniform = algorithm.name === 'default' && algorithm.sha256 === null;
-  const isListed = !isTimed || !isUniform || spec.clock?.rate === 'degree';
+  const keepsPairs = 'numbers' in protocol && protocol.numbers.neighbor > 0;
+  const isListed = !isTimed || !isUniform || keepsPairs || spec.clock?.rate === 'degree';
   if (isListed && nodes > MOST_COMPLETE) {
     throw inputError(
-      `nodes is ${nodes}, but a complete graph has at most ${MOST_COMPLETE} nodes: only the algorithm default in time (--latency), with equal clocks, needs no memory for the pairs; use that, fewer nodes, or a sparse graph of gossip generate`,
+      `nodes is ${nodes}, but a complete graph has at most ${MOST_COMPLETE} nodes: only the algorithm default in time (--latency), with equal clocks and a protocol that keeps nothing for each neighbor, needs no memory for the pairs; use that, fewer nodes, or a sparse graph of gossip generate`,
       { field: 'spec.nodes' },
     );
   }
