@@ -72,11 +72,13 @@ suite_files() {
   check 'pandas keeps every exported run in groups over all settings' node e2e/runs/tidy.ts
 }
 
-suite theory all 3 python 'statistics: coverage of intervals, the numbers of SciPy and statsmodels, and figures read back'
+suite theory all 5 python 'statistics: coverage of intervals, the numbers of SciPy and statsmodels, figures read back, and many runs in time'
 suite_theory() {
   check 'intervals of `until` have the coverage that docs/studies.md states' node e2e/statistics/until.ts 400
   check 'confidence intervals have the stated coverage' node e2e/statistics/coverage.ts 12000
   check 'shares of runs, quantiles and --require keep their guarantees' node e2e/statistics/guarantees.ts
+  check 'exchanges in time without latency have the distribution of the schedule asynchronous' env GOSSIP_RUNS=full node src/engine/events/exchanges.test.ts
+  check 'the event engine equals a naive one in thousands of random runs' env GOSSIP_RUNS=full node src/engine/events/naive.test.ts
   check 'SciPy and statsmodels compute the same numbers as gossip compare' e2e/statistics/scipy
   check 'every mark of every figure of 30 random studies is where pandas puts it' python -B e2e/report/figures.py
 }
@@ -111,6 +113,7 @@ suite_page() {
   check 'a report opens without a network, and its figures are vector graphics' node e2e/report/check.ts
   check 'Chromium and Node generate the same graphs' node e2e/graphs/browser.ts
   check 'Chromium and Node play the same runs in lanes' node e2e/runs/lanes-in-browser.ts
+  check 'Chromium plays the golden traces in time' node e2e/runs/time-in-browser.ts
 }
 
 suite docs all 4 python 'every command in the README and in docs/ prints what they show'

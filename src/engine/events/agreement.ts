@@ -46,13 +46,12 @@ export function createAgreement(
 
   const isUp = (node: number, when: number) =>
     !faults.hasOutages || !(faults.isCrashed(node, when) || faults.isPaused(node, when));
-  const disagree = (now: number) =>
-    values[high] - values[low] > most && isUp(low, now) && isUp(high, now);
+  const areClose = () => values[high] - values[low] <= most;
 
   function check(): void {
     const now = driver.now();
     isCheckDue = false;
-    if (disagree(now)) return;
+    if (!areClose() && isUp(low, now) && isUp(high, now)) return;
     let found = 0;
     for (let node = 0; node < values.length; node++) {
       if (!isUp(node, now)) continue;
@@ -61,7 +60,7 @@ export function createAgreement(
       // A value that is not a number agrees with none.
       if (values[node] > values[high] || Number.isNaN(values[node])) high = node;
     }
-    if (found === 0 || !(values[high] - values[low] <= most)) return;
+    if (found === 0 || !areClose()) return;
     if (values[low] !== final && now < expected) checkAt(expected);
     else {
       agreedAt = now;
@@ -120,7 +119,7 @@ export function createAgreement(
       if (!hasChanged) return;
       paths[node] = !isMean && values[node] === final ? 1 + Math.max(1, hops) : 0;
       since[node] = driver.now();
-      if ((node === low || node === high) && !isCheckDue) checkAt(driver.now());
+      if (!isCheckDue) checkAt(driver.now());
     },
     restart(node) {
       paths[node] = +(!isMean && values[node] === final);
@@ -133,7 +132,7 @@ export function createAgreement(
       const up = Array.from(values.keys()).filter((node) => isUp(node, end));
       const mean = up.reduce((sum, node) => sum + values[node], 0) / up.length;
       const range = spread(start);
-      const error = range === 0 ? 0 : Math.abs(mean - final) / range;
+      const error = Math.abs(mean - final) / (range || 1);
       return {
         spread: spreadAmong(up, end),
         value: agreedAt === null ? null : isMean ? mean : values[low],

@@ -1,0 +1,109 @@
+/** For tests: runs that cover the whole network. Nothing here needs Node, so that a browser can play them too. */
+import { deriveKey, sequence } from '../../base/random/index.ts';
+import { randomRegular } from '../../graph/generators/index.ts';
+import { graphFromEdges } from '../../graph/index.ts';
+import { randomWeights } from '../../model/configuration.fixture.ts';
+import flood from '../../model/protocols/builtin/flood.ts';
+import gossipsub from '../../model/protocols/builtin/gossipsub.ts';
+import plumtree from '../../model/protocols/builtin/plumtree.ts';
+import { broadcastOf, exchangesOf, playTraced } from './run.fixture.ts';
+
+const NODES = 40;
+const random = sequence(deriveKey([1]));
+const graph = randomRegular(NODES, 14, random);
+const drawn = (length, low, high) =>
+  Float64Array.from({ length }, () => low + (high - low) * random());
+const LATENCIES = {
+  uniform: { kind: 'uniform', low: 10_000, high: 150_000 },
+  edges: { kind: 'edges', delays: drawn(graph.neighbors.length, 0, 90_000).map(Math.floor) },
+  distance: {
+    kind: 'distance',
+    latitudes: drawn(NODES, -90, 90),
+    longitudes: drawn(NODES, -180, 180),
+  },
+  regions: {
+    ...{ kind: 'regions', count: 3, delays: drawn(9, 1000, 90_000).map(Math.floor) },
+    regionOf: Uint32Array.from({ length: NODES }, (_, node) => node % 3),
+  },
+};
+const some = (count) => ({ kind: 'random', count });
+const weibull = { kind: 'weibull', shape: 0.7, scale: 2e6 };
+const pareto = { kind: 'pareto', shape: 1.5, minimum: 300_000 };
+const exponential = { kind: 'exponential', mean: 3e6 };
+const forever = { kind: 'fixed', rounds: Infinity };
+const ROUGH = {
+  ...{ graph, jitter: 5000, upload: 777_777, streamTimeout: 2e6 },
+  faults: {
+    loss: 0.05,
+    outages: [
+      { nodes: some(8), first: weibull, down: pareto, up: weibull, forgets: true },
+      {
+        nodes: some(4),
+        first: exponential,
+        down: pareto,
+        up: forever,
+        forgets: false,
+        isPause: true,
+      },
+      { nodes: some(2), first: exponential, down: forever, up: forever, forgets: false },
+    ],
+    partitions: [{ nodes: some(10), from: 1e6, until: 4e6, isOneWay: false }],
+  },
+};
+const ITEMS = { start: { kind: 'source', source: 'random' }, items: 5, interval: 1e6, warmUp: 3e6 };
+const dialing = {
+  picks: true,
+  publish: (node, item) => node.dial(node.pick(), item, 300),
+  receive(node, from, item) {
+    if (!node.deliver(item, from)) return;
+    for (let copy = 0; copy < 3; copy++) node.dial(node.pick(), item, 300);
+  },
+};
+const WEIGHTED = { weights: randomWeights(graph, 1), memory: 'complex' };
+const MEAN = { aggregate: 'mean', start: { kind: 'random' }, duration: 10e6 };
+
+const SCENARIOS = {
+  'flood by edges': broadcastOf(flood, { ...ITEMS, graph, latency: LATENCIES.edges }),
+  'gossipsub by distance': broadcastOf(gossipsub, {
+    ...ITEMS,
+    ...ROUGH,
+    latency: LATENCIES.distance,
+  }),
+  'plumtree in regions': broadcastOf(plumtree, { ...ITEMS, ...ROUGH, latency: LATENCIES.regions }),
+  'dialing by weights': broadcastOf(dialing, {
+    ...ITEMS,
+    ...ROUGH,
+    ...WEIGHTED,
+    latency: LATENCIES.uniform,
+  }),
+  'push-pull among all': exchangesOf({
+    graph: graphFromEdges(NODES, new Uint32Array(0), new Uint32Array(0)),
+    ...{ isComplete: true, fanOut: 2, latency: LATENCIES.regions },
+  }),
+  'push-sum with clocks': exchangesOf({
+    ...{ ...ROUGH, ...MEAN, ...WEIGHTED, protocol: 'push-sum', latency: LATENCIES.distance },
+    ...{ schedule: 'asynchronous', rates: drawn(NODES, 0.5, 2) },
+  }),
+};
+
+/** Returns JSON in which the order of fields does not matter. */
+const canonical = (value) =>
+  JSON.stringify(value, (_, one) =>
+    one?.constructor === Object
+      ? Object.fromEntries(Object.entries(one).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : one,
+  );
+
+function hash(value): string {
+  const { k0, k1 } = deriveKey(new TextEncoder().encode(canonical(value)));
+  return [k0, k1].map((word) => (word >>> 0).toString(16).padStart(8, '0')).join('');
+}
+
+/** For tests: plays all scenarios, and returns for each its number of messages and hashes of its trace and measurements. */
+export function goldenTraces() {
+  const played = Object.entries(SCENARIOS).map(([name, configuration]) => {
+    const { trace, ...measured } = playTraced(configuration);
+    return [name, { messages: trace.length, trace: hash(trace), measurements: hash(measured) }];
+  });
+  return Object.fromEntries(played);
+}

@@ -1,0 +1,310 @@
+/** The event engine against a naive one, event by event. GOSSIP_RUNS=full tries many more cases. */
+import { deepStrictEqual } from 'node:assert';
+import fc from 'fast-check';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { deriveKey, sequence } from '../../base/random/index.ts';
+import { erdosRenyi } from '../../graph/generators/families/erdos-renyi.ts';
+import { complete } from '../../graph/generators/index.ts';
+import { graphFromEdges } from '../../graph/index.ts';
+import { configurations } from '../../model/configuration.fixture.ts';
+import flood from '../../model/protocols/builtin/flood.ts';
+import gossipsub from '../../model/protocols/builtin/gossipsub.ts';
+import plumtree from '../../model/protocols/builtin/plumtree.ts';
+import { naiveBroadcast } from '../testing/naive-events.ts';
+import { naiveExchanges } from '../testing/naive-turns.ts';
+import { runsOf } from '../theory.fixture.ts';
+import { broadcastOf, exchangesOf, playTraced } from './run.fixture.ts';
+
+const one = fc.constantFrom;
+const kind = (name, fields = {}) => fc.record({ kind: one(name), ...fields });
+
+/** Times in microseconds. Few and round ones make ties. */
+const instants = one(0, 1, 50_000, 100_000, 300_000, 1e6, 2e6);
+const lengths = fc.oneof(
+  kind('fixed', { rounds: one(1, 50_000, 300_000, 1e6, 5e6, Infinity) }),
+  kind('exponential', { mean: one(300_000, 2e6) }),
+  one({ kind: 'weibull', shape: 0.7, scale: 1e6 }, { kind: 'pareto', shape: 1.5, minimum: 2e5 }),
+);
+const selections = fc.oneof(
+  kind('random', { count: one(1, 2, 5, 14) }),
+  one({ kind: 'nodes', nodes: [0] }),
+);
+const outages = fc
+  .tuple(
+    fc.record({
+      nodes: selections,
+      first: fc.oneof(kind('fixed', { rounds: instants }), lengths),
+      down: lengths,
+      up: lengths.filter(({ rounds }) => rounds !== 1),
+    }),
+    one({ forgets: false }, { forgets: true }, { forgets: false, isPause: true }),
+  )
+  .map(([outage, how]) => ({ ...outage, ...how }));
+const partitions = fc.record({
+  ...{ nodes: selections, from: instants, isOneWay: fc.boolean() },
+  until: one(300_000, 1e6, 4e6, Infinity),
+});
+const networks = fc.record({
+  latency: one('zero', 'constant', 'uniform', 'edges', 'distance', 'regions'),
+  jitter: one(0, 0, 1, 30_000),
+  upload: one(null, null, 8000, 77_777, 8e6, 1e9),
+  streams: one('retransmitted', 'reliable'),
+  streamTimeout: one(1, 300_000, 1e6, 3e6, 10e6),
+  warmUp: one(0, 0, 1, 1e6),
+  faults: fc.option(
+    fc.record({
+      loss: one(0, 0.1, 0.6),
+      outages: fc.array(outages, { maxLength: 3 }),
+      partitions: fc.array(partitions, { maxLength: 2 }),
+    }),
+    { nil: undefined },
+  ),
+});
+
+function latencyOf(kind, { graph, seed }) {
+  const random = sequence(deriveKey([seed]));
+  const drawn = (length, of) => Float64Array.from({ length }, () => of(random()));
+  const delays = (length) => drawn(length, (draw) => 50_000 * Math.floor(4 * draw));
+  const { nodeCount } = graph;
+  return {
+    zero: { kind: 'constant', delay: 0 },
+    constant: { kind, delay: 50_000 },
+    uniform: { kind, low: 10_000, high: 150_000 },
+    edges: { kind, delays: delays(graph.neighbors.length) },
+    distance: {
+      kind,
+      latitudes: drawn(nodeCount, (draw) => 180 * draw - 90),
+      longitudes: drawn(nodeCount, (draw) => 360 * draw - 180),
+    },
+    regions: {
+      ...{ kind, count: 3, delays: delays(9) },
+      regionOf: Uint32Array.from(drawn(nodeCount, (draw) => 3 * draw)),
+    },
+  }[kind];
+}
+
+/** The configurations of rounds, with a network and with faults in time. */
+const settings = fc.tuple(configurations, networks).map(([base, network]) => ({
+  ...{ ...base, ...network },
+  latency: latencyOf(network.latency, base),
+}));
+const broadcasts = fc
+  .tuple(
+    settings,
+    fc.record({
+      source: one('random', 'random', 'max-degree', { node: 0 }, { nodes: [0, 0] }),
+      items: one(1, 2, 5),
+      interval: one(1, 100_000, 1e6),
+      itemBytes: one(0, 200, 5000),
+    }),
+  )
+  .map(([base, { source, ...items }]) => ({
+    ...base,
+    ...items,
+    start: { kind: 'source', source },
+  }));
+
+/** Sums are rounded differently in another order. All other numbers must be equal. */
+function assertSame({ trace, ...fast }, { trace: expected, ...naive }): void {
+  for (const [index, message] of expected.entries()) deepStrictEqual(trace[index], message);
+  assert.is(trace.length, expected.length);
+  const close = (got, wanted) => {
+    if (typeof got === 'number' && wanted !== null)
+      return Math.abs(got - wanted) <= 1e-12 * Math.abs(wanted) ? wanted : got;
+    if (!got || !wanted || Array.isArray(got)) return got;
+    return Object.fromEntries(Object.keys(got).map((key) => [key, close(got[key], wanted[key])]));
+  };
+  deepStrictEqual(close(fast, naive), naive);
+}
+
+/** Plays a protocol on both engines, and compares each call of a handler, each message and all measurements. */
+function compare(create, changes): void {
+  const [fast, naive] = [playTraced, naiveBroadcast].map((play) => {
+    const calls = [];
+    const protocol = { ...create((...seen) => calls.push(seen)) };
+    for (const [name, handler] of Object.entries(protocol)) {
+      if (typeof handler !== 'function') continue;
+      protocol[name] = (node, ...given) => {
+        calls.push([name, node.id, node.now, ...structuredClone(given)]);
+        return handler(node, ...given);
+      };
+    }
+    return { calls, run: play(broadcastOf(protocol, changes), 2) };
+  });
+  for (const [index, call] of naive.calls.entries()) deepStrictEqual(fast.calls[index], call);
+  assert.is(fast.calls.length, naive.calls.length);
+  assertSame(fast.run, naive.run);
+}
+
+const steps = fc.array(
+  fc.record({
+    does: one('send', 'send', 'send', 'dial', 'sendDatagram', 'setTimer', 'setTimer', 'count'),
+    to: one('all', 'all', 'peer', 'pick', 'sample', 'dialed', 'anybody'),
+    when: one('always', 'always', 'new', 'coin'),
+    form: one('number', 'object', 'array'),
+    bytes: one(0, 1, 100, 100, 1000),
+    // Milliseconds. With the longer ones, events pass through all wheels of the queue.
+    delay: one(0, 0, 0.001, 0.0004, 1.024, 50, 100, 1000, 1048.576, 1_073_741.824, 7_200_000),
+  }),
+  { maxLength: 4 },
+);
+const optional = fc.option(steps, { nil: undefined });
+const programs = fc.record({
+  ...{ publish: steps, receive: steps, timeout: steps },
+  ...{ start: optional, unreachable: optional, reachable: optional, end: optional },
+});
+
+/** Returns a protocol whose handlers take these steps. `note` gets all that a node tells them. */
+function protocolOf(program, { graph, latency }, note) {
+  const fuel = Array(graph.nodeCount).fill(25);
+
+  function receiversOf(node, to, peer): number[] {
+    const all = node.neighbors();
+    if (to === 'peer') return [peer];
+    if (to === 'pick') return [node.pick()];
+    if (to === 'sample') return node.sample(new Set(all), 2);
+    if (to === 'dialed') return all.filter((other) => node.hasDialed(other));
+    return to === 'all' ? all : [Math.floor(node.random() * graph.nodeCount)];
+  }
+
+  function take(node, handler, peer, item, isNew = true) {
+    note(node.state, node.itemBytes, node.parameters, isNew, item >= 0 && node.has(item));
+    for (const { does, to, when, form, bytes, delay } of program[handler]) {
+      if ((when === 'new' && !isNew) || (when === 'coin' && node.random() < 0.5)) continue;
+      if (does === 'count') node.count('counted', bytes);
+      else if (does === 'setTimer') fuel[node.id]-- > 0 && node.setTimer(delay, item);
+      else {
+        const message = { number: item, object: { kind: 'b', list: [item] }, array: [item] }[form];
+        for (const other of receiversOf(node, to, peer)) {
+          const isLinked = latency.kind !== 'edges' || node.neighbors().includes(other);
+          if (other === undefined || other === node.id || !isLinked) continue;
+          if (fuel[node.id]-- > 0) node[does](other, message, bytes);
+        }
+        message.list?.push('too late');
+      }
+    }
+    return `${node.id} at ${node.now}`;
+  }
+
+  const handlers = {
+    start: (node) => take(node, 'start', undefined, -1),
+    publish: (node, item) => take(node, 'publish', undefined, item),
+    receive(node, from, message) {
+      const item = message.list?.pop() ?? message[0] ?? message;
+      take(node, 'receive', from, item, item >= 0 && node.deliver(item, from));
+    },
+    timeout: (node, item) => take(node, 'timeout', undefined, item),
+    unreachable: (node, peer) => take(node, 'unreachable', peer, -1),
+    reachable: (node, peer) => take(node, 'reachable', peer, -1),
+    end: (node) => take(node, 'end', undefined, -1),
+  };
+  return {
+    ...{ kinds: ['a', 'b'], counters: { counted: '' }, picks: true },
+    ...Object.fromEntries(Object.entries(handlers).filter(([name]) => program[name])),
+  };
+}
+
+test('random protocols', () => {
+  fc.assert(
+    fc.property(programs, broadcasts, fc.boolean(), (program, base, isLong) => {
+      // Hours of churn would take the naive engine too long.
+      const once = (outage) => ({ ...outage, up: { kind: 'fixed', rounds: Infinity } });
+      const faults = base.faults && { ...base.faults, outages: base.faults.outages.map(once) };
+      const changes = {
+        ...base,
+        ...(isLong ? { duration: 5 * 3.6e9, faults } : { duration: 6e6 }),
+      };
+      compare((note) => protocolOf(program, changes, note), changes);
+    }),
+    { seed: 1, numRuns: runsOf(300, 3000) },
+  );
+});
+
+for (const [name, protocol] of Object.entries({ flood, gossipsub, plumtree })) {
+  test(name, () => {
+    fc.assert(
+      fc.property(broadcasts, (base) => compare(() => protocol, { ...base, duration: 6e6 })),
+      { seed: 2, numRuns: runsOf(50, 500) },
+    );
+  });
+}
+
+const exchanges = fc
+  .tuple(settings, one(50_000, 200_000), fc.boolean())
+  .map(([{ behavior, schedule, ...base }, period, isAsynchronous]) => ({
+    ...{ ...base, period, duration: 15 * period },
+    schedule: isAsynchronous ? 'asynchronous' : 'ascending',
+    ...(behavior && { behavior: { ...behavior, interest: null } }),
+  }));
+const withoutContents = (run) => ({
+  ...run,
+  trace: run.trace.map((traced) => ({ ...traced, message: traced.message.hops })),
+});
+
+test('exchange protocols', () => {
+  fc.assert(
+    fc.property(exchanges, (changes) => {
+      const configuration = exchangesOf(changes);
+      const [fast, naive] = [playTraced, naiveExchanges].map((play) => play(configuration, 2));
+      assertSame(withoutContents(fast), withoutContents(naive));
+    }),
+    { seed: 3, numRuns: runsOf(300, 3000) },
+  );
+});
+
+test('a complete graph that lists no edges plays like one that does', () => {
+  const isUniform = ({ behavior, latency }) =>
+    latency.kind !== 'edges' && !behavior?.createLearner && !behavior?.protocol.numbers.neighbor;
+  fc.assert(
+    fc.property(exchanges.filter(isUniform), (base) => {
+      const { nodeCount } = base.graph;
+      const start = base.start.source === 'max-degree' ? { kind: 'random' } : base.start;
+      const play = (graph, isComplete) =>
+        playTraced(
+          exchangesOf({ ...base, start, weights: null, memory: 'none', graph, isComplete }),
+        );
+      const bare = graphFromEdges(nodeCount, new Uint32Array(0), new Uint32Array(0));
+      deepStrictEqual(play(bare, true), play(nodeCount > 1 ? complete(nodeCount) : bare, false));
+    }),
+    { seed: 4, numRuns: runsOf(60, 500) },
+  );
+});
+
+test('flooding arrives at the distances of Dijkstra, with 2m - (n - 1) copies, on 200 random graphs', () => {
+  const random = sequence(deriveKey([5]));
+  for (let graphs = 0; graphs < 200; ) {
+    const count = 2 + Math.floor(60 * random());
+    const graph = erdosRenyi(
+      count,
+      Math.min(1, (3 + 6 * random()) / count),
+      deriveKey([2 ** 31 * random()]),
+    );
+    const { offsets, neighbors, edgeCount } = graph;
+    const most = graphs % 2 === 0 ? 5 : 200_000;
+    const delays = Float64Array.from(neighbors, () => Math.floor(most * random()));
+    const distances = Array.from({ length: count }, (_, node) => (node === 0 ? 0 : Infinity));
+    for (const open = [...distances.keys()]; open.length > 0; ) {
+      const node = open.sort((a, b) => distances[b] - distances[a] || 0).pop();
+      for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
+        const other = neighbors[slot];
+        distances[other] = Math.min(distances[other], distances[node] + delays[slot]);
+      }
+    }
+    if (distances.includes(Infinity)) continue;
+    graphs++;
+    const arrivals = [0];
+    const receive = (node, from, item) => {
+      arrivals[node.id] ??= Math.round(1000 * node.now);
+      flood.receive(node, from, item);
+    };
+    const latency = { kind: 'edges', delays };
+    const { spread, traffic } = playTraced(broadcastOf({ ...flood, receive }, { graph, latency }));
+    assert.equal(arrivals, distances);
+    assert.is(spread.times.max, Math.max(...distances) / 1000);
+    assert.is(traffic.messages, 2 * edgeCount - (count - 1));
+    assert.is(spread.delivered + spread.duplicates, traffic.messages);
+  }
+});
+
+test.run();

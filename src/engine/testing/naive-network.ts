@@ -1,0 +1,136 @@
+/** For tests: faults, uplinks and the network in time, in the obvious and slow way. Times are in microseconds. */
+import { deriveKey, keyOf, log, Purpose, unit } from '../../base/random/index.ts';
+import { drawDuration, select } from '../../model/faults/outages.ts';
+import type { HostConfiguration } from '../../model/index.ts';
+import { createDelay } from '../../model/time/latency.ts';
+import { createDraws, type Transport } from '../../model/time/network.ts';
+
+/** Returns the faults of a run as lists of intervals. */
+export function naiveFaults(configuration: HostConfiguration, repetition: number) {
+  const { warmUp, duration } = configuration.time!;
+  const { nodeCount } = configuration.graph;
+  const { outages = [], partitions = [] } = configuration.faults ?? {};
+  const stops = outages.flatMap((outage, index) => {
+    const key = keyOf(configuration, Purpose.outage, repetition, index);
+    const { k0, k1 } = deriveKey([0], key);
+    const nodes = [...select(outage.nodes, nodeCount, deriveKey([1], key))].sort((a, b) => a - b);
+    return nodes.flatMap((node) => {
+      let draws = 0;
+      const draw = (length) => Math.round(drawDuration(length, unit(k0, k1, node, draws++)));
+      const own = [];
+      for (let from = warmUp + draw(outage.first); from < warmUp + duration; ) {
+        const until = from + Math.max(1, draw(outage.down));
+        own.push({ node, from, until, isPause: outage.isPause === true, forgets: outage.forgets });
+        from = until + Math.max(1, draw(outage.up));
+      }
+      return own;
+    });
+  });
+  const cuts = partitions.map(({ nodes, from, until, isOneWay }, index) => {
+    const key = keyOf(configuration, Purpose.partition, repetition, index);
+    const side = new Set(select(nodes, nodeCount, key));
+    return { side, isOneWay, from: warmUp + from, until: warmUp + until };
+  });
+  const covers = ({ from, until }, time: number) => from <= time && time < until;
+  const stopsAt = (node: number, time: number) =>
+    stops.filter((stop) => stop.node === node && covers(stop, time));
+  const isCrashed = (node: number, time: number) => stopsAt(node, time).some((one) => !one.isPause);
+  const isCut = (from: number, to: number, time: number) =>
+    cuts.some(
+      (cut) =>
+        covers(cut, time) &&
+        cut.side.has(from) !== cut.side.has(to) &&
+        (!cut.isOneWay || cut.side.has(from)),
+    );
+  return {
+    ...{ stops, isCrashed, isCut },
+    isUp: (node: number, time: number) => stopsAt(node, time).length === 0,
+    isLive: (node: number, end: number) =>
+      !stopsAt(node, end).some(({ isPause, until }) => !isPause && until === Infinity),
+    joinedAt: (a: number, b: number, now: number) =>
+      Math.min(
+        ...[now, ...[...stops, ...cuts].map(({ until }) => until)].filter(
+          (time) =>
+            time >= now &&
+            !(isCrashed(a, time) || isCrashed(b, time) || isCut(a, b, time) || isCut(b, a, time)),
+        ),
+      ),
+  };
+}
+
+/** Returns a function that says when a message that leaves now arrives, or why it does not. */
+export function naiveNetwork(configuration: HostConfiguration, repetition: number) {
+  const { warmUp, network } = configuration.time!;
+  const { isCrashed, isCut } = naiveFaults(configuration, repetition);
+  const delay = createDelay(configuration, network.latency, repetition);
+  const [drawLoss, drawJitter] = [Purpose.loss, Purpose.jitter].map((purpose) =>
+    createDraws(keyOf(configuration, purpose, repetition), configuration.graph.nodeCount),
+  );
+  const writes: { from: number; to: number; settled: number }[] = [];
+
+  return (from: number, to: number, transport: Transport, now: number) => {
+    const isSpared = transport !== 'datagram' && network.streams === 'reliable';
+    const loss = isSpared ? 0 : (configuration.faults?.loss ?? 0);
+    const deadline = now + network.streamTimeout;
+
+    function packet(a: number, b: number, time: number): number | null {
+      const arrival = time + delay(a, b) + Math.round(-network.jitter * log(1 - drawJitter(a)));
+      const isLost = loss > 0 && time >= warmUp && drawLoss(a) < loss;
+      return isLost || isCut(a, b, time) || isCrashed(b, arrival) ? null : arrival;
+    }
+
+    function retried(first: number, wait: number, attempt: (time: number) => number | null) {
+      for (let tries = 0; ; tries++) {
+        const time = first + wait * (2 ** tries - 1);
+        if (tries > 0 && time >= deadline) return 'timed out';
+        const result = isCrashed(from, time) ? 'lost' : attempt(time);
+        if (result !== null) return result;
+      }
+    }
+
+    const write = (first: number) =>
+      retried(first, 200_000 + delay(from, to) + delay(to, from), (time) => packet(from, to, time));
+    if (transport === 'datagram') return packet(from, to, now) ?? 'lost';
+    if (transport === 'dialed') {
+      const opened = retried(now, 1_000_000, (time) => {
+        const arrival = packet(from, to, time);
+        return arrival === null ? null : packet(to, from, arrival);
+      });
+      return typeof opened === 'number' ? write(opened) : opened;
+    }
+    const fate = write(now);
+    if (fate === 'lost') return fate;
+    writes.push({ from, to, settled: fate === 'timed out' ? deadline : fate });
+    if (fate === 'timed out') return fate;
+    const stream = writes.filter((one) => one.from === from && one.to === to);
+    return Math.max(...stream.map(({ settled }) => settled));
+  };
+}
+
+/** Returns an uplink that keeps for each message how long it would still take if it had the link to itself. */
+export function naiveUplink<Message extends { to: number; bytes: number }>(bitsPerSecond: number) {
+  const queue: { message: Message; rest: number }[] = [];
+  let clock = 0;
+  const heads = () =>
+    queue.filter((one) => one === queue.find((other) => other.message.to === one.message.to));
+  const shortest = () => Math.min(...heads().map(({ rest }) => rest));
+  const leavesAt = () => (queue.length === 0 ? Infinity : clock + shortest() * heads().length);
+
+  function serve(amount: number, until: number): void {
+    for (const head of heads()) head.rest -= amount;
+    clock = until;
+  }
+
+  return {
+    nextTime: () => Math.max(0, Math.ceil(leavesAt() - 1e-3)),
+    add(now: number, message: Message): void {
+      serve((now - clock) / heads().length, now);
+      queue.push({ message, rest: (message.bytes * 8e6) / bitsPerSecond });
+    },
+    take(): Message {
+      serve(shortest(), leavesAt());
+      const done = heads().find(({ rest }) => rest < 1e-6)!;
+      return queue.splice(queue.indexOf(done), 1)[0].message;
+    },
+  };
+}
