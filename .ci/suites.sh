@@ -92,6 +92,11 @@ suite_published() {
   on_node_and_deno 'tests of the published protocol' e2e/published/
 }
 
+suite libraries all 2 '' 'gossipsub, flooding and Plumtree, compared with real libraries'
+suite_libraries() {
+  check 'every measured case is within its tolerance, and docs/real-libraries.md has its numbers' node e2e/real-libraries/check.ts
+}
+
 suite fuzz all 1 page 'servers under random and hostile input'
 suite_fuzz() {
   check 'servers keep working for their owners' node e2e/fuzz/run.ts --inputs 300 --seconds 0

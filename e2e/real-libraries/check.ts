@@ -1,0 +1,24 @@
+// node e2e/real-libraries/check.ts: plays what was measured of real libraries. Fails if a number misses its tolerance, or
+// if docs/real-libraries.md has other numbers. With --update, writes that page.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { compareGossipsub } from './gossipsub.ts';
+import { comparePlumtree } from './plumtree.ts';
+
+const PAGE = 'docs/real-libraries.md';
+const COMMAND = 'node e2e/real-libraries/check.ts';
+
+const sections = [compareGossipsub(), comparePlumtree()];
+const page = `# How close to the real libraries
+
+The [timed protocols](protocols.md#timed-protocols) are written from specifications and from the sources of libraries. Nothing in
+them is fitted to the numbers below. \`${COMMAND}\` plays all cases in a few minutes, and fails if one misses
+its tolerance. With \`--update\`, it writes this page.
+
+${sections.map(({ text }) => text).join('\n')}`;
+
+const problems = sections.flatMap(({ misses }) => misses);
+if (process.argv.includes('--update')) writeFileSync(PAGE, page);
+else if (readFileSync(PAGE, 'utf8') !== page)
+  problems.push(`${PAGE} is stale: run ${COMMAND} --update`);
+for (const problem of problems) console.error(problem);
+process.exitCode = problems.length === 0 ? 0 : 1;

@@ -1,0 +1,160 @@
+import { readFileSync } from 'node:fs';
+import { play, rowsOf, type Section, shown, table } from './play.ts';
+
+const FOLDER = 'e2e/real-libraries';
+const RUNS = 30;
+/** The compared columns, with their decimals and their tolerances in percent: in general, and with d = 3. */
+const COLUMNS = {
+  mean_ms: { decimals: 0, tolerance: 8, small: 20 },
+  p90_ms: { decimals: 0, tolerance: 8, small: 20 },
+  duplicates: { decimals: 2, tolerance: 7, small: 12 },
+  bytes_per_item: { decimals: 0, tolerance: 4, small: 4 },
+  mesh_degree: { decimals: 2, tolerance: 4, small: 4 },
+};
+const LARGE_TOLERANCE = 25;
+/** The library missed none in its few runs, which does not rule out a rare miss. */
+const LEAST_DELIVERED = 0.9999;
+
+type Row = Record<string, string>;
+
+function playRow(row: Row) {
+  const parameters = {
+    ...{ d: row.d, dLow: row.d_low, dHigh: row.d_high, dOut: row.d_out, windows: row.windows },
+    ...{ heartbeat: `${row.heartbeat_ms}ms`, validate: `${row.validate_ms}ms` },
+    ...{ floodPublish: row.flood_publish === '1', idontwant: row.idontwant === '1' },
+  };
+  const flags = {
+    ...{ protocol: row.protocol, columns: '1,2', latency: 'edges', repetitions: RUNS },
+    ...{ items: row.items, 'item-size': `${row.item_bytes}B` },
+    ...(row.protocol === 'gossipsub' && {
+      parameter: Object.entries(parameters).map((pair) => pair.join('=')),
+    }),
+    ...(row.upload_mbit !== '0' && { upload: `${row.upload_mbit}Mbit` }),
+    ...(row.failure === 'silent' && {
+      crash: `${row.fail_share}@0s`,
+      'stream-timeout': row.transport === 'quic' ? '30s' : '1h',
+    }),
+  };
+  return play(flags, `${FOLDER}/${row.graph}`);
+}
+
+/** Returns the tolerance of a cell in percent; null for an indication. */
+function toleranceOf(row: Row, column: string): number | null {
+  if (row.item_bytes === '131072') return LARGE_TOLERANCE;
+  if (row.meshes === '1') return null;
+  return COLUMNS[column][row.d === '3' ? 'small' : 'tolerance'];
+}
+
+function nameOf(row: Row): string {
+  const bytes = Number(row.item_bytes);
+  return [
+    row.protocol === 'flood' ? '`flood`' : `d = ${row.d}`,
+    row.flood_publish === '1' && 'flood publish',
+    bytes >= 1024 && `${bytes / 1024} KiB`,
+    row.upload_mbit !== '0' && `${row.upload_mbit} Mbit/s`,
+    row.validate_ms !== '0' && `validation ${row.validate_ms} ms`,
+    row.idontwant === '0' && 'no IDONTWANT',
+    row.failure === 'silent' && `${100 * Number(row.fail_share)} % silent`,
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+/** Plays every measured row, and compares. */
+export function compareGossipsub(): Section {
+  const misses: string[] = [];
+  const compared = rowsOf(readFileSync(`${FOLDER}/gossipsub.csv`, 'utf8')).map((row) => {
+    const ours = playRow(row);
+    const name = `${row.transport}, ${row.graph}, ${nameOf(row)}`;
+    if (!(ours('delivered') >= LEAST_DELIVERED))
+      misses.push(`${name}: delivered is ${ours('delivered')}`);
+    const errors: Record<string, number> = {};
+    const cells = Object.entries(COLUMNS).map(([column, { decimals }]) => {
+      if (column === 'mesh_degree' && row.protocol === 'flood') return '';
+      const error = 100 * (ours(column) / Number(row[column]) - 1);
+      errors[column] = Math.abs(error);
+      const tolerance = toleranceOf(row, column);
+      const percent = `${error <= -0.05 ? '-' : '+'}${shown(Math.abs(error), 1)} %`;
+      const cell = `${shown(Number(row[column]), decimals)} / ${shown(ours(column), decimals)} (${percent})`;
+      if (tolerance === null || errors[column] <= tolerance) return cell;
+      misses.push(`${name}: ${column} is ${cell}, and the tolerance ${tolerance} %`);
+      return `**${cell}**`;
+    });
+    return { row, errors, delivered: ours('delivered'), cells: [nameOf(row), ...cells] };
+  });
+
+  const head = Object.keys(COLUMNS).map((column) => `\`${column}\``);
+  const tableOf = (transport: string, graph: string) =>
+    table(
+      ['case', ...head],
+      compared
+        .filter(({ row }) => row.transport === transport && row.graph.includes(graph))
+        .map(({ cells }) => cells)
+        .sort(([one], [other]) => (one < other ? -1 : 1)),
+    );
+  const repeated = compared.filter(({ row }) => row.meshes !== '1');
+  const summary = Object.entries(COLUMNS).map(([column, { tolerance, small }]) => {
+    const errors = repeated.flatMap(({ errors }) => errors[column] ?? []).sort((a, b) => a - b);
+    const median = (errors[(errors.length - 1) >> 1] + errors[errors.length >> 1]) / 2;
+    const allowed = `${tolerance} %${small === tolerance ? '' : `; ${small} % with d = 3`}`;
+    return [`\`${column}\``, `${shown(median, 1)} %`, `${shown(errors.at(-1)!, 1)} %`, allowed];
+  });
+  const least = Math.min(...compared.map(({ delivered }) => delivered));
+
+  const text = `## Gossipsub and flooding
+
+The differences to go-libp2p-pubsub 0.19.0, over the ${repeated.length} cases that were measured three times:
+
+${table(['outcome', 'median difference', 'largest difference', 'tolerance'], summary)}
+
+The library delivered every item to every live node. In the worst case here, Gossip delivers ${shown(100 * least, 3)} %.
+
+### Method
+
+The unmodified library ran under virtual time on a random graph of 100 nodes with 20 neighbors each: one topic, ids of 20 bytes,
+no signatures, no scoring. Meshes formed for 90 s. Then random live nodes published 20 items of 200 bytes, 3 s apart, and the run
+ended 10 s after the last interval. [\`e2e/real-libraries\`](../e2e/real-libraries) has the numbers and the graph.
+
+Gossip plays each case ${RUNS} times through \`gossip run\`, on the same graph with the same latencies. The sources, the silent
+nodes, and which end of a connection dialed are drawn anew for each run. The library's mean is that of three runs, so a part of
+each difference is its chance.
+
+| in the tables | meaning |
+|---|---|
+| d = 6 | the defaults |
+| d = 8 | \`--preset ethereum\` |
+| d = 3 | \`d=3\`, \`dLow=2\`, \`dHigh=4\`, \`dOut=0\` |
+| 30 % silent | \`--crash 0.3@0s\`: these nodes neither send nor receive after the warm-up |
+| 124 / 125 (+0.8 %) | the library / Gossip (the difference) |
+
+In the first two tables, the library's transport delivers each frame after exactly one latency, and never gives up on a silent
+peer. So these cases use \`--stream-timeout 1h\`, which is longer than the run. With the default of 10 s, nodes would replace their
+silent peers.
+
+### 50 ms on each edge
+
+${tableOf('pipe', 'const')}
+
+### 10 to 150 ms by edge
+
+${tableOf('pipe', 'var')}
+
+### Over QUIC, 10 to 150 ms by edge
+
+Here the library used real QUIC on a simulated network, and each case was measured once. The cases with 128 KiB have 5 items,
+and a tolerance of ${LARGE_TOLERANCE} %. The others are indications without a tolerance: their single runs were faster than the library's own
+means in the table above, and than Gossip. Silent peers are given up after 30 s, the idle timeout of quic-go. Gossip's
+\`mesh_degree\` is that at the end of a run, and so lacks them.
+
+${tableOf('quic', 'var')}
+
+### Not measured
+
+- Gossipsub under loss, with jitter, across partitions, or with nodes that come back.
+- Other graphs, more than 100 nodes, and items that follow each other faster than every 3 s.
+- Scoring, signatures, several topics, and the library's queue of 32 frames per peer. Gossip has none of these.
+- The libraries for Rust, JavaScript and Nim. They differ: for example, the first two publish to all peers by default, and Rust
+  pulls an item from only one announcer.
+`;
+  return { text, misses };
+}

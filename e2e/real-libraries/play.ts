@@ -1,0 +1,54 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+/** A part of the page, and a line for each number in it that misses its tolerance. */
+export interface Section {
+  readonly text: string;
+  readonly misses: readonly string[];
+}
+
+/** Plays `gossip run` with these flags and the seed 1. Returns a function for the mean of a column over the runs. */
+export function play(
+  flags: Record<string, unknown>,
+  ...files: string[]
+): (column: string) => number {
+  const results = mkdtempSync(join(tmpdir(), 'gossip-real-libraries-'));
+  const words = Object.entries({ ...flags, seed: 1, format: 'csv', results }).flatMap(
+    ([flag, values]) => [values ?? []].flat().flatMap((value) => [`--${flag}`, String(value)]),
+  );
+  try {
+    const command = ['bin/gossip.js', 'run', ...files, ...words];
+    const runs = rowsOf(
+      execFileSync(process.execPath, command, { encoding: 'utf8', stdio: 'pipe' }),
+    );
+    return (column) => runs.reduce((sum, run) => sum + Number(run[column]), 0) / runs.length;
+  } finally {
+    rmSync(results, { recursive: true });
+  }
+}
+
+/** Returns the rows of a CSV text by the names in its first line. A quoted cell keeps its quotes. */
+export function rowsOf(csv: string): Record<string, string>[] {
+  const [head, ...lines] = csv
+    .trim()
+    .split('\n')
+    .map((line) => line.split(/,(?=(?:[^"]*"[^"]*")*[^"]*$)/));
+  return lines.map((cells) => Object.fromEntries(head.map((name, index) => [name, cells[index]])));
+}
+
+/** Returns a number with this many decimals, and commas between thousands. */
+export const shown = (value: number, decimals = 0): string =>
+  value.toLocaleString('en-US', {
+    minimumFractionDigits: decimals,
+    maximumFractionDigits: decimals,
+  });
+
+/** Returns a table in Markdown. */
+export const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
+  [
+    `| ${head.join(' | ')} |`,
+    `|${'---|'.repeat(head.length)}`,
+    ...rows.map((row) => `| ${row.join(' | ')} |`),
+  ].join('\n');
