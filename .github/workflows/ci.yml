@@ -23,6 +23,7 @@ jobs:
           - unit deno
           - processes fuzz
           - storage
+          - libraries
           - files theory docs
           - page clients
           - package

@@ -99,10 +99,10 @@ export function checkTimedProtocol(protocol: TimedProtocol, file: string): Timed
     for (const { name, graph, faults } of CASES) {
       const report: Observer['report'] = (rule, message) =>
         add(rule, rule, message, `${name}, ${preset}`);
+      // After a run that failed, the others would only fail in the same way.
       isComplete &&= play(configurationOf(spied, file, values, graph, faults), report, used);
     }
   }
-  // What was not called may well be called in a run that is not cut short.
   for (const message of uncalled(protocol, strangers, used, isComplete)) {
     add(message, 'handlers called', message, 'all cases');
   }
@@ -189,7 +189,7 @@ function play(
     } else if (spread.delivered < spread.pairs && !broken.has('own state')) {
       report(
         'delivery',
-        `without any fault, only ${spread.delivered} of ${spread.pairs} deliveries happen; nodes must call node.deliver, and pass items on until all have them`,
+        `without any fault, only ${spread.delivered} of ${spread.pairs} deliveries happen, though timers run for ${QUIET - ITEMS + 1} s after the last item; nodes must call node.deliver, and pass items on until all have them`,
       );
     }
     return true;
@@ -277,7 +277,8 @@ function uncalled(
         meant === null ? `the handlers are ${HANDLERS.join(', ')}` : `did you mean ${meant}?`;
       return `${name} is never used, because a timed protocol has no such field; ${fix}`;
     });
-  if (!isComplete) return problems;
+  // What was not called may well be called in a run that is not cut short.
+  if (!isComplete) return problems.filter((problem) => problem.endsWith('?'));
   if (timeout !== undefined && !used.has('setTimer')) {
     problems.push(
       'timeout is never called, because no node sets a timer; call node.setTimer, such as in start',

@@ -153,6 +153,7 @@ export default {
 
   timeout: (node, timer) => (timer === 'heartbeat' ? heartbeat(node) : onValidated(node, timer)),
 
+  // As in Go, a backoff outlasts the connection.
   unreachable({ state }, peer) {
     state.peers.delete(peer);
     state.mesh.delete(peer);
