@@ -1,4 +1,5 @@
-// node testing/results/make.ts CHECKOUT FOLDER: creates small results folders of each kind with the code of a checkout.
+// node testing/results/make.ts CHECKOUT FOLDER [time]: creates small results folders of each kind with the code of a
+// checkout: those in rounds, or with `time` those in time.
 // The results are committed (format-1 …), and every later version must list, verify, resume and repeat them
 // (src/apps/cli/earlier-results.test.ts). They are created once for each format, and never again with a later version.
 import { spawnSync } from 'node:child_process';
@@ -13,11 +14,77 @@ import { fileURLToPath } from 'node:url';
 const STUDY = '/tmp/gossip-study';
 
 const [checkout, folder] = process.argv.slice(2).map((path) => resolve(path));
-if (folder === undefined) throw new Error('usage: node testing/results/make.ts CHECKOUT FOLDER');
+if (folder === undefined)
+  throw new Error('usage: node testing/results/make.ts CHECKOUT FOLDER [time]');
 
 rmSync(STUDY, { recursive: true, force: true });
 cpSync(fileURLToPath(new URL('inputs', import.meta.url)), STUDY, { recursive: true });
 try {
+  if (process.argv[4] === 'time') makeInTime();
+  else makeInRounds();
+} finally {
+  rmSync(STUDY, { recursive: true });
+}
+
+function makeInTime(): void {
+  const twice = ['--repetitions', '2'];
+  const items = [...twice, '--items', '3'];
+  const flood = ['calls.csv', '--protocol', 'flood', '--latency', 'edges', '--items', '3'];
+  play('time-flood', ...flood, '--loss', '0.1', '--repetitions', '5');
+  leaveHalf(join(folder, 'time-flood'), join(folder, 'time-half-finished'));
+  const nodes = ['--nodes', '16', '--peers', '8'];
+  play(
+    'time-gossipsub',
+    ...nodes,
+    ...items,
+    '--protocol',
+    'gossipsub',
+    '--latency',
+    'regions',
+    '--upload',
+    '1Mbit',
+  );
+  play(
+    'time-plumtree',
+    ...nodes,
+    ...items,
+    '--protocol',
+    'plumtree',
+    '--latency',
+    '10ms..150ms',
+    '--jitter',
+    '5ms',
+    '--crash',
+    '2@4s',
+  );
+  play('time-push-pull', '--nodes', '16', ...twice, '--latency', 'regions.csv', '--loss', '0.1');
+  play(
+    'time-mean',
+    'friends.txt',
+    ...twice,
+    '--period',
+    '100ms',
+    '--latency',
+    '80ms',
+    '--aggregate',
+    'mean',
+    '--algorithm',
+    'default_memory',
+  );
+  play(
+    'time-own-protocol',
+    'friends.txt',
+    ...items,
+    '--protocols',
+    'protocols',
+    '--protocol',
+    'announce',
+    '--parameter',
+    'wait=5ms,1s',
+  );
+}
+
+function makeInRounds(): void {
   const five = ['friends.txt', '--repetitions', '5'];
   const friends = ['friends.txt', '--repetitions', '3'];
   play('finished', 'villages.yaml');
@@ -66,8 +133,6 @@ try {
   leaveHalf(join(folder, 'crashes'), join(folder, 'crashes-half-finished'));
   play('cut-off', ...crashes);
   published(join(folder, 'published'));
-} finally {
-  rmSync(STUDY, { recursive: true });
 }
 
 /** Plays a simulation into its own folder. */
@@ -87,7 +152,8 @@ function leaveHalf(whole: string, results: string): void {
   rmSync(results, { recursive: true, force: true });
   cpSync(whole, results, { recursive: true });
   const paths = readdirSync(results, { recursive: true, encoding: 'utf8' });
-  const unwritten = /runs\.csv$|averaged_result\.json$|run-[45]$|run-3\/.*(summary|_run)\.json$/;
+  const unwritten =
+    /runs(\.csv|-[345]-[345]\.jsonl)$|averaged_result\.json$|run-[45]$|run-3\/.*(summary|_run)\.json$/;
   for (const path of paths.filter((name) => unwritten.test(name))) {
     rmSync(join(results, path), { recursive: true, force: true });
   }

@@ -8,7 +8,7 @@ import { filesBelow, gossip, inFolder } from './command.fixture.ts';
 // The results were written by earlier versions and committed (testing/results/make.ts).
 const TESTING = fileURLToPath(new URL('../../../testing/results', import.meta.url));
 const INPUTS = join(TESTING, 'inputs');
-const STRATEGIES = ['--strategies', join(INPUTS, 'strategies')];
+const CODE = ['strategies', 'protocols'].flatMap((kind) => [`--${kind}`, join(INPUTS, kind)]);
 const GRAPHS = ['friends.txt', 'villages.yaml', 'islands.txt', 'calls.csv'].map((name) =>
   join(INPUTS, name),
 );
@@ -17,6 +17,17 @@ const KINDS = readdirSync(TESTING)
   .flatMap((format) => readdirSync(join(TESTING, format)).map((kind) => `${format}/${kind}`));
 /** Results of the published system have no manifest. */
 const isPublished = (kind: string) => kind.endsWith('/published');
+const isTimed = (kind: string) => kind.includes('/time-');
+/** For each kind that is half finished, the whole one and the arguments that made it. */
+const RESUMED = {
+  'half-finished': ['whole', GRAPHS[0], '--algorithm', 'default_complex_memory'],
+  'crashes-half-finished': ['crashes', GRAPHS[0], '--crash', '2@1', '--max-rounds', '12'],
+  'time-half-finished': [
+    'time-flood',
+    GRAPHS[3],
+    ...'--protocol flood --latency edges --items 3 --loss 0.1'.split(' '),
+  ],
+};
 /** Returns all files except timings.csv, which contains measured times. */
 function objectsIn(folder: string): Record<string, string> {
   const files = Object.entries(filesBelow(folder));
@@ -34,31 +45,30 @@ for (const kind of KINDS) {
     assert.match(listed.stdout, kind.endsWith('half-finished') ? / 2 of 5 / : / (\d+) of (\1|\?) /);
     const { code, stdout, stderr } = await gossip('results', results, '--format', 'json');
     assert.is(code, 0, stderr);
-    const stored = filesBelow(results)[`${simulation}/runs.csv`]?.trimEnd().split('\n').slice(1);
-    if (stored === undefined) return;
-    const rounds = (JSON.parse(stdout) as { num_rounds: number }[]).map((row) => row.num_rounds);
+    const table = filesBelow(results)[`${simulation}/runs.csv`]?.trimEnd().split('\n');
+    if (table === undefined) return;
+    const [header, ...stored] = table.map((line) => line.split(','));
+    const outcome = isTimed(kind) ? 'mean_ms' : 'num_rounds';
     assert.equal(
-      rounds,
-      stored.map((line) => Number(line.split(',')[9])),
+      JSON.parse(stdout).map((row) => row[outcome]),
+      stored.map((cells) => Number(cells[header.indexOf(outcome)])),
     );
   });
 
   if (isPublished(kind)) continue;
 
   test(`${kind}: verifies runs`, async () => {
-    const { code, stdout, stderr } = await gossip('verify', results, ...GRAPHS, ...STRATEGIES);
+    const { code, stdout, stderr } = await gossip('verify', results, ...GRAPHS, ...CODE);
     assert.is(code, 0, stdout + stderr);
     assert.match(stdout, /^(\d+) of \1 equal\n$/);
   });
 
   if (kind.endsWith('half-finished')) {
-    const [whole, ...flags] = kind.endsWith('/half-finished')
-      ? ['whole', '--algorithm', 'default_complex_memory']
-      : ['crashes', '--crash', '2@1', '--max-rounds', '12'];
+    const [whole, ...flags] = RESUMED[kind.split('/')[1]];
     test(`${kind}: resumes a simulation and writes the same files as without an interruption`, () =>
       inFolder({}, async (folder) => {
         cpSync(results, folder, { recursive: true });
-        const args = [GRAPHS[0], ...flags, '--repetitions', '5', '--resume', '--results', folder];
+        const args = [...flags, '--repetitions', '5', '--resume', '--results', folder];
         const { code, stderr } = await gossip('run', ...args);
         assert.is(code, 0, stderr);
         assert.match(stderr, /2 of 5 runs/);
@@ -67,9 +77,20 @@ for (const kind of KINDS) {
     continue;
   }
 
+  if (isTimed(kind)) {
+    test(`${kind}: an archive has the same bytes`, () =>
+      inFolder({}, async (folder) => {
+        const [file, copy] = [join(folder, 'all.tar.gz'), join(folder, 'copy')];
+        await gossip('results', 'export', results, '--output', file);
+        const { code, stderr } = await gossip('results', 'import', file, '--results', copy);
+        assert.is(code, 0, stderr);
+        assert.equal(objectsIn(copy), objectsIn(results));
+      }));
+  }
+
   test(`${kind}: repeats a simulation with the same bytes`, () =>
     inFolder({}, async (folder) => {
-      const from = ['--from', manifest, ...GRAPHS, ...STRATEGIES];
+      const from = ['--from', manifest, ...(isTimed(kind) ? [] : GRAPHS), ...CODE];
       const { code, stderr } = await gossip('run', ...from, '--results', folder);
       assert.is(code, 0, stderr);
       assert.equal(objectsIn(folder), objectsIn(results));

@@ -25,6 +25,9 @@ import { asStored, gossip, graphYaml, inFolder, KARATE } from './command.fixture
 import { gather, openSource } from './page/gather.ts';
 
 const PROTOCOLS = fileURLToPath(new URL('../../../examples/protocols', import.meta.url));
+const TIMED = fileURLToPath(
+  new URL('../../../testing/results/format-2/time-flood', import.meta.url),
+);
 const SERVER = create(GetServerResponseSchema, { version: '1.2.3', storage: 'exported page' });
 
 /** Returns clients for a results folder and for its exported page, and the names of the simulation folders. */
@@ -281,6 +284,7 @@ test('reports what cannot be exported, and writes no file', () =>
         /large-default-\w+ has runs on large with 20001 nodes, but an exported page supports at most 20000/,
       ],
       [[results, 'other', '--output', output], /there is no simulation other in /],
+      [[TIMED, '--output', output], /a page cannot show \S+ in time: use gossip results/],
       [[folder, '--output', output], /there is no simulation in /],
       [[results], /required option '--output <file>' not specified/],
     ];

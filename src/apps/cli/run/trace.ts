@@ -1,4 +1,4 @@
-/** The trace of a run in time: a JSON object per line for each message, in the order in which nodes have sent them. */
+/** The trace of a run in time: a JSON object per line for each message, in the order in which they leave their nodes. */
 import { closeSync, openSync, readSync, statSync, writeFileSync } from 'node:fs';
 import { parametersText } from '../../../analysis/compare/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
