@@ -53,6 +53,9 @@ export async function compareRows(yaml: string, csv: string): Promise<string> {
   }
   const refused = await simulate('0 1', { algorithm: 'defualt' }).catch((error) => error);
   if (!(refused instanceof GossipError)) throw new Error(`an unknown algorithm gave ${refused}`);
+  // In a complete graph, each of 9 nodes forwards an item to 8 that have it.
+  const [timed] = (await simulate({ nodes: 10, protocol: 'flood', repetitions: 1 })).rows;
+  if (timed.max_ms !== 50 || timed.duplicates !== 7.2) throw new Error(JSON.stringify(timed));
   // Browsers get other files than Node for this entry and for gossip/measures.
   if (!MEASURES.includes('degree')) throw new Error(`the measures are ${MEASURES}`);
   return `${rows.length} rows are equal`;

@@ -91,6 +91,9 @@ async function graphsOf(graph: GraphInput | typeof NO_GRAPH, options: TimedOptio
     const { source, notices, implied } = withNodeData(await readGraph(graph), options);
     return { graphs: [source], notices: [...source.warnings, ...notices], implied };
   }
+  if (options.nodes === undefined) {
+    throw inputError('nodes: give their number, or a graph as the first argument');
+  }
   if (options.values !== undefined) {
     throw inputError('values: they belong to the nodes of a graph: give one in place of nodes');
   }

@@ -301,6 +301,10 @@ test('a timed protocol can be a value, and its errors name the node', async () =
   const failure = (more) =>
     simulate('0 1', { ...options, ...more }).catch(({ message }) => message);
   assert.match(await failure({ rounds: true }), /^rounds: a simulation in time has no rounds/);
+  assert.match(
+    await simulate(options).catch(({ message }) => message),
+    /^nodes: give their number/,
+  );
   const broken = { ...once, receive: (node) => node.state.missing };
   assert.match(await failure({ protocols: { once: broken } }), /once.*node 1/);
 });

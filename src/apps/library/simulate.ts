@@ -34,8 +34,10 @@ export function simulate(
   first: GraphInput | TimedOptions,
   options?: TimedOptions,
 ): Promise<Simulation | TimedSimulation> {
+  const { nodes, latency, period, protocol } = Object(first);
   // The field `nodes` of a graphology Graph is a function.
-  const isOptions = options === undefined && typeof Object(first).nodes === 'number';
+  const hasOption = typeof nodes === 'number' || (latency ?? period ?? protocol) !== undefined;
+  const isOptions = options === undefined && hasOption;
   if (isOptions) return simulateWith(NO_GRAPH, first as TimedOptions, () => {});
   return simulateWith(first as GraphInput, options === undefined ? {} : options, () => {});
 }

@@ -5,6 +5,7 @@
 import type { Counts } from '../../model/node/counters.ts';
 import type { Protocol } from '../../model/protocols/index.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
+import type { OutcomeDeclaration } from './outcome-declaration.ts';
 import { TIMED_OUTCOMES, type TimedOutcomeDeclaration } from './timed-outcomes.ts';
 
 /** What is measured in every run. Outcomes are computed from it. */
@@ -31,25 +32,8 @@ export interface Measurements {
   readonly sums: { readonly up: number; readonly down: number; readonly missing: number } | null;
 }
 
-/** The declaration of an outcome. */
-export interface OutcomeDeclaration {
-  /** Its name above a column of a table. */
-  readonly heading: string;
-  readonly unit: string;
-  /** What it is in one run, as captions and docs say it: in lower case, without a period. */
-  readonly definition: string;
-  /** null: neither less nor more is better. */
-  readonly lessIsBetter: boolean | null;
-  readonly type: 'integer' | 'number';
-  /** The bounds of its values, if it has any. */
-  readonly min?: number;
-  readonly max?: number;
-  /** Whether it is null in runs that never get that far. */
-  readonly isNullable?: true;
-  /** Number of decimals to which it is rounded in rows (default: all). */
-  readonly storedDecimals?: number;
-  /** Whether only files have it, and not the page's table of runs. */
-  readonly isDetail?: true;
+/** The declaration of an outcome in rounds. */
+interface RoundsOutcomeDeclaration extends OutcomeDeclaration {
   /**
    * Checks whether the runs of a simulation have it; absent: all do. A new outcome needs this, since stored results
    * lack its column.
@@ -64,14 +48,10 @@ export interface OutcomeDeclaration {
     isPlain: boolean,
     endsCutOff: boolean,
   ): boolean;
-  /** The same condition in words, as Markdown for the docs. */
-  readonly existsWith?: string;
   /** Computes it, for a run that has it. */
   of(run: Measurements): number | null;
   /** Returns its value in a run whose row lacks it, if other cells determine it; null: they do not. */
   implied?(row: ImplyingRow): number | null;
-  /** How tables of several runs show it; absent: they do not. */
-  readonly summary?: OutcomeSummary;
 }
 
 /** The cells of a row from which outcomes follow that it lacks. */
@@ -81,25 +61,6 @@ interface ImplyingRow {
   readonly t99?: number | null;
   readonly residue?: number;
   readonly reached?: number;
-}
-
-/** How an outcome is summarized over runs. A summary is null if the outcome is null in one of them. */
-export interface OutcomeSummary {
-  /**
-   * - mean: the mean alone
-   * - interval: the mean with its 95 % confidence interval, cut to the bounds
-   * - censored: the same and the median, where a run that did not converge counts as infinite
-   */
-  readonly kind: 'mean' | 'interval' | 'censored';
-  /** Number of decimals in tables. */
-  readonly decimals: number;
-  /** Whether tables show it in percent, or divided by the number of nodes. */
-  readonly scale?: 'percent' | 'per node';
-  /** Replace the outcome's heading and definition where the summary needs other words. */
-  readonly heading?: string;
-  readonly definition?: string;
-  /** Whether a run whose row lacks it counts with its implied value. */
-  readonly isImplied?: true;
 }
 
 const COUNT = { type: 'integer', min: 0, lessIsBetter: true } as const;
@@ -295,7 +256,7 @@ const TABLE = {
     of: (run) => run.cutOff / run.nodes,
     implied: ({ converged }) => (converged ? 0 : null),
   },
-} as const satisfies Record<string, OutcomeDeclaration>;
+} as const satisfies Record<string, RoundsOutcomeDeclaration>;
 
 type Table = typeof TABLE & typeof TIMED_OUTCOMES;
 
@@ -317,7 +278,7 @@ export type CommonOutcomeCells = {
 export type OutcomeCells = { readonly [Name in OutcomeName]?: ValueOf<Name> };
 
 /** An outcome in rounds or in time, with its name. */
-export interface RunOutcome extends Omit<OutcomeDeclaration, 'exists' | 'of'> {
+export interface RunOutcome extends OutcomeDeclaration, Pick<RoundsOutcomeDeclaration, 'implied'> {
   readonly name: OutcomeName;
   /** Computes it from what its engine measures. */
   of(run: never): number | null;
@@ -334,8 +295,8 @@ export function namedOutcomes<Declaration>(
 }
 
 /** All outcomes in rounds, in the order of runs.csv. */
-export const OUTCOMES: readonly (RunOutcome & OutcomeDeclaration)[] =
-  namedOutcomes<OutcomeDeclaration>(TABLE);
+export const OUTCOMES: readonly (RunOutcome & RoundsOutcomeDeclaration)[] =
+  namedOutcomes<RoundsOutcomeDeclaration>(TABLE);
 
 /** All outcomes in time, in the order of runs.csv, without those that protocols declare. */
 export const OUTCOMES_IN_TIME: readonly (RunOutcome & TimedOutcomeDeclaration)[] =

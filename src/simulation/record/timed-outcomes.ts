@@ -1,6 +1,6 @@
 /** The outcomes of a run in time, each declared once. It imports only types, like the table of those in rounds. */
 import type { Spread, TimedMeasurements } from '../../engine/events/measurements.ts';
-import type { OutcomeDeclaration } from './outcomes.ts';
+import type { OutcomeDeclaration } from './outcome-declaration.ts';
 
 /** What decides which outcomes the runs of a simulation in time have. */
 export interface TimedKind {
@@ -15,8 +15,7 @@ export interface TimedKind {
 }
 
 /** The declaration of an outcome in time. */
-export interface TimedOutcomeDeclaration
-  extends Omit<OutcomeDeclaration, 'of' | 'exists' | 'implied'> {
+export interface TimedOutcomeDeclaration extends OutcomeDeclaration {
   /** Checks whether the runs of a simulation have it; absent: all in time do. */
   exists?(kind: TimedKind): boolean;
   of(run: TimedMeasurements): number | null;

@@ -121,19 +121,21 @@ test('a record must have exactly the outcomes of its simulation', () =>
 
 test('threads write the same bytes, and so does a resumed simulation', () =>
   inFolder({}, async (folder) => {
-    // Enough work for threads, of which the protocol does little.
+    // Just enough work for threads.
     const run = [
       'run',
       '--nodes',
       '500',
       '--protocol',
-      'plumtree',
+      'flood',
       '--items',
       '26',
       '--repetitions',
       '2',
       '--loss',
       '0.05',
+      '--latency',
+      'regions',
       ...SEED,
       '--format',
       'csv',
@@ -161,16 +163,16 @@ for (const jobs of ['1', '2']) {
   test(`with --jobs ${jobs}, the error of a handler arrives whole, and finished runs stay`, () =>
     inFolder({ 'code/throws.js': THROWS }, async (folder) => {
       const { code, stderr } = await gossip(
-        ...['run', '--nodes', '100', '--protocols', join(folder, 'code'), '--protocol', 'throws'],
-        ...['--parameter', 'bad=0,1', '--repetitions', '70', '--source', '7', '--jobs', jobs],
+        ...['run', '--nodes', '1000', '--protocols', join(folder, 'code'), '--protocol', 'throws'],
+        ...['--parameter', 'bad=0,1', '--repetitions', '7', '--source', '7', '--jobs', jobs],
         ...[...SEED, '--results', join(folder, 'results')],
       );
       assert.is(code, 2, stderr);
       assert.match(stderr, /execution 2: .*throws\.js.*node 7.* 0ms in run \d: no luck/);
       const stored = Object.keys(filesBelow(folder)).filter((path) => path.endsWith('.jsonl'));
       // The other thread may not have finished its run.
-      assert.ok(stored.length > 70 - Number(jobs), stderr);
-      assert.match(stderr, `${stored.length} of 140 runs are finished and stored`);
+      assert.ok(stored.length > 7 - Number(jobs), stderr);
+      assert.match(stderr, `${stored.length} of 14 runs are finished and stored`);
     }));
 }
 

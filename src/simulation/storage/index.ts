@@ -61,7 +61,6 @@ export {
   type Cell,
   type DescribedRow,
   type PartialRunRow,
-  type RoundsRow,
   RUN_COLUMNS,
   type RunRow,
   runsCsv,

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import {
   COMMON_OUTCOMES,
-  type CommonOutcomeCells,
   OUTCOMES,
   type OutcomeCells,
   type RunOutcome,
@@ -44,9 +43,6 @@ const end = {
 
 /** One run, with the column names of runs.csv. */
 export type RunRow = Readonly<z.infer<z.ZodObject<typeof identity & typeof end>>> & OutcomeCells;
-
-/** One run in rounds. */
-export type RoundsRow = RunRow & CommonOutcomeCells;
 
 /**
  * Returns the schema of a row of runs.csv.
