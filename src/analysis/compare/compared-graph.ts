@@ -5,7 +5,15 @@ import {
   standardDeviation,
 } from '../../base/statistics/index.ts';
 import type { Conditions } from './conditions.ts';
-import { type Contrast, leadersOf, levelOf, meansOf, type Ranks, ranksOf } from './contrast.ts';
+import {
+  type Contrast,
+  differenceProbability,
+  leadersOf,
+  levelOf,
+  meansOf,
+  type Ranks,
+  ranksOf,
+} from './contrast.ts';
 import type { SampleGroup } from './groups.ts';
 import type { Sample } from './samples.ts';
 import { byReach, type RunsSummary, roundsOf } from './summarize.ts';
@@ -53,9 +61,11 @@ export function compareOnGraph(group: SampleGroup): ComparedGraph {
   const level = levelOf(comparisons);
   const meansAt = (one: number, other: number) =>
     meansOf(tested[one].sample, tested[other].sample, outcome)!;
+  // With a constant latency, runs in time are often all alike.
+  const probabilityOf = conditions.isTimed ? differenceProbability : ratioProbability;
   const isBetter = tableOf(
     tested.length,
-    (one, other) => (ratioProbability(meansAt(one, other)) ?? 1) < level,
+    (one, other) => (probabilityOf(meansAt(one, other)) ?? 1) < level,
   );
   const ranks = ranksOf(tested.length, isBetter);
   const rows = members.map((member): ComparedRow => {

@@ -137,6 +137,12 @@ function testOf(
   return { interval, probability: Math.min(1, comparisons * probability) };
 }
 
+/** Returns the p-value of equal means. Without any spread, all runs differ in one direction, so the sign test applies. */
+export function differenceProbability(means: TwoMeans): number {
+  if (means.numerator === means.denominator) return 1;
+  return ratioProbability(means) ?? 0.5 ** Math.min(...means.freedoms);
+}
+
 /** Returns the significance level of each comparison (Bonferroni). */
 export function levelOf(comparisons: number): number {
   return 0.05 / Math.max(1, comparisons);

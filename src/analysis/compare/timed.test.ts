@@ -85,6 +85,12 @@ test('runs that deliver nothing or take no time have no speed-up', () => {
   );
 });
 
+test('times that never vary are still ranked', () => {
+  // The times of a protocol with seven letters are all alike.
+  const alike = [timed('slowest', { time: 150 }), timed('fastest', { time: 100 })];
+  assert.match(answerOf(compare(alike))[0], 'fastest is fastest, with a mean time of 100 ms');
+});
+
 test('an unlimited uplink and a latency that is no number are levels beside amounts', () => {
   const samples = [
     timed('flood', { time: 100 }),

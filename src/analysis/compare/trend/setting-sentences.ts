@@ -106,8 +106,13 @@ function valuesOf(samples: readonly Sample[], name: string): string[] {
   return values.map((one) => (name.endsWith('_ms') ? settingAmount(Number(one), 'ms') : `${one}`));
 }
 
+/** Returns "a, b or c". */
+function anyOf(values: readonly (string | number)[]): string {
+  return [values.slice(0, -1).join(', '), values.at(-1)].filter(Boolean).join(' or ');
+}
+
 function broadcastText(samples: readonly Sample[]): string {
-  const said = (name: string, some = samples) => valuesOf(some, name).join(' or ');
+  const said = (name: string, some = samples) => anyOf(valuesOf(some, name));
   const protocolsOf = (some: readonly Sample[]) => listText(valuesOf(some, 'protocol'));
   const peers = said('peers') && `each node has ${said('peers')} peers, and `;
   const items =
@@ -124,7 +129,7 @@ function broadcastText(samples: readonly Sample[]): string {
 }
 
 function exchangeText(samples: readonly Sample[]): string {
-  const said = (name: string) => valuesOf(samples, name).join(' or ');
+  const said = (name: string) => anyOf(valuesOf(samples, name));
   const knows = samples.every(({ conditions }) => conditions.isNetwork)
     ? 'knows all others and '
     : '';
@@ -157,11 +162,8 @@ function rangeOf(variable: Variable): string {
 /** Returns "Graphs: 10 of the family barabasi-albert (new edges 3, node count 1000); karate (34 nodes, 78 edges)." */
 function describeGraphs(all: readonly Conditions[]): string {
   const graphs = [...new Map(all.map((one) => [one.sha256 ?? one.graph, one])).values()];
-  if (graphs.every(({ isNetwork }) => isNetwork))
-    return `Network: ${graphs
-      .map(({ nodes }) => nodes!)
-      .sort((a, b) => a - b)
-      .join(' or ')} nodes.`;
+  const sizes = graphs.map(({ nodes }) => nodes!).sort((a, b) => a - b);
+  if (graphs.every(({ isNetwork }) => isNetwork)) return `Network: ${anyOf(sizes)} nodes.`;
   const kinds = [...Map.groupBy(graphs, (one) => one.origin?.family ?? one).values()];
   const texts = kinds.slice(0, MOST_DESCRIBED).map((kind) => {
     const [{ graph, nodes, edges, origin }] = kind;

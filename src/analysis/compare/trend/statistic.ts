@@ -21,7 +21,7 @@ import {
   type OutcomeName,
   type RunOutcome,
 } from '../../../simulation/record/outcomes.ts';
-import { levelOf } from '../contrast.ts';
+import { differenceProbability, levelOf } from '../contrast.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
 import { outcomeIn, ownOutcomes, reachesAll, roundsOf } from '../summarize.ts';
 import { UNKNOWN_REACH } from '../texts/shares.ts';
@@ -374,6 +374,5 @@ export function differs(
   if (means === null || means.numerator === means.denominator) return false;
   const probability = ratioProbability(means);
   used?.add(probability === null ? 'sign' : means.isPaired ? 'paired' : 'welch');
-  // Without any spread, all runs differ in the same direction, so the sign test applies.
-  return (probability ?? 0.5 ** Math.min(...means.freedoms)) < level;
+  return differenceProbability(means) < level;
 }

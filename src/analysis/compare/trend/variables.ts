@@ -28,6 +28,8 @@ export interface Variable {
   readonly isNumeric: boolean;
   /** The unit of the numbers among its levels, if they are amounts. Its name ends in it, but not its label. */
   readonly unit?: Unit;
+  /** Whether it is the number of nodes of runs in time. */
+  readonly isNetworkSize?: true;
   /** The fault, such as "crash", if this variable says whether there is one and how much of it. */
   readonly fault?: string;
 }
@@ -169,7 +171,8 @@ function parametersInTime(parameters: Sample['parameterValues']): Levels {
   );
 }
 
-function amountOfName(name: string): Pick<Variable, 'label' | 'unit'> | null {
+function amountOfName(name: string): Partial<Variable> | null {
+  if (name === 'nodes') return { isNetworkSize: true };
   if (name === 'item_bytes') return { label: 'item size', unit: 'bytes' };
   if (name === 'max_duration_ms') return { label: 'duration', unit: 'ms' };
   const [, stem, unit] = /^(.+)_(ms|mbit)$/.exec(name) ?? [];
@@ -394,6 +397,7 @@ export function levelText(variable: Variable, level: Level): string {
   const { name, label } = variable;
   if (name === 'interest') return level === 'no' ? 'no loss of interest' : 'loss of interest';
   if (FAULTS.includes(name) && name !== 'loss') return level === 'no' ? `no ${label}` : label;
+  if (variable.isNetworkSize) return `${level} nodes`;
   const value = levelCell(level, variable);
   return PLAIN.includes(name) ? value : `${label} ${value}`;
 }
