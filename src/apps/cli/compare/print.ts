@@ -73,7 +73,7 @@ function textOf({ title, head, rows, isNumber }: TextTable): string {
 /** Returns a narrower table, with intervals and parameters on separate lines. */
 function narrow(table: TextTable): TextTable {
   const cell = (text: string, column: number) =>
-    table.head[column] === 'algorithm' || table.head[column] === 'protocol'
+    table.head[column] === 'algorithm' || (table.head[column] === 'protocol' && text.endsWith(')'))
       ? nameLines(text)
       : text.replace(/ (?=\(|graph$|neighbors$|[\d.]+ % delivered$)/g, '\n');
   return {
