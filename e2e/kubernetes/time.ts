@@ -73,7 +73,7 @@ async function sameAsInMemory(name: string, flags: string[], how: string[] = [])
     return { stdout, objects };
   };
   const there = await run('there', '--on', 'kubernetes', '--namespace', NAMESPACE, ...how);
-  const here = await run('here', '--seed', /^Seed (\d+)/m.exec(there.stdout)![1]);
+  const here = await run('here', '--seed', /\bseed (\d+)/i.exec(there.stdout)![1]);
   await remove(`${name}-default`);
   return [
     ...(there.stdout === here.stdout ? [] : ['the answers differ', there.stdout, here.stdout]),

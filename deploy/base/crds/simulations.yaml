@@ -64,10 +64,10 @@ spec:
               description: Specification of the Simulation.
               type: object
               x-kubernetes-validations:
-                - rule: has(self.nodes) || size(self.graphSelector.matchLabels) > 0
+                - rule: has(self.nodes) || (has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)
                   message: it must have a label, such as name or series, unless the spec has nodes
                   fieldPath: .graphSelector.matchLabels
-                - rule: "!has(self.nodes) || size(self.graphSelector.matchLabels) == 0"
+                - rule: "!has(self.nodes) || !(has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)"
                   message: "it stands in place of a graph: remove nodes or graphSelector"
                   fieldPath: .nodes
                 - rule: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment == 'hosts'"

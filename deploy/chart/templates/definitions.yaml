@@ -1280,10 +1280,10 @@ spec:
               x-kubernetes-validations:
                 - fieldPath: .graphSelector.matchLabels
                   message: it must have a label, such as name or series, unless the spec has nodes
-                  rule: has(self.nodes) || size(self.graphSelector.matchLabels) > 0
+                  rule: has(self.nodes) || (has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)
                 - fieldPath: .nodes
                   message: "it stands in place of a graph: remove nodes or graphSelector"
-                  rule: "!has(self.nodes) || size(self.graphSelector.matchLabels) == 0"
+                  rule: "!has(self.nodes) || !(has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)"
                 - fieldPath: .nodesPerHost
                   message: "it is valid only with deployment: hosts"
                   rule: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment == 'hosts'"

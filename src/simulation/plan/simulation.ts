@@ -7,6 +7,9 @@ import { type DeploymentSpec, deploymentRules, deploymentSpec } from './deployme
 /** The largest seed. JavaScript numbers represent all integers up to it exactly. */
 export const MAXIMUM_SEED = Number.MAX_SAFE_INTEGER;
 
+/** `hasLabels` in CEL. A cluster fills in no defaults. */
+const HAS_LABELS = '(has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)';
+
 function hasLabels({ graphSelector }: SimulationSpec): boolean {
   return Object.keys(graphSelector.matchLabels).length > 0;
 }
@@ -21,13 +24,13 @@ export const simulationResource = z.strictObject({
       field: 'graphSelector.matchLabels',
       message: 'it must have a label, such as name or series, unless the spec has nodes',
       holds: (spec) => spec.nodes !== undefined || hasLabels(spec),
-      cel: 'has(self.nodes) || size(self.graphSelector.matchLabels) > 0',
+      cel: `has(self.nodes) || ${HAS_LABELS}`,
     },
     {
       field: 'nodes',
       message: 'it stands in place of a graph: remove nodes or graphSelector',
       holds: (spec) => spec.nodes === undefined || !hasLabels(spec),
-      cel: '!has(self.nodes) || size(self.graphSelector.matchLabels) == 0',
+      cel: `!has(self.nodes) || !${HAS_LABELS}`,
     },
     ...deploymentRules,
   ]),
