@@ -44,7 +44,8 @@ test('lists built-in protocols first, then files by name', async ({ directory })
   }
   const protocols = openProtocols([directory]);
   const builtin = ['push-pull', 'push', 'pull', 'push-sum', 'flow-updating'];
-  assert.equal(protocols.names(), [...builtin, 'a_1', 'b-2']);
+  const timed = ['flood', 'gossipsub', 'plumtree'];
+  assert.equal(protocols.names(), [...builtin, ...timed, 'a_1', 'b-2']);
   const { protocol, file, sha256 } = await protocols.load('b-2');
   assert.is(protocol.summary, 'as push');
   assert.is(file, join(directory, 'b-2.js'));

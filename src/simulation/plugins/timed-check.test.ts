@@ -87,7 +87,7 @@ const WRONG: [what: string, check: string, message: RegExp, changes: object][] =
   [
     'a message with a Set',
     'runs',
-    /a message contains a Set/,
+    /contains an object of the class Set/,
     sending((node, peer) => node.send(peer, { ids: new Set() }, 1)),
   ],
   [
