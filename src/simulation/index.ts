@@ -11,7 +11,6 @@ export {
   describeRuns,
   firstColumnsOf,
   mergeColumns,
-  rowFormOf,
 } from './record/describe-runs.ts';
 export { createRoundsRecorder, type PlayedRun, type RecordedRun } from './record/history.ts';
 export { createDrawer, type Drawer } from './record/pictures.ts';
