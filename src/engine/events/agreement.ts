@@ -1,7 +1,7 @@
 /**
- * The end of a run of exchanges, and its outcomes. As in rounds, it ends when the nodes that are up agree, and only these
- * are judged. A minimum or maximum is the one item. It is delivered to a node that holds it at the end and did not start
- * with it, at the time from which the node has held it. A mean is delivered to all nodes at once, when they agree.
+ * The end of a run of exchanges, and its outcomes. As in rounds, it ends when the nodes that are up agree. A minimum or
+ * maximum is the one item. It is delivered to a live node that holds it at the end and did not start with it, at the time
+ * from which the node has held it. A mean is delivered to all live nodes at once, by the agreement.
  */
 import { spread } from '../../model/node/aggregate.ts';
 import type { Beginning } from '../../model/node/progress.ts';
@@ -87,8 +87,9 @@ export function createAgreement(
   }
   driver.at(time.warmUp, onInstant, 0);
 
-  function spreadAmong(up: readonly number[], end: number): Spread {
-    const pairs = up.filter((node) => isMean || start[node] !== final);
+  function spreadBy(end: number): Spread {
+    const live = Array.from(values.keys()).filter((node) => faults.goneAt[node] > end);
+    const pairs = live.filter((node) => isMean || start[node] !== final);
     const reached = pairs.filter((node) => (isMean ? agreedAt !== null : paths[node] > 0));
     const times = Float64Array.from(reached, (node) => (isMean ? end : since[node])).sort();
     // Only the times matter for the quantiles and the curve, so a node 0 delivers to one node after the other.
@@ -101,10 +102,7 @@ export function createAgreement(
     for (const [index, when] of times.entries()) deliveries.deliver(index + 1, 0, 0, when);
     const mean = reached.reduce((sum, node) => sum + paths[node] - 1, 0) / reached.length;
     const max = reached.reduce((longest, node) => Math.max(longest, paths[node] - 1), 0);
-    const copies = duplicates.reduce(
-      (sum, count, node) => (faults.goneAt[node] > end ? sum + count : sum),
-      0,
-    );
+    const copies = live.reduce((sum, node) => sum + duplicates[node], 0);
     return {
       ...deliveries.end(),
       hops: max > 0 ? { mean, max } : null,
@@ -134,7 +132,7 @@ export function createAgreement(
       const range = spread(start);
       const error = Math.abs(mean - final) / (range || 1);
       return {
-        spread: spreadAmong(up, end),
+        spread: spreadBy(end),
         value: agreedAt === null ? null : isMean ? mean : values[low],
         meanError: isMean && Number.isFinite(error) ? error : null,
       };

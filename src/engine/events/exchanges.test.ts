@@ -69,6 +69,11 @@ test('a value dies with its only holder, unless a datagram has it', () => {
   assert.equal([value, spread.delivered, spread.pairs], [0, 7, 7]);
 });
 
+test('a run does not wait for paused nodes, which then lack the value', () => {
+  const { value, spread } = play({ faults: down([6, 7], 0, 60_000, { isPause: true }) });
+  assert.equal([value, spread.delivered, spread.pairs], [0, 5, 7]);
+});
+
 test('a crash after the nodes have agreed changes nothing', () => {
   assert.equal(play({ faults: down([0, 1, 2], 60_000, Infinity) }), play({}));
 });
@@ -80,6 +85,13 @@ test('after amnesia, the value is delivered when it comes again', () => {
   assert.ok(copies[0].arrives < 1000);
   assert.is(spread.delivered, 39);
   assert.ok(spread.times.mean > play({ graph: ring(40) }).spread.times.mean);
+});
+
+test('after amnesia, a node ignores the replies to its earlier requests', () => {
+  const changes = { graph: star(3), protocol: 'pull', latency: latency(1000) };
+  const withCrash = (forgets) => play({ ...changes, faults: down([1], 200, 201, { forgets }) });
+  assert.ok(withCrash(false).duration < 2200);
+  assert.ok(withCrash(true).duration > 2200);
 });
 
 test('a complete graph takes no memory for its pairs', () => {

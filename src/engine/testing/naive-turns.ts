@@ -125,8 +125,8 @@ export function naiveExchanges(configuration: HostConfiguration, repetition: num
   at(warmUp, atChange);
   const played = play();
   const up = upAt(isAgreed ? clock.end : clock.end - 1);
-  const others = up.filter((id) => isMean || start[id] !== final);
   const live = ids.filter((id) => faults.isLive(id, clock.end));
+  const others = live.filter((id) => isMean || start[id] !== final);
   const firsts = isMean
     ? others.filter(() => isAgreed).map(() => ({ time: clock.end - warmUp }))
     : others.filter(holds).map((id) => kept[id]);

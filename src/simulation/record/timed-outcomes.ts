@@ -80,7 +80,7 @@ export const TIMED_OUTCOMES = {
     heading: 'delivered',
     unit: 'share of pairs',
     definition:
-      'share of the pairs of an item and a live node other than its source that were delivered. With exchanges, the item is the final value and only nodes that are up at the end count; a mean is delivered to all of them at once, when they agree',
+      'share of the pairs of an item and a live node other than its source that were delivered. With exchanges, the item is the final value, which nodes that are down at the end may lack; a mean is delivered to all at once, by the agreement',
     lessIsBetter: false,
     max: 1,
     // One miss among many pairs must not be rounded away.

@@ -140,7 +140,12 @@ function exchangeText(samples: readonly Sample[]): string {
       : 'the final value, with which several nodes may start';
   const faults = ['crash_at_ms', 'partition_from_ms', 'pause_from_ms'];
   const isLate = samples.some(({ settings }) => faults.some((name) => settings[name]));
-  return `With ${listText(valuesOf(samples, 'protocol'))}, each node ${knows}takes a turn every ${said('period_ms')}, and a run has one item, ${item}. It ends when the live nodes agree${isLate ? ', even before a fault begins' : ''}, or else after ${said('max_duration_ms')}. Bytes per item count only until then; real nodes go on sending at their bytes per second.`;
+  const mayBeDown = samples.some(({ settings }) =>
+    Object.keys(settings).some(
+      (name) => /^(pause_|churn_|crash_recover)/.test(name) && settings[name],
+    ),
+  );
+  return `With ${listText(valuesOf(samples, 'protocol'))}, each node ${knows}takes a turn every ${said('period_ms')}, and a run has one item, ${item}. It ends when the ${mayBeDown ? 'nodes that are up' : 'live nodes'} agree${isLate ? ', even before a fault begins' : ''}, or else after ${said('max_duration_ms')}. Bytes per item count only until then; real nodes go on sending at their bytes per second.`;
 }
 
 function levelsOf(variable: Variable): string {
