@@ -33,3 +33,22 @@ export function sampleOf(
     ...given,
   };
 }
+
+/** For tests: returns 12 runs of a broadcast protocol, whose times vary a little around `time`. */
+export function timed(protocol, { time, delivered = 1, bytes = 1000, ...settings }) {
+  const base = sampleOf('default', []);
+  return {
+    ...{ ...base, folder: `${protocol}-${JSON.stringify(settings)}`, planned: 12 },
+    conditions: { ...base.conditions, isTimed: true, fields: { ...settings } },
+    timedKind: { isBroadcast: true, isMean: false, hasRegions: false, kinds: [], counters: {} },
+    behavior: { protocol },
+    settings: { protocol, latency_ms: 50, items: 1, max_duration_ms: 1000, ...settings },
+    runs: Array.from({ length: 12 }, (_, run) => {
+      const ms = time && time * (1 + ((run * protocol.length) % 7) / 100);
+      return {
+        ...{ run: run + 1, converged: delivered === 1, value: null, duration_ms: 1000, delivered },
+        ...{ mean_ms: ms, p50_ms: ms, p99_ms: ms, max_ms: ms, bytes_per_item: bytes + run },
+      };
+    }),
+  };
+}

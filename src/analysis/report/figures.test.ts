@@ -9,12 +9,9 @@ import { behaviorTexts } from '../compare/combination.ts';
 import { compare } from '../compare/index.ts';
 import { sampleOf } from '../compare/sample.fixture.ts';
 import { latexOf } from '../compare/texts/index.ts';
-import { svgText } from './charts/canvas.ts';
 import { PAPER } from './charts/palette.ts';
-import { figuresOf } from './figures.ts';
+import { NOTHING, read } from './figures.fixture.ts';
 import { pageFigures, reportText, writeFigures } from './index.ts';
-
-const NOTHING = { spreads: [], measures: [], command: 'gossip compare' };
 
 /** Returns six rounds with this mean. */
 const around = (mean) =>
@@ -29,52 +26,6 @@ function sample({ algorithm = 'default', loss, ...fields }, rounds, more = {}) {
     folder: JSON.stringify([algorithm, spec]),
     conditions: { ...one.conditions, fields: loss ? { faults: `loss ${loss}` } : {} },
   };
-}
-
-/** Draws the figure whose name ends with `name`, and reads it by its ticks. */
-function read(comparison, name, { isNarrow = false, ...data } = {}) {
-  const { answers, rankings } = figuresOf(comparison, { ...NOTHING, ...data });
-  const figure = [...answers, ...rankings.flat()].find((one) => one.name.endsWith(name));
-  const drawn = figure.draw({
-    document: parseHTML('<html></html>').document,
-    palette: PAPER,
-    isNarrow,
-  });
-  const { document } = parseHTML(`<html>${svgText(drawn)}</html>`);
-  const all = (selector) => [...document.querySelectorAll(selector)];
-  const at = (mark) =>
-    mark.hasAttribute('cx')
-      ? ['cx', 'cy'].map((key) => Number(mark.getAttribute(key)))
-      : mark
-          .getAttribute('transform')
-          .match(/[\d.]+/g)
-          .map(Number);
-  const textOf = (text) =>
-    [...text.children].map((line) => line.textContent).join(' ') || text.textContent;
-  /** Returns the value of a mark on the axis of these ticks, to two digits. */
-  function valueAt(mark, ticks, side, isLog = false) {
-    const labeled = all(ticks).filter(({ textContent }) => textContent !== '');
-    const [[a, from], [b, to]] = [labeled[0], labeled.at(-1)].map((tick) => [
-      (isLog ? Math.log : Number)(tick.textContent.replace(',', '')),
-      at(tick)[side],
-    ]);
-    const value = a + ((at(mark)[side] - from) * (b - a)) / (to - from);
-    return Number((isLog ? Math.exp(value) : value).toPrecision(2));
-  }
-  const top = Number(all('.frames rect')[0]?.getAttribute('y'));
-  const dots = all('.dots > *').filter((dot) => at(dot)[1] >= top);
-  const lookOf = (dot) =>
-    `${dot.parentNode.getAttribute('stroke')} ${dot.parentNode.getAttribute('fill')} ${dot.getAttribute('d')}`;
-  const samples = all('.dots > *').filter((dot) => !dots.includes(dot));
-  /** Returns the dots that look like an entry of the legend. */
-  function dotsOf(entry) {
-    const [x, y] = at(all('.key text').find((text) => textOf(text) === entry));
-    const own = samples.findLast((dot) => at(dot)[1] === y && at(dot)[0] < x);
-    return dots.filter((dot) => lookOf(dot) === lookOf(own));
-  }
-  const heights = (entry) => dotsOf(entry).map((dot) => valueAt(dot, '.y-ticks text', 1));
-  const texts = (selector) => all(selector).map(textOf);
-  return { figure, all, at, texts, valueAt, dots, samples, lookOf, dotsOf, heights };
 }
 
 const ROW_TICKS = '[font-variant] text';

@@ -44,7 +44,7 @@ export interface Figures {
 /** Maximum number of main figures. With two formats and two files of captions, these are 12 files. */
 const MOST_MAIN = 5;
 /** Maximum number of tables that share a figure. */
-const MOST_PANELS = 6;
+const MOST_PANELS = 9;
 
 /** Returns a comparison with its figures; of runs in rounds and in time, one for each kind. */
 export function partsWithFigures(comparison: Comparison, figureData: FigureData) {

@@ -253,7 +253,9 @@ function withoutContained(samples: readonly Sample[]): Sample[] {
 function roleOfSetting(name: string): Variable['role'] {
   const isOf = (setting: string) => name === setting || name.startsWith(`${setting}_`);
   if (FAULTS.some(isOf)) return 'fault';
-  return [...CONDITIONS, 'item_bytes', 'max_rounds', 'rules'].some(isOf) ? 'condition' : 'compared';
+  return [...CONDITIONS, 'item_bytes', 'item_interval', 'items', 'max_rounds', 'rules'].some(isOf)
+    ? 'condition'
+    : 'compared';
 }
 
 /**

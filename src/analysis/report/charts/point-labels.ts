@@ -13,6 +13,8 @@ export interface LabeledPoint {
   readonly text: string;
   readonly across?: readonly [number, number];
   readonly down?: readonly [number, number];
+  /** The point that a line joins it to. */
+  readonly next?: { readonly x: number; readonly y: number };
 }
 
 const SIZE = 10;
@@ -36,10 +38,11 @@ export function pointLabels(
 ): { marks: Markish[]; isLegible: boolean } {
   const points = given.filter(({ x, y }) => !Number.isNaN(x + y));
   const taken = points.map((point) => around(point, RADIUS));
-  const bars = points.flatMap(({ x, y, across, down }) =>
+  const bars = points.flatMap(({ x, y, across, down, next }) =>
     [
-      across && { x1: Math.min(...across), x2: Math.max(...across), y1: y - 1, y2: y + 1 },
-      down && { x1: x - 1, x2: x + 1, y1: Math.min(...down), y2: Math.max(...down) },
+      across && { x1: across[0], x2: across[1], y1: y, y2: y },
+      down && { x1: x, x2: x, y1: down[0], y2: down[1] },
+      next && { x1: x, y1: y, x2: next.x, y2: next.y },
     ].filter((bar) => bar !== undefined),
   );
   const leaders: Box[] = [];
@@ -52,7 +55,7 @@ export function pointLabels(
   const placed = order
     .sort((a, b) => b.near - a.near)
     .map(({ point }) => {
-      const own = around(point, 2 * RADIUS);
+      const own = around(point, 0);
       const others = taken.filter((box, at) => at >= points.length || !overlap(box, own));
       let best = { cost: Infinity, ...placeOf(point, 0, 0) };
       for (const distance of DISTANCES) {
@@ -74,7 +77,7 @@ export function pointLabels(
             distance +
             COST.text * covered +
             COST.leader * crossed.length +
-            COST.bar * bars.filter((one) => overlap(one, box)).length +
+            COST.bar * bars.filter((one) => crosses(one, box)).length +
             COST.doubt * Number(isDoubtful);
           if (cost < best.cost) best = { cost, ...place };
         }

@@ -76,7 +76,11 @@ export function deliveryFigure(
       }));
       return [{ row, spots }];
     });
-  const drawn = titled.map((table) => ({ ...table, curves: curvesIn(table) }));
+  const placeOf = ({ row }: { row: ComparedRow }) => names.indexOf(nameOf(row));
+  const drawn = titled.map((table) => ({
+    ...table,
+    curves: curvesIn(table).sort((a, b) => placeOf(a) - placeOf(b)),
+  }));
   const all = drawn.flatMap(({ curves }) => curves);
   if (all.length === 0) return null;
   const x = withUnit(timeAxis(all.map(({ spots }) => spots)), 'time since publishing', 'ms');
@@ -99,7 +103,7 @@ export function deliveryFigure(
     };
     const panelOf = (title: string, curves: typeof all): GridPanel => {
       const lines = curves.map(({ row, spots }) => ({
-        style: styleAt(isApart ? 0 : names.indexOf(nameOf(row))),
+        style: styleAt(isApart ? 0 : placeOf({ row })),
         spots: onAxis(spots),
       }));
       if (baseline && !curves.includes(baseline))
@@ -117,9 +121,7 @@ export function deliveryFigure(
       };
     };
     const panels = isApart
-      ? all
-          .toSorted((a, b) => names.indexOf(nameOf(a.row)) - names.indexOf(nameOf(b.row)))
-          .map((curve) => panelOf(nameOf(curve.row), [curve]))
+      ? all.map((curve) => panelOf(nameOf(curve.row), [curve]))
       : drawn.map(({ title, curves }) => panelOf(title, curves));
     const y = { axis: valueAxis([0, 100]), label: 'delivered (% of pairs)' };
     return drawGrid(canvas, {

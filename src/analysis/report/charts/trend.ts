@@ -67,7 +67,11 @@ function drawLines(canvas: Canvas, trend: Trend, axis: Axis): SVGSVGElement {
       marks(toX, toY, frame) {
         const placed = inPixels(drawn, toX, toY);
         const shares = placed.flatMap(({ spots }, line) =>
-          spots.map((spot, at) => ({ ...spot, text: shareText(lines[line].points[at]) })),
+          spots.map((spot, at) => ({
+            ...spot,
+            next: spots[at + 1],
+            text: shareText(lines[line].points[at]),
+          })),
         );
         return [...lineMarks(placed, palette), ...pointLabels(shares, frame, palette).marks];
       },
@@ -82,7 +86,8 @@ function axisOf(by: Variable): { axis: Axis; label: string } {
   const axis = levelAxis(by.levels as number[]);
   // Users write sizes in multiples of 1,000 or of 1,024, so each tick has its own unit.
   if (by.unit !== 'bytes') return withUnit(axis, by.label, by.unit);
-  return { axis: { ...axis, text: (tick) => levelCell(tick, by) }, label: by.label };
+  const ticks = [by.levels as number[], ...axis.ticks];
+  return { axis: { ...axis, ticks, text: (tick) => levelCell(tick, by) }, label: by.label };
 }
 
 /** Distance of the dots of one row, in pixels. */

@@ -49,7 +49,7 @@ export function modelOfTime(graphs: readonly ComparedGraph[]): (string | false)[
         : 'Bandwidth is unlimited, so the size of a message does not delay it.',
       has(/^loss$/) && 'Loss is drawn for each message, whatever its size.',
       has(/^loss$/, exchanges) && 'Exchanges use datagrams, which are not sent again.',
-      (has(/^loss$/, retransmitted) || has(/^partition_/, broadcasts)) &&
+      (has(/^loss$/, retransmitted) || has(/^(partition|crash|churn)_/, broadcasts)) &&
         'Streams keep their order. They send a lost message again after 200 ms plus a round trip, and double this wait until the stream timeout.',
       has(/^loss$/, reliable) && 'Loss does not affect reliable streams.',
       has(/^(crash|churn)_/) && 'A crashed node is silent.',
@@ -58,10 +58,13 @@ export function modelOfTime(graphs: readonly ComparedGraph[]): (string | false)[
       has(/^peers$/) && 'The peers of a broadcast protocol form a random regular graph.',
       protocols.has('gossipsub') &&
         'Gossipsub is version 1.1 with the IDONTWANT of 1.2, for one topic and without peer scoring.',
-      'Not modeled are congestion control and slow start, the set-up of lasting connections, CPU time, and limits of downloads.',
+      'Not modeled are congestion control, slow start, limits of queues and of downloads, shared links, bursts of loss, the set-up of lasting connections, and CPU time, except for waits that a protocol sets itself.',
     ],
     [
       'The share delivered is of the pairs of an item and a live node other than its source.',
+      exchanges.length > 0 &&
+        'With exchanges, the item is the final value, and only nodes that are up at the end count.',
+      has(/^tolerance$/) && 'A mean is delivered to all nodes at once, when they agree.',
       'Times are from publishing an item to its first delivery at a node, and leave out what never arrived. Their means and quantiles (nearest rank) are computed for each item, and then averaged over the items of a run.',
       'Bytes are what one live node sends on average, without transport headers and retransmissions.',
     ],
