@@ -4,31 +4,40 @@ import { createNames } from '../../src/analysis/compare/texts/names.ts';
 import { svgText } from '../../src/analysis/report/charts/canvas.ts';
 import { PAPER } from '../../src/analysis/report/charts/palette.ts';
 import { drawOverGraphs, drawSpeedUps } from '../../src/analysis/report/charts/speed-ups.ts';
+import { figuresOf } from '../../src/analysis/report/figures.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
 /** Pixels around what is drawn. */
 const MARGIN = 16;
 const TITLE = 24;
 
+/** Returns the figures that answer the question of a study, if it has one. */
+export function answersOf(comparison: Comparison) {
+  return figuresOf(comparison, { spreads: [], measures: [] }).answers;
+}
+
 /**
- * Draws the speed-ups of a comparison as one SVG file: over all graphs for each set of conditions, or on each graph, one
- * below the other. Its white ground keeps it legible on dark pages.
+ * Draws a comparison as one SVG file: the figures of its choice and its trend, or else its speed-ups over all graphs for each set
+ * of conditions, or on each graph, one below the other. Its white ground keeps it legible on dark pages.
  */
-export function speedUpFigure(comparison: Comparison): string {
+export function studyFigure(comparison: Comparison): string {
   const { document } = parseHTML('<html></html>');
   const canvas = { document, palette: PAPER, isNarrow: false };
   const { series, graphs, baseline } = comparison;
   const names = createNames(comparison);
+  const answers = answersOf(comparison).map(({ draw }) => ({ title: '', drawn: draw(canvas) }));
   const figures =
-    series.length > 0
-      ? series.map((one) => ({
-          title: series.length === 1 ? '' : names.seriesName(one),
-          drawn: drawOverGraphs(canvas, comparison, one, names),
-        }))
-      : graphs.map((graph, index) => ({
-          title: graphs.length === 1 ? '' : names.graphName(index),
-          drawn: drawSpeedUps(canvas, graph, baseline, names.rowName, graphs),
-        }));
+    answers.length > 0
+      ? answers
+      : series.length > 0
+        ? series.map((one) => ({
+            title: series.length === 1 ? '' : names.seriesName(one),
+            drawn: drawOverGraphs(canvas, comparison, one, names),
+          }))
+        : graphs.map((graph, index) => ({
+            title: graphs.length === 1 ? '' : names.graphName(index),
+            drawn: drawSpeedUps(canvas, graph, baseline, names.rowName, graphs),
+          }));
   const svg = document.createElementNS(SVG, 'svg') as unknown as SVGSVGElement;
   const ground = add('rect', { rx: 8, fill: PAPER.ground });
   let [width, top] = [0, MARGIN];

@@ -4,9 +4,11 @@ import {
   captionOf,
   markdownTable,
   markdownText,
+  problemsOf,
   tablesOf,
 } from '../../src/analysis/compare/texts/index.ts';
 import { type Claim, testClaims } from './claims.ts';
+import { answersOf } from './figure.ts';
 
 /** What a page is made of. */
 export interface RenderedStudy {
@@ -25,13 +27,18 @@ export function pageOf({ name, yaml, comparison, claims }: RenderedStudy): strin
   // Each of many graphs has a table, which the report shows.
   const tables = tablesOf(comparison).slice(0, series.length || undefined);
   const tested = testClaims(claims, comparison);
+  const [answer] = answersOf(comparison);
+  const shown = answer?.title ?? `Speed-ups over ${comparison.baseline}`;
   const file = `examples/studies/${name}.yaml`;
   return `${[
     `# ${question}`,
     background.join(' '),
     ...answerOf(comparison).map(markdownText),
-    `![Speed-ups over ${comparison.baseline}, with 95 % intervals](${name}.svg)`,
+    `![${shown}, with 95 % intervals](${name}.svg)`,
     ...tables.map(markdownTable),
+    ...problemsOf(comparison)
+      .filter(() => answer)
+      .map(markdownText),
     `<details><summary>What the columns mean</summary>\n\n${captionOf(comparison)
       .map((text) => `- ${markdownText(text)}`)
       .join('\n')}\n\n</details>`,

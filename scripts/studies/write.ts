@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { parseArgs, promisify } from 'node:util';
 import type { Comparison } from '../../src/analysis/compare/index.ts';
 import type { Claim } from './claims.ts';
-import { speedUpFigure } from './figure.ts';
+import { studyFigure } from './figure.ts';
 import { pageOf } from './page.ts';
 
 const STUDIES = 'examples/studies';
@@ -34,7 +34,7 @@ try {
     const comparison = await play(name);
     const claims = published[name] ?? [];
     await keep(`${PAGES}/${name}.md`, pageOf({ name, yaml, comparison, claims }));
-    await keep(`${PAGES}/${name}.svg`, speedUpFigure(comparison));
+    await keep(`${PAGES}/${name}.svg`, studyFigure(comparison));
   }
 } finally {
   await rm(results, { recursive: true });

@@ -1,0 +1,15 @@
+# How much does IDONTWANT save, and when does it cost? It is discussed in https://github.com/libp2p/specs/pull/548.
+# A node that gets an item tells its mesh at once, and forwards the item only after the time `validate`. The message saves a copy
+# only if it arrives before the peer has queued that copy.
+nodes: 100
+protocol: gossipsub
+preset: ethereum
+parameters: {idontwant: [false, true], validate: [0ms, 10ms, 50ms, 200ms]}
+latency: 10ms..150ms
+itemSize: [1KiB, 128KiB]
+upload: 100Mbit
+items: 10
+repetitions: 6
+outcome: bytes_per_item
+by: validate
+panels: itemSize
