@@ -51,7 +51,7 @@ export function partsWithFigures(comparison: Comparison, figureData: FigureData)
   return partsOf(comparison).map((part, index) => {
     const { answers, overviews, rankings, main } = figuresOf(
       part,
-      index === 0 ? figureData : (figureData.inTime ?? { spreads: [], measures: [] }),
+      index === 0 ? figureData : (figureData.inTime ?? { ...figureData, measures: [] }),
     );
     // Both kinds can have figures of the same name.
     const named = (some: readonly Figure[]) =>

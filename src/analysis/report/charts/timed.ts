@@ -147,7 +147,8 @@ export function deliveryFigure(
 
 /** Returns an axis on which all curves end. A logarithmic one begins where the first leaves 0. */
 function timeAxis(curves: readonly (readonly Spot[])[]) {
-  const last = Math.max(...curves.map((spots) => spots.at(-1)!.x));
+  // Curves begin at 1 ms, where some also end.
+  const last = Math.max(2, ...curves.map((spots) => spots.at(-1)!.x));
   const rising = curves.filter((spots) => spots.at(-1)!.y > 0);
   const half = Math.min(...rising.map((all) => all.find(({ y }) => y >= all.at(-1)!.y / 2)!.x));
   if (last <= TIMES_APART * half) return valueAxis([0, last]);
