@@ -1,6 +1,6 @@
 # How much does IDONTWANT save, and when does it cost? It is discussed in https://github.com/libp2p/specs/pull/548.
 # A node that gets an item tells its mesh at once, and forwards the item only after the time `validate`. The message saves a copy
-# only if it arrives before the peer has queued that copy.
+# only if it arrives before the peer has queued that copy. So it saves most if validation is slow, and can cost if items are small.
 nodes: 100
 protocol: gossipsub
 preset: ethereum
