@@ -1,6 +1,8 @@
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { readSvg } from '../../../analysis/report/figures.fixture.ts';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
 
 const SMALL = ['--nodes', '30', '--seed', '1', '--jobs', '1', '--repetitions', '5'];
@@ -128,6 +130,23 @@ test('a study in time finds its repetitions, and the cheapest protocol', () =>
     assert.is(code, 0, stderr);
     assert.match(stdout, 'plumtree meets p99_ms<=2000 and delivered>=0.999');
     assert.match(stderr, /\d+ repetitions: all speed-ups are accurate to ±/);
+  }));
+
+test('the figure of deliveries has the stored curves, also beside a trend', () =>
+  inFolder({}, async (results) => {
+    const figures = join(results, 'figures');
+    const flood = ['--protocol', 'flood', '--items', '2', '--outcome', 'hops'];
+    await printed('compare', ...SMALL, ...flood, '--results', results, '--figures', figures);
+    const svg = await readFile(join(figures, 'delivery-over-time-2-columns.svg'), 'utf8');
+    const corners = readSvg(svg).cornersOf('flood');
+    // 20 of the 29 other nodes are peers of the source, and the rest are two hops away.
+    assert.equal(
+      corners.filter(([, share], at) => at > 0 && share !== corners[at - 1][1]),
+      [
+        [50, 69],
+        [100, 100],
+      ],
+    );
   }));
 
 test.run();
