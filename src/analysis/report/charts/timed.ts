@@ -9,7 +9,7 @@ import { byLevels, designIn, isOfNetwork, levelsText } from '../../compare/trend
 import { type Spread, spreadOf } from '../spread.ts';
 import { logSentences, outcomeAxis, TIMES_APART, valueAxis, withUnit } from './axes.ts';
 import type { Canvas, Figure } from './canvas.ts';
-import { columnsFor, drawGrid, type GridPanel } from './grid.ts';
+import { cellsOf, columnsFor, drawGrid, type GridPanel } from './grid.ts';
 import {
   HUES,
   inPixels,
@@ -33,6 +33,7 @@ export const MOST_CURVES = HUES + 1;
 function layoutOf(tables: readonly ComparedGraph[]) {
   const { variables, placed } = designIn(tables);
   const compared = variables.filter((one) => !isOfNetwork(one));
+  const given = variables.filter(isOfNetwork);
   const ordered = placed.toSorted(byLevels(compared));
   const isOneProtocol = compared.every(({ name }) => name !== 'protocol');
   // The caption names a protocol that all have.
@@ -47,10 +48,15 @@ function layoutOf(tables: readonly ComparedGraph[]) {
   const hues = [...new Set(groups.values())];
   const panels = tables.map(({ rows, conditions }) => {
     const { levels } = placed.find(({ sample }) => sample.conditions === conditions)!;
-    return { rows, levels, title: visibleLine(levelsText(levels, variables.filter(isOfNetwork))) };
+    return { rows, levels, title: visibleLine(levelsText(levels, given)) };
   });
   return {
-    panels: panels.sort(byLevels(variables.filter(isOfNetwork))),
+    panels: panels.sort(byLevels(given)),
+    /** Puts what is drawn for the panels into a grid with at most this many columns. */
+    inGrid(drawn: readonly GridPanel[], most: number) {
+      const { columns, cells } = cellsOf(panels, given, most);
+      return { columns, panels: drawn.map((panel, at) => ({ ...panel, cell: cells[at] })) };
+    },
     ...{ nameOf, names: [...groups.keys()] },
     /** Of many combinations, those with the same level of the first variable look alike. */
     hueOf: (name: string) =>
@@ -65,7 +71,7 @@ export function deliveryFigure(
   tables: readonly ComparedGraph[],
   spreads: readonly Spread[],
 ): Drawing | null {
-  const { panels: titled, names, nameOf } = layoutOf(tables);
+  const { panels: titled, names, nameOf, inGrid } = layoutOf(tables);
   const curvesIn = ({ rows }: Pick<ComparedGraph, 'rows'>) =>
     rows.flatMap((row) => {
       const spread = spreadOf(row, spreads);
@@ -125,8 +131,9 @@ export function deliveryFigure(
       : drawn.map(({ title, curves }) => panelOf(title, curves));
     const y = { axis: valueAxis([0, 100]), label: 'delivered (% of pairs)' };
     return drawGrid(canvas, {
-      panels,
-      columns: columnsFor(panels.length, isApart ? (isNarrow ? 2 : 4) : isNarrow ? 1 : 3),
+      ...(isApart
+        ? { panels, columns: columnsFor(panels.length, isNarrow ? 2 : 4) }
+        : inGrid(panels, isNarrow ? 2 : 4)),
       y: isApart ? { ...y, height: 72 } : y,
       key: isApart
         ? [...(baseline ? [{ name: nameOf(baseline.row), style: dashed }] : [])]
@@ -158,7 +165,7 @@ function timeAxis(curves: readonly (readonly Spot[])[]) {
 
 /** Returns the mean time against the bytes per item, with a labeled point for each row; null without two such points. */
 export function bytesFigure(tables: readonly ComparedGraph[]): Drawing | null {
-  const { panels: titled, names, nameOf, hueOf } = layoutOf(tables);
+  const { panels: titled, names, nameOf, hueOf, inGrid } = layoutOf(tables);
   const drawn = titled.map(({ title, rows }) => ({
     title,
     points: rows.flatMap((row) => {
@@ -218,7 +225,7 @@ export function bytesFigure(tables: readonly ComparedGraph[]): Drawing | null {
     );
     const key = names.map((name, at) => ({ name: `${at + 1}: ${name}`, style: lookOf(name) }));
     const svg = drawGrid(canvas, {
-      ...{ panels, columns: columnsFor(panels.length, isNarrow ? 1 : 2) },
+      ...inGrid(panels, isNarrow ? 1 : 2),
       y: { ...y, height: names.length > MOST_CURVES ? 340 : 220 },
       key: isNumbered ? key : [],
     });
