@@ -16,11 +16,15 @@ import { benchGraph, DEGREE, processorSeconds, REPETITION } from './workload.ts'
 
 const ITEMS = 20;
 const LATENCY = { kind: 'uniform', low: 10_000, high: 150_000 } as const;
-/** Numbers of nodes, and of alternating pairs of runs. */
-const SIZES = [
-  [10 ** 4, 9],
-  [10 ** 5, 3],
-  [10 ** 6, 1],
+/** The time between items, in microseconds. With the default, one item spreads at a time. */
+const INTERVAL = 3e6;
+/** The number of nodes, the time between items, and the number of alternating pairs of runs. */
+const CASES = [
+  [10 ** 4, INTERVAL, 15],
+  [10 ** 4, 0, 15],
+  [10 ** 5, INTERVAL, 3],
+  [10 ** 5, 0, 3],
+  [10 ** 6, INTERVAL, 1],
 ];
 
 /** Prints the measurements. Call it first in a process, since it reports the peak of the memory. */
@@ -32,9 +36,9 @@ export async function measureEvents(folder: string): Promise<void> {
         ? `C: a binary heap, ${COMPILE}; it must have the same events and times. Medians of alternating pairs.\n`
         : `C: not compared, ${compiled.why}\n`),
   );
-  row('nodes', 'million events/s', 'C', 'ours/C', 'peak GiB');
-  for (const [nodes, pairs] of SIZES) {
-    await besideC(nodes, pairs, 'program' in compiled ? compiled.program : null, folder);
+  row('nodes', 'items', 'million events/s', 'C', 'ours/C', 'peak GiB');
+  for (const [nodes, interval, pairs] of CASES) {
+    await besideC(nodes, interval, pairs, 'program' in compiled ? compiled.program : null, folder);
   }
   console.log('\nflood on 1,000 nodes, with more items:');
   row('items', 'seconds', 'MB held');
@@ -60,9 +64,9 @@ export async function measureEvents(folder: string): Promise<void> {
 const sourcesOf = ({ nodeCount }: Graph): number[] =>
   Array.from({ length: ITEMS }, (_, item) => (item * nodeCount) / ITEMS);
 
-function floodOn(graph: Graph, items: number): HostConfiguration {
+function floodOn(graph: Graph, items: number, interval = INTERVAL): HostConfiguration {
   const start = { kind: 'source', source: { nodes: sourcesOf(graph) } } as const;
-  return broadcastOf(flood, { graph, items, start, latency: LATENCY });
+  return broadcastOf(flood, { graph, items, interval, start, latency: LATENCY });
 }
 
 function timed(
@@ -76,18 +80,19 @@ function timed(
 
 async function besideC(
   nodes: number,
+  interval: number,
   pairs: number,
   program: string | null,
   folder: string,
 ): Promise<void> {
   const graph = benchGraph(nodes);
-  const configuration = floodOn(graph, ITEMS);
+  const configuration = floodOn(graph, ITEMS, interval);
   const delay = createDelay(configuration, LATENCY, REPETITION);
   const { offsets, neighbors } = graph;
   const delays = neighbors.map((neighbor, slot) => delay(Math.floor(slot / DEGREE), neighbor));
   const file = join(folder, 'flood.bin');
   writeWords(file, [
-    [nodes, neighbors.length, ITEMS],
+    [nodes, neighbors.length, ITEMS, interval],
     offsets,
     neighbors,
     delays,
@@ -110,7 +115,12 @@ async function besideC(
   const ratios = c.map((speed, pair) => ours[pair] / speed);
   const shown = [ours, c, ratios].map((all) => (all.length > 0 ? median(all).toFixed(2) : '-'));
   // maxRSS is in KiB.
-  row(nodes, ...shown, (process.resourceUsage().maxRSS / 2 ** 20).toFixed(2));
+  row(
+    nodes,
+    interval === 0 ? 'all at once' : `${interval / 1e6} s apart`,
+    ...shown,
+    (process.resourceUsage().maxRSS / 2 ** 20).toFixed(2),
+  );
 }
 
 /** Prints the time of a run, and the memory that it holds just before its end. */

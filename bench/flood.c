@@ -1,19 +1,18 @@
 /*
  * The plain loop that the event engine is measured against: flooding with a binary heap, ordered by time and sequence.
- * Items do not overlap, and nothing is measured but the sum of the times of first deliveries.
+ * A node's items are a bit mask, and nothing is measured but the sum of the times of first deliveries.
  *
- * The file, all uint32 in this machine's byte order: nodes n, entries m, items k; n + 1 offsets; m neighbors; m delays
- * in microseconds; k sources. Printed: seconds, events, the sum of the times.
+ * The file, all uint32 in this machine's byte order: nodes n, entries m, items k (at most 32), the time between
+ * them; n + 1 offsets; m neighbors; m delays; k sources. Times are in microseconds. Printed: seconds, events, the sum of the times.
  */
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <time.h>
 
 typedef struct {
   uint64_t key; /* time, then sequence */
-  uint32_t to, from;
+  uint32_t to, from : 27, item : 5;
 } Event;
 
 static Event *heap;
@@ -52,32 +51,30 @@ int main(int argc, char **argv) {
     fprintf(stderr, "usage: flood FILE\n");
     return 1;
   }
-  const uint32_t *counts = read_words(file, 3);
-  const uint32_t nodes = counts[0], entries = counts[1], items = counts[2];
+  const uint32_t *counts = read_words(file, 4);
+  const uint32_t nodes = counts[0], entries = counts[1], items = counts[2], interval = counts[3];
   const uint32_t *offsets = read_words(file, nodes + 1);
   const uint32_t *neighbors = read_words(file, entries);
   const uint32_t *delays = read_words(file, entries);
   const uint32_t *sources = read_words(file, items);
-  uint8_t *seen = malloc(nodes);
-  heap = malloc((entries + 1) * sizeof *heap);
+  uint32_t *seen = calloc(nodes, sizeof *seen), sequence = 0;
+  heap = malloc((entries + (size_t)1) * items * sizeof *heap);
   uint64_t events = 0, times = 0;
 
   const clock_t start = clock();
   for (uint32_t item = 0; item < items; item++) {
-    uint32_t sequence = 0;
-    memset(seen, 0, nodes);
-    push((Event){0, sources[item], sources[item]});
-    while (size > 0) {
-      const Event event = pop();
-      events++;
-      if (seen[event.to]) continue;
-      seen[event.to] = 1;
-      const uint64_t now = event.key >> 32;
-      times += now;
-      for (uint32_t slot = offsets[event.to]; slot < offsets[event.to + 1]; slot++) {
-        if (neighbors[slot] == event.from) continue;
-        push((Event){(now + delays[slot]) << 32 | sequence++, neighbors[slot], event.to});
-      }
+    push((Event){(uint64_t)item * interval << 32 | sequence++, sources[item], sources[item], item});
+  }
+  while (size > 0) {
+    const Event event = pop();
+    events++;
+    if (seen[event.to] >> event.item & 1) continue;
+    seen[event.to] |= 1u << event.item;
+    const uint64_t now = event.key >> 32;
+    times += now - event.item * interval;
+    for (uint32_t slot = offsets[event.to]; slot < offsets[event.to + 1]; slot++) {
+      if (neighbors[slot] == event.from) continue;
+      push((Event){(now + delays[slot]) << 32 | sequence++, neighbors[slot], event.to, event.item});
     }
   }
   const double seconds = (double)(clock() - start) / CLOCKS_PER_SEC;

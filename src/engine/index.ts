@@ -13,7 +13,7 @@
  * events/ plays simulations in time. run.ts joins a workload, such as broadcast.ts, with driver.ts, which calls the
  * handlers of nodes. post.ts carries their messages, and scheduler.ts and queue.ts keep the order of events.
  */
-export type { TimedMeasurements, TimedRun, TracedMessage } from './events/measurements.ts';
+export type { TimedMeasurements } from './events/measurements.ts';
 export { createTimedRun } from './events/run.ts';
 export { createHost, type Host } from './host.ts';
 export type { ExplainedPick } from './rounds/explain.ts';

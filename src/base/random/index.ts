@@ -6,6 +6,7 @@ export {
   keyOf,
   mix,
   Purpose,
+  pairWord,
   seedWords,
   sequence,
   unit,

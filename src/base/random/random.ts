@@ -81,6 +81,16 @@ export function word(k0: number, k1: number, counter: number, attempt: number): 
   return (mix(first + k1 + Math.imul(attempt, 0x9e3779b9)) + first) >>> 0;
 }
 
+/**
+ * Returns the `word` of the smaller and the greater of two numbers below 2^31, so that their order does not matter. It is
+ * signed and has no branch, since an unsigned result would be allocated, and a branch mispredicted, every other time.
+ */
+export function pairWord(k0: number, k1: number, one: number, other: number): number {
+  const swap = (one ^ other) & ((other - one) >> 31);
+  const first = mix(one ^ swap ^ k0);
+  return (mix(first + k1 + Math.imul(other ^ swap, 0x9e3779b9)) + first) | 0;
+}
+
 /** Returns a number in [0, 1) with 53 random bits. Attempt a uses the words 2a and 2a + 1. */
 export function unit(k0: number, k1: number, counter: number, attempt: number): number {
   const high = word(k0, k1, counter, 2 * attempt);

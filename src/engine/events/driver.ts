@@ -7,7 +7,22 @@ import { amountText } from '../../base/schema/units.ts';
 import type { TimedMeasurements } from './measurements.ts';
 import { createNodeView, type Program } from './node.ts';
 import { createPost, type RunContext } from './post.ts';
-import { createScheduler } from './scheduler.ts';
+import { pop } from './queue.ts';
+import {
+  ACTION,
+  createScheduler,
+  END,
+  EVENTS,
+  hold,
+  PUBLISH,
+  REACHABLE,
+  RECEIVE,
+  START,
+  schedule,
+  scheduleAction,
+  TIMEOUT,
+  UNREACHABLE,
+} from './scheduler.ts';
 
 /** Plays the events of one run. Times are microseconds since the nodes started. */
 export interface Driver {
@@ -31,11 +46,6 @@ export interface Workload {
   end(): Pick<TimedMeasurements, 'spread' | 'value' | 'meanError'>;
 }
 
-/** The types of events. All but actions call the handler of their name. An event has its node and its type in one word. */
-const HANDLERS = ['receive', 'timeout', 'start', 'publish', 'unreachable', 'reachable', 'end'];
-const [RECEIVE, TIMEOUT, START, PUBLISH, UNREACHABLE, REACHABLE, END] = HANDLERS.keys();
-const ACTION = 7;
-
 const [UP, PAUSED, CRASHED] = [0, 1, 2];
 
 type Call = readonly [type: number, node: number, argument: number, payload: unknown];
@@ -46,7 +56,7 @@ export function createDriver(run: RunContext, program: Program): Driver {
   const { protocol } = program;
   const { nodeCount } = run.configuration.graph;
   const scheduler = createScheduler(time.warmUp + time.duration);
-  const { event, add, next, hold } = scheduler;
+  const { event } = scheduler.queue;
   const states: unknown[] = Array.from({ length: protocol.start ? nodeCount : 0 });
   const statuses = new Uint8Array(nodeCount);
   /** By node, how often it has lost its state. Timers and writes of an earlier life call no handler. */
@@ -57,14 +67,11 @@ export function createDriver(run: RunContext, program: Program): Driver {
   const latest = { type: ACTION, id: 0, events: 0 };
   let isStopped = false;
 
-  const at: Driver['at'] = (when, action, argument) => add(when, ACTION, argument, action);
-  const post = createPost(run, protocol.kinds ?? [], {
-    ...{ scheduler, at },
-    arrive: (when, from, to, message) => add(when, (to << 3) | RECEIVE, from, message),
-    timeOut: (when, from, to) => add(when, (from << 3) | UNREACHABLE, to, lives[from]),
-  });
+  const at: Driver['at'] = (when, action, argument) =>
+    scheduleAction(scheduler, when, action, argument);
+  const post = createPost(run, protocol.kinds ?? [], scheduler, lives);
   const { node, enter, counters } = createNodeView(run, program, post.send, (when, id, timer) =>
-    add(when, (id << 3) | TIMEOUT, lives[id], timer),
+    schedule(scheduler, when, TIMEOUT, id, lives[id], timer),
   );
 
   function call(type: number, id: number, argument: number, payload: unknown): void {
@@ -74,14 +81,19 @@ export function createDriver(run: RunContext, program: Program): Driver {
     latest.events++;
     enter(id, event.time, states.length > 0 && type !== START ? states[id] : undefined);
     if (type === RECEIVE) protocol.receive(node, argument, payload);
-    else if (type === TIMEOUT) protocol.timeout!(node, payload);
+    else callOther(type, id, argument, payload);
+  }
+
+  /** Apart from `call`, so that the code for messages is small enough to be inlined. */
+  function callOther(type: number, id: number, argument: number, payload: unknown): void {
+    if (type === TIMEOUT) protocol.timeout!(node, payload);
     else if (type === START) states[id] = protocol.start!(node);
     else if (type === PUBLISH) protocol.publish(node, argument);
     else if (type === REACHABLE) protocol.reachable!(node, argument);
     else {
       protocol.unreachable?.(node, argument);
       const joined = protocol.reachable ? faults.joinedAt(id, argument, event.time) : Infinity;
-      if (joined < Infinity) add(joined, (id << 3) | REACHABLE, argument, lives[id]);
+      if (joined < Infinity) schedule(scheduler, joined, REACHABLE, id, argument, lives[id]);
     }
   }
 
@@ -94,7 +106,7 @@ export function createDriver(run: RunContext, program: Program): Driver {
     if (statuses[id] === CRASHED && (type === RECEIVE || type === PUBLISH)) return false;
     if (!waiting.has(id)) waiting.set(id, []);
     waiting.get(id)!.push(wanted);
-    hold(1);
+    hold(scheduler, 1);
     return false;
   }
 
@@ -107,15 +119,15 @@ export function createDriver(run: RunContext, program: Program): Driver {
     if (statuses[id] !== UP && !forgets) return;
     const calls = waiting.get(id) ?? [];
     waiting.delete(id);
-    hold(-calls.length);
+    hold(scheduler, -calls.length);
     if (forgets) lives[id]++;
     if (forgets && protocol.start) call(START, id, 0, 0);
     if (!forgets) for (const one of calls) call(...one);
   }
 
   function play(most: number): boolean {
-    for (let left = most; left > 0; left--) {
-      if (isStopped || !next()) return false;
+    for (let played = 0; played < most; played++) {
+      if (isStopped || !pop(scheduler.queue)) return false;
       const { first, second, payload } = event;
       latest.type = ACTION;
       if (first === ACTION) (payload as (argument: number) => void)(second);
@@ -151,7 +163,7 @@ export function createDriver(run: RunContext, program: Program): Driver {
   }
 
   faults.forEachChange((id, when, forgets) => at(when, onChange, (id << 1) | +forgets));
-  for (let id = 0; id < states.length; id++) add(0, (id << 3) | START, 0, 0);
+  for (let id = 0; id < states.length; id++) schedule(scheduler, 0, START, id, 0, 0);
   return {
     now: () => event.time,
     at,
@@ -171,7 +183,7 @@ function locate(
   file: string,
   { type, id, when }: Readonly<Record<'type' | 'id' | 'when', number>>,
 ): Error {
-  const what = type === ACTION ? 'stopped' : `${HANDLERS[type]} of node ${id} failed`;
+  const what = type === ACTION ? 'stopped' : `${EVENTS[type]} of node ${id} failed`;
   const instant =
     when < time.warmUp
       ? `${amountText(when, 'duration')} of the warm-up`

@@ -1,5 +1,5 @@
 /** The node that handlers see. One object stands for all nodes in turn, so that an event touches no memory for it. */
-import { keyOf, Purpose, word } from '../../base/random/index.ts';
+import { keyOf, Purpose, pairWord } from '../../base/random/index.ts';
 import type {
   TimedNode,
   TimedProtocol,
@@ -58,8 +58,7 @@ export function createNodeView(
     },
     hasDialed(peer) {
       const { id } = current;
-      const coin = word(dialers.k0, dialers.k1, Math.min(id, peer), Math.max(id, peer));
-      return coin >= 2 ** 31 ? id < peer : id > peer;
+      return pairWord(dialers.k0, dialers.k1, id, peer) < 0 ? id < peer : id > peer;
     },
     random: () => random(current.id),
     sample(entries, count) {

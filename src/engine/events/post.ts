@@ -6,7 +6,14 @@ import { createNetwork, TIMED_OUT, type Transport } from '../../model/time/netwo
 import type { TimeSettings } from '../../model/time/settings.ts';
 import { createUplink, type Uplink } from '../../model/time/uplink.ts';
 import type { TracedMessage, Traffic } from './measurements.ts';
-import type { Scheduler } from './scheduler.ts';
+import {
+  hold,
+  RECEIVE,
+  type Scheduler,
+  schedule,
+  scheduleAction,
+  UNREACHABLE,
+} from './scheduler.ts';
 import { createTrafficMeter } from './traffic.ts';
 
 /** A run, with all that its parts share. Times are microseconds since the nodes started. */
@@ -28,22 +35,22 @@ export interface Post {
   end(time: number): Traffic;
 }
 
-/** What the post needs of the driver. */
-interface Events {
-  readonly scheduler: Scheduler;
-  at(time: number, action: (argument: number) => void, argument: number): void;
-  arrive(time: number, from: number, to: number, message: unknown): void;
-  timeOut(time: number, from: number, to: number): void;
-}
-
 /** Maximum size of a message. Sums of sizes then stay exact. */
 const LARGEST = 2 ** 40;
 
-/** Creates the post for messages of these kinds. */
-export function createPost(run: RunContext, kinds: readonly string[], events: Events): Post {
+/**
+ * Creates the post for messages of these kinds.
+ *
+ * @param lives by node, the payload of its events `unreachable`
+ */
+export function createPost(
+  run: RunContext,
+  kinds: readonly string[],
+  scheduler: Scheduler,
+  lives: Uint32Array,
+): Post {
   const { configuration, time, repetition, faults, onMessage } = run;
-  const { scheduler, arrive } = events;
-  const { event } = scheduler;
+  const { event } = scheduler.queue;
   const { nodeCount } = configuration.graph;
   const { warmUp } = time;
   const { upload, streamTimeout, latency } = time.network;
@@ -51,7 +58,7 @@ export function createPost(run: RunContext, kinds: readonly string[], events: Ev
   const { add: count, end } = createTrafficMeter(faults, latency, kinds);
   /** The uplinks that are in use. */
   const uplinks = new Map<number, Uplink<Parameters<typeof leave>>>();
-  let isOver = false;
+  let dispatch = upload === null ? leave : enqueue;
 
   function leave(
     from: number,
@@ -65,23 +72,19 @@ export function createPost(run: RunContext, kinds: readonly string[], events: Ev
     const now = event.time;
     const arrival = travel(from, to, transport, now);
     if (now >= warmUp) count(from, to, transport, kind, bytes);
-    if (arrival >= 0) arrive(arrival, from, to, message);
-    else if (arrival === TIMED_OUT) events.timeOut(now + streamTimeout, from, to);
-    if (onMessage === undefined) return;
+    if (arrival >= 0) schedule(scheduler, arrival, RECEIVE, to, from, message);
+    else if (arrival === TIMED_OUT) {
+      schedule(scheduler, now + streamTimeout, UNREACHABLE, from, to, lives[from]);
+    }
+    if (onMessage !== undefined) trace(arrival, from, to, transport, message, bytes, kind, sent);
+  }
+
+  function trace(arrival: number, ...outgoing: Parameters<typeof leave>): void {
+    const [from, to, transport, message, bytes, kind, sent] = outgoing;
     const ms = (at: number) => (at - warmUp) / 1000;
     const arrives = arrival < 0 || faults.isCrashed(to, arrival) ? null : ms(arrival);
-    const name = kinds[kind] ?? 'item';
-    onMessage({
-      sent: ms(sent),
-      left: ms(now),
-      arrives,
-      from,
-      to,
-      transport,
-      kind: name,
-      bytes,
-      message,
-    });
+    const times = { sent: ms(sent), left: ms(event.time), arrives };
+    onMessage!({ ...times, from, to, transport, kind: kinds[kind] ?? 'item', bytes, message });
   }
 
   /** Lets the messages go that have left a node's uplink by now. A call that has become too early does nothing. */
@@ -89,11 +92,11 @@ export function createPost(run: RunContext, kinds: readonly string[], events: Ev
     const uplink = uplinks.get(node);
     if (uplink === undefined || uplink.nextTime() > event.time) return;
     while (uplink.nextTime() <= event.time) {
-      scheduler.hold(-1);
+      hold(scheduler, -1);
       leave(...uplink.take());
     }
     if (uplink.size() === 0) uplinks.delete(node);
-    else events.at(uplink.nextTime(), drain, node);
+    else scheduleAction(scheduler, uplink.nextTime(), drain, node);
   }
 
   function enqueue(...outgoing: Parameters<typeof leave>): void {
@@ -102,9 +105,9 @@ export function createPost(run: RunContext, kinds: readonly string[], events: Ev
     const uplink = uplinks.get(from) ?? createUplink(upload!);
     uplinks.set(from, uplink);
     const before = uplink.nextTime();
-    scheduler.hold(1);
+    hold(scheduler, 1);
     uplink.add(event.time, to, bytes, outgoing);
-    if (uplink.nextTime() !== before) events.at(uplink.nextTime(), drain, from);
+    if (uplink.nextTime() !== before) scheduleAction(scheduler, uplink.nextTime(), drain, from);
   }
 
   function kindOf(message: unknown): number {
@@ -126,19 +129,15 @@ export function createPost(run: RunContext, kinds: readonly string[], events: Ev
     send(from, to, transport, message, bytes) {
       if (to >>> 0 !== to || to >= nodeCount || to === from || !isSize(bytes))
         refuse(from, to, bytes);
-      if (isOver) return;
-      const isNumber = typeof message === 'number';
-      const kind = isNumber ? 0 : kindOf(message);
-      const copy = isNumber ? message : copyMessage(message);
-      if (upload === null) leave(from, to, transport, copy, bytes, kind, event.time);
-      else enqueue(from, to, transport, copy, bytes, kind, event.time);
+      if (typeof message === 'number') dispatch(from, to, transport, message, bytes, 0, event.time);
+      else dispatch(from, to, transport, copyMessage(message), bytes, kindOf(message), event.time);
     },
     discard(node) {
-      scheduler.hold(-(uplinks.get(node)?.size() ?? 0));
+      hold(scheduler, -(uplinks.get(node)?.size() ?? 0));
       uplinks.delete(node);
     },
     end(when) {
-      isOver = true;
+      dispatch = () => {};
       return end(when);
     },
   };

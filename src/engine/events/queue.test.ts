@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createQueue } from './queue.ts';
+import { createQueue, pop, push } from './queue.ts';
 
 /** Delays around the borders of all wheels, and many equal ones. */
 const delay = fc.oneof(
@@ -27,17 +27,17 @@ test('events come out by time, and at one time in the order in which they went i
       let now = 0;
       let added = 0;
       for (const { delay, payload, pushes, pops } of [...steps, { pushes: 0, pops: 1e4 }]) {
-        for (let push = 0; push < pushes; push++, added++) {
+        for (let count = 0; count < pushes; count++, added++) {
           sorted.push({ time: now + delay, first: added, second: ~added, payload });
-          queue.push(now + delay, added, ~added, payload);
+          push(queue, now + delay, added, ~added, payload);
         }
         sorted.sort((one, other) => one.time - other.time);
         for (const expected of sorted.splice(0, pops)) {
-          assert.ok(queue.pop());
+          assert.ok(pop(queue));
           assert.equal(queue.event, expected);
           now = expected.time;
         }
-        if (sorted.length === 0) assert.not.ok(queue.pop());
+        if (sorted.length === 0) assert.not.ok(pop(queue));
       }
     }),
     { seed: 1, numRuns: 200 },

@@ -1,4 +1,4 @@
-import { keyOf, Purpose, word } from '../../base/random/index.ts';
+import { keyOf, Purpose, pairWord } from '../../base/random/index.ts';
 import { slotOf } from '../../graph/index.ts';
 import type { HostConfiguration } from '../configuration.ts';
 import type { Latency } from './settings.ts';
@@ -19,8 +19,7 @@ export function createDelay(
       const { k0, k1 } = keyOf(configuration, Purpose.latency, repetition);
       const { low, high } = latency;
       const step = (high - low + 1) / 2 ** 32;
-      return (from, to) =>
-        low + Math.floor(step * word(k0, k1, Math.min(from, to), Math.max(from, to)));
+      return (from, to) => low + Math.floor(step * (pairWord(k0, k1, from, to) >>> 0));
     }
     case 'edges':
       return (from, to) => {

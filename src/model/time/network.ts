@@ -13,11 +13,14 @@ import type { TimeSettings } from './settings.ts';
 export type Transport = 'stream' | 'dialed' | 'datagram';
 
 /** The message never arrives, and its sender does not notice. */
-export const LOST = -1;
+const LOST = -1;
 /** The write is not delivered within the stream timeout. */
 export const TIMED_OUT = -2;
 
-/** Returns when a message that leaves at `time` arrives, or LOST, or TIMED_OUT. Calls must be in the order of time. */
+/**
+ * Returns when a message that leaves at `time` arrives; a negative number, such as TIMED_OUT, if it never does. Calls must
+ * be in the order of time.
+ */
 export type Network = (from: number, to: number, transport: Transport, time: number) => number;
 
 /** The first waits of TCP in Linux: for a write, in addition to a round trip, and for a handshake. Both then double. */
