@@ -52,6 +52,8 @@ export interface PluginSource<Code> {
 export interface Registry<Loaded> {
   /** Returns all names: the built-in ones, then the user's. */
   names(): string[];
+  /** Checks whether the user's code has a name, without running it. */
+  isCustom(name: string): boolean;
   /**
    * Returns the file of a name without running it.
    *
@@ -89,6 +91,7 @@ export function createRegistry<Code>(
 
   return {
     names: () => [...names],
+    isCustom: (name) => custom.has(name),
     fileOf,
     async load(name, wanted) {
       const file = fileOf(name);

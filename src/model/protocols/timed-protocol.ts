@@ -113,5 +113,7 @@ export interface TimedProtocol<
 
 /** Checks whether a protocol, or what a file exports as one, is a timed one and no exchange protocol. */
 export function isTimedProtocol(protocol: unknown): protocol is TimedProtocol {
-  return 'receive' in Object(protocol) || 'publish' in Object(protocol);
+  // An exchange protocol may have further methods of any name.
+  const has = (name: string) => name in Object(protocol);
+  return (has('receive') || has('publish')) && !has('hear');
 }

@@ -80,6 +80,7 @@ export function createStrategies(
   return {
     protocols,
     names: () => [...names],
+    isCustom: (name) => names.includes(name) && registry.isCustom(parseKnown(name).base),
     fileOf: (name) => registry.fileOf(parseKnown(name).base),
     async load(name, wanted) {
       const { base, memory } = parseKnown(name);

@@ -116,6 +116,6 @@ export function customCodeOf({ spec, strategy, protocol }: Manifest): CustomCode
 /** Returns the first custom code of a simulation that is not available; null if all of it is. Runs no code. */
 export function missingCodeOf(manifest: Manifest, strategies: Strategies): CustomCode | null {
   const known = { strategy: strategies, protocol: strategies.protocols };
-  const isMissing = ({ kind, name }: CustomCode) => !known[kind].names().includes(name);
+  const isMissing = ({ kind, name }: CustomCode) => !known[kind].isCustom(name);
   return customCodeOf(manifest).find(isMissing) ?? null;
 }

@@ -5,7 +5,9 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
-import { checkProtocolFile, openProtocols } from './index.ts';
+import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
+import { missingCodeOf } from '../plan/index.ts';
+import { checkProtocolFile, openProtocols, openStrategies } from './index.ts';
 
 const GOOD = `export default {
   summary: 'as push', speakers: 'initiator', aggregates: ['minimum'],
@@ -92,6 +94,26 @@ test('rejects the name of a built-in protocol, and unknown names', async ({ dire
   writeFileSync(join(directory, 'push-sum.js'), GOOD);
   const told = await refusal(() => openProtocols([directory]));
   assert.match(told, /push-sum is a built-in protocol; give the file another name/);
+});
+
+test('an exchange protocol may have the name and the methods of a timed one', async ({
+  directory,
+}) => {
+  writeFileSync(join(directory, 'flood.js'), GOOD.replace('summary:', 'receive() {}, summary:'));
+  const { protocol } = await openProtocols([directory]).load('flood');
+  assert.type(protocol.receive, 'function');
+  assert.not.ok(isTimedProtocol(protocol));
+});
+
+test('stored code is missing although a built-in one has got its name', ({ directory }) => {
+  const spec = { algorithm: 'edge_weighted_memory', protocol: 'flood' };
+  const stored = { file: 'stored.js', sha256: '' };
+  const missing = (codes, protocols = []) =>
+    missingCodeOf({ spec, ...codes }, openStrategies([], openProtocols(protocols)))?.name;
+  assert.is(missing({ strategy: stored }), 'edge_weighted_memory');
+  assert.is(missing({ strategy: null, protocol: stored }), 'flood');
+  writeFileSync(join(directory, 'flood.js'), GOOD);
+  assert.is(missing({ strategy: null, protocol: stored }, [directory]), undefined);
 });
 
 test('checks a file in its own thread', async ({ directory }) => {
