@@ -41,9 +41,9 @@ export async function measureEvents(folder: string): Promise<void> {
     await besideC(nodes, interval, pairs, 'program' in compiled ? compiled.program : null, folder);
   }
   console.log('\nflood on 1,000 nodes, with more items:');
-  row('items', 'seconds', 'MB held');
+  row('items', 'time / a tenth', 'MB held');
   const graph = benchGraph(1000);
-  for (const items of [200, 2000, 20_000]) await growWith(floodOn(graph, items), items);
+  for (const items of [200, 2000, 10_000]) await growWith(graph, items);
   console.log(`\ngossipsub with ${ITEMS} items on degree 20, 170 simulated seconds:`);
   row('nodes', 'seconds a run', 'first run');
   for (const [nodes, runs] of [
@@ -123,15 +123,24 @@ async function besideC(
   );
 }
 
-/** Prints the time of a run, and the memory that it holds just before its end. */
-async function growWith(configuration: HostConfiguration, items: number): Promise<void> {
-  const { seconds, events } = timed(configuration);
+/**
+ * Prints the time of a run in units of one with a tenth of the items, and the memory that it holds just before its end.
+ * Its tenths alternate with the shorter runs, since the speed of the machine varies.
+ */
+async function growWith(graph: Graph, items: number): Promise<void> {
   const before = await collectGarbage();
-  const run = createTimedRun(configuration, REPETITION);
-  run.advance(events - 1);
+  const run = createTimedRun(floodOn(graph, items), REPETITION);
+  let [long, short] = [0, 0];
+  for (let tenth = 0; tenth < 10; tenth++) {
+    const { seconds, events } = timed(floodOn(graph, items / 10));
+    const start = processorSeconds();
+    run.advance(events);
+    long += processorSeconds() - start;
+    short += seconds / 10;
+  }
   const held = (await collectGarbage()) - before;
   run.advance(Infinity);
-  row(items, seconds.toFixed(2), (held / 1e6).toFixed(2));
+  row(items, (long / short).toFixed(1), (held / 1e6).toFixed(2));
 }
 
 function row(...cells: (string | number)[]): void {
