@@ -107,7 +107,7 @@ The differences to go-libp2p-pubsub 0.19.0, over the ${repeated.length} cases th
 
 ${table(['outcome', 'median difference', 'largest difference', 'tolerance'], summary)}
 
-The library delivered every item to every live node. In the worst case here, Gossip delivers ${shown(100 * least, 3)} %.
+The library delivered every item to every live node. ${least === 1 ? 'So does Gossip' : `In the worst case here, Gossip misses ${(100 * (1 - least)).toPrecision(1)} %`}.
 
 ### Method
 
