@@ -183,12 +183,13 @@ test('bounds that are not given follow d', () => {
   ]);
   assert.equal(bounds({ dLow: 2 }), ['6 2 12 1']);
   assert.equal(bounds({ d: 3, dLow: 2, dHigh: 4, dOut: 0 }), ['3 2 4 0']);
+  assert.equal(bounds({ d: 4, dLow: 3, dOut: 2 }), ['4 3 8 2']);
 });
 
 test('refuses given bounds that contradict d', () => {
   assert.throws(() => bounds({ d: 3, dLow: 4 }), /dLow=4 is above d=3: give at most 3/);
   assert.throws(() => bounds({ dHigh: 5 }), /dHigh=5 is below d=6: give at least 6/);
-  assert.throws(() => bounds({ dOut: 3 }), /dOut=3 must be below .* give at most 2/);
+  assert.throws(() => bounds({ dOut: 4 }), /dOut=4 must be .* half of d=6: give at most 3/);
   assert.throws(
     () => bounds({ dLow: 2, dOut: 2 }),
     /dOut=2 must be below dLow=2 .* give at most 1/,

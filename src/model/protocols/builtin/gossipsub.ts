@@ -171,22 +171,24 @@ export default {
 const SUBSCRIBE: Message = { kind: 'subscribe' };
 
 /**
- * Lets the bounds that are not given follow d, in the proportions of the presets, and refuses what the Go library
- * refuses. Only dOut=0 is always allowed here, so that d can be 1.
+ * Lets the bounds that are not given follow d, in the proportions of the presets, and refuses what the
+ * specification forbids, except dOut=0, so that d can be 1. The Go library also refuses a dOut of half of d, so a
+ * derived one stays below that.
  */
 function settle(values: Values, given: ReadonlySet<keyof Values>): Values | string {
   const { d } = values;
   let { dLow, dHigh, dOut } = values;
   if (!given.has('dLow')) dLow = Math.round(0.75 * d);
   if (!given.has('dHigh')) dHigh = Math.min(Math.max(dHigh, Math.ceil(1.5 * d)), 2 * d);
-  const mostOut = Math.max(0, Math.min(dLow, Math.floor(d / 2)) - 1);
-  if (!given.has('dOut')) dOut = Math.min(dOut, mostOut);
+  const half = Math.floor(d / 2);
+  const mostOut = Math.max(0, Math.min(dLow - 1, half));
+  if (!given.has('dOut')) dOut = Math.min(dOut, mostOut, Math.max(0, half - 1));
 
   const fix = 'or leave it out, so that it follows d';
   if (dLow > d) return `dLow=${dLow} is above d=${d}: give at most ${d}, ${fix}`;
   if (dHigh < d) return `dHigh=${dHigh} is below d=${d}: give at least ${d}, ${fix}`;
   if (dOut > mostOut) {
-    return `dOut=${dOut} must be below dLow=${dLow} and below half of d=${d}, rounded down: give at most ${mostOut}, ${fix}`;
+    return `dOut=${dOut} must be below dLow=${dLow} and at most half of d=${d}: give at most ${mostOut}, ${fix}`;
   }
   return { ...values, dLow, dHigh, dOut };
 }
