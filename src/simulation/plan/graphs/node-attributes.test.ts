@@ -20,4 +20,12 @@ test('rejects rates that are negative, all 0, or so large that a round would not
   assert.throws(() => read(1e308, 1e308, 1, 1), /Infinity in total/);
 });
 
+test('speaks of periods in time', () => {
+  const speed = Float64Array.of(1, 5000, 1, 1);
+  assert.throws(
+    () => ratesOf(source, { ...spec, period: '200ms' }, { speed }),
+    /a period has at most 4000 turns: use smaller rates and a shorter period/,
+  );
+});
+
 test.run();

@@ -55,14 +55,14 @@ export function attributesOf(
 }
 
 /**
- * Returns the mean number of turns per round of each node; null: all 1.
+ * Returns the mean number of turns per round or period of each node; null: all 1.
  *
  * @param attributes the numeric node attributes that the simulation uses
  * @throws GossipError `input` if a rate is negative, all are 0, or their sum is too large
  */
 export function ratesOf(
   { graph, name, file }: GraphSource,
-  { clock }: SimulationSpec,
+  { clock, period }: SimulationSpec,
   attributes: Readonly<Record<string, Float64Array>>,
 ): Float64Array | null {
   if (clock === undefined || clock.rate === 1) return null;
@@ -82,9 +82,11 @@ export function ratesOf(
   const most = mostTicks(graph);
   const ticks = rates.reduce((sum, rate) => sum + rate, 0);
   if (ticks > most) {
+    const [span, fix] =
+      period === undefined ? ['round', 'more rounds'] : ['period', 'a shorter period'];
     throw graphError(
       file,
-      `${clock.rate} of all nodes of graph ${name} is ${ticks} in total, but a round has at most ${most} turns: use smaller rates and more rounds`,
+      `${clock.rate} of all nodes of graph ${name} is ${ticks} in total, but a ${span} has at most ${most} turns: use smaller rates and ${fix}`,
       { field },
     );
   }
