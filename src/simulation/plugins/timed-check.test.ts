@@ -65,6 +65,12 @@ let copies = 0;
 /** Protocols that break one rule. */
 const WRONG: [what: string, check: string, message: RegExp, changes: object][] = [
   [
+    'a counter with the name of another column',
+    'runs',
+    /^the counter hops has the name of another column/,
+    { counters: { hops: 'mine', copies: 'mine' } },
+  ],
+  [
     'a handler that throws',
     'runs',
     /^receive of node \d+ failed at [\d.]+ms.*: oops$/,

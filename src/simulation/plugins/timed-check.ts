@@ -5,6 +5,7 @@ import { type Graph, graphFromEdges } from '../../graph/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
 import type { FaultSettings, Outage } from '../../model/faults/settings.ts';
 import type { TimedProtocol, TimedValues } from '../../model/protocols/timed-protocol.ts';
+import { isReservedColumn } from '../record/describe-runs.ts';
 import { HANDLERS, type Observer, type TimedRule, watchProtocol } from './timed-watch.ts';
 
 /** A rule that a timed protocol breaks. */
@@ -88,6 +89,14 @@ export function checkTimedProtocol(protocol: TimedProtocol, file: string): Timed
     const isHarmless = check === 'message changed';
     if (!findings.has(key)) findings.set(key, { check, testCase, message, isHarmless });
   };
+  for (const name of Object.keys(protocol.counters ?? {}).filter(isReservedColumn)) {
+    add(
+      `counter ${name}`,
+      'runs',
+      `the counter ${name} has the name of another column: rename it`,
+      'all cases',
+    );
+  }
   const [spied, strangers] = withSpiedStrangers(protocol, used);
   let isComplete = true;
   for (const [preset, values] of settledValues(spied)) {
