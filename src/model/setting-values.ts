@@ -37,6 +37,8 @@ export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
   const filled: Record<string, unknown> = {
     ...Object.fromEntries(values),
     source: isSource ? String(spec.source ?? 'random') : undefined,
+    // An uplink is the number upload_mbit, and absent if it is unlimited.
+    upload: undefined,
     ...(!isSource && { sources: undefined }),
     ...(spec.aggregate !== 'mean' && { tolerance: undefined }),
     ...(spec.schedule !== 'asynchronous' && { clock: undefined }),

@@ -114,7 +114,8 @@ const latency = withUnit((text, refuse) => {
   if (!/^-?\.?\d/.test(text.trim()) || /\.csv$|[/\\]/i.test(text)) return text;
   const ends = text.split('..');
   const problem = ends.map((end) => amountProblem(end, 'duration', TIMES)).find(Boolean);
-  if (problem) return refuse(problem);
+  if (problem)
+    return refuse(ends.length > 1 ? `${problem}; a range is written 10ms..150ms` : problem);
   const [low, high = low] = ends.map((end) => amountOf(end, 'duration')!);
   if (ends.length > 2 || high < low) {
     return refuse('a range has two ends, the lower one first, such as 10ms..150ms');
@@ -361,9 +362,9 @@ export const SETTINGS = {
     role: 'condition',
   },
   upload: {
-    schema: amountIn('rate', { least: 1, most: 1e13 }),
+    schema: amountIn('rate', { least: 1, most: 1e13 }, 'unlimited'),
     help: 'the uplink of each node, per second, such as 20Mbit',
-    defaultText: 'unlimited',
+    default: 'unlimited',
     role: 'condition',
     modes: TIME,
     dimension: 'rate',

@@ -49,9 +49,10 @@ export function withUnit(read: (text: string, refuse: (problem: string) => never
   );
 }
 
-/** Returns the schema of an amount. Its output is the `amountText`. */
-export function amountIn(dimension: Dimension, range: AmountRange) {
+/** Returns the schema of an amount. Its output is the `amountText`, or the `word` that may stand in its place. */
+export function amountIn(dimension: Dimension, range: AmountRange, word?: string) {
   return withUnit((text, refuse) => {
+    if (text === word) return text;
     const problem = amountProblem(text, dimension, range);
     return problem === null ? amountText(amountOf(text, dimension)!, dimension) : refuse(problem);
   });

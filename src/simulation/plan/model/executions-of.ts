@@ -39,6 +39,9 @@ export function lackedParameter(wrong: string, all: readonly SimulationCode[]): 
     ...all.flatMap((one) => [one.algorithm.parameters, parametersOfProtocol(one.protocol)]),
   );
   const name = names.length === 1 ? names[0] : `each of ${names.join(', ')}`;
+  if (wrong === 'preset' && noun === 'protocol') {
+    return 'preset is no parameter, but a setting of its own: write preset: NAME (--preset NAME)';
+  }
   return unknownParameter(wrong, { name, parameters }, noun);
 }
 

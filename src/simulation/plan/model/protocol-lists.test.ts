@@ -30,6 +30,21 @@ test('a range and a list of regions are each one latency', async () => {
   assert.match(await problemOf('--latency 50ms,0.05s'), 'name each value once');
 });
 
+test('an unlimited uplink can be listed, and is the same as none', async () => {
+  const [unlimited, limited] = await plans('--protocol flood --seed 1 --upload unlimited,1Mbit');
+  const [usual] = await plans('--protocol flood --seed 1');
+  assert.equal([unlimited.id, unlimited.spec.upload], [usual.id, undefined]);
+  assert.is(limited.spec.upload, '1Mbit');
+});
+
+test('says how a range and a preset are written', async () => {
+  assert.match(await problemOf('--latency 10..150ms'), 'a range is written 10ms..150ms');
+  assert.match(
+    await problemOf('--protocol gossipsub --parameter preset=ethereum'),
+    '--preset NAME',
+  );
+});
+
 test('the flags of faults take durations', async () => {
   const [{ spec }] = await plans('--protocol flood --crash 0.3@0s --partition 5@0-1.5min');
   const { crash, partition } = spec.faults;
