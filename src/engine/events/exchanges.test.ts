@@ -46,6 +46,20 @@ test('each node takes a turn in every period after the warm-up, until all agree'
   assert.ok(spread.hops.max >= 10);
 });
 
+test('a rumor with random sources starts at live nodes', () => {
+  for (const [aggregate, count, at] of [
+    ['minimum', 1, 0],
+    ['maximum', 2, 10],
+  ]) {
+    const start = { kind: 'source', source: 'random', count };
+    const faults = down([0, 1, 2, 3], at, Infinity);
+    const runs = playMany({ graph: complete(8), start, redraw: 'run', aggregate, faults }, 20);
+    for (const { spread } of runs) {
+      assert.equal([spread.pairs, spread.delivered], [4 - count, 4 - count]);
+    }
+  }
+});
+
 test('nodes that agree from the start send nothing', () => {
   const start = { kind: 'values', values: new Float64Array(8).fill(7) };
   for (const aggregate of ['minimum', 'mean']) {

@@ -2,7 +2,7 @@
  * The adapter that plays an exchange protocol in time. At its turn, a node picks partners as in rounds, and sends each a
  * request. Requests and replies are datagrams. A node does not wait for a reply, so its exchanges can overlap.
  */
-import { deriveKey, keyOf, log, Purpose } from '../../base/random/index.ts';
+import { deriveKey, integer, keyOf, log, Purpose } from '../../base/random/index.ts';
 import { degreeOf, reverseEdges, slotOf } from '../../graph/index.ts';
 import { createBehavior } from '../../model/node/behavior.ts';
 import { EMPTY, type Message } from '../../model/node/message.ts';
@@ -43,6 +43,7 @@ export function createExchanges(run: RunContext, { period, isComplete }: Exchang
   const behavior = createBehavior({ ...configuration, faults: undefined }, choice);
   const { values } = behavior;
   const beginning = beginningOf(configuration, repetition);
+  moveToLiveSources(run, beginning.values);
   behavior.begin(repetition, beginning.values, beginning.final);
   const partners = isComplete ? amongAll(run, behavior.partners.fanOut) : behavior.partners;
   const picks = keyOf(configuration, Purpose.choice, repetition);
@@ -128,6 +129,26 @@ export function createExchanges(run: RunContext, { period, isComplete }: Exchang
   });
   const agreement = createAgreement(run, driver, values, beginning);
   return { driver, end: agreement.end };
+}
+
+/** Like an item, a rumor whose sources are drawn for each run starts at live nodes that are up, as long as there are any. */
+export function moveToLiveSources(run: RunContext, values: Float64Array): void {
+  const { configuration, time, repetition, faults } = run;
+  const { start, redraw, aggregate } = configuration;
+  const isDrawn = start.kind === 'source' && start.source === 'random' && redraw === 'run';
+  if (!isDrawn || !faults.hasOutages) return;
+  const rumor = aggregate === 'minimum' ? 0 : 1;
+  const canStart = (node: number) =>
+    faults.goneAt[node] === Infinity && !faults.isCrashed(node, time.warmUp);
+  const free = Array.from(values.keys()).filter((node) => values[node] !== rumor && canStart(node));
+  const { k0, k1 } = keyOf(configuration, Purpose.source, repetition, 0);
+  for (let node = 0; node < values.length && free.length > 0; node++) {
+    if (values[node] !== rumor || canStart(node)) continue;
+    const place = integer(k0, k1, node, free.length);
+    [values[node], values[free[place]]] = [1 - rumor, rumor];
+    free[place] = free.at(-1)!;
+    free.pop();
+  }
 }
 
 /** Returns the picks of a node 0 with as many neighbors as a complete graph has. Slots are places among the other nodes. */

@@ -7,6 +7,8 @@ import { EMPTY } from '../../model/node/message.ts';
 import { beginningOf } from '../../model/node/progress.ts';
 import { createChoice } from '../../model/partners/choice.ts';
 import { forget, remember } from '../../model/partners/memory.ts';
+import { createTimedFaults } from '../../model/time/faults.ts';
+import { moveToLiveSources } from '../events/exchanges.ts';
 import { naiveNodes, naiveSpread, sum } from './naive-events.ts';
 
 /** Plays an exchange protocol, and returns what `playTraced` does, but with other contents in the trace. */
@@ -18,6 +20,9 @@ export function naiveExchanges(configuration: HostConfiguration, repetition: num
   const behavior = createBehavior(configuration, choice);
   const { values, partners } = behavior;
   const { values: start, final, allowed } = beginningOf(configuration, repetition);
+  const time = configuration.time!;
+  const drawn = createTimedFaults(configuration, time, repetition);
+  moveToLiveSources({ configuration, time, repetition, faults: drawn }, start);
   behavior.begin(repetition, start, final);
   const isMean = aggregate === 'mean';
   const ids = [...values.keys()];
