@@ -44,8 +44,8 @@ export interface RunsSummary {
   readonly interval: Interval | null;
   /** Median rounds. Runs that stopped at their limit count as infinite; null if the median is infinite. */
   readonly medianRounds: number | null;
-  /** Lower bound of the mean: a run that did not converge counts with its last round. */
-  readonly lowerBound: number;
+  /** Lower bound of the mean: a run that did not converge counts with its last round. Null in time. */
+  readonly lowerBound: number | null;
   /** Mean of the first round in which 99 % of the nodes hold the final value; null if a run has no such round. */
   readonly t99: number | null;
   /** Mean exchanges per round of the busiest node; null if unknown for a run. */
@@ -147,7 +147,7 @@ function summarizeInTime(samples: readonly Sample[]): RunsSummary {
   return {
     runs: runs.length,
     converged: runs.filter((run) => run.converged).length,
-    ...{ meanRounds: null, interval: null, medianRounds: null, lowerBound: 0 },
+    ...{ meanRounds: null, interval: null, medianRounds: null, lowerBound: null },
     ...{ t99: null, maxLoad: null, messages: null },
     outcomes: Object.fromEntries(had.map((outcome) => [outcome.name, meanOver(runs, outcome)])),
   };
@@ -188,10 +188,7 @@ export function reachesAll(run: ComparedRun, { conditions, settings }: Sample): 
 }
 
 /** Reads the mean of an outcome from a summary. */
-export function outcomeMean(
-  summary: Omit<RunsSummary, 'lowerBound'>,
-  { name }: RunOutcome,
-): OutcomeMean {
+export function outcomeMean(summary: RunsSummary, { name }: RunOutcome): OutcomeMean {
   const { meanRounds, interval, t99, maxLoad, messages, rumor, reached, time, outcomes } = summary;
   const own: Partial<Record<OutcomeName, [mean?: number | null, interval?: Interval | null]>> = {
     num_rounds: [meanRounds, interval],

@@ -20,7 +20,7 @@ import { type ComparedRun, type Sample, samplesPlayed } from './samples.ts';
 import { type RunsSummary, summarizeSamples } from './summarize.ts';
 
 /** The results of one algorithm and execution, on one graph or over all graphs of a simulation. */
-export interface SummaryRow extends Omit<RunsSummary, 'lowerBound'>, StartTexts {
+export interface SummaryRow extends RunsSummary, StartTexts {
   /** The graph's name; for a row over several graphs, their number in words. */
   readonly graph: string;
   /** Number of nodes; null for graphs of different sizes, which have no mean, median or lower bound of rounds. */
@@ -50,7 +50,6 @@ export interface SummaryRow extends Omit<RunsSummary, 'lowerBound'>, StartTexts 
   readonly end: string;
   /** Maximum number of rounds of a run. */
   readonly maxRounds: number;
-  readonly lowerBound: number | null;
   /** Whether the other rows are compared with this one. */
   readonly isBaseline: boolean;
   /**

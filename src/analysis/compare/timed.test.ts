@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { compare, criteriaOf, timedSummary } from './index.ts';
 import { timed } from './sample.fixture.ts';
 import { measuredText, percentText } from './texts/amounts.ts';
-import { answerOf, csvOf, latexOf, tablesOf } from './texts/index.ts';
+import { answerOf, captionOf, csvOf, latexOf, problemsOf, tablesOf } from './texts/index.ts';
 
 const HASTY = timed('hasty', { time: 100, delivered: 0.6, bytes: 300 });
 const THOROUGH = timed('thorough', { time: 400 });
@@ -86,6 +86,59 @@ test('an unlimited uplink and a latency that is no number are levels beside amou
       ['regions', '20Mbit'],
     ],
   );
+});
+
+test('runs that deliver nothing are not called unfinished, and have no rounds', () => {
+  const mute = timed('mute', { time: null, delivered: 0 });
+  const trend = compare([THOROUGH, mute], { outcome: 'p99_ms' });
+  assert.is(tablesOf(trend)[0].rows[1][1], '12 of 12 runs delivered nothing');
+  assert.match(problemsOf(trend)[0], '(mute): some of these runs delivered nothing.');
+  assert.is(trend.graphs[0].rows[0].lowerBound, null);
+});
+
+test('a limit on the mean of delivered says which rare runs it misses', () => {
+  const caption = (limit) => captionOf(compare([HASTY, THOROUGH], { require: [limit] })).join(' ');
+  assert.match(caption('delivered>=0.999'), 'if 1 run in 120 delivered nothing, 12 runs would');
+  assert.not.match(caption('converged>=0.5'), 'delivered nothing');
+});
+
+test('each workload is ranked by itself, unless exchanges are compared too', () => {
+  const samples = [2, 6].flatMap((items) =>
+    ['flood', 'tree'].map((protocol) => ({
+      ...timed(protocol, { time: 20 * items * protocol.length, items }),
+      conditions: THOROUGH.conditions,
+    })),
+  );
+  const ranking = compare(samples, { details: true });
+  assert.is(ranking.baseline, 'flood');
+  assert.equal(
+    tablesOf(ranking)
+      .slice(1)
+      .map(({ title, rows }) => [title, ...rows.map((cells) => cells[1])]),
+    [
+      ['ring (items 2)', 'tree', 'flood'],
+      ['ring (items 6)', 'tree', 'flood'],
+    ],
+  );
+  const exchange = { ...HASTY, timedKind: { ...HASTY.timedKind, isBroadcast: false } };
+  assert.is(compare([...samples, exchange]).graphs.length, 1);
+});
+
+test('a ranking in LaTeX saves width: intervals are below values, and the baseline is in the caption', () => {
+  const latex = latexOf(compare([HASTY, THOROUGH]));
+  assert.match(latex, String.raw`ms\\[-2pt]\scriptsize $\pm$`);
+  assert.match(latex, String.raw`\shortstack[r]{speed-up\\(95 \% CI)}`);
+  assert.match(latex, 'ring. Speed-ups are over hasty.}');
+});
+
+test('a comparison of times says who agrees on a wrong mean', () => {
+  const erring = (sample, mean_error) => ({
+    ...sample,
+    conditions: { ...sample.conditions, fields: { tolerance: '0.001' } },
+    runs: sample.runs.map((run) => ({ ...run, mean_error })),
+  });
+  const comparison = compare([erring(timed('quick', { time: 9 }), 0.012), erring(THOROUGH, 1e-4)]);
+  assert.match(problemsOf(comparison).join(), /With quick, nodes can agree on a wrong .* 1\.2 % /);
 });
 
 test.run();

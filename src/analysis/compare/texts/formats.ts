@@ -51,13 +51,21 @@ export function latexOf(comparison: Comparison): string {
       ? [[...trendCaption(trend), ...ratioCaption(trend), ...trend.problems, ...connections]]
       : []),
   ];
+  // Rankings in time have so many columns that the baseline moves to the caption, and intervals below their values.
+  const over = ` over ${comparison.baseline}`;
+  const floats = (table: TextTable, index: number) =>
+    graphs[0].conditions.isTimed && index >= captions.length
+      ? floatsOf({ ...table, head: table.head.map((text) => text.replace(over, '')) }, [
+          `Speed-ups are${over}.`,
+        ])
+      : floatsOf(table, captions[index]);
   const columns = (isRanked ? rankingCaption(comparison, 2) : []).filter(
     (text) => !text.startsWith(`${LEFT_OUT}: `),
   );
   return `${[
     String.raw`% Needs \usepackage{booktabs,tabularx}.`,
     comments(answerOf(comparison)),
-    ...tablesOf(comparison, 2).flatMap((table, index) => floatsOf(table, captions[index])),
+    ...tablesOf(comparison, 2).flatMap(floats),
     comments([...problemsOf(comparison), ...columns]),
   ]
     .filter(Boolean)
@@ -90,7 +98,8 @@ function floatsOf(table: TextTable, caption?: readonly string[]): string[] {
   }
   const lines = rows.map((cells) =>
     cells.map((cell, column) => {
-      const [, value, ...notes] = (WITH_UNIT.exec(cell) ?? WITH_NOTE.exec(cell) ?? []).filter(
+      const text = cell.replace(/^([\d.]+) (±[\d.]+)( .+)$/, '$1$3 ($2)');
+      const [, value, ...notes] = (WITH_UNIT.exec(text) ?? WITH_NOTE.exec(text) ?? []).filter(
         Boolean,
       );
       const note = notes.length === 0 ? undefined : notes.join(', ');

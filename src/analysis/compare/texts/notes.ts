@@ -1,11 +1,13 @@
+import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import { choiceCaption } from '../choice/texts.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import { DIFFERENCE_LEVEL } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
-import { hasRumors, stoppedOf } from '../summarize.ts';
+import { deliveredOf, hasRumors, stoppedOf } from '../summarize.ts';
 import { settingSentences } from '../trend/setting-sentences.ts';
 import { ratioCaption, trendCaption } from '../trend/texts.ts';
 import { designIn } from '../trend/variables.ts';
+import { measuredText } from './amounts.ts';
 import { cutOffSentences, endsText, limitHints, RUMOR_END, USUAL_END } from './ends.ts';
 import { createNames, listText, type Names } from './names.ts';
 import { alikeSentences, hasAlike, shareSentences } from './shares.ts';
@@ -32,6 +34,7 @@ export function problemsOf(comparison: Comparison): string[] {
         conditions.isTimed ? [] : rows.map((row) => ({ ...conditions.fields, ...row })),
       ),
     ),
+    ...ofWrongMeans(graphs, names),
     ...ofNames(graphs),
     ...ofVersions(graphs),
   ];
@@ -83,6 +86,21 @@ function missingRuns({ rows }: ComparedGraph, place: string, { rowName }: Names)
     .map(
       (row) => `${place}: ${rowName(row)}: only ${row.runs} of ${row.planned} runs are finished.`,
     );
+}
+
+/** Nodes that agree on a wrong mean count as having got it, and may even be the fastest. */
+function ofWrongMeans(graphs: readonly ComparedGraph[], { rowName }: Names): string[] {
+  const errorOf = ({ outcomes }: ComparedRow) => outcomes?.mean_error?.mean ?? 0;
+  const wrong = graphs.flatMap(({ rows, conditions }) =>
+    rows.filter(
+      (row) => deliveredOf(row) > 0 && errorOf(row) > Number(conditions.fields.tolerance),
+    ),
+  );
+  if (wrong.length === 0) return [];
+  const most = measuredText(Math.max(...wrong.map(errorOf)), null, OUTCOME.mean_error.unit);
+  return [
+    `With ${listText([...new Set(wrong.map(rowName))])}, nodes can agree on a wrong mean, which counts as delivered: mean_error is up to ${most} of the range of the start values.`,
+  ];
 }
 
 function ofNames(graphs: readonly ComparedGraph[]): string[] {

@@ -4,7 +4,7 @@ import { type BehaviorTexts, isPlain } from '../combination.ts';
 import { outcomeMean, type RunsSummary, SUMMARIZED } from '../summarize.ts';
 import { withInterval } from './numbers.ts';
 
-interface SummarizedRow extends Omit<RunsSummary, 'lowerBound'> {
+interface SummarizedRow extends RunsSummary {
   readonly behavior: BehaviorTexts;
   /** The lowest and highest means of several graphs, which stand in where the row has no mean. */
   readonly ranges?: Readonly<Record<'t99' | 'maxLoad', Interval | null>> | null;

@@ -3,19 +3,20 @@ import { shareInterval } from '../../../base/statistics/index.ts';
 import { outcomeMean, type RunsSummary, SUMMARIZED, UNSEEN_NODE } from '../summarize.ts';
 import { ALIKE, isAlike, shareText } from './numbers.ts';
 
-type Row = Omit<RunsSummary, 'lowerBound'>;
-
 /** The column with the share of runs that reach all nodes, for tables in which nodes can lose interest. */
 export const REACHED_ALL = {
   head: 'reached all (95 % CI)',
-  cell({ reachedAll, runs }: Row): string {
+  cell({ reachedAll, runs }: RunsSummary): string {
     if (reachedAll === undefined) return '-';
     return reachedAll === null ? 'unknown' : shareText(reachedAll, runs);
   },
 };
 
 /** Returns "3 of 30 not converged (2.1 to 26.6 %)". */
-export function unconvergedText({ runs, converged }: Pick<Row, 'runs' | 'converged'>): string {
+export function unconvergedText({
+  runs,
+  converged,
+}: Pick<RunsSummary, 'runs' | 'converged'>): string {
   return shareText(runs - converged, runs, 'not converged');
 }
 
@@ -23,7 +24,7 @@ export function unconvergedText({ runs, converged }: Pick<Row, 'runs' | 'converg
 export const UNKNOWN_REACH = `From ${UNSEEN_NODE.toLocaleString('en-US')} nodes on, the stored share of nodes does not show one missed node, so it can be unknown whether a run reached all`;
 
 /** Explains the shares of runs in a table of these rows. */
-export function shareSentences(rows: readonly Row[]): string[] {
+export function shareSentences(rows: readonly RunsSummary[]): string[] {
   return [
     rows.some(({ reachedAll }) => reachedAll !== undefined) &&
       'reached all: runs in which all nodes got the rumor.',
@@ -34,12 +35,12 @@ export function shareSentences(rows: readonly Row[]): string[] {
 }
 
 /** Checks whether all runs of a row have the same value of some outcome that has an interval. */
-export function hasAlike(row: Row): boolean {
+export function hasAlike(row: RunsSummary): boolean {
   return SUMMARIZED.some((outcome) => isAlike(outcomeMean(row, outcome).interval));
 }
 
 /** Explains the text that stands in place of an interval, if one of these rows has it. */
-export function alikeSentences(rows: readonly Row[]): string[] {
+export function alikeSentences(rows: readonly RunsSummary[]): string[] {
   if (rows.length === 0) return [];
   const runs = Math.min(...rows.map((row) => row.runs));
   const most = Math.ceil(1000 * shareInterval(0, runs).high) / 10;

@@ -23,7 +23,7 @@ import {
   splitBy,
   type Variable,
 } from './variables.ts';
-import { capitalized, estimateText, FEW, nameText, placeText } from './words.ts';
+import { capitalized, estimateText, FEW, isOfDeliveries, nameText, placeText } from './words.ts';
 
 /**
  * States which combinations of the compared variables are best. They compete in each place, which is a combination of
@@ -171,9 +171,11 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
     (point) => estimateOf(samplesIn(point), statistic).value === null,
   );
   if (lacking.length > 0) {
+    const isMute =
+      isOfDeliveries(statistic.unit) && !valuesIn(samples, statistic).includes(Number.NaN);
     const names = lacking.map(({ levels }) => `(${levelsText(levels, variables)})`);
     texts.push(
-      `There is no value for ${listText(names)}: some of these runs do not have the outcome ${statistic.outcome}, or did not get that far.`,
+      `There is no value for ${listText(names)}: some of these runs ${isMute ? 'delivered nothing' : `do not have the outcome ${statistic.outcome}, or did not get that far`}.`,
     );
   }
   const reach = valuesIn(samples, statisticOf('reached_all'));

@@ -190,6 +190,18 @@ export function isOfNetwork({ name, role }: Variable): boolean {
   return role === 'graph' || role === 'fault' || OF_NETWORK.test(name);
 }
 
+/**
+ * Splits the variables of a design in time into those that tell tables apart, and those that tell rows apart. Each
+ * workload has its own table, unless exchanges are compared too: they have none, so no table would be theirs.
+ */
+export function rolesInTime({ variables, placed }: Design) {
+  const hasWorkloads = placed.every(({ sample }) => sample.timedKind?.isBroadcast);
+  const given = variables.filter(
+    (one) => isOfNetwork(one) || (hasWorkloads && /^(items|item_interval_ms)$/.test(one.name)),
+  );
+  return { given, compared: variables.filter((one) => !given.includes(one)) };
+}
+
 const OF_NETWORK = /^(latency(_ms)?|jitter_ms|upload_mbit|item_bytes|aggregate|tolerance|rules)$/;
 
 /**

@@ -8,8 +8,10 @@ import {
   isOfNetwork,
   type Level,
   type Levels,
+  levelCell,
   levelsText,
   levelText,
+  rolesInTime,
   type Variable,
 } from './variables.ts';
 
@@ -53,13 +55,20 @@ export function nameText(levels: Levels, variables: readonly Variable[]): string
   return rest.length === 0 ? first : `${first} (${rest.join(', ')})`;
 }
 
-/** Returns samples in time with their names. Those whose runs another one has too are left out. */
+/** Returns samples in time with their names and all their conditions. Those whose runs another one has too are left out. */
 export function withNames(samples: readonly Sample[]): Sample[] {
-  const { variables, placed } = designOf(samples);
-  const naming = variables.filter((one) => !isOfNetwork(one) && one.name !== 'protocol');
-  return placed.map(({ sample, levels }) => {
+  const design = designOf(samples);
+  const { given, compared } = rolesInTime(design);
+  const naming = compared.filter(({ name }) => name !== 'protocol');
+  const workload = given.filter((one) => !isOfNetwork(one));
+  return design.placed.map(({ sample, levels }) => {
     const apart = levelsText(levels, naming);
-    return { ...sample, name: `${sample.behavior.protocol}${apart && ` (${apart})`}` };
+    const fields = { ...sample.conditions.fields };
+    for (const one of workload) fields[one.label] = levelCell(levels[one.name], one);
+    return {
+      ...{ ...sample, conditions: { ...sample.conditions, fields } },
+      name: `${sample.behavior.protocol}${apart && ` (${apart})`}`,
+    };
   });
 }
 
@@ -68,11 +77,16 @@ export function endsOf({ levels, isNumeric }: Variable): [Level, Level] {
   return isNumeric ? [levels[0], levels.at(-1)!] : ['no', 'yes'];
 }
 
+/** Checks whether outcomes of this unit are measured on deliveries in time, so that a run without any lacks them. */
+export function isOfDeliveries(unit: string): boolean {
+  return unit === 'ms' || unit === 'hops';
+}
+
 /** Returns "5.40 (5.20 to 5.61)", "7.00 (all 20 runs)", "3 of 20 runs unfinished" or "412 ms (405 to 419), 97 % delivered". */
 export function estimateText(estimate: Estimate, { decimals, unit }: Statistic): string {
   const { value, interval, runs, unfinished, isAlike, delivered } = estimate;
-  if (value === null)
-    return unfinished > 0 ? `${unfinished} of ${runs} runs unfinished` : 'unknown';
+  const why = isOfDeliveries(unit) ? 'delivered nothing' : 'unfinished';
+  if (value === null) return unfinished > 0 ? `${unfinished} of ${runs} runs ${why}` : 'unknown';
   const text = notationOf(value, unit)
     ? measuredText(value, interval, unit)
     : withInterval(value, interval, (one) => one.toFixed(Math.abs(value) < 1000 ? decimals : 0));

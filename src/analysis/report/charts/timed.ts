@@ -5,7 +5,7 @@ import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
 import { deliveredOf, outcomeMean } from '../../compare/summarize.ts';
 import { percentText } from '../../compare/texts/amounts.ts';
-import { byLevels, designIn, isOfNetwork, levelsText } from '../../compare/trend/variables.ts';
+import { byLevels, designIn, levelsText, rolesInTime } from '../../compare/trend/variables.ts';
 import { type Spread, spreadOf } from '../spread.ts';
 import { logSentences, outcomeAxis, TIMES_APART, valueAxis, withUnit } from './axes.ts';
 import type { Canvas, Figure } from './canvas.ts';
@@ -31,9 +31,9 @@ export const MOST_CURVES = HUES + 1;
 
 /** Returns the titles of the panels, and the names and the order of the combinations, which are those of a trend. */
 function layoutOf(tables: readonly ComparedGraph[]) {
-  const { variables, placed } = designIn(tables);
-  const compared = variables.filter((one) => !isOfNetwork(one));
-  const given = variables.filter(isOfNetwork);
+  const design = designIn(tables);
+  const { placed } = design;
+  const { given, compared } = rolesInTime(design);
   const ordered = placed.toSorted(byLevels(compared));
   const isOneProtocol = compared.every(({ name }) => name !== 'protocol');
   // The caption names a protocol that all have.
