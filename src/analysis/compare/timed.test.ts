@@ -70,6 +70,8 @@ test('times that never vary are still ranked', () => {
   // The times of a protocol with seven letters are all alike.
   const alike = [timed('slowest', { time: 150 }), timed('fastest', { time: 100 })];
   assert.match(answerOf(compare(alike))[0], 'fastest is fastest, with a mean time of 100 ms');
+  const tied = compare([alike[1], timed('another', { time: 100 })]);
+  assert.match(answerOf(tied)[0], 'their mean times, 100 ms, do not differ');
 });
 
 test('an unlimited uplink and a latency that is no number are levels beside amounts', () => {
@@ -135,10 +137,12 @@ test('a comparison of times says who agrees on a wrong mean', () => {
   const erring = (sample, mean_error) => ({
     ...sample,
     conditions: { ...sample.conditions, fields: { tolerance: '0.001' } },
+    timedKind: { ...sample.timedKind, isMean: true },
     runs: sample.runs.map((run) => ({ ...run, mean_error })),
   });
   const comparison = compare([erring(timed('quick', { time: 9 }), 0.012), erring(THOROUGH, 1e-4)]);
   assert.match(problemsOf(comparison).join(), /With quick, nodes can agree on a wrong .* 1\.2 % /);
+  assert.not.ok(tablesOf(comparison)[0].head.includes('99 %'));
 });
 
 test.run();

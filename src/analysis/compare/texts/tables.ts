@@ -103,9 +103,11 @@ export function rankingTables(comparison: Comparison, detail: Detail = 3): TextT
 
 /** Returns the outcomes in the ranking of runs in time. */
 export function rankedColumns(rows: readonly ComparedRow[], detail: Detail) {
+  // All nodes get a mean at once, so its quantiles equal the mean time.
+  const isAtOnce = rows.every(({ timedKind }) => timedKind?.isMean);
   const columns = timedColumns(
     rows,
-    detail === 1 ? ['mean_ms'] : ['mean_ms', 'p99_ms'],
+    detail === 1 || isAtOnce ? ['mean_ms'] : ['mean_ms', 'p99_ms'],
     detail < 3,
   );
   return columns.filter(({ name }) => detail === 3 || name !== 'duplicates');

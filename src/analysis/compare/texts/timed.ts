@@ -132,10 +132,11 @@ export function timedLead(
   const runs = Math.min(...leaders.map((row) => row.runs));
   const { contrast } = first;
   const isPart = fastest.length > 0 && rows.some(({ ranks }) => ranks === null);
+  const ends = new Set([first, leaders.at(-1)!].map((row) => textOf(row, 'mean_ms')));
   const texts = [
     `On ${place}, ${isPart ? 'among those with a time in each of at least 5 runs, ' : ''}${
       leaders.length > 1
-        ? `${listText(leaders.map(rowName))} may each be the fastest: their mean times, ${textOf(first, 'mean_ms')} to ${textOf(leaders.at(-1)!, 'mean_ms')}, do not differ significantly with ${runs} runs`
+        ? `${listText(leaders.map(rowName))} may each be the fastest: their mean times, ${[...ends].join(' to ')}, do not differ significantly with ${runs} runs`
         : fastest.length === 0
           ? `${rowName(first)} is fastest in these runs, with ${time}, but a test needs at least 5 runs`
           : `${rowName(first)} is fastest, with ${time}${contrast ? `, ${withInterval(contrast.ratio, contrast.interval)} times as fast as ${baseline}` : ''}`
