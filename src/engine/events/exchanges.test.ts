@@ -60,6 +60,14 @@ test('a rumor with random sources starts at live nodes', () => {
   }
 });
 
+test('a rumor with a random source does not start at a paused node', () => {
+  const start = { kind: 'source', source: 'random' };
+  const faults = down([0, 1, 2, 3], 0, 60_000, { isPause: true });
+  for (const { spread } of playMany({ graph: complete(8), start, redraw: 'run', faults }, 20)) {
+    assert.is(spread.delivered, 3);
+  }
+});
+
 test('nodes that agree from the start send nothing', () => {
   const start = { kind: 'values', values: new Float64Array(8).fill(7) };
   for (const aggregate of ['minimum', 'mean']) {

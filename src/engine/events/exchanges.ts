@@ -139,7 +139,9 @@ export function moveToLiveSources(run: RunContext, values: Float64Array): void {
   if (!isDrawn || !faults.hasOutages) return;
   const rumor = aggregate === 'minimum' ? 0 : 1;
   const canStart = (node: number) =>
-    faults.goneAt[node] === Infinity && !faults.isCrashed(node, time.warmUp);
+    faults.goneAt[node] === Infinity &&
+    !faults.isCrashed(node, time.warmUp) &&
+    !faults.isPaused(node, time.warmUp);
   const free = Array.from(values.keys()).filter((node) => values[node] !== rumor && canStart(node));
   const { k0, k1 } = keyOf(configuration, Purpose.source, repetition, 0);
   for (let node = 0; node < values.length && free.length > 0; node++) {
