@@ -46,7 +46,7 @@ function valuesFor(option: Option): string[] {
     'http://localhost',
     's3://bucket',
   ];
-  const choices = option.argChoices ?? option.description.split(/[\s:,]+/);
+  const choices = option.argChoices ?? option.description.split(/[\s:,(;]+/);
   const found = [...words, ...choices].find((text) => {
     try {
       option.parseArg?.(text, undefined as never);
