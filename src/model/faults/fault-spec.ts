@@ -80,7 +80,7 @@ export const faultSpec = z.strictObject({
   loss: z
     .number()
     .min(0)
-    .lt(1)
+    .lt(1, 'it must be a probability below 1, such as 0.05 for 5 %')
     .optional()
     .describe('probability that a message is lost; requests and replies are lost independently'),
   crash: z

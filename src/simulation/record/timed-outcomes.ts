@@ -30,7 +30,7 @@ const OF_BROADCASTS = {
 };
 const OF_COPIES = {
   exists: ({ isMean }: TimedKind) => !isMean,
-  existsWith: 'all but `mean`',
+  existsWith: 'another aggregate than `mean`',
 };
 
 const time = (name: keyof NonNullable<Spread['times']>, heading: string, what: string) =>

@@ -84,7 +84,7 @@ export function timedCaption(rows: readonly Row[], columns: readonly TimedColumn
       'delivered: share of the live nodes that got an item.',
       has('mean_ms') && 'mean time: from publishing an item until a node got it.',
       times.length > 0 &&
-        `${times.map(({ head }) => head).join(', ')}: time from publishing until that many of the nodes that got the item had it.`,
+        `${times.map(({ head }) => head).join(', ')}: time from publishing until ${times.length === 1 && has('max_ms') ? 'the last' : 'that many'} of the nodes that got the item had it.`,
       'Bytes are what one node sends, without transport headers.',
       has('duplicates') &&
         `duplicates: further copies of an item that a node gets${rows.some(isFirstApart) ? '; with "first", of the later items and of the first one' : ''}.`,
