@@ -13,7 +13,12 @@ test('does not generate graphs for untrusted results', async () => {
     const key = graphKey({ folder: 'own', graph: 'a' });
     const { storage } = memoryStorage({ [key]: JSON.stringify(value) });
     const sha256 = sourceHash(parseGraphResource(value, 'a', () => undefined));
-    return rebuiltGraph(storage, { spec: {}, graphs: [{ name: 'a', sha256 }] } as Manifest, 'own', 0);
+    return rebuiltGraph(
+      storage,
+      { spec: {}, graphs: [{ name: 'a', sha256 }] } as Manifest,
+      'own',
+      0,
+    );
   };
   assert.is((await found({ adjacencyList: ['0 1', '1'] }))?.graph.nodeCount, 2);
   assert.is(await found({ generate: { family: 'path', nodeCount: 2 } }), null);
