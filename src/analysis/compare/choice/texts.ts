@@ -252,7 +252,7 @@ export function choiceCaption(choice: Choice, isOfFigure = false): string[] {
       isShortened(choice) &&
       'The table has the choice of each case, or else the nearest, and the cheapest undecided ones; --details shows all.',
     assuming.length > 0 &&
-      `For ${listText(assuming)}, this assumes that no rare runs lie far beyond those seen. A limit on a quantile needs no assumption.`,
+      `For ${listText(assuming)}, this assumes that no rare runs lie far beyond those seen. A limit on a quantile${candidates[0].delivered === undefined ? '' : ' over runs, such as max_ms:p90,'} needs no assumption.`,
     requirements.some((one) => isAssuming(one) && one.statistic.outcome === 'delivered') &&
       `The 5 % do not cover rare failures to deliver: if 1 run in ${10 * runs[0]} delivered nothing, ${runs[0]} run${runs[0] === 1 ? '' : 's'} would miss it 9 times in 10. A limit on converged covers them.`,
   ].filter((text) => text !== false);
