@@ -38,9 +38,9 @@ export interface Queue {
   /** By bucket: its first chunk, and the position of its last link in `near`, or the one after its last event in `far`. */
   readonly heads: Int32Array;
   readonly tails: Int32Array;
-  /** A bit for each bucket that has events. No word before `lowest` has one. */
+  /** A bit for each bucket that has events, and, by wheel, for each word of these that is not 0. */
   readonly filled: Int32Array;
-  lowest: number;
+  readonly filledWords: Int32Array;
   /** Payloads that do not fit into a word, which then has the complement of their index. */
   readonly boxes: unknown[];
   readonly freeBoxes: number[];
@@ -78,7 +78,7 @@ export function createQueue(): Queue {
     heads: new Int32Array(4 * BUCKETS),
     tails,
     filled: new Int32Array((4 * BUCKETS) / 32),
-    lowest: 0,
+    filledWords: new Int32Array(4),
     boxes: [],
     freeBoxes: [],
   };
@@ -111,7 +111,7 @@ export function pop(queue: Queue): boolean {
   const at = words[bucket];
   words[bucket] = words[at];
   if (words[at] === 0) {
-    queue.filled[bucket >> 5] ^= 1 << bucket;
+    markEmpty(queue, bucket);
     queue.tails[bucket] = bucket;
   }
   release(near, at);
@@ -126,13 +126,17 @@ export function pop(queue: Queue): boolean {
 }
 
 /** Returns the first bucket that has events; -1 if there is none. */
-function firstBucket(queue: Queue): number {
-  const { filled } = queue;
-  let { lowest } = queue;
-  while (filled[lowest] === 0 && lowest < filled.length - 1) lowest++;
-  queue.lowest = lowest;
-  const bits = filled[lowest];
-  return bits === 0 ? -1 : 32 * lowest + 31 - Math.clz32(bits & -bits);
+function firstBucket({ filled, filledWords }: Queue): number {
+  for (let wheel = 0; wheel < 4; wheel++) {
+    if (filledWords[wheel] === 0) continue;
+    const word = 32 * wheel + lowestBit(filledWords[wheel]);
+    return 32 * word + lowestBit(filled[word]);
+  }
+  return -1;
+}
+
+function lowestBit(bits: number): number {
+  return 31 - Math.clz32(bits & -bits);
 }
 
 /** Moves time to the beginning of a bucket of a higher wheel, and its events to lower wheels. */
@@ -140,7 +144,7 @@ function cascade(queue: Queue, bucket: number): void {
   const { far, near } = queue;
   const end = queue.tails[bucket];
   let at = queue.heads[bucket];
-  queue.filled[bucket >> 5] ^= 1 << bucket;
+  markEmpty(queue, bucket);
   queue.tails[bucket] = 0;
   if (bucket >= 3 * BUCKETS) queue.high = bucket - 3 * BUCKETS;
   queue.low = far.words[at] & (-1 << (10 * (bucket >> 10)));
@@ -182,7 +186,7 @@ function appendNear(
   write(words, at, 0, first, second, word);
   words[tails[bucket]] = at;
   tails[bucket] = at;
-  fill(queue, bucket);
+  markFilled(queue, bucket);
 }
 
 function appendFar(
@@ -203,7 +207,7 @@ function addChunk(queue: Queue, bucket: number, tail: number): number {
   const chunk = take(queue.far, CHUNK);
   if (tail === 0) queue.heads[bucket] = chunk;
   else queue.far.words[tail] = chunk;
-  fill(queue, bucket);
+  markFilled(queue, bucket);
   return chunk;
 }
 
@@ -214,9 +218,14 @@ function write(words: Int32Array, at: number, a: number, b: number, c: number, d
   words[at + 3] = d;
 }
 
-function fill(queue: Queue, bucket: number): void {
-  queue.filled[bucket >> 5] |= 1 << bucket;
-  queue.lowest = Math.min(queue.lowest, bucket >> 5);
+function markFilled({ filled, filledWords }: Queue, bucket: number): void {
+  filled[bucket >> 5] |= 1 << bucket;
+  filledWords[bucket >> 10] |= 1 << (bucket >> 5);
+}
+
+function markEmpty({ filled, filledWords }: Queue, bucket: number): void {
+  filled[bucket >> 5] ^= 1 << bucket;
+  if (filled[bucket >> 5] === 0) filledWords[bucket >> 10] ^= 1 << (bucket >> 5);
 }
 
 /** Returns a block. The pool may have other `words` afterwards. */

@@ -243,7 +243,8 @@ function emitGossip(node: Node): void {
   const items: Item[] = [];
   for (const [item, cached] of cache) if (window - cached.window < GOSSIP_WINDOWS) items.push(item);
   if (items.length === 0) return;
-  const others = [...peers].filter((peer) => !mesh.has(peer));
+  const others: number[] = [];
+  for (const peer of peers) if (!mesh.has(peer)) others.push(peer);
   const targets = Math.max(node.parameters.dLazy, Math.floor(GOSSIP_FACTOR * others.length));
   const bytes = ihaveBytes(items.length);
   for (const peer of node.sample(others, targets)) node.send(peer, { kind: 'ihave', items }, bytes);
