@@ -114,7 +114,8 @@ function anyOf(values: readonly (string | number)[]): string {
 function broadcastText(samples: readonly Sample[]): string {
   const said = (name: string, some = samples) => anyOf(valuesOf(some, name));
   const protocolsOf = (some: readonly Sample[]) => listText(valuesOf(some, 'protocol'));
-  const peers = said('peers') && `each node has ${said('peers')} peers, and `;
+  const peers =
+    said('peers') && `each node has ${said('peers')} peer${said('peers') === '1' ? '' : 's'}, and `;
   const items =
     said('items') === '1'
       ? '1 item'

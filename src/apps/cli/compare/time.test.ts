@@ -50,6 +50,12 @@ test('exchanges and broadcasts share one table, whose caption states both worklo
     assert.is(graphs[0].rows.find(({ name }) => name === 'push-pull').contrast.pairs, 5);
   }));
 
+test('a caption speaks of one peer in the singular', () =>
+  inFolder({}, async (results) => {
+    const run = ['run', '--nodes', '2', '--protocol', 'flood', '--jobs', '1', '--results', results];
+    assert.match(await printed(...run), 'each node has 1 peer, and');
+  }));
+
 test('a duration is a numeric axis, defaults that follow are no variables, and protocols have outcomes of their own', () =>
   inFolder({}, async (results) => {
     const sweep = ['--parameter', 'd=4,8', '--parameter', 'heartbeat=700ms,1s', '--items', '2'];
