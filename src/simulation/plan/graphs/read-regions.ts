@@ -57,8 +57,6 @@ export async function readLatencyTables(
     if (!SETTINGS.latency.schema.safeParse(text).success) continue;
     const file = pathOf(text);
     if (!existsSync(file)) {
-      // The planner says what is wrong with a number, such as that it has no unit.
-      if (!SETTINGS.latency.schema.safeParse(text).success) continue;
       throw inputError(
         `latency: ${quoted(text)} is neither a file nor one of 50ms, 10ms..150ms, edges, edges:NAME, distance, regions and regions:A,B,C`,
         { field: 'spec.latency' },
