@@ -12,6 +12,9 @@
  *
  * events/ plays simulations in time. run.ts joins a workload, such as broadcast.ts, with driver.ts, which calls the
  * handlers of nodes. post.ts carries their messages, and scheduler.ts and queue.ts keep the order of events.
+ *
+ * live/ plays the same driver by a clock: hosted-run.ts plays the nodes of one host and records facts (trace.ts), from
+ * which judge.ts computes the outcomes.
  */
 export type { TimedMeasurements } from './events/measurements.ts';
 export { createTimedRun } from './events/run.ts';

@@ -435,6 +435,29 @@ export const SETTINGS = {
     role: 'compared',
     modes: BROADCASTS,
   },
+  live: {
+    schema: z.boolean(),
+    help: 'measure on hosts, with real timers and connections, and show the prediction beside it; requires processes or pods',
+    default: false,
+    role: 'condition',
+    modes: TIME,
+    whyOne: 'the results of a live simulation already show its prediction',
+    isInStudy: false,
+    isInLibrary: false,
+  },
+  measurement: {
+    schema: z
+      .string()
+      .regex(/^[a-z0-9-]{1,64}$/, 'it must be up to 64 lowercase letters, digits and hyphens'),
+    help: 'with live, the name that tells a measurement from its repeats; results with the same name are resumed',
+    defaultText: 'a new one each time, which the results record',
+    role: 'other',
+    modes: TIME,
+    flag: null,
+    whyOne: 'each command is one measurement',
+    isInStudy: false,
+    isInLibrary: false,
+  },
   simulationProperties: {
     schema: mapOf(1000, text, 1000).default({}),
     help: 'further properties of the simulation, copied into its results',

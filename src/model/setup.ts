@@ -212,6 +212,7 @@ const time = z.strictObject({
   itemBytes: count,
   warmUp: delay,
   duration: delay,
+  isLive: z.literal(true).optional(),
 });
 
 const setup: z.ZodType<Setup> = z.strictObject({

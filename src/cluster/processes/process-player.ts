@@ -1,9 +1,10 @@
 import { GossipError } from '../../base/errors/index.ts';
 import { quantileOf } from '../../base/statistics/index.ts';
 import { processesFor, RUNS_AT_ONCE, runsFor, type Sharing } from '../../simulation/plan/index.ts';
-import { type OnRound, playRun } from '../../simulation/run/players/play-run.ts';
+import { playRun } from '../../simulation/run/players/play-run.ts';
 import type { Player, RunSetup } from '../../simulation/run/players/player.ts';
 import type { RunResult, RunTiming } from '../../simulation/run/players/tally.ts';
+import type { LiveRun } from './live-run.ts';
 import { type Processes, startProcesses } from './processes.ts';
 import { createRemoteHosts, type HostsInProcesses } from './remote-host.ts';
 import type { RemoteRun } from './remote-run.ts';
@@ -26,6 +27,9 @@ export interface ProcessSettings extends Sharing {
   readonly playsAhead?: boolean;
 }
 
+/** What plays one run after the other on the hosts. */
+type Run = RemoteRun | LiveRun;
+
 /** Processes with hosts. They are replaced together if one of them fails. */
 interface Deployment {
   readonly processes: Processes;
@@ -33,7 +37,7 @@ interface Deployment {
   /** The setup for which the hosts are configured. */
   setup: RunSetup | null;
   /** Concurrent runs that are free for another repetition. */
-  free: RemoteRun[];
+  free: Run[];
   /** Number of runs in progress. */
   playing: number;
   /** The first failure of a run. It ends the other runs too. */
@@ -69,7 +73,7 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
   }
 
   /** Waits for a free concurrent run for this setup. Runs of another setup must finish first. */
-  async function acquire(setup: RunSetup, repetition: number): Promise<[Deployment, RemoteRun]> {
+  async function acquire(setup: RunSetup, repetition: number): Promise<[Deployment, Run]> {
     const { nodeCount } = setup.host.graph;
     const count = processesFor(nodeCount, settings);
     for (;;) {
@@ -90,7 +94,10 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
       } else if (failure !== null || processes.remotes.length !== count) await release();
       else {
         deployment.setup = setup;
-        const runs = deployment.hosts.configure(setup.host, runsFor(nodeCount, settings));
+        const { hosts } = deployment;
+        const runs: Promise<readonly Run[]> = setup.host.time
+          ? Promise.all([hosts.configureLive(setup.host)])
+          : hosts.configure(setup.host, runsFor(nodeCount, settings));
         deployment.free = await runs.then(
           (runs) => [...runs],
           async (error) => {
@@ -103,24 +110,21 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
   }
 
   /** Runs are given out one after the other, so that each request finds what the one before has prepared. */
-  function acquireInOrder(setup: RunSetup, repetition: number): Promise<[Deployment, RemoteRun]> {
+  function acquireInOrder(setup: RunSetup, repetition: number): Promise<[Deployment, Run]> {
     const acquired = acquisitions.then(() => acquire(setup, repetition));
     acquisitions = acquired.catch(() => {});
     return acquired;
   }
 
-  async function playOnce(
+  /** Returns null if the run has failed because another one has. */
+  async function playOnce<Result>(
     setup: RunSetup,
     repetition: number,
-    replays: number,
-    onRound?: OnRound,
-  ): Promise<RunResult | null> {
+    play: (run: Run) => Promise<Result>,
+  ): Promise<Result | null> {
     const [on, run] = await acquireInOrder(setup, repetition);
     try {
-      const begin = performance.now();
-      const outcome = await playRun(run, setup.run, repetition, abort.signal, onRound);
-      const wallSeconds = (performance.now() - begin) / 1000;
-      return { ...outcome, timing: timingOf(setup, outcome, run, wallSeconds, replays) };
+      return await play(run);
     } catch (error) {
       if (on.failure !== null && !abort.signal.aborted) return null;
       on.failure = error;
@@ -134,53 +138,68 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
     }
   }
 
-  function timingOf(
+  async function playWithRetries<Result>(
     setup: RunSetup,
-    { counts: { exchanges } }: RunResult,
-    run: RemoteRun,
-    wallSeconds: number,
-    replays: number,
-  ): RunTiming {
-    const { nodeCount } = setup.host.graph;
-    const { bytes, retries, latencies } = run.traffic();
-    const milliseconds = (share: number) => {
-      const microseconds = quantileOf(latencies, share);
-      return microseconds === null ? null : microseconds / 1000;
-    };
-    return {
-      processes: processesFor(nodeCount, settings),
-      nodesPerHost: settings.nodesPerHost,
-      runsAtOnce: runsFor(nodeCount, settings),
-      wallSeconds,
-      exchangesPerSecond: exchanges / wallSeconds,
-      latencyP50: milliseconds(0.5),
-      latencyP99: milliseconds(0.99),
-      bytes,
-      retries,
-      replays,
-    };
+    repetition: number,
+    play: (run: Run, replays: number) => Promise<Result>,
+  ): Promise<Result> {
+    let failures = 0;
+    for (let replays = 0; ; replays++) {
+      try {
+        const outcome = await playOnce(setup, repetition, (run) => play(run, replays));
+        if (outcome !== null) return outcome;
+      } catch (error) {
+        const mayPass = error instanceof GossipError && error.code === 'failed';
+        if (!mayPass || failures++ >= settings.retries || abort.signal.aborted) throw error;
+        settings.notice(`run ${repetition}: ${error.message}; it is played again`);
+      }
+    }
   }
 
   return {
     atOnce: settings.runsAtOnce ?? RUNS_AT_ONCE,
-    async play(setup, repetition, onRound) {
-      let failures = 0;
-      for (let replays = 0; ; replays++) {
-        try {
-          const outcome = await playOnce(setup, repetition, replays, onRound);
-          if (outcome !== null) return outcome;
-        } catch (error) {
-          const mayPass = error instanceof GossipError && error.code === 'failed';
-          if (!mayPass || failures++ >= settings.retries || abort.signal.aborted) throw error;
-          settings.notice(`run ${repetition}: ${error.message}; it is played again`);
-        }
-      }
-    },
+    play: (setup, repetition, onRound) =>
+      playWithRetries(setup, repetition, async (given, replays) => {
+        const [run, begin] = [given as RemoteRun, performance.now()];
+        const outcome = await playRun(run, setup.run, repetition, abort.signal, onRound);
+        const seconds = (performance.now() - begin) / 1000;
+        return { ...outcome, timing: timingOf(settings, setup, outcome, run, seconds, replays) };
+      }),
+    playLive: (setup, repetition, onProgress) =>
+      playWithRetries(setup, repetition, (run) => (run as LiveRun).play(repetition, onProgress)),
     async close() {
       abort.abort(new Error('the player is closed'));
       wake();
       await release();
       await acquisitions;
     },
+  };
+}
+
+function timingOf(
+  settings: Sharing,
+  setup: RunSetup,
+  { counts: { exchanges } }: RunResult,
+  run: RemoteRun,
+  wallSeconds: number,
+  replays: number,
+): RunTiming {
+  const { nodeCount } = setup.host.graph;
+  const { bytes, retries, latencies } = run.traffic();
+  const milliseconds = (share: number) => {
+    const microseconds = quantileOf(latencies, share);
+    return microseconds === null ? null : microseconds / 1000;
+  };
+  return {
+    processes: processesFor(nodeCount, settings),
+    nodesPerHost: settings.nodesPerHost,
+    runsAtOnce: runsFor(nodeCount, settings),
+    wallSeconds,
+    exchangesPerSecond: exchanges / wallSeconds,
+    latencyP50: milliseconds(0.5),
+    latencyP99: milliseconds(0.99),
+    bytes,
+    retries,
+    replays,
   };
 }

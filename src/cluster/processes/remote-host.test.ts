@@ -15,6 +15,7 @@ import { randomRegular } from '../../graph/generators/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
 import { playRun, type RunSettings } from '../../simulation/run/players/play-run.ts';
 import { hostService } from '../host/server/host-service.ts';
+import { createLiveHost } from '../host/server/live-host.ts';
 import { createSimulationHost } from '../host/server/simulation-host.ts';
 import { healthService } from '../http/connect/standard-services.ts';
 import { createReliable, createTcp, type Transport } from '../transport/index.ts';
@@ -66,7 +67,7 @@ async function hostWith(faults: TransportFaults, attempts: number) {
   const stopping = new AbortController().signal;
   const process = { version: '', peerPort: 1, token: '', useToken() {}, stop() {}, stopping };
   const router = createRouterTransport((routes) => {
-    hostService(routes, host, process);
+    hostService(routes, host, process, createLiveHost(createTcp(), () => null));
     healthService(routes, [], stopping);
   });
   const service = createClient(HostService, router);

@@ -5,6 +5,7 @@ import type { NodeRange } from '../../engine/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { createBackground } from '../../simulation/run/background.ts';
 import { configureRequest } from '../host/converters/setup-message.ts';
+import { createLiveRun, type LiveRun } from './live-run.ts';
 import { type ProcessWatcher, watchProcesses } from './liveness.ts';
 import type { RemoteProcess } from './remote-process.ts';
 import {
@@ -24,6 +25,8 @@ export interface HostsInProcesses {
    * @returns that many concurrent runs
    */
   configure(wanted: HostConfiguration, runsAtOnce?: number): Promise<readonly RemoteRun[]>;
+  /** Does the same for live runs, which are played one at a time. */
+  configureLive(wanted: HostConfiguration): Promise<LiveRun>;
 }
 
 /**
@@ -80,24 +83,39 @@ export function createRemoteHosts(
     };
   }
 
+  async function assign(configuration: HostConfiguration, runsAtOnce: number) {
+    epoch++;
+    const { graph } = configuration;
+    shares = share(graph.nodeCount, nodesPerHost, processes.length);
+    const peers = shares.flatMap((ranges, index) =>
+      ranges.map((nodes) => ({ nodes, address: processes[index].peerAddress })),
+    );
+    const secret = randomBytes(24).toString('base64url');
+    const request = { ...configureRequest(configuration, epoch, secret), peers, runsAtOnce };
+    const named = processes.map((process, index) => ({
+      ...process,
+      name: nameOf(shares[index], process.client.address),
+    }));
+    const unknown = processes.some(({ isComputing }) => isComputing === undefined);
+    const computes = unknown ? graph.neighbors.length * SIGN_OF_LIFE_A_NEIGHBOR : 0;
+    const watcher = watchProcesses(named, signOfLife + computes);
+    await watcher.watch(
+      `before the first ${configuration.time ? 'run' : 'round'}`,
+      configureAll(request),
+    );
+    return { named, watcher };
+  }
+
   return {
-    async configure(configuration, runsAtOnce = 1) {
-      epoch++;
-      const { graph } = configuration;
-      shares = share(graph.nodeCount, nodesPerHost, processes.length);
-      const peers = shares.flatMap((ranges, index) =>
-        ranges.map((nodes) => ({ nodes, address: processes[index].peerAddress })),
-      );
-      const secret = randomBytes(24).toString('base64url');
-      const request = { ...configureRequest(configuration, epoch, secret), peers, runsAtOnce };
-      const named = processes.map((process, index) => ({
-        ...process,
-        name: nameOf(shares[index], process.client.address),
+    async configureLive(configuration) {
+      const { named, watcher } = await assign(configuration, 1);
+      const hosts = named.map(({ client, name }, index) => ({
+        ...{ client, name, first: shares[index][0].first, end: shares[index].at(-1)!.end },
       }));
-      const unknown = processes.some(({ isComputing }) => isComputing === undefined);
-      const computes = unknown ? graph.neighbors.length * SIGN_OF_LIFE_A_NEIGHBOR : 0;
-      const watcher = watchProcesses(named, signOfLife + computes);
-      await watcher.watch('before the first round', configureAll(request));
+      return createLiveRun(configuration, hosts, BigInt(epoch), watcher);
+    },
+    async configure(configuration, runsAtOnce = 1) {
+      const { watcher } = await assign(configuration, runsAtOnce);
       const settings: RunsSettings = {
         configuration,
         shares,

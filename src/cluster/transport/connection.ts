@@ -12,6 +12,8 @@ export interface FrameConnection {
   readonly frames: BinaryWriter;
   /** Writes the buffer at the end of this turn of the event loop, so that many frames share one write. */
   flush(): void;
+  /** Returns the number of bytes that have left the buffer, but not yet this process. */
+  unsent(): number;
   /** Attaches a socket that is open or opening. */
   attach(socket: Socket): void;
   /** Pauses (true) or resumes reading, for example if requests arrive faster than they are answered. */
@@ -30,6 +32,8 @@ export interface ConnectionEvents {
   onClosed(error: TransportError): void;
   /** Called with true when the system's write buffer is full, and with false when it is empty again. */
   onFull?(full: boolean): void;
+  /** Called when the buffer has been written. */
+  onWritten?(): void;
 }
 
 /** Creates a connection without a socket. */
@@ -64,6 +68,7 @@ export function createConnection(traffic: Traffic, events: ConnectionEvents): Fr
     const bytes = frames.finish();
     if (bytes.length === 0) return;
     traffic.sentBytes += bytes.length;
+    events.onWritten?.();
     if (!socket.write(bytes)) events.onFull?.(true);
   }
 
@@ -81,6 +86,7 @@ export function createConnection(traffic: Traffic, events: ConnectionEvents): Fr
       flushing = true;
       setImmediate(write);
     },
+    unsent: () => socket?.writableLength ?? 0,
     attach(attached) {
       if (error !== null) {
         attached.destroy();

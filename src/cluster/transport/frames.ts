@@ -65,6 +65,36 @@ export function writeRefusal(frames: BinaryWriter, id: number, error: TransportE
   write(frames, { id, body: { case: 'refusal', value: { reason, text } } });
 }
 
+/** The first bytes of the fields `message` and `part`. */
+const [MESSAGE, PART] = [(6 << 3) | 2, (7 << 3) | 2];
+/** Maximum length of a part. With its field's tag and length, it fills the longest frame. */
+const LONGEST_PART = 16_381;
+const ZEROS = new Uint8Array(LONGEST_PART);
+
+/**
+ * Appends a one-way message in as many frames as it needs, with zeros after its content up to `size` bytes. The frames
+ * are encoded here, since the generated code takes longer than all else that happens to a message.
+ */
+export function writeMessage(frames: BinaryWriter, content: Uint8Array, size: number): void {
+  let at = 0;
+  do {
+    const length = Math.min(LONGEST_PART, size - at);
+    const own = content.length <= length && at === 0 ? content : content.subarray(at, at + length);
+    at += length;
+    frames.uint32(length + (length < 2 ** 7 ? 2 : 3));
+    frames.uint32(at < size ? PART : MESSAGE);
+    frames.uint32(length).raw(own);
+    if (own.length < length) frames.raw(ZEROS.subarray(own.length - length));
+  } while (at < size);
+}
+
+/** Returns the field `message` of a frame that `writeMessage` would write; null for all others, which need `readFrame`. */
+export function messageOf(frame: Uint8Array): Uint8Array | null {
+  if (frame[0] !== MESSAGE) return null;
+  if (frame[1] < 0x80) return frame[1] === frame.length - 2 ? frame.subarray(2) : null;
+  return frame[1] - 0x80 + frame[2] * 0x80 === frame.length - 3 ? frame.subarray(3) : null;
+}
+
 function write(frames: BinaryWriter, frame: MessageInitShape<typeof PeerFrameSchema>): number {
   const bytes = toBinary(PeerFrameSchema, create(PeerFrameSchema, frame));
   frames.bytes(bytes);
@@ -118,8 +148,7 @@ export function refusalOf(reason: PeerRefusalReason, text: string): TransportErr
 }
 
 /**
- * Maximum length of a frame, in bytes without its length prefix. The longest frames that hosts send, a hello or a
- * refusal, take a quarter of it.
+ * Maximum length of a frame, in bytes without its length prefix. Longer messages are sent in parts.
  */
 export const LONGEST_FRAME = 16_384;
 

@@ -1,7 +1,8 @@
 import type { Socket } from 'node:net';
 import type { PeerFrame } from '../../base/gen/gossip/v1/peer_pb.ts';
+import { LARGEST_LIVE_MESSAGE } from '../../model/time/settings.ts';
 import { createConnection, type FrameConnection } from './connection.ts';
-import { readFrame, requestOf, VERSION, writeRefusal, writeReply } from './frames.ts';
+import { messageOf, readFrame, requestOf, VERSION, writeRefusal, writeReply } from './frames.ts';
 import { isToken } from './token.ts';
 import {
   asRefusal,
@@ -9,6 +10,7 @@ import {
   type ExchangeRequest,
   type ExchangeResult,
   garbage,
+  type MessageHandler,
   refused,
   type Traffic,
   TransportError,
@@ -55,6 +57,7 @@ export function createIncoming(
   token: () => string,
   limits: IncomingLimits,
   traffic: Traffic,
+  onMessage: MessageHandler = refuseMessage,
 ): Incoming {
   const silent = new Set<FrameConnection>(); // the oldest first
   const greeted = new Map<FrameConnection, Answering>();
@@ -82,11 +85,17 @@ export function createIncoming(
 
   function accept(socket: Socket): void {
     let answering: Answering | null = null;
+    const join = createJoiner(onMessage);
     const connection = createConnection(traffic, {
       onFrame(bytes) {
+        const message = messageOf(bytes);
+        if (message !== null && answering === null) throw garbage('expected a hello');
+        if (message !== null) return join(message, true);
         const frame = readFrame(bytes);
+        const { body } = frame;
         if (answering !== null) {
-          answering.answer(frame);
+          if (body.case !== 'message' && body.case !== 'part') answering.answer(frame);
+          else join(body.value, body.case === 'message');
           return;
         }
         clearTimeout(timer);
@@ -120,6 +129,31 @@ export function createIncoming(
     drop(error) {
       for (const connection of [...silent, ...greeted.keys()]) connection.fail(error);
     },
+  };
+}
+
+function refuseMessage(): never {
+  throw garbage('expected a request');
+}
+
+/** Returns a function that takes the parts of messages, and passes on each whole one. It throws if one is too large. */
+function createJoiner(onMessage: MessageHandler): (part: Uint8Array, isLast: boolean) => void {
+  let joined = new Uint8Array(0);
+  let length = 0;
+  return (part, isLast) => {
+    if (isLast && length === 0) return onMessage(part);
+    const end = length + part.length;
+    if (end > LARGEST_LIVE_MESSAGE) {
+      throw garbage(`a message is longer than ${LARGEST_LIVE_MESSAGE} bytes`);
+    }
+    if (end > joined.length) {
+      const larger = new Uint8Array(Math.min(2 * end, LARGEST_LIVE_MESSAGE));
+      larger.set(joined);
+      joined = larger;
+    }
+    joined.set(part, length);
+    length = isLast ? 0 : end;
+    if (isLast) onMessage(joined.subarray(0, end));
   };
 }
 

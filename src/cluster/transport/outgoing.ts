@@ -2,7 +2,15 @@ import type { Socket } from 'node:net';
 import type { PeerFrame } from '../../base/gen/gossip/v1/peer_pb.ts';
 import type { Address } from './address.ts';
 import { createConnection } from './connection.ts';
-import { readFrame, refusalOf, replyOf, sizeOf, writeHello, writeRequest } from './frames.ts';
+import {
+  readFrame,
+  refusalOf,
+  replyOf,
+  sizeOf,
+  writeHello,
+  writeMessage,
+  writeRequest,
+} from './frames.ts';
 import {
   type Done,
   type ExchangeCost,
@@ -17,7 +25,7 @@ const FIRST_PAUSE = 10;
 const LONGEST_PAUSE = 1000;
 
 /** A peer with at most one current link, which is opened when needed. */
-export interface Peer {
+export interface Peer extends Pick<PeerLink, 'post' | 'queued'> {
   /** @param expires the tick at which the exchange fails with `timeout` */
   send(request: ExchangeRequest, done: Done, expires: number, cost?: ExchangeCost): void;
   /** Like Link.expire, for all links. */
@@ -55,6 +63,8 @@ export function createPeer(name: string, address: Address, settings: LinkSetting
       const current = link ?? renew();
       current.send(request, done, expires, cost);
     },
+    post: (content, size, onLost) => (link ?? renew()).post(content, size, onLost),
+    queued: () => link?.queued() ?? 0,
     expire(tick, patience) {
       let busy = false;
       for (const each of open) busy = each.expire(tick, patience) || busy;
@@ -77,6 +87,10 @@ export interface PeerLink {
   readonly answered: boolean;
   /** @param expires the tick at which the exchange fails with `timeout` */
   send(request: ExchangeRequest, done: Done, expires: number, cost?: ExchangeCost): void;
+  /** Sends a one-way message; see TcpTransport. */
+  post(content: Uint8Array, size: number, onLost: (error: TransportError) => void): void;
+  /** Returns the number of bytes that have not left this process. */
+  queued(): number;
   /**
    * Fails exchanges that have expired at this tick. Also closes the link if the peer was silent for `patience` ticks.
    * Returns whether exchanges are still pending.
@@ -123,15 +137,22 @@ function openLink(
   let lastId = 0;
   let nextExpiry = Number.POSITIVE_INFINITY; // no exchange expires before
   let heard = now();
+  /** The bytes of messages in the connection's buffer, and the listener of the latest message. */
+  let buffered = 0;
+  let onMessagesLost: ((error: TransportError) => void) | undefined;
 
   const connection = createConnection(traffic, {
     onFrame: (bytes) => receive(readFrame(bytes), sizeOf(bytes)),
+    onWritten() {
+      buffered = 0;
+    },
     onClosed({ reason, message, retryable, refusal }) {
       lose();
       clearTimeout(timer);
       const error = new TransportError(reason, `${name}: ${message}`, retryable, refusal);
       for (const { done } of pending.values()) done(error);
       pending.clear();
+      onMessagesLost?.(error);
       close();
     },
   });
@@ -185,6 +206,13 @@ function openLink(
       pending.set(lastId, { done, expires, cost });
       if (expires < nextExpiry) nextExpiry = expires;
     },
+    post(content, size, onLost) {
+      writeMessage(connection.frames, content, size);
+      connection.flush();
+      buffered += size;
+      onMessagesLost = onLost;
+    },
+    queued: () => buffered + connection.unsent(),
     expire(tick, patience) {
       if (tick < nextExpiry) return pending.size > 0;
       nextExpiry = Number.POSITIVE_INFINITY;

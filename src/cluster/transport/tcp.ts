@@ -6,7 +6,15 @@ import { type Address, parseAddress } from './address.ts';
 import { createIncoming, type Incoming, type IncomingLimits, LIMITS } from './incoming.ts';
 import { addressOf, listenForPeers } from './listening.ts';
 import { createPeer, type Peer } from './outgoing.ts';
-import { DEADLINE, GRACE, noTraffic, type Transport, TransportError } from './transport.ts';
+import {
+  DEADLINE,
+  GRACE,
+  type MessageHandler,
+  noTraffic,
+  refused,
+  type Transport,
+  TransportError,
+} from './transport.ts';
 
 /** Precision of deadlines, in milliseconds. */
 const TICK = 20;
@@ -25,13 +33,34 @@ export interface TcpSettings {
    */
   readonly deadline?: number;
   readonly limits?: Partial<IncomingLimits>;
+  /** Takes the one-way messages of peers. Without it, such a message closes its connection. */
+  readonly onMessage?: MessageHandler;
 }
 
 /** A transport over TCP. */
 export interface TcpTransport extends Transport {
   /** Changes the token. Connections that were opened with the old one are closed. */
   useToken(token: string): void;
+  /**
+   * Sends a one-way message. Those to one peer arrive in order. It is never sent again.
+   *
+   * @param content is copied at once
+   * @param size the length to which it is padded with zeros, if that is longer; at most LARGEST_LIVE_MESSAGE
+   * @param onLost called if its connection closes before another message is sent on it, since messages may be lost then;
+   * or, with the refusal `overloaded`, if more than MOST_QUEUED bytes would wait for all peers, and it is dropped
+   */
+  post(
+    peer: string,
+    content: Uint8Array,
+    size: number,
+    onLost: (error: TransportError) => void,
+  ): void;
+  /** Returns the number of bytes that wait to be written to peers. */
+  queued(): number;
 }
+
+/** Maximum number of bytes that wait to be written to all peers together. */
+export const MOST_QUEUED = 2 ** 28;
 
 /** Creates a transport over pooled TCP connections, with the frames of proto/gossip/v1/peer.proto. */
 export function createTcp(settings: TcpSettings = {}): TcpTransport {
@@ -48,6 +77,21 @@ export function createTcp(settings: TcpSettings = {}): TcpTransport {
   // arrived but are still unread do not expire.
   let tick = 0;
   let ticking: ReturnType<typeof setInterval> | undefined;
+
+  /** At least the number of bytes that wait. They are counted only when it passes the limit. */
+  let mostQueued = 0;
+
+  function queued(): number {
+    let bytes = 0;
+    for (const peer of peers.values()) bytes += peer.queued();
+    return bytes;
+  }
+
+  function overloaded(): TransportError {
+    const [[slowest]] = [...peers].sort(([, a], [, b]) => b.queued() - a.queued());
+    const text = `more than ${MOST_QUEUED / 2 ** 20} MiB wait to be sent, most of them to ${slowest}`;
+    return refused('overloaded', text);
+  }
 
   function onTick(): void {
     tick++;
@@ -83,7 +127,7 @@ export function createTcp(settings: TcpSettings = {}): TcpTransport {
     traffic,
     async listen(handler) {
       const limits = { ...LIMITS, ...settings.limits };
-      const accepting = createIncoming(handler, () => token, limits, traffic);
+      const accepting = createIncoming(handler, () => token, limits, traffic, settings.onMessage);
       const begun = credentials === undefined ? accepting : encrypted(accepting, credentials);
       server = address instanceof Server ? address : await listenForPeers(address);
       server.on('connection', begun.accept);
@@ -100,6 +144,17 @@ export function createTcp(settings: TcpSettings = {}): TcpTransport {
         process.nextTick(done, asError(thrown));
       }
     },
+    post(name, content, size, onLost) {
+      const length = Math.max(content.length, Math.ceil(size));
+      if (mostQueued + length > MOST_QUEUED) mostQueued = queued();
+      if (closing !== null) onLost(new TransportError('closed', 'the transport is closed', false));
+      else if (mostQueued + length > MOST_QUEUED) onLost(overloaded());
+      else {
+        mostQueued += length;
+        (peers.get(name) ?? peerOf(name)).post(content, length, onLost);
+      }
+    },
+    queued,
     disconnect(name) {
       peers.get(name)?.disconnect(new TransportError('closed', 'disconnected', true));
     },

@@ -50,6 +50,9 @@ export type ExchangeHandler = (
   request: ExchangeRequest,
 ) => ExchangeResult | Promise<ExchangeResult>;
 
+/** Takes a one-way message with its padding, which is valid until it returns. An exception closes the connection. */
+export type MessageHandler = (message: Uint8Array) => void;
+
 /** Counters of a transport since its creation. */
 export interface Traffic {
   /** Bytes written and read: frames with their lengths, without TCP's overhead; 0 if nothing is sent over a network. */

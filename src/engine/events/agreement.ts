@@ -13,6 +13,8 @@ import type { RunContext } from './post.ts';
 
 /** Watches the values of nodes, and stops the driver. Times are microseconds since the nodes started. */
 export interface Agreement extends Pick<Workload, 'end'> {
+  /** By node. The workload changes them. */
+  readonly values: Float64Array;
   /** Returns the length of the final value's path if a node sends it on; 0 if it does not hold it, and for a mean. */
   hopsFrom(node: number): number;
   /** Notes that a node has heard a datagram with these hops. */
@@ -26,7 +28,7 @@ export interface Agreement extends Pick<Workload, 'end'> {
 /** Creates the agreement on these values, which the caller changes. */
 export function createAgreement(
   { configuration, time, faults }: RunContext,
-  driver: Driver,
+  driver: Pick<Driver, 'now' | 'at' | 'stop'>,
   values: Float64Array,
   { values: start, final, allowed }: Beginning,
 ): Agreement {
@@ -113,6 +115,7 @@ export function createAgreement(
   }
 
   return {
+    values,
     hopsFrom: (node) => paths[node],
     hear(node, hops, hasChanged) {
       if (hops > 0 && paths[node] > 0) duplicates[node]++;

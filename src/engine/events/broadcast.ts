@@ -13,21 +13,30 @@ import type { Program } from './node.ts';
 import type { RunContext } from './post.ts';
 import { createViews } from './views.ts';
 
-/** Creates the workload of a run, and schedules its items. */
-export function createBroadcast(run: RunContext, broadcast: Broadcast): Workload {
+/** Creates the workload of a run, and schedules its items. A host of a live run passes factories that record. */
+export function createBroadcast(
+  run: RunContext,
+  broadcast: Broadcast,
+  factories = { createDeliveries, createViews },
+): Workload {
   const { configuration, time, faults } = run;
   const { protocol: origin, parameters, items, interval } = broadcast;
   const protocol = configuration.timedProtocol!;
-  const deliveries = createDeliveries(configuration.graph.nodeCount, faults);
-  const views = isMembership(protocol) ? createViews(run, hasFullViews(protocol)) : undefined;
+  const deliveries = factories.createDeliveries(configuration.graph.nodeCount, faults);
+  const views = isMembership(protocol)
+    ? factories.createViews(run, hasFullViews(protocol))
+    : undefined;
   const driver = createDriver(run, {
     ...{ protocol, parameters, views, file: origin.file ?? origin.name },
     ...{ has: deliveries.has, deliver: deliveries.deliver, pick: refusePick },
     ...(protocol.picks && createPicks(run, deliveries.deliver)),
   });
 
+  const timeOf = (item: number) => time.warmUp + item * interval;
+
   function publish(item: number): void {
-    const source = sourceOf(run, item, driver.now());
+    // All hosts of a live run must find the same source, however late they are.
+    const source = sourceOf(run, item, timeOf(item));
     deliveries.publish(source === null ? [] : [source], driver.now());
     if (source !== null) driver.publish(source, item);
   }
@@ -35,14 +44,14 @@ export function createBroadcast(run: RunContext, broadcast: Broadcast): Workload
   faults.goneAt.forEach((when, node) => {
     if (when < Infinity) driver.at(when, deliveries.leave, node);
   });
-  for (let item = 0; item < items; item++) driver.at(time.warmUp + item * interval, publish, item);
+  for (let item = 0; item < items; item++) driver.at(timeOf(item), publish, item);
   const recovery = faults.lastRecovery;
   if (views && recovery !== null) driver.at(recovery, () => views.recover(recovery), 0);
   const end: Workload['end'] = () => ({
     ...{ spread: deliveries.end(), value: null, meanError: null },
     ...(views && { membership: views.end(time.warmUp + time.duration) }),
   });
-  return { driver, views, end };
+  return { driver, views, deliveries, end };
 }
 
 /** Returns the node that publishes an item: named ones take turns. Null if it is random, and no live node is up. */

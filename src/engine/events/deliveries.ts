@@ -5,6 +5,8 @@ import { curveTime, type Spread } from './measurements.ts';
 export interface Deliveries {
   /** Adds the next item, which these nodes have from now on. Throws if too many items are unfinished. */
   publish(sources: readonly number[], time: number): void;
+  /** Counts the times of an item from a later moment, before its first delivery: in a live run, timers fire late. */
+  postpone(item: number, time: number): void;
   has(node: number, item: number): boolean;
   /** Notes a copy, and returns whether it is the node's first. Throws if the sender cannot have sent it. */
   deliver(node: number, item: number, from: number, time: number): boolean;
@@ -17,6 +19,8 @@ export interface Deliveries {
 /** An item that some node may still get. Once all have it, only sums remain. */
 interface Unfinished {
   readonly published: number;
+  /** From when its times count. */
+  since: number;
   /** By node, 1 + the length of the path of its first copy; 0: it has none. */
   readonly hops: Uint32Array;
   /** Of the deliveries that count: the times since publishing, ascending, and the total and the longest path. */
@@ -89,7 +93,7 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
     }
     state.hops[node] = path + 1;
     if (isCounted(node, state.published)) {
-      state.times.push(time - state.published);
+      state.times.push(time - state.since);
       state.totalHops += path;
       if (path > state.mostHops) state.mostHops = path;
     }
@@ -110,7 +114,12 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
       }
       const missing = present - sources.filter((source) => goneAt[source] > published).length;
       unfinished.add(items.length);
-      items.push({ published, hops, times: [], totalHops: 0, mostHops: 0, missing });
+      const since = published;
+      items.push({ published, since, hops, times: [], totalHops: 0, mostHops: 0, missing });
+    },
+    postpone(item, time) {
+      const state = stateOf(item);
+      if (state !== null) state.since = time;
     },
     has(node, item) {
       const state = stateOf(item);

@@ -1,13 +1,16 @@
 /**
- * The driver of a timed protocol in virtual time. It calls the handlers, event by event. Events at one time happen in
- * the order in which they were added: first those of outages, then the starts of all nodes, then the workload's.
+ * The driver of a timed protocol. It calls the handlers, event by event: in virtual time, or in a live run by a clock.
+ * Events at one time happen in the order in which they were added: first those of outages, then the starts of all
+ * nodes, then the workload's.
  */
 import { inputError } from '../../base/errors/index.ts';
 import { amountText } from '../../base/schema/units.ts';
+import type { Agreement } from './agreement.ts';
+import type { Deliveries } from './deliveries.ts';
 import type { TimedMeasurements } from './measurements.ts';
 import { createNodeView, type Program } from './node.ts';
 import { createPost, type RunContext } from './post.ts';
-import { pop } from './queue.ts';
+import { earliest, pop, popDue } from './queue.ts';
 import {
   ACTION,
   createScheduler,
@@ -17,6 +20,7 @@ import {
   PUBLISH,
   REACHABLE,
   RECEIVE,
+  type Scheduler,
   START,
   schedule,
   scheduleAction,
@@ -37,6 +41,16 @@ export interface Driver {
   stop(): void;
   /** Plays at most this many events, and returns whether the run goes on. Throws as TimedRun.advance does. */
   advance(events: number): boolean;
+  /** In a live run, returns a time that is not after that of the next event; Infinity if there is none. */
+  next(): number;
+  /**
+   * In a live run, makes `now` the present, and plays the next event that is due by `due`, which is not later. Returns
+   * false if there is none. Throws like `advance`.
+   */
+  playDue(due: number, now: number): boolean;
+  /** In a live run, has `receive` called at a time that is not in the past. */
+  receive(time: number, node: number, from: number, message: unknown): void;
+  isStopped(): boolean;
   /** Calls `end` at the live nodes, and returns what the driver has measured. Throws like `advance`. */
   end(): Pick<TimedMeasurements, 'liveNodes' | 'duration' | 'traffic' | 'counters' | 'events'>;
 }
@@ -45,6 +59,8 @@ export interface Driver {
 export interface Workload {
   readonly driver: Driver;
   readonly views?: Views;
+  readonly deliveries?: Deliveries;
+  readonly agreement?: Agreement;
   end(): Pick<TimedMeasurements, 'spread' | 'value' | 'meanError' | 'membership'>;
 }
 
@@ -54,11 +70,78 @@ type Call = readonly [type: number, node: number, argument: number, payload: unk
 
 /** Creates the driver of a run, before its first event. */
 export function createDriver(run: RunContext, program: Program): Driver {
+  const { time, faults, hosting } = run;
+  const scheduler = createScheduler(time.warmUp + time.duration);
+  // Live, outages overtake the events that are late, so that no node acts at a time at which it is down.
+  const outages = hosting === undefined ? scheduler : createScheduler(scheduler.end);
+  const { event } = scheduler.queue;
+  const { call, publish, onChange, start, end, latest } = createNodes(run, program, scheduler);
+  let isStopped = false;
+
+  function playEvent(): void {
+    const { first, second, payload } = event;
+    latest.type = ACTION;
+    if (first === ACTION) (payload as (argument: number) => void)(second);
+    else call(first & 7, first >> 3, second, payload);
+  }
+
+  function play(most: number): boolean {
+    for (let played = 0; played < most; played++) {
+      if (isStopped || !pop(scheduler.queue)) return false;
+      playEvent();
+    }
+    return true;
+  }
+
+  function playDue(due: number, now: number): boolean {
+    if (popDue(outages.queue, now)) Object.assign(event, outages.queue.event);
+    else {
+      const isDue = popDue(scheduler.queue, due);
+      if (isDue && (event.first & 7) !== RECEIVE) hosting!.onTimer(event.time, now);
+      event.time = now;
+      if (!isDue) return false;
+    }
+    playEvent();
+    return true;
+  }
+
+  function located<Result>(work: () => Result): Result {
+    try {
+      return work();
+    } catch (error) {
+      const when = latest.type === END ? scheduler.end : event.time;
+      throw locate(error, run, program.file, { ...latest, when });
+    }
+  }
+
+  faults.forEachChange((id, when, forgets) =>
+    scheduleAction(outages, when, onChange, (id << 1) | +forgets),
+  );
+  start();
+  return {
+    now: () => event.time,
+    at: (when, action, argument) => scheduleAction(scheduler, when, action, argument),
+    publish,
+    stop() {
+      isStopped = true;
+    },
+    advance: (most) => located(() => play(most)),
+    next: () => Math.min(earliest(scheduler.queue), earliest(outages.queue)),
+    playDue: (due, now) => !isStopped && located(() => playDue(due, now)),
+    receive: (when, id, from, message) => schedule(scheduler, when, RECEIVE, id, from, message),
+    isStopped: () => isStopped,
+    end: () =>
+      located(() => end(isStopped ? Math.max(0, event.time - time.warmUp) : time.duration)),
+  };
+}
+
+/** Returns the calls of the handlers of a run's nodes, which keep to their outages. */
+function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   const { time, faults } = run;
   const { protocol } = program;
   const { nodeCount } = run.configuration.graph;
-  const scheduler = createScheduler(time.warmUp + time.duration);
   const { event } = scheduler.queue;
+  const holds = run.hosting?.holds ?? (() => true);
   const states: unknown[] = Array.from({ length: protocol.start ? nodeCount : 0 });
   const statuses = new Uint8Array(nodeCount);
   /** By node, how often it has lost its state. Timers and writes of an earlier life call no handler. */
@@ -67,10 +150,7 @@ export function createDriver(run: RunContext, program: Program): Driver {
   const waiting = new Map<number, Call[]>();
   /** The type and the node of the latest event, and the number of handlers so far. */
   const latest = { type: ACTION, id: 0, events: 0 };
-  let isStopped = false;
 
-  const at: Driver['at'] = (when, action, argument) =>
-    scheduleAction(scheduler, when, action, argument);
   const post = createPost(run, protocol.kinds ?? [], scheduler, lives);
   const { node, enter, counters } = createNodeView(run, program, post.send, (when, id, timer) =>
     schedule(scheduler, when, TIMEOUT, id, lives[id], timer),
@@ -124,30 +204,19 @@ export function createDriver(run: RunContext, program: Program): Driver {
     waiting.delete(id);
     hold(scheduler, -calls.length);
     if (forgets) lives[id]++;
-    if (forgets && protocol.start) call(START, id, 0, 0);
+    if (forgets && protocol.start && holds(id)) call(START, id, 0, 0);
     if (!forgets) for (const one of calls) call(...one);
   }
 
-  function play(most: number): boolean {
-    for (let played = 0; played < most; played++) {
-      if (isStopped || !pop(scheduler.queue)) return false;
-      const { first, second, payload } = event;
-      latest.type = ACTION;
-      if (first === ACTION) (payload as (argument: number) => void)(second);
-      else call(first & 7, first >> 3, second, payload);
-    }
-    return true;
-  }
-
-  function end(): ReturnType<Driver['end']> {
-    const duration = isStopped ? Math.max(0, event.time - time.warmUp) : time.duration;
+  function end(duration: number): ReturnType<Driver['end']> {
     const traffic = post.end(time.warmUp + duration);
     let liveNodes = 0;
     for (let id = 0; id < nodeCount; id++) {
       if (faults.goneAt[id] <= time.warmUp + duration) continue;
       liveNodes++;
+      if (!protocol.end || !holds(id)) continue;
       // A node that is still waiting for its start has no state.
-      if (!protocol.end || waiting.get(id)?.some(([type]) => type === START)) continue;
+      if (waiting.get(id)?.some(([type]) => type === START)) continue;
       Object.assign(latest, { type: END, id });
       enter(id, time.warmUp + duration, states[id]);
       protocol.end(node);
@@ -156,26 +225,14 @@ export function createDriver(run: RunContext, program: Program): Driver {
     return { liveNodes, duration: duration / 1000, traffic, counters: counters(), events };
   }
 
-  function located<Result>(work: () => Result): Result {
-    try {
-      return work();
-    } catch (error) {
-      const when = latest.type === END ? time.warmUp + time.duration : event.time;
-      throw locate(error, run, program.file, { ...latest, when });
-    }
-  }
-
-  faults.forEachChange((id, when, forgets) => at(when, onChange, (id << 1) | +forgets));
-  for (let id = 0; id < states.length; id++) schedule(scheduler, 0, START, id, 0, 0);
   return {
-    now: () => event.time,
-    at,
-    publish: (source, item) => call(PUBLISH, source, item, 0),
-    stop() {
-      isStopped = true;
+    ...{ call, onChange, end, latest },
+    publish: (id: number, item: number) => void (holds(id) && call(PUBLISH, id, item, 0)),
+    start(): void {
+      for (let id = 0; id < states.length; id++) {
+        if (holds(id)) schedule(scheduler, 0, START, id, 0, 0);
+      }
     },
-    advance: (most) => located(() => play(most)),
-    end: () => located(end),
   };
 }
 

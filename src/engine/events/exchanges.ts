@@ -29,11 +29,18 @@ export interface Datagram {
   readonly request?: readonly number[];
 }
 
+/** The kinds of datagrams. */
+export const EXCHANGE_KINDS = ['request', 'reply'] as const;
+
 /** The state of a node is the time at which it started. */
 type Node = TimedNode<number, Datagram, number>;
 
-/** Creates the workload of a run, which ends when the nodes agree. */
-export function createExchanges(run: RunContext, { period, isComplete }: Exchanges): Workload {
+/** Creates the workload of a run, which ends when the nodes agree. A host of a live run passes a factory that records. */
+export function createExchanges(
+  run: RunContext,
+  { period, isComplete }: Exchanges,
+  factories = { createAgreement },
+): Workload {
   const { configuration, time, repetition, faults } = run;
   const { graph, schedule, rates } = configuration;
   const { nodeCount, offsets, neighbors } = graph;
@@ -74,6 +81,8 @@ export function createExchanges(run: RunContext, { period, isComplete }: Exchang
       const [numbers, hops] = [listOf(request), hopsOf(id, request)];
       node.sendDatagram(partner, { kind: 'request', numbers, hops, started }, time.itemBytes);
     }
+    // A protocol may change a value by what it says.
+    agreement.hear(id, 0, false);
     node.setTimer(wait(node, period) / 1000, 0);
   }
 
@@ -102,7 +111,7 @@ export function createExchanges(run: RunContext, { period, isComplete }: Exchang
 
   const protocol: TimedProtocol<number, Datagram, number> = {
     summary: 'nodes take turns of an exchange protocol',
-    kinds: ['request', 'reply'],
+    kinds: EXCHANGE_KINDS,
     start(node) {
       behavior.restart(node.id);
       agreement.restart(node.id);
@@ -127,8 +136,8 @@ export function createExchanges(run: RunContext, { period, isComplete }: Exchang
     ...{ protocol: protocol as TimedProtocol, parameters: {}, file: file ?? name },
     ...{ has: unused, deliver: unused, pick: unused },
   });
-  const agreement = createAgreement(run, driver, values, beginning);
-  return { driver, end: agreement.end };
+  const agreement = factories.createAgreement(run, driver, values, beginning);
+  return { driver, agreement, end: agreement.end };
 }
 
 /** Like an item, a rumor whose sources are drawn for each run starts at live nodes that are up, as long as there are any. */

@@ -21,9 +21,25 @@ export interface TimedMeasurements {
   readonly meanError: number | null;
   /** Only with a membership protocol. */
   readonly membership?: Membership;
-  /** Number of handlers that were called, also in the warm-up. */
+  /** Only in a live run. */
+  readonly timekeeping?: Timekeeping;
+  /** Number of handlers that were called, also in the warm-up; 0 in a live run. */
   readonly events: number;
 }
+
+/** How well the hosts of a live run have kept time. */
+export interface Timekeeping {
+  /** The lateness that 99 % of a host's timers kept to, and that of the latest one; each at the worst host. */
+  readonly latenessP99: number;
+  readonly latenessMax: number;
+  /** Whether one of the two exceeds its limit (MOST_LATENESS), so that the outcomes describe busy hosts. */
+  readonly isLate: boolean;
+  /** The most by which the clocks of two hosts may have differed after their correction. */
+  readonly clockUncertainty: number;
+}
+
+/** The lateness of timers, in milliseconds, above which a live run is marked as late. */
+export const MOST_LATENESS = { p99: 5, max: 100 } as const;
 
 /** How items have spread. With exchanges, the final value is the one item: see agreement.ts. */
 export interface Spread {

@@ -23,6 +23,25 @@ export interface RunContext {
   readonly repetition: number;
   readonly faults: TimedFaults;
   readonly onMessage?: (message: TracedMessage) => void;
+  /** Only in a live run. */
+  readonly hosting?: Hosting;
+}
+
+/** What it takes to play only some nodes of a run, by a clock. */
+export interface Hosting {
+  holds(node: number): boolean;
+  /** Takes a message that leaves its uplink, in place of the queue of events. `arrival` is negative if there is none. */
+  carry(
+    arrival: number,
+    from: number,
+    to: number,
+    transport: Transport,
+    message: unknown,
+    bytes: number,
+    kind: number,
+  ): void;
+  /** Called for each event but a message, before it is played. */
+  onTimer(due: number, now: number): void;
 }
 
 /** Sends the messages of a run, and counts them. */
@@ -49,7 +68,7 @@ export function createPost(
   scheduler: Scheduler,
   lives: Uint32Array,
 ): Post {
-  const { configuration, time, repetition, faults, onMessage } = run;
+  const { configuration, time, repetition, faults, onMessage, hosting } = run;
   const { event } = scheduler.queue;
   const { nodeCount } = configuration.graph;
   const { warmUp } = time;
@@ -72,8 +91,9 @@ export function createPost(
     const now = event.time;
     const arrival = travel(from, to, transport, now);
     if (now >= warmUp) count(from, to, transport, kind, bytes);
-    if (arrival >= 0) schedule(scheduler, arrival, RECEIVE, to, from, message);
-    else if (arrival === TIMED_OUT) {
+    if (hosting !== undefined) hosting.carry(arrival, from, to, transport, message, bytes, kind);
+    else if (arrival >= 0) schedule(scheduler, arrival, RECEIVE, to, from, message);
+    if (arrival === TIMED_OUT) {
       schedule(scheduler, now + streamTimeout, UNREACHABLE, from, to, lives[from]);
     }
     if (onMessage !== undefined) trace(arrival, from, to, transport, message, bytes, kind, sent);

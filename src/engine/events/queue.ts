@@ -125,6 +125,27 @@ export function pop(queue: Queue): boolean {
   return true;
 }
 
+/** Returns a time that is not after that of the next event, and that `popDue` moves on from; Infinity without events. */
+export function earliest(queue: Queue): number {
+  const bucket = firstBucket(queue);
+  if (bucket === -1) return Infinity;
+  const [wheel, digit] = [bucket >> 10, bucket & (BUCKETS - 1)];
+  if (wheel === 3) return digit * LOW_RANGE;
+  return (
+    queue.high * LOW_RANGE + ((queue.low & (-BUCKETS << (10 * wheel))) | (digit << (10 * wheel)))
+  );
+}
+
+/** Takes the next event if it is due by a time. Returns false if it is not; then events can be added from that time on. */
+export function popDue(queue: Queue, time: number): boolean {
+  while (earliest(queue) <= time) {
+    const bucket = firstBucket(queue);
+    if (bucket < BUCKETS) return pop(queue);
+    cascade(queue, bucket);
+  }
+  return false;
+}
+
 /** Returns the first bucket that has events; -1 if there is none. */
 function firstBucket({ filled, filledWords }: Queue): number {
   for (let wheel = 0; wheel < 4; wheel++) {

@@ -7,7 +7,7 @@ import { slotOf } from '../../graph/index.ts';
 import type { HostConfiguration } from '../configuration.ts';
 import { hasFullViews } from '../protocols/timed-protocol.ts';
 import type { TimedFaults } from './faults.ts';
-import { createDelay } from './latency.ts';
+import { createDelay, type Delay } from './latency.ts';
 import type { TimeSettings } from './settings.ts';
 
 /** How a message travels: on the lasting stream to its peer, on a stream that is opened for it, or as a datagram. */
@@ -51,7 +51,9 @@ function createLinks(
 ): Network {
   const { graph } = configuration;
   const { jitter, streamTimeout } = network;
-  const delay = createDelay(configuration, network.latency, repetition);
+  const modeled = createDelay(configuration, network.latency, repetition);
+  const real = network.measured && createDelay(configuration, network.measured, repetition);
+  const delay: Delay = real ? (from, to) => modeled(from, to) + real(from, to) : modeled;
   const loss = configuration.faults?.loss ?? 0;
   if (loss === 0 && jitter === 0 && !faults.hasOutages && !faults.hasPartitions) {
     return (from, to, transport, time) =>

@@ -15,17 +15,21 @@ export type Latency =
       readonly latitudes: Float64Array;
       readonly longitudes: Float64Array;
     }
-  /** From region a to region b it is `delays[a * count + b]`. */
-  | {
-      readonly kind: 'regions';
-      readonly count: number;
-      readonly delays: Float64Array;
-      readonly regionOf: Uint32Array;
-    };
+  | RegionLatency;
+
+/** From region a to region b it is `delays[a * count + b]`. */
+export interface RegionLatency {
+  readonly kind: 'regions';
+  readonly count: number;
+  readonly delays: Float64Array;
+  readonly regionOf: Uint32Array;
+}
 
 /** The network between the nodes. Loss and partitions are among the faults. */
 export interface NetworkSettings {
   readonly latency: Latency;
+  /** In a live run and its prediction, the real latency that adds to it. Each process is a region. */
+  readonly measured?: RegionLatency;
   /** The mean of an exponential extra delay of each message; 0: none. */
   readonly jitter: number;
   /** The uplink of each node, in bits per second; null: unlimited. */
@@ -66,12 +70,18 @@ export interface TimeSettings {
   readonly warmUp: number;
   /** The length of a run after the warm-up. */
   readonly duration: number;
+  /** Whether hosts play the runs on real timers and connections, and not the event engine. */
+  readonly isLive?: true;
 }
 
 /** Maximum of the warm-up, of the duration, and of every other time: 5 days. */
 export const LONGEST_TIME = 5 * 24 * 3600 * 1e6;
 /** Maximum number of nodes whose views are full. They have 2^30 pairs. */
 export const MOST_FULL_VIEWS = 2 ** 15;
+/** Maximum number of processes or pods in a live run. Each pair is connected and measured. */
+export const MOST_LIVE_HOSTS = 100;
+/** Maximum size of a message in a live run, in bytes. */
+export const LARGEST_LIVE_MESSAGE = 2 ** 24;
 /** Maximum number of items in a run. */
 export const MOST_ITEMS = 1_000_000;
 /** Maximum weight of the messages and timers that wait in a run. A number weighs 1, and an object 8. */

@@ -71,6 +71,7 @@ const timedKind: z.ZodType<TimedKind> = z.strictObject({
   hasRegions: z.boolean(),
   views: z.enum(['full', 'partial']).optional(),
   isWithoutItems: z.literal(true).optional(),
+  isLive: z.literal(true).optional(),
   kinds: z.array(column).max(1000),
   counters: mapOf(200, z.string(), 1000),
 });

@@ -35,12 +35,12 @@ export function processesFor(nodeCount: number, { nodesPerHost, processes }: Sha
 }
 
 /**
- * Throws GossipError `input` for a simulation in time, whose runs cannot be split among hosts.
+ * Throws GossipError `input` for a simulation in time, unless it is live: its runs cannot be split among hosts.
  *
  * @param fix how to play it instead
  */
-export function refuseTimeOnHosts({ name, timedKind }: SimulationPlan, fix: string): void {
-  if (timedKind === undefined) return;
+export function refuseTimeOnHosts({ name, timedKind, spec }: SimulationPlan, fix: string): void {
+  if (timedKind === undefined || spec.live) return;
   throw inputError(`${name} is played in time, so hosts cannot share the nodes of a run: ${fix}`);
 }
 

@@ -1,4 +1,5 @@
 import type { TimedMeasurements } from '../../engine/events/measurements.ts';
+import type { LiveMeasurements } from '../../engine/live/judge.ts';
 import type { HistoryKind } from '../plan/index.ts';
 import type { OnRound } from '../run/players/play-run.ts';
 import type { RunResult } from '../run/players/tally.ts';
@@ -25,7 +26,7 @@ export interface RecordedRounds {
 export interface RecordedRun extends RunResult, RecordedRounds {}
 
 /** The result of a run in rounds or in time. */
-export type PlayedRun = RecordedRun | TimedMeasurements;
+export type PlayedRun = RecordedRun | TimedMeasurements | LiveMeasurements;
 
 /** Records the rounds of one run. */
 export interface RoundsRecorder {

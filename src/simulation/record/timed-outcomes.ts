@@ -1,5 +1,10 @@
 /** The outcomes of a run in time, each declared once. It imports only types, like the table of those in rounds. */
-import type { Membership, Spread, TimedMeasurements } from '../../engine/events/measurements.ts';
+import type {
+  Membership,
+  Spread,
+  TimedMeasurements,
+  Timekeeping,
+} from '../../engine/events/measurements.ts';
 import type { OutcomeDeclaration } from './outcome-declaration.ts';
 
 /** What decides which outcomes the runs of a simulation in time have. */
@@ -13,6 +18,8 @@ export interface TimedKind {
   readonly views?: 'full' | 'partial';
   /** Whether nothing is published, which requires `views`. */
   readonly isWithoutItems?: true;
+  /** Whether its runs are measured on hosts. */
+  readonly isLive?: true;
   /** The kinds of messages and the counters that a timed protocol declares. */
   readonly kinds: readonly string[];
   readonly counters: Readonly<Record<string, string>>;
@@ -90,6 +97,22 @@ const detection = (name: keyof Membership['times'], heading: string, until: stri
     isNullable: true,
     of: ({ membership }: TimedMeasurements) => membership!.times[name],
     summary: interval(0),
+  }) as const;
+
+const OF_LIVE_RUNS = {
+  ...AMOUNT,
+  isDetail: true,
+  exists: ({ isLive }: TimedKind) => isLive === true,
+  existsWith: '`live`',
+} as const;
+const timekeeping = (
+  name: Exclude<keyof Timekeeping, 'isLate'>,
+  heading: string,
+  definition: string,
+) =>
+  ({
+    ...{ ...OF_LIVE_RUNS, heading, definition, unit: 'ms' },
+    of: (run: TimedMeasurements) => run.timekeeping![name],
   }) as const;
 
 const HOUR = 3_600_000;
@@ -344,6 +367,25 @@ export const TIMED_OUTCOMES = {
     of: ({ membership }) => share(membership!.overlay!.largestPart, membership!.overlay!.nodes),
     summary: PERCENT,
   },
+  is_late: {
+    ...{ ...OF_LIVE_RUNS, type: 'integer', max: 1 },
+    heading: 'late',
+    unit: '0 or 1',
+    definition:
+      'whether a host was too busy to keep time: more than 1 % of its timers fired more than 5 ms late, or one more than 100 ms',
+    of: (run) => +run.timekeeping!.isLate,
+  },
+  lateness_p99_ms: timekeeping(
+    'latenessP99',
+    'lateness, 99 %',
+    '99th percentile of how late timers fired, at the host where it is highest',
+  ),
+  lateness_max_ms: timekeeping('latenessMax', 'lateness, most', 'how late the latest timer fired'),
+  clock_uncertainty_ms: timekeeping(
+    'clockUncertainty',
+    'uncertainty of clocks',
+    'the most by which the clocks of two hosts may have differed after their correction, before or after the run',
+  ),
 } as const satisfies Record<string, TimedOutcomeDeclaration>;
 
 /** Returns the outcomes that a timed protocol declares, by the names of their columns. */

@@ -28,6 +28,7 @@ import { createTimings } from '../record/timings.ts';
 import { type RunRow, rowOfRecord } from '../storage/index.ts';
 import { createBackground } from './background.ts';
 import { setupOf } from './interruptible-setup.ts';
+import { keepTrace } from './live.ts';
 import { createPlayer } from './players/player.ts';
 import { type RecordingPlayer, recordRounds } from './players/recording-player.ts';
 import { createThreadPlayer } from './players/thread-player.ts';
@@ -93,8 +94,10 @@ export async function runSimulations(
     /** Runs in time that are played, but wait for the rest of their block to be stored. */
     let waiting = 0;
     const report = () => options.onProgress?.(shares.reduce((sum, one) => sum + one, waiting));
+    // Nothing else is played or written during a live run, since that could make its timers late.
+    const isLive = plans.some(({ spec }) => spec.live);
     const played = Promise.all(
-      players.flatMap(loopsOf).map(async (player, index) => {
+      (isLive ? players : players.flatMap(loopsOf)).map(async (player, index) => {
         const onProgress = (share: number) => {
           shares[index] = share;
           report();
@@ -113,12 +116,17 @@ export async function runSimulations(
             }
             for (const row of stored) await task.done(row);
           };
-          const onResult = (run: number, result: PlayedRun) => {
+          const onResult = async (run: number, result: PlayedRun) => {
             if (isTimed) {
               waiting++;
               onProgress(0);
             }
-            return writing.start(sizeOf(result), () => store(run, result));
+            if (!('trace' in result))
+              return writing.start(sizeOf(result), () => store(run, result));
+            await store(
+              run,
+              await keepTrace(options.storage, { ...place, run }, setup.host, result),
+            );
           };
           const playAll = () =>
             player.playAll(

@@ -84,6 +84,11 @@ export function changesKey(place: RunPlace): string {
   return `${ownRunFolder(place)}/${place.simulation}_changes.jsonl`;
 }
 
+/** Returns the key of the trace of a live run. It is written before the run's row, and never replaced. */
+export function traceKey(place: RunPlace): string {
+  return `${ownRunFolder(place)}/${place.simulation}_trace.csv.gz`;
+}
+
 /** Returns the key of an animated picture of a run's rounds. */
 export function gifKey(place: RunPlace): string {
   return `${ownRunFolder(place)}/${place.simulation}_rounds.gif`;

@@ -43,7 +43,7 @@ export interface Stream<M extends DescMethod> {
 }
 
 /** Listeners for a stream. */
-interface StreamEvents<M extends DescMethod> {
+export interface StreamEvents<M extends DescMethod> {
   onAnswer(answer: MessageShape<M['output']>): void;
   /** The stream was closed for this reason. */
   onEnd(error: GossipError): void;
@@ -159,8 +159,8 @@ function failure(whom: string, call: string, error: ServiceError): GossipError {
   return new GossipError('failed', `${whom} did not answer ${call}: ${said}`, { cause: error });
 }
 
-/** Some servers escape more characters of a message than the client decodes. */
-function decoded(message: string): string {
+/** Returns the text of a server's error. Some servers escape more of its characters than the client decodes. */
+export function decoded(message: string): string {
   try {
     return decodeURIComponent(message);
   } catch {

@@ -4,7 +4,7 @@ import { HostService, type PlayRequest } from '../../../base/gen/gossip/v1/host_
 import { Health } from '../../../base/gen/grpc/health/v1/health_pb.ts';
 import type { Credentials } from '../../tls/credentials.ts';
 import { TOKEN_HEADER } from '../../transport/token.ts';
-import { createCaller, type Stream, type Unary } from './caller.ts';
+import { createCaller, type Stream, type StreamEvents, type Unary } from './caller.ts';
 
 type Methods = typeof HostService.method;
 type Played = MessageShape<Methods['play']['output']>;
@@ -26,6 +26,8 @@ export interface HostClient {
   readonly configure: Unary<Methods['configure']>;
   /** Plays rounds, with one request per concurrent run (`lane`) at a time. The deadline is in milliseconds. */
   play(request: MessageInitShape<Methods['play']['input']>, deadline?: number): Promise<Played>;
+  /** Opens the stream of one live run. */
+  playLive(events: StreamEvents<Methods['playLive']>): Stream<Methods['playLive']>;
   readonly stop: Unary<Methods['stop']>;
   /** Cancels pending calls and closes the connection. */
   close(): void;
@@ -50,7 +52,7 @@ export function createHostClient(
     deadline,
     credentials,
   });
-  const { describe, configure, playEach, stop } = HostService.method;
+  const { describe, configure, playEach, playLive, stop } = HostService.method;
   /** The pending request of each concurrent run. */
   const waiting = new Map<number, Waiting>();
   let plays: Stream<Methods['playEach']> | null = null;
@@ -91,6 +93,7 @@ export function createHostClient(
         waiting.set((play as PlayRequest).lane ?? 0, { resolve, reject, timer });
         plays.write({ play });
       }),
+    playLive: (events) => stream(playLive, events),
     stop: unary(stop),
     close() {
       plays?.cancel();

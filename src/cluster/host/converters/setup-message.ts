@@ -1,7 +1,7 @@
 /** A setup as the fields of a Configure request, and back. The schema of setups checks what a host reads. */
 import { inputError, wordsOf } from '../../../base/errors/index.ts';
 import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
-import type { Graph } from '../../../graph/index.ts';
+import { type Graph, numberOf } from '../../../graph/index.ts';
 import type {
   BehaviorOrigin,
   Duration,
@@ -12,6 +12,7 @@ import type {
 } from '../../../model/index.ts';
 import { parseSetup, type Setup, toSetup } from '../../../model/setup.ts';
 import { AGGREGATE_CODES, DURATION_CODES, MEMORY_CODES, SCHEDULE_CODES, wordOf } from './enums.ts';
+import { parsePlainData, plainDataText } from './plain-data.ts';
 
 /**
  * Returns the part of a Configure request that is the same for all hosts. The nodes of each host and the addresses of
@@ -22,7 +23,7 @@ import { AGGREGATE_CODES, DURATION_CODES, MEMORY_CODES, SCHEDULE_CODES, wordOf }
 export function configureRequest(configuration: HostConfiguration, epoch: number, secret: string) {
   const { graph, graphWords, seed, weights, memory, priorPartnerFactor, ...others } =
     toSetup(configuration);
-  // The runner sends the start values of each run, and decides when it ends.
+  // In rounds, the runner sends the start values of each run, and decides when it ends.
   const {
     start,
     redraw,
@@ -38,8 +39,12 @@ export function configureRequest(configuration: HostConfiguration, epoch: number
     ...unsent
   } = others;
   unsent satisfies Record<string, never>;
-  if (time !== undefined)
-    throw inputError('hosts play only rounds: play this simulation in memory');
+  if (time !== undefined && !time.isLive)
+    throw inputError('hosts play only rounds and live runs: play this simulation in memory');
+  // The graph of a host lacks the numbers of its nodes.
+  const numbers = () =>
+    Float64Array.from({ length: graph.nodeCount }, (_, at) => numberOf(graph, at));
+  const listed = () => (start.kind === 'numbers' ? { kind: 'values', values: numbers() } : start);
   const degrees = Array.from(
     { length: graph.nodeCount },
     (_, node) => graph.offsets[node + 1] - graph.offsets[node],
@@ -58,7 +63,9 @@ export function configureRequest(configuration: HostConfiguration, epoch: number
     schedule: SCHEDULE_CODES[schedule],
     rates: Array.from(rates ?? []),
     behavior: behavior && behaviorMessage(behavior),
-    faults: faults && faultsMessage(faults),
+    ...(time === undefined
+      ? { faults: faults && faultsMessage(faults) }
+      : { live: plainDataText({ time, start: listed(), redraw, tolerance, faults }) }),
   };
 }
 
@@ -84,8 +91,19 @@ export function setupOfRequest(request: proto.ConfigureRequest): Setup {
     ...(rates.length > 0 && { rates: numbersOf(rates) }),
     ...(behavior !== undefined && { behavior: behaviorOf(behavior) }),
     ...(faults !== undefined && { faults: faultsOf(faults) }),
+    ...(request.live !== '' && liveOf(request.live)),
   };
   return parseSetup(given, fieldOf);
+}
+
+function liveOf(text: string): object {
+  try {
+    const { time, start, redraw, tolerance, faults } = Object(parsePlainData(text));
+    if (time.isLive) return { time, start, redraw, tolerance, ...(faults && { faults }) };
+  } catch {
+    // Has the same message.
+  }
+  throw inputError('live must be plain data with the field time.isLive');
 }
 
 /** Returns the field of the request for a field of the setup. */

@@ -49,6 +49,7 @@ export function hostRules(owner: HostOwner): GateRules {
       [`${SERVICE}Configure`]: 'large message',
       [`${SERVICE}Reset`]: 'large message',
       [`${SERVICE}PlayEach`]: 'stream',
+      [`${SERVICE}PlayLive`]: 'stream',
     },
     largest: LARGEST_CONFIGURE,
   };

@@ -10,6 +10,7 @@ import { type Metric, metricsText } from '../../telemetry/metrics.ts';
 import type { Credentials } from '../../tls/credentials.ts';
 import { createReliable, createTcp, type Transport } from '../../transport/index.ts';
 import { type HostProcess, hostService } from './host-service.ts';
+import { createLiveHost } from './live-host.ts';
 import { createSimulationHost } from './simulation-host.ts';
 
 /** A host that answers on both of its ports. */
@@ -34,12 +35,17 @@ export async function openHost(
   code?: NodeCode,
   credentials?: Required<Credentials>,
 ): Promise<OpenedHost> {
-  const tcp = createTcp({ listen: peers, credentials });
+  const tcp = createTcp({
+    listen: peers,
+    credentials,
+    onMessage: (message) => live.receive(message),
+  });
   const transport = createReliable(tcp);
   const host = createSimulationHost(transport, code);
-  await transport.listen((request) => host.answer(request));
+  const live = createLiveHost(tcp, () => host.configured);
+  await transport.listen((request) => live.answer(request) ?? host.answer(request));
   const routes = (router: ConnectRouter) => {
-    hostService(router, host, { ...process, useToken: tcp.useToken });
+    hostService(router, host, { ...process, useToken: tcp.useToken }, live);
     healthService(router, [HostService.typeName, Health.typeName], process.stopping);
     reflectionService(router, [
       file_gossip_v1_host,
@@ -55,6 +61,7 @@ export async function openHost(
     }),
     async close(deadline) {
       host.stop();
+      live.reset('the host has stopped');
       await transport.close(deadline);
     },
   };

@@ -8,6 +8,7 @@ import {
   PlayedRoundSchema,
   PlayRequestSchema,
   type PlayResponseSchema,
+  type WatchResponseSchema,
 } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { LONGEST_DELAY } from '../../../base/runtime/longest-delay.ts';
 import { COUNTERS } from '../../../model/node/counters.ts';
@@ -15,6 +16,7 @@ import { slowReader } from '../../http/connect/index.ts';
 import { AGGREGATE_CODES } from '../converters/index.ts';
 import { LARGEST_CONFIGURE } from './access.ts';
 import type { RoundsWithTraffic } from './concurrent-run.ts';
+import type { LiveHost } from './live-host.ts';
 import type { HostRound } from './rounds.ts';
 import type { SimulationHost } from './simulation-host.ts';
 
@@ -39,6 +41,7 @@ export function hostService(
   router: ConnectRouter,
   host: SimulationHost,
   process: HostProcess,
+  live: LiveHost,
 ): void {
   const withConnectErrors =
     <Request, Response>(answer: (request: Request) => Response | Promise<Response>) =>
@@ -57,7 +60,7 @@ export function hostService(
       epoch: host.configured?.epoch ?? 0n,
       nodes: [...(host.configured?.ranges ?? [])],
       nodeCount: host.configured?.graph.nodeCount ?? 0,
-      repetition: host.last?.repetition ?? 0,
+      repetition: live.status()?.repetition ?? host.last?.repetition ?? 0,
       round: host.last?.round ?? 0,
       aggregate:
         host.configured === null
@@ -66,6 +69,7 @@ export function hostService(
     })),
     configure: withConnectErrors(async (request) => {
       await host.configure(request);
+      live.reset('the host was reconfigured');
       process.useToken(request.token);
       return {};
     }),
@@ -85,6 +89,13 @@ export function hostService(
         throw asConnectError(error);
       }
     },
+    async *playLive(requests) {
+      try {
+        yield* live.play(requests);
+      } catch (error) {
+        throw asConnectError(error);
+      }
+    },
     values: withConnectErrors(() => ({ nodes: host.last === null ? [] : nodesOf(host.last) })),
     history: withConnectErrors(({ node }) => {
       const values = host.history(node);
@@ -93,14 +104,14 @@ export function hostService(
         firstRound: (host.last?.round ?? 0) - values.length + 1,
       };
     }),
-    inspect: withConnectErrors(() => host.inspect()),
+    inspect: withConnectErrors(() => {
+      const [status, epoch] = [live.status(), host.configured?.epoch];
+      return status ? { epoch, repetition: status.repetition, live: status } : host.inspect();
+    }),
     explain: withConnectErrors(({ node }) => host.explain(node)),
     async *watch(_, context) {
       const ended = AbortSignal.any([context.signal, process.stopping]);
-      for await (const played of roundsOf(host, ended)) {
-        const { epoch, repetition, round } = played;
-        yield { epoch, repetition, round, nodes: nodesOf(played) };
-      }
+      for await (const news of newsOf(host, live, ended)) yield news();
       // An end without an error says that the host has stopped.
       context.signal.throwIfAborted();
     },
@@ -149,7 +160,11 @@ function playedOf({
   };
 }
 
-function nodesOf({ ranges, values, participations }: HostRound) {
+function nodesOf({
+  ranges,
+  values,
+  participations,
+}: Pick<HostRound, 'ranges' | 'values' | 'participations'>) {
   const numbers = ranges.flatMap(({ first, end }) =>
     Array.from({ length: end - first }, (_, index) => first + index),
   );
@@ -160,12 +175,25 @@ function nodesOf({ ranges, values, participations }: HostRound) {
   }));
 }
 
-/** Yields the last round and then each new round until the signal aborts. A slow reader misses older rounds. */
-function roundsOf(host: SimulationHost, signal: AbortSignal): AsyncGenerator<HostRound> {
-  return slowReader<HostRound>(
+/** Returns a message for watchers. Those that they miss are never made. */
+type News = () => MessageInitShape<typeof WatchResponseSchema>;
+
+/** Yields the last round or status, and then each new one until the signal aborts. A slow reader misses older ones. */
+function newsOf(host: SimulationHost, live: LiveHost, signal: AbortSignal): AsyncGenerator<News> {
+  return slowReader<News>(
     (tell) => {
-      if (host.last !== null) tell(host.last);
-      return host.watch(tell);
+      const onRound = ({ epoch, repetition, round, ...played }: HostRound) =>
+        tell(() => ({ epoch, repetition, round, nodes: nodesOf(played) }));
+      function onStatus(): void {
+        const [epoch, status] = [host.configured?.epoch, live.status()];
+        if (status) tell(() => ({ epoch, repetition: status.repetition, live: status }));
+      }
+      if (host.last !== null) onRound(host.last);
+      onStatus();
+      const ends = [host.watch(onRound), live.watch(onStatus)];
+      return () => {
+        for (const end of ends) end();
+      };
     },
     (waiting) => {
       if (waiting.length > MOST_WAITING) waiting.shift();

@@ -78,6 +78,7 @@ export function createSimulationHost(
     if (epoch !== configured.epoch) {
       throw inputError(`epoch ${epoch} is not the configured epoch, ${configured.epoch}`);
     }
+    if (configured.time) throw inputError('this host is configured for live runs: call PlayLive');
     if (lane < runs.length) return runs[lane];
     throw inputError(`lane ${lane} does not exist: this host has ${runs.length}, numbered from 0`);
   }
@@ -87,6 +88,7 @@ export function createSimulationHost(
     if (indexOf(node, configured?.ranges ?? []) < 0) {
       throw inputError(`node ${node} is not on this host`);
     }
+    if (configured!.time) throw inputError('this host plays live runs, which have no rounds');
     if (latest === null) throw inputError('no run has begun on this host yet');
     return latest;
   }
@@ -108,7 +110,7 @@ export function createSimulationHost(
       for (const run of runs) run.abandon('old-epoch', 'the host was reconfigured');
       configured = next;
       latest = null;
-      runs = Array.from({ length: next.runsAtOnce }, (_, index) =>
+      runs = Array.from({ length: next.time ? 0 : next.runsAtOnce }, (_, index) =>
         createConcurrentRun(index, {
           configured: next,
           transport,

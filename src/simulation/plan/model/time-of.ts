@@ -25,7 +25,7 @@ import { originOf } from './behavior-of.ts';
 import { faultTimes } from './faults-of.ts';
 import { defaultsOf, latestFault, specError, workloadOf } from './workload-of.ts';
 
-/** The latency of a broadcast protocol that is given none. */
+/** The latency of a broadcast protocol that is given none, unless it is played live. */
 export const DEFAULT_LATENCY = '50ms';
 /** By default, exchanges go on for at most this many periods after the latest fault. */
 const MOST_PERIODS = 1000;
@@ -36,7 +36,8 @@ export function modeWith(
   protocol: LoadedProtocol['protocol'],
 ): Mode {
   if (isTimedProtocol(protocol)) return 'broadcasts';
-  return (spec.latency ?? spec.regions ?? spec.period) === undefined ? 'rounds' : 'exchanges';
+  const isInTime = spec.live || (spec.latency ?? spec.regions ?? spec.period) !== undefined;
+  return isInTime ? 'exchanges' : 'rounds';
 }
 
 /**
@@ -142,7 +143,7 @@ function ofBroadcasts(
   if (isMembership(loaded.protocol)) refuseEdges(spec, name);
   return {
     ...{ start: 'source', ...workloadOf(spec, loaded, defaultsOf(loaded, spec)) },
-    latency: spec.latency ?? DEFAULT_LATENCY,
+    latency: spec.latency ?? (spec.live ? '0ms' : DEFAULT_LATENCY),
   };
 }
 
@@ -222,6 +223,7 @@ export function timeOf(
     itemBytes: amountOf(spec.itemSize!, 'size')!,
     warmUp: time(spec.warmUp),
     duration: time(spec.duration),
+    ...(spec.live && { isLive: true }),
   };
 }
 
@@ -243,6 +245,7 @@ export function kindOf(spec: SimulationSpec, { protocol, file }: LoadedProtocol)
     ...{ isBroadcast, isMean: spec.aggregate === 'mean', hasRegions },
     ...(membership && { views: membership.views }),
     ...(spec.items === 0 && { isWithoutItems: true }),
+    ...(spec.live && { isLive: true }),
     ...{ kinds, counters },
   };
 }

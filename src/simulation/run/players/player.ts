@@ -7,6 +7,7 @@ import {
   loadRoundsKernel,
   type RoundsKernel,
 } from '../../../engine/index.ts';
+import type { LiveMeasurements } from '../../../engine/live/judge.ts';
 import type { HostConfiguration } from '../../../model/index.ts';
 import { createCutOff } from '../../../model/node/cut-off.ts';
 import {
@@ -16,6 +17,7 @@ import {
   playLanes,
   playRun,
   type RunSettings,
+  type TimedListeners,
 } from './play-run.ts';
 import type { RunResult } from './tally.ts';
 
@@ -39,6 +41,12 @@ export interface Player {
     done: OnResult<RunResult>,
     listenTo?: ListenTo,
   ): Promise<void>;
+  /** Plays a live run. Absent if the player has no hosts. */
+  playLive?(
+    setup: RunSetup,
+    repetition: number,
+    onProgress?: TimedListeners['onProgress'],
+  ): Promise<LiveMeasurements>;
   /** Stops immediately, together with the runs in progress. */
   close(): Promise<void>;
 }

@@ -1,3 +1,4 @@
+import { inputError } from '../../../base/errors/index.ts';
 import {
   createRoundsRecorder,
   type PlayedRun,
@@ -32,24 +33,32 @@ export interface RecordingPlayer extends Pick<Player, 'atOnce' | 'close'> {
   ): Promise<void>;
 }
 
-/** Wraps a player so that it records the rounds of its runs. Runs in time have none, and are played in this thread. */
+/**
+ * Wraps a player so that it records the rounds of its runs. Runs in time have none. Unless they are live, they
+ * are played in this thread.
+ */
 export function recordRounds(player: Player): RecordingPlayer {
   const { playAll = playEach(player.play) } = player;
   const abort = new AbortController();
   const { signal } = abort;
+
+  function playTimed(setup: RunSetup, run: number, onProgress?: TimedListeners['onProgress']) {
+    if (!setup.host.time!.isLive) return playInTime(setup.host, run, { signal, onProgress });
+    if (player.playLive !== undefined) return player.playLive(setup, run, onProgress);
+    throw inputError('a live run needs hosts: play it with gossip run --on processes');
+  }
+
   return {
     atOnce: player.atOnce,
     async play(setup, repetition, onRound) {
-      if (setup.host.time) return playInTime(setup.host, repetition, { signal });
+      if (setup.host.time) return playTimed(setup, repetition);
       const recorder = createRoundsRecorder(setup.run);
       const result = await player.play(setup, repetition, both(recorder.onRound, onRound));
       return { ...result, ...recorder.recorded() };
     },
     async playAll(setup, repetitions, done, listenTo, onProgress) {
       if (setup.host.time) {
-        for (const run of repetitions) {
-          await done(run, await playInTime(setup.host, run, { signal, onProgress }));
-        }
+        for (const run of repetitions) await done(run, await playTimed(setup, run, onProgress));
         return;
       }
       const recorders = new Map<number, RoundsRecorder>();

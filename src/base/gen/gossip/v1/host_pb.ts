@@ -13,7 +13,7 @@ import type { Message, UnknownEnum } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/host.proto.
  */
 export const file_gossip_v1_host: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb3NzaXAvdjEvaG9zdC5wcm90bxIJZ29zc2lwLnYxIhEKD0Rlc2NyaWJlUmVxdWVzdCLKAQoQRGVzY3JpYmVSZXNwb25zZRIPCgd2ZXJzaW9uGAEgASgJEhEKCXBlZXJfcG9ydBgCIAEoDRINCgVlcG9jaBgDIAEoBBIjCgVub2RlcxgEIAMoCzIULmdvc3NpcC52MS5Ob2RlUmFuZ2USEgoKbm9kZV9jb3VudBgFIAEoDRISCgpyZXBldGl0aW9uGAYgASgNEg0KBXJvdW5kGAcgASgNEicKCWFnZ3JlZ2F0ZRgIIAEoDjIULmdvc3NpcC52MS5BZ2dyZWdhdGUiJwoJTm9kZVJhbmdlEg0KBWZpcnN0GAEgASgNEgsKA2VuZBgCIAEoDSI8CgRQZWVyEiMKBW5vZGVzGAEgASgLMhQuZ29zc2lwLnYxLk5vZGVSYW5nZRIPCgdhZGRyZXNzGAIgASgJIisKBUdyYXBoEg8KB2RlZ3JlZXMYASADKA0SEQoJbmVpZ2hib3JzGAIgAygNItkDChBDb25maWd1cmVSZXF1ZXN0Eg0KBWVwb2NoGAEgASgEEg0KBXRva2VuGAIgASgJEh8KBWdyYXBoGAMgASgLMhAuZ29zc2lwLnYxLkdyYXBoEhMKC2dyYXBoX3dvcmRzGAQgAygHEgwKBHNlZWQYBSABKAQSDwoHd2VpZ2h0cxgGIAMoARIhCgZtZW1vcnkYByABKA4yES5nb3NzaXAudjEuTWVtb3J5EhwKFHByaW9yX3BhcnRuZXJfZmFjdG9yGAggASgBEicKCWFnZ3JlZ2F0ZRgJIAEoDjIULmdvc3NpcC52MS5BZ2dyZWdhdGUSJQoIc2NoZWR1bGUYCiABKA4yEy5nb3NzaXAudjEuU2NoZWR1bGUSIwoFbm9kZXMYCyADKAsyFC5nb3NzaXAudjEuTm9kZVJhbmdlEh4KBXBlZXJzGAwgAygLMg8uZ29zc2lwLnYxLlBlZXISDQoFbmFtZXMYDSADKAkSFAoMcnVuc19hdF9vbmNlGA4gASgNEg0KBXJhdGVzGA8gAygBEiUKCGJlaGF2aW9yGBAgASgLMhMuZ29zc2lwLnYxLkJlaGF2aW9yEiEKBmZhdWx0cxgRIAEoCzIRLmdvc3NpcC52MS5GYXVsdHMiZAoGRmF1bHRzEgwKBGxvc3MYASABKAESIgoHb3V0YWdlcxgCIAMoCzIRLmdvc3NpcC52MS5PdXRhZ2USKAoKcGFydGl0aW9ucxgDIAMoCzIULmdvc3NpcC52MS5QYXJ0aXRpb24iKgoJU2VsZWN0aW9uEg0KBW5vZGVzGAEgAygNEg4KBnJhbmRvbRgCIAEoDSJPCghEdXJhdGlvbhIlCgRraW5kGAEgASgOMhcuZ29zc2lwLnYxLkR1cmF0aW9uS2luZBINCgVzY2FsZRgCIAEoARINCgVzaGFwZRgDIAEoASKmAQoGT3V0YWdlEiMKBW5vZGVzGAEgASgLMhQuZ29zc2lwLnYxLlNlbGVjdGlvbhIiCgVmaXJzdBgCIAEoCzITLmdvc3NpcC52MS5EdXJhdGlvbhIhCgRkb3duGAMgASgLMhMuZ29zc2lwLnYxLkR1cmF0aW9uEh8KAnVwGAQgASgLMhMuZ29zc2lwLnYxLkR1cmF0aW9uEg8KB2ZvcmdldHMYBSABKAgiXgoJUGFydGl0aW9uEiMKBW5vZGVzGAEgASgLMhQuZ29zc2lwLnYxLlNlbGVjdGlvbhIMCgRmcm9tGAIgASgNEg0KBXVudGlsGAMgASgNEg8KB29uZV93YXkYBCABKAgipgEKCEJlaGF2aW9yEhAKCHByb3RvY29sGAEgASgJEg8KB2Zhbl9vdXQYAiABKA0SJQoIaW50ZXJlc3QYAyABKAsyEy5nb3NzaXAudjEuSW50ZXJlc3QSFwoPcHJvdG9jb2xfc2hhMjU2GAQgASgJEiUKCGxlYXJuaW5nGAUgASgLMhMuZ29zc2lwLnYxLkxlYXJuaW5nEhAKCHNldHRpbmdzGAYgASgJIs8ECghMZWFybmluZxIQCghzdHJhdGVneRgBIAEoCRIXCg9zdHJhdGVneV9zaGEyNTYYAiABKAkSNwoKcGFyYW1ldGVycxgDIAMoCzIjLmdvc3NpcC52MS5MZWFybmluZy5QYXJhbWV0ZXJzRW50cnkSMwoIbWVhc3VyZXMYBCADKAsyIS5nb3NzaXAudjEuTGVhcm5pbmcuTWVhc3VyZXNFbnRyeRI3CgphdHRyaWJ1dGVzGAUgAygLMiMuZ29zc2lwLnYxLkxlYXJuaW5nLkF0dHJpYnV0ZXNFbnRyeRIPCgdudW1iZXJzGAYgAygBEkAKD2VkZ2VfYXR0cmlidXRlcxgHIAMoCzInLmdvc3NpcC52MS5MZWFybmluZy5FZGdlQXR0cmlidXRlc0VudHJ5GkcKD1BhcmFtZXRlcnNFbnRyeRILCgNrZXkYASABKAkSIwoFdmFsdWUYAiABKAsyFC5nb3NzaXAudjEuUGFyYW1ldGVyOgI4ARpDCg1NZWFzdXJlc0VudHJ5EgsKA2tleRgBIAEoCRIhCgV2YWx1ZRgCIAEoCzISLmdvc3NpcC52MS5OdW1iZXJzOgI4ARpFCg9BdHRyaWJ1dGVzRW50cnkSCwoDa2V5GAEgASgJEiEKBXZhbHVlGAIgASgLMhIuZ29zc2lwLnYxLk51bWJlcnM6AjgBGkkKE0VkZ2VBdHRyaWJ1dGVzRW50cnkSCwoDa2V5GAEgASgJEiEKBXZhbHVlGAIgASgLMhIuZ29zc2lwLnYxLk51bWJlcnM6AjgBIjYKCVBhcmFtZXRlchIQCgZudW1iZXIYASABKAFIABIOCgR3b3JkGAIgASgJSABCBwoFdmFsdWUiGQoHTnVtYmVycxIOCgZ2YWx1ZXMYASADKAEiMgoISW50ZXJlc3QSDQoFYmxpbmQYASABKAgSDAoEY29pbhgCIAEoCBIJCgFrGAMgASgNIhMKEUNvbmZpZ3VyZVJlc3BvbnNlIk4KDFJlc2V0UmVxdWVzdBINCgVlcG9jaBgBIAEoBBISCgpyZXBldGl0aW9uGAIgASgNEg0KBXN0YXJ0GAMgAygBEgwKBGxhbmUYBCABKA0iDwoNUmVzZXRSZXNwb25zZSJyCgtQbGF5UmVxdWVzdBINCgVlcG9jaBgBIAEoBBISCgpyZXBldGl0aW9uGAIgASgNEhMKC2ZpcnN0X3JvdW5kGAMgASgNEg4KBnJvdW5kcxgEIAEoDRINCgVzdGFydBgFIAMoARIMCgRsYW5lGAYgASgNIlsKDFBsYXlSZXNwb25zZRImCgZyb3VuZHMYASADKAsyFi5nb3NzaXAudjEuUGxheWVkUm91bmQSIwoHdHJhZmZpYxgCIAEoCzISLmdvc3NpcC52MS5UcmFmZmljIjcKD1BsYXlFYWNoUmVxdWVzdBIkCgRwbGF5GAEgASgLMhYuZ29zc2lwLnYxLlBsYXlSZXF1ZXN0IkkKEFBsYXlFYWNoUmVzcG9uc2USDAoEbGFuZRgBIAEoDRInCgZwbGF5ZWQYAiABKAsyFy5nb3NzaXAudjEuUGxheVJlc3BvbnNlIlYKB1RyYWZmaWMSEgoKc2VudF9ieXRlcxgBIAEoBBIPCgdyZXRyaWVzGAIgASgEEhEKCWxhdGVuY2llcxgDIAMoDRITCgtyb3VuZF9ieXRlcxgEIAMoBCLQAgoLUGxheWVkUm91bmQSDQoFcm91bmQYASABKA0SEQoJZXhjaGFuZ2VzGAIgASgNEg4KBnVzZWZ1bBgDIAEoDRIOCgZ2YWx1ZXMYBCADKAESFgoOcGFydGljaXBhdGlvbnMYBSADKA0SEAoIbWVzc2FnZXMYBiABKA0SDgoGcnVtb3JzGAcgASgNEhEKCXNwcmVhZGluZxgIIAEoDRIQCghhcnJpdmFscxgJIAMoDRIMCgRsb3N0GAogASgNEgwKBGhlbGQYCyADKAESDwoHbWlzc2luZxgMIAMoARIyCgZjb3VudHMYDSADKAsyIi5nb3NzaXAudjEuUGxheWVkUm91bmQuQ291bnRzRW50cnkSEAoIaXNfc3R1Y2sYDiABKAgaLQoLQ291bnRzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgNOgI4ASIPCg1WYWx1ZXNSZXF1ZXN0IjUKDlZhbHVlc1Jlc3BvbnNlEiMKBW5vZGVzGAEgAygLMhQuZ29zc2lwLnYxLk5vZGVWYWx1ZSJACglOb2RlVmFsdWUSDAoEbm9kZRgBIAEoDRINCgV2YWx1ZRgCIAEoARIWCg5wYXJ0aWNpcGF0aW9ucxgDIAEoDSIeCg5IaXN0b3J5UmVxdWVzdBIMCgRub2RlGAEgASgNIjYKD0hpc3RvcnlSZXNwb25zZRIOCgZ2YWx1ZXMYASADKAESEwoLZmlyc3Rfcm91bmQYAiABKA0iEAoOSW5zcGVjdFJlcXVlc3QibAoPSW5zcGVjdFJlc3BvbnNlEg0KBWVwb2NoGAEgASgEEhIKCnJlcGV0aXRpb24YAiABKA0SDQoFcm91bmQYAyABKA0SJwoFbm9kZXMYBCADKAsyGC5nb3NzaXAudjEuSW5zcGVjdGVkTm9kZSKqAQoNSW5zcGVjdGVkTm9kZRIMCgRub2RlGAEgASgNEgwKBG5hbWUYAiABKAkSDQoFdmFsdWUYAyABKAESFgoOcGFydGljaXBhdGlvbnMYBCABKA0SJgoJbmVpZ2hib3JzGAUgAygLMhMuZ29zc2lwLnYxLk5laWdoYm9yEi4KDWxhc3RfZXhjaGFuZ2UYBiABKAsyFy5nb3NzaXAudjEuTGFzdEV4Y2hhbmdlIjYKCE5laWdoYm9yEgwKBG5vZGUYASABKA0SDAoEbmFtZRgCIAEoCRIOCgZ3ZWlnaHQYAyABKAEiqwEKDExhc3RFeGNoYW5nZRINCgVyb3VuZBgBIAEoDRIMCgR0dXJuGAIgASgNEhEKCWluaXRpYXRlZBgDIAEoCBINCgVvdGhlchgEIAEoDRISCgpvdGhlcl9uYW1lGAUgASgJEhQKDHZhbHVlX2JlZm9yZRgGIAEoARITCgt2YWx1ZV9hZnRlchgHIAEoARIdCgRmYXRlGAggASgOMg8uZ29zc2lwLnYxLkZhdGUiHgoORXhwbGFpblJlcXVlc3QSDAoEbm9kZRgBIAEoDSKjAQoPRXhwbGFpblJlc3BvbnNlEgwKBG5vZGUYASABKA0SDAoEbmFtZRgCIAEoCRIpCghleGNoYW5nZRgDIAEoCzIXLmdvc3NpcC52MS5MYXN0RXhjaGFuZ2USJgoJbmVpZ2hib3JzGAQgAygLMhMuZ29zc2lwLnYxLk5laWdoYm9yEg0KBWRyYXdzGAUgAygBEhIKCmRlcml2YXRpb24YBiABKAkiDgoMV2F0Y2hSZXF1ZXN0ImYKDVdhdGNoUmVzcG9uc2USDQoFZXBvY2gYASABKAQSEgoKcmVwZXRpdGlvbhgCIAEoDRINCgVyb3VuZBgDIAEoDRIjCgVub2RlcxgEIAMoCzIULmdvc3NpcC52MS5Ob2RlVmFsdWUiLAoLU3RvcFJlcXVlc3QSHQoVZGVhZGxpbmVfbWlsbGlzZWNvbmRzGAEgASgNIg4KDFN0b3BSZXNwb25zZSpoCglBZ2dyZWdhdGUSGQoVQUdHUkVHQVRFX1VOU1BFQ0lGSUVEEAASFQoRQUdHUkVHQVRFX01JTklNVU0QARIVChFBR0dSRUdBVEVfTUFYSU1VTRACEhIKDkFHR1JFR0FURV9NRUFOEAMqnQEKCFNjaGVkdWxlEhgKFFNDSEVEVUxFX1VOU1BFQ0lGSUVEEAASFgoSU0NIRURVTEVfQVNDRU5ESU5HEAESFQoRU0NIRURVTEVfU0hVRkZMRUQQAhITCg9TQ0hFRFVMRV9SQU5ET00QAxIYChRTQ0hFRFVMRV9TWU5DSFJPTk9VUxAEEhkKFVNDSEVEVUxFX0FTWU5DSFJPTk9VUxAFKlcKBk1lbW9yeRIWChJNRU1PUllfVU5TUEVDSUZJRUQQABIPCgtNRU1PUllfTk9ORRABEhAKDE1FTU9SWV9QTEFJThACEhIKDk1FTU9SWV9DT01QTEVYEAMqmgEKDER1cmF0aW9uS2luZBIdChlEVVJBVElPTl9LSU5EX1VOU1BFQ0lGSUVEEAASFwoTRFVSQVRJT05fS0lORF9GSVhFRBABEh0KGURVUkFUSU9OX0tJTkRfRVhQT05FTlRJQUwQAhIZChVEVVJBVElPTl9LSU5EX1dFSUJVTEwQAxIYChREVVJBVElPTl9LSU5EX1BBUkVUTxAEKkgKBEZhdGUSFAoQRkFURV9VTlNQRUNJRklFRBAAEhUKEUZBVEVfUkVRVUVTVF9MT1NUEAESEwoPRkFURV9SRVBMWV9MT1NUEAIy1AUKC0hvc3RTZXJ2aWNlEkMKCERlc2NyaWJlEhouZ29zc2lwLnYxLkRlc2NyaWJlUmVxdWVzdBobLmdvc3NpcC52MS5EZXNjcmliZVJlc3BvbnNlEkYKCUNvbmZpZ3VyZRIbLmdvc3NpcC52MS5Db25maWd1cmVSZXF1ZXN0GhwuZ29zc2lwLnYxLkNvbmZpZ3VyZVJlc3BvbnNlEjoKBVJlc2V0EhcuZ29zc2lwLnYxLlJlc2V0UmVxdWVzdBoYLmdvc3NpcC52MS5SZXNldFJlc3BvbnNlEjcKBFBsYXkSFi5nb3NzaXAudjEuUGxheVJlcXVlc3QaFy5nb3NzaXAudjEuUGxheVJlc3BvbnNlEkcKCFBsYXlFYWNoEhouZ29zc2lwLnYxLlBsYXlFYWNoUmVxdWVzdBobLmdvc3NpcC52MS5QbGF5RWFjaFJlc3BvbnNlKAEwARI9CgZWYWx1ZXMSGC5nb3NzaXAudjEuVmFsdWVzUmVxdWVzdBoZLmdvc3NpcC52MS5WYWx1ZXNSZXNwb25zZRJACgdIaXN0b3J5EhkuZ29zc2lwLnYxLkhpc3RvcnlSZXF1ZXN0GhouZ29zc2lwLnYxLkhpc3RvcnlSZXNwb25zZRJACgdJbnNwZWN0EhkuZ29zc2lwLnYxLkluc3BlY3RSZXF1ZXN0GhouZ29zc2lwLnYxLkluc3BlY3RSZXNwb25zZRJACgdFeHBsYWluEhkuZ29zc2lwLnYxLkV4cGxhaW5SZXF1ZXN0GhouZ29zc2lwLnYxLkV4cGxhaW5SZXNwb25zZRI8CgVXYXRjaBIXLmdvc3NpcC52MS5XYXRjaFJlcXVlc3QaGC5nb3NzaXAudjEuV2F0Y2hSZXNwb25zZTABEjcKBFN0b3ASFi5nb3NzaXAudjEuU3RvcFJlcXVlc3QaFy5nb3NzaXAudjEuU3RvcFJlc3BvbnNlYgZwcm90bzM");
+  fileDesc("ChRnb3NzaXAvdjEvaG9zdC5wcm90bxIJZ29zc2lwLnYxIhEKD0Rlc2NyaWJlUmVxdWVzdCLKAQoQRGVzY3JpYmVSZXNwb25zZRIPCgd2ZXJzaW9uGAEgASgJEhEKCXBlZXJfcG9ydBgCIAEoDRINCgVlcG9jaBgDIAEoBBIjCgVub2RlcxgEIAMoCzIULmdvc3NpcC52MS5Ob2RlUmFuZ2USEgoKbm9kZV9jb3VudBgFIAEoDRISCgpyZXBldGl0aW9uGAYgASgNEg0KBXJvdW5kGAcgASgNEicKCWFnZ3JlZ2F0ZRgIIAEoDjIULmdvc3NpcC52MS5BZ2dyZWdhdGUiJwoJTm9kZVJhbmdlEg0KBWZpcnN0GAEgASgNEgsKA2VuZBgCIAEoDSI8CgRQZWVyEiMKBW5vZGVzGAEgASgLMhQuZ29zc2lwLnYxLk5vZGVSYW5nZRIPCgdhZGRyZXNzGAIgASgJIisKBUdyYXBoEg8KB2RlZ3JlZXMYASADKA0SEQoJbmVpZ2hib3JzGAIgAygNIucDChBDb25maWd1cmVSZXF1ZXN0Eg0KBWVwb2NoGAEgASgEEg0KBXRva2VuGAIgASgJEh8KBWdyYXBoGAMgASgLMhAuZ29zc2lwLnYxLkdyYXBoEhMKC2dyYXBoX3dvcmRzGAQgAygHEgwKBHNlZWQYBSABKAQSDwoHd2VpZ2h0cxgGIAMoARIhCgZtZW1vcnkYByABKA4yES5nb3NzaXAudjEuTWVtb3J5EhwKFHByaW9yX3BhcnRuZXJfZmFjdG9yGAggASgBEicKCWFnZ3JlZ2F0ZRgJIAEoDjIULmdvc3NpcC52MS5BZ2dyZWdhdGUSJQoIc2NoZWR1bGUYCiABKA4yEy5nb3NzaXAudjEuU2NoZWR1bGUSIwoFbm9kZXMYCyADKAsyFC5nb3NzaXAudjEuTm9kZVJhbmdlEh4KBXBlZXJzGAwgAygLMg8uZ29zc2lwLnYxLlBlZXISDQoFbmFtZXMYDSADKAkSFAoMcnVuc19hdF9vbmNlGA4gASgNEg0KBXJhdGVzGA8gAygBEiUKCGJlaGF2aW9yGBAgASgLMhMuZ29zc2lwLnYxLkJlaGF2aW9yEiEKBmZhdWx0cxgRIAEoCzIRLmdvc3NpcC52MS5GYXVsdHMSDAoEbGl2ZRgSIAEoCSJkCgZGYXVsdHMSDAoEbG9zcxgBIAEoARIiCgdvdXRhZ2VzGAIgAygLMhEuZ29zc2lwLnYxLk91dGFnZRIoCgpwYXJ0aXRpb25zGAMgAygLMhQuZ29zc2lwLnYxLlBhcnRpdGlvbiIqCglTZWxlY3Rpb24SDQoFbm9kZXMYASADKA0SDgoGcmFuZG9tGAIgASgNIk8KCER1cmF0aW9uEiUKBGtpbmQYASABKA4yFy5nb3NzaXAudjEuRHVyYXRpb25LaW5kEg0KBXNjYWxlGAIgASgBEg0KBXNoYXBlGAMgASgBIqYBCgZPdXRhZ2USIwoFbm9kZXMYASABKAsyFC5nb3NzaXAudjEuU2VsZWN0aW9uEiIKBWZpcnN0GAIgASgLMhMuZ29zc2lwLnYxLkR1cmF0aW9uEiEKBGRvd24YAyABKAsyEy5nb3NzaXAudjEuRHVyYXRpb24SHwoCdXAYBCABKAsyEy5nb3NzaXAudjEuRHVyYXRpb24SDwoHZm9yZ2V0cxgFIAEoCCJeCglQYXJ0aXRpb24SIwoFbm9kZXMYASABKAsyFC5nb3NzaXAudjEuU2VsZWN0aW9uEgwKBGZyb20YAiABKA0SDQoFdW50aWwYAyABKA0SDwoHb25lX3dheRgEIAEoCCKmAQoIQmVoYXZpb3ISEAoIcHJvdG9jb2wYASABKAkSDwoHZmFuX291dBgCIAEoDRIlCghpbnRlcmVzdBgDIAEoCzITLmdvc3NpcC52MS5JbnRlcmVzdBIXCg9wcm90b2NvbF9zaGEyNTYYBCABKAkSJQoIbGVhcm5pbmcYBSABKAsyEy5nb3NzaXAudjEuTGVhcm5pbmcSEAoIc2V0dGluZ3MYBiABKAkizwQKCExlYXJuaW5nEhAKCHN0cmF0ZWd5GAEgASgJEhcKD3N0cmF0ZWd5X3NoYTI1NhgCIAEoCRI3CgpwYXJhbWV0ZXJzGAMgAygLMiMuZ29zc2lwLnYxLkxlYXJuaW5nLlBhcmFtZXRlcnNFbnRyeRIzCghtZWFzdXJlcxgEIAMoCzIhLmdvc3NpcC52MS5MZWFybmluZy5NZWFzdXJlc0VudHJ5EjcKCmF0dHJpYnV0ZXMYBSADKAsyIy5nb3NzaXAudjEuTGVhcm5pbmcuQXR0cmlidXRlc0VudHJ5Eg8KB251bWJlcnMYBiADKAESQAoPZWRnZV9hdHRyaWJ1dGVzGAcgAygLMicuZ29zc2lwLnYxLkxlYXJuaW5nLkVkZ2VBdHRyaWJ1dGVzRW50cnkaRwoPUGFyYW1ldGVyc0VudHJ5EgsKA2tleRgBIAEoCRIjCgV2YWx1ZRgCIAEoCzIULmdvc3NpcC52MS5QYXJhbWV0ZXI6AjgBGkMKDU1lYXN1cmVzRW50cnkSCwoDa2V5GAEgASgJEiEKBXZhbHVlGAIgASgLMhIuZ29zc2lwLnYxLk51bWJlcnM6AjgBGkUKD0F0dHJpYnV0ZXNFbnRyeRILCgNrZXkYASABKAkSIQoFdmFsdWUYAiABKAsyEi5nb3NzaXAudjEuTnVtYmVyczoCOAEaSQoTRWRnZUF0dHJpYnV0ZXNFbnRyeRILCgNrZXkYASABKAkSIQoFdmFsdWUYAiABKAsyEi5nb3NzaXAudjEuTnVtYmVyczoCOAEiNgoJUGFyYW1ldGVyEhAKBm51bWJlchgBIAEoAUgAEg4KBHdvcmQYAiABKAlIAEIHCgV2YWx1ZSIZCgdOdW1iZXJzEg4KBnZhbHVlcxgBIAMoASIyCghJbnRlcmVzdBINCgVibGluZBgBIAEoCBIMCgRjb2luGAIgASgIEgkKAWsYAyABKA0iEwoRQ29uZmlndXJlUmVzcG9uc2UiTgoMUmVzZXRSZXF1ZXN0Eg0KBWVwb2NoGAEgASgEEhIKCnJlcGV0aXRpb24YAiABKA0SDQoFc3RhcnQYAyADKAESDAoEbGFuZRgEIAEoDSIPCg1SZXNldFJlc3BvbnNlInIKC1BsYXlSZXF1ZXN0Eg0KBWVwb2NoGAEgASgEEhIKCnJlcGV0aXRpb24YAiABKA0SEwoLZmlyc3Rfcm91bmQYAyABKA0SDgoGcm91bmRzGAQgASgNEg0KBXN0YXJ0GAUgAygBEgwKBGxhbmUYBiABKA0iWwoMUGxheVJlc3BvbnNlEiYKBnJvdW5kcxgBIAMoCzIWLmdvc3NpcC52MS5QbGF5ZWRSb3VuZBIjCgd0cmFmZmljGAIgASgLMhIuZ29zc2lwLnYxLlRyYWZmaWMiNwoPUGxheUVhY2hSZXF1ZXN0EiQKBHBsYXkYASABKAsyFi5nb3NzaXAudjEuUGxheVJlcXVlc3QiSQoQUGxheUVhY2hSZXNwb25zZRIMCgRsYW5lGAEgASgNEicKBnBsYXllZBgCIAEoCzIXLmdvc3NpcC52MS5QbGF5UmVzcG9uc2UiVgoHVHJhZmZpYxISCgpzZW50X2J5dGVzGAEgASgEEg8KB3JldHJpZXMYAiABKAQSEQoJbGF0ZW5jaWVzGAMgAygNEhMKC3JvdW5kX2J5dGVzGAQgAygEItACCgtQbGF5ZWRSb3VuZBINCgVyb3VuZBgBIAEoDRIRCglleGNoYW5nZXMYAiABKA0SDgoGdXNlZnVsGAMgASgNEg4KBnZhbHVlcxgEIAMoARIWCg5wYXJ0aWNpcGF0aW9ucxgFIAMoDRIQCghtZXNzYWdlcxgGIAEoDRIOCgZydW1vcnMYByABKA0SEQoJc3ByZWFkaW5nGAggASgNEhAKCGFycml2YWxzGAkgAygNEgwKBGxvc3QYCiABKA0SDAoEaGVsZBgLIAMoARIPCgdtaXNzaW5nGAwgAygBEjIKBmNvdW50cxgNIAMoCzIiLmdvc3NpcC52MS5QbGF5ZWRSb3VuZC5Db3VudHNFbnRyeRIQCghpc19zdHVjaxgOIAEoCBotCgtDb3VudHNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKA06AjgBInkKD1BsYXlMaXZlUmVxdWVzdBINCgVlcG9jaBgBIAEoBBIPCgVwcm9iZRgCIAEoCEgAEi0KB3ByZXBhcmUYAyABKAsyGi5nb3NzaXAudjEuTGl2ZVByZXBhcmF0aW9uSAASDwoFc3RhcnQYBCABKAFIAEIGCgRzdGVwIkQKD0xpdmVQcmVwYXJhdGlvbhIKCgJpZBgBIAEoDRISCgpyZXBldGl0aW9uGAIgASgNEhEKCWxhdGVuY2llcxgDIAMoDSJ7ChBQbGF5TGl2ZVJlc3BvbnNlEiUKBWxpbmtzGAEgASgLMhQuZ29zc2lwLnYxLkxpdmVMaW5rc0gAEg8KBWNsb2NrGAIgASgBSAASJQoFZmFjdHMYAyABKAsyFC5nb3NzaXAudjEuTGl2ZUZhY3RzSABCCAoGYW5zd2VyIi8KCUxpdmVMaW5rcxIiCgVsaW5rcxgBIAMoCzITLmdvc3NpcC52MS5MaXZlTGluayJACghMaXZlTGluaxISCgpyb3VuZF90cmlwGAEgASgBEhAKCHNob3J0ZXN0GAIgASgBEg4KBm9mZnNldBgDIAEoASJQCglMaXZlRmFjdHMSDQoFZmFjdHMYASABKAwSDQoFdW50aWwYAiABKAESJQoIbGF0ZW5lc3MYAyABKAsyEy5nb3NzaXAudjEuTGF0ZW5lc3MiNAoITGF0ZW5lc3MSDgoGdGltZXJzGAEgASgBEgsKA3A5ORgCIAEoARILCgNtYXgYAyABKAEi5gEKCkxpdmVTdGF0dXMSEgoKcmVwZXRpdGlvbhgBIAEoDRIMCgR0aW1lGAIgASgBEg8KB3dhcm1fdXAYAyABKAESEAoIZHVyYXRpb24YBCABKAESDAoEc2VudBgFIAEoARISCgpzZW50X2J5dGVzGAYgASgBEhAKCHJlY2VpdmVkGAcgASgBEhEKCWRlbGl2ZXJlZBgIIAEoARIUCgxxdWV1ZWRfYnl0ZXMYCSABKAESJQoIbGF0ZW5lc3MYCiABKAsyEy5nb3NzaXAudjEuTGF0ZW5lc3MSDwoHaXNfb3ZlchgLIAEoCCIPCg1WYWx1ZXNSZXF1ZXN0IjUKDlZhbHVlc1Jlc3BvbnNlEiMKBW5vZGVzGAEgAygLMhQuZ29zc2lwLnYxLk5vZGVWYWx1ZSJACglOb2RlVmFsdWUSDAoEbm9kZRgBIAEoDRINCgV2YWx1ZRgCIAEoARIWCg5wYXJ0aWNpcGF0aW9ucxgDIAEoDSIeCg5IaXN0b3J5UmVxdWVzdBIMCgRub2RlGAEgASgNIjYKD0hpc3RvcnlSZXNwb25zZRIOCgZ2YWx1ZXMYASADKAESEwoLZmlyc3Rfcm91bmQYAiABKA0iEAoOSW5zcGVjdFJlcXVlc3QikQEKD0luc3BlY3RSZXNwb25zZRINCgVlcG9jaBgBIAEoBBISCgpyZXBldGl0aW9uGAIgASgNEg0KBXJvdW5kGAMgASgNEicKBW5vZGVzGAQgAygLMhguZ29zc2lwLnYxLkluc3BlY3RlZE5vZGUSIwoEbGl2ZRgFIAEoCzIVLmdvc3NpcC52MS5MaXZlU3RhdHVzIqoBCg1JbnNwZWN0ZWROb2RlEgwKBG5vZGUYASABKA0SDAoEbmFtZRgCIAEoCRINCgV2YWx1ZRgDIAEoARIWCg5wYXJ0aWNpcGF0aW9ucxgEIAEoDRImCgluZWlnaGJvcnMYBSADKAsyEy5nb3NzaXAudjEuTmVpZ2hib3ISLgoNbGFzdF9leGNoYW5nZRgGIAEoCzIXLmdvc3NpcC52MS5MYXN0RXhjaGFuZ2UiNgoITmVpZ2hib3ISDAoEbm9kZRgBIAEoDRIMCgRuYW1lGAIgASgJEg4KBndlaWdodBgDIAEoASKrAQoMTGFzdEV4Y2hhbmdlEg0KBXJvdW5kGAEgASgNEgwKBHR1cm4YAiABKA0SEQoJaW5pdGlhdGVkGAMgASgIEg0KBW90aGVyGAQgASgNEhIKCm90aGVyX25hbWUYBSABKAkSFAoMdmFsdWVfYmVmb3JlGAYgASgBEhMKC3ZhbHVlX2FmdGVyGAcgASgBEh0KBGZhdGUYCCABKA4yDy5nb3NzaXAudjEuRmF0ZSIeCg5FeHBsYWluUmVxdWVzdBIMCgRub2RlGAEgASgNIqMBCg9FeHBsYWluUmVzcG9uc2USDAoEbm9kZRgBIAEoDRIMCgRuYW1lGAIgASgJEikKCGV4Y2hhbmdlGAMgASgLMhcuZ29zc2lwLnYxLkxhc3RFeGNoYW5nZRImCgluZWlnaGJvcnMYBCADKAsyEy5nb3NzaXAudjEuTmVpZ2hib3ISDQoFZHJhd3MYBSADKAESEgoKZGVyaXZhdGlvbhgGIAEoCSIOCgxXYXRjaFJlcXVlc3QiiwEKDVdhdGNoUmVzcG9uc2USDQoFZXBvY2gYASABKAQSEgoKcmVwZXRpdGlvbhgCIAEoDRINCgVyb3VuZBgDIAEoDRIjCgVub2RlcxgEIAMoCzIULmdvc3NpcC52MS5Ob2RlVmFsdWUSIwoEbGl2ZRgFIAEoCzIVLmdvc3NpcC52MS5MaXZlU3RhdHVzIiwKC1N0b3BSZXF1ZXN0Eh0KFWRlYWRsaW5lX21pbGxpc2Vjb25kcxgBIAEoDSIOCgxTdG9wUmVzcG9uc2UqaAoJQWdncmVnYXRlEhkKFUFHR1JFR0FURV9VTlNQRUNJRklFRBAAEhUKEUFHR1JFR0FURV9NSU5JTVVNEAESFQoRQUdHUkVHQVRFX01BWElNVU0QAhISCg5BR0dSRUdBVEVfTUVBThADKp0BCghTY2hlZHVsZRIYChRTQ0hFRFVMRV9VTlNQRUNJRklFRBAAEhYKElNDSEVEVUxFX0FTQ0VORElORxABEhUKEVNDSEVEVUxFX1NIVUZGTEVEEAISEwoPU0NIRURVTEVfUkFORE9NEAMSGAoUU0NIRURVTEVfU1lOQ0hST05PVVMQBBIZChVTQ0hFRFVMRV9BU1lOQ0hST05PVVMQBSpXCgZNZW1vcnkSFgoSTUVNT1JZX1VOU1BFQ0lGSUVEEAASDwoLTUVNT1JZX05PTkUQARIQCgxNRU1PUllfUExBSU4QAhISCg5NRU1PUllfQ09NUExFWBADKpoBCgxEdXJhdGlvbktpbmQSHQoZRFVSQVRJT05fS0lORF9VTlNQRUNJRklFRBAAEhcKE0RVUkFUSU9OX0tJTkRfRklYRUQQARIdChlEVVJBVElPTl9LSU5EX0VYUE9ORU5USUFMEAISGQoVRFVSQVRJT05fS0lORF9XRUlCVUxMEAMSGAoURFVSQVRJT05fS0lORF9QQVJFVE8QBCpICgRGYXRlEhQKEEZBVEVfVU5TUEVDSUZJRUQQABIVChFGQVRFX1JFUVVFU1RfTE9TVBABEhMKD0ZBVEVfUkVQTFlfTE9TVBACMp0GCgtIb3N0U2VydmljZRJDCghEZXNjcmliZRIaLmdvc3NpcC52MS5EZXNjcmliZVJlcXVlc3QaGy5nb3NzaXAudjEuRGVzY3JpYmVSZXNwb25zZRJGCglDb25maWd1cmUSGy5nb3NzaXAudjEuQ29uZmlndXJlUmVxdWVzdBocLmdvc3NpcC52MS5Db25maWd1cmVSZXNwb25zZRI6CgVSZXNldBIXLmdvc3NpcC52MS5SZXNldFJlcXVlc3QaGC5nb3NzaXAudjEuUmVzZXRSZXNwb25zZRI3CgRQbGF5EhYuZ29zc2lwLnYxLlBsYXlSZXF1ZXN0GhcuZ29zc2lwLnYxLlBsYXlSZXNwb25zZRJHCghQbGF5RWFjaBIaLmdvc3NpcC52MS5QbGF5RWFjaFJlcXVlc3QaGy5nb3NzaXAudjEuUGxheUVhY2hSZXNwb25zZSgBMAESRwoIUGxheUxpdmUSGi5nb3NzaXAudjEuUGxheUxpdmVSZXF1ZXN0GhsuZ29zc2lwLnYxLlBsYXlMaXZlUmVzcG9uc2UoATABEj0KBlZhbHVlcxIYLmdvc3NpcC52MS5WYWx1ZXNSZXF1ZXN0GhkuZ29zc2lwLnYxLlZhbHVlc1Jlc3BvbnNlEkAKB0hpc3RvcnkSGS5nb3NzaXAudjEuSGlzdG9yeVJlcXVlc3QaGi5nb3NzaXAudjEuSGlzdG9yeVJlc3BvbnNlEkAKB0luc3BlY3QSGS5nb3NzaXAudjEuSW5zcGVjdFJlcXVlc3QaGi5nb3NzaXAudjEuSW5zcGVjdFJlc3BvbnNlEkAKB0V4cGxhaW4SGS5nb3NzaXAudjEuRXhwbGFpblJlcXVlc3QaGi5nb3NzaXAudjEuRXhwbGFpblJlc3BvbnNlEjwKBVdhdGNoEhcuZ29zc2lwLnYxLldhdGNoUmVxdWVzdBoYLmdvc3NpcC52MS5XYXRjaFJlc3BvbnNlMAESNwoEU3RvcBIWLmdvc3NpcC52MS5TdG9wUmVxdWVzdBoXLmdvc3NpcC52MS5TdG9wUmVzcG9uc2ViBnByb3RvMw");
 
 /**
  * @generated from message gossip.v1.DescribeRequest
@@ -294,6 +294,15 @@ export type ConfigureRequest = Message<"gossip.v1.ConfigureRequest"> & {
    * @generated from field: gossip.v1.Faults faults = 17;
    */
   faults?: Faults | undefined;
+
+  /**
+   * For live runs, the fields time, start, redraw, tolerance and faults of the setup (src/model/setup.ts) as plain data;
+   * empty: runs are played in rounds. The nodes of each process must then be adjacent. Plain data is JSON in which a
+   * string that begins with U+0000 stands for another value: "\u0000number:NaN", "\u0000Float64Array:" and base64.
+   *
+   * @generated from field: string live = 18;
+   */
+  live: string;
 };
 
 /**
@@ -1023,6 +1032,317 @@ export const PlayedRoundSchema: GenMessage<PlayedRound> = /*@__PURE__*/
   messageDesc(file_gossip_v1_host, 24);
 
 /**
+ * @generated from message gossip.v1.PlayLiveRequest
+ */
+export type PlayLiveRequest = Message<"gossip.v1.PlayLiveRequest"> & {
+  /**
+   * @generated from field: uint64 epoch = 1;
+   */
+  epoch: bigint;
+
+  /**
+   * @generated from oneof gossip.v1.PlayLiveRequest.step
+   */
+  step: {
+    /**
+     * Measures the links to all processes. Answered with links.
+     *
+     * @generated from field: bool probe = 2;
+     */
+    value: boolean;
+    case: "probe";
+  } | {
+    /**
+     * Creates the run, which takes the messages of peers from now on. Answered with clock.
+     *
+     * @generated from field: gossip.v1.LivePreparation prepare = 3;
+     */
+    value: LivePreparation;
+    case: "prepare";
+  } | {
+    /**
+     * When the nodes start, by this host's clock. Answered with facts, about ten times a second, until the run ends.
+     *
+     * @generated from field: double start = 4;
+     */
+    value: number;
+    case: "start";
+  } | { case: undefined; value?: undefined };
+};
+
+/**
+ * Describes the message gossip.v1.PlayLiveRequest.
+ * Use `create(PlayLiveRequestSchema)` to create a new message.
+ */
+export const PlayLiveRequestSchema: GenMessage<PlayLiveRequest> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 25);
+
+/**
+ * @generated from message gossip.v1.LivePreparation
+ */
+export type LivePreparation = Message<"gossip.v1.LivePreparation"> & {
+  /**
+   * Tells the messages of this run from those of earlier ones.
+   *
+   * @generated from field: uint32 id = 1;
+   */
+  id: number;
+
+  /**
+   * From 1.
+   *
+   * @generated from field: uint32 repetition = 2;
+   */
+  repetition: number;
+
+  /**
+   * The one-way latencies between all processes, in the order of their nodes and row by row, in whole microseconds.
+   *
+   * @generated from field: repeated uint32 latencies = 3;
+   */
+  latencies: number[];
+};
+
+/**
+ * Describes the message gossip.v1.LivePreparation.
+ * Use `create(LivePreparationSchema)` to create a new message.
+ */
+export const LivePreparationSchema: GenMessage<LivePreparation> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 26);
+
+/**
+ * @generated from message gossip.v1.PlayLiveResponse
+ */
+export type PlayLiveResponse = Message<"gossip.v1.PlayLiveResponse"> & {
+  /**
+   * @generated from oneof gossip.v1.PlayLiveResponse.answer
+   */
+  answer: {
+    /**
+     * @generated from field: gossip.v1.LiveLinks links = 1;
+     */
+    value: LiveLinks;
+    case: "links";
+  } | {
+    /**
+     * This host's clock, in microseconds since 1970. It runs evenly, also if the time of its machine is set.
+     *
+     * @generated from field: double clock = 2;
+     */
+    value: number;
+    case: "clock";
+  } | {
+    /**
+     * @generated from field: gossip.v1.LiveFacts facts = 3;
+     */
+    value: LiveFacts;
+    case: "facts";
+  } | { case: undefined; value?: undefined };
+};
+
+/**
+ * Describes the message gossip.v1.PlayLiveResponse.
+ * Use `create(PlayLiveResponseSchema)` to create a new message.
+ */
+export const PlayLiveResponseSchema: GenMessage<PlayLiveResponse> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 27);
+
+/**
+ * @generated from message gossip.v1.LiveLinks
+ */
+export type LiveLinks = Message<"gossip.v1.LiveLinks"> & {
+  /**
+   * To each process, also to this one, in the order of their nodes.
+   *
+   * @generated from field: repeated gossip.v1.LiveLink links = 1;
+   */
+  links: LiveLink[];
+};
+
+/**
+ * Describes the message gossip.v1.LiveLinks.
+ * Use `create(LiveLinksSchema)` to create a new message.
+ */
+export const LiveLinksSchema: GenMessage<LiveLinks> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 28);
+
+/**
+ * What some requests to a peer have shown, in microseconds.
+ *
+ * @generated from message gossip.v1.LiveLink
+ */
+export type LiveLink = Message<"gossip.v1.LiveLink"> & {
+  /**
+   * The median round trip, and the shortest.
+   *
+   * @generated from field: double round_trip = 1;
+   */
+  roundTrip: number;
+
+  /**
+   * @generated from field: double shortest = 2;
+   */
+  shortest: number;
+
+  /**
+   * How far the peer's clock is ahead, if both directions of the shortest round trip took the same time.
+   *
+   * @generated from field: double offset = 3;
+   */
+  offset: number;
+};
+
+/**
+ * Describes the message gossip.v1.LiveLink.
+ * Use `create(LiveLinkSchema)` to create a new message.
+ */
+export const LiveLinkSchema: GenMessage<LiveLink> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 29);
+
+/**
+ * What the nodes of a host have done.
+ *
+ * @generated from message gossip.v1.LiveFacts
+ */
+export type LiveFacts = Message<"gossip.v1.LiveFacts"> & {
+  /**
+   * Six little-endian doubles for each fact, in the order of time (src/engine/live/trace.ts).
+   *
+   * @generated from field: bytes facts = 1;
+   */
+  facts: Uint8Array;
+
+  /**
+   * No later fact is before this time, in microseconds since the nodes started.
+   *
+   * @generated from field: double until = 2;
+   */
+  until: number;
+
+  /**
+   * Only with the last facts of a run.
+   *
+   * @generated from field: gossip.v1.Lateness lateness = 3;
+   */
+  lateness?: Lateness | undefined;
+};
+
+/**
+ * Describes the message gossip.v1.LiveFacts.
+ * Use `create(LiveFactsSchema)` to create a new message.
+ */
+export const LiveFactsSchema: GenMessage<LiveFacts> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 30);
+
+/**
+ * How late the timers of a host have fired after the warm-up, in microseconds.
+ *
+ * @generated from message gossip.v1.Lateness
+ */
+export type Lateness = Message<"gossip.v1.Lateness"> & {
+  /**
+   * @generated from field: double timers = 1;
+   */
+  timers: number;
+
+  /**
+   * @generated from field: double p99 = 2;
+   */
+  p99: number;
+
+  /**
+   * @generated from field: double max = 3;
+   */
+  max: number;
+};
+
+/**
+ * Describes the message gossip.v1.Lateness.
+ * Use `create(LatenessSchema)` to create a new message.
+ */
+export const LatenessSchema: GenMessage<Lateness> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 31);
+
+/**
+ * The state of a host in a live run. Counts are those of its nodes in this run, with the warm-up.
+ *
+ * @generated from message gossip.v1.LiveStatus
+ */
+export type LiveStatus = Message<"gossip.v1.LiveStatus"> & {
+  /**
+   * From 1.
+   *
+   * @generated from field: uint32 repetition = 1;
+   */
+  repetition: number;
+
+  /**
+   * Microseconds since the nodes started, and the lengths of the warm-up and of the longest run after it.
+   *
+   * @generated from field: double time = 2;
+   */
+  time: number;
+
+  /**
+   * @generated from field: double warm_up = 3;
+   */
+  warmUp: number;
+
+  /**
+   * @generated from field: double duration = 4;
+   */
+  duration: number;
+
+  /**
+   * Messages that have left its nodes, their stated sizes, and messages that have arrived.
+   *
+   * @generated from field: double sent = 5;
+   */
+  sent: number;
+
+  /**
+   * @generated from field: double sent_bytes = 6;
+   */
+  sentBytes: number;
+
+  /**
+   * @generated from field: double received = 7;
+   */
+  received: number;
+
+  /**
+   * First copies of items; with an exchange protocol, changes of values.
+   *
+   * @generated from field: double delivered = 8;
+   */
+  delivered: number;
+
+  /**
+   * Bytes of messages that wait to be written to peers.
+   *
+   * @generated from field: double queued_bytes = 9;
+   */
+  queuedBytes: number;
+
+  /**
+   * @generated from field: gossip.v1.Lateness lateness = 10;
+   */
+  lateness?: Lateness | undefined;
+
+  /**
+   * @generated from field: bool is_over = 11;
+   */
+  isOver: boolean;
+};
+
+/**
+ * Describes the message gossip.v1.LiveStatus.
+ * Use `create(LiveStatusSchema)` to create a new message.
+ */
+export const LiveStatusSchema: GenMessage<LiveStatus> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_host, 32);
+
+/**
  * @generated from message gossip.v1.ValuesRequest
  */
 export type ValuesRequest = Message<"gossip.v1.ValuesRequest"> & {
@@ -1033,7 +1353,7 @@ export type ValuesRequest = Message<"gossip.v1.ValuesRequest"> & {
  * Use `create(ValuesRequestSchema)` to create a new message.
  */
 export const ValuesRequestSchema: GenMessage<ValuesRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 25);
+  messageDesc(file_gossip_v1_host, 33);
 
 /**
  * @generated from message gossip.v1.ValuesResponse
@@ -1050,7 +1370,7 @@ export type ValuesResponse = Message<"gossip.v1.ValuesResponse"> & {
  * Use `create(ValuesResponseSchema)` to create a new message.
  */
 export const ValuesResponseSchema: GenMessage<ValuesResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 26);
+  messageDesc(file_gossip_v1_host, 34);
 
 /**
  * @generated from message gossip.v1.NodeValue
@@ -1081,7 +1401,7 @@ export type NodeValue = Message<"gossip.v1.NodeValue"> & {
  * Use `create(NodeValueSchema)` to create a new message.
  */
 export const NodeValueSchema: GenMessage<NodeValue> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 27);
+  messageDesc(file_gossip_v1_host, 35);
 
 /**
  * @generated from message gossip.v1.HistoryRequest
@@ -1098,7 +1418,7 @@ export type HistoryRequest = Message<"gossip.v1.HistoryRequest"> & {
  * Use `create(HistoryRequestSchema)` to create a new message.
  */
 export const HistoryRequestSchema: GenMessage<HistoryRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 28);
+  messageDesc(file_gossip_v1_host, 36);
 
 /**
  * @generated from message gossip.v1.HistoryResponse
@@ -1125,7 +1445,7 @@ export type HistoryResponse = Message<"gossip.v1.HistoryResponse"> & {
  * Use `create(HistoryResponseSchema)` to create a new message.
  */
 export const HistoryResponseSchema: GenMessage<HistoryResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 29);
+  messageDesc(file_gossip_v1_host, 37);
 
 /**
  * @generated from message gossip.v1.InspectRequest
@@ -1138,7 +1458,7 @@ export type InspectRequest = Message<"gossip.v1.InspectRequest"> & {
  * Use `create(InspectRequestSchema)` to create a new message.
  */
 export const InspectRequestSchema: GenMessage<InspectRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 30);
+  messageDesc(file_gossip_v1_host, 38);
 
 /**
  * @generated from message gossip.v1.InspectResponse
@@ -1169,6 +1489,13 @@ export type InspectResponse = Message<"gossip.v1.InspectResponse"> & {
    * @generated from field: repeated gossip.v1.InspectedNode nodes = 4;
    */
   nodes: InspectedNode[];
+
+  /**
+   * The latest live run; absent if the host has played none since it was configured.
+   *
+   * @generated from field: gossip.v1.LiveStatus live = 5;
+   */
+  live?: LiveStatus | undefined;
 };
 
 /**
@@ -1176,7 +1503,7 @@ export type InspectResponse = Message<"gossip.v1.InspectResponse"> & {
  * Use `create(InspectResponseSchema)` to create a new message.
  */
 export const InspectResponseSchema: GenMessage<InspectResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 31);
+  messageDesc(file_gossip_v1_host, 39);
 
 /**
  * @generated from message gossip.v1.InspectedNode
@@ -1228,7 +1555,7 @@ export type InspectedNode = Message<"gossip.v1.InspectedNode"> & {
  * Use `create(InspectedNodeSchema)` to create a new message.
  */
 export const InspectedNodeSchema: GenMessage<InspectedNode> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 32);
+  messageDesc(file_gossip_v1_host, 40);
 
 /**
  * @generated from message gossip.v1.Neighbor
@@ -1262,7 +1589,7 @@ export type Neighbor = Message<"gossip.v1.Neighbor"> & {
  * Use `create(NeighborSchema)` to create a new message.
  */
 export const NeighborSchema: GenMessage<Neighbor> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 33);
+  messageDesc(file_gossip_v1_host, 41);
 
 /**
  * An exchange from the view of one of its two nodes.
@@ -1326,7 +1653,7 @@ export type LastExchange = Message<"gossip.v1.LastExchange"> & {
  * Use `create(LastExchangeSchema)` to create a new message.
  */
 export const LastExchangeSchema: GenMessage<LastExchange> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 34);
+  messageDesc(file_gossip_v1_host, 42);
 
 /**
  * @generated from message gossip.v1.ExplainRequest
@@ -1345,7 +1672,7 @@ export type ExplainRequest = Message<"gossip.v1.ExplainRequest"> & {
  * Use `create(ExplainRequestSchema)` to create a new message.
  */
 export const ExplainRequestSchema: GenMessage<ExplainRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 35);
+  messageDesc(file_gossip_v1_host, 43);
 
 /**
  * @generated from message gossip.v1.ExplainResponse
@@ -1397,7 +1724,7 @@ export type ExplainResponse = Message<"gossip.v1.ExplainResponse"> & {
  * Use `create(ExplainResponseSchema)` to create a new message.
  */
 export const ExplainResponseSchema: GenMessage<ExplainResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 36);
+  messageDesc(file_gossip_v1_host, 44);
 
 /**
  * @generated from message gossip.v1.WatchRequest
@@ -1410,7 +1737,7 @@ export type WatchRequest = Message<"gossip.v1.WatchRequest"> & {
  * Use `create(WatchRequestSchema)` to create a new message.
  */
 export const WatchRequestSchema: GenMessage<WatchRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 37);
+  messageDesc(file_gossip_v1_host, 45);
 
 /**
  * @generated from message gossip.v1.WatchResponse
@@ -1437,6 +1764,13 @@ export type WatchResponse = Message<"gossip.v1.WatchResponse"> & {
    * @generated from field: repeated gossip.v1.NodeValue nodes = 4;
    */
   nodes: NodeValue[];
+
+  /**
+   * In a live run, in place of round and nodes: about ten times a second, and at its end.
+   *
+   * @generated from field: gossip.v1.LiveStatus live = 5;
+   */
+  live?: LiveStatus | undefined;
 };
 
 /**
@@ -1444,7 +1778,7 @@ export type WatchResponse = Message<"gossip.v1.WatchResponse"> & {
  * Use `create(WatchResponseSchema)` to create a new message.
  */
 export const WatchResponseSchema: GenMessage<WatchResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 38);
+  messageDesc(file_gossip_v1_host, 46);
 
 /**
  * @generated from message gossip.v1.StopRequest
@@ -1463,7 +1797,7 @@ export type StopRequest = Message<"gossip.v1.StopRequest"> & {
  * Use `create(StopRequestSchema)` to create a new message.
  */
 export const StopRequestSchema: GenMessage<StopRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 39);
+  messageDesc(file_gossip_v1_host, 47);
 
 /**
  * @generated from message gossip.v1.StopResponse
@@ -1476,7 +1810,7 @@ export type StopResponse = Message<"gossip.v1.StopResponse"> & {
  * Use `create(StopResponseSchema)` to create a new message.
  */
 export const StopResponseSchema: GenMessage<StopResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_host, 40);
+  messageDesc(file_gossip_v1_host, 48);
 
 /**
  * How two nodes combine their values in an exchange.
@@ -1764,6 +2098,17 @@ export const HostService: GenService<{
     methodKind: "bidi_streaming";
     input: typeof PlayEachRequestSchema;
     output: typeof PlayEachResponseSchema;
+  },
+  /**
+   * Plays this host's part of one live run. The runner sends the steps probe, prepare, start and probe to all hosts, each
+   * after all have answered the one before. The run ends with its time, with the next step, or with the stream.
+   *
+   * @generated from rpc gossip.v1.HostService.PlayLive
+   */
+  playLive: {
+    methodKind: "bidi_streaming";
+    input: typeof PlayLiveRequestSchema;
+    output: typeof PlayLiveResponseSchema;
   },
   /**
    * Returns the values of this host's nodes after the last round. If several runs are in progress, this method and the

@@ -4,7 +4,8 @@
 
 // The protocol between hosts, over TCP. Each side sends frames: a PeerFrame, prefixed by its length in bytes as a
 // varint (protobuf's delimited form). A frame is at most 16,384 bytes long. The host that opens a connection sends a
-// hello and then requests, without waiting for answers. The other host only answers, in any order.
+// hello and then requests, without waiting for answers, and one-way messages. The other host only answers requests, in
+// any order.
 
 import type { GenEnum, GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { enumDesc, fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
@@ -14,7 +15,7 @@ import type { Message, UnknownEnum } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/peer.proto.
  */
 export const file_gossip_v1_peer: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb3NzaXAvdjEvcGVlci5wcm90bxIJZ29zc2lwLnYxIsMBCglQZWVyRnJhbWUSCgoCaWQYASABKA0SJQoFaGVsbG8YAiABKAsyFC5nb3NzaXAudjEuUGVlckhlbGxvSAASKQoHcmVxdWVzdBgDIAEoCzIWLmdvc3NpcC52MS5QZWVyUmVxdWVzdEgAEiUKBXJlcGx5GAQgASgLMhQuZ29zc2lwLnYxLlBlZXJSZXBseUgAEikKB3JlZnVzYWwYBSABKAsyFi5nb3NzaXAudjEuUGVlclJlZnVzYWxIAEIGCgRib2R5IisKCVBlZXJIZWxsbxINCgV0b2tlbhgBIAEoCRIPCgd2ZXJzaW9uGAIgASgNIsEBCgtQZWVyUmVxdWVzdBINCgVlcG9jaBgBIAEoBhISCgpyZXBldGl0aW9uGAIgASgNEg0KBXJvdW5kGAMgASgNEgwKBHR1cm4YBCABKA0SEQoJaW5pdGlhdG9yGAUgASgNEg8KB3BhcnRuZXIYBiABKA0SDQoFdmFsdWUYByABKAESEQoJcGlja19vbmx5GAggASgIEgwKBGxhbmUYCSABKA0SDwoHZnVydGhlchgKIAMoARINCgVmbGFncxgLIAEoDSI6CglQZWVyUmVwbHkSDQoFdmFsdWUYASABKAESDwoHZnVydGhlchgCIAMoARINCgVmbGFncxgDIAEoDSJJCgtQZWVyUmVmdXNhbBIsCgZyZWFzb24YASABKA4yHC5nb3NzaXAudjEuUGVlclJlZnVzYWxSZWFzb24SDAoEdGV4dBgCIAEoCSraAgoRUGVlclJlZnVzYWxSZWFzb24SIwofUEVFUl9SRUZVU0FMX1JFQVNPTl9VTlNQRUNJRklFRBAAEiMKH1BFRVJfUkVGVVNBTF9SRUFTT05fV1JPTkdfVE9LRU4QARIlCiFQRUVSX1JFRlVTQUxfUkVBU09OX1dST05HX1ZFUlNJT04QAhIhCh1QRUVSX1JFRlVTQUxfUkVBU09OX09MRF9FUE9DSBADEh0KGVBFRVJfUkVGVVNBTF9SRUFTT05fU1RBTEUQBBIkCiBQRUVSX1JFRlVTQUxfUkVBU09OX1VOS05PV05fTk9ERRAFEiIKHlBFRVJfUkVGVVNBTF9SRUFTT05fT1ZFUkxPQURFRBAGEiYKIlBFRVJfUkVGVVNBTF9SRUFTT05fTk9UX0NPTkZJR1VSRUQQBxIgChxQRUVSX1JFRlVTQUxfUkVBU09OX1NUT1BQSU5HEAhiBnByb3RvMw");
+  fileDesc("ChRnb3NzaXAvdjEvcGVlci5wcm90bxIJZ29zc2lwLnYxIuYBCglQZWVyRnJhbWUSCgoCaWQYASABKA0SJQoFaGVsbG8YAiABKAsyFC5nb3NzaXAudjEuUGVlckhlbGxvSAASKQoHcmVxdWVzdBgDIAEoCzIWLmdvc3NpcC52MS5QZWVyUmVxdWVzdEgAEiUKBXJlcGx5GAQgASgLMhQuZ29zc2lwLnYxLlBlZXJSZXBseUgAEikKB3JlZnVzYWwYBSABKAsyFi5nb3NzaXAudjEuUGVlclJlZnVzYWxIABIRCgdtZXNzYWdlGAYgASgMSAASDgoEcGFydBgHIAEoDEgAQgYKBGJvZHkiKwoJUGVlckhlbGxvEg0KBXRva2VuGAEgASgJEg8KB3ZlcnNpb24YAiABKA0iwQEKC1BlZXJSZXF1ZXN0Eg0KBWVwb2NoGAEgASgGEhIKCnJlcGV0aXRpb24YAiABKA0SDQoFcm91bmQYAyABKA0SDAoEdHVybhgEIAEoDRIRCglpbml0aWF0b3IYBSABKA0SDwoHcGFydG5lchgGIAEoDRINCgV2YWx1ZRgHIAEoARIRCglwaWNrX29ubHkYCCABKAgSDAoEbGFuZRgJIAEoDRIPCgdmdXJ0aGVyGAogAygBEg0KBWZsYWdzGAsgASgNIjoKCVBlZXJSZXBseRINCgV2YWx1ZRgBIAEoARIPCgdmdXJ0aGVyGAIgAygBEg0KBWZsYWdzGAMgASgNIkkKC1BlZXJSZWZ1c2FsEiwKBnJlYXNvbhgBIAEoDjIcLmdvc3NpcC52MS5QZWVyUmVmdXNhbFJlYXNvbhIMCgR0ZXh0GAIgASgJKtoCChFQZWVyUmVmdXNhbFJlYXNvbhIjCh9QRUVSX1JFRlVTQUxfUkVBU09OX1VOU1BFQ0lGSUVEEAASIwofUEVFUl9SRUZVU0FMX1JFQVNPTl9XUk9OR19UT0tFThABEiUKIVBFRVJfUkVGVVNBTF9SRUFTT05fV1JPTkdfVkVSU0lPThACEiEKHVBFRVJfUkVGVVNBTF9SRUFTT05fT0xEX0VQT0NIEAMSHQoZUEVFUl9SRUZVU0FMX1JFQVNPTl9TVEFMRRAEEiQKIFBFRVJfUkVGVVNBTF9SRUFTT05fVU5LTk9XTl9OT0RFEAUSIgoeUEVFUl9SRUZVU0FMX1JFQVNPTl9PVkVSTE9BREVEEAYSJgoiUEVFUl9SRUZVU0FMX1JFQVNPTl9OT1RfQ09ORklHVVJFRBAHEiAKHFBFRVJfUkVGVVNBTF9SRUFTT05fU1RPUFBJTkcQCGIGcHJvdG8z");
 
 /**
  * One frame. The receiver closes the connection if a frame is invalid or has no body.
@@ -65,6 +66,28 @@ export type PeerFrame = Message<"gossip.v1.PeerFrame"> & {
      */
     value: PeerRefusal;
     case: "refusal";
+  } | {
+    /**
+     * A message between two nodes of a live run, or its last part. It is not answered, and its frame has no id. With
+     * its earlier parts, it has at most 16 MiB:
+     *   bytes 0 to 3    the id of the run (LivePreparation), like all integers here unsigned and little-endian
+     *   bytes 4 to 11   the nodes that send and receive it, 4 bytes each
+     *   bytes 12 to 17  when it has left its node, in microseconds since the nodes started
+     *   bytes 18 to 21  the length of its content
+     *   then            the content, as plain data (see ConfigureRequest.live), and zeros up to its stated size
+     *
+     * @generated from field: bytes message = 6;
+     */
+    value: Uint8Array;
+    case: "message";
+  } | {
+    /**
+     * An earlier part of such a message. The parts of two messages are never mixed.
+     *
+     * @generated from field: bytes part = 7;
+     */
+    value: Uint8Array;
+    case: "part";
   } | { case: undefined; value?: undefined };
 };
 
@@ -106,6 +129,7 @@ export const PeerHelloSchema: GenMessage<PeerHello> = /*@__PURE__*/
 /**
  * The initiator's half of an exchange. Epoch, lane, repetition, round, turn and initiator identify it. A repeated
  * request has the same identity, on this connection or another. It is applied once and gets the same reply each time.
+ * A host that is configured for live runs reads only the epoch, and the value of its reply is its clock (LiveLink).
  *
  * @generated from message gossip.v1.PeerRequest
  */

@@ -1,0 +1,52 @@
+/** A message between two nodes of a live run as bytes: the field `message` of proto/gossip/v1/peer.proto. */
+import type { Envelope } from '../../../engine/live/hosted-run.ts';
+import { LARGEST_LIVE_MESSAGE } from '../../../model/time/settings.ts';
+import { garbage } from '../../transport/transport.ts';
+import { parsePlainData, plainDataText } from './plain-data.ts';
+
+const HEAD = 22;
+
+let scratch = Buffer.alloc(4096);
+
+/** Returns the bytes of a message in the run with this id. They are valid until the next call. Throws if it is too large. */
+export function encodeEnvelope(id: number, { from, to, left, message }: Envelope): Uint8Array {
+  const text = plainDataText(message);
+  // A unit of UTF-16 takes up to 3 bytes.
+  if (HEAD + 3 * text.length > scratch.length) {
+    const length = HEAD + Buffer.byteLength(text);
+    if (length > LARGEST_LIVE_MESSAGE) {
+      throw new Error(
+        `a message takes ${length} bytes as JSON, but in a live run at most ${LARGEST_LIVE_MESSAGE}`,
+      );
+    }
+    if (length > scratch.length) scratch = Buffer.alloc(Math.min(2 * length, LARGEST_LIVE_MESSAGE));
+  }
+  const length = scratch.write(text, HEAD);
+  scratch.writeUInt32LE(id, 0);
+  scratch.writeUInt32LE(from, 4);
+  scratch.writeUInt32LE(to, 8);
+  scratch.writeUIntLE(left, 12, 6);
+  scratch.writeUInt32LE(length, 18);
+  return new Uint8Array(scratch.buffer, scratch.byteOffset, HEAD + length);
+}
+
+/**
+ * Returns the message in these bytes; null if it belongs to another run than the one with this id.
+ *
+ * @throws TransportError `garbage`
+ */
+export function decodeEnvelope(id: number | undefined, bytes: Uint8Array): Envelope | null {
+  const buffer = Buffer.isBuffer(bytes)
+    ? bytes
+    : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  const end = buffer.length < HEAD ? Infinity : HEAD + buffer.readUInt32LE(18);
+  if (end > buffer.length) throw garbage('a message is shorter than its content');
+  if (buffer.readUInt32LE(0) !== id) return null;
+  try {
+    const message = parsePlainData(buffer.toString('utf8', HEAD, end));
+    const left = buffer.readUIntLE(12, 6);
+    return { from: buffer.readUInt32LE(4), to: buffer.readUInt32LE(8), left, message };
+  } catch {
+    throw garbage('the content of a message is no plain data');
+  }
+}

@@ -1,0 +1,193 @@
+/**
+ * The runner's side of a live run. It has the hosts compare their clocks, tells them when to start, and collects their
+ * facts. No message of a node passes through it. Times are microseconds.
+ */
+import { randomInt } from 'node:crypto';
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { type ServiceError, status } from '@grpc/grpc-js';
+import { GossipError, inputError } from '../../base/errors/index.ts';
+import type * as proto from '../../base/gen/gossip/v1/host_pb.ts';
+import type { NodeRange } from '../../engine/index.ts';
+import { createJudge, type LiveMeasurements } from '../../engine/live/judge.ts';
+import type { Lateness } from '../../engine/live/trace.ts';
+import type { HostConfiguration } from '../../model/index.ts';
+import { decoded } from '../host/client/caller.ts';
+import type { HostClient } from '../host/client/index.ts';
+import type { ProcessWatcher } from './liveness.ts';
+
+/** Plays live runs on configured hosts, one at a time. */
+export interface LiveRun {
+  /** Always 0, since repetitions can be played in any order. */
+  readonly repetition: 0;
+  /**
+   * @param onProgress called with the share of the run's longest time that has passed
+   * @throws GossipError `input` if the protocol throws or exceeds a limit; `failed` if a host or a connection does
+   */
+  play(repetition: number, onProgress?: (share: number) => void): Promise<LiveMeasurements>;
+}
+
+/** A process with its nodes, and its name for messages. */
+interface Host extends NodeRange {
+  readonly client: HostClient;
+  readonly name: string;
+}
+
+type Step = NonNullable<MessageInitShape<typeof proto.PlayLiveRequestSchema>['step']>;
+type Answer = proto.PlayLiveResponse['answer'];
+/** By host, its links to all hosts. */
+type Links = readonly (readonly proto.LiveLink[])[];
+
+/** The start is this long after the last host is prepared, plus twice the time that preparing took. */
+const LEAD = 50_000;
+
+/** Creates the live runs of hosts that are configured in this epoch. */
+export function createLiveRun(
+  configuration: HostConfiguration,
+  hosts: readonly Host[],
+  epoch: bigint,
+  { watch }: ProcessWatcher,
+): LiveRun {
+  const { warmUp, duration } = configuration.time!;
+
+  async function play(
+    { ask, onFacts }: Streams,
+    repetition: number,
+    onProgress?: (share: number) => void,
+  ): Promise<LiveMeasurements> {
+    const judge = createJudge(configuration, repetition, hosts.length);
+    const before = await probeAll(ask, hosts);
+    const offsets = before.map((_, host) => offsetOf(before, host));
+    const latencies = before.map((links, a) =>
+      links.map(({ roundTrip }, b) => Math.round((roundTrip + before[b][a].roundTrip) / 4)),
+    );
+    const asked = performance.now();
+    const value = { id: randomInt(2 ** 32), repetition, latencies: latencies.flat() };
+    const clocks = await ask('clock', () => ({ case: 'prepare', value }));
+    // The clocks were read during the call, so the lead is at least LEAD plus the time of one call.
+    const start = clocks[0] + LEAD + 2000 * (performance.now() - asked);
+
+    const { promise: ended, resolve: end, reject } = Promise.withResolvers<void>();
+    const lateness: Lateness[] = [];
+    onFacts((host, { facts, until, lateness: last }) => {
+      try {
+        if (last) lateness[host] = { timers: last.timers, p99: last.p99, max: last.max };
+        const numbers = new Float64Array(new Uint8Array(facts).buffer);
+        if (!judge.add(host, numbers, last ? Infinity : until)) end();
+        if (host === 0) onProgress?.(until / (warmUp + duration));
+      } catch (error) {
+        reject(error);
+      }
+    });
+    await Promise.race([
+      ended,
+      ask(null, (host) => ({ case: 'start', value: start + offsets[host] })),
+    ]);
+    const after = await probeAll(ask, hosts);
+    return judge.end({
+      hosts: hosts.map(({ first, end }, host) => ({
+        ...{
+          first,
+          end,
+          offset: offsets[host],
+          latencies: latencies[host],
+          lateness: lateness[host],
+        },
+      })),
+      clockUncertainty: Math.max(uncertaintyOf(before, offsets), uncertaintyOf(after, offsets)),
+    });
+  }
+
+  return {
+    repetition: 0,
+    async play(repetition, onProgress) {
+      const streams = openStreams(hosts, epoch);
+      try {
+        // The watcher takes every error for a failure of hosts, after which a run is played again.
+        const played = play(streams, repetition, onProgress).catch((error) => {
+          if (error instanceof GossipError && error.code === 'input') return error;
+          throw error;
+        });
+        const result = await watch('in the live run', played);
+        if (result instanceof GossipError) throw result;
+        return result;
+      } finally {
+        streams.close();
+      }
+    },
+  };
+}
+
+async function probeAll(ask: Streams['ask'], hosts: readonly Host[]): Promise<Links> {
+  const answers = await ask('links', () => ({ case: 'probe', value: true }));
+  const wrong = answers.findIndex(({ links }) => links.length !== hosts.length);
+  if (wrong === -1) return answers.map(({ links }) => links);
+  throw new GossipError('failed', `${hosts[wrong].name} did not measure all links`);
+}
+
+/** Returns how far the clock of a host is ahead of the first one's, by the shortest round trip between the two. */
+function offsetOf(links: Links, host: number): number {
+  if (host === 0) return 0;
+  const [there, back] = [links[0][host], links[host][0]];
+  return Math.round(there.shortest <= back.shortest ? there.offset : -back.offset);
+}
+
+/**
+ * Returns the most by which two clocks may differ after their correction. A round trip bounds their true offset, however
+ * its time is split between the two directions.
+ */
+function uncertaintyOf(links: Links, offsets: readonly number[]): number {
+  const bound = (a: number, b: number) =>
+    Math.abs(links[a][b].offset - (offsets[b] - offsets[a])) + links[a][b].shortest / 2;
+  let most = 0;
+  for (let a = 0; a < links.length; a++) {
+    for (let b = 0; b < a; b++) most = Math.max(most, Math.min(bound(a, b), bound(b, a)));
+  }
+  return Math.ceil(most);
+}
+
+/** The streams of one run to all hosts. */
+interface Streams {
+  /** Sends a step to each host, and returns their answers of this case. Rejects as soon as any stream ends. */
+  ask<Case extends Answer['case'] | null>(
+    wanted: Case,
+    stepOf: (host: number) => Step,
+  ): Promise<Extract<Answer, { case: Case }>['value'][]>;
+  onFacts(listener: (host: number, facts: proto.LiveFacts) => void): void;
+  close(): void;
+}
+
+function openStreams(hosts: readonly Host[], epoch: bigint): Streams {
+  const { promise: failed, reject: fail } = Promise.withResolvers<never>();
+  const waiting: ((answer: Answer) => void)[] = [];
+  let onFacts: Parameters<Streams['onFacts']>[0] | undefined;
+  const streams = hosts.map(({ client, name }, host) =>
+    client.playLive({
+      onAnswer: ({ answer }) =>
+        answer.case === 'facts' ? onFacts?.(host, answer.value) : waiting[host]?.(answer),
+      onEnd(error) {
+        const { code, details } = (error.cause ?? {}) as Partial<ServiceError>;
+        if (code === status.INVALID_ARGUMENT) fail(inputError(decoded(details!), { cause: error }));
+        else if (code !== status.ABORTED) fail(error);
+        else fail(new GossipError('failed', `${name}: ${decoded(details!)}`, { cause: error }));
+      },
+    }),
+  );
+  failed.catch(() => {});
+  return {
+    ask(wanted, stepOf) {
+      const answers = streams.map((stream, host) => {
+        const { promise, resolve } = Promise.withResolvers<never>();
+        waiting[host] = (answer) => answer.case === wanted && resolve(answer.value as never);
+        stream.write({ epoch, step: stepOf(host) });
+        return promise;
+      });
+      return Promise.race([Promise.all(answers), failed]);
+    },
+    onFacts(listener) {
+      onFacts = listener;
+    },
+    close() {
+      for (const stream of streams) stream.cancel();
+    },
+  };
+}

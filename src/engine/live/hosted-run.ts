@@ -1,0 +1,264 @@
+/**
+ * The part of a live run that one host plays. Its nodes act by the host's clock, and what they report is recorded in
+ * place of being judged. Faults follow from the seed, so each host knows those of all nodes. The sender emulates the
+ * network: it holds a message for as long as the model lets it travel, less the latency that the real network adds.
+ * Times are microseconds since the nodes started.
+ */
+import type { HostConfiguration } from '../../model/index.ts';
+import { createTimedFaults } from '../../model/time/faults.ts';
+import { createDelay } from '../../model/time/latency.ts';
+import { LARGEST_LIVE_MESSAGE } from '../../model/time/settings.ts';
+import { createAgreement } from '../events/agreement.ts';
+import { BELIEFS } from '../events/beliefs.ts';
+import { createBroadcast } from '../events/broadcast.ts';
+import type { createDeliveries } from '../events/deliveries.ts';
+import { createExchanges } from '../events/exchanges.ts';
+import type { Hosting } from '../events/post.ts';
+import { createViews } from '../events/views.ts';
+import type { NodeRange } from '../rounds/shards/shards.ts';
+import { createFactList, FACT, type Lateness } from './trace.ts';
+
+/** A message between two nodes. */
+export interface Envelope {
+  readonly from: number;
+  readonly to: number;
+  /** When it has left its node, by the sender's clock. */
+  readonly left: number;
+  readonly message: unknown;
+}
+
+/** What the nodes of a host have done so far, with the warm-up. */
+export interface HostedCounts {
+  /** The messages that have left its nodes, also those that are then lost, and their stated sizes. */
+  sent: number;
+  sentBytes: number;
+  received: number;
+  /** First copies of items; with exchanges, changes of values. */
+  delivered: number;
+}
+
+/** The nodes of a host in a live run. */
+export interface HostedRun {
+  readonly counts: Readonly<HostedCounts>;
+  /** Takes a message for one of its nodes, which has arrived now. `advance` hands it over. */
+  receive(envelope: Envelope): void;
+  /**
+   * Plays what is due now. Returns when to call it again; null if the time of the run is up.
+   *
+   * @throws GossipError `input` if a handler throws, or the protocol exceeds a limit
+   */
+  advance(): number | null;
+  /** Returns the facts since the last call, and a time that no later fact is before. */
+  take(): { readonly facts: Float64Array[]; readonly until: number };
+  lateness(): Lateness;
+  /** Calls `end` at its nodes, and records their counters. Throws like `advance`. */
+  end(): void;
+}
+
+/** What connects the nodes of a host with the world. */
+export interface HostLinks {
+  readonly nodes: NodeRange;
+  /** Returns the time, in whole microseconds. It must not decrease, and is negative before the start. */
+  readonly clock: () => number;
+  /** Sends a message to the host of its receiver, in at least this many bytes. */
+  readonly transmit: (envelope: Envelope, bytes: number) => void;
+}
+
+/** A host looks at its clock this often, so that it notices being late also while its nodes have no timers. */
+const TICK = 10_000;
+
+/**
+ * Creates a repetition (from 1) of a configuration that has measured latencies (`onHosts`).
+ *
+ * @throws GossipError `input` if its faults exceed a limit
+ */
+export function createHostedRun(
+  configuration: HostConfiguration,
+  repetition: number,
+  { nodes: { first, end }, clock, transmit }: HostLinks,
+): HostedRun {
+  const time = configuration.time!;
+  const { warmUp, workload } = time;
+  const last = warmUp + time.duration - 1;
+  const real = createDelay(configuration, time.network.measured!, repetition);
+  const facts = createFactList();
+  const timers = createLatenessMeter();
+  const counts = { sent: 0, sentBytes: 0, received: 0, delivered: 0 };
+  const record: Recorder['record'] = (type, node, peer, detail, amount) =>
+    facts.add(driver.now(), type, node, peer, detail, amount);
+  let held = 0;
+  let tick = warmUp;
+
+  const hosting: Hosting = {
+    holds: (node) => node >= first && node < end,
+    onTimer: (due, now) => void (now >= warmUp && timers.add(now - due)),
+    carry(arrival, from, to, transport, message, bytes, kind) {
+      if (bytes > LARGEST_LIVE_MESSAGE) {
+        throw new Error(
+          `a message has ${bytes} bytes, but in a live run at most ${LARGEST_LIVE_MESSAGE}`,
+        );
+      }
+      const left = driver.now();
+      counts.sent++;
+      counts.sentBytes += bytes;
+      if (left >= warmUp) record(FACT[transport], from, to, kind, bytes);
+      if (arrival < 0) return;
+      const envelope = { from, to, left, message };
+      const due = arrival - real(from, to);
+      // A message must not overtake one that is overdue.
+      if (due <= left && held === 0) return transmit(envelope, bytes);
+      held++;
+      const release = () => {
+        held--;
+        transmit(envelope, bytes);
+      };
+      driver.at(Math.max(left, due), release, 0);
+    },
+  };
+  const faults = createTimedFaults(configuration, time, repetition);
+  const run = { configuration, time, repetition, faults, hosting };
+  const recorder = { record, counts, holds: hosting.holds };
+  const { driver } =
+    workload.kind === 'broadcast'
+      ? createBroadcast(run, workload, {
+          createDeliveries: recordDeliveries(recorder, workload.items),
+          createViews: recordViews(recorder),
+        })
+      : createExchanges(run, workload, { createAgreement: recordAgreement(recorder) });
+
+  return {
+    counts,
+    receive({ from, to, left, message }) {
+      counts.received++;
+      // Whatever the error of the clocks is, an effect comes after its cause in the trace.
+      driver.receive(Math.max(clock(), left + 1), to, from, message);
+    },
+    advance() {
+      const due = clock();
+      if (due < 0) return 0;
+      for (; tick <= Math.min(due, last); tick += TICK) timers.add(due - tick);
+      let now = due;
+      while (now <= last && driver.playDue(due, now)) now = clock();
+      return due > last ? null : Math.min(driver.next(), tick, last + 1);
+    },
+    take: () => ({ facts: facts.take(), until: driver.now() }),
+    lateness: timers.read,
+    end() {
+      for (const [index, total] of Object.values(driver.end().counters).entries()) {
+        facts.add(last, FACT.count, first, 0, index, total);
+      }
+    },
+  };
+}
+
+/** Where the factories below leave what nodes report. */
+interface Recorder extends Pick<Hosting, 'holds'> {
+  readonly counts: HostedCounts;
+  record(type: number, node: number, peer: number, detail: number, amount: number): void;
+}
+
+function recordDeliveries(
+  { record, counts, holds }: Recorder,
+  items: number,
+): typeof createDeliveries {
+  return (nodeCount) => {
+    const had = new Set<number>();
+    let published = 0;
+
+    function keyOf(node: number, item: number): number {
+      if (item >>> 0 === item && item < items) return item * nodeCount + node;
+      throw new Error(`${String(item)} is not the number of an item that was published`);
+    }
+
+    return {
+      publish(sources) {
+        for (const source of sources.filter(holds)) {
+          had.add(keyOf(source, published));
+          record(FACT.publish, source, 0, published, 0);
+        }
+        published++;
+      },
+      has: (node, item) => had.has(keyOf(node, item)),
+      deliver(node, item, from) {
+        const isFirst = had.size < had.add(keyOf(node, item)).size;
+        const isNode = from >>> 0 === from && from < nodeCount;
+        if (isFirst && !isNode) throw new Error(`deliver(${item}, ${from}) must name the sender`);
+        if (isFirst) counts.delivered++;
+        record(FACT.deliver, node, isNode ? from : node, item, 0);
+        return isFirst;
+      },
+      leave() {},
+      postpone: onlyJudged,
+      end: onlyJudged,
+    };
+  };
+}
+
+function onlyJudged(): never {
+  throw new Error('a host has only a part of the deliveries');
+}
+
+function recordViews({ record }: Recorder): typeof createViews {
+  return (...given) => {
+    const views = createViews(...given);
+    return {
+      ...views,
+      believe(node, peer, belief, time) {
+        const before = views.beliefOf(node, peer);
+        views.believe(node, peer, belief, time);
+        if (belief !== before) record(FACT.believe, node, peer, BELIEFS.indexOf(belief), 0);
+      },
+      accuse(node, peer, time) {
+        views.accuse(node, peer, time);
+        record(FACT.accuse, node, peer, 0, 0);
+      },
+    };
+  };
+}
+
+/** No host sees whether all nodes agree, so this agreement never stops the run. */
+function recordAgreement({ record, counts }: Recorder): typeof createAgreement {
+  return (run, { now }, values, beginning) => {
+    const agreement = createAgreement(run, { now, at() {}, stop() {} }, values, beginning);
+    const recorded = values.slice();
+    function note(type: number, node: number, hops: number): void {
+      recorded[node] = values[node];
+      record(type, node, 0, hops, values[node]);
+    }
+    return {
+      ...agreement,
+      hear(node, hops, hasChanged) {
+        agreement.hear(node, hops, hasChanged);
+        if (hasChanged) counts.delivered++;
+        if (hasChanged || hops > 0 || recorded[node] !== values[node]) {
+          note(hasChanged ? FACT.change : FACT.hear, node, hops);
+        }
+      },
+      restart(node) {
+        agreement.restart(node);
+        note(FACT.restart, node, 0);
+      },
+      expect: (when) => record(FACT.expect, 0, 0, 0, when),
+    };
+  };
+}
+
+/** The width of a bucket of latenesses, and their number. Beyond a second, the 99th percentile is the maximum. */
+const [STEP, STEPS] = [100, 10_000];
+
+function createLatenessMeter(): { add(lateness: number): void; read(): Lateness } {
+  const buckets = new Uint32Array(STEPS + 1);
+  let [timers, max] = [0, 0];
+  return {
+    add(lateness) {
+      timers++;
+      max = Math.max(max, lateness);
+      buckets[Math.min(STEPS, Math.ceil(lateness / STEP))]++;
+    },
+    read() {
+      let bucket = 0;
+      for (let within = buckets[0]; within < 0.99 * timers; ) within += buckets[++bucket];
+      return { timers, p99: bucket === STEPS ? max : Math.min(max, bucket * STEP), max };
+    },
+  };
+}

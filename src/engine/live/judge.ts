@@ -1,0 +1,191 @@
+/**
+ * The outcomes of a live run. The judge is a host without nodes: it plays the faults and the workload in virtual time,
+ * and passes the facts of a trace to the same meters that the event engine has. Times are microseconds since the nodes
+ * started.
+ */
+import { inputError } from '../../base/errors/index.ts';
+import type { HostConfiguration } from '../../model/index.ts';
+import { createTimedFaults } from '../../model/time/faults.ts';
+import type { Transport } from '../../model/time/network.ts';
+import { BELIEFS } from '../events/beliefs.ts';
+import { createBroadcast } from '../events/broadcast.ts';
+import { createExchanges, EXCHANGE_KINDS } from '../events/exchanges.ts';
+import { MOST_LATENESS, type TimedMeasurements, type Timekeeping } from '../events/measurements.ts';
+import { createTrafficMeter } from '../events/traffic.ts';
+import { createFactList, FACT, FACTS, type Trace, type TraceHead, WIDTH } from './trace.ts';
+
+/** What is measured in a live run, with the trace from which it follows. */
+export interface LiveMeasurements extends TimedMeasurements {
+  readonly timekeeping: Timekeeping;
+  readonly trace: Trace;
+}
+
+/** Joins the facts of the hosts of a run, and judges them. */
+export interface Judge {
+  /**
+   * Takes the next facts of a host, by its index.
+   *
+   * @param until a time that none of its later facts is before; Infinity after its last
+   * @returns whether the run goes on. Exchanges end once the nodes agree, and later facts are dropped.
+   * @throws GossipError `input` if a fact cannot have happened, or there are too many
+   */
+  add(host: number, facts: Float64Array, until: number): boolean;
+  /** Returns the outcomes, once the run does not go on. */
+  end(head: TraceHead): LiveMeasurements;
+}
+
+/** Returns the outcomes of a repetition (from 1) from its trace. Throws like Judge.add. */
+export function judgeTrace(
+  configuration: HostConfiguration,
+  repetition: number,
+  { facts, ...head }: Trace,
+): LiveMeasurements {
+  const judge = createJudge(configuration, repetition, 1);
+  for (const piece of facts) judge.add(0, piece, piece.at(-WIDTH) ?? 0);
+  judge.add(0, new Float64Array(0), Infinity);
+  return judge.end(head);
+}
+
+/** Creates the judge of a repetition (from 1) on a number of hosts. */
+export function createJudge(
+  configuration: HostConfiguration,
+  repetition: number,
+  hostCount: number,
+): Judge {
+  const meters = createMeters(configuration, repetition);
+  const kept = createFactList();
+  /** By host: its pieces that are not judged yet, and the position in the first. */
+  const hosts = Array.from({ length: hostCount }, () => ({
+    pieces: [] as Float64Array[],
+    at: 0,
+    until: 0,
+  }));
+
+  /** Judges the earliest fact before a time. Returns false if there is none, or the run has ended before it. */
+  function judgeNext(before: number): boolean {
+    let [next, time] = [-1, before];
+    for (let index = 0; index < hosts.length; index++) {
+      const { pieces, at } = hosts[index];
+      if (pieces.length === 0 || pieces[0][at] >= time) continue;
+      next = index;
+      time = pieces[0][at];
+    }
+    if (next === -1) return false;
+    const host = hosts[next];
+    const { at } = host;
+    const [piece] = host.pieces;
+    const fact: Fact = [
+      time,
+      piece[at + 1],
+      piece[at + 2],
+      piece[at + 3],
+      piece[at + 4],
+      piece[at + 5],
+    ];
+    try {
+      if (!meters.add(...fact)) return false;
+      kept.add(...fact);
+    } catch (cause) {
+      const what = `${FACTS[fact[1]] ?? 'a fact'} of node ${fact[2]} at ${time} µs of run ${repetition}`;
+      throw inputError(`${what}: ${(cause as Error).message}`, { cause });
+    }
+    host.at = (at + WIDTH) % piece.length;
+    if (host.at === 0) host.pieces.shift();
+    return true;
+  }
+
+  return {
+    add(index, facts, until) {
+      if (facts.length % WIDTH !== 0) throw inputError(`a fact must have ${WIDTH} numbers`);
+      if (facts.length > 0) hosts[index].pieces.push(facts);
+      hosts[index].until = until;
+      const known = Math.min(...hosts.map((host) => host.until));
+      while (judgeNext(known));
+      return meters.advanceTo(known - 1) && known < Infinity;
+    },
+    end: (head) => ({
+      ...meters.end(),
+      timekeeping: timekeepingOf(head),
+      trace: { ...head, facts: kept.take() },
+    }),
+  };
+}
+
+type Fact = [
+  time: number,
+  type: number,
+  node: number,
+  peer: number,
+  detail: number,
+  amount: number,
+];
+
+/** Returns the meters of a run. `add` and `advanceTo` return false if the nodes have agreed by that time. */
+function createMeters(configuration: HostConfiguration, repetition: number) {
+  const time = configuration.time!;
+  const { graph, timedProtocol } = configuration;
+  const last = time.warmUp + time.duration - 1;
+  const faults = createTimedFaults(configuration, time, repetition);
+  const hosting = { holds: () => false, carry() {}, onTimer() {} };
+  const run = { configuration, time, repetition, faults, hosting };
+  const { driver, deliveries, views, agreement, end } =
+    time.workload.kind === 'broadcast'
+      ? createBroadcast(run, time.workload)
+      : createExchanges(run, time.workload);
+  const kinds = agreement ? EXCHANGE_KINDS : (timedProtocol!.kinds ?? []);
+  const traffic = createTrafficMeter(faults, time.network.latency, kinds);
+  const counters = Object.keys(timedProtocol?.counters ?? {}).map((name): [string, number] => [
+    name,
+    0,
+  ]);
+  const isBelow = (number: number, limit: number) => number >>> 0 === number && number < limit;
+
+  function advanceTo(now: number): boolean {
+    const until = Math.min(now, last);
+    while (!driver.isStopped() && driver.next() <= until) {
+      driver.playDue(driver.next(), Math.max(driver.now(), driver.next()));
+    }
+    if (until > driver.now()) driver.playDue(until, until);
+    return !driver.isStopped();
+  }
+
+  function add(...[now, type, node, peer, detail, amount]: Fact): boolean {
+    const isInOrder = Number.isInteger(now) && now >= driver.now() && now <= last;
+    if (!isInOrder) throw new Error('its time is out of order, or after the run');
+    if (!isBelow(node, graph.nodeCount) || !isBelow(peer, graph.nodeCount)) {
+      throw new Error(`the graph has ${graph.nodeCount} nodes`);
+    }
+    if (!advanceTo(now)) return false;
+    if (isBelow(type, FACT.publish) && isBelow(detail, kinds.length || 1) && amount >= 0) {
+      traffic.add(node, peer, FACTS[type] as Transport, detail, amount);
+    } else if (deliveries && type === FACT.deliver) deliveries.deliver(node, detail, peer, now);
+    else if (deliveries && type === FACT.publish) deliveries.postpone(detail, now);
+    else if (views && type === FACT.believe) views.believe(node, peer, BELIEFS[detail], now);
+    else if (views && type === FACT.accuse) views.accuse(node, peer, now);
+    else if (type === FACT.count && isBelow(detail, counters.length)) counters[detail][1] += amount;
+    else if (agreement && type === FACT.expect) agreement.expect(amount);
+    else if (agreement && type >= FACT.hear && isBelow(type, FACT.expect)) {
+      agreement.values[node] = amount;
+      if (type === FACT.restart) agreement.restart(node);
+      else agreement.hear(node, detail, type === FACT.change);
+    } else throw new Error('this simulation has no such fact');
+    return true;
+  }
+
+  return {
+    ...{ add, advanceTo },
+    end(): TimedMeasurements {
+      const ended = driver.isStopped() ? Math.max(time.warmUp, driver.now()) : last + 1;
+      const counted = { traffic: traffic.end(ended), counters: Object.fromEntries(counters) };
+      return { ...driver.end(), ...end(), ...counted };
+    },
+  };
+}
+
+function timekeepingOf({ hosts, clockUncertainty }: TraceHead): Timekeeping {
+  const [latenessP99, latenessMax] = (['p99', 'max'] as const).map(
+    (name) => Math.max(...hosts.map(({ lateness }) => lateness[name])) / 1000,
+  );
+  const isLate = latenessP99 > MOST_LATENESS.p99 || latenessMax > MOST_LATENESS.max;
+  return { latenessP99, latenessMax, isLate, clockUncertainty: clockUncertainty / 1000 };
+}

@@ -1,0 +1,60 @@
+/** What follows from the stored trace of a live run: its outcomes, and its prediction. */
+import { inputError } from '../../base/errors/index.ts';
+import type { LiveMeasurements } from '../../engine/live/judge.ts';
+import type { HostConfiguration } from '../../model/index.ts';
+import { at } from '../plan/error-place.ts';
+import { openTraceFile, traceFile } from '../record/trace-file.ts';
+import { type RunPlace, traceKey } from '../storage/layout.ts';
+import type { Storage } from '../storage/storage.ts';
+
+/**
+ * Stores the trace of a run, and returns the outcomes for its row. If a trace is there already, because a runner was
+ * killed before the row or another one plays the same run, that one stays, and its outcomes are returned.
+ */
+export async function keepTrace(
+  storage: Storage,
+  place: RunPlace,
+  configuration: HostConfiguration,
+  played: LiveMeasurements,
+): Promise<LiveMeasurements> {
+  const options = { ifAbsent: true, contentType: 'application/gzip' };
+  const isNew = await storage.put(traceKey(place), traceFile(played.trace), options);
+  return isNew ? played : judgeStored(storage, place, configuration);
+}
+
+/**
+ * Computes the outcomes of a run from its stored trace.
+ *
+ * @throws GossipError `input` if the trace is missing or invalid
+ */
+export async function judgeStored(
+  storage: Storage,
+  place: RunPlace,
+  configuration: HostConfiguration,
+): Promise<LiveMeasurements> {
+  const trace = (await openTrace(storage, place, configuration.graph.nodeCount)).read();
+  const { judgeTrace } = await import('../../engine/live/judge.ts');
+  return at(nameOf(storage, place), () => judgeTrace(configuration, place.run, trace));
+}
+
+/**
+ * Opens the stored trace of a run on a number of nodes.
+ *
+ * @throws GossipError `input` if it is missing or invalid
+ */
+export async function openTrace(
+  storage: Storage,
+  place: RunPlace,
+  nodeCount: number,
+): Promise<ReturnType<typeof openTraceFile>> {
+  const name = nameOf(storage, place);
+  const bytes = await storage.get(traceKey(place));
+  if (bytes === null) throw inputError(`${name} is missing, and a live run cannot be repeated`);
+  const trace = openTraceFile(bytes, name);
+  if (trace.hosts.at(-1)!.end === nodeCount) return trace;
+  throw inputError(`${name} is not a trace of ${nodeCount} nodes`);
+}
+
+function nameOf(storage: Storage, place: RunPlace): string {
+  return `${storage.describe()}/${traceKey(place)}`;
+}
