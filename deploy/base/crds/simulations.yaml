@@ -217,6 +217,12 @@ spec:
                 - rule: has(self.preset) == has(oldSelf.preset) && (!has(self.preset) || self.preset == oldSelf.preset)
                   message: "spec.preset cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
+                - rule: has(self.live) == has(oldSelf.live) && (!has(self.live) || self.live == oldSelf.live)
+                  message: "spec.live cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.measurement) == has(oldSelf.measurement) && (!has(self.measurement) || self.measurement == oldSelf.measurement)
+                  message: "spec.measurement cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
                 - rule: has(self.simulationProperties) == has(oldSelf.simulationProperties) && (!has(self.simulationProperties) || self.simulationProperties == oldSelf.simulationProperties)
                   message: "spec.simulationProperties cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
@@ -952,6 +958,13 @@ spec:
                   description: "named values for the parameters of a broadcast protocol; gossip protocols lists them (default: none)"
                   type: string
                   maxLength: 1000
+                live:
+                  description: "measure on hosts, with real timers and connections, and show the prediction beside it; requires processes or pods (default: false)"
+                  type: boolean
+                measurement:
+                  description: "with live, the name that tells a measurement from its repeats; results with the same name are resumed (default: a new one each time, which the results record)"
+                  type: string
+                  pattern: ^[a-z0-9-]{1,64}$
                 simulationProperties:
                   description: further properties of the simulation, copied into its results
                   type: object

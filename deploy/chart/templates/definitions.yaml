@@ -1044,6 +1044,9 @@ spec:
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
+                live:
+                  description: "measure on hosts, with real timers and connections, and show the prediction beside it; requires processes or pods (default: false)"
+                  type: boolean
                 maxRounds:
                   description: "stop a run after this many rounds, even if it has not converged (default: 10000)"
                   maximum: 1000000000
@@ -1054,6 +1057,10 @@ spec:
                   maximum: 15
                   minimum: 1
                   type: integer
+                measurement:
+                  description: "with live, the name that tells a measurement from its repeats; results with the same name are resumed (default: a new one each time, which the results record)"
+                  pattern: ^[a-z0-9-]{1,64}$
+                  type: string
                 nodes:
                   description: "play on this many nodes, without a graph file (default: the nodes of the graph)"
                   maximum: 10000000
@@ -1570,6 +1577,12 @@ spec:
                 - message: "spec.preset cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.preset) == has(oldSelf.preset) && (!has(self.preset) || self.preset == oldSelf.preset)
+                - message: "spec.live cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.live) == has(oldSelf.live) && (!has(self.live) || self.live == oldSelf.live)
+                - message: "spec.measurement cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.measurement) == has(oldSelf.measurement) && (!has(self.measurement) || self.measurement == oldSelf.measurement)
                 - message: "spec.simulationProperties cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.simulationProperties) == has(oldSelf.simulationProperties) && (!has(self.simulationProperties) || self.simulationProperties == oldSelf.simulationProperties)

@@ -67,7 +67,12 @@ async function hostWith(faults: TransportFaults, attempts: number) {
   const stopping = new AbortController().signal;
   const process = { version: '', peerPort: 1, token: '', useToken() {}, stop() {}, stopping };
   const router = createRouterTransport((routes) => {
-    hostService(routes, host, process, createLiveHost(createTcp(), () => null));
+    hostService(
+      routes,
+      host,
+      process,
+      createLiveHost(createTcp(), () => null),
+    );
     healthService(routes, [], stopping);
   });
   const service = createClient(HostService, router);
