@@ -7,6 +7,7 @@ export { graphOf, graphsOf } from './graphs.ts';
 export { openResults, type ResultsLocation } from './location.ts';
 export { playAgain } from './play-again.ts';
 export { rebuiltGraph, summarizedGraph } from './rebuilt-graph.ts';
+export { rebuildSimulation } from './rebuilt-simulation.ts';
 export { readRecords, readRows } from './rows.ts';
 export { csvLines, jsonLines, type RunsTable, runsTable, withMeasures } from './runs-table.ts';
 export { drawSample } from './sample.ts';

@@ -1,9 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { RULES, VERSION } from '../../base/runtime/index.ts';
-import type { Strategies } from '../../model/strategies/index.ts';
-import { refuseTooLarge } from '../../simulation/estimate/views.ts';
 import {
-  createMeasurer,
   createPlayer,
   createRecorder,
   describeRuns,
@@ -12,21 +9,15 @@ import {
   type PlayedRun,
   type RecordedExecution,
   type RecordingPlayer,
-  type RecordingSetup,
-  recordedExecution,
   recordOf,
   recordRounds,
-  setupOf,
 } from '../../simulation/index.ts';
 import {
   type Manifest,
   parseManifest,
-  planOfManifest,
-  refuseUnnamedCode,
   rulesOf,
   runsPerBlockOf,
   type SimulationPlan,
-  sampleOf,
 } from '../../simulation/plan/index.ts';
 import {
   blockOfKey,
@@ -42,17 +33,8 @@ import {
   type Storage,
 } from '../../simulation/storage/index.ts';
 import { type Difference, firstDifference, lineDifference } from './difference.ts';
-import { type GivenGraphs, graphsOf } from './graphs.ts';
+import { type RebuildOptions, rebuildSimulation } from './rebuilt-simulation.ts';
 import { objectOf, type StoredRun } from './stored-run.ts';
-
-/** Options for repeating runs. */
-export interface PlayAgainOptions extends GivenGraphs {
-  readonly strategies: Strategies;
-  /** Number of threads for betweenness. */
-  readonly jobs: number;
-  readonly signal: AbortSignal;
-  readonly notice: (text: string) => void;
-}
 
 /**
  * Repeats finished runs in memory from the manifests of their simulations. Yields for each run the first difference
@@ -63,7 +45,7 @@ export interface PlayAgainOptions extends GivenGraphs {
 export async function* playAgain(
   storage: Storage,
   runs: readonly StoredRun[],
-  options: PlayAgainOptions,
+  options: RebuildOptions,
 ): AsyncGenerator<Difference | null> {
   let compare: Compare | null = null;
   let folder: string | null = null;
@@ -97,9 +79,9 @@ async function comparer(
   storage: Storage,
   folder: string,
   play: RecordingPlayer['play'],
-  options: PlayAgainOptions,
+  options: RebuildOptions,
 ): Promise<Compare> {
-  const { strategies, jobs, signal, notice } = options;
+  const { signal, notice } = options;
   const key = manifestKey(folder);
   const place = `${storage.describe()}/${key}`;
   const manifest = parseManifest(await objectOf(storage, key), place);
@@ -108,14 +90,7 @@ async function comparer(
       `${folder} was played by gossip ${manifest.versions.gossip}; this version (${VERSION.gossip}) has different simulation rules, so the runs differ`,
     );
   }
-  refuseUnnamedCode(manifest, strategies, `${storage.describe()}/${folder}`);
-  const graphs = await graphsOf(storage, folder, manifest, options);
-  const plan = await planOfManifest(manifest, place, graphs, strategies);
-  refuseTooLarge([plan]);
-  const measurer = createMeasurer({
-    ...{ jobs, signal, notice, exact: true, anew: true, sample: sampleOf(manifest) },
-  });
-  const setups = new Map<string, Promise<RecordingSetup>>();
+  const { plan, executionOf } = await rebuildSimulation(storage, folder, manifest, options);
   const compareRun = runsPerBlockOf(manifest) === null ? compareObjects : compareLines;
   const compare = compareRun(storage, { plan, manifest, signal, notice });
   const compareRow = await createCompareRow(storage, manifest, folder);
@@ -125,14 +100,8 @@ async function comparer(
     const { repetitions } = plan.spec;
     const isPlanned = graph >= 0 && run.execution <= plan.executions.length;
     if (!isPlanned || run.run > repetitions) return unplanned(run);
-    const of = `${graph} ${run.execution}`;
-    if (!setups.has(of)) {
-      setups.clear();
-      const options = { measurer, notice };
-      setups.set(of, setupOf(plan, manifest, graph, run.execution - 1, options, false));
-    }
-    const outcome = await play(await setups.get(of)!, run.run);
-    const recorded = recordedExecution(plan, manifest, graph, run.execution);
+    const { setup, recorded } = await executionOf(graph, run.execution);
+    const outcome = await play(setup, run.run);
     const difference = await compare(run, graph, recorded, outcome);
     if (difference !== null) return difference;
     const record = (graph * plan.executions.length + run.execution - 1) * repetitions + run.run;

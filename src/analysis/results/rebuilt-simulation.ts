@@ -1,0 +1,76 @@
+import type { Strategies } from '../../model/strategies/index.ts';
+import { refuseTooLarge } from '../../simulation/estimate/views.ts';
+import {
+  createMeasurer,
+  type RecordedExecution,
+  type RecordingSetup,
+  recordedExecution,
+  setupOf,
+} from '../../simulation/index.ts';
+import {
+  type Manifest,
+  planOfManifest,
+  refuseUnnamedCode,
+  type SimulationPlan,
+  sampleOf,
+} from '../../simulation/plan/index.ts';
+import { manifestKey, type Storage } from '../../simulation/storage/index.ts';
+import { type GivenGraphs, graphsOf } from './graphs.ts';
+
+/** Options for rebuilding a simulation. */
+export interface RebuildOptions extends GivenGraphs {
+  /** The custom code that the user has named. Code that is stored with results is never run. */
+  readonly strategies: Strategies;
+  /** Number of threads for betweenness. */
+  readonly jobs: number;
+  readonly signal: AbortSignal;
+  readonly notice: (text: string) => void;
+}
+
+/** A stored simulation, ready to be played. */
+export interface RebuiltSimulation {
+  readonly plan: SimulationPlan;
+  /** Returns an execution (from 1) on a graph (by its index in the plan). The last one stays in memory. */
+  executionOf(graph: number, execution: number): Promise<RebuiltExecution>;
+}
+
+/** What plays the runs of an execution on a graph, and what turns them into rows. */
+export interface RebuiltExecution {
+  readonly setup: RecordingSetup;
+  readonly recorded: RecordedExecution;
+}
+
+/**
+ * Rebuilds the simulation in a folder from its manifest.
+ *
+ * @throws GossipError `input` if its graph or custom code is missing, or it is too large for this machine
+ */
+export async function rebuildSimulation(
+  storage: Storage,
+  folder: string,
+  manifest: Manifest,
+  options: RebuildOptions,
+): Promise<RebuiltSimulation> {
+  const { strategies, jobs, signal, notice } = options;
+  refuseUnnamedCode(manifest, strategies, `${storage.describe()}/${folder}`);
+  const graphs = await graphsOf(storage, folder, manifest, options);
+  const place = `${storage.describe()}/${manifestKey(folder)}`;
+  const plan = await planOfManifest(manifest, place, graphs, strategies);
+  refuseTooLarge([plan]);
+  const measurer = createMeasurer({
+    ...{ jobs, signal, notice, exact: true, anew: true, sample: sampleOf(manifest) },
+  });
+  let last: { readonly of: string; readonly setup: Promise<RecordingSetup> } | null = null;
+  return {
+    plan,
+    async executionOf(graph, execution) {
+      const of = `${graph} ${execution}`;
+      if (last?.of !== of) {
+        const setup = setupOf(plan, manifest, graph, execution - 1, { measurer, notice }, false);
+        last = { of, setup };
+      }
+      const recorded = recordedExecution(plan, manifest, graph, execution);
+      return { setup: await last.setup, recorded };
+    },
+  };
+}
