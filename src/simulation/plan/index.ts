@@ -25,6 +25,7 @@ export {
   manifestOf,
   timestamp,
 } from './manifest-of.ts';
+export { drawMeasurement } from './measurement.ts';
 export { withoutOrderNotice } from './notices.ts';
 export type { Overrides } from './overrides.ts';
 export {
@@ -45,6 +46,7 @@ export {
   planOn,
   planSimulation,
   type SimulationPlan,
+  withMeasurement,
   withRepetitions,
   withSeed,
 } from './plan.ts';

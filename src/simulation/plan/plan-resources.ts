@@ -9,6 +9,7 @@ import { at } from './error-place.ts';
 import { withNodeLabels } from './graphs/named-nodes.ts';
 import { graphOfNodes, withNodes } from './graphs/of-nodes.ts';
 import { type LabeledGraph, selectGraphs } from './graphs/select-graphs.ts';
+import { drawMeasurement } from './measurement.ts';
 import { withSharedWork } from './model/time-of.ts';
 import {
   type Chosen,
@@ -20,7 +21,7 @@ import {
   withOverrides,
   withUsedParameters,
 } from './overrides.ts';
-import { planOn, type SimulationPlan } from './plan.ts';
+import { planOn, type SimulationPlan, withMeasurement } from './plan.ts';
 import type { SimulationSource } from './simulation.ts';
 
 /** The resources to plan, and the strategies for them. */
@@ -35,6 +36,8 @@ export interface PlanRequest {
   readonly overrides?: Overrides;
   /** The seed of Simulations that have none, if several requests must share it. Default: a new one. */
   readonly drawnSeed?: number;
+  /** The measurement of live Simulations that name none, if several requests must share it. Default: a new one. */
+  readonly drawnMeasurement?: string;
   /**
    * Adds separately given data, such as communities, to a selected graph. Throws GossipError `input` if it does not match.
    */
@@ -49,7 +52,7 @@ export interface PlanRequest {
 
 /** A planned Simulation, which can be played. */
 export interface PlannedSimulation {
-  /** The Simulation with its overrides. It names nodes by their labels. */
+  /** The Simulation with its overrides. It names nodes by their labels, and has no drawn seed or measurement. */
   readonly simulation: SimulationSource;
   readonly plan: SimulationPlan;
   /** Whether the seed was drawn, because none was given. */
@@ -74,7 +77,8 @@ export interface Planning {
 
 /**
  * Plans Simulations on the graphs that they select, in the same way for the command line, the page and a cluster. Graphs are
- * sorted by name, because their order affects the id of a simulation. Simulations without a seed share a drawn one.
+ * sorted by name, because their order affects the id of a simulation. Simulations without a seed share a drawn one,
+ * and live ones without a measurement likewise.
  */
 export async function planResources(request: PlanRequest): Promise<Planning> {
   const { resources, strategies, overrides = NO_OVERRIDES, complete = (graph) => graph } = request;
@@ -103,7 +107,7 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
   const warnings = problems.length === 0 ? unusedFields(all, overrides) : [];
 
   const graphs = resources.graphs.toSorted(({ name: a }, { name: b }) => (a < b ? -1 : 1));
-  const { drawnSeed = drawSeed() } = request;
+  const { drawnSeed = drawSeed(), drawnMeasurement = drawMeasurement() } = request;
   const planned = new Map<string, PlannedSimulation>();
   for (const given of all.flatMap((chosen) => withUsedParameters(chosen, overrides))) {
     const { seed = drawnSeed } = given.spec;
@@ -123,7 +127,11 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
       const own =
         shape && (unread.length > 0 ? [] : [graphOfNodes(shape, seed, request.mostBytes)]);
       const selected = (own ?? selectGraphs(simulation, graphs, unread)).map(complete);
-      const plan = await planOn(simulation, selected, strategies, seed);
+      const { measurement = drawnMeasurement } = simulation.spec;
+      const plan = withMeasurement(
+        await planOn(simulation, selected, strategies, seed),
+        measurement,
+      );
       if (planned.has(plan.folder)) throw twice(plan);
       const { spec } = withNodeLabels(simulation, selected);
       const drawn = spec.seed === undefined;

@@ -40,6 +40,7 @@ import { oncePerSource } from './graphs/per-source.ts';
 import { plantedOf, withPlanted } from './graphs/planted.ts';
 import { selectGraphs } from './graphs/select-graphs.ts';
 import { startOf, storedValues, withStartValues } from './graphs/start.ts';
+import { drawMeasurement } from './measurement.ts';
 import { behaviorOf } from './model/behavior-of.ts';
 import { executionsOf } from './model/executions-of.ts';
 import { faultsOf, isWithoutEffect } from './model/faults-of.ts';
@@ -168,6 +169,8 @@ export async function planOn(
   const spec = {
     ...labeled.spec,
     ...(connections && { connect: 'none' as const }),
+    ...(timed.live &&
+      !simulation.isStored && { measurement: timed.measurement ?? drawMeasurement() }),
     parameters: typedParameters(algorithm, simulation.spec.parameters),
   };
   const combinations = await executionsOf(spec, { algorithm, protocol }, place);
@@ -333,6 +336,11 @@ export function withSeed(plan: SimulationPlan, seed: number): SimulationPlan {
 /** Returns the same simulation with another number of repetitions. Repetitions that both have are the same runs. */
 export function withRepetitions(plan: SimulationPlan, repetitions: number): SimulationPlan {
   return withFields(plan, { repetitions });
+}
+
+/** Returns a live simulation as part of another measurement. Any other simulation stays as it is. */
+export function withMeasurement(plan: SimulationPlan, measurement: string): SimulationPlan {
+  return plan.spec.live ? withFields(plan, { measurement }) : plan;
 }
 
 function withFields(plan: SimulationPlan, fields: Partial<SimulationSpec>): SimulationPlan {

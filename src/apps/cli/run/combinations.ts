@@ -12,6 +12,7 @@ import {
   type SettingName,
 } from '../../../model/settings.ts';
 import {
+  drawMeasurement,
   drawSeed,
   LONGEST_NAME,
   type Overrides,
@@ -56,7 +57,7 @@ type Lists = Readonly<Record<string, readonly unknown[]>>;
 
 /** The Simulations to play with several values. */
 export interface CombinationRequest
-  extends Omit<PlanRequest, 'overrides' | 'drawnSeed' | 'defaults'> {
+  extends Omit<PlanRequest, 'overrides' | 'drawnSeed' | 'drawnMeasurement' | 'defaults'> {
   /** A value or a list for each setting of `LISTED`. A list for one fault has a key such as faults.loss. */
   readonly values: Fields;
   /** Further overrides, each of which is played with every combination. Their `favor` may be a list. */
@@ -65,7 +66,7 @@ export interface CombinationRequest
 
 /**
  * Plans Simulations with every combination of values. Their names get a word for each setting that has several values.
- * All share a drawn seed, so that their runs are paired.
+ * All share a drawn seed, so that their runs are paired, and live ones share a measurement.
  *
  * @throws GossipError `input` if there are too many combinations
  */
@@ -79,7 +80,7 @@ export async function planCombinations({
   const all = Object.fromEntries(given.map(([field, value]) => [field, [value].flat()]));
   refuseTooMany(all, groups, resources.simulations.length);
   const lists = settledLists(all);
-  const drawnSeed = drawSeed();
+  const drawn = { drawnSeed: drawSeed(), drawnMeasurement: drawMeasurement() };
   const planned = new Map<string, PlannedSimulation>();
   const warnings = new Set<string>();
   const problems: PlanProblem[] = [];
@@ -101,7 +102,7 @@ export async function planCombinations({
         spec: share.specFor(one.spec, { ...combination, ...group.fields }),
       }));
       const planning = await planResources({
-        ...{ ...request, drawnSeed, resources: { ...resources, simulations } },
+        ...{ ...request, ...drawn, resources: { ...resources, simulations } },
         overrides: overridesWith(group, combination),
         defaults: share.defaults,
       });

@@ -52,6 +52,12 @@ export function withTime(
 ): SimulationSpec {
   const { name, protocol } = loaded;
   const mode = modeWith(spec, protocol);
+  if (spec.measurement !== undefined && !spec.live) {
+    throw specError(
+      'measurement',
+      'measurement names a live measurement: add live: true (--live), or remove it',
+    );
+  }
   for (const [field, setting] of settingsWhere((one) => !appliesIn(one, mode))) {
     const usual = setting.default ?? setting.schema.safeParse(undefined).data;
     if (JSON.stringify(spec[field] ?? usual) === JSON.stringify(usual)) continue;
