@@ -1,14 +1,16 @@
 /**
- * The trace of a live run as a file: CSV with a row for each fact, compressed with gzip. Its first line is a comment with
- * what the hosts have measured, as JSON.
+ * The trace of a live run as a file: CSV with a row for each fact, compressed with gzip. Its first line is a comment that
+ * names the run and has what its hosts measured, as JSON. Its last line is a comment with the hash of all others, since
+ * a run that cannot be repeated has no other way to show damage.
  */
-import { gunzipSync, gzipSync } from 'node:zlib';
+import { createHash } from 'node:crypto';
+import { createGunzip, gzipSync } from 'node:zlib';
 import { z } from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import {
-  createFactList,
   FACT,
   FACTS,
+  type FactList,
   FIELDS,
   MOST_FACTS,
   type Trace,
@@ -16,19 +18,24 @@ import {
   WIDTH,
 } from '../../engine/live/trace.ts';
 import { LONGEST_TIME, MOST_LIVE_HOSTS } from '../../model/time/settings.ts';
+import type { RunPlace } from '../storage/layout.ts';
+import { describeRun } from '../storage/run-record.ts';
 
-/** The longest row, in bytes. */
+/** The longest first line, and the longest other one, in bytes. */
+const LONGEST_HEAD = 2 ** 20;
 const LONGEST_ROW = 96;
+const HASH = '# sha256 ';
 
 const time = z.int().min(0).max(LONGEST_TIME);
 const count = z.int().min(0);
+const name = z.string().max(1000);
 const host = z.strictObject({
   ...{ first: count, end: count, offset: z.int() },
   latencies: z.array(time).max(MOST_LIVE_HOSTS),
   lateness: z.strictObject({ timers: count, p99: time, max: time }),
 });
 const head = z.strictObject({
-  format: z.literal(1),
+  ...{ format: z.literal(1), folder: name, graph: name, execution: count, run: count },
   hosts: z
     .array(host)
     .min(1)
@@ -44,57 +51,104 @@ const head = z.strictObject({
   clockUncertainty: time,
 });
 
-/** Returns the bytes of a trace. */
-export function traceFile({ facts, hosts, clockUncertainty }: Trace): Uint8Array {
-  const first = `# ${JSON.stringify({ format: 1, hosts, clockUncertainty })}\n${FIELDS.join()}\n`;
-  const pieces = facts.map((piece) => {
+/** The run that a trace belongs to. */
+type TracedRun = Pick<RunPlace, 'folder' | 'graph' | 'execution' | 'run'>;
+
+/** Returns the bytes of a run's trace. */
+export function traceFile(
+  { facts, hosts, clockUncertainty }: Trace,
+  { folder, graph, execution, run }: TracedRun,
+): Uint8Array {
+  const first = { format: 1, folder, graph, execution, run, hosts, clockUncertainty };
+  const rows = facts.map((piece) => {
     let text = '';
     for (let at = 0; at < piece.length; at += WIDTH) {
-      text += `${piece[at]},${FACTS[piece[at + 1]]},${piece[at + 2]},${piece[at + 3]},${piece[at + 4]},${piece[at + 5]}\n`;
+      text += `${piece[at]},${FACTS[piece[at + 1]]},${piece[at + 2]},${piece[at + 3]},${piece[at + 4]},${amountText(piece[at + 5])}\n`;
     }
     return Buffer.from(text);
   });
-  return gzipSync(Buffer.concat([Buffer.from(first), ...pieces]));
+  const pieces = [Buffer.from(`# ${JSON.stringify(first)}\n${FIELDS.join()}\n`), ...rows];
+  const hash = createHash('sha256');
+  for (const piece of pieces) hash.update(piece);
+  return gzipSync(Buffer.concat([...pieces, Buffer.from(`${HASH}${hash.digest('hex')}\n`)]));
+}
+
+function amountText(amount: number): string {
+  return Object.is(amount, -0) ? '-0' : String(amount);
 }
 
 /**
- * Reads what the hosts of a run have measured, and returns a function that reads the whole trace.
+ * Checks the trace of a run, and returns what its hosts have measured. It unpacks a piece at a time, since a small file
+ * can unpack to more than memory holds.
  *
  * @param place the name of the file in messages
- * @throws GossipError `input` if the file is invalid; so does `read`, with the line
+ * @param facts takes the facts
+ * @throws GossipError `input` if the file is invalid, has been changed, or belongs to another run
  */
-export function openTraceFile(bytes: Uint8Array, place: string): TraceHead & { read(): Trace } {
-  const refuse = (why: string, cause?: unknown) =>
-    inputError(`${place} is not a trace: ${why}`, { cause });
-  let text: Buffer;
-  let json: unknown;
+export async function readTraceFile(
+  bytes: Uint8Array,
+  place: string,
+  run: TracedRun,
+  facts?: FactList,
+): Promise<TraceHead> {
+  const hash = createHash('sha256');
+  let found: z.infer<typeof head> | undefined;
+  let [number, rest, isWhole] = [1, '', false];
+  const longest = () => (number === 1 ? LONGEST_HEAD : LONGEST_ROW);
+
+  function take(line: string): void {
+    if (isWhole) throw new Error('nothing may follow the hash');
+    if (line.length > longest()) throw new Error(`it has more than ${longest()} bytes`);
+    if (number === 1) found = headOf(line);
+    else if (number === 2) {
+      if (line !== FIELDS.join()) throw new Error(`it must be ${FIELDS.join()} and a line feed`);
+    } else if (line.startsWith(HASH)) {
+      isWhole = line === HASH + hash.digest('hex');
+      if (isWhole) return;
+      throw new Error('the lines before it have another hash, so the file has been changed');
+    } else if (number - 2 > MOST_FACTS) throw new Error(`a run has at most ${MOST_FACTS} facts`);
+    else addFact(line, facts);
+  }
+
   try {
-    text = gunzipSync(bytes, { maxOutputLength: MOST_FACTS * LONGEST_ROW });
-    json = JSON.parse(text.toString('utf8', 2, Math.min(text.indexOf('\n'), 2 ** 20)));
-  } catch (error) {
-    throw refuse((error as Error).message, error);
-  }
-  const { data, error } = head.safeParse(json);
-  if (error) throw refuse(`line 1: ${error.issues[0].path.join('.')}: ${error.issues[0].message}`);
-  const { hosts, clockUncertainty } = data;
-
-  function read(): Trace {
-    const facts = createFactList();
-    let at = text.indexOf('\n') + 1;
-    for (let line = 2; at < text.length || line === 2; line++) {
-      const end = text.indexOf('\n', at);
-      const row = end === -1 || end - at > LONGEST_ROW ? '' : text.toString('latin1', at, end);
-      at = end + 1;
-      if (line === 2 && row === FIELDS.join()) continue;
-      const cells = row.split(',');
-      const [when, , node, peer, detail, amount] = cells.map(Number);
-      const isFact = cells.length === WIDTH && Object.hasOwn(FACT, cells[1]) && !cells.includes('');
-      if (line === 2 || !isFact) throw refuse(`line ${line} must have ${FIELDS.join()}`);
-      if (line - 2 > MOST_FACTS) throw refuse(`it has more than ${MOST_FACTS} facts`);
-      facts.add(when, FACT[cells[1] as keyof typeof FACT], node, peer, detail, amount);
+    for await (const piece of createGunzip({ chunkSize: 2 ** 16 }).end(bytes)) {
+      const lines = (rest + piece.toString('latin1')).split('\n');
+      rest = lines.pop()!;
+      // Hashing each line on its own takes several times as long.
+      const end = lines.findIndex((line) => line.startsWith(HASH));
+      const hashed = end === -1 ? lines : lines.slice(0, end);
+      if (!isWhole && hashed.length > 0) hash.update(`${hashed.join('\n')}\n`, 'latin1');
+      for (const line of lines) {
+        take(line);
+        number++;
+      }
+      if (rest.length > (isWhole ? 0 : longest())) take(rest);
     }
-    return { hosts, clockUncertainty, facts: facts.take() };
+    if (!isWhole) throw new Error('the file ends before its hash, so it is incomplete');
+  } catch (cause) {
+    const { message, errno } = cause as NodeJS.ErrnoException;
+    const where = errno === undefined ? `line ${number}` : 'gzip';
+    throw inputError(`${place} is not a valid trace: ${where}: ${message}`, { cause });
   }
+  const [is, wanted] = [found!, run].map((one) => `${describeRun(one)} in ${one.folder}`);
+  if (is !== wanted) throw inputError(`${place}: expected the trace of ${wanted}, found ${is}`);
+  return { hosts: found!.hosts, clockUncertainty: found!.clockUncertainty };
+}
 
-  return { hosts, clockUncertainty, read };
+function headOf(line: string): z.infer<typeof head> {
+  if (!line.startsWith('# {')) throw new Error('it must be # and a JSON object');
+  const { data, error } = head.safeParse(JSON.parse(line.slice(2)));
+  if (data !== undefined) return data;
+  const [{ path, message }] = error.issues;
+  throw new Error(path.length === 0 ? message : `${path.join('.')}: ${message}`);
+}
+
+const ROW = /^(\d{1,15}),([a-z]+),(\d{1,10}),(\d{1,10}),(\d{1,10}),(.+)$/;
+
+function addFact(row: string, facts?: FactList): void {
+  const [, time, type, node, peer, detail, amount] = ROW.exec(row) ?? [];
+  if (!Object.hasOwn(FACT, type) || amountText(+amount) !== amount) {
+    throw new Error(`it must have ${FIELDS.join()}: a known fact, and numbers`);
+  }
+  facts?.add(+time, FACT[type as keyof typeof FACT], +node, +peer, +detail, +amount);
 }

@@ -1,9 +1,10 @@
 /** What follows from the stored trace of a live run: its outcomes, and its prediction. */
 import { inputError } from '../../base/errors/index.ts';
 import type { LiveMeasurements } from '../../engine/live/judge.ts';
+import { createFactList, type FactList, type TraceHead } from '../../engine/live/trace.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { at } from '../plan/error-place.ts';
-import { openTraceFile, traceFile } from '../record/trace-file.ts';
+import { readTraceFile, traceFile } from '../record/trace-file.ts';
 import { type RunPlace, traceKey } from '../storage/layout.ts';
 import type { Storage } from '../storage/storage.ts';
 
@@ -18,7 +19,7 @@ export async function keepTrace(
   played: LiveMeasurements,
 ): Promise<LiveMeasurements> {
   const options = { ifAbsent: true, contentType: 'application/gzip' };
-  const isNew = await storage.put(traceKey(place), traceFile(played.trace), options);
+  const isNew = await storage.put(traceKey(place), traceFile(played.trace, place), options);
   return isNew ? played : judgeStored(storage, place, configuration);
 }
 
@@ -32,25 +33,32 @@ export async function judgeStored(
   place: RunPlace,
   configuration: HostConfiguration,
 ): Promise<LiveMeasurements> {
-  const trace = (await openTrace(storage, place, configuration.graph.nodeCount)).read();
+  const facts = createFactList();
+  const head = await openTrace(storage, place, configuration.graph.nodeCount, facts);
+  const trace = { ...head, facts: facts.take() };
   const { judgeTrace } = await import('../../engine/live/judge.ts');
   return at(nameOf(storage, place), () => judgeTrace(configuration, place.run, trace));
 }
 
 /**
- * Opens the stored trace of a run on a number of nodes.
+ * Checks the stored trace of a run on a number of nodes, and returns what its hosts have measured.
  *
- * @throws GossipError `input` if it is missing or invalid
+ * @param facts takes the facts
+ * @throws GossipError `input` if it is missing, invalid, or that of another run
  */
 export async function openTrace(
   storage: Storage,
   place: RunPlace,
   nodeCount: number,
-): Promise<ReturnType<typeof openTraceFile>> {
+  facts?: FactList,
+): Promise<TraceHead> {
   const name = nameOf(storage, place);
   const bytes = await storage.get(traceKey(place));
-  if (bytes === null) throw inputError(`${name} is missing, and a live run cannot be repeated`);
-  const trace = openTraceFile(bytes, name);
+  if (bytes === null)
+    throw inputError(
+      `${name} is missing, and a live run does not follow from its seed: restore the file`,
+    );
+  const trace = await readTraceFile(bytes, name, place, facts);
   if (trace.hosts.at(-1)!.end === nodeCount) return trace;
   throw inputError(`${name} is not a trace of ${nodeCount} nodes`);
 }

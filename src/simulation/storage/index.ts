@@ -31,6 +31,7 @@ export {
   simulationFolder,
   summaryKey,
   timingsCsvKey,
+  traceKey,
 } from './layout.ts';
 export { delayOf } from './minio-errors.ts';
 export { openStorage, openStorageToWrite } from './open.ts';
