@@ -3,7 +3,7 @@ import { isInteger, numberOf, settingsWhere, settingText } from '../../model/set
 import { connectionOf, type Manifest } from '../plan/manifest.ts';
 import { ROUNDS_FORM, type RowForm, timedForm } from '../storage/run-record.ts';
 import { type Cell, RUN_COLUMNS } from '../storage/runs-csv.ts';
-import { OF_MEMBERSHIP, OUTCOME } from './outcomes.ts';
+import { hasOutcome, OUTCOME, UNRESERVED } from './outcomes.ts';
 import { type OutcomesOrigin, outcomesOf } from './record-of.ts';
 
 /** A column of a table of runs. */
@@ -51,6 +51,9 @@ const ADDED = { name: 'added_edges', type: 'integer', field: 'addedEdges' } as c
 /** The names of both. */
 export const CONNECTION_COLUMNS: readonly string[] = [LEFT_OUT.name, ADDED.name];
 
+/** The settings of live simulations. Others may have counters and parameters of these names. */
+export const LIVE_COLUMNS: readonly string[] = ['live', 'measurement'];
+
 /** Number of digits of a graph's hash in a table: enough to tell graphs apart. */
 const SHORT_HASH = 12;
 /** Parameters that have columns in every table. The columns are numeric, except for `favor`. */
@@ -61,8 +64,10 @@ const PREFIXES =
   /^(bytes_per_s|property|parameter|setting|graph|crash|churn|partition|pause|until|interest)_/;
 
 /** Checks whether tables of runs can have a column of this name that is no counter of a timed protocol. */
-export function isReservedColumn(name: string, isMembership: boolean): boolean {
-  if (OF_MEMBERSHIP.includes(name)) return isMembership;
+export function isReservedColumn(name: string, isMembership: boolean, isLive = false): boolean {
+  if (LIVE_COLUMNS.includes(name)) return isLive;
+  const timedKind = { ...(isMembership && { views: 'full' as const }), ...(isLive && { isLive }) };
+  if (UNRESERVED.includes(name)) return hasOutcome({ timedKind }, name);
   const settings = settingsWhere(() => true).flatMap(([field, setting]) => [
     wordsOf(field, '_'),
     setting.column ?? numberOf(field, setting, '0')?.[0],

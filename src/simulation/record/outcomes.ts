@@ -310,24 +310,31 @@ export const OUTCOME = Object.fromEntries(
   ]),
 ) as Readonly<Record<OutcomeName, RunOutcome>>;
 
-const WITHOUT_VIEWS = { hasRegions: true, kinds: [], counters: {} };
+/** Returns the names of the outcomes that some simulations in time of this sort have. */
+function namesWith(sort: Pick<TimedKind, 'views' | 'isLive'> = {}): string[] {
+  const kind = { hasRegions: true, kinds: [], counters: {}, ...sort };
+  return OUTCOMES_IN_TIME.filter(({ exists }) =>
+    [true, false].some((is) => exists?.({ ...kind, isBroadcast: is, isMean: !is }) ?? true),
+  ).map(({ name }) => name);
+}
+
+const [OF_ALL, WITH_LIVE] = [namesWith(), namesWith({ isLive: true })];
 
 /**
- * The names of the outcomes that only membership protocols have. Other protocols may have counters and parameters of
- * these names, so such a column has this meaning only with `views`.
+ * The names of the outcomes that only membership protocols or only live runs have. Other simulations may have counters
+ * and parameters of these names, so such a column has this meaning only where `hasOutcome` says so.
  */
-export const OF_MEMBERSHIP: readonly string[] = OUTCOMES_IN_TIME.filter(({ exists }) =>
-  [true, false].every(
-    (is) => exists?.({ ...WITHOUT_VIEWS, isBroadcast: is, isMean: !is }) === false,
-  ),
-).map(({ name }) => name);
+export const UNRESERVED: readonly string[] = OUTCOMES_IN_TIME.map(({ name }) => name).filter(
+  (name) => !OF_ALL.includes(name),
+);
 
 /** Checks whether a column of this name, if some runs have it, can be one of the outcomes that are declared here. */
 export function hasOutcome(
-  { timedKind }: { readonly timedKind?: TimedKind },
+  { timedKind }: { readonly timedKind?: Pick<TimedKind, 'views' | 'isLive'> },
   name: string,
 ): boolean {
-  return timedKind?.views !== undefined || !OF_MEMBERSHIP.includes(name);
+  if (!UNRESERVED.includes(name)) return true;
+  return (WITH_LIVE.includes(name) ? timedKind?.isLive : timedKind?.views) !== undefined;
 }
 
 /** Checks whether a row is that of a run in time. */

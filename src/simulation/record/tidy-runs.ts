@@ -16,7 +16,7 @@ import {
 import { type Manifest, timedKindOf } from '../plan/manifest.ts';
 import { type Cell, type PartialRunRow, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { type Cells, type Column, describeRuns, mergeColumns } from './describe-runs.ts';
-import { isTimedRow, OF_MEMBERSHIP, OUTCOME, OUTCOMES } from './outcomes.ts';
+import { isTimedRow, OUTCOME, OUTCOMES, UNRESERVED } from './outcomes.ts';
 import { outcomesOf } from './record-of.ts';
 
 /** The columns of the runs of several simulations after RUN_COLUMNS, and the cells of their settings. */
@@ -50,7 +50,7 @@ const ABSENT: ReadonlyMap<string, number | string> = new Map<string, number | st
 
 /** Returns what a column holds for a simulation to which it does not apply; null for an outcome. */
 export function absentCell({ name, type }: Column): Cell {
-  if (Object.hasOwn(OUTCOME, name) && !OF_MEMBERSHIP.includes(name)) return null;
+  if (Object.hasOwn(OUTCOME, name) && !UNRESERVED.includes(name)) return null;
   return ABSENT.get(name) ?? (type === 'text' ? 'none' : NO_NUMBER);
 }
 
@@ -140,7 +140,11 @@ export function tidyRuns(
         cell,
       ]),
     );
-  const settings = manifests.map((manifest) => renamed(settingCells(manifest?.spec ?? PUBLISHED)));
+  // Only tables with live runs say which runs are not live.
+  const notLive = manifests.some((manifest) => manifest?.spec.live) && { live: 'false' };
+  const settings = manifests.map((manifest) =>
+    renamed({ ...notLive, ...settingCells(manifest?.spec ?? PUBLISHED) }),
+  );
   const taken = new Set([...measures, ...described.map(({ name }) => name)]);
   const others = new Set([
     ...RUN_COLUMNS,

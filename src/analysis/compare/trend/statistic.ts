@@ -16,12 +16,12 @@ import {
 } from '../../../base/statistics/index.ts';
 import {
   hasOutcome,
-  OF_MEMBERSHIP,
   OUTCOME,
   OUTCOMES,
   OUTCOMES_IN_TIME,
   type OutcomeName,
   type RunOutcome,
+  UNRESERVED,
 } from '../../../simulation/record/outcomes.ts';
 import { COUNTER_UNIT, TIMED_OUTCOMES } from '../../../simulation/record/timed-outcomes.ts';
 import { hasEndingFault } from '../../results/faults.ts';
@@ -228,7 +228,7 @@ function sourcesOf(kinds: Kinds): Map<string, Source> {
       : []),
     ...ownOutcomes(kinds)
       .filter(
-        ({ name }) => !OF_MEMBERSHIP.includes(name) || !kinds.some((one) => hasOutcome(one, name)),
+        ({ name }) => !UNRESERVED.includes(name) || !kinds.some((one) => hasOutcome(one, name)),
       )
       .map((outcome): [string, Source] => [outcome.name, sourceOf(outcome)]),
   ]);

@@ -242,7 +242,9 @@ export function kindOf(spec: SimulationSpec, { protocol, file }: LoadedProtocol)
   const isBroadcast = isTimedProtocol(protocol);
   const { kinds = [], counters = {} } = isBroadcast ? protocol : {};
   const { membership } = isMembership(protocol) ? protocol : {};
-  const taken = Object.keys(counters).find((name) => isReservedColumn(name, !!membership));
+  const taken = Object.keys(counters).find((name) =>
+    isReservedColumn(name, !!membership, spec.live),
+  );
   if (taken !== undefined) {
     throw inputError(`${file}: the counter ${taken} has the name of another column: rename it`);
   }
