@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
+import { GossipError } from '../../base/errors/index.ts';
 import { RULES, VERSION } from '../../base/runtime/index.ts';
 import {
   createPlayer,
@@ -19,6 +20,7 @@ import {
   runsPerBlockOf,
   type SimulationPlan,
 } from '../../simulation/plan/index.ts';
+import { judgeStored } from '../../simulation/run/live.ts';
 import {
   blockOfKey,
   type Content,
@@ -38,7 +40,8 @@ import { objectOf, type StoredRun } from './stored-run.ts';
 
 /**
  * Repeats finished runs in memory from the manifests of their simulations. Yields for each run the first difference
- * between the stored results and the new ones, or null if all bytes are equal, including its line of runs.csv.
+ * between the stored results and the new ones, or null if all bytes are equal, including its line of runs.csv. A live
+ * run cannot be repeated: its results are recomputed from its trace, and an error is yielded if that is missing or invalid.
  *
  * @throws GossipError `input` if a simulation cannot be repeated, because its manifest, graph or strategy is missing
  */
@@ -46,7 +49,7 @@ export async function* playAgain(
   storage: Storage,
   runs: readonly StoredRun[],
   options: RebuildOptions,
-): AsyncGenerator<Difference | null> {
+): AsyncGenerator<Difference | GossipError | null> {
   let compare: Compare | null = null;
   let folder: string | null = null;
   const player = recordRounds(createPlayer());
@@ -72,7 +75,7 @@ export async function* playAgain(
   }
 }
 
-type Compare = (run: StoredRun) => Promise<Difference | null>;
+type Compare = (run: StoredRun) => Promise<Difference | GossipError | null>;
 
 /** Creates a function that compares the runs of one simulation. */
 async function comparer(
@@ -87,7 +90,7 @@ async function comparer(
   const manifest = parseManifest(await objectOf(storage, key), place);
   if (rulesOf(manifest) !== RULES) {
     notice(
-      `${folder} was played by gossip ${manifest.versions.gossip}; this version (${VERSION.gossip}) has different simulation rules, so the runs differ`,
+      `${folder} was played by gossip ${manifest.versions.gossip}; this version (${VERSION.gossip}) has different simulation rules, so the ${manifest.spec.live ? 'outcomes may' : 'runs'} differ`,
     );
   }
   const { plan, executionOf } = await rebuildSimulation(storage, folder, manifest, options);
@@ -101,12 +104,22 @@ async function comparer(
     const isPlanned = graph >= 0 && run.execution <= plan.executions.length;
     if (!isPlanned || run.run > repetitions) return unplanned(run);
     const { setup, recorded } = await executionOf(graph, run.execution);
-    const outcome = await play(setup, run.run);
+    const outcome = plan.spec.live
+      ? await judgeStored(storage, { ...recorded.place, folder, run: run.run }, setup.host).catch(
+          inputErrorOf,
+        )
+      : await play(setup, run.run);
+    if (outcome instanceof GossipError) return outcome;
     const difference = await compare(run, graph, recorded, outcome);
     if (difference !== null) return difference;
     const record = (graph * plan.executions.length + run.execution - 1) * repetitions + run.run;
     return compareRow(record, rowOfRecord(recordOf(recorded, run.run, outcome)));
   };
+}
+
+function inputErrorOf(error: unknown): GossipError {
+  if (error instanceof GossipError && error.code === 'input') return error;
+  throw error;
 }
 
 function unplanned({ key }: StoredRun): Difference {

@@ -3,7 +3,7 @@ import { type Measures, measureBy } from '../../graph/measures/index.ts';
 import { type Column, describeRuns, firstColumnsOf, mergeColumns } from '../../simulation/index.ts';
 import { withAllEdges } from '../../simulation/plan/graphs/of-nodes.ts';
 import { timedKindOf } from '../../simulation/plan/manifest.ts';
-import { CONNECTION_COLUMNS } from '../../simulation/record/describe-runs.ts';
+import { CONNECTION_COLUMNS, LIVE_COLUMNS } from '../../simulation/record/describe-runs.ts';
 import { hasOutcome, OUTCOME } from '../../simulation/record/outcomes.ts';
 import { outcomesOf } from '../../simulation/record/record-of.ts';
 import type { TidyRuns } from '../../simulation/record/tidy-runs.ts';
@@ -26,7 +26,7 @@ export interface RunsTable {
   readonly first: readonly string[];
   /** The columns after them, from all of the simulations. */
   readonly columns: readonly Column[];
-  /** The main outcomes in time, the columns in which the runs differ, and those that say what was played of graphs in several parts. */
+  /** The main outcomes in time, the columns in which the runs differ, and those that say which are live and what was played of graphs in several parts. */
   readonly telling: readonly Column[];
   readonly rows: AsyncIterable<DescribedRow>;
 }
@@ -44,6 +44,7 @@ const SHOWN_IN_TIME = [
   'bytes_per_item',
   'bytes_per_s',
   'mean_error',
+  'is_late',
 ] as const;
 
 /**
@@ -99,10 +100,12 @@ function tellingColumns(
   const fields = simulations.map(fieldsOf);
   const differing = differingFields(fields);
   const isSwept = (name: string) => fields.some((one) => (one.get(name)?.length ?? 0) > 1);
+  const hasLive = simulations.some(({ manifest }) => manifest?.spec.live);
+  const always = [...CONNECTION_COLUMNS, ...(hasLive ? LIVE_COLUMNS : [])];
   return columns.filter(({ name }) =>
     name === 'graph_hash'
       ? differing.some((field) => field.startsWith('graph '))
-      : differing.includes(name) || isSwept(name) || CONNECTION_COLUMNS.includes(name),
+      : differing.includes(name) || isSwept(name) || always.includes(name),
   );
 }
 

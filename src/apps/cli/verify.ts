@@ -9,7 +9,7 @@ import {
   type ResultsLocation,
   type StoredRun,
 } from '../../analysis/results/index.ts';
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, visibleLine } from '../../base/errors/index.ts';
 import { deriveKey, seedWords, sequence } from '../../base/random/index.ts';
 import { pickReading, type Reading } from '../../graph/formats/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
@@ -39,11 +39,13 @@ interface VerifyFlags extends ChoiceFlags, CodeFlags, Reading {
 /** Creates `gossip verify WHERE [PATH…]`, which repeats stored runs and reports differences. */
 export function verifyCommand(done: (code: number) => void): Command {
   const command = new Command('verify')
-    .description('repeat a random sample of stored runs and compare the results')
+    .description(
+      'repeat a random sample of stored runs and compare the results; of live runs, recompute the outcomes from their traces',
+    )
     .argument('<where>', LOCATION_ARGUMENT)
     .argument('[path...]', 'files and folders with the graphs, if the results do not contain them');
   choiceOptions(command)
-    .option('--sample <n>', 'number of runs to repeat', integerFlag(1, 1e6), 20)
+    .option('--sample <n>', 'number of runs to check', integerFlag(1, 1e6), 20)
     .option(
       '--seed <n>',
       'random seed that selects the runs (default: drawn)',
@@ -69,16 +71,27 @@ async function verify(
 ): Promise<number> {
   const seed = flags.seed ?? crypto.getRandomValues(new Uint32Array(1))[0];
   const failed = createProblemCounter();
-  const runs = repeatable(place, flags, failed, signal);
+  const live = new Set<string>();
+  const runs = repeatable(place, flags, failed, live, signal);
   const sample = await drawSample(runs, flags.sample, sequence(deriveKey(seedWords(seed))));
   const { length } = sample.items;
   if (length === 0) {
-    throw inputError(`there is no finished run to repeat in ${place.storage.describe()}`);
+    throw inputError(
+      `there is no finished run to ${live.size > 0 ? 'check' : 'repeat'} in ${place.storage.describe()}`,
+    );
   }
+  const isLive = sample.items.map(({ folder }) => live.has(folder));
+  const recomputed = isLive.filter(Boolean).length;
   if (flags.seed === undefined && length < sample.of) {
-    notice(`repeating ${length} of ${sample.of} runs, selected with --seed ${seed}`);
+    const verb = recomputed > 0 ? 'checking' : 'repeating';
+    notice(`${verb} ${length} of ${sample.of} runs, selected with --seed ${seed}`);
   }
-  let equal = 0;
+  if (recomputed > 0) {
+    notice(
+      `live runs are not repeated: the outcomes of ${recomputed === 1 ? '1 live run are recomputed from its trace' : `${recomputed} live runs are recomputed from their traces`}`,
+    );
+  }
+  let [equal, index] = [0, 0];
   // Many simulations may have the same graph.
   const said = new Set<string>();
   const isNew = (line: string) => said.size < said.add(line).size;
@@ -90,18 +103,23 @@ async function verify(
     strategies: openNamedCode(flags),
   };
   for await (const difference of playAgain(place.storage, sample.items, options)) {
+    const verb = isLive[index++] ? 'recomputed' : 'played';
     if (difference === null) equal++;
-    else console.log(shown(difference));
+    else
+      console.log(
+        difference instanceof Error ? visibleLine(difference.message) : shown(difference, verb),
+      );
   }
   console.log(`${equal} of ${length} equal`);
   return equal === length && failed.count === 0 ? 0 : 1;
 }
 
-/** Finds the finished runs of simulations with a manifest. */
+/** Finds the finished runs of simulations with a manifest, and adds the folders of live ones to `live`. */
 async function* repeatable(
   place: ResultsLocation,
   flags: ChoiceFlags,
   failed: ReturnType<typeof createProblemCounter>,
+  live: Set<string>,
   signal: AbortSignal,
 ): AsyncGenerator<StoredRun> {
   const { storage } = place;
@@ -113,6 +131,7 @@ async function* repeatable(
       without++;
       continue;
     }
+    if (simulation.manifest.spec.live) live.add(simulation.folder);
     let found = 0;
     for await (const run of finishedRuns(storage, simulation)) {
       signal.throwIfAborted();
@@ -121,7 +140,9 @@ async function* repeatable(
     }
     if (found < simulation.finished) {
       const { folder, finished } = simulation;
-      const advice = 'gossip run --resume repeats them';
+      const advice = live.has(folder)
+        ? 'gossip run --resume restores those that have a trace, and measures the others anew'
+        : 'gossip run --resume repeats them';
       failed.add(
         inputError(
           `${folder}: ${finished - found} of ${finished} runs exist only in runs.csv; ${advice}`,
@@ -137,6 +158,6 @@ async function* repeatable(
   }
 }
 
-function shown({ key, where, stored, played }: Difference): string {
-  return `${[key, where].filter((part) => part !== '').join(', ')}: stored ${stored}, played ${played}`;
+function shown({ key, where, stored, played }: Difference, verb: string): string {
+  return `${[key, where].filter((part) => part !== '').join(', ')}: stored ${stored}, ${verb} ${played}`;
 }

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { inputError } from '../../../base/errors/index.ts';
 import { customCodeOf, type Manifest, parseManifest } from '../../../simulation/plan/index.ts';
 import { rowFormOf } from '../../../simulation/record/describe-runs.ts';
+import { readTraceFile } from '../../../simulation/record/trace-file.ts';
 import {
   blockOfKey,
   codeKey,
@@ -14,7 +15,13 @@ import {
 import { runOfKey } from '../stored-run.ts';
 import { parseSummary } from '../summary.ts';
 import { readArchive } from './archive.ts';
-import { type ArchivedSimulation, createKindOf, LARGEST, type ObjectKind } from './object-kind.ts';
+import {
+  type ArchivedSimulation,
+  createKindOf,
+  LARGEST,
+  type ObjectKind,
+  runOfObject,
+} from './object-kind.ts';
 
 /** Maximum number of objects, since their keys are kept in memory. */
 const MOST_OBJECTS = 2_000_000;
@@ -40,7 +47,7 @@ export async function simulationInArchive(
     if (/^[^/]+\/manifest\.json$/.test(key)) {
       refuseLarge(file, key, size, 'manifest');
       manifest = parseManifest(Buffer.concat(await Array.fromAsync(pieces)), `${file}: ${key}`);
-    } else if (!/\.(gif|png)$/.test(key)) {
+    } else if (!/\.(gif|png|gz)$/.test(key)) {
       for await (const piece of pieces) {
         if (piece.includes(0)) throw inputError(`${file}: ${JSON.stringify(key)} is not text`);
       }
@@ -117,9 +124,9 @@ type Check = (
   key: string,
   place: string,
   simulation: ArchivedSimulation,
-) => void;
+) => unknown;
 
-/** Checks for objects that list runs and for code. Other objects are only displayed. */
+/** Checks for objects that list runs, for traces and for code. Other objects are only displayed. */
 const CHECKS: Readonly<Partial<Record<ObjectKind, Check>>> = {
   run(bytes, key, place, simulation) {
     refuseOther([parseRunObject(bytes, place, runOfKey(key)!)], place, simulation);
@@ -133,6 +140,8 @@ const CHECKS: Readonly<Partial<Record<ObjectKind, Check>>> = {
     refuseOther(parseRunsCsv(bytes, place, rowFormOf(simulation.manifest)), place, simulation);
   },
   summary: (bytes, _, place) => void parseSummary(bytes, place),
+  trace: (bytes, key, place, { folder }) =>
+    readTraceFile(bytes, place, { folder, ...runOfObject(key) }),
   code(bytes, key, place, { folder, manifest }) {
     const code = customCodeOf(manifest!).find((one) => codeKey(folder, one) === key)!;
     const sha256 = createHash('sha256').update(bytes).digest('hex');
@@ -142,7 +151,7 @@ const CHECKS: Readonly<Partial<Record<ObjectKind, Check>>> = {
 };
 
 /**
- * Checks the objects in an archive that list the runs of its simulation, and its custom code.
+ * Checks the objects in an archive that list the runs of its simulation, its traces and its custom code.
  *
  * @param most maximum unpacked size of the archive, in bytes
  * @throws GossipError `input` with the object that does not match its key, or belongs to another simulation
@@ -156,7 +165,7 @@ export async function checkObjects(
   for await (const { key, pieces } of readArchive(file, most)) {
     const check = CHECKS[kindOf(key)!];
     if (check === undefined) continue;
-    check(Buffer.concat(await Array.fromAsync(pieces)), key, `${file}: ${key}`, simulation);
+    await check(Buffer.concat(await Array.fromAsync(pieces)), key, `${file}: ${key}`, simulation);
   }
 }
 

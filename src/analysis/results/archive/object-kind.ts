@@ -16,6 +16,7 @@ import {
   runsCsvKey,
   summaryKey,
   timingsCsvKey,
+  traceKey,
 } from '../../../simulation/storage/index.ts';
 
 const MIB = 2 ** 20;
@@ -31,6 +32,7 @@ export const LARGEST = {
   runs: 256 * MIB,
   graph: 256 * MIB,
   picture: 256 * MIB,
+  trace: 256 * MIB,
   nodes: 1024 * MIB,
   timings: 1024 * MIB,
   history: 1024 * MIB,
@@ -50,6 +52,12 @@ export interface ArchivedSimulation {
 /** Names are DNS-1123 subdomains, except that some end in the name of an algorithm. */
 const PLACE =
   /^[^/]+\/(?:_gossip\/)?([a-z0-9][a-z0-9.-]*)(?:\/exec-([1-9]\d{0,8}))?(?:\/run-([1-9]\d{0,8}))?\//;
+
+/** Returns the run in whose folder an object is. */
+export function runOfObject(key: string): Pick<RunPlace, 'graph' | 'execution' | 'run'> {
+  const [, graph, execution = 1, run = 1] = PLACE.exec(key)!;
+  return { graph, execution: Number(execution), run: Number(run) };
+}
 
 /** Creates a function that returns the kind of an object by its key, or null if the simulation has no such object. */
 export function createKindOf({
@@ -84,7 +92,7 @@ export function createKindOf({
     if (place.execution > executions || place.run > repetitions) return null;
     const block = blockOfKey(key);
     if (block !== null) return block.last <= executions * repetitions ? 'block' : null;
-    return kindIn(place, key);
+    return manifest?.spec.live && key === traceKey(place) ? 'trace' : kindIn(place, key);
   };
 }
 

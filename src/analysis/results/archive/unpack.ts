@@ -132,6 +132,7 @@ function contentTypeOf(key: string): string {
     csv: 'text/csv',
     gexf: 'application/xml',
     gif: 'image/gif',
+    gz: 'application/gzip',
     png: 'image/png',
   };
   return types[key.slice(key.lastIndexOf('.') + 1)] ?? 'application/octet-stream';

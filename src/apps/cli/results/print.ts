@@ -16,6 +16,7 @@ import { writeParquet } from '../../../analysis/results/parquet.ts';
 import { inputError, visibleLine } from '../../../base/errors/index.ts';
 import { knownMeasures, loadMeasures } from '../../../graph/measures/index.ts';
 import { connectionNote } from '../../../simulation/plan/graphs/connection.ts';
+import { LIVE_COLUMNS } from '../../../simulation/record/describe-runs.ts';
 import { tidyRuns } from '../../../simulation/record/tidy-runs.ts';
 import { type DescribedRow, writeWhole } from '../../../simulation/storage/index.ts';
 import { measureNames } from '../flags/measure-names.ts';
@@ -43,7 +44,11 @@ export async function printSimulations(
   const simulations: ListedSimulation[] = [];
   for await (const { manifest, ...simulation } of chosenSimulations(location, flags, failed)) {
     signal.throwIfAborted();
-    simulations.push({ ...simulation, fields: fieldsOf({ manifest }) });
+    const fields = new Map(fieldsOf({ manifest }));
+    const measurement = manifest?.spec.live ? (manifest.spec.measurement ?? '') : null;
+    // The list has a column for them.
+    if (measurement !== null) for (const name of LIVE_COLUMNS) fields.delete(name);
+    simulations.push({ ...simulation, fields, measurement });
   }
   if (simulations.length > 0) console.log(simulationsTable(simulations));
   return failed.count === 0 ? 0 : 1;
@@ -105,26 +110,33 @@ async function* until<T>(signal: AbortSignal, items: AsyncIterable<T>): AsyncGen
 }
 
 /** A listed simulation with the fields of its manifest. */
-export type ListedSimulation = Omit<StoredSimulation, 'manifest'> & { readonly fields: Fields };
+export type ListedSimulation = Omit<StoredSimulation, 'manifest'> & {
+  readonly fields: Fields;
+  /** Null if it is not live. */
+  readonly measurement: string | null;
+};
 
 /** Formats simulations as a table. A column names the fields in which simulations with the same name differ. */
 function simulationsTable(simulations: readonly ListedSimulation[]): string {
   const head = ['simulation', 'id', 'algorithm', 'graphs', 'runs', 'seed', 'when'];
+  const hasLive = simulations.some(({ measurement }) => measurement !== null);
+  if (hasLive) head.push('live');
   const apart = differences(simulations);
   const isShown = apart.some((text) => text !== '');
   const rows = simulations.map(
-    ({ name, id, algorithm, graphs, seed, timestamp, ...simulation }, index) =>
+    ({ name, id, algorithm, graphs, seed, timestamp, measurement, ...simulation }, index) =>
       [
         ...[name, id, algorithm],
         graphsText(graphs, simulation.fields),
         `${simulation.finished} of ${simulation.runs ?? '?'}`,
         seed === null ? 'unknown' : String(seed),
         timestamp.replace(/^(\d{4}-\d\d-\d\d)-(\d\d)-(\d\d)-(\d\d)$/, '$1 $2:$3:$4'),
+        ...(hasLive ? [measurement === null ? 'no' : `measurement ${measurement}`] : []),
         ...(isShown ? [apart[index]] : []),
       ].map(visibleLine),
   );
   return plainTable(isShown ? [...head, 'differs in'] : head, rows, [
-    ...(['left', 'left', 'left', 'left', 'right', 'right', 'left', 'left'] as const),
+    ...(['left', 'left', 'left', 'left', 'right', 'right', 'left', 'left', 'left'] as const),
   ]);
 }
 
