@@ -70,6 +70,9 @@ spec:
                 - rule: "!has(self.nodes) || !(has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)"
                   message: "it stands in place of a graph: remove nodes or graphSelector"
                   fieldPath: .nodes
+                - rule: "!has(self.live) || !self.live || !has(self.deployment) || self.deployment == 'hosts'"
+                  message: "live runs are played on hosts, and not by workers: remove deployment and parallelism, or live"
+                  fieldPath: .live
                 - rule: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment == 'hosts'"
                   message: "it is valid only with deployment: hosts"
                   fieldPath: .nodesPerHost
@@ -982,7 +985,7 @@ spec:
                     - hosts
                     - memory
                 nodesPerHost:
-                  description: "with deployment: hosts, number of nodes per pod (default: 1)"
+                  description: "with deployment: hosts, number of nodes per pod (default: 1; with live, the fewest that take at most 100 pods)"
                   type: integer
                   minimum: 1
                   maximum: 10000000
@@ -1222,6 +1225,10 @@ spec:
                   type: integer
                   minimum: 0
                   maximum: 9007199254740991
+                measurement:
+                  description: "with live, the name of the measurement: from the spec, or one of this resource"
+                  type: string
+                  pattern: ^[a-z0-9-]{1,64}$
                 startTime:
                   description: when the Simulation was accepted
                   type: string
@@ -1264,6 +1271,11 @@ spec:
                       minimum: 0
                       maximum: 9007199254740991
                       description: total number
+                lateRuns:
+                  description: "with live, once complete: number of runs whose hosts were too busy to keep time"
+                  type: integer
+                  minimum: 0
+                  maximum: 9007199254740991
                 hosts:
                   description: number of ready hosts (or workers) of the current graph
                   type: object

@@ -1067,7 +1067,7 @@ spec:
                   minimum: 2
                   type: integer
                 nodesPerHost:
-                  description: "with deployment: hosts, number of nodes per pod (default: 1)"
+                  description: "with deployment: hosts, number of nodes per pod (default: 1; with live, the fewest that take at most 100 pods)"
                   maximum: 10000000
                   minimum: 1
                   type: integer
@@ -1430,6 +1430,9 @@ spec:
                 - fieldPath: .nodes
                   message: "it stands in place of a graph: remove nodes or graphSelector"
                   rule: "!has(self.nodes) || !(has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)"
+                - fieldPath: .live
+                  message: "live runs are played on hosts, and not by workers: remove deployment and parallelism, or live"
+                  rule: "!has(self.live) || !self.live || !has(self.deployment) || self.deployment == 'hosts'"
                 - fieldPath: .nodesPerHost
                   message: "it is valid only with deployment: hosts"
                   rule: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment == 'hosts'"
@@ -1736,6 +1739,15 @@ spec:
                     - ready
                     - total
                   type: object
+                lateRuns:
+                  description: "with live, once complete: number of runs whose hosts were too busy to keep time"
+                  maximum: 9007199254740991
+                  minimum: 0
+                  type: integer
+                measurement:
+                  description: "with live, the name of the measurement: from the spec, or one of this resource"
+                  pattern: ^[a-z0-9-]{1,64}$
+                  type: string
                 observedGeneration:
                   description: generation of the spec that this status describes; -1 if no operator has seen it
                   maximum: 9007199254740991

@@ -78,6 +78,8 @@ export const VALUES: Record<string, readonly [unknown, unknown]> = {
   duration: ['60s', '90s'],
   period: ['100ms', '1s'],
   preset: ['ethereum', 'default'],
+  live: [false, true],
+  measurement: ['first', 'second'],
   pod: [{ labels: { team: 'a' } }, { labels: { team: 'a' }, nodeSelector: { disk: 'fast' } }],
 };
 
@@ -96,6 +98,7 @@ export const goodSimulations: readonly Good[] = [
   ['an algorithm with memory', { algorithm: 'weighted_factor_complex_memory' }],
   ["a user's algorithm", { algorithm: 'mine', strategies: 'mine' }],
   ['a selector alone', {}],
+  ['live runs on hosts', { live: true, deployment: 'hosts' }],
   ['a name of 63 characters', {}, 'x'.repeat(63)],
   ['a name with dots', {}, 'a.b-c.0'],
   ['the smallest and largest numbers', { seed: Number.MAX_SAFE_INTEGER, factor: [1e-300, 1e300] }],
@@ -215,6 +218,11 @@ export const badSimulations: readonly Bad[] = [
     'workers with hosts',
     { parallelism: 2 },
     /spec\.parallelism: .*it is valid only with deployment: memory/,
+  ],
+  [
+    'live runs by workers',
+    { live: true, deployment: 'memory', parallelism: 2 },
+    /spec\.live: .*live runs are played on hosts/,
   ],
   [
     'hosts with memory',

@@ -1,7 +1,13 @@
 import { quantityOf } from '../../base/schema/index.ts';
-import type { DeploymentSpec } from '../plan/index.ts';
+import { type DeploymentSpec, nodesPerHostOf } from '../plan/deployment.ts';
 import { ETCD, SECRET } from './costs.ts';
-import { hostResources, type PodResources, runnerResources, workerResources } from './pods.ts';
+import {
+  hostResources,
+  liveResources,
+  type PodResources,
+  runnerResources,
+  workerResources,
+} from './pods.ts';
 import type { GraphSizes, SimulationSizes } from './sizes.ts';
 
 /**
@@ -15,6 +21,8 @@ export interface ClusterNeeds {
   readonly runner: Pods | null;
   /** Number of nodes of the largest graph. */
   readonly nodes: number;
+  /** Number of nodes in each host pod. */
+  readonly nodesPerHost: number;
   /** Maximum number of concurrent pods, without finished ones. */
   readonly pods: number;
   /** Number of machines, with 110 pods each as by default on Kubernetes. */
@@ -49,14 +57,18 @@ const ENDPOINTS_A_SLICE = 100;
 export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec): ClusterNeeds {
   const { graphs } = sizes;
   const largest = largestOf(graphs);
-  const { nodesPerHost = 1, parallelism = 1, pod } = deployment;
+  const { parallelism = 1, pod } = deployment;
+  const nodesPerHost = nodesPerHostOf({ ...deployment, live: sizes.isLive }, largest.nodes);
+  const live = sizes.isLive ? liveResources(largest, nodesPerHost, sizes.namedViews) : undefined;
   const onHosts = deployment.deployment !== 'memory';
   const count = onHosts ? Math.ceil(largest.nodes / nodesPerHost) : parallelism;
   const own = onHosts
-    ? hostResources(largest, nodesPerHost)
+    ? (live?.host ?? hostResources(largest, nodesPerHost))
     : workerResources(largest, sizes.keepsObjects, sizes.namedViews);
   const holders = { count, ...merged(own, pod?.resources) };
-  const runner = onHosts ? { count: 1, ...runnerResources(largest, count) } : null;
+  const runner = onHosts
+    ? { count: 1, ...(live?.runner ?? runnerResources(largest, count)) }
+    : null;
   const all = runner === null ? [holders] : [holders, runner];
   const pods = all.reduce((sum, { count }) => sum + count, 0);
   const slices = onHosts ? Math.ceil(count / ENDPOINTS_A_SLICE) : 0;
@@ -76,6 +88,7 @@ export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec)
     holders,
     runner,
     nodes: largest.nodes,
+    nodesPerHost,
     pods,
     machines: Math.ceil(pods / PODS_A_MACHINE),
     requests: {

@@ -1,4 +1,5 @@
 import { quantityOf } from '../../base/schema/index.ts';
+import { MOST_LIVE_HOSTS } from '../../model/time/settings.ts';
 import type { DeploymentSpec } from '../plan/index.ts';
 import type { ClusterNeeds, Pods } from './cluster.ts';
 import { bytesText, coresText, manyText } from './words.ts';
@@ -38,7 +39,7 @@ const LARGEST_SECRET = 2 ** 20;
 const MOST_PODS_OF_A_JOB = 100_000;
 
 /** Returns the needs that exceed the limits of a cluster, as sentences without a period. */
-export function misfits(cluster: ClusterNeeds, limits: Limits): string[] {
+export function misfits(cluster: ClusterNeeds, limits: Limits, isLive = false): string[] {
   const { hosts, pods, cpu, memory, quotas = [] } = limits;
   const bounds: Bound[] = [
     { resource: 'holders', most: hosts, says: 'at most', allowed: 'are allowed' },
@@ -48,6 +49,8 @@ export function misfits(cluster: ClusterNeeds, limits: Limits): string[] {
     { resource: 'requests.cpu', most: cpu, says: 'the limit is' },
     { resource: 'requests.memory', most: memory, says: 'the limit is' },
   ];
+  if (isLive)
+    bounds.push({ resource: 'holders', most: MOST_LIVE_HOSTS, says: 'a live run has at most' });
   for (const { name, hard, scoped = false } of quotas) {
     if (scoped) continue;
     for (const [resource, text] of Object.entries(hard)) {

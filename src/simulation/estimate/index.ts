@@ -4,6 +4,7 @@ export type { Limits } from './fit.ts';
 export { type Needs, needsOf, type Way } from './needs.ts';
 export {
   hostResources,
+  liveResources,
   nodeOptions,
   type PodResources,
   runnerResources,

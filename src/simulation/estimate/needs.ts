@@ -105,7 +105,7 @@ function bytesInTime(
 
 /** The operator sizes workers by their graph alone, but many items at a time take more. */
 function tightWorkers(sizes: SimulationSizes, { holders }: ClusterNeeds): string[] {
-  const bytes = sizes.views ? 0 : (bytesInTime(sizes, 1) ?? 0);
+  const bytes = sizes.views || sizes.isLive ? 0 : (bytesInTime(sizes, 1) ?? 0);
   if (bytes <= (quantityOf(holders.limits.memory ?? '') ?? Number.POSITIVE_INFINITY)) return [];
   return [
     `a worker may need up to ${bytesText(bytes)} of memory, but its limit is ${holders.limits.memory}: set spec.pod.resources.limits.memory`,
@@ -126,11 +126,12 @@ function withViews(sizes: SimulationSizes, views: ViewSizes, jobs: number, limit
 }
 
 /** A worker refuses a run that cannot fit into its limit. */
-function viewsOnWorkers({ views, graphs }: SimulationSizes, { holders }: ClusterNeeds): string[] {
+function viewsOnWorkers({ views, graphs }: SimulationSizes, { holders, runner }: ClusterNeeds) {
   if (views === undefined) return [];
   const { nodes } = largestOf(graphs);
   const anywhere = misfitOf(views, nodes, {});
   if (anywhere !== null) return [anywhere];
+  if (runner !== null) return [];
   const here = misfitOf(views, nodes, {
     memory: quantityOf(holders.limits.memory ?? '') ?? undefined,
   });
@@ -167,7 +168,7 @@ function inCluster(
   const known = room && Math.max(1, Math.min(room.machines, needed.pods));
   const cluster = { ...needed, machines: limits.machines ?? known ?? needed.machines };
   const { holders, runner, machines, requests } = cluster;
-  const sharing = { nodesPerHost: deployment.nodesPerHost ?? 1, processes: null, runsAtOnce: null };
+  const sharing = { nodesPerHost: needed.nodesPerHost, processes: null, runsAtOnce: null };
   const shares = sizes.graphs.map(({ nodes }) => shareOf(nodes, sharing));
   const cores = limits.cpu === undefined ? CORES_A_MACHINE : Math.max(1, limits.cpu / machines);
   const time =
@@ -181,7 +182,7 @@ function inCluster(
     time,
     problems: [
       ...viewsOnWorkers(sizes, cluster),
-      ...misfits(cluster, limits),
+      ...misfits(cluster, limits, sizes.isLive),
       ...(room?.problems ?? []),
     ],
     notes: [...notesOf(cluster, limits), ...tightWorkers(sizes, cluster), ...(room?.notes ?? [])],

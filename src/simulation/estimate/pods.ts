@@ -29,6 +29,17 @@ const MOST_HOST_CPU = 250;
 const RUNNER_CPU = 100;
 const WORKER_CPU = 500;
 
+/**
+ * The same for live runs. A host must get a core as soon as a timer is due, and a machine shares its cores by the
+ * requests. It uses one core at most. The runner judges the facts while they arrive.
+ */
+const LIVE_CPU = { host: 50, node: 10, mostOfHost: 1000, runner: 250 };
+/**
+ * Bytes in live runs: the process of a host, and its two connections with each host. Only the limits have room for the
+ * most messages that may wait for slow peers, and for the longest trace while the runner compresses it.
+ */
+const LIVE_BYTES = { process: 64e6, peer: 300e3, queued: 2 ** 28, trace: 2 ** 30 };
+
 /** Returns the resources of a host pod, which holds the whole graph and plays `nodesPerHost` of its nodes. */
 export function hostResources(graph: PodGraph, nodesPerHost = 1): PodResources {
   const own = Math.min(nodesPerHost, graph.nodes);
@@ -39,6 +50,25 @@ export function hostResources(graph: PodGraph, nodesPerHost = 1): PodResources {
 /** Returns the resources of a runner pod for this number of hosts. */
 export function runnerResources(graph: PodGraph, hosts: number): PodResources {
   return resourcesOf(RUNNER_CPU, runnerBytes(graph, hosts));
+}
+
+/** Returns the resources of each host pod of a live simulation, and of their runner. */
+export function liveResources(
+  graph: PodGraph,
+  nodesPerHost: number,
+  views?: ViewSizes,
+): { readonly host: PodResources; readonly runner: PodResources } {
+  const own = Math.min(nodesPerHost, graph.nodes);
+  const hosts = Math.ceil(graph.nodes / own);
+  const whole = views ? viewBytes(views, graph.nodes) : timedBytes(graph, 2 * graph.edges, true, 1);
+  const run = whole - WORKER.process;
+  const { process, peer, queued, trace } = LIVE_BYTES;
+  const cpu = Math.min(LIVE_CPU.mostOfHost, LIVE_CPU.host + (own - 1) * LIVE_CPU.node);
+  const bytes = process + slotsOf(graph) * HOST.slot + hosts * peer + run / hosts;
+  return {
+    host: resourcesOf(cpu, bytes, queued + run),
+    runner: resourcesOf(LIVE_CPU.runner, runnerBytes(graph, hosts), trace + run),
+  };
 }
 
 /**
@@ -123,9 +153,11 @@ function slotsOf({ nodes, edges }: PodGraph): number {
   return nodes + 2 * edges;
 }
 
-function resourcesOf(cpu: number, bytes: number): PodResources {
-  const request = Math.ceil(bytes / MEBIBYTE / STEP) * STEP;
-  const limit = Math.max(LEAST_LIMIT, MOST * request);
+/** @param reserve bytes that only the limit has room for */
+function resourcesOf(cpu: number, bytes: number, reserve = 0): PodResources {
+  const rounded = (amount: number) => Math.ceil(amount / MEBIBYTE / STEP) * STEP;
+  const request = rounded(bytes);
+  const limit = Math.max(LEAST_LIMIT, MOST * request + rounded(reserve));
   return {
     requests: { cpu: `${cpu}m`, memory: `${request}Mi` },
     limits: { memory: `${limit}Mi` },

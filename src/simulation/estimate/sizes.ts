@@ -30,6 +30,8 @@ export interface SimulationSizes {
   readonly behavior?: BehaviorSizes;
   /** Whether a timed protocol keeps its state in objects. */
   readonly keepsObjects?: boolean;
+  /** Whether hosts play its runs by real clocks. */
+  readonly isLive?: boolean;
   /** Absent without a membership protocol. */
   readonly views?: ViewSizes;
   /** What the operator, which loads no custom code, knows of them. */
@@ -90,6 +92,7 @@ export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null
     ...(algorithm.strategy.edgeAttributes?.length && { readsEdges: true }),
     aggregate,
     ...(keepsObjects(spec) && { keepsObjects: true }),
+    ...(spec.live && { isLive: true }),
     ...(plan.timedKind?.views && { views: viewsOf(plan), namedViews: namedViews(spec) }),
     history: historyOf(plan, history),
     runsPerBlock: blockSizeOf(plan, historyOf(plan, history)),

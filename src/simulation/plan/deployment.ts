@@ -1,6 +1,8 @@
 import { z } from 'zod';
+import { inputError } from '../../base/errors/index.ts';
 import { mapOf, orOne, type Rule, withRules } from '../../base/schema/index.ts';
 import { isTimed, type SimulationSpec } from '../../model/settings.ts';
+import { MOST_LIVE_HOSTS } from '../../model/time/settings.ts';
 
 const longestName = 253;
 /** A prefix, a slash and a name. */
@@ -128,7 +130,9 @@ export const deploymentSpec = z.strictObject({
     .min(1)
     .max(10_000_000)
     .optional()
-    .describe('with deployment: hosts, number of nodes per pod (default: 1)'),
+    .describe(
+      `with deployment: hosts, number of nodes per pod (default: 1; with live, the fewest that take at most ${MOST_LIVE_HOSTS} pods)`,
+    ),
   parallelism: z
     .int()
     .min(1)
@@ -172,14 +176,40 @@ export const deploymentSpec = z.strictObject({
 /** The settings by which a cluster plays a Simulation. */
 export type DeploymentSpec = z.infer<typeof deploymentSpec>;
 
-/** Returns the deployment that a command submits for a planned spec. Only workers play in time, so they are its default. */
+/**
+ * Returns the deployment that a command submits for a planned spec. In time, only hosts play live runs, and only workers
+ * play others, so they are its default.
+ *
+ * @throws GossipError `input` if workers are to play live
+ */
 export function deploymentFor(spec: SimulationSpec, asked: DeploymentSpec): DeploymentSpec {
+  if (spec.live) {
+    if (asked.deployment !== 'memory' && asked.parallelism === undefined) return asked;
+    throw inputError(
+      'live runs are played on hosts, one at a time, and not by workers: remove deployment (--deployment) and parallelism (--parallelism); nodesPerHost (--nodes-per-host) decides the number of pods',
+    );
+  }
   const isOpen = (asked.deployment ?? asked.nodesPerHost ?? asked.tls) === undefined;
   return isOpen && isTimed(spec) ? { ...asked, deployment: 'memory' } : asked;
 }
 
+/** Returns the number of nodes in a host pod, on all graphs of a simulation whose largest graph has this many nodes. */
+export function nodesPerHostOf(
+  { live, nodesPerHost }: Pick<SimulationSpec, 'live'> & DeploymentSpec,
+  mostNodes: number,
+): number {
+  return nodesPerHost ?? (live ? Math.ceil(mostNodes / MOST_LIVE_HOSTS) : 1);
+}
+
 /** Rules for fields that apply to only one kind of deployment. */
-export const deploymentRules: readonly Rule<DeploymentSpec>[] = [
+export const deploymentRules: readonly Rule<Pick<SimulationSpec, 'live'> & DeploymentSpec>[] = [
+  {
+    field: 'live',
+    message:
+      'live runs are played on hosts, and not by workers: remove deployment and parallelism, or live',
+    holds: ({ live, deployment }) => !live || deployment !== 'memory',
+    cel: "!has(self.live) || !self.live || !has(self.deployment) || self.deployment == 'hosts'",
+  },
   {
     field: 'nodesPerHost',
     message: 'it is valid only with deployment: hosts',

@@ -1,7 +1,11 @@
 /** The token that tells a measurement from its repeats. It is part of the spec, and so of the id. */
 
-/** Draws the token of a new measurement, such as 20261227-105432-ab12cd34. Tokens sort by their time, which is in UTC. */
-export function drawMeasurement(now = new Date()): string {
+/**
+ * Draws the token of a new measurement, such as 20261227-105432-ab12cd34. Tokens sort by their time, which is in UTC.
+ *
+ * @param uuid a random UUID
+ */
+export function drawMeasurement(now = new Date(), uuid: string = crypto.randomUUID()): string {
   const time = now.toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-');
-  return `${time}-${crypto.randomUUID().slice(0, 8)}`;
+  return `${time}-${uuid.slice(0, 8)}`;
 }

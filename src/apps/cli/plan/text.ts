@@ -64,9 +64,7 @@ function holderLines(way: Way, { cluster, processes, threads, memory, events }: 
   const { holders, runner, pods, machines, requests, limits, objects, bytes, graphBytes } =
     cluster!;
   const each =
-    runner === null
-      ? 'they share the runs'
-      : `${manyText(way.deployment.nodesPerHost ?? 1, 'node')} each`;
+    runner === null ? 'they share the runs' : `${manyText(cluster!.nodesPerHost, 'node')} each`;
   const atMost = limits.memory === null ? '' : `; limits ${bytesText(limits.memory)}`;
   return [
     [

@@ -21,6 +21,7 @@ import {
   endsCutOff,
   type Manifest,
   type PlannedSimulation,
+  withMeasurement,
   withSeed,
 } from '../../../simulation/plan/index.ts';
 import {
@@ -135,7 +136,8 @@ async function readFinished(
   { asked, name, status }: Ended,
   storage: Storage,
 ): Promise<PlayedSimulation> {
-  const plan = withSeed(asked.plan, status.seed ?? asked.plan.seed);
+  const seeded = withSeed(asked.plan, status.seed ?? asked.plan.seed);
+  const plan = status.measurement ? withMeasurement(seeded, status.measurement) : seeded;
   const folder = (status.results ?? '').replace(/^.*\//, '');
   if (folder !== plan.folder) {
     const place = `${storage.describe()}/${folder}`;

@@ -17,8 +17,14 @@ import {
 } from '../../../simulation/plan/index.ts';
 import { createMeasurer } from '../../../simulation/run/measures.ts';
 import { runSimulations } from '../../../simulation/run/run.ts';
-import { csvRecords, runsCsvKey, type Storage } from '../../../simulation/storage/index.ts';
+import {
+  csvRecords,
+  type RunRow,
+  runsCsvKey,
+  type Storage,
+} from '../../../simulation/storage/index.ts';
 import { onProcesses } from '../../processes/on-processes.ts';
+import { LATE_FIX } from '../operator/runner-messages.ts';
 import type { AssignmentDependencies } from './dependencies.ts';
 import { readAssignedGraphs } from './graphs.ts';
 import { waitForHosts } from './hosts.ts';
@@ -33,6 +39,8 @@ export interface PlayedAssignment {
   readonly runs: number;
   /** Number of runs of the whole simulation that were cut off, once it is complete; absent: none. */
   readonly cutOff?: number;
+  /** Number of late runs of a live simulation, once it is complete. */
+  readonly late?: number;
 }
 
 const PATIENCE = 5000;
@@ -83,11 +91,15 @@ export async function playAssignment(
       onRun(row) {
         const first = placeOfRun(plan, row);
         onFound({ first, end: first + 1 });
+        if (row.is_late) notice(lateText(row, plan));
       },
     });
     isComplete = true;
-    const cutOff = plan.endsCutOff ? await countCutOff(storage, plan.folder) : 0;
-    return { folder: plan.folder, runs: finished.now().ofShare, ...(cutOff > 0 && { cutOff }) };
+    const { folder } = plan;
+    const cutOff = plan.endsCutOff ? await countRunsWith('cut_off', storage, folder) : 0;
+    const late = plan.spec.live ? await countRunsWith('is_late', storage, folder) : undefined;
+    const runs = finished.now().ofShare;
+    return { folder, runs, ...(cutOff && { cutOff }), ...(late !== undefined && { late }) };
   } finally {
     failed.abort(new Error('the player is closed'));
     await hosts?.end();
@@ -97,15 +109,20 @@ export async function playAssignment(
   }
 }
 
-/** Counts the runs that were cut off, whoever played them; 0 until the simulation is complete. */
-async function countCutOff(storage: Storage, folder: string): Promise<number> {
+function lateText(row: RunRow, { executions }: SimulationPlan): string {
+  const execution = executions.length > 1 ? `, execution ${row.execution},` : '';
+  return `run ${row.run} on ${row.graph}${execution} was late: timers fired up to ${row.lateness_max_ms} ms late, and 99 % within ${row.lateness_p99_ms} ms; ${LATE_FIX}`;
+}
+
+/** Counts the runs in which an outcome is above 0, whoever played them; undefined until the simulation is complete. */
+async function countRunsWith(outcome: string, storage: Storage, folder: string) {
   const table = await storage.get(runsCsvKey(folder));
-  if (table === null) return 0;
+  if (table === null) return undefined;
   const records = csvRecords(new TextDecoder().decode(table));
-  const column = records.next().value?.indexOf('cut_off') ?? -1;
-  let cutOff = 0;
-  for (const record of records) if (Number(record?.[column]) > 0) cutOff++;
-  return cutOff;
+  const column = records.next().value?.indexOf(outcome) ?? -1;
+  let runs = 0;
+  for (const record of records) if (Number(record?.[column]) > 0) runs++;
+  return runs;
 }
 
 /** Creates the leases by which workers share the runs; undefined if there are no other workers. */

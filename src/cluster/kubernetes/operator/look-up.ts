@@ -8,6 +8,7 @@ import { unscheduledOf } from './diagnose/unscheduled.ts';
 import { currentJobs } from './jobs.ts';
 import type { Lookup, Observation } from './observation.ts';
 import type { OperatorContext } from './settings.ts';
+import { measurementOf } from './simulation.ts';
 
 /** Looks up in the cluster what a decision needs. */
 export async function lookUp(
@@ -53,7 +54,8 @@ async function acceptance(
     const checksMachines = !settings.autoscaled && jobs.length === 0;
     const machines = checksMachines ? await machinesOf(cluster, { signal }) : null;
     const limits = { hosts: settings.mostHosts, quotas, cluster: machines ?? undefined };
-    return await accept({ name, namespace, ...requested, selected, limits });
+    const spec = { ...requested.spec, ...measurementOf(simulation) };
+    return await accept({ name, namespace, ...requested, spec, selected, limits });
   } catch (error) {
     if (error instanceof KubernetesError || !(error instanceof GossipError)) throw error;
     // Errors without a reason are about a Graph.

@@ -37,11 +37,15 @@ export interface PlayProgress {
 
 const ending = z.union([
   z.object({ error: words, code: z.enum(['input', 'failed']), reason: words.optional() }),
-  z.object({ folder: words, runs: count, cutOff: count.optional() }),
+  z.object({ folder: words, runs: count, cutOff: count.optional(), late: count.optional() }),
 ]);
 
 /** The last message of a runner or worker: its results, or why it failed. */
 export type RunnerEnding = z.infer<typeof ending>;
+
+/** What to change if hosts were too busy to keep time. */
+export const LATE_FIX =
+  'give the hosts more CPU (spec.pod.resources.requests.cpu, and no limit), fewer nodes each (nodesPerHost) or machines of their own (spec.pod.nodeSelector), or send less';
 
 /** Parses a pod's response at /progress. Returns null if it is something else. */
 export function parseProgress(text: string): PlayProgress | null {

@@ -2,6 +2,7 @@ import { GossipError } from '../../../base/errors/index.ts';
 import { fieldError } from '../../../graph/formats/index.ts';
 import {
   type DeploymentSpec,
+  drawMeasurement,
   partsOf,
   type SimulationSpec,
   simulationResource,
@@ -76,6 +77,22 @@ export function asInFile({ apiVersion, kind }: Kind, { metadata, spec }: RawGrap
 
 /** The fields of a spec that may be changed. All others are immutable. */
 export const MUTABLE = ['suspend', 'ttlSecondsAfterFinished'];
+
+/** Whether a Simulation is valid and live. */
+export function isLive({ requested }: Pick<ParsedSimulation, 'requested'>): boolean {
+  return typeof requested !== 'string' && requested.spec.live === true;
+}
+
+/**
+ * Returns the token of a live Simulation, and no field for any other. By default it follows from the resource, so every
+ * operator and runner finds the same one, and a resource that is created again gets another.
+ */
+export function measurementOf(simulation: ParsedSimulation): Pick<SimulationSpec, 'measurement'> {
+  const { requested, status, created, uid } = simulation;
+  if (typeof requested === 'string' || !requested.spec.live) return {};
+  const given = requested.spec.measurement ?? status.measurement;
+  return { measurement: given ?? drawMeasurement(new Date(Date.parse(created) || 0), uid) };
+}
 
 /** Whether the nodes of a Simulation live on hosts, which is the default. */
 export function hasHosts({ requested }: Pick<ParsedSimulation, 'requested'>): boolean {

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { SETTINGS } from '../../../model/settings.ts';
 import { MAXIMUM_SEED } from '../../../simulation/plan/index.ts';
 
 const longestName = 253;
@@ -71,10 +72,16 @@ export const simulationStatus = z.strictObject({
     .max(MAXIMUM_SEED)
     .optional()
     .describe('seed of the runs: from the spec, or a random one if the spec has none'),
+  measurement: SETTINGS.measurement.schema
+    .optional()
+    .describe('with live, the name of the measurement: from the spec, or one of this resource'),
   startTime: time.optional().describe('when the Simulation was accepted'),
   completionTime: time.optional().describe('when the Simulation completed or failed'),
   graphs: z.strictObject(part).optional().describe('number of finished graphs'),
   runs: z.strictObject(part).optional().describe('number of finished runs, on all graphs'),
+  lateRuns: count
+    .optional()
+    .describe('with live, once complete: number of runs whose hosts were too busy to keep time'),
   hosts: z
     .strictObject({ ready: count.describe('number ready'), total: part.total })
     .optional()

@@ -12,7 +12,13 @@ import {
   withSeed,
 } from '../../../../simulation/plan/index.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
-import { type AcceptedGraph, edgesOf, onHosts, podsOf } from '../objects/blueprint.ts';
+import {
+  type AcceptedGraph,
+  deploymentOn,
+  edgesOf,
+  onHosts,
+  podsOf,
+} from '../objects/blueprint.ts';
 import type { SelectedGraphs } from './read-graphs.ts';
 
 /** The result of checking a Simulation: what will be played, or why it is refused. */
@@ -66,9 +72,9 @@ async function judge(request: AcceptRequest): Promise<Acceptance> {
   const { plan, warnings, unlisted } = isProtocolKnown
     ? await planSpec(playable, request, strategies)
     : await planUnknown(playable, request, strategies);
-  if (isTimed(plan.spec) && onHosts(deployment)) {
+  if (isTimed(plan.spec) && !spec.live && onHosts(deployment)) {
     throw inputError(
-      'spec.deployment: workers play a simulation in time, not hosts: add deployment: memory',
+      'spec.deployment: workers play a simulation in time, not hosts: add deployment: memory, or live: true to measure on hosts',
     );
   }
   const accepted = acceptedGraphs(plan, unlisted);
@@ -81,13 +87,22 @@ async function judge(request: AcceptRequest): Promise<Acceptance> {
       Object.values(spec.parameters).flat().length === Object.keys(spec.parameters).length);
   const runs = isCounted ? accepted.length * plan.executions.length * spec.repetitions : null;
   const isWhole = known && isProtocolKnown && unlisted.length === 0;
+  const summary = summaryOf(accepted, deploymentOn(request, accepted), runs);
   return {
     accepted: true,
     graphs: accepted,
     runs,
     folder: isWhole ? (seed) => withSeed(plan, seed).folder : null,
-    message: [summaryOf(accepted, deployment, runs), ...warnings, ...plan.warnings].join('; '),
+    message: [summary, ...throttling(request), ...warnings, ...plan.warnings].join('; '),
   };
+}
+
+/** Warns of a limit on the CPU of live hosts. At its limit, a host stands still for the rest of a period of 100 ms. */
+function throttling({ spec, deployment }: AcceptRequest): string[] {
+  if (!spec.live || deployment.pod?.resources?.limits?.cpu === undefined) return [];
+  return [
+    'hosts that reach spec.pod.resources.limits.cpu are paused, which makes runs late: set only requests.cpu, if the namespace allows it',
+  ];
 }
 
 /** Plans a spec on the selected graphs. Only the runner generates the graph of `nodes`, which may be large. */
@@ -120,7 +135,7 @@ async function planUnknown(spec: SimulationSpec, request: AcceptRequest, strateg
   if (protocol !== 'flood' || ofBroadcasts.some((name) => spec[name] !== undefined))
     return asTimed();
   return planSpec({ ...spec, protocol: undefined }, request, strategies).catch((error) =>
-    onHosts(request.deployment)
+    onHosts(request.deployment) && !spec.live
       ? Promise.reject(error)
       : asTimed().catch(() => Promise.reject(error)),
   );

@@ -1,6 +1,7 @@
 import type { Acceptance } from '../accept/accept.ts';
 import { beginningOf, graphOf, graphsOf } from '../jobs.ts';
 import type { Decision, Observation } from '../observation.ts';
+import { measurementOf } from '../simulation.ts';
 import type { SimulationStatus } from '../status.ts';
 import { allOf, decided, needsLookup, since } from './decision.ts';
 import { statusIn, type Why } from './next-status.ts';
@@ -63,6 +64,7 @@ function accepted(observed: Observation, acceptance: Acceptance & { accepted: tr
   );
   const changes: Partial<SimulationStatus> = {
     seed,
+    ...measurementOf(simulation),
     startTime: begun.startTime ?? before.startTime ?? now.toISOString(),
     accepted: [...graphs],
     graphs: { done, total: graphs.length },

@@ -1,6 +1,6 @@
 import { isForRoom } from '../diagnose/obstacle.ts';
 import { hasLostAll, isDeleting, lacksPods, readyOf, startOf } from '../jobs.ts';
-import { startDeadlineOf } from '../objects/blueprint.ts';
+import { deploymentOn, startDeadlineOf } from '../objects/blueprint.ts';
 import type { Decision, Observation } from '../observation.ts';
 import { holdsPods, isAccepted, type SimulationStatus } from '../status.ts';
 import { accepting } from './accepting.ts';
@@ -43,7 +43,7 @@ export function decide(observed: Observation): Decision {
   if (typeof requested === 'string') {
     return failed(playOf(observed, status, {}), { reason: 'InvalidSpec', message: requested });
   }
-  const play = playOf(observed, status, requested.deployment);
+  const play = playOf(observed, status, deploymentOn(requested, status.accepted));
   const ended = ending(play);
   if (ended !== null) return ended;
   if (requested.deployment.suspend === true) return suspended(play);

@@ -56,7 +56,9 @@ export function decided(
   const { state = '' } = status;
   const told = (before.state !== state || whyOf(before).reason !== reason) && reason !== NEXT_GRAPH;
   const isWarning =
-    needsAttention(why) || (WARNINGS.includes(state) && !NO_WARNING.includes(reason));
+    needsAttention(why) ||
+    Boolean(status.lateRuns) ||
+    (WARNINGS.includes(state) && !NO_WARNING.includes(reason));
   return {
     removals: [],
     ...rest,

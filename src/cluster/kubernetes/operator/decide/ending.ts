@@ -11,7 +11,8 @@ import {
 import { namesOf } from '../names.ts';
 import { onHosts } from '../objects/blueprint.ts';
 import type { Decision, Observation } from '../observation.ts';
-import type { Trouble } from '../runner-messages.ts';
+import { LATE_FIX, type Trouble } from '../runner-messages.ts';
+import { isLive } from '../simulation.ts';
 import { NEXT_GRAPH, type SimulationStatus } from '../status.ts';
 import { allOf, decided, exceptLogs, needsLookup, type Play, since } from './decision.ts';
 import { NO_STORAGE, statusIn, type Why, whyOf } from './next-status.ts';
@@ -21,8 +22,9 @@ export function ending(play: Play): Decision | null {
   const { observed, hosts, player, noun } = play;
   const { ending, missing, crash } = observed.lookups;
   if (player !== undefined && isComplete(player)) {
-    // Only the last message of a pod says how many runs were cut off.
-    const isNeeded = play.status.results === undefined || mayBeCutOff(observed);
+    // Only the last message of a pod says how many runs were cut off or late.
+    const isNeeded =
+      play.status.results === undefined || mayBeCutOff(observed) || isLive(observed.simulation);
     if (ending === undefined && isNeeded) return needsLookup('ending');
     return graphDone(play);
   }
@@ -80,10 +82,17 @@ function graphDone(play: Play): Decision {
   const { ending } = observed.lookups;
   const cutOff = ending && 'cutOff' in ending ? ending.cutOff : 0;
   const note = cutOff && played ? `; ${cutOffText(cutOff, played.total)}` : '';
-  const why = { reason: 'Complete', message: `played ${what}${note}${where}` };
+  const lateRuns = ending && 'late' in ending ? ending.late : undefined;
+  const late = lateRuns ? `; ${lateText(lateRuns)}` : '';
+  const why = { reason: 'Complete', message: `played ${what}${note}${late}${where}` };
   const completionTime = observed.now.toISOString();
-  const over = statusIn(observed, 'Complete', why, { ...changes, completionTime });
+  const over = statusIn(observed, 'Complete', why, { ...changes, lateRuns, completionTime });
   return decided(observed, over, { removals, again: 0 });
+}
+
+function lateText(runs: number): string {
+  const [were, their] = runs === 1 ? ['run was', 'its'] : ['runs were', 'their'];
+  return `${runs} ${were} late, so ${their} times show busy hosts and not only the protocol: ${LATE_FIX}`;
 }
 
 /** Marks a Simulation as Failed. Removes running pods, and keeps finished ones for their logs. */

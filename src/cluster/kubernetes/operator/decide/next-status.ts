@@ -138,7 +138,7 @@ export function statusIn(
  * no current graph for them.
  */
 function lineOf(
-  { state, graphs, hosts, runs }: SimulationStatus,
+  { state, graphs, hosts, runs, lateRuns }: SimulationStatus,
   why: Why,
   hosted: boolean,
 ): string {
@@ -150,6 +150,7 @@ function lineOf(
     graphs && hosted && `graph ${Math.min(graphs.done + 1, graphs.total)}/${graphs.total}`,
     hosts && `${hosted ? 'hosts' : 'workers'} ${hosts.ready}/${hosts.total}`,
     runs && `runs ${runs.done}/${runs.total}`,
+    lateRuns && `${lateRuns} late`,
   ]
     .filter(Boolean)
     .join(', ');

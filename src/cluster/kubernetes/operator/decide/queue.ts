@@ -1,6 +1,6 @@
 import { queueOf } from '../names.ts';
 import type { Decision, Observation } from '../observation.ts';
-import type { ParsedSimulation } from '../simulation.ts';
+import { isLive, type ParsedSimulation } from '../simulation.ts';
 import { holdsPods, isAccepted } from '../status.ts';
 import { decided, type Play } from './decision.ts';
 import { failed } from './ending.ts';
@@ -16,6 +16,7 @@ type StartPermit = { readonly alone: boolean } | Why;
  * Decides whether a Simulation may start. Simulations start one at a time, in the order in which they were accepted. If two
  * started at once, each could occupy half of the room, and neither could continue. A Simulation that found no room beside
  * others is tried again when no other one is playing. Later Simulations wait for it, because it might never start otherwise.
+ * Live Simulations of a namespace take turns, so that those that are compared do not measure each other's load.
  */
 export function startPermit({
   simulation,
@@ -32,6 +33,9 @@ export function startPermit({
   const playing = playingAmong(others);
   const starting = playing.find(({ status: { state } }) => state === 'Starting');
   if (starting !== undefined) return waits(`for ${nameOf(starting, simulation)} to start`);
+  const live = playing.find((other) => isLive(other) && other.namespace === simulation.namespace);
+  if (live !== undefined && isLive(simulation))
+    return waits(`for ${live.name} to end, since live Simulations would disturb each other`);
   if (playing.length >= simulationsAtOnce)
     return waits(
       `for one of ${playing.length} Simulations to end (--simulations-at-once: ${simulationsAtOnce})`,

@@ -1,4 +1,5 @@
 import type { PodResources } from '../../../../simulation/estimate/index.ts';
+import { nodesPerHostOf } from '../../../../simulation/plan/deployment.ts';
 import type { DeploymentSpec, SimulationSpec } from '../../../../simulation/plan/index.ts';
 import type { Metadata } from '../../api/index.ts';
 import {
@@ -53,6 +54,16 @@ export function namesFor({ simulation, graph }: Blueprint) {
 /** Whether the nodes live on hosts. Otherwise workers play whole runs in memory. */
 export function onHosts({ deployment }: Pick<DeploymentSpec, 'deployment'>): boolean {
   return deployment !== 'memory';
+}
+
+/** Returns the deployment of a Simulation on its graphs. Those of a live one decide the default of nodesPerHost. */
+export function deploymentOn(
+  { spec: { live }, deployment }: Pick<Blueprint, 'deployment'> & { readonly spec: SimulationSpec },
+  graphs: readonly AcceptedGraph[],
+): DeploymentSpec {
+  if (!live) return deployment;
+  const most = Math.max(...graphs.map(({ nodes }) => nodes));
+  return { ...deployment, nodesPerHost: nodesPerHostOf({ ...deployment, live }, most) };
 }
 
 /** Returns the number of pods in the Job of hosts or workers. */

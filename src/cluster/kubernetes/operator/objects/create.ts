@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import {
   hostResources,
   keepsObjects,
+  liveResources,
   namedViews,
   runnerResources,
   workerResources,
@@ -12,11 +13,12 @@ import { readClusterDomain } from '../../assignment/dns.ts';
 import { namesOf, REQUESTED_ANNOTATION } from '../names.ts';
 import type { Decision, Removal } from '../observation.ts';
 import type { OperatorSettings } from '../settings.ts';
-import type { ParsedSimulation } from '../simulation.ts';
+import { measurementOf, type ParsedSimulation } from '../simulation.ts';
 import type { AcceptedStatus } from '../status.ts';
 import {
   type AcceptedGraph,
   type Blueprint,
+  deploymentOn,
   edgesOf,
   namesFor,
   onHosts,
@@ -29,29 +31,32 @@ import { isEncrypted, secretOf } from './secret.ts';
 
 /** Collects the input for the objects of a graph. Returns null if the spec is invalid. */
 export function blueprintOf(
-  { name, namespace, uid, kueue, requested }: ParsedSimulation,
+  simulation: ParsedSimulation,
   status: AcceptedStatus,
   graph: number,
   settings: OperatorSettings,
 ): Blueprint | null {
+  const { name, namespace, uid, kueue, requested } = simulation;
   if (typeof requested === 'string') return null;
-  const { spec, deployment } = requested;
+  const { spec } = requested;
   const { seed, startTime, accepted } = status;
+  const deployment = deploymentOn(requested, accepted);
   const played = onHosts(deployment) ? [accepted[graph]] : accepted;
   const size = largest(played);
+  const live = spec.live ? liveResources(size, deployment.nodesPerHost!, namedViews(spec)) : null;
   return {
     ...settings,
     simulation: { name, namespace, uid },
     kueue,
-    spec: { ...spec, seed },
+    spec: { ...spec, seed, ...measurementOf(simulation) },
     deployment,
     graphs: accepted,
     graph,
     startTime,
     resources: onHosts(deployment)
-      ? hostResources(size, deployment.nodesPerHost)
+      ? (live?.host ?? hostResources(size, deployment.nodesPerHost))
       : workerResources(size, keepsObjects(spec), namedViews(spec)),
-    runnerResources: runnerResources(size, podsOf(deployment, size.nodes)),
+    runnerResources: live?.runner ?? runnerResources(size, podsOf(deployment, size.nodes)),
   };
 }
 
