@@ -448,6 +448,7 @@ export const SETTINGS = {
   measurement: {
     schema: z
       .string()
+      .max(64)
       .regex(/^[a-z0-9-]{1,64}$/, 'it must be up to 64 lowercase letters, digits and hyphens'),
     help: 'with live, the name that tells a measurement from its repeats; results with the same name are resumed',
     defaultText: 'a new one each time, which the results record',

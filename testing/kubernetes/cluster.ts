@@ -27,6 +27,8 @@ export interface Simulation {
   readonly status?: {
     readonly state?: string;
     readonly seed?: number;
+    readonly measurement?: string;
+    readonly lateRuns?: number;
     readonly progress?: string;
     readonly results?: string;
     readonly hosts?: { readonly ready: number; readonly total: number };
@@ -144,8 +146,10 @@ export function notComplete({ status }: Simulation): string[] {
   return [`it is ${status?.state ?? 'without a state'}`, ...said];
 }
 
-/** Runs an action with access to the storage of deploy/try through the API server. */
-async function withStorage<T>(action: (storage: Storage) => Promise<T>): Promise<T> {
+/** Runs an action with access to the storage of deploy/try through the API server, and the variables that open it. */
+export async function withStorage<T>(
+  action: (storage: Storage, environment: Record<string, string>) => Promise<T>,
+): Promise<T> {
   const args = [
     '-n',
     NAMESPACE,
@@ -172,12 +176,8 @@ async function withStorage<T>(action: (storage: Storage) => Promise<T>): Promise
     const environment = Object.fromEntries(
       Object.entries(data).map(([key, value]) => [key, Buffer.from(value, 'base64').toString()]),
     );
-    return await action(
-      await openStorage('s3://simulations', {
-        ...environment,
-        MINIO_ENDPOINT: `127.0.0.1:${port}`,
-      }),
-    );
+    environment.MINIO_ENDPOINT = `127.0.0.1:${port}`;
+    return await action(await openStorage('s3://simulations', environment), environment);
   } finally {
     child.kill();
   }

@@ -967,6 +967,7 @@ spec:
                 measurement:
                   description: "with live, the name that tells a measurement from its repeats; results with the same name are resumed (default: a new one each time, which the results record)"
                   type: string
+                  maxLength: 64
                   pattern: ^[a-z0-9-]{1,64}$
                 simulationProperties:
                   description: further properties of the simulation, copied into its results
@@ -1228,6 +1229,7 @@ spec:
                 measurement:
                   description: "with live, the name of the measurement: from the spec, or one of this resource"
                   type: string
+                  maxLength: 64
                   pattern: ^[a-z0-9-]{1,64}$
                 startTime:
                   description: when the Simulation was accepted

@@ -1059,6 +1059,7 @@ spec:
                   type: integer
                 measurement:
                   description: "with live, the name that tells a measurement from its repeats; results with the same name are resumed (default: a new one each time, which the results record)"
+                  maxLength: 64
                   pattern: ^[a-z0-9-]{1,64}$
                   type: string
                 nodes:
@@ -1746,6 +1747,7 @@ spec:
                   type: integer
                 measurement:
                   description: "with live, the name of the measurement: from the spec, or one of this resource"
+                  maxLength: 64
                   pattern: ^[a-z0-9-]{1,64}$
                   type: string
                 observedGeneration:
