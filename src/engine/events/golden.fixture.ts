@@ -73,7 +73,8 @@ const MEMBERS = {
 const WEIGHTED = { weights: randomWeights(graph, 1), memory: 'complex' };
 const MEAN = { aggregate: 'mean', start: { kind: 'random' }, duration: 10e6 };
 
-const SCENARIOS = {
+/** For tests: the configurations, by name. */
+export const SCENARIOS = {
   'flood by edges': broadcastOf(flood, { ...ITEMS, graph, latency: LATENCIES.edges }),
   'gossipsub by distance': broadcastOf(gossipsub, {
     ...ITEMS,

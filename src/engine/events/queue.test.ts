@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createQueue, pop, push } from './queue.ts';
+import { createQueue, earliest, pop, popDue, push } from './queue.ts';
 
 /** Delays around the borders of all wheels, and many equal ones. */
 const delay = fc.oneof(
@@ -38,6 +38,24 @@ test('events come out by time, and at one time in the order in which they went i
           now = expected.time;
         }
         if (sorted.length === 0) assert.not.ok(pop(queue));
+      }
+    }),
+    { seed: 1, numRuns: 200 },
+  );
+});
+
+test('only events that are due come out, and a clock that waits for the earliest misses none', () => {
+  fc.assert(
+    fc.property(fc.array(fc.tuple(delay, delay), { maxLength: 60, size: 'max' }), (steps) => {
+      const queue = createQueue();
+      let [now, times] = [0, []];
+      for (const [wait, delay] of steps) {
+        push(queue, now + delay, 0, 0, 0);
+        times = [...times, now + delay].sort((a, b) => a - b);
+        assert.ok(earliest(queue) <= times[0]);
+        now += wait;
+        while (popDue(queue, now)) assert.is(queue.event.time, times.shift());
+        assert.ok(earliest(queue) > now && times.every((time) => time >= earliest(queue)));
       }
     }),
     { seed: 1, numRuns: 200 },

@@ -7,6 +7,7 @@ import { inputError } from '../../base/errors/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { createTimedFaults } from '../../model/time/faults.ts';
 import type { Transport } from '../../model/time/network.ts';
+import { LARGEST_LIVE_MESSAGE } from '../../model/time/settings.ts';
 import { BELIEFS } from '../events/beliefs.ts';
 import { createBroadcast } from '../events/broadcast.ts';
 import { createExchanges, EXCHANGE_KINDS } from '../events/exchanges.ts';
@@ -66,9 +67,11 @@ export function createJudge(
     let [next, time] = [-1, before];
     for (let index = 0; index < hosts.length; index++) {
       const { pieces, at } = hosts[index];
-      if (pieces.length === 0 || pieces[0][at] >= time) continue;
+      // An endless time must be refused, and not wait forever.
+      const own = pieces.length === 0 ? Infinity : Math.min(pieces[0][at], Number.MAX_VALUE);
+      if (own >= time) continue;
       next = index;
-      time = pieces[0][at];
+      time = own;
     }
     if (next === -1) return false;
     const host = hosts[next];
@@ -140,12 +143,12 @@ function createMeters(configuration: HostConfiguration, repetition: number) {
   ]);
   const isBelow = (number: number, limit: number) => number >>> 0 === number && number < limit;
 
-  function advanceTo(now: number): boolean {
-    const until = Math.min(now, last);
-    while (!driver.isStopped() && driver.next() <= until) {
+  /** Plays the events up to `due`, each at its own time, and makes `now` the present. */
+  function advanceTo(now: number, due = now): boolean {
+    while (!driver.isStopped() && driver.next() <= due) {
       driver.playDue(driver.next(), Math.max(driver.now(), driver.next()));
     }
-    if (until > driver.now()) driver.playDue(until, until);
+    while (now >= driver.now() && driver.playDue(due, now));
     return !driver.isStopped();
   }
 
@@ -155,8 +158,10 @@ function createMeters(configuration: HostConfiguration, repetition: number) {
     if (!isBelow(node, graph.nodeCount) || !isBelow(peer, graph.nodeCount)) {
       throw new Error(`the graph has ${graph.nodeCount} nodes`);
     }
-    if (!advanceTo(now)) return false;
-    if (isBelow(type, FACT.publish) && isBelow(detail, kinds.length || 1) && amount >= 0) {
+    // As in the event engine, what a node does when it comes back precedes the checks of that instant.
+    if (!advanceTo(now, type === FACT.publish ? now : now - 1)) return false;
+    const isSize = amount >= 0 && amount <= LARGEST_LIVE_MESSAGE;
+    if (isBelow(type, FACT.publish) && isBelow(detail, kinds.length || 1) && isSize) {
       traffic.add(node, peer, FACTS[type] as Transport, detail, amount);
     } else if (deliveries && type === FACT.deliver) deliveries.deliver(node, detail, peer, now);
     else if (deliveries && type === FACT.publish) deliveries.postpone(detail, now);
@@ -173,7 +178,8 @@ function createMeters(configuration: HostConfiguration, repetition: number) {
   }
 
   return {
-    ...{ add, advanceTo },
+    add,
+    advanceTo: (now: number) => advanceTo(Math.min(now, last)),
     end(): TimedMeasurements {
       const ended = driver.isStopped() ? Math.max(time.warmUp, driver.now()) : last + 1;
       const counted = { traffic: traffic.end(ended), counters: Object.fromEntries(counters) };

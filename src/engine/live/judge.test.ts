@@ -1,0 +1,183 @@
+import fc from 'fast-check';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { complete, ring } from '../../graph/generators/index.ts';
+import flood from '../../model/protocols/builtin/flood.ts';
+import swim from '../../model/protocols/builtin/swim/swim.ts';
+import { SCENARIOS } from '../events/golden.fixture.ts';
+import { clusterOf, cutOff, outage, randomFaults } from '../events/membership.fixture.ts';
+import { broadcastOf, exchangesOf } from '../events/run.fixture.ts';
+import { createTimedRun } from '../events/run.ts';
+import { hostsOf, playOnHosts } from './hosts.fixture.ts';
+import { judgeTrace } from './judge.ts';
+import { FACT, onHosts, WIDTH } from './trace.ts';
+
+const outcomesOf = ({ trace, timekeeping, events, ...outcomes }) => outcomes;
+const predict = (configuration, hosts = hostsOf(configuration)) =>
+  createTimedRun(onHosts(configuration, hosts), 1).advance(Infinity);
+const factsOf = ({ trace }) =>
+  trace.facts.flatMap((piece) =>
+    Array.from({ length: piece.length / WIDTH }, (_, at) => [
+      ...piece.subarray(at * WIDTH, (at + 1) * WIDTH),
+    ]),
+  );
+/** Hosts that look at their clocks only now and then. */
+const every = (period) => (_, due) => Math.ceil(due / period) * period;
+const UNEVEN = { latency: { kind: 'uniform', low: 1000, high: 90_000 }, jitter: 3000 };
+const RING = { graph: ring(8), duration: 1e6 };
+
+/**
+ * Leaves out what hosts play in another order, with the same distribution: messages that reach a node in one microsecond,
+ * as those that have waited at a slow one do, and the draws for the answers to handshakes, which are the receiver's.
+ */
+function comparable({ time, faults, ...rest }, dials) {
+  const uneven = dials ? { ...UNEVEN, jitter: 0, streams: 'reliable' } : { jitter: UNEVEN.jitter };
+  const network = { ...time.network, ...uneven };
+  return { ...rest, time: { ...time, network }, faults: faults && { ...faults, slow: undefined } };
+}
+
+for (const [name, scenario] of Object.entries(SCENARIOS)) {
+  test(`${name}: punctual hosts measure what the event engine predicts, and the trace gives it again`, () => {
+    const configuration = comparable(scenario, /swim|dialing/.test(name));
+    // Hyparview dials, and without jitter its walks meet in one microsecond.
+    const hosts = /hyparview/.test(name) ? [{ first: 0, end: 40, latencies: [500] }] : undefined;
+    const measured = playOnHosts(configuration, { hosts });
+    assert.equal(outcomesOf(measured), outcomesOf(predict(configuration, hosts)));
+    assert.is(measured.timekeeping.latenessMax, 0);
+    const again = judgeTrace(configuration, 1, measured.trace);
+    assert.equal([outcomesOf(again), factsOf(again)], [outcomesOf(measured), factsOf(measured)]);
+  });
+}
+
+test('the same holds under random faults, and the facts of late hosts with wrong clocks can be judged too', () => {
+  const skews = fc.array(fc.integer({ min: -200_000, max: 200_000 }), {
+    minLength: 3,
+    maxLength: 3,
+  });
+  fc.assert(
+    fc.property(randomFaults(10, 6), fc.boolean(), skews, (faults, isSwim, skews) => {
+      const ofSwim = clusterOf(swim, 10, {
+        ...UNEVEN,
+        faults,
+        items: 3,
+        interval: 1e6,
+        duration: 9e6,
+      });
+      const ofExchanges = { ...UNEVEN, graph: ring(10), faults: ofSwim.faults, duration: 9e6 };
+      const configuration = isSwim ? ofSwim : exchangesOf(ofExchanges);
+      const exact = comparable(configuration, isSwim);
+      assert.equal(outcomesOf(playOnHosts(exact)), outcomesOf(predict(exact)));
+      const late = playOnHosts(configuration, { wakeAt: every(70_000), skews });
+      assert.equal(outcomesOf(judgeTrace(configuration, 1, late.trace)), outcomesOf(late));
+      assert.ok(late.spread.delivered <= late.spread.pairs && !(late.spread.times?.mean < 0));
+      const wrong = late.membership?.wrongShare ?? 0;
+      assert.ok(wrong >= 0 && wrong <= 1);
+    }),
+    { seed: 1, numRuns: 40 },
+  );
+});
+
+test('views do not agree at the return of a node that at once suspects another', () => {
+  const faults = {
+    outages: [outage([1], 2.59, 0.452)],
+    partitions: [cutOff([1], 1.042, 2.042, true)],
+  };
+  const configuration = comparable(
+    clusterOf(swim, 10, { faults, items: 3, interval: 1e6, duration: 9e6 }),
+    true,
+  );
+  assert.is(playOnHosts(configuration).membership.agreed, 495.299);
+});
+
+test('times are those of the clock, and count from the moment at which the source has published', () => {
+  const configuration = broadcastOf(flood, { ...RING, warmUp: 1 });
+  const hosts = hostsOf(configuration, () => 0);
+  const { spread, timekeeping } = playOnHosts(configuration, { hosts, wakeAt: every(4000) });
+  // Each hop of 50 ms ends at the next multiple of 4 ms.
+  assert.equal([spread.delivered, spread.times.max], [7, 4 * 52]);
+  assert.equal([timekeeping.latenessMax, timekeeping.isLate], [3.999, false]);
+});
+
+test('a run is late if the timers of one host often are, or once by much, but not for its warm-up', () => {
+  const quiet = { publish() {}, receive() {} };
+  const configuration = broadcastOf(quiet, { ...RING, warmUp: 1e6, duration: 60e6 });
+  const timekeeping = (wakeAt) =>
+    playOnHosts(configuration, { wakeAt: (host, due) => (host === 1 ? wakeAt(due) : due) })
+      .timekeeping;
+  const stall = (from, length) => (due) => (due >= from ? Math.max(due, from + length) : due);
+  assert.not.ok(timekeeping((due) => due + 5000).isLate);
+  assert.equal(
+    timekeeping((due) => due + 5001),
+    {
+      ...{ latenessP99: 5.001, latenessMax: 5.001, isLate: true, clockUncertainty: 0 },
+    },
+  );
+  assert.not.ok(timekeeping(stall(2e6, 100_000)).isLate);
+  const stalled = timekeeping(stall(2e6, 101_000));
+  assert.equal([stalled.latenessP99, stalled.latenessMax, stalled.isLate], [0, 101, true]);
+  assert.not.ok(timekeeping(stall(100_000, 800_000)).isLate);
+});
+
+test('no node of a late host acts after its crash', () => {
+  const faults = { loss: 0, partitions: [], outages: [outage([1], 0.051)] };
+  const configuration = broadcastOf(flood, { ...RING, faults });
+  const hosts = hostsOf(configuration, () => 0);
+  const acts = (wakeAt) =>
+    factsOf(playOnHosts(configuration, { hosts, wakeAt })).some(([, , node]) => node === 1);
+  assert.equal([acts(every(1)), acts(every(4000))], [true, false]);
+});
+
+test('messages on a stream stay in order, also if one is overdue', () => {
+  const got = [];
+  const counting = {
+    publish: (node) => node.setTimer(0, 0),
+    timeout(node, number) {
+      node.send(1, number, 10);
+      if (number < 200) node.setTimer(0.5, number + 1);
+    },
+    receive: (_, __, number) => got.push(number),
+  };
+  const changes = { ...RING, latency: { kind: 'constant', delay: 0 }, jitter: 1 };
+  playOnHosts(broadcastOf(counting, changes), { wakeAt: every(700) });
+  assert.equal(got, [...Array(201).keys()]);
+});
+
+test('errors of a protocol name the handler and the node', () => {
+  const failing = (publish) => () => playOnHosts(broadcastOf({ publish, receive() {} }, RING));
+  assert.throws(
+    failing((node) => node.send(1, 0, 2 ** 24 + 1)),
+    /publish of node 0 failed at 0ms in run 1: a message has 16777217 bytes, but in a live run at most 16777216/,
+  );
+  assert.throws(
+    failing((node) => node.has(1)),
+    /1 is not the number of an item/,
+  );
+  const lying = { ...flood, receive: (node, _, item) => node.deliver(item, 4) };
+  assert.throws(
+    () => playOnHosts(broadcastOf(lying, RING)),
+    /deliver\(0, 4\) must name the sender/,
+  );
+});
+
+test('a fact that cannot have happened is refused', () => {
+  const configuration = broadcastOf(flood, { graph: complete(4), duration: 1e6 });
+  const { trace } = playOnHosts(configuration);
+  for (const [fact, problem] of [
+    [[1e6, FACT.deliver, 1, 0, 0, 0], /after the run/],
+    [[5, FACT.deliver, 1, 0, 0, 0], /out of order/],
+    [[Number.NaN, FACT.deliver, 1, 0, 0, 0], /out of order/],
+    [[Infinity, FACT.deliver, 1, 0, 0, 0], /after the run/],
+    [[9e5, FACT.deliver, 4, 0, 0, 0], /the graph has 4 nodes/],
+    [[9e5, FACT.deliver, 1, 0, 1, 0], /1 is not the number of an item/],
+    [[9e5, FACT.stream, 1, 0, 9, 200], /no such fact/],
+    [[9e5, FACT.stream, 1, 0, 0, -1], /no such fact/],
+    [[9e5, FACT.stream, 1, 0, 0, Infinity], /no such fact/],
+    [[9e5, FACT.believe, 1, 0, 0, 0], /no such fact/],
+    [[9e5, FACT.change, 1, 0, 0, 0], /no such fact/],
+  ]) {
+    const facts = [...trace.facts, Float64Array.from(fact)];
+    assert.throws(() => judgeTrace(configuration, 1, { ...trace, facts }), problem, `${fact}`);
+  }
+});
+
+test.run();
