@@ -4,6 +4,7 @@ import { type ComparedGraph, compareOnGraph } from './compared-graph.ts';
 import { type ComparedSeries, compareOverGraphs, seriesOf } from './compared-series.ts';
 import { conditionsKey } from './conditions.ts';
 import { baselineOf, type ComparedBy, groupSamples, rankedOutcome } from './groups.ts';
+import { leavingOutLate } from './late-runs.ts';
 import type { Sample } from './samples.ts';
 import { findSlowdowns, type Slowdown } from './slowdowns.ts';
 import { baselineName } from './texts/names.ts';
@@ -35,6 +36,8 @@ export interface Comparison {
   readonly inTime?: Comparison;
   /** Of samples in rounds and in time, why one kind has no answer. */
   readonly leftOut?: string;
+  /** Says how many live runs are left out, since they were late; absent: none. */
+  readonly late?: string;
 }
 
 /** What a comparison is asked for. */
@@ -50,7 +53,7 @@ export interface ComparisonRequest
 
 /**
  * Compares samples. Only samples of the same graph and the same conditions are compared with each other, and
- * rounds never with time.
+ * rounds never with time. Late runs are left out.
  *
  * @param by the default baseline is `default`, or else the first algorithm
  * @throws GossipError `input` if there is no sample, none of the baseline, or too many, or if they cannot answer the
@@ -87,7 +90,11 @@ export function partsOf({ inTime, ...first }: Comparison): Comparison[] {
 }
 
 /** Compares samples that are all in rounds, or all in time. */
-function compareAlike(given: readonly Sample[], by: ComparisonRequest): Comparison {
+function compareAlike(samples: readonly Sample[], by: ComparisonRequest): Comparison {
+  return leavingOutLate(samples, (onTime) => compareOnTime(onTime, by));
+}
+
+function compareOnTime(given: readonly Sample[], by: ComparisonRequest): Comparison {
   const samples = given[0]?.timedKind ? withNames(given) : given;
   const { ranking, control } = rank(samples, by);
   const choice = choiceOf(samples, by);
@@ -107,7 +114,7 @@ export function compareByRounds(
   samples: readonly Sample[],
   by: Pick<ComparisonRequest, 'baseline' | 'preferred'>,
 ): Comparison {
-  return { ...rank(samples, by).ranking, isRanked: true };
+  return leavingOutLate(samples, (onTime) => ({ ...rank(onTime, by).ranking, isRanked: true }));
 }
 
 /** Returns the ranking, and its first baseline. */

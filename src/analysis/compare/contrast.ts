@@ -85,11 +85,17 @@ function valuesOf(lists: TwoRunLists, outcome: RunOutcome): [number[], number[]]
   return outcome.lessIsBetter ? [baseline, sample] : [sample, baseline];
 }
 
+/** Checks whether runs with the same number follow from the same random draws. Live runs do not follow from theirs. */
+export function haveSameDraws(one: Sample, other: Sample): boolean {
+  const isLive = one.timedKind?.isLive || other.timedKind?.isLive;
+  return !isLive && one.seed !== null && one.seed === other.seed;
+}
+
 /**
- * Pairs runs with the same number, which use the same random draws; null if seeds differ or fewer than 5 runs match.
+ * Pairs runs with the same number, which use the same random draws; null if draws differ or fewer than 5 runs match.
  */
 function pairsOf(one: Sample, other: Sample): TwoRunLists | null {
-  if (one.seed === null || one.seed !== other.seed) return null;
+  if (!haveSameDraws(one, other)) return null;
   // The usual case needs no lookup, which is slow with many runs.
   const isAligned =
     one.runs.length === other.runs.length &&

@@ -19,6 +19,7 @@ export type { ComparedGraph, ComparedRow } from './compared-graph.ts';
 export type { ComparedSeries } from './compared-series.ts';
 export { type Comparison, type ComparisonRequest, compare, partsOf } from './comparison.ts';
 export { baselineOf } from './groups.ts';
+export { withoutLate } from './late-runs.ts';
 export { mainOutcomes } from './main-outcomes.ts';
 export { comparisonMessage, trendMessage } from './message.ts';
 export {

@@ -53,6 +53,8 @@ export function comparisonMessage(samples: readonly Sample[], asked: number) {
       ({ row, key: other }) =>
         other === key && row.folder === sample.folder && row.execution === sample.execution,
     );
+    if (index === -1)
+      throw inputError(`${sample.folder} cannot be ranked: its hosts were too busy to keep time`);
     const { row, isReach } = rows[index];
     const hasBaseline = rows.some((other) => other.key === key && other.row.isBaseline);
     return {

@@ -51,11 +51,13 @@ function inTime(manifest: Manifest, graph: Played['graph']): Conditions {
     isTimed: true,
     fields: {
       ...textsOf(spec, OF_TIME),
+      // Another measurement may have had other hosts.
+      ...(spec.measurement !== undefined && { measurement: spec.measurement }),
       ...(faults !== undefined && { faults: describeFields(faults) }),
       ...(aggregate === 'mean' && { aggregate, tolerance: String(tolerance) }),
       rules: String(rulesOf(manifest)),
     },
-    furtherRuns: `further runs on the same ${nodes === undefined ? 'graph' : 'network'}`,
+    furtherRuns: `further runs on the same ${nodes === undefined ? 'graph' : 'network'}${spec.live ? ' and hosts' : ''}`,
   };
 }
 

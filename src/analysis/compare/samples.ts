@@ -40,6 +40,8 @@ export interface Sample extends Combination {
   readonly version: string | null;
   /** Planned number of runs; null: unknown. */
   readonly planned: number | null;
+  /** Number of live runs that are not among `runs`, since they were late. */
+  readonly lateRuns?: number;
   /** Runs ordered by their number. */
   readonly runs: readonly ComparedRun[];
 }
@@ -55,11 +57,11 @@ export interface SampledSimulation {
 }
 
 /** Returns the samples of a simulation: one for each graph and execution that has runs. */
-export function samplesOf(
+export function samplesOf<Run extends PartialRunRow>(
   simulation: SampledSimulation,
   knows: Knowledge | null,
-  rows: readonly PartialRunRow[],
-): Sample[] {
+  rows: readonly Run[],
+): (DescribedSample & { readonly runs: readonly Run[] })[] {
   const groups = Map.groupBy(rows, ({ graph, execution }) => `${execution} ${graph}`);
   return [...groups.values()].map((runs) => ({
     ...describeSample(simulation, knows, runs[0]),
@@ -68,7 +70,11 @@ export function samplesOf(
 }
 
 /** Returns the samples of a simulation that was just played. */
-export function samplesPlayed({ plan, manifest, rows }: PlayedSimulation): Sample[] {
+export function samplesPlayed<Run extends PartialRunRow>({
+  plan,
+  manifest,
+  rows,
+}: Omit<PlayedSimulation, 'rows'> & { readonly rows: readonly Run[] }) {
   const { name, strategy } = plan.algorithm;
   return samplesOf({ folder: plan.folder, algorithm: name, manifest }, knowledge(strategy), rows);
 }

@@ -2,6 +2,7 @@
 import type { Interval } from '../../base/statistics/index.ts';
 import { connectionSentences } from '../../simulation/plan/graphs/connection.ts';
 import { baselineOf, groupSamples } from './groups.ts';
+import { withoutLate } from './late-runs.ts';
 import { mainOutcomes } from './main-outcomes.ts';
 import type { Sample } from './samples.ts';
 import type { RunsSummary } from './summarize.ts';
@@ -24,9 +25,18 @@ interface TimedRow
   readonly nodes: number | null;
   /** Its values of all that differs between the rows. */
   readonly levels: Levels;
+  /** Only of live runs: how many of `runs` were late. `outcomes` leaves them out, unless all were. */
+  readonly lateRuns?: number;
   readonly isBaseline: boolean;
-  /** Time of the baseline / time of this, in the outcome that `compare` ranks by, with its 95 % interval; null without a baseline under the same conditions. */
+  /** Time of the baseline / time of this, in the outcome that `compare` ranks by, with its 95 % interval; null without a baseline under the same conditions, or if either has only late runs. */
   readonly speedUp: { readonly ratio: number; readonly interval: Interval | null } | null;
+}
+
+const isLate = (sample: Sample | null) => sample?.runs[0].is_late === 1;
+
+function countsOf({ runs }: Sample): Pick<TimedRow, 'runs' | 'converged' | 'lateRuns'> {
+  const count = (name: 'converged' | 'is_late') => runs.filter((run) => run[name]).length;
+  return { runs: runs.length, converged: count('converged'), lateRuns: count('is_late') };
 }
 
 /**
@@ -35,7 +45,7 @@ interface TimedRow
  * @param baseline the algorithm or protocol that the others are compared with; with it, tables have speed-ups
  */
 export function timedSummary(given: readonly Sample[], baseline?: string) {
-  const samples = withNames(given);
+  const samples = withNames(given.map((sample) => withoutLate(sample).at(0) ?? sample));
   const isNetwork = samples.every(({ conditions }) => conditions.isNetwork);
   const design = designOf(samples, isNetwork ? 'family' : 'graph');
   const usual = baselineOf(samples.map(({ algorithm: name }) => ({ algorithm: { name } })));
@@ -49,8 +59,13 @@ export function timedSummary(given: readonly Sample[], baseline?: string) {
       ...{ graph: sample.graph ?? conditions.graph, nodes: conditions.nodes },
       ...{ levels, settings, parameterValues, seed },
       ...{ runs: summary.runs, converged: summary.converged, outcomes: summary.outcomes },
+      ...(sample.timedKind?.isLive &&
+        countsOf(given.find(({ runs }) => runs.includes(sample.runs[0]))!)),
       isBaseline: control === sample,
-      speedUp: contrast && { ratio: contrast.ratio, interval: contrast.interval },
+      speedUp:
+        contrast && !isLate(sample) && !isLate(control)
+          ? { ratio: contrast.ratio, interval: contrast.interval }
+          : null,
     };
   });
   const played = rows.map((row, at) => ({ ...row, timedKind: design.placed[at].sample.timedKind }));

@@ -14,6 +14,7 @@ export {
 } from './ratio-test.ts';
 export { studentProbability, studentQuantile } from './student.ts';
 export {
+  differenceInterval,
   FEWEST_FOR_INTERVAL,
   type Interval,
   mean,

@@ -67,6 +67,23 @@ export function meanInterval(
 }
 
 /**
+ * Computes the 95 % confidence interval of mean(one) - mean(other) for independent samples (Welch). Returns null if one
+ * has fewer than FEWEST_FOR_INTERVAL values, or if neither varies beyond errors of rounding.
+ */
+export function differenceInterval(
+  one: ArrayLike<number>,
+  other: ArrayLike<number>,
+): Interval | null {
+  if (Math.min(one.length, other.length) < FEWEST_FOR_INTERVAL) return null;
+  const [a, b] = [one, other].map((values) => standardDeviation(values) ** 2 / values.length);
+  const error = Math.sqrt(a + b);
+  if (!(error > 1e-12 * (Math.abs(mean(one)) + Math.abs(mean(other))))) return null;
+  const freedom = (a + b) ** 2 / (a ** 2 / (one.length - 1) + b ** 2 / (other.length - 1));
+  const [center, half] = [mean(one) - mean(other), studentQuantile(0.975, freedom) * error];
+  return { low: center - half, high: center + half };
+}
+
+/**
  * Computes the p-value of this mean if the true mean were 0 (Student's t test). It is below 1 - level exactly if
  * meanInterval with that level does not contain 0. Returns null if there is no such interval, or no spread.
  */

@@ -23,7 +23,7 @@ export function problemsOf(comparison: Comparison): string[] {
   const { graphs, trend, isRanked } = comparison;
   const names = createNames(comparison);
   return [
-    ...(comparison.leftOut === undefined ? [] : [comparison.leftOut]),
+    ...[comparison.leftOut, comparison.late].filter((text) => text !== undefined),
     ...(trend?.problems ?? []),
     ...graphs.flatMap((graph, index) => [
       ...(isRanked ? onGraph(graph, names.graphName(index), comparison, names) : []),
@@ -60,7 +60,7 @@ function onGraph(
   );
   say(
     ({ contrast }) => contrast !== null && contrast.pairs === null && contrast.means !== null,
-    `runs are not paired with those of ${baseline}, since fewer than 5 are known to use the same random numbers. Welch's t-test compares them.`,
+    `runs are not paired with those of ${baseline}, since ${rows[0].timedKind?.isLive ? 'live runs do not follow from their seed' : 'fewer than 5 are known to use the same random numbers'}. Welch's t-test compares them.`,
   );
   say(({ contrast }) => contrast?.isSame === true, `runs are identical to those of ${baseline}.`);
   const isUntested = ({ contrast }: ComparedRow) =>
@@ -83,6 +83,7 @@ function onGraph(
 
 function missingRuns({ rows }: ComparedGraph, place: string, { rowName }: Names): string[] {
   return rows
+    .map((row) => ({ ...row, runs: row.runs + (row.lateRuns ?? 0) }))
     .filter(({ runs, planned }) => planned !== null && runs < planned)
     .map(
       (row) => `${place}: ${rowName(row)}: only ${row.runs} of ${row.planned} runs are finished.`,

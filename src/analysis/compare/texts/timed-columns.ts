@@ -96,8 +96,46 @@ const DEATHS_IN_A_RUN: TimedColumn = {
   },
 };
 
+const HEADS: Partial<Record<OutcomeName, string>> = {
+  bytes_per_s: 'bytes/s',
+  bytes_per_item: 'bytes/item',
+};
+
+/** Returns what tables call an outcome. */
+export function headOf(name: OutcomeName): string {
+  return OF_VIEWS[name]?.[0] ?? HEADS[name] ?? OUTCOME[name].heading;
+}
+
+/**
+ * Explains the outcomes of items and of traffic among these, and those of membership as `ofViews` does.
+ *
+ * @param ofBytes what to add about bytes
+ * @param isFirstShown whether the duplicates of the first item stand apart
+ */
+export function meaningsOf(
+  names: readonly OutcomeName[],
+  ofViews = viewsCaption(names.map((name) => ({ name }))),
+  ofBytes: string | false = false,
+  isFirstShown = false,
+): string[] {
+  const has = (name: OutcomeName) => names.includes(name);
+  const times = names.filter((name) => /^(p\d+|max)_ms$/.test(name));
+  return [
+    has('delivered') && 'delivered: share of the live nodes that got an item.',
+    has('mean_ms') && 'mean time: from publishing an item until a node got it.',
+    times.length > 0 &&
+      `${times.map(headOf).join(', ')}: time from publishing until ${times.length === 1 && has('max_ms') ? 'the last' : 'that many'} of the nodes that got the item had it.`,
+    ...ofViews,
+    'Bytes are what one node sends, without transport headers.',
+    ofBytes,
+    has('duplicates') &&
+      `duplicates: further copies of an item that a node gets${isFirstShown ? '; with "first", of the later items and of the first one' : ''}.`,
+    has('mean_error') && `mean error: ${OUTCOME.mean_error.definition}.`,
+  ].filter((text) => text !== false);
+}
+
 /** Explains the columns of membership among these. */
-export function viewsCaption(columns: readonly TimedColumn[]): string[] {
+export function viewsCaption(columns: readonly Pick<TimedColumn, 'name'>[]): string[] {
   const meanings = new Set(columns.map(({ name }) => OF_VIEWS[name]));
   const known = [...meanings].filter((one) => one !== undefined);
   return [
@@ -149,10 +187,10 @@ export function timedColumns(
     ...times.map((name) => columnOf(name, OUTCOME[name].heading)),
     ...ofViews.map((name) => columnOf(name, OF_VIEWS[name]![0])),
     ...(isCounted ? [DEATHS_IN_A_RUN] : []),
-    columnOf('bytes_per_s', 'bytes/s'),
+    columnOf('bytes_per_s', headOf('bytes_per_s')),
     isFull
       ? columnOf('cross_region_bytes_per_s', 'between regions')
-      : columnOf('bytes_per_item', 'bytes/item'),
+      : columnOf('bytes_per_item', headOf('bytes_per_item')),
     { ...duplicates, cell: (row: PlayedRow) => (isFirstApart(row) ? both : duplicates.cell)(row) },
     columnOf('mean_error', 'mean error'),
   ].filter(({ name }) => has(name));
@@ -184,7 +222,6 @@ export function timedCaption(
   isAnswered = false,
 ): string[] {
   const has = (name: OutcomeName) => columns.some((column) => column.name === name);
-  const times = columns.filter(({ name }) => /^(p\d+|max)_ms$/.test(name));
   const means = rows.map((row) => knownMean(row, row.timedKind?.views ? 'bytes_per_s' : 'mean_ms'));
   const cut = (name: OutcomeName) => rows.filter((row) => has(name) && isUnreached(row, name));
   const isCut = (...names: OutcomeName[]) => names.some((name) => cut(name).length > 0);
@@ -195,19 +232,13 @@ export function timedCaption(
   ].filter(Boolean);
   const rates = ['false_suspicions', 'false_deaths', 'healthy_deaths'] as const;
   const lines = [
-    [
-      has('delivered') && 'delivered: share of the live nodes that got an item.',
-      has('mean_ms') && 'mean time: from publishing an item until a node got it.',
-      times.length > 0 &&
-        `${times.map(({ head }) => head).join(', ')}: time from publishing until ${times.length === 1 && has('max_ms') ? 'the last' : 'that many'} of the nodes that got the item had it.`,
-      ...(isAnswered ? [] : viewsCaption(columns)),
-      'Bytes are what one node sends, without transport headers.',
+    meaningsOf(
+      columns.map(({ name }) => name),
+      isAnswered ? [] : viewsCaption(columns),
       rows.some(isSwim) &&
         "swim's member lists (push_pull) are counted without compression, which makes them several times smaller in memberlist.",
-      has('duplicates') &&
-        `duplicates: further copies of an item that a node gets${rows.some(isFirstApart) ? '; with "first", of the later items and of the first one' : ''}.`,
-      has('mean_error') && `mean error: ${OUTCOME.mean_error.definition}.`,
-    ],
+      rows.some(isFirstApart),
+    ),
     [
       `Values are means over ${has('delivered') ? 'items and ' : ''}runs.`,
       means.some(({ interval }) => interval !== null) &&

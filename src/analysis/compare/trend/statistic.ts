@@ -25,7 +25,7 @@ import {
 } from '../../../simulation/record/outcomes.ts';
 import { COUNTER_UNIT, TIMED_OUTCOMES } from '../../../simulation/record/timed-outcomes.ts';
 import { hasEndingFault } from '../../results/faults.ts';
-import { differenceProbability, levelOf } from '../contrast.ts';
+import { differenceProbability, haveSameDraws, levelOf } from '../contrast.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
 import { outcomeIn, ownOutcomes, rateOver, reachesAll, roundsOf } from '../summarize.ts';
 import { UNKNOWN_REACH } from '../texts/shares.ts';
@@ -441,15 +441,14 @@ function meansIn(
   const runs = one.reduce((sum, sample) => sum + sample.runs.length, 0);
   const isPaired =
     one.length === other.length &&
-    one.every((sample, at) => hasSameDraws(sample, other[at])) &&
+    one.every((sample, at) => arePaired(sample, other[at])) &&
     [above, below].every(({ length }) => length === runs);
   return isPaired ? pairedMeans(above, below) : separateMeans(above, below);
 }
 
-function hasSameDraws(one: Sample, other: Sample): boolean {
+function arePaired(one: Sample, other: Sample): boolean {
   return (
-    one.seed !== null &&
-    one.seed === other.seed &&
+    haveSameDraws(one, other) &&
     one.conditions.sha256 === other.conditions.sha256 &&
     one.runs.length === other.runs.length &&
     one.runs.every(({ run }, at) => run === other.runs[at].run)

@@ -4,7 +4,8 @@ import { AMOUNTS, faultSpec } from '../../../model/faults/fault-spec.ts';
 import { numberOf, settingsWhere } from '../../../model/settings.ts';
 import type { ComparedGraph } from '../compared-graph.ts';
 import { type Conditions, conditionsKey, cutOffRuleOf } from '../conditions.ts';
-import { isSameRun } from '../contrast.ts';
+import { haveSameDraws, isSameRun } from '../contrast.ts';
+import { measurementOf } from '../late-runs.ts';
 import type { Sample } from '../samples.ts';
 import { settingAmount, type Unit } from '../texts/amounts.ts';
 import { columnName } from './statistic.ts';
@@ -149,8 +150,9 @@ export function designIn(tables: readonly ComparedGraph[], graphs?: 'family' | '
 function settingsInTime(samples: readonly Sample[]): Record<string, Level>[] {
   const has = (name: string) => samples.some(({ settings }) => name in settings);
   const [hasTexts, hasUpload, hasPreset] = ['latency', 'upload_mbit', 'preset'].map(has);
+  const hasLive = samples.some(({ timedKind }) => timedKind?.isLive);
   return samples.map(({ algorithm, settings, timedKind }) => {
-    const { latency, latency_ms, ...others } = settings;
+    const { latency, latency_ms, live: _, measurement: __, ...others } = settings;
     return {
       ...{ protocol: settings.protocol, algorithm },
       ...(hasPreset && timedKind?.isBroadcast && { preset: settings.preset ?? 'default' }),
@@ -159,6 +161,7 @@ function settingsInTime(samples: readonly Sample[]): Record<string, Level>[] {
         : { latency_ms }),
       ...(hasUpload && { upload_mbit: 'unlimited' }),
       ...others,
+      ...(hasLive && { measurement: timedKind?.isLive ? measurementOf({ settings }) : 'none' }),
     };
   });
 }
@@ -233,7 +236,8 @@ export function rolesInTime({ variables, placed }: Design) {
   return { given, compared: variables.filter((one) => !given.includes(one)) };
 }
 
-const OF_NETWORK = /^(latency(_ms)?|jitter_ms|upload_mbit|item_bytes|aggregate|tolerance|rules)$/;
+const OF_NETWORK =
+  /^(latency(_ms)?|jitter_ms|upload_mbit|item_bytes|aggregate|tolerance|rules|measurement)$/;
 
 /**
  * Returns the variables whose levels follow from those of earlier ones. Specs in time have all their defaults filled in,
@@ -288,8 +292,8 @@ function withoutContained(samples: readonly Sample[]): Sample[] {
     JSON.stringify([conditionsKey(conditions), algorithm, parameters, settings, seed]);
   const kept = [...Map.groupBy(samples, keyOf).values()].flatMap((same) => {
     const [longest, ...others] = same.toSorted((a, b) => b.runs.length - a.runs.length);
-    const isContained = ({ seed, runs }: Sample) =>
-      seed !== null && runs.every((run, at) => isSameRun(run, longest.runs[at]));
+    const isContained = (one: Sample) =>
+      haveSameDraws(one, longest) && one.runs.every((run, at) => isSameRun(run, longest.runs[at]));
     return [longest, ...others.filter((one) => !isContained(one))];
   });
   const isKept = new Set(kept);
@@ -299,9 +303,8 @@ function withoutContained(samples: readonly Sample[]): Sample[] {
 function roleOfSetting(name: string): Variable['role'] {
   const isOf = (setting: string) => name === setting || name.startsWith(`${setting}_`);
   if (FAULTS.some(isOf)) return 'fault';
-  return [...CONDITIONS, 'item_bytes', 'item_interval', 'items', 'max_rounds', 'rules'].some(isOf)
-    ? 'condition'
-    : 'compared';
+  const others = ['item_bytes', 'item_interval', 'items', 'max_rounds', 'rules', 'measurement'];
+  return [...CONDITIONS, ...others].some(isOf) ? 'condition' : 'compared';
 }
 
 /**
@@ -445,6 +448,7 @@ export function levelText(variable: Variable, level: Level): string {
   const { name, label } = variable;
   if (name === 'interest') return level === 'no' ? 'no loss of interest' : 'loss of interest';
   if (FAULTS.includes(name) && name !== 'loss') return level === 'no' ? `no ${label}` : label;
+  if (name === 'measurement' && level === 'none') return 'simulated';
   if (variable.isNetworkSize) return `${level} nodes`;
   const value = levelCell(level, variable);
   return PLAIN.includes(name) ? value : `${label} ${value}`;

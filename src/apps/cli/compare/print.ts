@@ -11,7 +11,7 @@ import {
   tablesOf,
 } from '../../../analysis/compare/texts/index.ts';
 import { forReader } from '../terminal/print.ts';
-import { fits, MEMBERSHIP_WIDTH, plainTable, wrap } from '../terminal/table.ts';
+import { fits, MEMBERSHIP_WIDTH, titledTable, wrap } from '../terminal/table.ts';
 
 /** The output formats of a comparison. */
 export const COMPARISON_FORMATS = ['table', 'markdown', 'latex', 'csv', 'json'] as const;
@@ -50,7 +50,7 @@ export function comparisonText(comparison: Comparison, width = Number.POSITIVE_I
   }
   const layoutOf = ([detail, isNarrow]: (typeof LAYOUTS)[number]) => {
     const tables = tablesOf(comparison, detail);
-    return { detail, tables: (isNarrow ? tables.map(narrow) : tables).map(textOf) };
+    return { detail, tables: (isNarrow ? tables.map(narrow) : tables).map(titledTable) };
   };
   const hasViews = comparison.graphs.some(({ main }) => main);
   const room = hasViews && !Number.isFinite(width) ? MEMBERSHIP_WIDTH : width;
@@ -65,11 +65,6 @@ export function comparisonText(comparison: Comparison, width = Number.POSITIVE_I
     ...tables,
     lines([...problemsOf(comparison), ...captionOf(comparison, detail)]),
   ].join('\n\n');
-}
-
-function textOf({ title, head, rows, isNumber }: TextTable): string {
-  const alignment = isNumber.map((number) => (number ? 'right' : 'left'));
-  return `${title}\n\n${plainTable(head, rows, alignment)}`;
 }
 
 /** Returns a narrower table, with intervals and parameters on separate lines. */

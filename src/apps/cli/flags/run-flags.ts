@@ -27,6 +27,7 @@ export interface RunFlags extends SettingFlags, Reading {
   readonly format: 'table' | 'json' | 'csv';
   readonly baseline?: string;
   readonly withMeasures?: readonly string[];
+  readonly saveLatency?: string;
 }
 
 /** Adds the options of RunFlags: the simulation, its preparation, and its results. */
@@ -62,7 +63,11 @@ export function runOptions(
       '--baseline <a>',
       'algorithm that speed-ups are relative to (default: the one named default, or else the first)',
     )
-    .option('--with-measures <a,b,…>', 'also print these measures of the graphs', listFlag);
+    .option('--with-measures <a,b,…>', 'also print these measures of the graphs', listFlag)
+    .option(
+      '--save-latency <file>',
+      'of live runs, write the latencies between the hosts as a CSV table for --latency',
+    );
 }
 
 /** Adds the options for custom code, betweenness and threads. */

@@ -3,7 +3,9 @@ import {
   samplesPlayed,
   summaryRows,
   timedSummary,
+  withoutLate,
 } from '../../../analysis/compare/index.ts';
+import { liveSummary } from '../../../analysis/live/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
 import { type PlayedSimulation, runsCsvOf } from '../../../simulation/index.ts';
@@ -12,6 +14,14 @@ import type { Storage } from '../../../simulation/storage/index.ts';
 import { measureNames } from '../flags/measure-names.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { forReader, notice } from '../terminal/print.ts';
+import {
+  checkSaveLatency,
+  liveJson,
+  liveSamples,
+  liveText,
+  noticeLate,
+  writeLatency,
+} from './live-answer.ts';
 import {
   errorsText,
   measureGraphs,
@@ -23,7 +33,7 @@ import { summaryTable } from './summary-table.ts';
 import { timedTable } from './timed-table.ts';
 
 /** How to print the results of a command. */
-export interface AnswerSettings extends Pick<RunFlags, 'format' | 'jobs'> {
+export interface AnswerSettings extends Pick<RunFlags, 'format' | 'jobs' | 'saveLatency'> {
   /** The algorithm that the others are compared with. */
   readonly baseline: string;
   /** Whether a flag names it. Only then does a table in time have speed-ups. */
@@ -35,12 +45,16 @@ export interface AnswerSettings extends Pick<RunFlags, 'format' | 'jobs'> {
 /**
  * Reads the settings from flags. Call this before any run, so that errors are reported first.
  *
- * @throws GossipError `input` for an unknown baseline or measure
+ * @throws GossipError `input` for an unknown baseline or measure, and a file that cannot be written
  */
 export function answerSettings(
   plans: readonly SimulationPlan[],
-  { format, jobs, baseline, withMeasures }: RunFlags,
+  { format, jobs, baseline, withMeasures, saveLatency }: RunFlags,
 ): AnswerSettings {
+  checkSaveLatency(
+    saveLatency,
+    plans.some(({ spec }) => spec.live),
+  );
   if (baseline !== undefined && format === 'csv') {
     throw inputError('--baseline requires --format table or json: csv has no speed-ups');
   }
@@ -56,6 +70,7 @@ export function answerSettings(
   return {
     format,
     jobs,
+    saveLatency,
     baseline: baselineOf(plans, baseline),
     isBaselineNamed: baseline !== undefined,
     measures,
@@ -74,11 +89,26 @@ function refuseSeveralParts(plans: readonly SimulationPlan[]): void {
   }
 }
 
-/** Prints the results of simulations and the measures of their graphs. */
+/**
+ * Prints the results of simulations and the measures of their graphs.
+ *
+ * @param storage has the traces of live runs, from which their predictions are played
+ */
 export async function printAnswer(
   simulations: readonly PlayedSimulation[],
-  { format, jobs, baseline, isBaselineNamed, measures }: AnswerSettings,
+  settings: AnswerSettings,
+  storage: Storage,
+  signal?: AbortSignal,
 ): Promise<void> {
+  const { format, jobs, baseline, isBaselineNamed, measures } = settings;
+  const samples = await liveSamples(storage, simulations, format !== 'csv', {
+    jobs,
+    signal,
+    notice,
+  });
+  const live = liveSummary(samples);
+  await writeLatency(settings.saveLatency, samples);
+  if (format !== 'table') noticeLate(live);
   const plans = simulations.map(({ plan }) => plan);
   const measured = await measureGraphs(plans, measures, { jobs, notice });
   const valuesOn = (graph: string) => valuesOf(measured, graph);
@@ -108,13 +138,18 @@ export async function printAnswer(
     }));
     const all = [...rows, ...(timed.length > 0 ? timedSummary(timed, baseline).rows : [])];
     const described = all.map((row) => ({ ...row, ...valuesOn(row.graph) }));
-    console.log(JSON.stringify({ simulations: names, baseline, rows: described }, null, 2));
+    const json = { simulations: names, baseline, rows: described, ...liveJson(live) };
+    console.log(JSON.stringify(json, null, 2));
     return;
   }
   const width = process.stdout.columns;
   const texts = rows.length > 0 ? [summaryTable(rows, baseline, width, measured)] : [];
-  if (timed.length > 0)
-    texts.push(timedTable(timed, isBaselineNamed ? baseline : undefined, width));
+  // Live runs have tables of their own, which lack only speed-ups.
+  const shown = timed.filter((one) => isBaselineNamed || !one.timedKind?.isLive);
+  const onTime = shown.filter((one) => withoutLate(one).length > 0);
+  if (onTime.length > 0)
+    texts.push(timedTable(onTime, isBaselineNamed ? baseline : undefined, width));
+  if (samples.length > 0) texts.push(liveText(live, width));
   if (rows.length === 0 && measures.length > 0)
     texts.push(
       ...measureTables(measured, width ?? Number.POSITIVE_INFINITY),

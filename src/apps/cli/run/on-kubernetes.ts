@@ -97,7 +97,7 @@ export async function playOnKubernetes(
       for (const one of complete) finished.push(await readFinished(one, storage));
       progress.stop();
       interruption.stop();
-      await print(finished, answer);
+      await print(finished, answer, storage);
       printResults(
         storage,
         finished.map(({ plan }) => plan),

@@ -129,7 +129,7 @@ export async function playAsked(
       console.error(
         `gossip: skipped ${found} of ${countRuns(plans)} runs, which were already finished`,
       );
-    await print(simulations, answer);
+    await print(simulations, answer, storage, signal);
     printResults(storage, plans);
   }
 

@@ -1,4 +1,5 @@
 import Table from 'cli-table3';
+import type { TextTable } from '../../../analysis/compare/texts/index.ts';
 import { visible } from '../../../base/errors/index.ts';
 
 /** The width of a table of membership protocols that does not go to a terminal. They have many columns. */
@@ -23,6 +24,12 @@ export function plainTable(
     .split('\n')
     .map((line) => line.trimEnd())
     .join('\n');
+}
+
+/** Formats a table with its title. */
+export function titledTable({ title, head, rows, isNumber }: TextTable): string {
+  const alignment = isNumber.map((number) => (number ? 'right' : 'left'));
+  return `${title}\n\n${plainTable(head, rows, alignment)}`;
 }
 
 /** Returns whether no line of a table is longer than `width` characters. */

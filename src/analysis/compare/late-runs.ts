@@ -1,0 +1,46 @@
+/** The one rule for live runs whose hosts were too busy to keep time: they take part in no comparison. */
+import { GossipError, inputError } from '../../base/errors/index.ts';
+import type { Sample } from './samples.ts';
+
+/** Returns the name that tells the runs of a live sample from those of other commands, which may have had other hosts. */
+export function measurementOf({ settings }: Pick<Sample, 'settings'>): string {
+  return String(settings.measurement ?? 'unnamed');
+}
+
+/** Returns a sample without its late runs, in a list that is empty if it has no others. */
+export function withoutLate(sample: Sample): Sample[] {
+  if (!sample.timedKind?.isLive) return [sample];
+  const runs = sample.runs.filter((run) => !run.is_late);
+  const lateRuns = sample.runs.length - runs.length;
+  return runs.length === 0 ? [] : [{ ...sample, runs, lateRuns }];
+}
+
+/** Returns "2 of 5 runs were late". */
+export function lateText(late: number, runs: number): string {
+  if (runs === 1) return 'The run was late';
+  return `${late === runs ? 'All' : `${late} of`} ${runs} runs ${late === 1 ? 'was' : 'were'} late`;
+}
+
+/**
+ * Compares samples without their late runs, and adds a sentence on these to the result or the error.
+ *
+ * @throws GossipError `input` if all runs were late
+ */
+export function leavingOutLate<Result>(
+  samples: readonly Sample[],
+  compare: (onTime: readonly Sample[]) => Result,
+): Result & { readonly late?: string } {
+  const live = samples.flatMap(({ timedKind, runs }) => (timedKind?.isLive ? runs : []));
+  const count = live.filter((run) => run.is_late).length;
+  if (count === 0) return compare(samples) as Result & {};
+  const onTime = samples.flatMap(withoutLate);
+  const late = `Left out, since hosts were too busy to keep time: ${count} of ${live.length} live runs.`;
+  if (onTime.length === 0)
+    throw inputError('there is nothing to compare: in all runs, hosts were too busy to keep time');
+  try {
+    return { ...compare(onTime), late };
+  } catch (error) {
+    if (!(error instanceof GossipError)) throw error;
+    throw inputError(`${error.message}\n${late}`, { cause: error });
+  }
+}

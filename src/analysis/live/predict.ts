@@ -1,0 +1,100 @@
+import { onHosts, type TracedHost } from '../../engine/live/trace.ts';
+import { createMeasurer, recordedExecution, recordOf, setupOf } from '../../simulation/index.ts';
+import { type Manifest, type SimulationPlan, sampleOf } from '../../simulation/plan/index.ts';
+import { timedKindOf } from '../../simulation/plan/manifest.ts';
+import { outcomesOf } from '../../simulation/record/record-of.ts';
+import { openTrace } from '../../simulation/run/live.ts';
+import { playInTime } from '../../simulation/run/players/play-run.ts';
+import type {
+  PartialRunRow,
+  RunCurve,
+  RunRecord,
+  Storage,
+} from '../../simulation/storage/index.ts';
+import type { Sample } from '../compare/index.ts';
+
+/** The row of a live run, with what its trace adds. */
+export type LiveRun = PartialRunRow &
+  RunCurve & {
+    /** Its processes, with the one-way latencies between them in microseconds. */
+    readonly hosts: readonly TracedHost[];
+    /** The same repetition in the event engine, with these latencies; null without a plan. */
+    readonly predicted: RunRecord | null;
+  };
+
+/** The live runs of one execution on one graph. */
+export interface LiveSample extends Sample {
+  readonly runs: readonly LiveRun[];
+}
+
+/** A live simulation with its finished runs. */
+interface MeasuredSimulation {
+  readonly folder: string;
+  readonly manifest: Manifest;
+  /** Null if it cannot be played here. */
+  readonly plan: SimulationPlan | null;
+  readonly rows: readonly (PartialRunRow & RunCurve)[];
+}
+
+interface PredictOptions {
+  /** Number of threads for betweenness. */
+  readonly jobs: number;
+  readonly signal?: AbortSignal;
+  readonly notice: (text: string) => void;
+}
+
+/**
+ * Reads the latencies of each run from its trace, and plays its prediction with them. Stores nothing.
+ *
+ * @throws GossipError `input` if a trace is missing or invalid; the signal's reason if it aborts
+ */
+export async function withPredictions(
+  storage: Storage,
+  { folder, manifest, plan, rows }: MeasuredSimulation,
+  options: PredictOptions,
+): Promise<LiveRun[]> {
+  const { simulation, graphs, executions, spec } = manifest;
+  const whole = {
+    simulation,
+    folder,
+    executions: executions.length,
+    repetitions: spec.repetitions,
+  };
+  const measurer = createMeasurer({ ...options, exact: true, sample: sampleOf(manifest) });
+
+  async function predictorOf(plan: SimulationPlan, graph: number, execution: number) {
+    const { host } = await setupOf(
+      plan,
+      manifest,
+      graph,
+      execution - 1,
+      { ...options, measurer },
+      false,
+    );
+    const recorded = recordedExecution(plan, manifest, graph, execution);
+    const outcomes = outcomesOf({
+      spec,
+      timedKind: { ...timedKindOf(manifest)!, isLive: undefined },
+    });
+    return async (run: number, hosts: readonly TracedHost[]) =>
+      recordOf(
+        { ...recorded, outcomes },
+        run,
+        await playInTime(onHosts(host, hosts), run, options),
+      );
+  }
+
+  const runs: LiveRun[] = [];
+  for (const some of Map.groupBy(rows, (row) => `${row.execution} ${row.graph}`).values()) {
+    const [{ graph, execution }] = some;
+    const index = graphs.findIndex(({ name }) => name === graph);
+    const predict = plan && (await predictorOf(plan, index, execution));
+    for (const row of some) {
+      const place = { ...whole, graph, execution, run: row.run };
+      const { hosts } = await openTrace(storage, place, graphs[index].nodes);
+      runs.push({ ...row, hosts, predicted: predict && (await predict(row.run, hosts)) });
+      options.signal?.throwIfAborted();
+    }
+  }
+  return runs;
+}
