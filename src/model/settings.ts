@@ -123,6 +123,9 @@ const latency = withUnit((text, refuse) => {
   return [...new Set([low, high])].map((end) => amountText(end, 'duration')).join('..');
 });
 
+/** The default number of repetitions of a live simulation. Runs take real time, and intervals need this many. */
+export const LIVE_REPETITIONS = 5;
+
 /** All settings. Manifests have them in this order, so it must not change; new ones can go anywhere. */
 export const SETTINGS = {
   algorithm: {
@@ -133,7 +136,7 @@ export const SETTINGS = {
   repetitions: {
     schema: z.int().min(1).max(1_000_000).default(1),
     help: 'number of runs per graph and combination of parameters',
-    defaultText: '30, but 1 in a Simulation resource',
+    defaultText: `30, but 1 in a Simulation resource; ${LIVE_REPETITIONS} if live`,
     role: 'other',
     column: null,
     whyOne: 'fewer repetitions are the first runs of more, so give the largest number',

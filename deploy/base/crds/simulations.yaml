@@ -275,7 +275,7 @@ spec:
                   type: string
                   maxLength: 1000
                 repetitions:
-                  description: "number of runs per graph and combination of parameters (default: 1)"
+                  description: "number of runs per graph and combination of parameters (default: 1; 5 if live)"
                   type: integer
                   minimum: 1
                   maximum: 1000000

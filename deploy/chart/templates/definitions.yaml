@@ -1286,7 +1286,7 @@ spec:
                     - ms
                   type: object
                 repetitions:
-                  description: "number of runs per graph and combination of parameters (default: 1)"
+                  description: "number of runs per graph and combination of parameters (default: 1; 5 if live)"
                   maximum: 1000000
                   minimum: 1
                   type: integer

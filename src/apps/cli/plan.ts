@@ -1,7 +1,7 @@
 import { Command, InvalidArgumentError } from 'commander';
 import { inputError } from '../../base/errors/index.ts';
 import { quantityOf } from '../../base/schema/index.ts';
-import type { Needs, Way } from '../../simulation/estimate/index.ts';
+import { liveTimeText, type Needs, type Way } from '../../simulation/estimate/index.ts';
 import { formatExamples, integerFlag, numberFlag } from './flags/flags.ts';
 import { refuseElsewhere } from './flags/on-kubernetes-flags.ts';
 import type { RunFlags } from './flags/run-flags.ts';
@@ -80,7 +80,11 @@ async function plan(
   if (flags.format === 'json') {
     const simulations = all.map(({ name, on, needs }) => ({ name, on, ...needs }));
     console.log(JSON.stringify({ simulations }, null, 2));
-  } else console.log(texts.join('\n\n'));
+  } else {
+    const live = planned.map(({ plan }) => plan).filter(({ spec }) => spec.live);
+    if (live.length > 1) texts.push(`Together, ${liveTimeText(live)}.`);
+    console.log(texts.join('\n\n'));
+  }
   return all.every(({ needs }) => needs.problems.length === 0) ? 0 : BAD_INPUT;
 }
 

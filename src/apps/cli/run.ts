@@ -1,6 +1,9 @@
+import { availableParallelism } from 'node:os';
 import { Command } from 'commander';
 import { inputError } from '../../base/errors/index.ts';
 import type { ProcessSettings } from '../../cluster/index.ts';
+import { MOST_LIVE_HOSTS } from '../../model/time/settings.ts';
+import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { type CodeFlags, codeArguments } from './flags/code-folders.ts';
 import { createChoiceOption, formatExamples, integerFlag } from './flags/flags.ts';
 import {
@@ -54,6 +57,7 @@ export function runCommand(done: (code: number) => void): Command {
         'gossip run graph.txt --algorithm default,default_memory --repetitions 100',
         'gossip run graph.txt --protocol push,pull --fan-out 1..3 --loss 0,0.1,0.3',
         'gossip run --nodes 200 --protocol swim --loss 0.05 --crash 1@10s',
+        'gossip run --nodes 50 --protocol flood --items 3 --latency 50ms --live --on processes',
         'gossip run graph.yaml simulation.yaml --results s3://simulations',
       ),
     );
@@ -70,13 +74,14 @@ export function runCommand(done: (code: number) => void): Command {
     refuseElsewhere(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
     if (flags.on === 'kubernetes') {
       const flag = (['trace', 'overlay'] as const).find((name) => flags[name] !== undefined);
-      if (flag !== undefined) {
+      // With --live, planning says where the trace is.
+      if (flag !== undefined && !flags.live) {
         throw inputError(`--${flag} requires --on memory, where the same seed gives the same runs`);
       }
       const { playOnKubernetes } = await import('./run/on-kubernetes.ts');
       return done(await playOnKubernetes(await askedFor(paths, flags), flags));
     }
-    done(await play(paths, flags, (_, notice) => processesOf(flags, notice)));
+    done(await play(paths, flags, (plans, notice) => processesOf(plans, flags, notice)));
   });
 }
 
@@ -99,7 +104,7 @@ export function whereOptions(command: Command): Command {
     .optionsGroup('With --on processes:')
     .option(
       '--processes <p>',
-      'number of processes that share the hosts (default: one per host)',
+      'number of processes that share the hosts (default: one per host; with --live and without --nodes-per-host, one per core, and at least 2)',
       integerFlag(1, 1024),
     )
     .option(...RUNS_AT_ONCE_FLAG, integerFlag(1, MOST_RUNS_AT_ONCE))
@@ -110,14 +115,21 @@ export function whereOptions(command: Command): Command {
 /**
  * Returns the settings for other processes, or null if the simulation runs in memory.
  *
- * @throws GossipError `input` for flags that require --on processes
+ * @throws GossipError `input` for flags and plans that require --on processes
  */
 export function processesOf(
+  plans: readonly SimulationPlan[],
   flags: WhereFlags,
   notice: (text: string) => void,
 ): ProcessSettings | null {
   const { on, nodesPerHost, processes, runsAtOnce, retries } = flags;
+  const live = plans.find(({ spec }) => spec.live);
   if (on === 'memory') {
+    if (live !== undefined) {
+      throw inputError(
+        `${live.name} is live, so its nodes need hosts: use --on processes or --on kubernetes, or play it in memory with --live false`,
+      );
+    }
     const given = [nodesPerHost, processes, runsAtOnce, retries];
     if (given.every((flag) => flag === undefined)) return null;
     throw inputError(
@@ -126,9 +138,11 @@ export function processesOf(
         : '--nodes-per-host requires --on processes or --on kubernetes',
     );
   }
+  // Processes that wait for a core make their timers late, and with one, no message would leave it.
+  const perCore = Math.min(MOST_LIVE_HOSTS, Math.max(2, availableParallelism()));
   return {
     nodesPerHost: nodesPerHost ?? 1,
-    processes: processes ?? null,
+    processes: processes ?? (live !== undefined && nodesPerHost === undefined ? perCore : null),
     runsAtOnce: runsAtOnce ?? null,
     retries: retries ?? DEFAULT_RETRIES,
     hostArguments: codeArguments(flags),

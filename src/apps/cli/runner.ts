@@ -132,7 +132,10 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
   // Checks that all hosts answer before anything is measured or written.
   await (await openHosts(hosts, identity)).kill();
   const processesOf: ProcessesOf = (plans, notice) => ({
-    nodesPerHost: nodesPerHost ?? Math.ceil(largestOf(plans) / hosts.length),
+    // A measurement must cross all hosts, also on its smaller graphs.
+    nodesPerHost:
+      nodesPerHost ??
+      (plans.some(({ spec }) => spec.live) ? 1 : Math.ceil(largestOf(plans) / hosts.length)),
     processes: hosts.length,
     runsAtOnce,
     retries,

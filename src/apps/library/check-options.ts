@@ -38,6 +38,11 @@ const others = z.object(
 export function checkOptions(options: object): void {
   const known: string[] = [...FIELDS, ...Object.keys(others.shape)];
   const unknown = Object.keys(Object(options)).find((name) => !known.includes(name));
+  if (unknown === 'live') {
+    throw inputError(
+      'live: simulate plays in memory, and live runs need hosts: remove it, or measure with gossip run --live --on processes',
+    );
+  }
   if (unknown !== undefined) {
     const near = nearest(unknown, known);
     const right = near === null ? `the options are ${known.join(', ')}` : `did you mean ${near}?`;

@@ -2,7 +2,7 @@
 
 /** The options of `simulate` that are settings of a Simulation. */
 export interface SettingOptions {
-  /** number of runs per graph and combination of parameters (default: 30, but 1 in a Simulation resource) */
+  /** number of runs per graph and combination of parameters (default: 30, but 1 in a Simulation resource; 5 if live) */
   readonly repetitions?: number;
   /** weight of the neighbors that favor selects; other neighbors have weight 1; multiple values define a sweep (default: 1.5) */
   readonly factor?: number | readonly (number)[];

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { inputError } from '../../base/errors/index.ts';
+import { MOST_LIVE_HOSTS } from '../../model/time/settings.ts';
 import {
   processesFor,
   refuseTimeOnHosts,
@@ -29,8 +30,13 @@ export function refuseOnProcesses(
   plans: readonly SimulationPlan[],
   settings: ProcessSettings,
 ): void {
-  for (const plan of plans)
-    refuseTimeOnHosts(plan, 'use gossip run without --on processes, --nodes-per-host and --hosts');
+  for (const plan of plans) {
+    refuseTimeOnHosts(
+      plan,
+      'add --live to measure it by real clocks, or use gossip run without --on processes, --nodes-per-host and --hosts',
+    );
+    if (plan.spec.live) refuseLiveSharing(plan, settings);
+  }
   for (const { name, algorithm, aggregate, schedule, graphs } of plans) {
     const isFixed = algorithm.memory === 'none' && algorithm.strategy.learning === undefined;
     if (schedule === 'synchronous' && aggregate === 'mean' && !isFixed) {
@@ -42,6 +48,23 @@ export function refuseOnProcesses(
       const count = processesFor(source.graph.nodeCount, settings);
       if (settings.start === undefined) refuseWithoutFiles(count);
     }
+  }
+}
+
+function refuseLiveSharing({ name, graphs }: SimulationPlan, settings: ProcessSettings): void {
+  const { nodesPerHost, processes, runsAtOnce, start } = settings;
+  if ((runsAtOnce ?? 1) > 1) {
+    throw inputError(
+      '--runs-at-once cannot be combined with --live, whose runs would make each other late: remove it',
+    );
+  }
+  for (const { source } of graphs) {
+    const count = Math.min(processes ?? Infinity, Math.ceil(source.graph.nodeCount / nodesPerHost));
+    if (count <= MOST_LIVE_HOSTS) continue;
+    const fix = start ? 'name fewer --hosts' : `use --processes ${MOST_LIVE_HOSTS} or fewer`;
+    throw inputError(
+      `${name} would have ${count} processes, but a live run has at most ${MOST_LIVE_HOSTS}: ${fix}`,
+    );
   }
 }
 

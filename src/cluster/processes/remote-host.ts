@@ -87,6 +87,8 @@ export function createRemoteHosts(
     epoch++;
     const { graph } = configuration;
     shares = share(graph.nodeCount, nodesPerHost, processes.length);
+    // The nodes of a process share its clock and its connections in a live run, so they are one host.
+    if (configuration.time) shares = shares.map((all) => [{ ...all[0], end: all.at(-1)!.end }]);
     const peers = shares.flatMap((ranges, index) =>
       ranges.map((nodes) => ({ nodes, address: processes[index].peerAddress })),
     );
@@ -110,7 +112,9 @@ export function createRemoteHosts(
     async configureLive(configuration) {
       const { named, watcher } = await assign(configuration, 1);
       const hosts = named.map(({ client, name }, index) => ({
-        ...{ client, name, first: shares[index][0].first, end: shares[index].at(-1)!.end },
+        client,
+        name,
+        ...shares[index][0],
       }));
       return createLiveRun(configuration, hosts, BigInt(epoch), watcher);
     },

@@ -1,6 +1,7 @@
 export type { Pods } from './cluster.ts';
 export { keepsObjects } from './events.ts';
 export type { Limits } from './fit.ts';
+export { liveTimeText } from './live.ts';
 export { type Needs, needsOf, type Way } from './needs.ts';
 export {
   hostResources,

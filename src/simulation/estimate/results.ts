@@ -13,6 +13,8 @@ const SUMMARY = 300;
 const CSV_LINE = 270;
 /** The record of a run in time with its curve, and its line. */
 const TIMED_RUN = 1600;
+/** The compressed facts of one event of a live run: a message and its delivery. */
+const TRACED_EVENT = 8;
 /** Bytes per value in a history of all rounds, and per node in a history of changes. */
 const HISTORY_VALUE = 17;
 const CHANGED_NODE = 25;
@@ -47,9 +49,11 @@ function ofGraph(sizes: SimulationSizes, graph: GraphSizes, rounds: number): Res
   const runs = executions * repetitions;
   const adjacency = resourceBytes > LONGEST_ADJACENCY ? 0 : resourceBytes;
   if (runsPerBlock !== null) {
+    const traces = sizes.live ? runs : 0;
+    const traced = Math.round(traces * (graph.inTime?.events ?? 0) * TRACED_EVENT);
     return {
-      objects: 1 + Math.ceil(runs / runsPerBlock),
-      bytes: adjacency + runs * (graph.inTime ? TIMED_RUN : ROW + CSV_LINE),
+      objects: 1 + Math.ceil(runs / runsPerBlock) + traces,
+      bytes: adjacency + runs * (graph.inTime ? TIMED_RUN : ROW + CSV_LINE) + traced,
     };
   }
   const communities = measures.includes('sameCommunity') ? nodes * COMMUNITY : 0;

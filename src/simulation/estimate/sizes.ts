@@ -12,6 +12,7 @@ import {
   type SimulationPlan,
 } from '../plan/index.ts';
 import { type EventSizes, guessEvents, keepsObjects } from './events.ts';
+import { type LiveSizes, liveSizesOf } from './live.ts';
 import { namedViews, type ViewSizes, viewsOf } from './views.ts';
 
 /** The properties of a simulation that determine its needs. */
@@ -36,6 +37,8 @@ export interface SimulationSizes {
   readonly views?: ViewSizes;
   /** What the operator, which loads no custom code, knows of them. */
   readonly namedViews?: ViewSizes;
+  /** Absent unless it is live. */
+  readonly live?: LiveSizes;
   readonly history: HistoryKind;
   /** Number of runs per stored object, or null if each run has its own objects. */
   readonly runsPerBlock: number | null;
@@ -94,6 +97,7 @@ export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null
     ...(keepsObjects(spec) && { keepsObjects: true }),
     ...(spec.live && { isLive: true }),
     ...(plan.timedKind?.views && { views: viewsOf(plan), namedViews: namedViews(spec) }),
+    ...(spec.live && { live: liveSizesOf(plan) }),
     history: historyOf(plan, history),
     runsPerBlock: blockSizeOf(plan, historyOf(plan, history)),
     ...(plan.behavior !== null && {

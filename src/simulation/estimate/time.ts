@@ -146,7 +146,7 @@ function onHosts(
   cores: number,
   where: 'folder' | 'minio',
 ) {
-  const { executions, repetitions } = sizes;
+  const { executions, repetitions, live } = sizes;
   const runs = executions * repetitions;
   return {
     configuring: sum(
@@ -157,7 +157,8 @@ function onHosts(
     playing: sum(
       sizes,
       (graph, index) =>
-        wallSeconds(runOnHosts(sizes, graph, rounds[index], shares[index]), cores) * runs,
+        (live?.seconds ??
+          wallSeconds(runOnHosts(sizes, graph, rounds[index], shares[index]), cores)) * runs,
     ),
     storing: sum(sizes, (graph, index) => runs * storeSeconds(sizes, graph, rounds[index], where)),
   };

@@ -25,7 +25,7 @@ export {
   manifestOf,
   timestamp,
 } from './manifest-of.ts';
-export { drawMeasurement } from './measurement.ts';
+export { drawMeasurement, isDrawnMeasurement } from './measurement.ts';
 export { withoutOrderNotice } from './notices.ts';
 export type { Overrides } from './overrides.ts';
 export {

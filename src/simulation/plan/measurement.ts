@@ -9,3 +9,8 @@ export function drawMeasurement(now = new Date(), uuid: string = crypto.randomUU
   const time = now.toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-');
   return `${time}-${uuid.slice(0, 8)}`;
 }
+
+/** Checks whether a token has the form of drawn ones, and so tells its time. Users may name measurements otherwise. */
+export function isDrawnMeasurement(token: string): boolean {
+  return /^\d{8}-\d{6}-[0-9a-f]+$/.test(token);
+}

@@ -1,5 +1,5 @@
 import { inputError, placeText } from '../../base/errors/index.ts';
-import { type SimulationSpec, simulationSpec } from '../../model/settings.ts';
+import { LIVE_REPETITIONS, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 import { hasParameter, lackedParameter, type SimulationCode } from './model/executions-of.ts';
 import type { SimulationSource } from './simulation.ts';
 
@@ -30,13 +30,17 @@ export function withOverrides(
   overrides: Overrides,
 ): SimulationSource[] {
   const name = overrides.name ?? simulation.name;
+  const spec =
+    simulation.hasDefaultRepetitions && overrides.fields.live === true
+      ? { ...simulation.spec, repetitions: LIVE_REPETITIONS }
+      : simulation.spec;
   if (overrides.algorithms === undefined)
-    return [{ ...simulation, name, spec: specWith(simulation.spec, overrides) }];
+    return [{ ...simulation, name, spec: specWith(spec, overrides) }];
   return overrides.algorithms.map((algorithm) => ({
     ...simulation,
     // Names of resources cannot contain "_".
     name: `${name}-${algorithm.replaceAll('_', '-')}`,
-    spec: specWith({ ...simulation.spec, algorithm }, overrides),
+    spec: specWith({ ...spec, algorithm }, overrides),
   }));
 }
 

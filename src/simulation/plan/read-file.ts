@@ -133,6 +133,7 @@ function parseSimulation(value: unknown, file: string, locate: Locate): Simulati
   return {
     name,
     ...partsOf(parsed.data.spec),
+    ...(parsed.data.spec.repetitions === undefined && { hasDefaultRepetitions: true }),
     ...(labels !== undefined && { labels }),
     place: { ...placeOf(file, ['spec'], locate), field: undefined },
   };

@@ -1,7 +1,12 @@
 import { z } from 'zod';
 import type { Place } from '../../base/errors/index.ts';
 import { withRules } from '../../base/schema/index.ts';
-import { type SimulationSpec, simulationSpec } from '../../model/settings.ts';
+import {
+  LIVE_REPETITIONS,
+  SETTINGS,
+  type SimulationSpec,
+  simulationSpec,
+} from '../../model/settings.ts';
 import { type DeploymentSpec, deploymentRules, deploymentSpec } from './deployment.ts';
 
 /** The largest seed. JavaScript numbers represent all integers up to it exactly. */
@@ -10,30 +15,39 @@ export const MAXIMUM_SEED = Number.MAX_SAFE_INTEGER;
 /** `hasLabels` in CEL. A cluster fills in no defaults. */
 const HAS_LABELS = '(has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)';
 
-function hasLabels({ graphSelector }: SimulationSpec): boolean {
+function hasLabels({ graphSelector }: Pick<SimulationSpec, 'graphSelector'>): boolean {
   return Object.keys(graphSelector.matchLabels).length > 0;
 }
+
+/** Its default depends on `live`, so `partsOf` fills it in. */
+const repetitions = SETTINGS.repetitions.schema
+  .unwrap()
+  .optional()
+  .describe(`${SETTINGS.repetitions.help} (default: 1; ${LIVE_REPETITIONS} if live)`);
 
 /** A Simulation resource (gossip.io/v1). Its metadata can have further fields that Kubernetes writes. */
 export const simulationResource = z.strictObject({
   apiVersion: z.literal('gossip.io/v1'),
   kind: z.literal('Simulation'),
   metadata: z.looseObject({ name: z.string() }),
-  spec: withRules(z.strictObject({ ...simulationSpec.shape, ...deploymentSpec.shape }), [
-    {
-      field: 'graphSelector.matchLabels',
-      message: 'it must have a label, such as name or series, unless the spec has nodes',
-      holds: (spec) => spec.nodes !== undefined || hasLabels(spec),
-      cel: `has(self.nodes) || ${HAS_LABELS}`,
-    },
-    {
-      field: 'nodes',
-      message: 'it stands in place of a graph: remove nodes or graphSelector',
-      holds: (spec) => spec.nodes === undefined || !hasLabels(spec),
-      cel: `!has(self.nodes) || !${HAS_LABELS}`,
-    },
-    ...deploymentRules,
-  ]),
+  spec: withRules(
+    z.strictObject({ ...simulationSpec.shape, repetitions, ...deploymentSpec.shape }),
+    [
+      {
+        field: 'graphSelector.matchLabels',
+        message: 'it must have a label, such as name or series, unless the spec has nodes',
+        holds: (spec) => spec.nodes !== undefined || hasLabels(spec),
+        cel: `has(self.nodes) || ${HAS_LABELS}`,
+      },
+      {
+        field: 'nodes',
+        message: 'it stands in place of a graph: remove nodes or graphSelector',
+        holds: (spec) => spec.nodes === undefined || !hasLabels(spec),
+        cel: `!has(self.nodes) || !${HAS_LABELS}`,
+      },
+      ...deploymentRules,
+    ],
+  ),
   /** The status that a cluster wrote. It is ignored, so that Simulations can be copied from a cluster. */
   status: z.unknown().optional(),
 });
@@ -44,7 +58,8 @@ export function partsOf(spec: z.infer<typeof simulationResource>['spec']): {
   deployment: DeploymentSpec;
 } {
   const isDeployment = ([field]: [string, unknown]) => Object.hasOwn(deploymentSpec.shape, field);
-  const entries = Object.entries(spec);
+  const { repetitions = spec.live ? LIVE_REPETITIONS : 1 } = spec;
+  const entries = Object.entries({ ...spec, repetitions });
   return {
     spec: Object.fromEntries(entries.filter((entry) => !isDeployment(entry))) as SimulationSpec,
     deployment: Object.fromEntries(entries.filter(isDeployment)),
@@ -59,6 +74,8 @@ export interface SimulationSource {
   readonly deployment?: DeploymentSpec;
   /** The labels of its resource, not validated. Only a cluster reads them. */
   readonly labels?: unknown;
+  /** Set if nobody has chosen its repetitions, so that an overriding `live` brings its own default. */
+  readonly hasDefaultRepetitions?: true;
   /** Set if the spec is that of a manifest, whose table of regions is used as it is. */
   readonly isStored?: true;
   /** The origin of the spec for messages: a place in a file, or a text such as "the command line". */
@@ -73,5 +90,5 @@ export function plainSimulation(name: string, place: string): SimulationSource {
     graphSelector: { matchLabels: {} },
     repetitions: DEFAULT_REPETITIONS,
   });
-  return { name, place, spec };
+  return { name, place, spec, hasDefaultRepetitions: true };
 }

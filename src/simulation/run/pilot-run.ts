@@ -185,7 +185,9 @@ function pilotSetup(
   const uniform = measureSeconds(sizes, sizes.graphs[graph], 1) > LONGEST_MEASURING;
   const { algorithm } = plan;
   const strategy = { ...algorithm.strategy, measures: [], weigh: weighAlike };
-  const asked = uniform ? { ...plan, algorithm: { ...algorithm, strategy } } : plan;
+  // Pilot runs are played in memory, also for a live simulation.
+  const predicted = { ...plan, spec: { ...plan.spec, live: false } };
+  const asked = uniform ? { ...predicted, algorithm: { ...algorithm, strategy } } : predicted;
   const quiet = { measurer, notice: () => {} };
   return setupOf(asked, { history: 'none' }, graph, execution, quiet, false);
 }

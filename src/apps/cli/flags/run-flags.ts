@@ -44,12 +44,18 @@ export function runOptions(
       'start values: a table with the value of each node, or a node attribute; implies --start values',
     )
     .option('--name <name>', 'name of the simulation (default: from the first path)')
-    .option('--from <manifest>', 'repeat the simulation of this manifest.json');
+    .option(
+      '--from <manifest>',
+      'repeat the simulation of this manifest.json; a live one is continued in its folder, or measured anew into another --results',
+    );
   readingOptions(command).optionsGroup('Preparation:');
   return preparingOptions(command)
     .optionsGroup('Results:')
     .option(...RESULTS_FLAG)
-    .option('--resume', 'continue an interrupted simulation with its seed')
+    .option(
+      '--resume',
+      'continue an interrupted simulation with its seed; with --live, the latest measurement of the command',
+    )
     .addOption(
       createChoiceOption(
         '--history <kind>',

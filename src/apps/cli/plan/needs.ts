@@ -3,6 +3,7 @@ import { memoryRoom } from '../../../base/runtime/memory.ts';
 import { refuseOnProcesses } from '../../../cluster/index.ts';
 import {
   type Limits,
+  liveTimeText,
   type Needs,
   needsOf,
   type SimulationSizes,
@@ -46,7 +47,7 @@ export function localWay(
   plans: readonly SimulationPlan[],
   flags: WhereFlags & Pick<RunFlags, 'jobs'>,
 ): Way {
-  const settings = processesOf(flags, () => {});
+  const settings = processesOf(plans, flags, () => {});
   if (settings === null) return { on: 'memory', jobs: flags.jobs };
   refuseOnProcesses(plans, settings);
   const { nodesPerHost, processes, runsAtOnce } = settings;
@@ -72,7 +73,9 @@ export async function* needsOfEach(
     const guessed = sizesOf(plan, history);
     const sizes = plan.timedKind ? await tryInTime(plan, guessed, measurer) : guessed;
     const rounds = plan.timedKind ? undefined : await tryRounds(plan, measurer);
-    yield { plan, way, sizes, needs: needsOf(sizes, way, limits, rounds) };
+    const needs = needsOf(sizes, way, limits, rounds);
+    const notes = [liveTimeText([plan]) ?? [], needs.notes].flat();
+    yield { plan, way, sizes, needs: { ...needs, notes } };
   }
 }
 

@@ -21,7 +21,7 @@ type Line = readonly [what: string, amount: string, details: string];
  * @param fits the sentences to print if there are no problems
  */
 export function needsText(sizes: SimulationSizes, way: Way, needs: Needs, fits: string): string {
-  const lines = [...holderLines(way, needs), ...commonLines(needs)];
+  const lines = [...holderLines(sizes, way, needs), ...commonLines(sizes, needs)];
   const table = plainTable(['', 'amount', 'details'], lines, ['left', 'right', 'left']);
   const { problems, notes } = needs;
   const said = [
@@ -42,7 +42,11 @@ function heading({ name, graphs }: SimulationSizes, way: Way, { runs }: Needs): 
 }
 
 /** Returns the rows for the processes or pods that hold the nodes. */
-function holderLines(way: Way, { cluster, processes, threads, memory, events }: Needs): Line[] {
+function holderLines(
+  { live }: SimulationSizes,
+  way: Way,
+  { cluster, processes, threads, memory, events }: Needs,
+): Line[] {
   if (way.on === 'memory') {
     // A protocol may keep any amount of state.
     const how = events === undefined ? 'at most' : 'rough guess';
@@ -55,10 +59,10 @@ function holderLines(way: Way, { cluster, processes, threads, memory, events }: 
       [
         'processes',
         countText(processes),
-        `${manyText(way.nodesPerHost, 'node')} per host; plus the runner`,
+        `${live ? 'they share the nodes' : `${manyText(way.nodesPerHost, 'node')} per host`}; plus the runner`,
       ],
       ['addresses', countText(2 * processes), 'ports on this machine, two per process'],
-      ['memory', bytesText(memory), 'at most, for all processes'],
+      ['memory', bytesText(memory), `${live ? 'rough guess' : 'at most'}, for all processes`],
     ];
   }
   const { holders, runner, pods, machines, requests, limits, objects, bytes, graphBytes } =
@@ -94,7 +98,10 @@ const LOOPS: Readonly<Record<Needs['loops'][number], string>> = {
   shards: 'each host plays its own nodes',
 };
 
-function commonLines({ loops, results, rounds, events, time }: Needs): Line[] {
+function commonLines(
+  { live }: SimulationSizes,
+  { loops, results, rounds, events, time }: Needs,
+): Line[] {
   const { byGraph } = rounds ?? events!;
   const mean = Number(
     (byGraph.reduce((sum, count) => sum + count, 0) / byGraph.length).toPrecision(2),
@@ -105,7 +112,11 @@ function commonLines({ loops, results, rounds, events, time }: Needs): Line[] {
     rounds === undefined
       ? ['events', `${countText(mean)} per run`, eventsText(events!)]
       : ['rounds', `${mean} per run`, roundsText(rounds)],
-    ['time', secondsText(time.total), timeText(time)],
+    [
+      'time',
+      secondsText(time.total),
+      `${live?.mayEndEarly ? 'if nodes never agree: ' : ''}${timeText(time)}`,
+    ],
   ];
 }
 

@@ -23,6 +23,7 @@ import { nameOf, type RunFlags, writtenFlag } from '../flags/run-flags.ts';
 import { fieldsOf } from '../flags/setting-flags.ts';
 import { notice, printRead } from '../terminal/print.ts';
 import { LISTED, planCombinations } from './combinations.ts';
+import { refuseLive } from './live.ts';
 
 /**
  * Plans the Simulations of the files. If the files have none, plans one simulation on all graphs, as defined by the
@@ -49,8 +50,12 @@ export async function askedFor(
     printRead(readLines(resources.graphs, plans));
     for (const warning of [...resources.warnings, ...(planning?.warnings ?? [])]) notice(warning);
   }
-  if (planning.problems.length === 0) return planning.planned;
-  throw joinErrors(planning.problems.map(({ error }) => error));
+  if (planning.problems.length > 0) throw joinErrors(planning.problems.map(({ error }) => error));
+  refuseLive(
+    planning.planned.map(({ plan }) => plan),
+    flags,
+  );
+  return planning.planned;
 }
 
 async function planAll(

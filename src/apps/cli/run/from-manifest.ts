@@ -1,9 +1,10 @@
-import { readFile } from 'node:fs/promises';
-import { basename, dirname, resolve } from 'node:path';
+import { readFile, realpath } from 'node:fs/promises';
+import { basename, dirname, join, resolve } from 'node:path';
 import { graphsOf } from '../../../analysis/results/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { pickReading } from '../../../graph/formats/index.ts';
 import {
+  drawMeasurement,
   type Manifest,
   parseManifest,
   planOfManifest,
@@ -11,13 +12,15 @@ import {
   refuseOtherRules,
   refuseUnnamedCode,
   type SimulationPlan,
+  withMeasurement,
 } from '../../../simulation/plan/index.ts';
 import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
 import { openNamedCode } from '../flags/named-code.ts';
 import { type RunFlags, simulationFlags } from '../flags/run-flags.ts';
 import { notice, printRead } from '../terminal/print.ts';
+import { refuseLive } from './live.ts';
 
-/** A simulation to repeat. Its results will have the same bytes. */
+/** A simulation to repeat. Unless it is live, its results will have the same bytes. */
 export interface Repetition {
   readonly plan: SimulationPlan;
   readonly manifest: Manifest;
@@ -59,7 +62,23 @@ export async function repetitionOf(
     );
   }
   const plan = await planOfManifest(manifest, file, graphs, strategies);
+  refuseLive([plan], flags);
   return { plan, manifest };
+}
+
+/**
+ * Returns where and how a live manifest is played. Its measurement is continued only in its own folder, which is the
+ * default. Anywhere else it is a new one, since two measurements must not have one id.
+ */
+export async function measurementFrom(
+  file: string,
+  plan: SimulationPlan,
+  given: string | undefined,
+): Promise<{ plan: SimulationPlan; results: string | undefined; isNew: boolean }> {
+  const results = given ?? join(file, '..', '..');
+  const own = await realpath(join(results, plan.folder)).catch(() => null);
+  if (own === (await realpath(dirname(file)))) return { plan, results, isNew: false };
+  return { plan: withMeasurement(plan, drawMeasurement()), results: given, isNew: true };
 }
 
 async function bytesOf(file: string): Promise<Uint8Array> {

@@ -1,4 +1,5 @@
-import { inputError } from '../../../base/errors/index.ts';
+import { join } from 'node:path';
+import { inputError, shellWord } from '../../../base/errors/index.ts';
 import type { ProcessSettings } from '../../../cluster/index.ts';
 import { onProcesses, refuseOnProcesses } from '../../../cluster/processes/on-processes.ts';
 import { refuseTooLarge } from '../../../simulation/estimate/views.ts';
@@ -7,18 +8,18 @@ import { gexfBytes } from '../../../simulation/pictures/limits.ts';
 import {
   historyOf,
   type Manifest,
-  type PlannedSimulation,
   type SimulationPlan,
   sampleOf,
   timestamp,
 } from '../../../simulation/plan/index.ts';
-import { openStorageToWrite } from '../../../simulation/storage/index.ts';
+import { manifestKey, openStorageToWrite } from '../../../simulation/storage/index.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { type WatchedRuns, watchRuns } from '../terminal/progress.ts';
 import { answerSettings, printAnswer, printResults } from './answer.ts';
 import { askedFor } from './asked.ts';
-import { resumePlans } from './resume.ts';
+import { openCountdown } from './live.ts';
+import { type Asked, isNewMeasurement, resumePlans } from './resume.ts';
 
 /** Returns the settings for other processes that run these plans, or null to run them in memory. */
 export type ProcessesOf = (
@@ -28,14 +29,14 @@ export type ProcessesOf = (
 
 /** The simulations to run, and how. */
 export interface PlayRequest {
-  readonly asked: readonly Pick<PlannedSimulation, 'plan' | 'drawn'>[];
+  readonly asked: readonly Asked[];
   /** The manifests of repeated simulations; empty for new ones. */
   readonly manifests: readonly Manifest[];
   readonly processesOf: ProcessesOf;
   readonly print: typeof printAnswer;
   /** The time in manifests of new simulations, as YYYY-MM-DD-HH-MM-SS. Default: now. */
   readonly timestamp?: string;
-  /** A sentence on how to continue after an interruption. Default: with the seed. */
+  /** A sentence on how to continue after an interruption. Default: with the seed, or with --resume. */
   readonly goingOn?: string;
 }
 
@@ -60,10 +61,14 @@ export async function play(
     check(asked.map(({ plan }) => plan));
     return playAsked({ asked, manifests: [], processesOf, print }, flags);
   }
-  const { repetitionOf } = await import('./from-manifest.ts');
-  const { plan, manifest } = await repetitionOf(flags.from, paths, flags);
-  const asked = [{ plan, drawn: false }];
-  return playAsked({ asked, manifests: [manifest], processesOf, print }, flags);
+  const { measurementFrom, repetitionOf } = await import('./from-manifest.ts');
+  const repeated = await repetitionOf(flags.from, paths, flags);
+  const { plan, results, isNew } = repeated.plan.spec.live
+    ? await measurementFrom(flags.from, repeated.plan, flags.results)
+    : { ...repeated, results: flags.results, isNew: false };
+  const request = { asked: [{ plan, drawn: false }], manifests: [repeated.manifest] };
+  const goingOn = isNew ? undefined : SAME_COMMAND;
+  return playAsked({ ...request, processesOf, print, goingOn }, { ...flags, results });
 }
 
 /** Runs planned simulations, prints the results, and returns the exit code. */
@@ -92,25 +97,28 @@ export async function playAsked(
     };
     for (const { warnings } of plans) warnings.forEach(notice);
     warnOfSize(plans, flags, notice);
+    const processes = processesOf(plans, notice);
+    if (processes !== null) refuseOnProcesses(plans, processes);
     const storage = await openStorageToWrite(results, process.env, { notice, signal });
     if (flags.resume) plans = await resumePlans(asked, storage);
-    const processes = processesOf(plans, notice);
+    const countdown = await openCountdown(plans, storage);
+    if (countdown.sentence !== null) notice(countdown.sentence);
+    const onProgress = (share: number) => move(share, countdown.left(share));
+    onProgress(0);
     const exact = flags.exact === true || isRepeated;
     const measurer = createMeasurer({ jobs: flags.jobs, exact, sample, signal, notice });
     if (flags.overlay !== undefined) {
       const { writeOverlay } = await import('./overlay.ts');
-      if (processes !== null) refuseOnProcesses(plans, processes);
       await writeOverlay(flags.overlay, plans, { measurer, notice, signal });
     }
     if (flags.trace !== undefined) {
       const { traceFirstRun } = await import('./trace.ts');
-      if (processes !== null) refuseOnProcesses(plans, processes);
       await traceFirstRun(flags.trace, plans, { measurer, notice, signal });
     }
     const simulations = await runSimulations(plans, {
       storage,
       measurer,
-      onProgress: move,
+      onProgress,
       jobs: flags.jobs,
       processes: processes && onProcesses(processes),
       history: manifests[0]?.history ?? flags.history ?? null,
@@ -120,8 +128,10 @@ export async function playAsked(
       signal,
       notice,
       onRun(_, played) {
-        if (!played) found++;
         step();
+        if (played) countdown.step();
+        else found++;
+        if (countdown.sentence !== null) onProgress(0);
       },
     });
     end();
@@ -137,13 +147,31 @@ export async function playAsked(
     countRuns(plans),
     results,
     playAll,
-    () => `. ${playing.goingOn ?? goingOn(plans, flags)}`,
+    (finished) =>
+      `. ${playing.goingOn ?? (asked.some(isNewMeasurement) ? goingOnLive(plans, finished, flags) : goingOn(plans, flags))}`,
   );
+}
+
+const SAME_COMMAND = 'To continue, run the same command again.';
+
+/** Returns a sentence on how to complete a measurement. Before it has begun, --resume would find an earlier one. */
+function goingOnLive(
+  [{ folder }]: readonly SimulationPlan[],
+  finished: number,
+  { resume, from, results = DEFAULT_RESULTS }: RunFlags,
+): string {
+  if (resume) return SAME_COMMAND;
+  if (finished === 0) return 'To measure, run the same command again.';
+  if (from === undefined)
+    return 'To continue, run the same command with --resume; without it, a new measurement begins.';
+  if (results.startsWith('s3://'))
+    return 'To continue, run the command that made the manifest, with this --results and --resume.';
+  return `To continue, run the same command with --from ${shellWord(join(results, manifestKey(folder)))}`;
 }
 
 /** Returns a sentence on how to run what is missing. */
 function goingOn(plans: readonly SimulationPlan[], { seed }: RunFlags): string {
-  if (Array.isArray(seed)) return 'To continue, run the same command again.';
+  if (Array.isArray(seed)) return SAME_COMMAND;
   const seeds = new Set(plans.map(({ seed }) => seed));
   if (seeds.size === 1) return `To continue, run the same command with --seed ${plans[0].seed}.`;
   return 'To continue, use gossip run --from MANIFEST.json with the same --results for each simulation.';

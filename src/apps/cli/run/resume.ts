@@ -1,20 +1,34 @@
 import { inputError } from '../../../base/errors/index.ts';
 import {
+  isDrawnMeasurement,
+  type Manifest,
   type PlannedSimulation,
   parseManifest,
   type SimulationPlan,
+  withMeasurement,
   withSeed,
 } from '../../../simulation/plan/index.ts';
 import { manifestKey, type Storage } from '../../../simulation/storage/index.ts';
 import { MOST_NAMED } from './answer.ts';
 
 /** A simulation to resume. */
-type Asked = Pick<PlannedSimulation, 'plan' | 'drawn'>;
+export type Asked = Pick<PlannedSimulation, 'plan' | 'drawn'> & Partial<PlannedSimulation>;
+
+/** What a stored simulation has drawn. `measurement` is absent unless the command draws one. */
+interface Start {
+  readonly seed: number;
+  readonly measurement?: string;
+}
+
+/** Checks whether a simulation is live, and its Simulation names no measurement. */
+export function isNewMeasurement({ plan, simulation }: Asked): boolean {
+  return plan.spec.live === true && simulation?.spec.measurement === undefined;
+}
 
 /**
  * Returns the simulations with the seed that they were started with. The seed comes from stored manifests with the same
  * name, spec and graphs. One command draws one seed, so simulations that were not started yet use the seed of the
- * others.
+ * others. Live ones continue the latest measurement.
  *
  * @throws GossipError `input` if none was started, or if there are several seeds
  */
@@ -22,7 +36,18 @@ export async function resumePlans(
   asked: readonly Asked[],
   storage: Storage,
 ): Promise<SimulationPlan[]> {
-  const begun = await Promise.all(asked.map((simulation) => seedsOf(simulation, storage)));
+  const stored = await Promise.all(asked.map((simulation) => startsOf(simulation, storage)));
+  // Simulations begin in order, so a measurement without the first one is that of another command.
+  const latest = stored[asked.findIndex(isNewMeasurement)]?.starts
+    .map(({ measurement }) => measurement)
+    .sort()
+    .at(-1);
+  const begun = stored.map(({ starts, others }) => ({
+    seeds: starts
+      .filter(({ measurement = latest }) => measurement === latest)
+      .map(({ seed }) => seed),
+    others,
+  }));
   if (begun.every(({ seeds }) => seeds.length === 0))
     throw createNotFoundError(asked, begun, storage);
   const drawn = begun.filter(({ seeds }, i) => asked[i].drawn && seeds.length > 0);
@@ -36,35 +61,42 @@ export async function resumePlans(
       `--resume: ${names} in ${storage.describe()} started with different seeds (${all.join(', ')}); choose one with --seed`,
     );
   }
-  return asked.map(({ plan, drawn }) =>
-    drawn && common !== undefined ? withSeed(plan, common) : plan,
-  );
+  return asked.map((one) => planWith(one, { seed: common, measurement: latest }));
 }
 
-/** Finds the seeds that a simulation was started with, and counts the other simulations with its name. */
-async function seedsOf(
-  { plan, drawn }: Asked,
+/** Returns a plan with these values in place of those that it has drawn. */
+function planWith(asked: Asked, { seed, measurement }: Partial<Start>): SimulationPlan {
+  const plan = asked.drawn && seed !== undefined ? withSeed(asked.plan, seed) : asked.plan;
+  return isNewMeasurement(asked) && measurement ? withMeasurement(plan, measurement) : plan;
+}
+
+/** Finds what a simulation was started with, and counts the other simulations with its name. */
+async function startsOf(
+  asked: Asked,
   storage: Storage,
-): Promise<{ seeds: number[]; others: number }> {
-  const seeds: number[] = [];
+): Promise<{ starts: Start[]; others: number }> {
+  const { name } = asked.plan;
+  const starts: Start[] = [];
   let others = 0;
-  for await (const folder of storage.folders(`${plan.name}-`)) {
-    if (!/^[0-9a-f]{8}$/.test(folder.slice(plan.name.length + 1))) continue;
-    const manifest = await storage.get(manifestKey(folder));
+  for await (const folder of storage.folders(`${name}-`)) {
+    if (!/^[0-9a-f]{8}$/.test(folder.slice(name.length + 1))) continue;
+    const bytes = await storage.get(manifestKey(folder));
     // A command was killed before it wrote anything that counts.
-    if (manifest === null) continue;
-    const seed = seedIn(manifest, folder);
-    const same = seed !== null && (drawn ? withSeed(plan, seed) : plan).folder === folder;
-    if (same) seeds.push(seed);
+    if (bytes === null) continue;
+    const manifest = manifestIn(bytes, folder);
+    const { measurement = '' } = manifest?.spec ?? {};
+    const isDrawn = isNewMeasurement(asked) && isDrawnMeasurement(measurement);
+    const start = manifest && { seed: manifest.seed, ...(isDrawn && { measurement }) };
+    if (start !== null && planWith(asked, start).folder === folder) starts.push(start);
     else others++;
   }
-  return { seeds, others };
+  return { starts, others };
 }
 
-/** Returns the seed in the manifest of a folder; null if this version cannot read it. */
-function seedIn(manifest: Uint8Array, folder: string): number | null {
+/** Returns the manifest of a folder; null if this version cannot read it. */
+function manifestIn(bytes: Uint8Array, folder: string): Manifest | null {
   try {
-    return parseManifest(manifest, folder).seed;
+    return parseManifest(bytes, folder);
   } catch {
     return null;
   }

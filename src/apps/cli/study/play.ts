@@ -154,7 +154,7 @@ function storageOf({ results = DEFAULT_RESULTS }: StudyFlags): Promise<Storage> 
 
 function ways(flags: StudyFlags): Pick<PlayRequest, 'processesOf' | 'goingOn'> {
   return {
-    processesOf: (_, notice) => processesOf(flags, notice),
+    processesOf: (plans, notice) => processesOf(plans, flags, notice),
     goingOn: 'To continue, run the same command again.',
   };
 }

@@ -274,7 +274,7 @@ export function parseStudy({ file, fields, locate }: StudyFile): Study {
   const parsed = studySpec.safeParse(fields);
   if (!parsed.success) {
     const error = fieldError(studySpec, parsed.error, fields, file, locate);
-    throw joinErrors([error, ...error.others].map(withFaultHint));
+    throw joinErrors([error, ...error.others].map(withHint));
   }
   const { until, ...others } = parsed.data;
   const data = { ...others, until: until?.accuracy, ends: until?.ends };
@@ -290,9 +290,15 @@ export function parseStudy({ file, fields, locate }: StudyFile): Study {
   });
 }
 
-/** Flags such as --loss are fields of `faults` in a file. */
-function withFaultHint(error: GossipError): GossipError {
+/** Explains fields that are known from flags. Those such as --loss are fields of `faults` in a file. */
+function withHint(error: GossipError): GossipError {
   const { field, place } = error;
+  if (field === 'live') {
+    return inputError(
+      'a study follows from its seed, and live runs do not: remove it, or measure with gossip run --live --on processes, whose flags take lists',
+      { place: place! },
+    );
+  }
   if (!Object.hasOwn(faultSpec.shape, field ?? '')) return error;
   return inputError(`it is a fault: write faults: {${field}: …}`, { place: place! });
 }

@@ -1,4 +1,4 @@
-import { MultiBar, Presets } from 'cli-progress';
+import { Format, MultiBar, Presets } from 'cli-progress';
 import { visible } from '../../../base/errors/index.ts';
 import { indented } from './print.ts';
 import { openTerminal } from './visible-output.ts';
@@ -8,7 +8,10 @@ export function createProgressBar(total: number) {
   const bars = new MultiBar(
     {
       stream: openTerminal(),
-      format: '{bar} {finished} of {total} runs, {eta_formatted} left',
+      format(options, params, payload) {
+        const format = `{bar} {finished} of {total} runs, ${payload.left ?? '{eta_formatted}'} left`;
+        return Format.Formatter({ ...options, format }, params, payload);
+      },
       clearOnComplete: true,
       // A hidden cursor would stay hidden if a signal terminated the process.
       hideCursor: false,
@@ -28,8 +31,9 @@ export function createProgressBar(total: number) {
       finished++;
       show();
     },
-    move(runs: number) {
+    move(runs: number, left?: string) {
       begun = runs;
+      bar.update({ left });
       show();
     },
     say: (line: string) => bars.log(`${indented(visible(line))}\n`),

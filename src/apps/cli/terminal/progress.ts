@@ -5,8 +5,12 @@ import { indented } from './print.ts';
 export interface TerminalProgress {
   /** Counts one more finished run. */
   step(): void;
-  /** Shows how much of the unfinished runs is done, in runs. */
-  move(runs: number): void;
+  /**
+   * Shows how much of the unfinished runs is done, in runs.
+   *
+   * @param left the remaining time, if it is known; by default it is estimated from the pace
+   */
+  move(runs: number, left?: string): void;
   /** Prints a line without breaking the bar. */
   say(line: string): void;
   stop(): void;
@@ -47,14 +51,14 @@ export async function watchRuns(
   total: number,
   results: string,
   play: (runs: WatchedRuns) => Promise<void>,
-  goingOn = () => '',
+  goingOn: (finished: number) => string = () => '',
 ): Promise<number> {
   const progress = await createProgress(total);
   let finished = 0;
   const stored = () => `${finished} of ${total} runs are finished and stored in ${results}`;
   const sayInterrupted = () => {
     progress.stop();
-    console.error(`gossip: interrupted; ${stored()}${goingOn()}`);
+    console.error(`gossip: interrupted; ${stored()}${goingOn(finished)}`);
   };
   const { signal, stop } = onSignals(sayInterrupted);
   try {

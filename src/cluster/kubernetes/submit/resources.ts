@@ -101,6 +101,8 @@ export function simulationResourceOf(
   }
   const graphSelector = { matchLabels: { ...matchLabels } };
   const defaults: Record<string, unknown> = simulationSpec.parse({ graphSelector });
+  // A live Simulation has another default.
+  if (spec.live) delete defaults.repetitions;
   const fields = Object.entries({ ...spec, graphSelector, ...(seed !== null && { seed }) }).filter(
     ([field, value]) =>
       (field === 'graphSelector' && spec.nodes === undefined) ||

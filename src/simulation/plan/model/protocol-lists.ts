@@ -159,7 +159,8 @@ function likeBroadcasts(spec: SimulationSpec, overriding: Fields): SimulationSpe
   const isRandom = (given.source ?? 'random') === 'random';
   return {
     ...spec,
-    ...((given.latency ?? given.regions) === undefined && { latency: DEFAULT_LATENCY }),
+    ...((given.latency ?? given.regions) === undefined &&
+      !given.live && { latency: DEFAULT_LATENCY }),
     ...(spreadsUpdate(given) && { start: 'source', ...(isRandom && { redraw: 'run' }) }),
   };
 }

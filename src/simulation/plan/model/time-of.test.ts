@@ -174,7 +174,7 @@ test('each setting is refused by name wherever it has no meaning', async () => {
   for (const [mode, fields] of Object.entries(modes)) {
     for (const [name] of settingsWhere((setting) => !appliesIn(setting, mode))) {
       // These end the rounds.
-      if (mode === 'rounds' && ['latency', 'regions', 'period'].includes(name)) continue;
+      if (mode === 'rounds' && ['latency', 'regions', 'period', 'live'].includes(name)) continue;
       const problem = await problemOf({ ...fields, [name]: values[name] ?? '2s' });
       assert.match(problem, `spec.${name}: here: ${name} has no meaning`);
     }

@@ -18,7 +18,12 @@ import {
   settingsWhere,
 } from '../../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../../model/strategies/index.ts';
-import { type Latency, LONGEST_TIME, type TimeSettings } from '../../../model/time/settings.ts';
+import {
+  LARGEST_LIVE_MESSAGE,
+  type Latency,
+  LONGEST_TIME,
+  type TimeSettings,
+} from '../../../model/time/settings.ts';
 import { isReservedColumn } from '../../record/describe-runs.ts';
 import type { TimedKind } from '../../record/timed-outcomes.ts';
 import { originOf } from './behavior-of.ts';
@@ -29,6 +34,8 @@ import { defaultsOf, latestFault, specError, workloadOf } from './workload-of.ts
 export const DEFAULT_LATENCY = '50ms';
 /** By default, exchanges go on for at most this many periods after the latest fault. */
 const MOST_PERIODS = 1000;
+/** In bytes. It leaves room for what a protocol adds to an item. */
+const LARGEST_LIVE_ITEM = LARGEST_LIVE_MESSAGE - 1024;
 
 /** Returns how a spec that is not yet planned is played with its protocol. */
 export function modeWith(
@@ -55,7 +62,7 @@ export function withTime(
   if (spec.measurement !== undefined && !spec.live) {
     throw specError(
       'measurement',
-      'measurement names a live measurement: add live: true (--live), or remove it',
+      'measurement has no meaning without live: add live: true (--live), or remove it',
     );
   }
   for (const [field, setting] of settingsWhere((one) => !appliesIn(one, mode))) {
@@ -66,7 +73,15 @@ export function withTime(
   refuseOtherUnit(spec, mode);
   if (mode === 'rounds') return spec;
   const own = mode === 'broadcasts' ? ofBroadcasts(spec, loaded, algorithm) : ofExchanges(spec);
-  return { ...spec, itemSize: spec.itemSize ?? '200B', ...own };
+  const timed = { ...spec, itemSize: spec.itemSize ?? '200B', ...own };
+  if (spec.live && amountOf(timed.itemSize!, 'size')! > LARGEST_LIVE_ITEM) {
+    const most = amountText(LARGEST_LIVE_ITEM, 'size');
+    throw specError(
+      'itemSize',
+      `itemSize is ${timed.itemSize}, but a live message has at most ${amountText(LARGEST_LIVE_MESSAGE, 'size')} with its header: lower it (--item-size ${most}), or play it in memory, without live`,
+    );
+  }
+  return timed;
 }
 
 /**

@@ -1,0 +1,69 @@
+/** What the command line adds to live simulations: its refusals, and the real time that is left. */
+import { inputError } from '../../../base/errors/index.ts';
+import {
+  liveSizesOf,
+  liveTimeText,
+  realTimeText,
+  refuseLongTraces,
+  totalOf,
+} from '../../../simulation/estimate/live.ts';
+import { type SimulationPlan, sizeOfPart, wholeOf } from '../../../simulation/plan/index.ts';
+import { blockOfKey, type Storage } from '../../../simulation/storage/index.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
+
+/** Throws GossipError `input` for live plans that cannot be played with these flags, wherever their hosts are. */
+export function refuseLive(plans: readonly SimulationPlan[], { trace, overlay }: RunFlags): void {
+  if (!plans.some(({ spec }) => spec.live)) return;
+  if (trace !== undefined) {
+    throw inputError(
+      '--trace cannot be combined with --live, which stores the trace of every run with its results, in a file that ends in _trace.csv.gz: remove --trace',
+    );
+  }
+  if (overlay !== undefined) {
+    throw inputError(
+      '--overlay cannot be combined with --live: remove --live and --on for the overlay of a predicted run. Live runs store what their nodes believe of their peers with their results, in files that end in _trace.csv.gz',
+    );
+  }
+  refuseLongTraces(plans);
+}
+
+/** Counts down the real time of the live runs that are missing. */
+export interface Countdown {
+  /** How long they take, as a sentence without a period; null if there are none. */
+  readonly sentence: string | null;
+  /** Counts one more run as played. */
+  step(): void;
+  /** Returns the time that is left when a share of the next run has passed; undefined unless all runs are live. */
+  left(share: number): string | undefined;
+}
+
+/** Looks up which runs are missing in the storage. They must be played one after the other, in the order of the plans. */
+export async function openCountdown(
+  plans: readonly SimulationPlan[],
+  storage: Storage,
+): Promise<Countdown> {
+  const live = plans.filter(({ spec }) => spec.live);
+  const missing = new Map<SimulationPlan, number>();
+  for (const plan of live) {
+    let runs = sizeOfPart(wholeOf(plan));
+    // In time, each block is one run.
+    for await (const key of storage.list(`${plan.folder}/`)) if (blockOfKey(key) !== null) runs--;
+    missing.set(plan, runs);
+  }
+  const runsOf = (plan: SimulationPlan) => missing.get(plan)!;
+  const next = () => live.find((plan) => runsOf(plan) > 0);
+  return {
+    sentence: liveTimeText(live, runsOf),
+    step() {
+      const plan = next();
+      if (plan !== undefined) missing.set(plan, runsOf(plan) - 1);
+    },
+    left(share) {
+      if (live.length < plans.length) return undefined;
+      const [plan, total] = [next(), totalOf(live, runsOf)];
+      const passed =
+        plan === undefined ? 0 : Math.min(1, Math.max(0, share)) * liveSizesOf(plan).seconds;
+      return realTimeText({ ...total, seconds: total.seconds - passed });
+    },
+  };
+}

@@ -1,0 +1,107 @@
+/** What live runs need: real time, and room in their trace. */
+import { inputError } from '../../base/errors/index.ts';
+import { microseconds } from '../../base/schema/units.ts';
+import { MOST_FACTS } from '../../engine/live/trace.ts';
+import { modeOf } from '../../model/settings.ts';
+import type { Setup } from '../../model/setup.ts';
+import { plannedSetup, type SimulationPlan, sizeOfPart, wholeOf } from '../plan/index.ts';
+import { countText, manyText } from './words.ts';
+
+/** The real time of a live run. */
+export interface LiveSizes {
+  /** Its warm-up plus its duration. */
+  readonly seconds: number;
+  /** Whether it ends earlier when its nodes agree. */
+  readonly mayEndEarly: boolean;
+}
+
+/** Returns the real time of each run of a live plan. */
+export function liveSizesOf({ spec }: SimulationPlan): LiveSizes {
+  return {
+    seconds: (microseconds(spec.warmUp!) + microseconds(spec.duration!)) / 1e6,
+    mayEndEarly: modeOf(spec) === 'exchanges',
+  };
+}
+
+/** Formats a real time, rounded up to seconds, such as "1 min 40 s" or "at most 2 h 5 s". */
+export function realTimeText({ seconds, mayEndEarly }: LiveSizes): string {
+  // Sums of decimal fractions can be slightly above a whole number.
+  const whole = Math.ceil(seconds - 1e-9);
+  const parts = { h: whole / 3600, min: (whole / 60) % 60, s: whole % 60 };
+  const texts = Object.entries(parts).flatMap(([unit, count]) =>
+    count < 1 ? [] : `${countText(Math.floor(count))} ${unit}`,
+  );
+  return `${mayEndEarly ? 'at most ' : ''}${texts.join(' ') || '0 s'}`;
+}
+
+/** Returns the number of runs of a plan that are still to be played. */
+export type RunsOf = (plan: SimulationPlan) => number;
+
+/** Returns the number and the total real time of the live runs among these plans. */
+export function totalOf(
+  plans: readonly SimulationPlan[],
+  runsOf: RunsOf = (plan) => sizeOfPart(wholeOf(plan)),
+): LiveSizes & { readonly runs: number } {
+  const total = { runs: 0, seconds: 0, mayEndEarly: false };
+  for (const plan of plans.filter((one) => one.spec.live && runsOf(one) > 0)) {
+    const { seconds, mayEndEarly } = liveSizesOf(plan);
+    total.runs += runsOf(plan);
+    total.seconds += runsOf(plan) * seconds;
+    total.mayEndEarly ||= mayEndEarly;
+  }
+  return total;
+}
+
+/**
+ * Says how long the live runs among these plans take, as a sentence without a period. Returns null if there are none.
+ *
+ * @param runsOf default: all runs
+ */
+export function liveTimeText(plans: readonly SimulationPlan[], runsOf?: RunsOf): string | null {
+  const total = totalOf(plans, runsOf);
+  if (total.runs === 0) return null;
+  const early = total.mayEndEarly
+    ? '; a run of an exchange protocol ends as soon as its nodes agree'
+    : '';
+  const [take, them] = total.runs === 1 ? ['takes', 'it'] : ['take', 'them'];
+  return `${manyText(total.runs, 'live run')} ${take} ${realTimeText(total)}, plus the time to set ${them} up${early}`;
+}
+
+/**
+ * Refuses live plans of built-in protocols whose trace cannot fit. Any other run fails when its trace is full.
+ *
+ * @throws GossipError `input`
+ */
+export function refuseLongTraces(plans: readonly SimulationPlan[]): void {
+  for (const plan of plans.filter(({ spec, protocol }) => spec.live && protocol.sha256 === null)) {
+    for (const graph of plan.graphs) {
+      const facts = plan.executions.reduce(
+        (most, _, index) => Math.max(most, fewestFacts(plannedSetup(plan, graph, index), plan)),
+        0,
+      );
+      if (facts <= MOST_FACTS) continue;
+      const about = countText(Number(facts.toPrecision(2)));
+      throw inputError(
+        `${plan.name}: a run has about ${about} messages and deliveries or more, but the trace of a live run has room for ${countText(MOST_FACTS)}: use fewer nodes, fewer items (--items) or a shorter duration (--duration), or play it in memory, without --live`,
+      );
+    }
+  }
+}
+
+/** Returns a low estimate of the facts of a run, so that none is refused that would fit. */
+function fewestFacts({ graph, time }: Setup, { spec }: SimulationPlan): number {
+  const { workload, duration } = time!;
+  const { nodeCount, edgeCount } = graph;
+  // Nodes may agree after any number of turns.
+  if (workload.kind === 'exchanges') return 0;
+  const { probeInterval = Infinity, dLow = 2 } = workload.parameters;
+  // Answers are not counted, which leaves room for nodes that are down.
+  const probes = (nodeCount * duration) / 1000 / Number(probeInterval);
+  // Other faults than loss can keep items from most nodes.
+  if (Object.keys(spec.faults ?? {}).some((fault) => fault !== 'loss')) return probes;
+  const flooded = Math.max(nodeCount - 1, 2 * edgeCount - nodeCount + 1);
+  const meshed = Math.max(1, Number(dLow) - 1) * (nodeCount - 1);
+  const copies = spec.protocol === 'flood' ? flooded : Math.min(flooded, meshed);
+  // Each copy is sent and delivered, but those of a protocol that probes share their datagrams.
+  return probes + workload.items * copies * (probes > 0 ? 1 : 2);
+}
