@@ -5,15 +5,21 @@ import { type Traffic, TransportError } from './transport.ts';
 
 /** How long a connection stays open for the other side to close it, in milliseconds. */
 const FAREWELL = 1000;
+/** A buffer with this many bytes of messages is written at once, so that it stays small. */
+const BATCH = 2 ** 16;
 
 /** One end of a stream of frames over a socket, which may be attached later. */
 export interface FrameConnection {
-  /** Buffer for outgoing frames. Call `flush` after appending. */
+  /** Buffer for outgoing frames. Call `flush` after appending, which may replace it. */
   readonly frames: BinaryWriter;
-  /** Writes the buffer at the end of this turn of the event loop, so that many frames share one write. */
-  flush(): void;
-  /** Returns the number of bytes that have left the buffer, but not yet this process. */
-  unsent(): number;
+  /**
+   * Writes the buffer at the end of this turn of the event loop, so that many frames share one write.
+   *
+   * @param added the number of bytes of one-way messages that were appended
+   */
+  flush(added?: number): void;
+  /** Returns the number of bytes that have not left this process. Of those in the buffer, only messages count. */
+  queued(): number;
   /** Attaches a socket that is open or opening. */
   attach(socket: Socket): void;
   /** Pauses (true) or resumes reading, for example if requests arrive faster than they are answered. */
@@ -32,13 +38,13 @@ export interface ConnectionEvents {
   onClosed(error: TransportError): void;
   /** Called with true when the system's write buffer is full, and with false when it is empty again. */
   onFull?(full: boolean): void;
-  /** Called when the buffer has been written. */
-  onWritten?(): void;
 }
 
 /** Creates a connection without a socket. */
 export function createConnection(traffic: Traffic, events: ConnectionEvents): FrameConnection {
-  const frames = new BinaryWriter();
+  let frames = new BinaryWriter();
+  let buffered = 0;
+  let isFull = false;
   let socket: Socket | null = null;
   let flushing = false;
   let ending = false;
@@ -65,11 +71,17 @@ export function createConnection(traffic: Traffic, events: ConnectionEvents): Fr
   function write(): void {
     flushing = false;
     if (socket === null || ending || error !== null) return;
+    // Messages for a slow peer wait in batches, since each write takes more memory than a small message.
+    if (isFull && buffered > 0 && buffered < BATCH) return;
     const bytes = frames.finish();
     if (bytes.length === 0) return;
     traffic.sentBytes += bytes.length;
-    events.onWritten?.();
-    if (!socket.write(bytes)) events.onFull?.(true);
+    buffered = 0;
+    // A writer never shrinks.
+    if (bytes.length > 4 * BATCH) frames = new BinaryWriter();
+    if (socket.write(bytes)) return;
+    isFull = true;
+    events.onFull?.(true);
   }
 
   function fail(reason: TransportError): void {
@@ -80,13 +92,17 @@ export function createConnection(traffic: Traffic, events: ConnectionEvents): Fr
   }
 
   return {
-    frames,
-    flush() {
+    get frames() {
+      return frames;
+    },
+    flush(added = 0) {
+      buffered += added;
+      if (buffered >= BATCH) return write();
       if (flushing || ending) return;
       flushing = true;
       setImmediate(write);
     },
-    unsent: () => socket?.writableLength ?? 0,
+    queued: () => buffered + (socket?.writableLength ?? 0),
     attach(attached) {
       if (error !== null) {
         attached.destroy();
@@ -101,7 +117,11 @@ export function createConnection(traffic: Traffic, events: ConnectionEvents): Fr
         opened = true;
       });
       attached.on('data', read);
-      attached.on('drain', () => events.onFull?.(false));
+      attached.on('drain', () => {
+        isFull = false;
+        events.onFull?.(false);
+        if (buffered > 0) write();
+      });
       attached.on('error', (thrown) => {
         problem = thrown;
       });

@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net';
 import type { PeerFrame } from '../../base/gen/gossip/v1/peer_pb.ts';
-import { LARGEST_LIVE_MESSAGE } from '../../model/time/settings.ts';
 import { createConnection, type FrameConnection } from './connection.ts';
 import { messageOf, readFrame, requestOf, VERSION, writeRefusal, writeReply } from './frames.ts';
+import { createJoiners } from './joining.ts';
 import { isToken } from './token.ts';
 import {
   asRefusal,
@@ -29,6 +29,8 @@ export interface IncomingLimits {
    * answered.
    */
   readonly pending: number;
+  /** Maximum number of bytes in unfinished messages. Beyond it, the connection with the oldest is refused as overloaded. */
+  readonly unfinished: number;
 }
 
 /** The default limits. */
@@ -37,6 +39,7 @@ export const LIMITS: IncomingLimits = {
   silent: 256,
   handshake: 5000,
   pending: 4096,
+  unfinished: 2 ** 28,
 };
 
 /** The connections that peers have opened. */
@@ -50,18 +53,19 @@ export interface Incoming {
 
 /**
  * Creates the incoming connections of a host. The handler answers peers that send the token; an empty token is not
- * checked.
+ * checked, but then nobody may send one-way messages.
  */
 export function createIncoming(
   handler: ExchangeHandler,
   token: () => string,
   limits: IncomingLimits,
   traffic: Traffic,
-  onMessage: MessageHandler = refuseMessage,
+  onMessage: MessageHandler | undefined,
 ): Incoming {
   const silent = new Set<FrameConnection>(); // the oldest first
   const greeted = new Map<FrameConnection, Answering>();
   const quiet = new TransportError('closed', 'no hello was received in time', false);
+  const createJoiner = createJoiners((message) => onMessage!(message), limits.unfinished);
 
   function greet(connection: FrameConnection, { body }: PeerFrame): Answering | null {
     if (body.case !== 'hello') throw garbage('expected a hello');
@@ -78,18 +82,23 @@ export function createIncoming(
               )
             : null;
     if (refusal === null) return createAnswering(connection, handler, limits.pending);
-    writeRefusal(connection.frames, 0, refusal);
-    connection.end();
+    dismiss(connection, refusal);
     return null;
   }
 
   function accept(socket: Socket): void {
     let answering: Answering | null = null;
-    const join = createJoiner(onMessage);
+    const joiner = createJoiner((refusal) => dismiss(connection, refusal));
+
+    function join(part: Uint8Array, isLast: boolean): void {
+      if (answering === null) throw garbage('expected a hello');
+      if (onMessage === undefined || token() === '') throw garbage('expected a request');
+      joiner.add(part, isLast);
+    }
+
     const connection = createConnection(traffic, {
       onFrame(bytes) {
         const message = messageOf(bytes);
-        if (message !== null && answering === null) throw garbage('expected a hello');
         if (message !== null) return join(message, true);
         const frame = readFrame(bytes);
         const { body } = frame;
@@ -108,6 +117,7 @@ export function createIncoming(
         clearTimeout(timer);
         silent.delete(connection);
         greeted.delete(connection);
+        joiner.clear();
       },
     });
     const timer = setTimeout(() => connection.fail(quiet), limits.handshake);
@@ -132,29 +142,10 @@ export function createIncoming(
   };
 }
 
-function refuseMessage(): never {
-  throw garbage('expected a request');
-}
-
-/** Returns a function that takes the parts of messages, and passes on each whole one. It throws if one is too large. */
-function createJoiner(onMessage: MessageHandler): (part: Uint8Array, isLast: boolean) => void {
-  let joined = new Uint8Array(0);
-  let length = 0;
-  return (part, isLast) => {
-    if (isLast && length === 0) return onMessage(part);
-    const end = length + part.length;
-    if (end > LARGEST_LIVE_MESSAGE) {
-      throw garbage(`a message is longer than ${LARGEST_LIVE_MESSAGE} bytes`);
-    }
-    if (end > joined.length) {
-      const larger = new Uint8Array(Math.min(2 * end, LARGEST_LIVE_MESSAGE));
-      larger.set(joined);
-      joined = larger;
-    }
-    joined.set(part, length);
-    length = isLast ? 0 : end;
-    if (isLast) onMessage(joined.subarray(0, end));
-  };
+/** Refuses a whole connection, and closes it. */
+function dismiss(connection: FrameConnection, refusal: TransportError): void {
+  writeRefusal(connection.frames, 0, refusal);
+  connection.end();
 }
 
 /** Answers the requests of one connection. */
@@ -215,8 +206,7 @@ function createAnswering(
 
   function leave(): void {
     // All received requests have been answered, so requests that the peer still waits for were not applied.
-    writeRefusal(connection.frames, 0, stopped);
-    connection.end();
+    dismiss(connection, stopped);
   }
 
   return {

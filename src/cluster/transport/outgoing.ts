@@ -25,7 +25,7 @@ const FIRST_PAUSE = 10;
 const LONGEST_PAUSE = 1000;
 
 /** A peer with at most one current link, which is opened when needed. */
-export interface Peer extends Pick<PeerLink, 'post' | 'queued'> {
+export interface Peer extends Pick<PeerLink, 'post' | 'queued' | 'dropMessages'> {
   /** @param expires the tick at which the exchange fails with `timeout` */
   send(request: ExchangeRequest, done: Done, expires: number, cost?: ExchangeCost): void;
   /** Like Link.expire, for all links. */
@@ -65,6 +65,7 @@ export function createPeer(name: string, address: Address, settings: LinkSetting
     },
     post: (content, size, onLost) => (link ?? renew()).post(content, size, onLost),
     queued: () => link?.queued() ?? 0,
+    dropMessages: () => link?.dropMessages(),
     expire(tick, patience) {
       let busy = false;
       for (const each of open) busy = each.expire(tick, patience) || busy;
@@ -91,6 +92,8 @@ export interface PeerLink {
   post(content: Uint8Array, size: number, onLost: (error: TransportError) => void): void;
   /** Returns the number of bytes that have not left this process. */
   queued(): number;
+  /** See TcpTransport. */
+  dropMessages(): void;
   /**
    * Fails exchanges that have expired at this tick. Also closes the link if the peer was silent for `patience` ticks.
    * Returns whether exchanges are still pending.
@@ -137,15 +140,11 @@ function openLink(
   let lastId = 0;
   let nextExpiry = Number.POSITIVE_INFINITY; // no exchange expires before
   let heard = now();
-  /** The bytes of messages in the connection's buffer, and the listener of the latest message. */
-  let buffered = 0;
+  /** The listener of the latest message. */
   let onMessagesLost: ((error: TransportError) => void) | undefined;
 
   const connection = createConnection(traffic, {
     onFrame: (bytes) => receive(readFrame(bytes), sizeOf(bytes)),
-    onWritten() {
-      buffered = 0;
-    },
     onClosed({ reason, message, retryable, refusal }) {
       lose();
       clearTimeout(timer);
@@ -208,11 +207,15 @@ function openLink(
     },
     post(content, size, onLost) {
       writeMessage(connection.frames, content, size);
-      connection.flush();
-      buffered += size;
+      connection.flush(size);
       onMessagesLost = onLost;
     },
-    queued: () => buffered + connection.unsent(),
+    queued: connection.queued,
+    dropMessages() {
+      const isBehind = onMessagesLost !== undefined && connection.queued() > 0;
+      onMessagesLost = undefined;
+      if (isBehind) fail(new TransportError('closed', 'waiting messages were dropped', true));
+    },
     expire(tick, patience) {
       if (tick < nextExpiry) return pending.size > 0;
       nextExpiry = Number.POSITIVE_INFINITY;

@@ -33,7 +33,7 @@ export interface TcpSettings {
    */
   readonly deadline?: number;
   readonly limits?: Partial<IncomingLimits>;
-  /** Takes the one-way messages of peers. Without it, such a message closes its connection. */
+  /** Takes the one-way messages of peers. Without it or without a token, such a message closes its connection. */
   readonly onMessage?: MessageHandler;
 }
 
@@ -57,6 +57,8 @@ export interface TcpTransport extends Transport {
   ): void;
   /** Returns the number of bytes that wait to be written to peers. */
   queued(): number;
+  /** Drops the messages that wait, by closing their connections. No earlier message calls its `onLost` from now on. */
+  dropMessages(): void;
 }
 
 /** Maximum number of bytes that wait to be written to all peers together. */
@@ -155,6 +157,9 @@ export function createTcp(settings: TcpSettings = {}): TcpTransport {
       }
     },
     queued,
+    dropMessages() {
+      for (const peer of peers.values()) peer.dropMessages();
+    },
     disconnect(name) {
       peers.get(name)?.disconnect(new TransportError('closed', 'disconnected', true));
     },

@@ -68,8 +68,8 @@ export type PeerFrame = Message<"gossip.v1.PeerFrame"> & {
     case: "refusal";
   } | {
     /**
-     * A message between two nodes of a live run, or its last part. It is not answered, and its frame has no id. With
-     * its earlier parts, it has at most 16 MiB:
+     * A message between two nodes of a live run, or its last part. It is not answered, and its frame has no id. A host
+     * without a token takes none. With its earlier parts, it has at most 16 MiB:
      *   bytes 0 to 3    the id of the run (LivePreparation), like all integers here unsigned and little-endian
      *   bytes 4 to 11   the nodes that send and receive it, 4 bytes each
      *   bytes 12 to 17  when it has left its node, in microseconds since the nodes started
@@ -82,7 +82,8 @@ export type PeerFrame = Message<"gossip.v1.PeerFrame"> & {
     case: "message";
   } | {
     /**
-     * An earlier part of such a message. The parts of two messages are never mixed.
+     * An earlier part of such a message, of at least 1,024 bytes. The parts of two messages are never mixed. If a host
+     * holds more than 256 MiB of parts, it refuses the connection with the oldest as overloaded.
      *
      * @generated from field: bytes part = 7;
      */
