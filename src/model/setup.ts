@@ -10,6 +10,7 @@ import type { HostConfiguration } from './configuration.ts';
 import { AGGREGATES } from './node/aggregate.ts';
 import type { BehaviorOrigin, BehaviorSettings } from './node/settings.ts';
 import type { Protocol, TimedProtocol } from './protocols/index.ts';
+import { parameterProblem } from './protocols/timed-parameters.ts';
 import { isTimedProtocol } from './protocols/timed-protocol.ts';
 import { SCHEDULES } from './schedule/schedule.ts';
 import { mostTicks } from './schedule/ticks.ts';
@@ -71,8 +72,13 @@ export async function loadSetup<Given extends Setup>(
   const workload = data.time?.workload;
   if (workload?.kind === 'broadcast') {
     const timedProtocol = await code.loadProtocol(workload.protocol);
-    if (isTimedProtocol(timedProtocol)) return { ...data, timedProtocol };
-    throw inputError(`${workload.protocol.name} is no timed protocol`);
+    if (!isTimedProtocol(timedProtocol))
+      throw inputError(`${workload.protocol.name} is no timed protocol`);
+    for (const [name, parameter] of Object.entries(timedProtocol.parameters ?? {})) {
+      const problem = parameterProblem(parameter, workload.parameters[name]);
+      if (problem !== null) throw inputError(`time.workload.parameters.${name}: ${problem}`);
+    }
+    return { ...data, timedProtocol };
   }
   return behavior === undefined ? data : { ...data, behavior: await loadBehavior(behavior, code) };
 }
@@ -107,6 +113,12 @@ const atLeast = (least: number) =>
   z.number('must be finite').min(least, `must be at least ${least}`);
 const numbers = z.instanceof(Float64Array);
 const amounts = numbers.refine(areAmounts, 'must be finite and not negative');
+const degrees = numbers.refine((all) => all.every(Number.isFinite), 'must be finite');
+/** Checked as a whole, since zod would write a message for each item of a long list. */
+const counts = z.custom<number[]>(
+  (all) => Array.isArray(all) && all.every((one) => Number.isSafeInteger(one) && one >= 0),
+  'must be a list of whole numbers from 0',
+);
 const word = <const Word extends string>(words: readonly Word[]) =>
   z.enum(words, 'is missing or unknown');
 const kind = <Kind extends string, Shape extends z.ZodRawShape>(name: Kind, shape: Shape) =>
@@ -136,7 +148,7 @@ const duration = (shortest: number) =>
   );
 const pause = duration(SHORTEST);
 const nodes = z.discriminatedUnion('kind', [
-  kind('nodes', { nodes: z.array(count) }),
+  kind('nodes', { nodes: counts }),
   kind('random', { count }),
 ]);
 const delay = count.max(LONGEST_TIME);
@@ -192,7 +204,7 @@ const time = z.strictObject({
       kind('constant', { delay }),
       kind('uniform', { low: delay, high: delay }),
       kind('edges', { delays: amounts }),
-      kind('distance', { latitudes: numbers, longitudes: numbers }),
+      kind('distance', { latitudes: degrees, longitudes: degrees }),
       kind('regions', { count, delays: amounts, regionOf: z.instanceof(Uint32Array) }),
     ]),
     jitter: delay,
@@ -232,7 +244,7 @@ const setup: z.ZodType<Setup> = z.strictObject({
       source: z.union([
         z.enum(['random', 'max-degree']),
         z.strictObject({ node: count }),
-        z.strictObject({ nodes: z.array(count) }),
+        z.strictObject({ nodes: counts }),
       ]),
       count: count.optional(),
     }),
@@ -296,6 +308,18 @@ function mismatchOf(given: Setup): [path: string[], problem: string] | undefined
   for (const { path, array } of byNode) {
     if (!array || array.length === nodeCount) continue;
     return [path, `has ${array.length} numbers, but the graph has ${nodeCount} nodes`];
+  }
+  if (latency?.kind === 'regions') {
+    const { count, delays, regionOf } = latency;
+    if (delays.length !== count ** 2 || regionOf.some((region) => region >= count)) {
+      return [['time', 'network', 'latency'], 'must have a delay for each pair of regions'];
+    }
+  }
+  if (start.kind === 'source') {
+    const { node = 0, nodes = [node] }: { node?: number; nodes?: number[] } = Object(start.source);
+    if (nodes.length === 0 || nodes.some((one) => one >= nodeCount) || start.count! > nodeCount) {
+      return [['start'], `must have sources among the nodes of the graph, which has ${nodeCount}`];
+    }
   }
   const ticks = rates?.reduce((sum, rate) => sum + rate, 0) ?? 0;
   if (ticks > mostTicks(graph)) {

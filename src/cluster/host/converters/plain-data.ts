@@ -1,13 +1,17 @@
 /**
  * Plain data as JSON. What JSON lacks becomes a string that begins with U+0000, followed by its type, a colon and its
- * text. JSON is used since the runtime parses it fastest, and never takes much more memory than its text has.
+ * text. JSON is used since the runtime parses it fastest.
  */
 
 const MARK = '\0';
+/** Maximum nesting of a text. The engine allows messages 32 levels. */
+const DEEPEST = 64;
 const ARRAYS = new Map(
   [
     ...[Int8Array, Uint8Array, Uint8ClampedArray, Int16Array, Uint16Array, Int32Array, Uint32Array],
     ...[Float32Array, Float64Array, BigInt64Array, BigUint64Array],
+    // Node 22 lacks it.
+    Object(globalThis).Float16Array ?? Float32Array,
   ].map((type) => [type.name, type as new (buffer: ArrayBuffer) => unknown]),
 );
 
@@ -19,7 +23,21 @@ export function plainDataText(data: unknown): string {
 
 /** Returns the data of such a text. Throws if it is invalid. */
 export function parsePlainData(text: string): unknown {
-  return text.includes('"\\u0000') ? JSON.parse(text, revive) : JSON.parse(text);
+  if (text.length > DEEPEST) refuseDeep(text);
+  return text.includes('"\\u0000') ? revive(JSON.parse(text)) : JSON.parse(text);
+}
+
+/** Comes before parsing, which would take hundreds of megabytes for a long text of brackets. */
+function refuseDeep(text: string): void {
+  for (let at = 0, depth = 0, isQuoted = false; at < text.length; at++) {
+    const sign = text[at];
+    if (sign === '"') isQuoted = !isQuoted;
+    else if (isQuoted) at += +(sign === '\\');
+    else if (sign === ']' || sign === '}') depth--;
+    else if ((sign === '[' || sign === '{') && ++depth > DEEPEST) {
+      throw new Error(`plain data has at most ${DEEPEST} levels`);
+    }
+  }
 }
 
 function isJson(value: unknown): boolean {
@@ -40,16 +58,27 @@ function replace(this: Record<string, unknown>, field: string): unknown {
     return `${MARK}${Object(value)[Symbol.toStringTag]}:${bytes.toString('base64')}`;
   }
   if (typeof value === 'object' || isJson(value)) return value;
+  if (typeof value === 'symbol') throw new Error('a message contains a symbol: use a string');
+  // Decimal digits would take more than linear time.
+  if (typeof value === 'bigint') return `${MARK}bigint:${value.toString(16)}`;
   return `${MARK}${typeof value}:${Object.is(value, -0) ? '-0' : String(value)}`;
 }
 
-function revive(_: string, value: unknown): unknown {
+/** As a reviver of JSON.parse, it would delete the fields that are undefined. */
+function revive(value: unknown): unknown {
+  if (typeof value === 'object' && value !== null) {
+    const fields = value as Record<string, unknown>;
+    for (const field of Array.isArray(value) ? value.keys() : Object.keys(value)) {
+      fields[field] = revive(fields[field]);
+    }
+  }
   if (typeof value !== 'string' || value[0] !== MARK) return value;
   const colon = value.indexOf(':');
   const [type, text] = [value.slice(1, colon), value.slice(colon + 1)];
   if (type === 'string') return text;
   if (type === 'number') return Number(text);
-  if (type === 'bigint') return BigInt(text);
+  if (type === 'bigint')
+    return text[0] === '-' ? -BigInt(`0x${text.slice(1)}`) : BigInt(`0x${text}`);
   if (type === 'undefined') return undefined;
   const Type = ARRAYS.get(type);
   if (Type === undefined) throw new Error(`${type.slice(0, 40)} is no type of plain data`);
