@@ -17,6 +17,7 @@ import { createInspector, type Inspector } from '../../cluster/host/client/inspe
 import { parseAddress } from '../../cluster/transport/address.ts';
 import { createChoiceOption, formatExamples } from './flags/flags.ts';
 import { credentialsOf, guardToken, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
+import { isNews, liveLine, liveText } from './terminal/live-status.ts';
 import { notice } from './terminal/print.ts';
 import { plainTable } from './terminal/table.ts';
 
@@ -35,11 +36,16 @@ export function inspectCommand(done: (code: number) => void): Command {
   const command = new Command('inspect')
     .summary('show the nodes of a running host')
     .description(
-      'show the nodes of a running host: values, weights and last exchanges\n\nIf the host requires a token, set GOSSIP_TOKEN.',
+      'show the nodes of a running host: values, weights and last exchanges; of a live run, its time, messages and lateness\n\nIf the host requires a token, set GOSSIP_TOKEN.',
     )
     .argument('<address>', 'address of the host, as host:port')
-    .addOption(new Option('--watch', 'print every round until the host stops').conflicts('why'))
-    .option('--why <node>', 'explain why this node chose its last partner')
+    .addOption(
+      new Option(
+        '--watch',
+        'print every round, or every second of a live run, until the host stops',
+      ).conflicts('why'),
+    )
+    .option('--why <node>', 'explain why this node chose its last partner (only in rounds)')
     .addOption(
       createChoiceOption('--format <format>', 'output format', ['table', 'json']).default('table'),
     )
@@ -85,7 +91,12 @@ async function explain(
   name: string,
   format: InspectFlags['format'],
 ): Promise<void> {
-  const { nodes } = await inspector.inspect();
+  const { nodes, live } = await inspector.inspect();
+  if (live !== undefined) {
+    throw inputError(
+      '--why explains a pick in rounds, but this host plays live runs, which keep no picks: remove it, or use --watch',
+    );
+  }
   const node = nodes.find((node) => node.name === name)?.node;
   if (node === undefined) throw inputError(notHeld(name, nodes));
   const explained = await inspector.explain(node);
@@ -100,17 +111,24 @@ function notHeld(name: string, nodes: InspectResponse['nodes']): string {
   return `this host does not have node ${name}; it has ${some.join(', ')}${more}`;
 }
 
-/** Prints rounds until the host closes the stream or Ctrl-C is pressed. Returns the exit code. */
+/** Prints rounds and live runs until the host closes the stream or Ctrl-C is pressed. Returns the exit code. */
 async function watch(inspector: Inspector, format: InspectFlags['format']): Promise<number> {
   const interrupt = new AbortController();
   const listener = () => interrupt.abort();
   process.once('SIGINT', listener);
   let names = new Map<number, string>();
   let epoch = 0n;
+  let before: WatchResponse | undefined;
   try {
     for await (const round of inspector.watch(interrupt.signal)) {
+      if (!isNews(round, before)) continue;
+      before = round;
       if (format === 'json') {
         console.log(JSON.stringify(toJson(WatchResponseSchema, round, ALL)));
+        continue;
+      }
+      if (round.live !== undefined) {
+        console.log(liveLine(round.live));
         continue;
       }
       if (round.epoch !== epoch) {
@@ -141,6 +159,11 @@ function hostText(address: string, host: DescribeResponse, held: InspectResponse
   const { version, peerPort, nodeCount } = host;
   const lines = [`Host ${address}: gossip ${visibleLine(version)}, peer port ${peerPort}`];
   if (host.epoch === 0n) return [...lines, 'not configured yet'].join('\n');
+  if (held.live !== undefined) {
+    const count = host.nodes.reduce((sum, { first, end }) => sum + end - first, 0);
+    const place = `epoch ${held.epoch}; ${count} of ${nodeCount} nodes`;
+    return [...lines, place, '', liveText(held.live)].join('\n');
+  }
   if (held.nodes.length === 0) return [...lines, 'configured; no run started yet'].join('\n');
   lines.push(
     `epoch ${held.epoch}, repetition ${held.repetition}, round ${held.round}; ${held.nodes.length} of ${nodeCount} nodes`,

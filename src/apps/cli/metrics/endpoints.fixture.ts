@@ -1,9 +1,11 @@
-import { hostMetrics } from '../../../cluster/host/server/handler.ts';
+import { createLiveHost } from '../../../cluster/host/server/live-host.ts';
+import { hostMetrics } from '../../../cluster/host/server/metrics.ts';
 import { createProgressTracker, runnerMetrics } from '../../../cluster/index.ts';
 import { createMetrics } from '../../../cluster/kubernetes/operator/monitoring/metrics.ts';
 import type { PublishedHost } from '../../../cluster/published/node/host.ts';
 import { nodeMetrics } from '../../../cluster/published/node/site.ts';
 import { metricsText } from '../../../cluster/telemetry/metrics.ts';
+import { createTcp } from '../../../cluster/transport/index.ts';
 import { serverMetrics } from '../../page/server/calls.ts';
 
 /** For tests: returns /metrics of each program, with a sample of every metric. */
@@ -23,13 +25,14 @@ export async function scrapes(): Promise<Record<string, string>> {
     jobs: () => ({ finished: 1 }),
   });
   const traffic = { sentBytes: 0, receivedBytes: 0, connections: 0, retries: 0 };
+  const live = createLiveHost(createTcp(), () => null);
   const node = { value: () => 0, history: () => [0] };
   const published = nodeMetrics({ node, counters: { initiated: 1 } } as unknown as PublishedHost);
   return {
     operator: await operator.text(),
     page: await metricsText(page)(),
     runner: await metricsText(runnerMetrics(createProgressTracker()))(),
-    host: await metricsText(hostMetrics({ traffic }))(),
+    host: await metricsText(hostMetrics({ traffic }, live))(),
     'published node': await metricsText(published, { node: 'a' })(),
   };
 }

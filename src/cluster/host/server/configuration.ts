@@ -63,6 +63,9 @@ export function parseConfiguration(request: proto.ConfigureRequest): Setup & Pla
       'a synchronous mean cannot have behavior.learning, since hosts could not count the contacts of a round',
     );
   }
+  if (setup.time && request.token === '') {
+    throw inputError('token must not be empty for live runs: peers show it to send messages');
+  }
   const ranges = request.nodes.map((range) => parseRange(range, 'nodes', graph.nodeCount));
   const peers = request.peers.map(({ nodes, address }) => {
     parseAddress(address);

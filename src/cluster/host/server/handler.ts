@@ -6,11 +6,12 @@ import { file_grpc_reflection_v1_reflection } from '../../../base/gen/grpc/refle
 import type { NodeCode } from '../../../model/setup.ts';
 import { healthService, nodeHandler, reflectionService } from '../../http/connect/index.ts';
 import type { AdmittedHandler } from '../../http/index.ts';
-import { type Metric, metricsText } from '../../telemetry/metrics.ts';
+import { metricsText } from '../../telemetry/metrics.ts';
 import type { Credentials } from '../../tls/credentials.ts';
-import { createReliable, createTcp, type Transport } from '../../transport/index.ts';
+import { createReliable, createTcp } from '../../transport/index.ts';
 import { type HostProcess, hostService } from './host-service.ts';
 import { createLiveHost } from './live-host.ts';
+import { hostMetrics } from './metrics.ts';
 import { createSimulationHost } from './simulation-host.ts';
 
 /** A host that answers on both of its ports. */
@@ -54,32 +55,14 @@ export async function openHost(
     ]);
   };
   const isServing = () => !process.stopping.aborted;
+  const metrics = metricsText(hostMetrics(transport, live));
   return {
-    answer: nodeHandler({
-      routes,
-      pages: { isServing, metrics: metricsText(hostMetrics(transport)) },
-    }),
+    // Compressing would take time from the nodes.
+    answer: nodeHandler({ routes, pages: { isServing, metrics } }, { compressMinBytes: Infinity }),
     async close(deadline) {
       host.stop();
       live.reset('the host has stopped');
       await transport.close(deadline);
     },
   };
-}
-
-const COUNTERS = {
-  sentBytes: ['gossip_sent_bytes_total', 'Bytes sent to peers, including answers.'],
-  receivedBytes: ['gossip_received_bytes_total', 'Bytes received from peers.'],
-  connections: ['gossip_connections_total', 'Connections opened to peers.'],
-  retries: ['gossip_retries_total', 'Exchanges that were retried after a failure.'],
-} as const;
-
-/** Returns the metrics of a host: the traffic of its transport. */
-export function hostMetrics(transport: Pick<Transport, 'traffic'>): Metric[] {
-  return Object.entries(COUNTERS).map(([field, [name, help]]) => ({
-    name,
-    type: 'counter',
-    help,
-    read: () => transport.traffic[field as keyof typeof COUNTERS],
-  }));
 }

@@ -68,8 +68,8 @@ export function hostService(
           : AGGREGATE_CODES[host.configured.aggregate],
     })),
     configure: withConnectErrors(async (request) => {
-      await host.configure(request);
-      live.reset('the host was reconfigured');
+      // Watchers get the end of a live run with the epoch that it had.
+      await host.configure(request, () => live.reset('the host was reconfigured'));
       process.useToken(request.token);
       return {};
     }),

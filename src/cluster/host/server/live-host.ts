@@ -2,6 +2,7 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
 import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
+import { MOST_LATENESS } from '../../../engine/events/measurements.ts';
 import type { NodeRange } from '../../../engine/index.ts';
 import { createHostedRun, type HostedCounts } from '../../../engine/live/hosted-run.ts';
 import { type Lateness, onHosts, WIDTH } from '../../../engine/live/trace.ts';
@@ -38,6 +39,8 @@ export interface LiveHost {
   answer(request: ExchangeRequest): ExchangeResult | undefined;
   /** Returns the state of the latest run; undefined if there is none. */
   status(): LiveStatus | undefined;
+  /** Returns the number of runs since the process started, and the sums of their counts. */
+  totals(): Readonly<HostedCounts & { runs: number }>;
   /** Calls `onStatus` about ten times a second during runs, and at their ends. Returns a function that removes it. */
   watch(onStatus: () => void): () => void;
   /** Fails the run in progress for this reason, and forgets it. */
@@ -46,11 +49,41 @@ export interface LiveHost {
 
 /** The time between two reports to the runner, in milliseconds. */
 const REPORT = 100;
+const WRONG_STEP =
+  "step must be probe, or once prepare and then once start, within a minute of this host's clock";
 
-/** Creates the live part of a host with this configuration. */
-export function createLiveHost(tcp: TcpTransport, configured: () => Configured | null): LiveHost {
+/**
+ * Creates the live part of a host with this configuration.
+ *
+ * @param patience how long a runner may leave facts unread before its run fails, in milliseconds
+ */
+export function createLiveHost(
+  tcp: TcpTransport,
+  configured: () => Configured | null,
+  patience = 60_000,
+): LiveHost {
   const watchers = new Set<() => void>();
+  /** The run in progress. Of earlier ones, only the last status and the totals are kept. */
   let latest: Run | undefined;
+  let last: LiveStatus | undefined;
+  let past = { runs: 0, sent: 0, sentBytes: 0, received: 0, delivered: 0 };
+
+  function totals(): typeof past {
+    const [sums, status] = [{ ...past }, latest?.status()];
+    if (status === undefined) return sums;
+    sums.runs++;
+    for (const name of ['sent', 'sentBytes', 'received', 'delivered'] as const) {
+      sums[name] += status[name];
+    }
+    return sums;
+  }
+
+  function onStop(): void {
+    // The next run must not wait behind the messages of this one.
+    tcp.dropMessages();
+    [past, last, latest] = [totals(), latest!.status(), undefined];
+    for (const watcher of watchers) watcher();
+  }
 
   function configuredFor(epoch: bigint): Configured {
     const current = configured();
@@ -67,8 +100,17 @@ export function createLiveHost(tcp: TcpTransport, configured: () => Configured |
   async function* report(run: Run): AsyncGenerator<Answer> {
     for (let isOver = false; !isOver; ) {
       isOver = await run.wait(REPORT);
-      for (const watcher of watchers) watcher();
-      for (const value of run.take(isOver)) yield { answer: { case: 'facts', value } };
+      if (!isOver) for (const watcher of watchers) watcher();
+      for (const value of run.take(isOver)) {
+        const unread = `the runner has read no facts for ${patience / 1000} s`;
+        const timer = setTimeout(() => run.stop(new GossipError('failed', unread)), patience);
+        timer.unref();
+        try {
+          yield { answer: { case: 'facts', value } };
+        } finally {
+          clearTimeout(timer);
+        }
+      }
     }
   }
 
@@ -89,13 +131,14 @@ export function createLiveHost(tcp: TcpTransport, configured: () => Configured |
           if (step.case === 'probe') {
             yield { answer: { case: 'links', value: await linksOf(configuration) } };
           } else if (step.case === 'prepare' && run === undefined) {
+            run = createRun(tcp, configuration, step.value, onStop);
             latest?.stop(new GossipError('failed', 'another run has replaced this one'));
-            run = latest = createRun(tcp, configuration, step.value);
+            latest = run;
             yield { answer: { case: 'clock', value: clock() } };
           } else if (step.case === 'start' && run?.start(step.value)) {
             next.then(stop, stop);
             yield* report(run);
-          } else throw inputError('step must be probe, or once prepare and then once start');
+          } else throw inputError(WRONG_STEP);
         }
       } finally {
         stop();
@@ -109,14 +152,15 @@ export function createLiveHost(tcp: TcpTransport, configured: () => Configured |
       const reason = epoch < current.epoch ? 'old-epoch' : 'not-configured';
       return refused(reason, `this host has the epoch ${current.epoch}, not ${epoch}`);
     },
-    status: () => latest?.status(),
+    status: () => latest?.status() ?? last,
+    totals,
     watch(onStatus) {
       watchers.add(onStatus);
       return () => watchers.delete(onStatus);
     },
     reset(reason) {
       latest?.stop(new GossipError('failed', reason));
-      latest = undefined;
+      last = undefined;
     },
   };
 }
@@ -137,6 +181,11 @@ function processesOf({ peers }: Configured): (NodeRange & { readonly address: st
   throw inputError(`peers: a live run has at most ${MOST_LIVE_HOSTS} processes`);
 }
 
+function judged(lateness: Lateness): Pick<LiveStatus, 'lateness' | 'isLate'> {
+  const { p99, max } = MOST_LATENESS;
+  return { lateness, isLate: lateness.p99 / 1000 > p99 || lateness.max / 1000 > max };
+}
+
 type Run = ReturnType<typeof createRun>;
 
 /** Creates a run that takes messages, and plays once it is started. */
@@ -144,6 +193,7 @@ function createRun(
   tcp: TcpTransport,
   configuration: Configured,
   preparation: proto.LivePreparation,
+  onStop: () => void,
 ) {
   const { id, repetition, latencies } = preparation;
   const { graph, ranges } = configuration;
@@ -152,6 +202,7 @@ function createRun(
   const count = processes.length;
   const nodes = processes.find(({ first }) => ranges.some((range) => range.first === first));
   if (nodes === undefined) throw inputError('nodes must be those of one process');
+  if (repetition < 1) throw inputError('repetition must be 1 or greater');
   if (latencies.length !== count ** 2) throw inputError(`latencies must be ${count ** 2} numbers`);
   const measured = onHosts(
     configuration,
@@ -188,6 +239,9 @@ function createRun(
     if (endedAt < Infinity) return;
     [endedAt, failure] = [Math.max(0, now()), error];
     clearTimeout(timer);
+    // Frees the facts, even if the runner never reads again.
+    if (error !== undefined) hosted.take();
+    onStop();
     onEnd();
   }
 
@@ -267,7 +321,7 @@ function createRun(
       return [...pieces, last];
     },
     status: (): LiveStatus => ({
-      ...{ ...hosted.counts, repetition, warmUp, duration, lateness: hosted.lateness() },
+      ...{ ...hosted.counts, repetition, warmUp, duration, ...judged(hosted.lateness()) },
       time: Math.max(0, Math.min(now(), endedAt, warmUp + duration)),
       queuedBytes: tcp.queued(),
       isOver: endedAt < Infinity,

@@ -33,8 +33,11 @@ export interface SimulationHost {
   readonly configured: Configured | null;
   /** The last round of the latest run; null before its first. */
   readonly last: HostRound | null;
-  /** Replaces the configuration. Rejects with GossipError `input` if the request is invalid, or its code is missing. */
-  configure(request: ConfigureRequest): Promise<void>;
+  /**
+   * Replaces the configuration, right after a call of `onValid`. Rejects with GossipError `input` if the request is
+   * invalid, or its code is missing.
+   */
+  configure(request: ConfigureRequest, onValid?: () => void): Promise<void>;
   reset(request: ResetRequest): void;
   /** Plays rounds; rejects if an exchange fails. */
   play(request: PlayRequest): Promise<RoundsWithTraffic>;
@@ -100,7 +103,7 @@ export function createSimulationHost(
     get last() {
       return latest?.last ?? null;
     },
-    async configure(request) {
+    async configure(request, onValid) {
       const next = await loadSetup(parseConfiguration(request), code);
       if (configured !== null && next.epoch <= configured.epoch) {
         throw inputError(
@@ -108,6 +111,7 @@ export function createSimulationHost(
         );
       }
       for (const run of runs) run.abandon('old-epoch', 'the host was reconfigured');
+      onValid?.();
       configured = next;
       latest = null;
       runs = Array.from({ length: next.time ? 0 : next.runsAtOnce }, (_, index) =>

@@ -1,6 +1,11 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { type DescMethod, fromBinary } from '@bufbuild/protobuf';
-import { Code, ConnectError, type Interceptor } from '@connectrpc/connect';
+import {
+  Code,
+  ConnectError,
+  type ConnectRouterOptions,
+  type Interceptor,
+} from '@connectrpc/connect';
 import { createAsyncIterable } from '@connectrpc/connect/protocol';
 import {
   compressionBrotli,
@@ -14,8 +19,12 @@ import { page, type Site, textPage } from '../pages.ts';
 import { callsOf } from './calls.ts';
 
 /** Returns the site as a handler for Node's servers, behind a gate. It supports gRPC, gRPC-web and Connect. */
-export function nodeHandler({ routes, pages }: Site): AdmittedHandler {
+export function nodeHandler(
+  { routes, pages }: Site,
+  options?: Pick<ConnectRouterOptions, 'compressMinBytes'>,
+): AdmittedHandler {
   const calls = callsOf(routes, {
+    ...options,
     acceptCompression: [compressionGzip, compressionBrotli],
     interceptors: [refuseMalformed],
   });

@@ -1,0 +1,45 @@
+/** The state of a host in a live run, as `gossip inspect` prints it. */
+import type { LiveStatus, WatchResponse } from '../../../base/gen/gossip/v1/host_pb.ts';
+import { MOST_LATENESS } from '../../../engine/events/measurements.ts';
+import { bytesText, countText } from '../../../simulation/estimate/words.ts';
+
+const LATE = `This host is late: its timers exceed ${MOST_LATENESS.p99} ms at the 99th percentile or ${MOST_LATENESS.max} ms at most, so the times
+describe a busy host, not the protocol. Use more cores or machines, or fewer nodes or items.`;
+
+/** Checks whether a message of a host is worth a line: every round is, and of a live run each second and the end. */
+export function isNews(now: WatchResponse, before: WatchResponse | undefined): boolean {
+  const moment = ({ epoch, repetition, live }: WatchResponse) =>
+    live && [epoch, repetition, Math.floor(live.time / 1e6), live.isOver].join();
+  return now.live === undefined || before === undefined || moment(now) !== moment(before);
+}
+
+/** Formats a status as one line. */
+export function liveLine(status: LiveStatus): string {
+  const facts = factsOf(status).map(([name, text]) => `${name} ${text}`);
+  return `${timeText(status)}: ${facts.join(', ')}${status.isLate ? '; LATE' : ''}`;
+}
+
+/** Formats a status with a line for each fact. */
+export function liveText(status: LiveStatus): string {
+  const facts = factsOf(status).map(([name, text]) => `${name.padEnd(11)}${text}`);
+  return [`Live ${timeText(status)}`, ...facts, ...(status.isLate ? ['', LATE] : [])].join('\n');
+}
+
+function timeText({ repetition, time, warmUp, duration, isOver }: LiveStatus): string {
+  const isWarmUp = time < warmUp;
+  const [passed, whole] = isWarmUp ? [time, warmUp] : [time - warmUp, duration];
+  const share = `${Math.floor(passed / 1e5) / 10} of ${whole / 1e6} s${isWarmUp ? ' of warm-up' : ''}`;
+  return `run ${repetition}, ${isOver ? 'ended after ' : ''}${share}`;
+}
+
+function factsOf(status: LiveStatus): [name: string, text: string][] {
+  const { timers = 0, p99 = 0, max = 0 } = status.lateness ?? {};
+  const ms = (time: number) => `${(time / 1000).toFixed(1)} ms`;
+  return [
+    ['sent', `${countText(status.sent)} (${bytesText(status.sentBytes)})`],
+    ['received', countText(status.received)],
+    ['delivered', countText(status.delivered)],
+    ['queued', bytesText(status.queuedBytes)],
+    ['lateness', timers === 0 ? 'not measured yet' : `p99 ${ms(p99)} (max ${ms(max)})`],
+  ];
+}

@@ -1,0 +1,66 @@
+/** The metrics of a host for Prometheus. */
+import type { Metric } from '../../telemetry/metrics.ts';
+import type { Transport } from '../../transport/index.ts';
+import type { LiveHost, LiveStatus } from './live-host.ts';
+
+/** The name and the help of a counter, by its field. */
+type Counters<Field extends string> = Readonly<Record<Field, readonly [string, string]>>;
+
+const TRAFFIC = {
+  sentBytes: ['gossip_sent_bytes_total', 'Bytes sent to peers, including answers.'],
+  receivedBytes: ['gossip_received_bytes_total', 'Bytes received from peers.'],
+  connections: ['gossip_connections_total', 'Connections opened to peers.'],
+  retries: ['gossip_retries_total', 'Exchanges that were retried after a failure.'],
+} as const;
+
+const TOTALS = {
+  runs: ['gossip_live_runs_total', 'Live runs that were prepared.'],
+  sent: ['gossip_live_sent_messages_total', 'Messages that nodes sent in live runs.'],
+  sentBytes: ['gossip_live_sent_bytes_total', 'Stated sizes of the messages that nodes sent.'],
+  received: ['gossip_live_received_messages_total', 'Messages that arrived in live runs.'],
+  delivered: ['gossip_live_deliveries_total', 'First copies of items, or changes of values.'],
+} as const;
+
+const GAUGES: readonly (readonly [string, string, (status: LiveStatus) => number])[] = [
+  ['playing', '1 while a live run is prepared or played.', ({ isOver }) => +!isOver],
+  ['repetition', 'Repetition of the latest live run.', ({ repetition }) => repetition],
+  ['time_seconds', 'Time of the latest live run, with its warm-up.', ({ time }) => time / 1e6],
+  ['queued_bytes', 'Bytes that wait to be written to peers.', ({ queuedBytes }) => queuedBytes],
+  [
+    'lateness_p99_seconds',
+    '99th percentile of how late timers fired in the latest live run.',
+    ({ lateness }) => lateness.p99 / 1e6,
+  ],
+  [
+    'lateness_max_seconds',
+    'Maximum of how late timers fired in the latest live run.',
+    ({ lateness }) => lateness.max / 1e6,
+  ],
+  ['late', '1 if this host is late in the latest live run.', ({ isLate }) => +isLate],
+];
+
+/** Returns the metrics of a host: the traffic of its transport, the totals of its live runs, and the state of the latest. */
+export function hostMetrics(transport: Pick<Transport, 'traffic'>, live: LiveHost): Metric[] {
+  const gauges = GAUGES.map(([name, help, of]): Metric => {
+    const read = () => {
+      const status = live.status();
+      return status === undefined ? 0 : of(status);
+    };
+    return { name: `gossip_live_${name}`, type: 'gauge', help, read };
+  });
+  return [
+    ...counters(TRAFFIC, () => transport.traffic),
+    ...counters(TOTALS, live.totals),
+    ...gauges,
+  ];
+}
+
+function counters<Field extends string>(
+  described: Counters<Field>,
+  read: () => Readonly<Record<NoInfer<Field>, number>>,
+): Metric[] {
+  return (Object.keys(described) as Field[]).map((field) => {
+    const [name, help] = described[field];
+    return { name, type: 'counter', help, read: () => read()[field] };
+  });
+}
