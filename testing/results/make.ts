@@ -1,5 +1,5 @@
-// node testing/results/make.ts CHECKOUT FOLDER [time|membership]: creates small results folders of each kind with the code of a
-// checkout: those in rounds, or with a further word those in time or of membership protocols.
+// node testing/results/make.ts CHECKOUT FOLDER [time|membership|live]: creates small results folders of each kind with the code
+// of a checkout: those in rounds, or with a further word those in time, of membership protocols or of live runs.
 // The results are committed (format-1 …), and every later version must list, verify, resume and repeat them
 // (src/apps/cli/earlier-results.test.ts). They are created once for each format, and never again with a later version.
 import { spawnSync } from 'node:child_process';
@@ -15,13 +15,14 @@ const STUDY = '/tmp/gossip-study';
 
 const [checkout, folder] = process.argv.slice(2).map((path) => resolve(path));
 if (folder === undefined)
-  throw new Error('usage: node testing/results/make.ts CHECKOUT FOLDER [time|membership]');
+  throw new Error('usage: node testing/results/make.ts CHECKOUT FOLDER [time|membership|live]');
 
 rmSync(STUDY, { recursive: true, force: true });
 cpSync(fileURLToPath(new URL('inputs', import.meta.url)), STUDY, { recursive: true });
 try {
   if (process.argv[4] === 'time') makeInTime();
   else if (process.argv[4] === 'membership') makeMembership();
+  else if (process.argv[4] === 'live') makeLive();
   else makeInRounds();
 } finally {
   rmSync(STUDY, { recursive: true });
@@ -91,6 +92,17 @@ function makeMembership(): void {
   const common = ['--nodes', '16', '--repetitions', '2', '--crash', '1@4s', '--loss', '0.05'];
   play('time-swim', ...common, '--protocol', 'swim', '--latency', 'regions');
   play('time-plumtree-hyparview', ...common, '--protocol', 'plumtree+hyparview', '--items', '3');
+}
+
+function makeLive(): void {
+  const live = (flags: string) =>
+    `--nodes 10 --live --on processes --processes 2 ${flags}`.split(' ');
+  const flood = '--protocol flood --peers 4 --items 3 --item-interval 100ms --duration 500ms';
+  play('live-flood', ...live(`${flood} --latency 20ms --crash 1@150ms --repetitions 5`));
+  leaveHalf(join(folder, 'live-flood'), join(folder, 'live-half-finished'));
+  play('live-mean', ...live('--aggregate mean --period 50ms --duration 3s --repetitions 2'));
+  const swim = '--protocol swim --preset local --latency 10ms --warm-up 1s --duration 8s';
+  play('live-swim', ...live(`${swim} --crash 1@1s --repetitions 2`));
 }
 
 function makeInRounds(): void {

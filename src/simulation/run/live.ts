@@ -1,5 +1,5 @@
 /** What follows from the stored trace of a live run: its outcomes, and its prediction. */
-import { inputError } from '../../base/errors/index.ts';
+import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { LiveMeasurements } from '../../engine/live/judge.ts';
 import { createFactList, type FactList, type TraceHead } from '../../engine/live/trace.ts';
 import type { HostConfiguration } from '../../model/index.ts';
@@ -20,7 +20,11 @@ export async function keepTrace(
 ): Promise<LiveMeasurements> {
   const options = { ifAbsent: true, contentType: 'application/gzip' };
   const isNew = await storage.put(traceKey(place), traceFile(played.trace, place), options);
-  return isNew ? played : judgeStored(storage, place, configuration);
+  if (isNew) return played;
+  return judgeStored(storage, place, configuration).catch((cause) => {
+    if (!(cause instanceof GossipError) || cause.code !== 'input') throw cause;
+    throw inputError(`${cause.message}; remove the file to measure its run again`, { cause });
+  });
 }
 
 /**

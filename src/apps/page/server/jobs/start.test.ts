@@ -62,9 +62,11 @@ test('a check lists the simulations of files, including compressed ones', async 
 });
 
 test('refuses a Simulation in time, and names the command that plays it', async () => {
-  const yaml = file('late.yaml', simulationYaml('late', 'triangle', 'protocol: flood'));
-  const [{ text }] = await problems(started, TRIANGLE, yaml);
-  assert.match(text, /late is played in time.* gossip run$/);
+  for (const field of ['protocol: flood', 'live: true']) {
+    const yaml = file('late.yaml', simulationYaml('late', 'triangle', field));
+    const [{ text }] = await problems(started, TRIANGLE, yaml);
+    assert.match(text, /late is played in time.* gossip run$/);
+  }
 });
 
 test('reports all errors of a Simulation with file, line and field', async () => {

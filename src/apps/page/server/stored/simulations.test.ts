@@ -310,6 +310,7 @@ test('returns strategies with summaries and parameters', async () => {
   const { restart, slow, join: joins, pause } = spec.properties.faults.properties;
   for (const field of [restart, slow, joins, pause.properties.length, pause.properties.every])
     assert.is(field['x-in-time'], true);
+  for (const name of ['live', 'measurement']) assert.is(spec.properties[name]['x-in-time'], true);
   assert.equal([pause['x-in-time'], pause.properties.from.type], [undefined, 'integer']);
   assert.equal(spec.properties.aggregate.enum, ['minimum', 'maximum', 'mean']);
 });
