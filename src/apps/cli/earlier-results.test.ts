@@ -17,7 +17,8 @@ const KINDS = readdirSync(TESTING)
   .flatMap((format) => readdirSync(join(TESTING, format)).map((kind) => `${format}/${kind}`));
 /** Results of the published system have no manifest. */
 const isPublished = (kind: string) => kind.endsWith('/published');
-const isTimed = (kind: string) => kind.includes('/time-');
+const isLive = (kind: string) => kind.includes('/live-');
+const isTimed = (kind: string) => kind.includes('/time-') || isLive(kind);
 /** For each kind that is half finished, the whole one and the arguments that made it. */
 const RESUMED = {
   'half-finished': ['whole', GRAPHS[0], '--algorithm', 'default_complex_memory'],
@@ -28,6 +29,8 @@ const RESUMED = {
     ...'--protocol flood --latency edges --items 3 --loss 0.1'.split(' '),
   ],
 };
+const LIVE_FLOOD =
+  '--nodes 10 --live --on processes --processes 2 --protocol flood --peers 4 --items 3 --item-interval 100ms --duration 500ms --latency 20ms --crash 1@150ms';
 /** Returns all files except timings.csv, which contains measured times. */
 function objectsIn(folder: string): Record<string, string> {
   const files = Object.entries(filesBelow(folder));
@@ -63,6 +66,24 @@ for (const kind of KINDS) {
     assert.match(stdout, /^(\d+) of \1 equal\n$/);
   });
 
+  if (kind.endsWith('/live-half-finished')) {
+    test(`${kind}: resumes a measurement, and keeps its rows and traces`, () =>
+      inFolder({}, async (folder) => {
+        cpSync(results, folder, { recursive: true });
+        const args = [...LIVE_FLOOD.split(' '), '--repetitions', '5', '--results', folder];
+        const { code, stderr } = await gossip('run', ...args, '--resume');
+        assert.is(code, 0, stderr);
+        const [resumed, whole] = [folder, join(results, '..', 'live-flood')].map(objectsIn);
+        assert.equal(Object.keys(resumed), Object.keys(whole));
+        // The third run has a trace, which decides its row. The last two are measured anew.
+        for (const key of Object.keys(whole).filter((one) => !/runs?-[45]|runs\.csv/.test(one))) {
+          assert.is(resumed[key], whole[key], key);
+        }
+        assert.is((await gossip('verify', folder)).stdout, '5 of 5 equal\n');
+      }));
+    continue;
+  }
+
   if (kind.endsWith('half-finished')) {
     const [whole, ...flags] = RESUMED[kind.split('/')[1]];
     test(`${kind}: resumes a simulation and writes the same files as without an interruption`, () =>
@@ -87,6 +108,8 @@ for (const kind of KINDS) {
         assert.equal(objectsIn(copy), objectsIn(results));
       }));
   }
+
+  if (isLive(kind)) continue;
 
   test(`${kind}: repeats a simulation with the same bytes`, () =>
     inFolder({}, async (folder) => {
