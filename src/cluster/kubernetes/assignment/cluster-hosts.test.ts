@@ -5,6 +5,7 @@ import { inFolder } from '../../../apps/cli/command.fixture.ts';
 import { GossipError } from '../../../base/errors/errors.ts';
 import { ring } from '../../../graph/generators/index.ts';
 import type { HostConfiguration } from '../../../model/configuration.ts';
+import { csvRecords } from '../../../simulation/storage/index.ts';
 import { createRemoteHosts } from '../../processes/remote-host.ts';
 import { timedTest } from '../../transport/within.fixture.ts';
 import {
@@ -200,6 +201,7 @@ async function playGraph(
   folder: string,
   graph: number,
   onRun: (done: number) => Promise<unknown> | undefined = () => undefined,
+  more?: object,
 ) {
   const job = `g${graph}`;
   const hosts = NODES[graph] / NODES_PER_HOST;
@@ -218,7 +220,7 @@ async function playGraph(
     if (changes.runsDone !== undefined) void onRun(changes.runsDone);
   };
   const played = await playAssignment(
-    { ...(await accepted()), play },
+    { ...(await accepted(more)), play },
     dependencies(folder, {
       lookup: cluster.lookup,
       hostPort: cluster.port,
@@ -301,6 +303,26 @@ timedTest('plays the largest part of an object on only as many hosts as it needs
       }
       assert.equal(comparable(`${folder}/hosts`), comparable(`${folder}/memory`));
       assert.match(Object.values(comparable(`${folder}/hosts`)).join(), '"leftOutNodes": 4');
+    }),
+  ),
+);
+
+timedTest('the runners of two graphs fill one live folder, and the last counts the late runs', () =>
+  withCluster((cluster) =>
+    inFolder({}, async (folder) => {
+      const live = {
+        ...{ live: true, measurement: 'first', protocol: 'flood', items: 1, repetitions: 1 },
+        ...{ algorithm: 'default', favor: undefined, factor: undefined },
+        ...{ warmUp: '0s', duration: '300ms' },
+      };
+      const first = await playGraph(cluster, folder, 0, undefined, live);
+      const last = await playGraph(cluster, folder, 1, undefined, live);
+      const files = comparable(folder);
+      const [header, ...rows] = csvRecords(files[`${first.played.folder}/runs.csv`]);
+      const late = rows.filter((row) => row![header!.indexOf('is_late')] === '1').length;
+      const said = [...first.notices, ...last.notices].filter((text) => / was late: /.test(text));
+      assert.equal([first.played.late, last.played.late, said.length], [undefined, late, late]);
+      assert.is(Object.keys(files).filter((path) => path.endsWith('_trace.csv.gz')).length, 2);
     }),
   ),
 );

@@ -344,4 +344,21 @@ test(
   }),
 );
 
+test(
+  'leaves the measurement to the operator, so that the same command follows a live Simulation',
+  inCluster(async (cluster, folder) => {
+    const flags = { live: true, name: 'once', repetitions: 1 };
+    await bring(cluster, folder, ['ring.txt'], flags);
+    const fields = ['measurement', 'deployment', 'repetitions'];
+    assert.equal(
+      fields.map((name) => field(cluster, 'once-default', name)),
+      [undefined, undefined, 1],
+    );
+    const { said } = await bring(cluster, folder, ['ring.txt'], flags);
+    assert.equal(said, ['once-default already exists; following it']);
+    const byWorkers = bring(cluster, folder, ['ring.txt'], flags, { parallelism: 2 });
+    assert.match(await refused(byWorkers), /^live runs are played on hosts/);
+  }),
+);
+
 test.run();
