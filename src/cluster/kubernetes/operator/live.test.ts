@@ -1,18 +1,21 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parseAssignment } from '../../../simulation/plan/index.ts';
-import { accept } from './accept/accept.ts';
+import { GRAPH } from '../api/kinds.ts';
+import { clusterFixture } from './cluster.fixture.ts';
+import { lookUp } from './look-up.ts';
+import type { Observation } from './observation.ts';
 import { acceptance, over, simulation, world } from './decide/decide.fixture.ts';
 import { whyOf } from './decide/next-status.ts';
 import { blueprintOf } from './objects/create.ts';
 import { hostsJob } from './objects/hosts-job.ts';
 import { assignmentOf } from './objects/secret.ts';
-import { measurementOf, type ParsedSimulation, parseRawSimulation } from './simulation.ts';
+import { type ParsedSimulation, parseRawSimulation } from './simulation.ts';
 import type { AcceptedStatus } from './status.ts';
 
 const UID = '0f8fad5b-d9cb-469f-a165-70867728950e';
 const SETTINGS = {
-  ...{ image: 'gossip:test', installedAt: null, simulationsAtOnce: 4, mostHosts: 5000 },
+  ...{ autoscaled: true, image: 'gossip:test', installedAt: null, simulationsAtOnce: 4, mostHosts: 5000 },
   ...{ results: 's3://simulations', storageSecret: 'gossip-storage' },
 };
 
@@ -27,13 +30,13 @@ function requestedOf({ requested }: ParsedSimulation) {
   return requested;
 }
 
-function judge(one: ParsedSimulation) {
-  const { spec, deployment } = requestedOf(one);
-  return accept({
-    ...{ name: one.name, namespace: one.namespace, deployment, limits: {} },
-    spec: { ...spec, ...measurementOf(one) },
-    selected: { graphs: [], unlisted: [] },
-  });
+async function judge(one: ParsedSimulation) {
+  const cluster = clusterFixture();
+  const graph = { metadata: { name: 'g', namespace: 'n' }, spec: { adjacencyList: ['0 1', '1'] } };
+  cluster.put(GRAPH, graph as object);
+  const context = { cluster, settings: SETTINGS, signal: new AbortController().signal };
+  const observed = { simulation: one, jobs: [] } as unknown as Observation;
+  return (await lookUp('acceptance', observed, context)).acceptance!;
 }
 
 /** Starts a Simulation, and returns its world and the input for its objects. */
@@ -46,14 +49,15 @@ async function begin(one: ParsedSimulation) {
 }
 
 test('a resource has one measurement, and another one once it is created again', async () => {
-  const { status, blueprint } = await begin(live());
+  const onGraph = { nodes: undefined, graphSelector: { matchLabels: { name: 'g' } } };
+  const { status, blueprint } = await begin(live(onGraph));
   const { spec } = parseAssignment(JSON.stringify(assignmentOf(blueprint)), 'a test');
   assert.is(status.measurement, '20261123-060708-0f8fad5b');
   assert.is(spec.measurement, status.measurement);
-  assert.equal((await begin(live())).status.results, status.results);
-  const again = await begin(live({}, 'a', UID.replace('0', '1')));
+  assert.equal((await begin(live(onGraph))).status.results, status.results);
+  const again = await begin(live(onGraph, 'a', UID.replace('0', '1')));
   assert.is.not(again.status.results, status.results);
-  const resumed = await begin(live({ measurement: status.measurement }, 'a', 'other'));
+  const resumed = await begin(live({ ...onGraph, measurement: status.measurement }, 'a', 'other'));
   assert.is(resumed.status.results, status.results);
 });
 
