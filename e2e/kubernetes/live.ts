@@ -48,7 +48,7 @@ try {
     const folder = folderOf(last);
     await check('gossip verify passes on the results in MinIO', async () => {
       const { stdout } = await gossip(['verify', `s3://simulations/${folder}`], variables);
-      return new RegExp(`\\b${RUNS} (live )?runs`).test(stdout) ? [] : [stdout];
+      return stdout.includes(`${RUNS} of ${RUNS} equal`) ? [] : [stdout];
     });
     await check('the status counts the late runs', () => lateRuns(storage, last));
     await check('gossip run downloads the traces and prints the prediction', async () => {
