@@ -52,11 +52,12 @@ try {
     });
     await check('the status counts the late runs', () => lateRuns(storage, last));
     await check('gossip run downloads the traces and prints the prediction', async () => {
-      const { stdout } = await command;
+      const { stdout, stderr } = await command;
       const here = await runsIn(await openStorage(results, {}), folder);
       return [
         ...changed(await runsIn(storage, folder), here),
-        ...(/predict/.test(stdout) ? [] : [stdout]),
+        ...(/^outcome +measured.* predicted/m.test(stdout) ? [] : [stdout]),
+        ...(stderr.startsWith('gossip: 3 live runs take 18 s') ? [] : [stderr]),
       ];
     });
   });

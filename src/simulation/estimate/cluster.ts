@@ -58,8 +58,9 @@ export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec)
   const { graphs } = sizes;
   const largest = largestOf(graphs);
   const { parallelism = 1, pod } = deployment;
-  const nodesPerHost = nodesPerHostOf({ ...deployment, live: sizes.isLive }, largest.nodes);
-  const live = sizes.isLive ? liveResources(largest, nodesPerHost, sizes.namedViews) : undefined;
+  const isLive = sizes.live !== undefined;
+  const nodesPerHost = nodesPerHostOf({ ...deployment, live: isLive }, largest.nodes);
+  const live = isLive ? liveResources(largest, nodesPerHost, sizes.namedViews) : undefined;
   const onHosts = deployment.deployment !== 'memory';
   const count = onHosts ? Math.ceil(largest.nodes / nodesPerHost) : parallelism;
   const own = onHosts

@@ -105,7 +105,7 @@ function bytesInTime(
 
 /** The operator sizes workers by their graph alone, but many items at a time take more. */
 function tightWorkers(sizes: SimulationSizes, { holders }: ClusterNeeds): string[] {
-  const bytes = sizes.views || sizes.isLive ? 0 : (bytesInTime(sizes, 1) ?? 0);
+  const bytes = sizes.views || sizes.live ? 0 : (bytesInTime(sizes, 1) ?? 0);
   if (bytes <= (quantityOf(holders.limits.memory ?? '') ?? Number.POSITIVE_INFINITY)) return [];
   return [
     `a worker may need up to ${bytesText(bytes)} of memory, but its limit is ${holders.limits.memory}: set spec.pod.resources.limits.memory`,
@@ -182,7 +182,7 @@ function inCluster(
     time,
     problems: [
       ...viewsOnWorkers(sizes, cluster),
-      ...misfits(cluster, limits, sizes.isLive),
+      ...misfits(cluster, limits, sizes.live !== undefined),
       ...(room?.problems ?? []),
     ],
     notes: [...notesOf(cluster, limits), ...tightWorkers(sizes, cluster), ...(room?.notes ?? [])],

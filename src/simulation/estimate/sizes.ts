@@ -31,8 +31,6 @@ export interface SimulationSizes {
   readonly behavior?: BehaviorSizes;
   /** Whether a timed protocol keeps its state in objects. */
   readonly keepsObjects?: boolean;
-  /** Whether hosts play its runs by real clocks. */
-  readonly isLive?: boolean;
   /** Absent without a membership protocol. */
   readonly views?: ViewSizes;
   /** What the operator, which loads no custom code, knows of them. */
@@ -95,7 +93,6 @@ export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null
     ...(algorithm.strategy.edgeAttributes?.length && { readsEdges: true }),
     aggregate,
     ...(keepsObjects(spec) && { keepsObjects: true }),
-    ...(spec.live && { isLive: true }),
     ...(plan.timedKind?.views && { views: viewsOf(plan), namedViews: namedViews(spec) }),
     ...(spec.live && { live: liveSizesOf(plan) }),
     history: historyOf(plan, history),

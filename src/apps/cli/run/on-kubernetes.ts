@@ -6,6 +6,7 @@ import {
   openCluster,
   SIMULATION,
 } from '../../../cluster/kubernetes/api/index.ts';
+import { LATE_FIX } from '../../../cluster/kubernetes/operator/runner-messages.ts';
 import {
   deleteCommand,
   type Ended,
@@ -16,6 +17,7 @@ import {
   type Submitted,
   submit,
 } from '../../../cluster/kubernetes/submit/index.ts';
+import { liveTimeText } from '../../../simulation/estimate/index.ts';
 import { countRuns, type PlayedSimulation } from '../../../simulation/index.ts';
 import {
   endsCutOff,
@@ -73,6 +75,8 @@ export async function playOnKubernetes(
   const progress = await createProgress(countRuns(asked.map(({ plan }) => plan)));
   const notice = (text: string) => progress.say(`gossip: ${text}`);
   for (const warning of new Set(asked.flatMap(({ plan }) => plan.warnings))) notice(warning);
+  const time = liveTimeText(asked.map(({ plan }) => plan));
+  if (time !== null) notice(time);
   const interruption = onSignals();
   const { signal } = interruption;
   const begun: Submitted[] = [];
@@ -98,6 +102,8 @@ export async function playOnKubernetes(
       progress.stop();
       interruption.stop();
       await print(finished, answer, storage);
+      if (complete.some(({ status }) => status.lateRuns))
+        console.error(`gossip: to keep time in a cluster, ${LATE_FIX}`);
       printResults(
         storage,
         finished.map(({ plan }) => plan),

@@ -3,19 +3,25 @@ import * as assert from 'uvu/assert';
 import { parseAssignment } from '../../../simulation/plan/index.ts';
 import { GRAPH } from '../api/kinds.ts';
 import { clusterFixture } from './cluster.fixture.ts';
-import { lookUp } from './look-up.ts';
-import type { Observation } from './observation.ts';
 import { acceptance, over, simulation, world } from './decide/decide.fixture.ts';
 import { whyOf } from './decide/next-status.ts';
+import { lookUp } from './look-up.ts';
 import { blueprintOf } from './objects/create.ts';
 import { hostsJob } from './objects/hosts-job.ts';
 import { assignmentOf } from './objects/secret.ts';
+import type { Observation } from './observation.ts';
 import { type ParsedSimulation, parseRawSimulation } from './simulation.ts';
 import type { AcceptedStatus } from './status.ts';
 
 const UID = '0f8fad5b-d9cb-469f-a165-70867728950e';
 const SETTINGS = {
-  ...{ autoscaled: true, image: 'gossip:test', installedAt: null, simulationsAtOnce: 4, mostHosts: 5000 },
+  ...{
+    autoscaled: true,
+    image: 'gossip:test',
+    installedAt: null,
+    simulationsAtOnce: 4,
+    mostHosts: 5000,
+  },
   ...{ results: 's3://simulations', storageSecret: 'gossip-storage' },
 };
 

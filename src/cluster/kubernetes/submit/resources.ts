@@ -106,8 +106,6 @@ export function simulationResourceOf(
   const fields = Object.entries({ ...spec, graphSelector, ...(seed !== null && { seed }) }).filter(
     ([field, value]) =>
       (field === 'graphSelector' && spec.nodes === undefined) ||
-      // Live runs have another default.
-      (field === 'repetitions' && spec.live) ||
       (value !== undefined && !isDeepStrictEqual(value, defaults[field])),
   );
   const resource = {
