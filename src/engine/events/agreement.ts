@@ -7,12 +7,11 @@
 import { spread } from '../../model/node/aggregate.ts';
 import type { Beginning } from '../../model/node/progress.ts';
 import { createDeliveries } from './deliveries.ts';
-import type { Driver, Workload } from './driver.ts';
-import type { Spread } from './measurements.ts';
+import type { Spread, TimedMeasurements } from './measurements.ts';
 import type { RunContext } from './post.ts';
 
 /** Watches the values of nodes, and stops the driver. Times are microseconds since the nodes started. */
-export interface Agreement extends Pick<Workload, 'end'> {
+export interface Agreement {
   /** By node. The workload changes them. */
   readonly values: Float64Array;
   /** Returns the length of the final value's path if a node sends it on; 0 if it does not hold it, and for a mean. */
@@ -23,12 +22,20 @@ export interface Agreement extends Pick<Workload, 'end'> {
   restart(node: number): void;
   /** Notes that the final value arrives at a time. Until then, nodes do not agree on another, even if no holder is up. */
   expect(time: number): void;
+  end(): Pick<TimedMeasurements, 'spread' | 'value' | 'meanError'>;
+}
+
+/** What it needs of the driver. */
+interface Clock {
+  now(): number;
+  at(time: number, action: (argument: number) => void, argument: number): void;
+  stop(): void;
 }
 
 /** Creates the agreement on these values, which the caller changes. */
 export function createAgreement(
   { configuration, time, faults }: RunContext,
-  driver: Pick<Driver, 'now' | 'at' | 'stop'>,
+  driver: Clock,
   values: Float64Array,
   { values: start, final, allowed }: Beginning,
 ): Agreement {
