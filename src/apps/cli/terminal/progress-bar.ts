@@ -1,4 +1,4 @@
-import { Format, MultiBar, Presets } from 'cli-progress';
+import cliProgress, { MultiBar, Presets } from 'cli-progress';
 import { visible } from '../../../base/errors/index.ts';
 import { indented } from './print.ts';
 import { openTerminal } from './visible-output.ts';
@@ -10,7 +10,7 @@ export function createProgressBar(total: number) {
       stream: openTerminal(),
       format(options, params, payload) {
         const format = `{bar} {finished} of {total} runs, ${payload.left ?? '{eta_formatted}'} left`;
-        return Format.Formatter({ ...options, format }, params, payload);
+        return cliProgress.Format.Formatter({ ...options, format }, params, payload);
       },
       clearOnComplete: true,
       // A hidden cursor would stay hidden if a signal terminated the process.
