@@ -14,12 +14,17 @@ import { readAssignedGraphs } from '../assignment/graphs.ts';
 import { type ClusterFixture, clusterFixture } from '../operator/cluster.fixture.ts';
 import { type Submitted, submit } from './submit.ts';
 
+const OF_NODES = {
+  ...{ apiVersion: 'gossip.io/v1', kind: 'Simulation', metadata: { name: 'a', namespace: 'n' } },
+  spec: { live: true, protocol: 'gossipsub', nodes: 40 },
+};
 const FILES = {
   'ring.txt': '0 1\n1 2\n2 0\n',
   'path.txt': 'a b\nb c\n',
   'names.txt': 'd b\nb a\n',
   'star.yaml': graphYaml('star', ['0 1 2 3', '1', '2', '3']),
   'sim.yaml': simulationYaml('sim', 'repetitions: 2'),
+  'nodes.json': JSON.stringify(OF_NODES),
   'clubs.json': JSON.stringify({
     nodes: [0, 1, 2].map((id) => ({ id, club: id % 2 })),
     links: [0, 1].map((source) => ({ source, target: source + 1 })),
@@ -358,6 +363,17 @@ test(
     assert.equal(said, ['once-default already exists; following it']);
     const byWorkers = bring(cluster, folder, ['ring.txt'], flags, { parallelism: 2 });
     assert.match(await refused(byWorkers), /^live runs are played on hosts/);
+  }),
+);
+
+test(
+  'follows a Simulation with nodes that kubectl has applied from the same file',
+  inCluster(async (cluster, folder) => {
+    cluster.put(SIMULATION, OF_NODES);
+    const { said } = await bring(cluster, folder, ['nodes.json']);
+    assert.equal(said, ['a already exists; following it']);
+    const other = bring(cluster, folder, ['nodes.json'], { peers: 10 });
+    assert.match(await refused(other), 'spec.peers: existing 20, requested 10');
   }),
 );
 

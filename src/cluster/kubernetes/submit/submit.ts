@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { inputError } from '../../../base/errors/index.ts';
 import { deploymentFor } from '../../../simulation/plan/deployment.ts';
+import { withNodes } from '../../../simulation/plan/graphs/of-nodes.ts';
 import {
   type DeploymentSpec,
   type PlannedSimulation,
@@ -9,6 +10,7 @@ import {
   type SimulationSpec,
   simulationResource,
 } from '../../../simulation/plan/index.ts';
+import { openStrategies } from '../../../simulation/plugins/index.ts';
 import {
   type Cluster,
   CONFIG_MAP,
@@ -84,9 +86,11 @@ export async function submit(
       seed: drawn ? seed : null,
     });
     const found = existing.get(plan.name);
-    if (found !== undefined) refuseOther(found, resource, asked, options);
     return { asked, graphs, matchLabels, deployment, resource, found };
   });
+  for (const { asked, resource, found } of wanted) {
+    if (found !== undefined) await refuseOther(found, resource, asked, options);
+  }
   const missing = wanted.filter(({ found }) => found === undefined);
   const labeled = labeledGraphs(missing);
   const checked: { readonly graph: GraphToSubmit; readonly object: RawGraph | null }[] = [];
@@ -148,7 +152,7 @@ async function createSimulation(
     (await cluster.get(SIMULATION, { name, namespace }, { signal }));
   if (made === null)
     throw inputError(`another user created and deleted ${name} at the same time: try again`);
-  refuseOther(made, resource, asked, { cluster, namespace });
+  await refuseOther(made, resource, asked, { cluster, namespace });
   return parseRawSimulation(made);
 }
 
@@ -223,18 +227,21 @@ function neededCode({ simulation, plan }: PlannedSimulation): CodeField[] {
 }
 
 /** Rejects an existing Simulation that differs from the requested one. Throws GossipError `input`. */
-function refuseOther(
+async function refuseOther(
   found: RawSimulation,
   wanted: RawSimulation,
   { plan, drawn }: PlannedSimulation,
   { cluster, namespace }: Pick<SubmitOptions, 'cluster' | 'namespace'>,
-): void {
+): Promise<void> {
   const { requested, name, deleting, status } = parseRawSimulation(found);
   const place = `the namespace ${namespace} already has a Simulation ${name}`;
   if (deleting) throw inputError(`${place}, which is being deleted: try again later`);
-  const difference =
-    (typeof requested === 'string' ? requested : differenceOf(requested, wanted, drawn)) ??
-    otherGraph(status.accepted, plan);
+  const ofSpec =
+    typeof requested === 'string'
+      ? requested
+      : differenceOf(requested, wanted, drawn) &&
+        differenceOf(await asPlanned(requested), wanted, drawn);
+  const difference = ofSpec ?? otherGraph(status.accepted, plan);
   if (difference === null) return;
   throw inputError(
     `${place}, which differs (${difference}) and cannot be changed: use another --name, or delete the existing one (${deleteCommand(cluster, namespace, 'simulation', name)})`,
@@ -257,6 +264,15 @@ function otherGraph(accepted: SimulationStatus['accepted'], { graphs }: Simulati
 
 /** The parts of a spec, including defaults. */
 type Parts = { readonly spec: SimulationSpec; readonly deployment: DeploymentSpec };
+
+/** Adds the defaults of `nodes`, which a requested Simulation has, but one that kubectl has applied lacks. */
+function asPlanned(parts: Parts): Promise<Parts> {
+  return withNodes({ name: '', place: '', spec: parts.spec }, openStrategies()).then(
+    ({ simulation: { spec } }) => ({ ...parts, spec }),
+    // Its code is custom, or its spec is invalid.
+    () => parts,
+  );
+}
 
 /**
  * Returns the first field in which an existing Simulation differs from the requested one, as "spec.x: existing 1,
