@@ -33,7 +33,7 @@ const WORKER_CPU = 500;
  * The same for live runs. A host must get a core as soon as a timer is due, and a machine shares its cores by the
  * requests. It uses one core at most. The runner judges the facts while they arrive.
  */
-const LIVE_CPU = { host: 50, node: 10, mostOfHost: 1000, runner: 250 };
+const LIVE_CPU = { host: 50, node: 5, mostOfHost: 1000, runner: 250 };
 /**
  * Bytes in live runs: the process of a host, and its two connections with each host. Only the limits have room for the
  * most messages that may wait for slow peers, and for the longest trace while the runner compresses it.

@@ -80,8 +80,8 @@ test('other Simulations get no measurement, and keep one repetition', async () =
 test('each node has a pod, up to 100 pods', async () => {
   for (const [fields, pods, nodesPerHost, cpu] of [
     [{ nodes: 100 }, 100, 1, '50m'],
-    [{ nodes: 101 }, 51, 2, '60m'],
-    [{ nodes: 1000 }, 100, 10, '140m'],
+    [{ nodes: 101 }, 51, 2, '55m'],
+    [{ nodes: 1000 }, 100, 10, '95m'],
     [{ nodes: 1000, nodesPerHost: 500 }, 2, 500, '1000m'],
   ] as const) {
     const { status, blueprint } = await begin(live(fields));
