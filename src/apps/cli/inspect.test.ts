@@ -1,16 +1,19 @@
-import { fromJson } from '@bufbuild/protobuf';
+import { create, fromJson } from '@bufbuild/protobuf';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import {
   ExplainResponseSchema,
   InspectResponseSchema,
+  LiveStatusSchema,
   WatchResponseSchema,
 } from '../../base/gen/gossip/v1/host_pb.ts';
 import { VERSION } from '../../base/runtime/version.ts';
 import { clientOf, driverOf, settings, withHosts } from '../../cluster/host/server/host.fixture.ts';
+import { FLOODED, liveDriverOf, until } from '../../cluster/host/server/live.fixture.ts';
 import { timedTest, within } from '../../cluster/transport/within.fixture.ts';
 import { gossip, inFolder, KARATE, startGossip } from './command.fixture.ts';
 import { roundText } from './inspect.ts';
+import { liveLine, liveText } from './terminal/live-status.ts';
 
 const TOKEN = 'a secret';
 const NAMES = Array.from({ length: 34 }, (_, node) => `m${node + 1}`);
@@ -171,6 +174,72 @@ timedTest('--watch prints every round until the host stops', () =>
     }
   }),
 );
+
+timedTest('shows a live run, once or each second until the host stops', () =>
+  withHosts(1, async (hosts) => {
+    const address = `127.0.0.1:${hosts[0].port}`;
+    const driver = liveDriverOf(hosts);
+    await driver.configure();
+    const run = await driver.start(2);
+    await driver.flooded();
+    const watchers = ['table', 'json'].map((format) => {
+      const { child, ended } = startGossip('inspect', address, '--watch', '--format', format);
+      let printed = '';
+      child.stdout!.on('data', (chunk) => {
+        printed += chunk;
+      });
+      return { ended, lines: () => printed.split('\n').slice(0, -1) };
+    });
+    const table = await gossip('inspect', address);
+    const json = await gossip('inspect', address, '--format', 'json');
+    const why = await gossip('inspect', address, '--why', '3');
+    assert.match(
+      table.stdout,
+      /^epoch 1; 10 of 10 nodes\n\nLive run 2, [\d.]+ of 3600 s\nsent +11 /m,
+    );
+    const { sent, received, delivered } = JSON.parse(json.stdout).live;
+    assert.equal({ sent, received, delivered }, FLOODED);
+    assert.is(why.code, 2);
+    assert.match(why.stderr, '--why explains a pick in rounds, but this host plays live runs');
+    await until(() => watchers.every(({ lines }) => lines().length >= 2));
+    await run.end();
+    await until(() => watchers.every(({ lines }) => /ended|"isOver":true/.test(lines().at(-1)!)));
+    await driver.clients[0].stop({});
+    for (const { ended } of watchers) assert.is((await ended).code, 0);
+    const [lines, objects] = watchers.map(({ lines }) => lines());
+    assert.match(lines.at(-1)!, /^run 2, ended after [\d.]+ of 3600 s: sent 11 .* delivered 9, /);
+    const seconds = objects
+      .slice(0, -1)
+      .map((line) => Math.floor(JSON.parse(line).live.time / 1e6));
+    assert.is(new Set(seconds).size, seconds.length);
+  }),
+);
+
+test('names the warm-up of a live run, and marks a host that is late', () => {
+  const counts = { sent: 1500, sentBytes: 3 * 2 ** 20, received: 1400, delivered: 90 };
+  const early = create(LiveStatusSchema, {
+    repetition: 1,
+    time: 1.25e6,
+    warmUp: 2e6,
+    duration: 5e6,
+    ...counts,
+  });
+  const facts = 'sent 1,500 (3 MiB), received 1,400, delivered 90, queued 0 bytes, lateness';
+  assert.is(liveLine(early), `run 1, 1.2 of 2 s of warm-up: ${facts} not measured yet`);
+  const lateness = { timers: 9, p99: 7100, max: 12_340 };
+  const late = create(LiveStatusSchema, {
+    repetition: 1,
+    time: 3e6,
+    warmUp: 2e6,
+    duration: 5e6,
+    ...counts,
+    lateness,
+    isLate: true,
+  });
+  assert.is(liveLine(late), `run 1, 1 of 5 s: ${facts} p99 7.1 ms (max 12.3 ms); LATE`);
+  assert.match(liveText(late), 'This host is late');
+  assert.not.match(liveText(early), 'is late');
+});
 
 timedTest('reports unreachable hosts and invalid tokens', () =>
   afterRounds(

@@ -1,3 +1,4 @@
+import { deepStrictEqual } from 'node:assert';
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import fc from 'fast-check';
 import { test } from 'uvu';
@@ -5,7 +6,9 @@ import * as assert from 'uvu/assert';
 import { ConfigureRequestSchema, type FaultsSchema } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { graphFromEdges } from '../../../graph/index.ts';
 import { BASE, configurations } from '../../../model/configuration.fixture.ts';
-import { toSetup } from '../../../model/setup.ts';
+import { loadSetup, toSetup } from '../../../model/setup.ts';
+import { openCode } from '../../../simulation/plugins/index.ts';
+import { liveFlood } from '../server/live.fixture.ts';
 import { configureRequest, setupOfRequest } from './setup-message.ts';
 
 const graph = graphFromEdges(9, Uint32Array.of(0), Uint32Array.of(1));
@@ -71,6 +74,66 @@ test('rejects invalid faults and names the field', () => {
   for (const [message, problem] of cases) {
     assert.throws(() => parse({ faults: message }), problem);
   }
+});
+
+type Changes = Parameters<typeof liveFlood>[0];
+const parseLive = (changes: Changes) => parse(configureRequest(liveFlood(changes), 1, ''));
+const byNode = (first: number) => Float64Array.of(first, ...Array(9).fill(0));
+const regionOf = new Uint32Array(10).fill(1, 5);
+
+test('hosts read the setup of a live run', () => {
+  const [nodes, never] = [
+    { kind: 'nodes', nodes: [3] },
+    { kind: 'fixed', rounds: Infinity },
+  ] as const;
+  const outages = [{ nodes, first: never, down: never, up: never, forgets: true }];
+  const slow = { nodes, delay: 5, from: 0, until: Infinity };
+  const cases: Changes[] = [
+    { latency: { kind: 'uniform', low: 1, high: 9 }, jitter: 5, upload: 1e6, warmUp: 7 },
+    { latency: { kind: 'edges', delays: new Float64Array(20).fill(3) } },
+    { latency: { kind: 'distance', latitudes: byNode(-0.5), longitudes: byNode(170) } },
+    { latency: { kind: 'regions', count: 2, delays: Float64Array.of(1, 2, 3, 4), regionOf } },
+    { start: { kind: 'values', values: byNode(-0) }, redraw: 'run', tolerance: 0.25 },
+    { faults: { loss: 0.5, outages, partitions: [], slow } },
+  ];
+  for (const changes of cases) {
+    const [{ graph: _, ...read }, { graph: __, ...sent }] = [
+      parseLive(changes),
+      toSetup(liveFlood(changes)),
+    ];
+    deepStrictEqual(read, sent);
+  }
+  const values = Float64Array.from(Array(10).keys());
+  deepStrictEqual(parseLive({ start: { kind: 'numbers' } }).start, { kind: 'values', values });
+});
+
+test('rejects invalid settings of a live run and names the field', async () => {
+  for (const live of ['{', 'null', '1', '{"time":{}}', '['.repeat(1e6)]) {
+    assert.throws(() => parse({ live }), /^live must be plain data with the field time.isLive/);
+  }
+  const delays = Float64Array.of(1);
+  const cases: [Changes, RegExp][] = [
+    [{ duration: Infinity }, /^time.duration/],
+    [{ warmUp: -1 }, /^time.warm_up/],
+    [{ items: 1e7 }, /^time.workload.items/],
+    [{ upload: 0 }, /^time.network.upload/],
+    [{ latency: { kind: 'edges', delays } }, /^time.network.latency.delays has 1 numbers/],
+    [{ latency: { kind: 'regions', count: 1, delays, regionOf } }, /each pair of regions/],
+    [{ latency: { kind: 'regions', count: 2, delays, regionOf } }, /each pair of regions/],
+    [
+      { latency: { kind: 'distance', latitudes: byNode(Number.NaN), longitudes: byNode(0) } },
+      /latitudes must be finite/,
+    ],
+    [{ start: { kind: 'source', source: 'random', count: 11 } }, /^start must have sources/],
+    [{ start: { kind: 'source', source: { node: 10 } } }, /^start must have sources/],
+    [{ start: { kind: 'source', source: { nodes: [] } } }, /^start must have sources/],
+    [{ start: { kind: 'source', source: { nodes: [0.5] } } }, /^start.source/],
+  ];
+  for (const [changes, problem] of cases) assert.throws(() => parseLive(changes), problem);
+  const request = configureRequest(liveFlood(), 1, '') as { live: string };
+  const setup = parse({ ...request, live: request.live.replace('flood', 'gossipsub') });
+  const error = await loadSetup(setup, openCode()).catch((error) => error);
+  assert.is(error.message, 'time.workload.parameters.d: it must be a finite number');
 });
 
 test.run();
