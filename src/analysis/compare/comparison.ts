@@ -84,8 +84,10 @@ export function compare(samples: readonly Sample[], by: ComparisonRequest = {}):
   };
 }
 
-/** Returns the comparisons that stand each for itself: that in rounds, and that in time. */
-export function partsOf({ inTime, ...first }: Comparison): Comparison[] {
+/** Returns the comparisons that stand each for itself: that in rounds, and that in time. Null has none. */
+export function partsOf(comparison: Comparison | null): Comparison[] {
+  if (comparison === null) return [];
+  const { inTime, ...first } = comparison;
   return inTime === undefined ? [first] : [first, inTime];
 }
 

@@ -17,7 +17,7 @@ export function withoutLate(sample: Sample): Sample[] {
 
 /** Returns "2 of 5 runs were late". */
 export function lateText(late: number, runs: number): string {
-  if (runs === 1) return 'The run was late';
+  if (late === runs && runs <= 2) return runs === 1 ? 'The run was late' : 'Both runs were late';
   return `${late === runs ? 'All' : `${late} of`} ${runs} runs ${late === 1 ? 'was' : 'were'} late`;
 }
 

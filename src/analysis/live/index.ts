@@ -5,4 +5,4 @@
 export { latencyTable } from './latencies.ts';
 export { type LiveSample, withPredictions } from './predict.ts';
 export { type LiveSummary, liveSummary } from './summary.ts';
-export { lateSentences, liveCaption, liveTables } from './texts.ts';
+export { lateSentences, liveCaption, liveCells, liveTables } from './texts.ts';

@@ -1,5 +1,5 @@
 import { median } from '../../base/statistics/index.ts';
-import { lateText, measurementOf } from '../compare/late-runs.ts';
+import { measurementOf } from '../compare/late-runs.ts';
 import { listText } from '../compare/texts/names.ts';
 import type { LiveRun, LiveSample } from './predict.ts';
 
@@ -13,7 +13,7 @@ export function latenciesOf(runs: readonly Pick<LiveRun, 'hosts'>[]): number[][]
 
 /**
  * Returns the latencies between the hosts of live runs as a table of regions for `--latency`. If the runs had different
- * hosts, it describes those of the first measurement with the most. Late runs count only if there are no others.
+ * hosts, it describes those of the latest measurement among those with the most. Late runs count only if there are no others.
  *
  * @param notice is told what the table leaves out or rests on
  */
@@ -26,7 +26,11 @@ export function latencyTable(
     all,
     ({ sample, hosts }) => `${measurementOf(sample)} ${hosts.length}`,
   );
-  const [most] = [...groups.values()].sort((a, b) => b[0].hosts.length - a[0].hosts.length);
+  const [most] = [...groups.values()].sort(
+    ([a], [b]) =>
+      b.hosts.length - a.hosts.length ||
+      measurementOf(b.sample).localeCompare(measurementOf(a.sample)),
+  );
   const onTime = most.filter((run) => !run.is_late);
   if (groups.size > 1) {
     const folders = listText([...new Set(most.map(({ sample }) => sample.folder))]);
@@ -35,9 +39,7 @@ export function latencyTable(
     );
   }
   if (onTime.length === 0)
-    notice(
-      `--save-latency: ${lateText(most.length, most.length)}, so the latencies may be too high`,
-    );
+    notice('--save-latency: no run kept time, so the latencies may be too high');
   const lines = latenciesOf(onTime.length > 0 ? onTime : most).flatMap((row, from) =>
     row.map((ms, to) => `host-${from + 1},host-${to + 1},${ms.toFixed(3)}\n`),
   );

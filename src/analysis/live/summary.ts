@@ -4,7 +4,7 @@ import { mainOutcomes, type Sample } from '../compare/index.ts';
 import { measurementOf } from '../compare/late-runs.ts';
 import { ownOutcomes } from '../compare/summarize.ts';
 import { playedSentences } from '../compare/trend/setting-sentences.ts';
-import { designOf } from '../compare/trend/variables.ts';
+import { byLevels, designOf } from '../compare/trend/variables.ts';
 import { nameText } from '../compare/trend/words.ts';
 import { latenciesOf } from './latencies.ts';
 import type { LiveRun, LiveSample } from './predict.ts';
@@ -60,14 +60,18 @@ export interface LivePart {
 
 /** Live runs beside their predictions. */
 export interface LiveSummary {
-  /** In the order of the samples. The late runs of each follow its others. */
+  /** The late runs of each sample follow its others. */
   readonly parts: readonly LivePart[];
   /** Sentences on what was played. */
   readonly setting: readonly string[];
 }
 
-/** Sets the runs of samples beside their predictions. */
-export function liveSummary(samples: readonly LiveSample[]): LiveSummary {
+/**
+ * Sets the runs of samples beside their predictions.
+ *
+ * @param isSorted whether to order them by their settings, and not as given
+ */
+export function liveSummary(samples: readonly LiveSample[], isSorted = false): LiveSummary {
   if (samples.length === 0) return { parts: [], setting: [] };
   const isNetwork = samples.every(({ conditions }) => conditions.isNetwork);
   const design = designOf(samples, isNetwork ? 'family' : 'graph');
@@ -75,11 +79,10 @@ export function liveSummary(samples: readonly LiveSample[]): LiveSummary {
     (one) => one.name === 'protocol',
   );
   const naming = [protocol, ...design.variables.filter((one) => one !== protocol)];
-  const parts = samples.flatMap((whole, at) => {
-    const name = nameText(
-      { protocol: whole.behavior.protocol, ...design.placed[at].levels },
-      naming,
-    );
+  const placed = isSorted ? design.placed.toSorted(byLevels(design.variables)) : design.placed;
+  const parts = placed.flatMap(({ sample: given, levels }) => {
+    const whole = given as LiveSample;
+    const name = nameText({ protocol: whole.behavior.protocol, ...levels }, naming);
     return [false, true].flatMap((isLate) => {
       const sample = { ...whole, runs: whole.runs.filter((run) => !!run.is_late === isLate) };
       if (sample.runs.length === 0) return [];

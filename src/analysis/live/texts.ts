@@ -84,7 +84,8 @@ export function lateSentences({ parts }: LiveSummary): string[] {
   if (late.length === 0) return [];
   const runsOf = (rows: readonly LiveRow[]) => rows.reduce((sum, { runs }) => sum + runs, 0);
   return [
-    `${lateText(runsOf(late), runsOf(all))}: hosts were too busy to keep time. In a late run, ${latenessText(late)}; the limits are ${MOST_LATENESS.p99} ms and ${MOST_LATENESS.max} ms. Late runs describe the hosts, not the protocol, so they are shown apart and compared with nothing.`,
+    `${lateText(runsOf(late), runsOf(all))}: hosts were too busy to keep time.`,
+    `Late runs describe the hosts, not the protocol, so they enter no difference, ranking, trend or choice. In them, ${latenessText(late)}; the limits are ${MOST_LATENESS.p99} ms and ${MOST_LATENESS.max} ms.`,
     'To keep time, stop other programs, use more cores or machines, start fewer processes than there are cores, give each host fewer nodes, or send fewer or smaller items.',
   ];
 }
@@ -129,7 +130,7 @@ export function hostSentences({ parts }: LiveSummary): string[] {
         `${name === 'faults' ? '' : `${name} `}${[...new Set(entries.map(([, value]) => value))].join(' or ')}${entries.length < rows.length ? ' (not in all runs)' : ''}`,
     );
     return [
-      `${measurements.size > 1 ? `Measurement ${measurement} ran` : 'Measured'} on ${processes} process${processes === '1' ? '' : 'es'}, with one-way latencies of ${latencies.join(' and ')}.`,
+      `${measurements.size > 1 ? `Measurement ${measurement} ran` : 'Measured'} on ${processes} process${processes === '1' ? '' : 'es'}, with median one-way latencies of ${latencies.join(' and ')}.`,
       emulated.length > 0 ? `Emulated on top: ${emulated.join('; ')}.` : 'Nothing was emulated.',
       `Clocks differed by at most ${mostOf(rows, 'clockUncertaintyMs')} after their correction.`,
       ...(onTime.length === 0 ? [] : [`In the runs that kept time, ${latenessText(onTime)}.`]),

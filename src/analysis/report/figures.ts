@@ -14,6 +14,7 @@ import { rangeText } from '../compare/texts/numbers.ts';
 import { settingSentences } from '../compare/trend/setting-sentences.ts';
 import { isDetection, statisticOf } from '../compare/trend/statistic.ts';
 import { designIn } from '../compare/trend/variables.ts';
+import type { LiveSummary } from '../live/index.ts';
 import { type Figure, fileName, svgText } from './charts/canvas.ts';
 import { choiceFigure, costsOf, drawCosts } from './charts/costs.ts';
 import { drawCurves, panelsOf } from './charts/curves.ts';
@@ -34,6 +35,8 @@ export interface FigureData {
   readonly measures: readonly ComparedMeasure[];
   /** The data of the comparison's `inTime`. */
   readonly inTime?: FigureData;
+  /** Live runs beside their predictions; absent: there are none. */
+  readonly live?: LiveSummary;
 }
 
 /** The figures of a comparison. Within a series or a graph, the most important one is first. */
@@ -54,7 +57,7 @@ const MOST_MAIN = 5;
 const MOST_PANELS = 9;
 
 /** Returns a comparison with its figures; of runs in rounds and in time, one for each kind. */
-export function partsWithFigures(comparison: Comparison, figureData: FigureData) {
+export function partsWithFigures(comparison: Comparison | null, figureData: FigureData) {
   return partsOf(comparison).map((part, index) => {
     const { answers, overviews, rankings, main } = figuresOf(
       part,

@@ -1,5 +1,5 @@
 import { mean, quantile } from '../../base/statistics/index.ts';
-import type { RunCurve } from '../../simulation/storage/index.ts';
+import type { PartialRunRow, RunCurve } from '../../simulation/storage/index.ts';
 
 /** The curves of one sample, over its runs. All lists are parallel. */
 type Band = {
@@ -34,7 +34,8 @@ export function spreadOf(row: Whose, spreads: readonly Spread[]): Spread | undef
 
 /** Collects the curves of one sample. Samples only some of the rounds of long runs, to save memory. */
 export interface SpreadCollector {
-  add(curve: RunCurve): void;
+  /** Ignores a late run, as comparisons do. */
+  add(run: RunCurve & Pick<PartialRunRow, 'is_late'>): void;
   /** Returns null if a run has no curve, as in results of format 1 and of the published system. */
   spread(): Band | null;
 }
@@ -48,7 +49,8 @@ export function createSpreadCollector(): SpreadCollector {
   const curves: Float64Array[] = [];
   const kinds = new Set<keyof RunCurve | null>();
   return {
-    add({ holding, spread, delivery }) {
+    add({ holding, spread, delivery, is_late }) {
+      if (is_late) return;
       kinds.add(holding ? 'holding' : spread ? 'spread' : delivery ? 'delivery' : null);
       const values = holding ?? spread ?? [];
       curves.push(

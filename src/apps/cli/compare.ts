@@ -1,5 +1,6 @@
 import { Command } from 'commander';
-import { samplesPlayed } from '../../analysis/compare/index.ts';
+import { samplesPlayed, withoutLate } from '../../analysis/compare/index.ts';
+import { liveSummary } from '../../analysis/live/index.ts';
 import { inputError } from '../../base/errors/index.ts';
 import { openStorage } from '../../simulation/storage/index.ts';
 import { COMPARISON_FORMATS, type ComparisonFormat, printComparison } from './compare/print.ts';
@@ -22,6 +23,7 @@ import {
 import { DEFAULT_RESULTS, formatExamples, listFlag } from './flags/flags.ts';
 import { type RunFlags, runOptions } from './flags/run-flags.ts';
 import { runStoppable } from './results/location.ts';
+import { checkSaveLatency, writeLatency } from './run/live-answer.ts';
 import { play } from './run/play.ts';
 import { notice } from './terminal/print.ts';
 
@@ -34,6 +36,7 @@ interface CompareFlags extends Omit<RunFlags, 'format'>, QuestionFlags, WrittenF
 /** Flags that apply to stored results. All others require new runs. */
 const OF_RESULTS = [
   ...['algorithm', 'baseline', 'format', 'graph', 'simulation', 'strategies'],
+  ...['protocols', 'saveLatency'],
   ...QUESTION,
   ...WRITTEN,
 ];
@@ -82,11 +85,15 @@ export function compareCommand(done: (code: number) => void): Command {
             `${long} applies to new runs only, but ${where[0]} has stored results: remove the flag`,
           );
         }
-        const { samples, failed } = await readSamples(results, flags, signal);
+        const { samples, liveSamples, failed } = await readSamples(results, flags, signal);
+        checkSaveLatency(flags.saveLatency, liveSamples.length > 0);
+        const live = liveSamples.length > 0 ? liveSummary(liveSamples, true) : undefined;
+        const isAllLate = live !== undefined && samples.flatMap(withoutLate).length === 0;
         const storages = results.map(({ storage }) => storage);
-        const comparison = await answer(samples, flags, storages);
-        printComparison(comparison, flags.format);
-        await writeAsked(comparison, flags, storages);
+        const comparison = isAllLate ? null : await answer(samples, flags, storages);
+        printComparison(comparison, flags.format, live);
+        await writeAsked(comparison, flags, storages, [], live);
+        await writeLatency(flags.saveLatency, liveSamples);
         return failed === 0 ? 0 : 1;
       }),
   );

@@ -2,7 +2,14 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { normalQuantile } from './normal.ts';
 import { seededDraw } from './seeded-draw.fixture.ts';
-import { mean, meanInterval, median, quantile, standardDeviation } from './summary.ts';
+import {
+  differenceInterval,
+  mean,
+  meanInterval,
+  median,
+  quantile,
+  standardDeviation,
+} from './summary.ts';
 
 test('computes the mean and the sample standard deviation', () => {
   const values = [2, 4, 4, 4, 5, 5, 7, 9];
@@ -61,6 +68,13 @@ test('covers the true mean as often as the level promises', () => {
       `${covered} of ${trials} at ${level}`,
     );
   }
+});
+
+test("the interval of a difference is that of scipy's ttest_ind without equal variances", () => {
+  const { low, high } = differenceInterval([10, 12, 9, 14, 11], [8, 8.5, 7.5, 8, 9, 8.2]);
+  assert.equal([low.toFixed(6), high.toFixed(6)], ['0.641282', '5.358718']);
+  assert.is(differenceInterval([1, 2, 3, 4], [1, 2, 3, 4, 5]), null);
+  assert.is(differenceInterval(Array(7).fill(0.1), Array(5).fill(0.3)), null);
 });
 
 test.run();

@@ -19,14 +19,14 @@ export function hostsOf({ graph: { nodeCount } }, latency = (a, b) => 100 + 3000
  */
 export function playOnHosts(configuration, options = {}) {
   const { hosts = hostsOf(configuration), wakeAt = (_, due) => due } = options;
-  const { skews = hosts.map(() => 0) } = options;
-  const judge = createJudge(configuration, 1, hosts.length);
+  const { skews = hosts.map(() => 0), repetition = 1 } = options;
+  const judge = createJudge(configuration, repetition, hosts.length);
   const hostOf = (node) => hosts.findIndex(({ end }) => node < end);
   const inboxes = hosts.map(() => []);
   const nexts = skews.map((skew) => -skew);
   let now = Math.min(...nexts);
   const runs = hosts.map((nodes, host) =>
-    createHostedRun(onHosts(configuration, hosts), 1, {
+    createHostedRun(onHosts(configuration, hosts), repetition, {
       nodes,
       clock: () => now + skews[host],
       transmit(envelope) {

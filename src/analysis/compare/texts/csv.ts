@@ -17,9 +17,11 @@ type Cells = Readonly<Record<string, Cell>>;
 /**
  * Returns the candidates of a choice, the points of a trend that was asked for, or else the rows of the ranking. Rows in
  * time follow those in rounds, and leave their columns empty.
+ *
+ * @param further tables whose rows follow in the same way, each with its head
  */
-export function csvOf(comparison: Comparison): string {
-  const tables = partsOf(comparison).map(tableOf);
+export function csvOf(comparison: Comparison | null, further: readonly Cell[][][] = []): string {
+  const tables = [...partsOf(comparison).map(tableOf), ...further];
   if (tables.length === 1) return linesOf(tables[0]);
   const columns = [...new Set(tables.flatMap(([head]) => head))];
   const lines = tables.flatMap(([head, ...rows]) =>

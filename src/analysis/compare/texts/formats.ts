@@ -64,13 +64,25 @@ export function latexOf(comparison: Comparison): string {
     (text) => !text.startsWith(`${LEFT_OUT}: `),
   );
   return `${[
-    String.raw`% Needs \usepackage{booktabs,tabularx}.`,
+    NEEDS,
     comments(answerOf(comparison)),
     ...tablesOf(comparison, 2).flatMap(floats),
     comments([...problemsOf(comparison), ...columns]),
   ]
     .filter(Boolean)
     .join('\n\n')}\n`;
+}
+
+/** Returns tables as LaTeX, each with a caption that can stand alone. */
+export function latexTables(tables: readonly TextTable[], caption: readonly string[]): string {
+  const floats = tables.map((table) =>
+    floatText(
+      table,
+      latexCaption(table.title, caption),
+      table.rows.map((cells) => cells.map(escaped)),
+    ),
+  );
+  return `${[NEEDS, ...floats].join('\n\n')}\n`;
 }
 
 /** Returns the caption of a table or a figure. Lists of tables and figures get only its title. */
@@ -80,6 +92,8 @@ export function latexCaption(title: string, sentences?: readonly string[]): stri
   const text = escaped(sentences.join(' ')).replaceAll('95 \\%', '95~\\%');
   return `\\caption[{${short}}]{${short}. ${text}}`;
 }
+
+const NEEDS = String.raw`% Needs \usepackage{booktabs,tabularx}.`;
 
 /** A column that does not fit on a page. */
 const LEFT_OUT = 'must know';

@@ -448,7 +448,7 @@ export function levelText(variable: Variable, level: Level): string {
   const { name, label } = variable;
   if (name === 'interest') return level === 'no' ? 'no loss of interest' : 'loss of interest';
   if (FAULTS.includes(name) && name !== 'loss') return level === 'no' ? `no ${label}` : label;
-  if (name === 'measurement' && level === 'none') return 'simulated';
+  if (name === 'measurement' && level === 'none') return 'simulated runs';
   if (variable.isNetworkSize) return `${level} nodes`;
   const value = levelCell(level, variable);
   return PLAIN.includes(name) ? value : `${label} ${value}`;

@@ -65,7 +65,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
 };
 
 /** Returns the mean share of crashes that became known to all; null without crashes. */
-export function detectedOf(row: ComparedRow): number | null {
+export function detectedOf(row: Parameters<typeof knownMean>[0]): number | null {
   return row.timedKind?.views ? knownMean(row, 'detected').mean : null;
 }
 

@@ -7,7 +7,7 @@ import { deliveredOf, outcomeMean } from '../../compare/summarize.ts';
 import { percentText } from '../../compare/texts/amounts.ts';
 import { byLevels, designIn, levelsText, rolesInTime } from '../../compare/trend/variables.ts';
 import { type Spread, spreadOf } from '../spread.ts';
-import { logSentences, outcomeAxis, TIMES_APART, valueAxis, withUnit } from './axes.ts';
+import { type Axis, logSentences, outcomeAxis, TIMES_APART, valueAxis, withUnit } from './axes.ts';
 import type { Canvas, Figure } from './canvas.ts';
 import { cellsOf, columnsFor, drawGrid, type GridPanel } from './grid.ts';
 import {
@@ -90,12 +90,6 @@ export function deliveryFigure(
   const all = drawn.flatMap(({ curves }) => curves);
   if (all.length === 0) return null;
   const x = withUnit(timeAxis(all.map(({ spots }) => spots)), 'time since publishing', 'ms');
-  const [from, to] = x.axis.ends;
-  // The last value of a curve stays until the end of the axis.
-  const onAxis = (spots: readonly Spot[]) => [
-    ...spots.filter((spot) => spot.x >= from),
-    ...(spots.at(-1)!.x < from ? [from, to] : [to]).map((end) => ({ ...spots.at(-1)!, x: end })),
-  ];
   const isApart = names.length > MOST_CURVES;
   const hasBands = all.some(({ row }) => row.runs > 1);
   const baseline = isApart ? all.find(({ row }) => row.isBaseline) : undefined;
@@ -110,10 +104,13 @@ export function deliveryFigure(
     const panelOf = (title: string, curves: typeof all): GridPanel => {
       const lines = curves.map(({ row, spots }) => ({
         style: styleAt(isApart ? 0 : placeOf({ row })),
-        spots: onAxis(spots),
+        spots: onAxis(spots, x.axis),
       }));
       if (baseline && !curves.includes(baseline))
-        lines.unshift({ style: dashed, spots: onAxis(baseline.spots).map(withoutInterval) });
+        lines.unshift({
+          style: dashed,
+          spots: onAxis(baseline.spots, x.axis).map(withoutInterval),
+        });
       const short = curves.flatMap(({ row }) => {
         const share = percentText(deliveredOf(row)).replace(' ', '\u00a0');
         return deliveredOf(row) === 1 ? [] : isApart ? share : `${nameOf(row)} ${share}`;
@@ -152,8 +149,16 @@ export function deliveryFigure(
   return { caption: sentences.filter(Boolean).join(' '), draw };
 }
 
+/** Returns the part of a curve that is on an axis. Its last value stays until the end. */
+export function onAxis(spots: readonly Spot[], { ends: [from, to] }: Axis): Spot[] {
+  return [
+    ...spots.filter((spot) => spot.x >= from),
+    ...(spots.at(-1)!.x < from ? [from, to] : [to]).map((end) => ({ ...spots.at(-1)!, x: end })),
+  ];
+}
+
 /** Returns an axis on which all curves end. A logarithmic one begins where the first leaves 0. */
-function timeAxis(curves: readonly (readonly Spot[])[]) {
+export function timeAxis(curves: readonly (readonly Spot[])[]) {
   // Curves begin at 1 ms, where some also end.
   const last = Math.max(2, ...curves.map((spots) => spots.at(-1)!.x));
   const rising = curves.filter((spots) => spots.at(-1)!.y > 0);

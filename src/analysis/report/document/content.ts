@@ -1,14 +1,16 @@
 import { choiceCaption, choiceTable } from '../../compare/choice/texts.ts';
-import type { Comparison } from '../../compare/index.ts';
+import type { Comparison, DescribedSample } from '../../compare/index.ts';
 import { answerOf, problemsOf, type TextTable } from '../../compare/texts/index.ts';
 import { createNames } from '../../compare/texts/names.ts';
 import { rankingCaption } from '../../compare/texts/notes.ts';
 import { rankingTables } from '../../compare/texts/tables.ts';
 import { ratioCaption, trendTable, trendTitle } from '../../compare/trend/texts.ts';
+import { type LiveSummary, lateSentences, liveCaption, liveTables } from '../../live/index.ts';
 import type { Figure } from '../charts/canvas.ts';
+import { liveFigures } from '../charts/live.ts';
 import type { Figures } from '../figures.ts';
 import { breakable, drawnFigure, type Html, html, tableOf } from './html.ts';
-import { methodsOf, rankingMethods } from './methods.ts';
+import { liveMethods, methodsOf, rankingMethods } from './methods.ts';
 
 /** More paragraphs of the answer, limitations or rows of a table than this are folded. */
 const FEW = { paragraphs: 4, problems: 3, rows: 24, tables: 6 };
@@ -22,9 +24,21 @@ interface Part {
 }
 
 /** Returns the content of a report, from the answer to the sources. `command` reproduces the report. */
-export function contentOf(parts: readonly Part[], command: string, document: Document): Html {
+export function contentOf(
+  parts: readonly Part[],
+  { command, live }: { readonly command: string; readonly live?: LiveSummary },
+  document: Document,
+): Html {
   const comparisons = parts.map(({ comparison }) => comparison);
   const isMixed = parts.length > 1;
+  const samples = [
+    ...comparisons.flatMap(({ graphs }) =>
+      graphs.flatMap(({ rows, conditions }) => rows.map((row) => ({ ...row, conditions }))),
+    ),
+    ...(live?.parts ?? []).map(({ sample }) => sample),
+  ];
+  const sources = sourcesOf(samples, command);
+  const late = live ? lateSentences(live) : [];
   const answers = comparisons.map(
     (one) => html`${isMixed ? html`<h2>In ${kindOf(one)}</h2>` : null}${answerIn(one)}`,
   );
@@ -32,7 +46,7 @@ export function contentOf(parts: readonly Part[], command: string, document: Doc
     const { shown, details } = sectionsOf(part, document);
     const kind = isMixed ? ` in ${kindOf(part.comparison)}` : '';
     return html`<section>
-${isMixed ? html`<h2>Figures and tables${kind}</h2>` : html`<h2 class="unseen">Figures and tables</h2>`}
+${isMixed || live ? html`<h2>Figures and tables${kind}</h2>` : html`<h2 class="unseen">Figures and tables</h2>`}
 ${shown}
 </section>
 <section>
@@ -42,23 +56,33 @@ ${paragraphs(methodsOf(part.comparison))}
 <section>
 <div class="heading"><h2>Details${kind}</h2>${index === 0 ? html`<button type="button" id="unfold" hidden>Unfold all</button>` : null}</div>
 ${details}
-${
-  index === parts.length - 1
-    ? sourcesOf(
-        comparisons.flatMap(({ graphs }) => graphs),
-        command,
-      )
-    : null
-}
+${index === parts.length - 1 ? sources : null}
 </section>`;
   });
   return html`<header>
 <h1>${titleOf(...comparisons)}</h1>
-${answers}
+${answers}${late.length === 0 ? null : html`${parts.length > 0 ? html`<h2>Late runs</h2>` : null}<div class="answer">${paragraphs(late)}</div>`}
 </header>
 <main>
-${sections}
+${live ? liveSection(live, parts.length === 0, document) : null}${parts.length === 0 ? html`<section>${sources}</section>` : sections}
 </main>`;
+}
+
+/** @param isAlone whether no comparison follows, whose methods describe the event engine */
+function liveSection(live: LiveSummary, isAlone: boolean, document: Document): Html {
+  const tables = liveTables(live).map((table) => shownTable(table, []));
+  const [first, ...more] = liveFigures(live).map((figure) => drawnFigure(figure, document));
+  return html`<section>
+<h2>Measured beside predicted</h2>
+${first ?? null}
+${tables.length > FEW.tables ? fold(`${tables.length} tables`, html`${tables}`) : tables}
+<p class="quiet">${liveCaption(live).join(' ')}</p>
+${more}
+</section>
+<section>
+<h2>Methods of live runs</h2>
+${paragraphs(liveMethods(live, isAlone))}
+</section>`;
 }
 
 function kindOf({ graphs }: Comparison): 'rounds' | 'time' {
@@ -158,7 +182,7 @@ export function titleOf(...parts: readonly Comparison[]): string {
   const subjects = parts.map(
     (one) => `${parts.length > 1 ? `in ${kindOf(one)}, ` : ''}${subjectOf(one)}`,
   );
-  return `Gossip: ${subjects.join('; ')}`;
+  return `Gossip: ${subjects.join('; ') || 'late live runs'}`;
 }
 
 function subjectOf(comparison: Comparison): string {
@@ -177,8 +201,7 @@ function subjectOf(comparison: Comparison): string {
 }
 
 /** Returns the sources of a report: the command that reproduces it, its graphs and results, and the citation. */
-function sourcesOf(graphs: Comparison['graphs'], command: string): Html {
-  const rows = graphs.flatMap((graph) => graph.rows);
+function sourcesOf(rows: readonly DescribedSample[], command: string): Html {
   const versions = [...new Set(rows.flatMap(({ version }) => version ?? []))];
   const texts = (
     title: string,
@@ -192,7 +215,7 @@ function sourcesOf(graphs: Comparison['graphs'], command: string): Html {
     'Graphs',
     ['graph', 'nodes', 'edges', 'SHA-256'],
     // The graphs of a network follow from the settings of each folder.
-    graphs.flatMap(({ conditions: { graph, nodes, edges, sha256, isNetwork } }) =>
+    rows.flatMap(({ conditions: { graph, nodes, edges, sha256, isNetwork } }) =>
       isNetwork ? [] : [[graph, nodes, edges, sha256]],
     ),
   );
@@ -201,16 +224,17 @@ function sourcesOf(graphs: Comparison['graphs'], command: string): Html {
     ['folder', 'algorithm', 'seed', 'version'],
     rows.map(({ folder, algorithm, seed, version }) => [folder, algorithm, seed, version]),
   );
+  const hasLive = rows.some(({ timedKind }) => timedKind?.isLive);
   const version = versions.length === 0 ? '' : ` (version ${versions.join(', ')})`;
   return html`<details class="printed"><summary>Reproduce this report</summary>
 <pre>${command}</pre>
 ${graphTable.rows.length === 0 ? null : html`<h3>Graphs</h3>\n${tableOf(graphTable)}`}
 <h3>Results</h3>
 ${
-  versions.length === 0
-    ? null
-    : html`<p><code>gossip run --from FOLDER/manifest.json</code> repeats the runs of a folder.</p>`
-}
+  rows.some(({ version, timedKind }) => version !== null && !timedKind?.isLive)
+    ? html`<p><code>gossip run --from FOLDER/manifest.json</code> repeats the runs of a folder${hasLive ? ', unless they are live' : ''}.</p>`
+    : null
+}${hasLive ? html`<p>Live runs do not follow from their seed. <code>gossip verify FOLDER</code> computes their outcomes again from their traces.</p>` : null}
 ${tableOf(resultTable)}
 </details>
 <details class="printed"><summary>Cite Gossip</summary>

@@ -15,10 +15,13 @@ export interface ReportData extends FigureData {
   readonly command: string;
 }
 
-/** Returns a comparison as one self-contained HTML document. */
-export async function reportText(comparison: Comparison, reported: ReportData): Promise<string> {
+/** Returns a comparison as one self-contained HTML document. It is null if all runs were late. */
+export async function reportText(
+  comparison: Comparison | null,
+  reported: ReportData,
+): Promise<string> {
   const { document } = parseHTML('<html></html>');
-  const content = contentOf(partsWithFigures(comparison, reported), reported.command, document);
+  const content = contentOf(partsWithFigures(comparison, reported), reported, document);
   return documentOf(titleOf(...partsOf(comparison)), content);
 }
 
@@ -28,7 +31,7 @@ export async function reportText(comparison: Comparison, reported: ReportData): 
  * @throws GossipError if the file cannot be written
  */
 export async function writeReport(
-  comparison: Comparison,
+  comparison: Comparison | null,
   reported: ReportData,
   file: string,
 ): Promise<void> {

@@ -1,9 +1,10 @@
+import { MOST_LATENESS } from '../../../engine/events/measurements.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import type { Choice } from '../../compare/choice/choice.ts';
 import { isAssuming } from '../../compare/choice/requirement.ts';
 import { rankedOutcome } from '../../compare/groups.ts';
 import type { ComparedRow, ComparedSeries, Comparison } from '../../compare/index.ts';
-import { outcomeMean } from '../../compare/summarize.ts';
+import { outcomeMean, summarizeSamples } from '../../compare/summarize.ts';
 import { listText } from '../../compare/texts/names.ts';
 import { rangeText } from '../../compare/texts/numbers.ts';
 import {
@@ -15,6 +16,8 @@ import {
 import { pointsIn } from '../../compare/trend/texts.ts';
 import type { Trend } from '../../compare/trend/trend.ts';
 import { pick } from '../../compare/trend/variables.ts';
+import type { LiveSummary } from '../../live/index.ts';
+import { hostSentences, isPredicted } from '../../live/texts.ts';
 import { settingOf } from '../figures.ts';
 import { modelOfTime } from './model-of-time.ts';
 
@@ -29,12 +32,45 @@ export function methodsOf(comparison: Comparison): string[] {
       known.length > 0 &&
         `${isPart ? 'Some simulations' : 'Simulations'} were run with Gossip ${known.join(', ')}${isPart ? '; the program of the others is unknown' : ''}.`,
       `The comparison has ${runsText(comparison)}.`,
+      comparison.late ?? false,
       ...settingOf(graphs),
     ]),
-    ...modelOfTime(graphs).map(paragraph),
+    ...modelOfTime(graphs.flatMap(({ rows }) => rows)).map(paragraph),
     choice ? choiceMethods(choice) : '',
     trend ? trendMethods(trend) : '',
     isRanked ? rankingMethods(comparison) : '',
+  ].filter((text) => text !== '');
+}
+
+/**
+ * Describes how live runs were measured and set beside their predictions.
+ *
+ * @param hasModel whether to describe the event engine too
+ */
+export function liveMethods(live: LiveSummary, hasModel: boolean): string[] {
+  const { parts } = live;
+  const hasIntervals = parts.some(({ row, shown }) =>
+    shown.some((name) => row.outcomes[name]!.interval),
+  );
+  return [
+    paragraph([
+      'In a live run, the nodes were spread over processes, ran on real timers, and sent all messages over TCP, padded to their size. Senders emulated what the settings ask for on top of the real network.',
+      'The seed decides the sources of items, the faults and the random numbers of nodes, but not the timing, so a repeat gives other results. Outcomes were computed from the recorded trace of each run.',
+      'Before each run, the processes exchanged pings. The one-way latency is half of the median round trip, and clocks were corrected by the shortest one.',
+      ...hostSentences(live),
+      `A run counts as late if, in any process, more than 1 % of the timers fired more than ${MOST_LATENESS.p99} ms late, or one more than ${MOST_LATENESS.max} ms. Late runs are shown apart and enter no difference, ranking or test.`,
+    ]),
+    paragraph([
+      parts.some(isPredicted) &&
+        'The prediction of a run is the same repetition in the event engine, with the latencies that this run measured added to the emulated ones.',
+      hasIntervals &&
+        "95 % confidence intervals of differences are Welch's. They treat measured and predicted runs as independent, and are not adjusted for the number of outcomes.",
+    ]),
+    ...(hasModel
+      ? modelOfTime(parts.map(({ sample }) => ({ ...sample, ...summarizeSamples([sample]) }))).map(
+          paragraph,
+        )
+      : []),
   ].filter((text) => text !== '');
 }
 

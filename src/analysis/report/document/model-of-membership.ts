@@ -1,10 +1,14 @@
-import type { ComparedRow } from '../../compare/index.ts';
+import type { ComparedRow, DescribedSample } from '../../compare/index.ts';
 import { isSwim } from '../../compare/texts/membership.ts';
 import { hasEndingFault } from '../../results/faults.ts';
 import { detectedOf } from '../charts/membership.ts';
 
+/** What the description of a model needs of a row. */
+export type ModeledRow = Omit<DescribedSample, 'conditions'> &
+  Pick<ComparedRow, 'runs' | 'converged' | 'outcomes'>;
+
 /** Describes the membership protocols of some rows, and their outcomes, in paragraphs of sentences. */
-export function modelOfMembership(all: readonly ComparedRow[]): (string | false)[][] {
+export function modelOfMembership(all: readonly ModeledRow[]): (string | false)[][] {
   const rows = all.filter(({ timedKind }) => timedKind!.views !== undefined);
   if (rows.length === 0) return [];
   const swims = rows.filter(isSwim);

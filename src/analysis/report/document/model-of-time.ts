@@ -1,6 +1,5 @@
 import { REGIONS_CREDIT } from '../../../model/time/regions.ts';
-import type { ComparedGraph } from '../../compare/index.ts';
-import { modelOfMembership } from './model-of-membership.ts';
+import { type ModeledRow, modelOfMembership } from './model-of-membership.ts';
 
 /** By the form of a latency, what it means. A constant one needs no words. */
 const LATENCIES: readonly (readonly [form: RegExp, sentence: string])[] = [
@@ -25,9 +24,8 @@ const LATENCIES: readonly (readonly [form: RegExp, sentence: string])[] = [
 ];
 
 /** Describes the network and the outcomes of runs in time, in paragraphs of sentences. Mentions only what the runs had. */
-export function modelOfTime(graphs: readonly ComparedGraph[]): (string | false)[][] {
-  if (!graphs[0].conditions.isTimed) return [];
-  const rows = graphs.flatMap((graph) => graph.rows);
+export function modelOfTime(rows: readonly ModeledRow[]): (string | false)[][] {
+  if (!rows[0].timedKind) return [];
   const [broadcasts, exchanges] = [true, false].map((isBroadcast) =>
     rows.filter(({ timedKind }) => timedKind!.isBroadcast === isBroadcast),
   );
@@ -42,7 +40,10 @@ export function modelOfTime(graphs: readonly ComparedGraph[]): (string | false)[
   const protocols = new Set(rows.map(({ behavior }) => behavior.protocol));
   return [
     [
-      'Runs are discrete-event simulations with a virtual clock in microseconds. A message takes the one-way latency from its sender to its receiver.',
+      rows.some(({ timedKind }) => timedKind!.isLive)
+        ? 'Live runs are measurements. This paragraph describes the event engine, which plays their predictions and all other runs with a virtual clock in microseconds, and whose network their senders emulate.'
+        : 'Runs are discrete-event simulations with a virtual clock in microseconds.',
+      'A message takes the one-way latency from its sender to its receiver.',
       ...LATENCIES.map(
         ([form, text]) => rows.some(({ settings }) => form.test(`${settings.latency}`)) && text,
       ),

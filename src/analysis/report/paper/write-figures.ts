@@ -6,6 +6,7 @@ import { directoryError, writeWhole } from '../../../simulation/storage/index.ts
 import type { Comparison } from '../../compare/index.ts';
 import { latexCaption, markdownText } from '../../compare/texts/formats.ts';
 import { type Figure, POINTS, svgText } from '../charts/canvas.ts';
+import { liveFigures } from '../charts/live.ts';
 import { PAPER } from '../charts/palette.ts';
 import { type FigureData, partsWithFigures } from '../figures.ts';
 
@@ -16,12 +17,13 @@ const WIDE = '2-columns';
 /**
  * Writes figures for a paper as SVG and PDF, and their captions as LaTeX and Markdown. Creates the folder if it is missing.
  *
+ * @param comparison null if all runs were late
  * @param isAll whether to write all figures in both widths, instead of the main ones in the width of two columns
  * @returns the names of the files
  * @throws GossipError if the files cannot be written
  */
 export async function writeFigures(
-  comparison: Comparison,
+  comparison: Comparison | null,
   figureData: FigureData,
   directory: string,
   isAll = false,
@@ -33,6 +35,7 @@ export async function writeFigures(
     ({ figures: { answers, overviews, rankings, main } }) =>
       isAll ? [...answers, ...overviews, ...rankings.flat()] : main,
   );
+  if (figureData.live) figures.unshift(...liveFigures(figureData.live));
   const font = await readFile(ownFile('src/simulation/pictures/font/inter-latin-400.woff'));
   const names: string[] = [];
   async function write(name: string, content: string | Buffer): Promise<void> {

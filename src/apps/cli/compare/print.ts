@@ -5,11 +5,22 @@ import {
   csvOf,
   type Detail,
   latexOf,
+  latexTables,
   markdownOf,
+  markdownTable,
+  markdownText,
   problemsOf,
   type TextTable,
   tablesOf,
 } from '../../../analysis/compare/texts/index.ts';
+import {
+  type LiveSummary,
+  lateSentences,
+  liveCaption,
+  liveCells,
+  liveTables,
+} from '../../../analysis/live/index.ts';
+import { liveJson, liveText, noticeLate } from '../run/live-answer.ts';
 import { forReader } from '../terminal/print.ts';
 import { fits, MEMBERSHIP_WIDTH, titledTable, wrap } from '../terminal/table.ts';
 
@@ -17,15 +28,51 @@ import { fits, MEMBERSHIP_WIDTH, titledTable, wrap } from '../terminal/table.ts'
 export const COMPARISON_FORMATS = ['table', 'markdown', 'latex', 'csv', 'json'] as const;
 export type ComparisonFormat = (typeof COMPARISON_FORMATS)[number];
 
-const TEXTS = {
-  ...{ markdown: markdownOf, latex: latexOf, csv: csvOf },
-  json: (comparison: Comparison) => `${JSON.stringify(comparison, null, 2)}\n`,
+/**
+ * Returns a comparison, followed by live runs beside their predictions.
+ *
+ * @param comparison null if all runs were late
+ */
+export function answerText(
+  comparison: Comparison | null,
+  format: ComparisonFormat,
+  live?: LiveSummary,
+): string {
+  if (format === 'json')
+    return `${JSON.stringify({ ...comparison, ...(live && liveJson(live)) }, null, 2)}\n`;
+  if (format === 'csv') return csvOf(comparison, live && [liveCells(live)]);
+  const [ofComparison, ofLive] = TEXTS[format];
+  return [comparison && ofComparison(comparison), live && ofLive(live)].filter(Boolean).join('\n');
+}
+
+const notesOf = (live: LiveSummary) => [...liveCaption(live), ...lateSentences(live)];
+
+const TEXTS: Record<
+  'table' | 'markdown' | 'latex',
+  [ofComparison: (comparison: Comparison) => string, ofLive: (live: LiveSummary) => string]
+> = {
+  table: [
+    (comparison) => `${comparisonText(comparison, process.stdout.columns)}\n`,
+    (live) => `${liveText(live, process.stdout.columns)}\n`,
+  ],
+  markdown: [
+    markdownOf,
+    (live) =>
+      `${[...liveTables(live).map(markdownTable), ...notesOf(live).map(markdownText)].join('\n\n')}\n`,
+  ],
+  latex: [latexOf, (live) => latexTables(liveTables(live), notesOf(live))],
 };
 
-/** Prints a comparison. */
-export function printComparison(comparison: Comparison, format: ComparisonFormat): void {
-  if (format === 'table') console.log(comparisonText(comparison, process.stdout.columns));
-  else process.stdout.write(forReader(TEXTS[format](comparison)));
+/** Prints what answerText returns. */
+export function printComparison(
+  comparison: Comparison | null,
+  format: ComparisonFormat,
+  live?: LiveSummary,
+): void {
+  const text = answerText(comparison, format, live);
+  if (format === 'table') console.log(text.slice(0, -1));
+  else process.stdout.write(forReader(text));
+  if (live && format !== 'table') noticeLate(live);
 }
 
 /** Longer names are broken into several lines in narrow tables. */

@@ -1,11 +1,18 @@
 import { type Sample, samplesOf } from '../../../analysis/compare/index.ts';
+import { type LiveSample, withPredictions } from '../../../analysis/live/index.ts';
 import {
   findSimulations,
   type ResultsLocation,
+  readRecords,
   readRows,
+  rebuildSimulation,
+  type StoredSimulation,
 } from '../../../analysis/results/index.ts';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { RULES } from '../../../base/runtime/index.ts';
 import { createKnowledge } from '../../../model/strategies/index.ts';
-import { endsCutOff } from '../../../simulation/plan/index.ts';
+import { endsCutOff, rulesOf, type SimulationPlan } from '../../../simulation/plan/index.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 import { openNamedCode } from '../flags/named-code.ts';
 import {
@@ -19,6 +26,8 @@ import { notice } from '../terminal/print.ts';
 /** Samples read from stored results. */
 export interface StoredResults {
   readonly samples: readonly Sample[];
+  /** Those of `samples` that are live. */
+  readonly liveSamples: readonly LiveSample[];
   /** The number of simulations that could not be read. Each was reported. */
   readonly failed: number;
 }
@@ -43,13 +52,16 @@ export async function resultsIn(
 /** Reads the samples to compare. A simulation that is stored in several places counts once. */
 export async function readSamples(
   places: readonly ResultsLocation[],
-  flags: ChoiceFlags & CodeFlags,
+  flags: ChoiceFlags & CodeFlags & { readonly jobs: number },
   signal: AbortSignal,
 ): Promise<StoredResults> {
-  const knows = createKnowledge(openNamedCode(flags));
+  const strategies = openNamedCode(flags);
+  const knows = createKnowledge(strategies);
+  const options = { strategies, jobs: flags.jobs, signal, notice, paths: [] };
+  const liveSamples: LiveSample[] = [];
   const failed = createProblemCounter();
   const samples: Sample[] = [];
-  const seen = new Set<string>();
+  const seen = new Map<string, Storage>();
   for (const place of places) {
     for await (const simulation of chosenSimulations(place, flags, failed)) {
       signal.throwIfAborted();
@@ -57,15 +69,61 @@ export async function readSamples(
       // The id does not tell whether runs end when they are cut off.
       const key = `${folder} ${manifest !== null && endsCutOff(manifest)}`;
       if (seen.has(key)) {
+        if (manifest?.spec.live) await refuseNamesakes(seen.get(key)!, place.storage, folder);
         notice(
           `ignored ${place.storage.describe()}/${folder}: the same simulation was read before`,
         );
         continue;
       }
-      seen.add(key);
+      seen.set(key, place.storage);
+      if (manifest?.spec.live) {
+        const runs = await liveRuns(place.storage, simulation, flags.graph, options);
+        const some = samplesOf(simulation, await knows(algorithm), runs);
+        liveSamples.push(...some);
+        samples.push(...some);
+        continue;
+      }
       const rows = await Array.fromAsync(readRows(place.storage, simulation, flags.graph ?? null));
       samples.push(...samplesOf(simulation, await knows(algorithm), rows));
     }
   }
-  return { samples, failed: failed.count };
+  return { samples, liveSamples, failed: failed.count };
+}
+
+/** Reads the runs of a live simulation on some graphs, with their predictions if it can be played here. */
+async function liveRuns(
+  storage: Storage,
+  simulation: StoredSimulation,
+  graphs: readonly string[] | undefined,
+  options: Parameters<typeof rebuildSimulation>[3],
+) {
+  const { folder } = simulation;
+  const manifest = simulation.manifest!;
+  const rows = [];
+  for (const graph of simulation.graphs.filter((name) => graphs?.includes(name) ?? true))
+    rows.push(...(await Array.fromAsync(readRecords(storage, simulation, graph))));
+  if (rows.length === 0) return [];
+  let plan: SimulationPlan | null = null;
+  try {
+    if (rulesOf(manifest) !== RULES)
+      throw inputError(
+        `${folder} has the rules of gossip ${manifest.versions.gossip}: use that version`,
+      );
+    ({ plan } = await rebuildSimulation(storage, folder, manifest, options));
+  } catch (error) {
+    if (!(error instanceof GossipError && error.code === 'input')) throw error;
+    notice(`no prediction: ${error.message}`);
+  }
+  return withPredictions(storage, { folder, manifest, plan, rows }, options);
+}
+
+/** Refuses live folders of one name unless one is a copy of the other, since the results of both count. */
+async function refuseNamesakes(first: Storage, second: Storage, folder: string): Promise<void> {
+  for await (const key of second.list(`${folder}/_gossip/`)) {
+    const [one, other] = await Promise.all([first.get(key), second.get(key)]);
+    if (one !== null && other !== null && Buffer.compare(one, other) === 0) continue;
+    throw inputError(
+      `${second.describe()}/${folder} has live runs that ${first.describe()}/${folder} lacks, although both have one name: compare them one at a time`,
+    );
+  }
 }

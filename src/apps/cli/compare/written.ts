@@ -2,11 +2,12 @@ import { writeFile } from 'node:fs/promises';
 import { extname } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import { type Comparison, partsOf } from '../../../analysis/compare/index.ts';
-import { csvOf, latexOf, markdownOf } from '../../../analysis/compare/texts/index.ts';
+import type { LiveSummary } from '../../../analysis/live/index.ts';
 import { inputError, shellWord } from '../../../base/errors/index.ts';
 import type { PlayedSimulation } from '../../../simulation/index.ts';
 import { checkFolderOf, type Storage, writeWhole } from '../../../simulation/storage/index.ts';
 import { notice } from '../terminal/print.ts';
+import { answerText } from './print.ts';
 
 /** Names of the flags in WrittenFlags. */
 export const WRITTEN = ['report', 'figures', 'allFigures', 'table'] as const;
@@ -54,17 +55,21 @@ export function checkWritten({ report, figures, allFigures, table }: WrittenFlag
 /**
  * Writes the requested report, figures and tables for a comparison, with data from the runs in these storages.
  *
+ * @param comparison null if all runs were late
  * @param more arguments that the command line needs to repeat the same runs; the report prints them
  */
 export async function writeAsked(
-  comparison: Comparison,
+  comparison: Comparison | null,
   { report, figures, allFigures = false, table }: WrittenFlags,
   storages: readonly Storage[],
   more: readonly string[] = [],
+  live?: LiveSummary,
 ): Promise<void> {
   if (table !== undefined) {
-    const textOf = { '.tex': latexOf, '.md': markdownOf, '.csv': csvOf }[extname(table)]!;
-    await writeWhole(table, (path) => writeFile(path, textOf(comparison)));
+    const format = ({ '.tex': 'latex', '.md': 'markdown', '.csv': 'csv' } as const)[
+      extname(table)
+    ]!;
+    await writeWhole(table, (path) => writeFile(path, answerText(comparison, format, live)));
     console.error(`Table: ${table}`);
   }
   if (report === undefined && figures === undefined) return;
@@ -75,10 +80,11 @@ export async function writeAsked(
   const isNeeded = partsOf(comparison).some(
     (one) => one.isRanked || one.graphs[0].conditions.isTimed,
   );
-  const figureData =
-    report !== undefined || allFigures || isNeeded
+  const read =
+    comparison !== null && (report !== undefined || allFigures || isNeeded)
       ? await readFigureData(comparison, storages, notice)
       : { spreads: [], measures: [] };
+  const figureData = { ...read, live };
   if (report !== undefined) {
     const command = ['gossip', ...process.argv.slice(2), ...more].map(shellWord).join(' ');
     await writeReport(comparison, { ...figureData, command }, report);

@@ -94,7 +94,7 @@ async function curvesOf(storage: Storage, entered: readonly Entered[]): Promise<
     const runs = new Map(some.map(({ sample }): [number, RunCurve[]] => [sample.execution, []]));
     for await (const record of yielding(readRecords(storage, simulation, graph))) {
       const { execution, holding, spread, delivery } = record;
-      if (!runs.has(execution)) continue;
+      if (!runs.has(execution) || record.is_late) continue;
       numbers += (holding ?? spread ?? delivery ?? []).length;
       if (numbers > MOST_NUMBERS) {
         throw tooLarge(`the curves of these runs have over ${MOST_NUMBERS} numbers: ${ELSEWHERE}`);

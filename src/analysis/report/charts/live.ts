@@ -1,0 +1,221 @@
+/** The figures of live runs beside their predictions. */
+import { ruleX } from '@observablehq/plot';
+import { visibleLine } from '../../../base/errors/index.ts';
+import { curveTime } from '../../../engine/events/measurements.ts';
+import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { headOf } from '../../compare/texts/timed-columns.ts';
+import type { LivePart, LiveSummary } from '../../live/summary.ts';
+import { hostSentences, isPredicted, rowTitle } from '../../live/texts.ts';
+import { createSpreadCollector } from '../spread.ts';
+import { valueAxis, withUnit } from './axes.ts';
+import type { Canvas, Figure } from './canvas.ts';
+import { columnsFor, drawGrid, type GridPanel } from './grid.ts';
+import { inPixels, type LineStyle, lineMarks, spotOf, withoutInterval } from './lines.ts';
+import { SERIES } from './palette.ts';
+import { type Drawing, onAxis, timeAxis } from './timed.ts';
+
+/** Maximum number of rows that a figure shows. */
+const MOST_ROWS = 24;
+
+const titleOf = ({ row }: LivePart) => visibleLine(rowTitle(row));
+
+/** Returns the figures of the rows that have predictions. */
+export function liveFigures(summary: LiveSummary): Figure[] {
+  const all = summary.parts.filter(isPredicted);
+  const parts = all.slice(0, MOST_ROWS);
+  if (parts.length === 0) return [];
+  const setting = [
+    ...(all.length > MOST_ROWS
+      ? [`Only the first ${MOST_ROWS} of ${all.length} tables are drawn.`]
+      : []),
+    ...(parts.some(({ row }) => row.isLate)
+      ? [
+          'In late runs, hosts were too busy to keep time: they describe the hosts, not the protocol, and get no difference.',
+        ]
+      : []),
+    ...summary.setting,
+    ...hostSentences(summary),
+  ];
+  const figures: [name: string, title: string, Drawing | null][] = [
+    ['live-outcomes', 'Measured and predicted outcomes', outcomesFigure(parts)],
+    ['live-differences', 'Difference from the prediction', differencesFigure(parts)],
+    ['live-delivery', 'Measured and predicted delivery over time', deliveryFigure(parts)],
+  ];
+  return figures.flatMap(([name, title, drawing]) =>
+    drawing === null
+      ? []
+      : { ...drawing, name, title, caption: visibleLine([drawing.caption, ...setting].join(' ')) },
+  );
+}
+
+/** Returns the styles of what is drawn, as symbols or as lines, and the legend of those that these rows need. */
+function stylesOf({ palette }: Canvas, parts: readonly LivePart[], areLines: boolean) {
+  const styleOf = (color: string, symbol: LineStyle['symbol'], dash: string, isHollow = false) =>
+    areLines ? { color, dash } : { color, symbol, isHollow };
+  const [onTime, late] = [
+    styleOf(SERIES[0], 'circle', 'none'),
+    styleOf(SERIES[5], 'triangle', '1.5,2.5'),
+  ];
+  const predicted = styleOf(palette.ink, 'square', '5,3', true);
+  const measuredOf = ({ row }: LivePart) => (row.isLate ? late : onTime);
+  const used = [predicted, ...parts.map(measuredOf)];
+  const key = [
+    { name: 'measured', style: onTime },
+    { name: 'measured, late', style: late },
+    { name: 'predicted', style: predicted },
+  ];
+  return { measuredOf, predicted, key: key.filter(({ style }) => used.includes(style)) };
+}
+
+/** The outcomes that only tables show, since they say much the same as another. */
+const DETAILS: readonly OutcomeName[] = ['p50_ms', 'max_ms', 'duplicates'];
+/** Distance of a symbol from the middle of its row, in pixels, so that equal values do not hide each other. */
+const APART = 4;
+
+function outcomesFigure(parts: readonly LivePart[]): Drawing {
+  const names = new Set(
+    parts.flatMap(({ shown }) => shown.filter((one) => !DETAILS.includes(one))),
+  );
+  const valuesOf = ({ row }: LivePart, name: OutcomeName) => {
+    const { measured, predicted, measuredRuns, predictedRuns } = row.outcomes[name]!;
+    const known = (mean: number | null, runs: number) => (runs === row.runs ? mean! : Number.NaN);
+    return [known(measured, measuredRuns), known(predicted, predictedRuns)];
+  };
+  const drawn = [...names].flatMap((name) => {
+    const rows = parts.filter(({ shown }) => shown.includes(name));
+    const values = rows.flatMap((part) => valuesOf(part, name)).filter((one) => !Number.isNaN(one));
+    if (values.length === 0) return [];
+    const { max, unit } = OUTCOME[name];
+    const scale = max === 1 ? 100 : 1;
+    const axis = valueAxis([0, ...values.map((value) => scale * value)], false);
+    const x =
+      max === 1
+        ? { axis, label: `${headOf(name)} (%)` }
+        : withUnit(
+            axis,
+            name === 'p99_ms' ? '99th percentile of the time' : OUTCOME[name].heading,
+            unit,
+          );
+    return { name, rows, scale, x };
+  });
+
+  function draw(canvas: Canvas): SVGSVGElement {
+    const { measuredOf, predicted, key } = stylesOf(canvas, parts, false);
+    const panels = drawn.map(
+      ({ name, rows, scale, x }): GridPanel => ({
+        ...{ title: '', x: x.axis, xLabel: x.label, rows: rows.map(titleOf) },
+        marks: (toX, toY) =>
+          lineMarks(
+            rows.flatMap((part, at) =>
+              valuesOf(part, name).map((value, side) => ({
+                style: side === 0 ? measuredOf(part) : predicted,
+                spots: [
+                  withoutInterval({ x: toX(scale * value), y: toY(at) + (side ? APART : -APART) }),
+                ],
+              })),
+            ),
+            canvas.palette,
+          ),
+      }),
+    );
+    return drawGrid(canvas, { panels, columns: canvas.isNarrow ? 1 : 2, y: 24, key });
+  }
+  return { caption: 'Means of the runs, where each of them has a value.', draw };
+}
+
+function differencesFigure(parts: readonly LivePart[]): Drawing | null {
+  const drawn = parts.flatMap((part) => {
+    const points = part.shown.flatMap((name) => {
+      const { difference, predicted, interval } = part.row.outcomes[name]!;
+      if (difference === null || !predicted) return [];
+      const percent = (value: number) => (100 * value) / predicted;
+      const ends = interval && { low: percent(interval.low), high: percent(interval.high) };
+      return { name, spot: spotOf(null, { value: percent(difference), interval: ends }) };
+    });
+    return points.length === 0 ? [] : { title: titleOf(part), points };
+  });
+  if (drawn.length === 0) return null;
+  const spots = drawn.flatMap(({ points }) => points.map(({ spot }) => spot));
+  const x = valueAxis([-1, 1, ...spots.flatMap(({ y, low, high }) => [y, low, high])], false);
+
+  function draw(canvas: Canvas): SVGSVGElement {
+    const { palette, isNarrow } = canvas;
+    const panels = drawn.map(
+      ({ title, points }): GridPanel => ({
+        ...{ title, x, xLabel: 'measured - predicted (% of predicted)' },
+        rows: points.map(({ name }) => headOf(name)),
+        marks(toX, toY, { y1, y2 }) {
+          const placed = points.map(({ spot: { y, low, high } }, at) => ({
+            ...{ x: toX(y), y: toY(at), low: toX(low), high: toX(high) },
+          }));
+          return [
+            ruleX([toX(0)], { y1, y2, stroke: palette.ink }),
+            ...lineMarks(
+              [{ style: { color: SERIES[0], symbol: 'circle' }, spots: placed }],
+              palette,
+              true,
+            ),
+          ];
+        },
+      }),
+    );
+    return drawGrid(canvas, {
+      panels,
+      columns: columnsFor(panels.length, isNarrow ? 1 : 2),
+      y: 18,
+      key: [],
+    });
+  }
+  const sentences = [
+    'Difference of the means, as a share of the predicted mean, where that is not 0.',
+    spots.some(({ low }) => !Number.isNaN(low)) &&
+      "Bars: 95 % confidence intervals of the difference (Welch's), which a point may hide. If a bar crosses 0, the difference is not significant.",
+    spots.some(({ low }) => Number.isNaN(low)) &&
+      'There is no bar with fewer than 5 runs, or without variation.',
+  ];
+  return { caption: sentences.filter(Boolean).join(' '), draw };
+}
+
+function deliveryFigure(all: readonly LivePart[]): Drawing | null {
+  const parts = all.filter(({ shown }) => shown.includes('delivered'));
+  const curves = parts.map(({ sample: { runs } }) =>
+    [runs, runs.map((run) => run.predicted!)].map((some) => {
+      const collector = createSpreadCollector();
+      for (const { delivery = [] } of some) collector.add({ delivery });
+      const spread = collector.spread();
+      const shares = spread?.kind === 'delivery' ? spread.mean : [];
+      return shares.map((share, at) => withoutInterval({ x: curveTime(at), y: 100 * share }));
+    }),
+  );
+  if (parts.length === 0) return null;
+  const axes = curves.map((pair) => withUnit(timeAxis(pair), 'time since publishing', 'ms'));
+
+  function draw(canvas: Canvas): SVGSVGElement {
+    const { measuredOf, predicted, key } = stylesOf(canvas, parts, true);
+    const panels = parts.map((part, at): GridPanel => {
+      const { axis, label } = axes[at];
+      const lines = curves[at].map((spots, side) => ({
+        style: side === 0 ? measuredOf(part) : predicted,
+        spots: onAxis(spots, axis),
+      }));
+      return {
+        ...{ title: titleOf(part), x: axis, xLabel: label },
+        marks: (toX, toY) => lineMarks(inPixels(lines, toX, toY), canvas.palette),
+      };
+    });
+    const y = { axis: valueAxis([0, 100]), label: 'delivered (% of pairs)' };
+    return drawGrid(canvas, {
+      panels,
+      columns: columnsFor(panels.length, canvas.isNarrow ? 2 : 3),
+      y,
+      key,
+    });
+  }
+  const sentences = [
+    'Share of the pairs of an item and a live node other than its source that were delivered within this time; means of the runs.',
+    'Shares are known at 16 times in each doubling from 1 ms on, and are joined by straight lines.',
+    parts.length > 1 && 'Each panel has its own axis of time.',
+    axes.some(({ axis }) => axis.isLog) && 'An axis that does not begin at 0 is logarithmic.',
+  ];
+  return { caption: sentences.filter(Boolean).join(' '), draw };
+}
