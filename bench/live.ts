@@ -66,7 +66,7 @@ if (isProbe) {
   console.log();
   row('program', 'sustained/s', 'host / program');
   for (const [name, rate] of Object.entries({ host, plain, joined })) {
-    row(name, rate || 'none', rate > 0 ? (host / rate).toFixed(2) : '');
+    row(name, rate || 'none', rate > 0 && host > 0 ? (host / rate).toFixed(2) : '');
   }
   if (!(plain > 0 && host >= LEAST_RATIO * plain)) {
     console.error(`The host must sustain ${LEAST_RATIO} of the plain program, on a quiet machine.`);

@@ -9,6 +9,8 @@ import { BYTES, batchOf, DURATION, NODES, type Probe, WAIT, WARM_UP } from './lo
 const isJoined = process.argv[2] === 'joined';
 const batch = batchOf(Number(process.argv[3]));
 const JOINED_BYTES = 2 ** 20;
+/** Beyond this many waiting bytes, frames are dropped, so that a rate that is too high fails without filling memory. */
+const MOST_QUEUED = 2 ** 28;
 
 const received = new Float64Array(NODES);
 let sent = 0;
@@ -64,8 +66,9 @@ function onTimer(node: number, due: number): void {
   lateness.push(performance.now() - due);
   setTimer(node, WAIT);
   const count = Math.floor(batch + Math.random());
-  for (let index = 0; index < count; index++) send(node, index % NODES);
   sent += count;
+  if (socket.writableLength > MOST_QUEUED) return;
+  for (let index = 0; index < count; index++) send(node, index % NODES);
 }
 
 for (let node = 0; node < NODES; node++) setTimer(node, WAIT * Math.random());
