@@ -18,6 +18,19 @@ suite_bench-sockets() {
   measure 'half an hour of runs and watchers' npm run --silent bench -- --soak
 }
 
+suite bench-live long 4 '' 'messages per second that a live host sustains, beside bare Node'
+suite_bench-live() {
+  measure 'a live host beside bare Node' node bench/live.ts
+}
+
+suite live long 9 'faketime namespaces root' 'live runs beside their predictions, on links that delay, with busy cores, and with a wrong clock'
+suite_live() {
+  measure '100 nodes on 4 processes, beside the prediction' node e2e/live/accuracy.ts
+  measure 'hosts in network namespaces, on links that delay by 20 ms' node e2e/live/links.ts
+  measure 'a host whose clock is 5 s ahead' node e2e/live/clock.ts
+  measure 'a busy loop on each core' node e2e/live/busy.ts
+}
+
 suite bench-page long 15 'chromium page' 'frames per second, transferred bytes, cost of followers'
 suite_bench-page() {
   measure 'frames per second, transferred bytes, cost of followers' node e2e/page/speed.ts

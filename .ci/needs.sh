@@ -68,6 +68,16 @@ need_chromium() { command -v chromium chromium-browser google-chrome chrome || f
 # need_lua: Lua on the PATH, or else installed with apt-get
 need_lua() { command -v lua5.1 lua lua5.4 || from_debian lua5.1; }
 
+# need_faketime: faketime on the PATH, or else installed with apt-get
+need_faketime() { command -v faketime || from_debian faketime; }
+
+# need_namespaces: Linux with TUN devices, and Python 3; ip and ss on the PATH, or else installed with apt-get
+need_namespaces() {
+  [ -c /dev/net/tun ] || missing 'there is no /dev/net/tun: run modprobe tun, or pass the device to the container' || return
+  command -v python3 || from_debian python3 || return
+  { command -v ip && command -v ss; } || from_debian iproute2
+}
+
 # need_go: Go, which builds actionlint, grpcurl, Helm and kstatus
 need_go() { command -v go || missing 'Go is not on the PATH: install it from https://go.dev/dl'; }
 

@@ -77,7 +77,8 @@ function connect(name: string, more: readonly string[]): void {
   ip(['link set lo up', address, 'link set eth0 up', ...routes], name);
 }
 
-function ip(lines: readonly string[], namespace?: string): void {
+/** Runs commands of `ip`, here or in a named network namespace. */
+export function ip(lines: readonly string[], namespace?: string): void {
   const where = namespace === undefined ? [] : ['-n', namespace];
   execFileSync('ip', [...where, '-batch', '-'], { input: `${lines.join('\n')}\n` });
 }
