@@ -97,7 +97,7 @@ function shownOf(sample: LiveSample): OutcomeName[] {
   const { isMean, views } = sample.timedKind!;
   const further: Partial<Record<OutcomeName, OutcomeName[]>> = {
     // Nodes agree on a mean at one moment.
-    mean_ms: isMean ? [] : ['p50_ms', 'p99_ms', 'max_ms'],
+    mean_ms: isMean ? ['mean_error'] : ['p50_ms', 'p99_ms', 'max_ms'],
     // With full views, most bytes have nothing to do with items.
     bytes_per_s: views === 'full' ? [] : ['bytes_per_item', 'duplicates'],
   };

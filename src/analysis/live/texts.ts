@@ -58,15 +58,14 @@ function valueText(value: number, name: OutcomeName): string {
 /** Returns "+3.31 ms (+1.20 to +5.42)". Shares differ by percentage points. */
 function differenceText({ difference, interval }: LiveOutcome, name: OutcomeName, runs: number) {
   if (difference === null) return '-';
-  const { max, unit } = OUTCOME[name];
+  const { unit } = OUTCOME[name];
   const ends = interval === null ? [] : [interval.low, interval.high];
-  const { digits, symbol } =
-    max === 1
-      ? { digits: (share: number) => rateDigits(100 * share), symbol: ' points' }
-      : (notationOf(Math.max(...[difference, ...ends].map(Math.abs)), unit) ?? {
-          digits: (value: number) => value.toFixed(2),
-          symbol: '',
-        });
+  const { digits, symbol } = unit.startsWith('share')
+    ? { digits: (share: number) => rateDigits(100 * share), symbol: ' points' }
+    : (notationOf(Math.max(...[difference, ...ends].map(Math.abs)), unit) ?? {
+        digits: (value: number) => value.toFixed(2),
+        symbol: '',
+      });
   const note = ends.map((end) => signed(end, digits)).join(' to ');
   const why = runs < FEWEST_FOR_INTERVAL ? '' : ' (no variation)';
   return `${signed(difference, digits)}${symbol}${note ? ` (${note})` : why}`;

@@ -30,6 +30,7 @@ const PUBLISHED_RESULTS = 's3://simulations';
 const HOSTS_ONLY = [
   'from',
   'resume',
+  'saveLatency',
   'nodesPerHost',
   'runsAtOnce',
   'retries',

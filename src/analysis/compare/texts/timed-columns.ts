@@ -99,6 +99,7 @@ const DEATHS_IN_A_RUN: TimedColumn = {
 const HEADS: Partial<Record<OutcomeName, string>> = {
   bytes_per_s: 'bytes/s',
   bytes_per_item: 'bytes/item',
+  mean_error: 'mean error',
 };
 
 /** Returns what tables call an outcome. */
@@ -192,7 +193,7 @@ export function timedColumns(
       ? columnOf('cross_region_bytes_per_s', 'between regions')
       : columnOf('bytes_per_item', headOf('bytes_per_item')),
     { ...duplicates, cell: (row: PlayedRow) => (isFirstApart(row) ? both : duplicates.cell)(row) },
-    columnOf('mean_error', 'mean error'),
+    columnOf('mean_error', headOf('mean_error')),
   ].filter(({ name }) => has(name));
 }
 
