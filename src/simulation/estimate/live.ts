@@ -35,7 +35,7 @@ export function realTimeText({ seconds, mayEndEarly }: LiveSizes): string {
 }
 
 /** Returns the number of runs of a plan that are still to be played. */
-export type RunsOf = (plan: SimulationPlan) => number;
+type RunsOf = (plan: SimulationPlan) => number;
 
 /** Returns the number and the total real time of the live runs among these plans. */
 export function totalOf(

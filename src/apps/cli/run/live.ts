@@ -28,7 +28,7 @@ export function refuseLive(plans: readonly SimulationPlan[], { trace, overlay }:
 }
 
 /** Counts down the real time of the live runs that are missing. */
-export interface Countdown {
+interface Countdown {
   /** How long they take, as a sentence without a period; null if there are none. */
   readonly sentence: string | null;
   /** Counts one more run as played. */
