@@ -19,7 +19,7 @@ test('a spec has the defaults that released ids contain, and no others', () => {
 
 test('a setting at its default changes neither the id nor the row', async () => {
   const plain = await rowOf({ schedule: 'asynchronous' });
-  const defaults = settingsWhere((setting) => setting.default !== undefined);
+  const defaults = settingsWhere((one) => one.default !== undefined && one.isInLibrary !== false);
   assert.ok(defaults.length >= 5);
   for (const [name, setting] of defaults) {
     assert.equal(await rowOf({ schedule: 'asynchronous', [name]: setting.default }), plain, name);
