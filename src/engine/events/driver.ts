@@ -94,10 +94,13 @@ export function createDriver(run: RunContext, program: Program): Driver {
   }
 
   function playDue(due: number, now: number): boolean {
+    // However late a host is, its nodes start at 0, by which protocols tell a first start from a later one.
+    if (starts > 0) due = now = 0;
     if (popDue(outages.queue, now)) Object.assign(event, outages.queue.event);
     else {
       const isDue = popDue(scheduler.queue, due);
       if (isDue && (event.first & 7) !== RECEIVE) hosting!.onTimer(event.time, now);
+      if (isDue && (event.first & 7) === START) starts--;
       event.time = now;
       if (!isDue) return false;
     }
@@ -117,7 +120,7 @@ export function createDriver(run: RunContext, program: Program): Driver {
   faults.forEachChange((id, when, forgets) =>
     scheduleAction(outages, when, onChange, (id << 1) | +forgets),
   );
-  start();
+  let starts = start();
   return {
     now: () => event.time,
     at: (when, action, argument) => scheduleAction(scheduler, when, action, argument),
@@ -228,10 +231,15 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   return {
     ...{ call, onChange, end, latest },
     publish: (id: number, item: number) => void (holds(id) && call(PUBLISH, id, item, 0)),
-    start(): void {
+    /** Schedules the first starts, and returns their number. */
+    start(): number {
+      let count = 0;
       for (let id = 0; id < states.length; id++) {
-        if (holds(id)) schedule(scheduler, 0, START, id, 0, 0);
+        if (!holds(id)) continue;
+        schedule(scheduler, 0, START, id, 0, 0);
+        count++;
       }
+      return count;
     },
   };
 }

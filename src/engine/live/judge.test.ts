@@ -3,7 +3,11 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { complete, ring } from '../../graph/generators/index.ts';
 import flood from '../../model/protocols/builtin/flood.ts';
+import gossipsub from '../../model/protocols/builtin/gossipsub.ts';
+import hyparview from '../../model/protocols/builtin/hyparview.ts';
+import plumtree from '../../model/protocols/builtin/plumtree.ts';
 import swim from '../../model/protocols/builtin/swim/swim.ts';
+import { withFlooding } from '../../model/protocols/protocols.ts';
 import { SCENARIOS } from '../events/golden.fixture.ts';
 import { clusterOf, cutOff, outage, randomFaults } from '../events/membership.fixture.ts';
 import { broadcastOf, exchangesOf } from '../events/run.fixture.ts';
@@ -116,6 +120,29 @@ test('a run is late if the timers of one host often are, or once by much, but no
   const stalled = timekeeping(stall(2e6, 101_000));
   assert.equal([stalled.latenessP99, stalled.latenessMax, stalled.isLate], [0, 101, true]);
   assert.not.ok(timekeeping(stall(100_000, 800_000)).isLate);
+});
+
+test('nodes of a late host start at time 0, as in the event engine, and later only after amnesia', () => {
+  const starts = [];
+  const starting = { start: (node) => starts.push(node.now), publish() {}, receive() {} };
+  const faults = {
+    loss: 0,
+    partitions: [],
+    outages: [outage([7], 0.001, 0.002, { forgets: true })],
+  };
+  playOnHosts(broadcastOf(starting, { ...RING, faults }), { wakeAt: (_, due) => due + 9000 });
+  assert.equal(starts, [0, 0, 0, 0, 0, 0, 0, 0, 3]);
+});
+
+test('hosts that are a little late send as much as predicted, with each built-in protocol', () => {
+  for (const protocol of [gossipsub, plumtree, swim, withFlooding(hyparview)]) {
+    const changes = { ...UNEVEN, graph: complete(20), items: 5, interval: 1e6, warmUp: 8e6 };
+    const configuration = broadcastOf(protocol, { ...changes, itemBytes: 8, duration: 20e6 });
+    const { traffic, spread } = playOnHosts(configuration, { wakeAt: (_, due) => due + 300 });
+    const ratio = traffic.bytes / predict(configuration).traffic.bytes;
+    assert.ok(Math.abs(ratio - 1) < 0.1, `${protocol.summary}: ${ratio}`);
+    assert.is(spread.delivered, spread.pairs);
+  }
 });
 
 test('no node of a late host acts after its crash', () => {
