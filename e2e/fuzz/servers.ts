@@ -10,11 +10,13 @@ import { HostService } from '../../src/base/gen/gossip/v1/host_pb.ts';
 import { SimulationService } from '../../src/base/gen/gossip/v1/simulation_pb.ts';
 import { Health } from '../../src/base/gen/grpc/health/v1/health_pb.ts';
 import { ServerReflection } from '../../src/base/gen/grpc/reflection/v1/reflection_pb.ts';
+import { SECRET } from '../../src/cluster/host/server/live.fixture.ts';
 import { startProcesses } from '../../src/cluster/processes/processes.ts';
 import { NODE, startNode } from '../../src/cluster/published/node/served-node.fixture.ts';
 import { beginPlaying } from '../../testing/playing.ts';
 import { callsOf } from './calls.ts';
-import { exchanges, framesOf } from './frames.ts';
+import { exchanges, framesOf, messagesOf } from './frames.ts';
+import { oddRunnerOf } from './live.ts';
 
 /** Bytes, and their target port. */
 export interface Input {
@@ -73,6 +75,21 @@ async function guestsOfHost(): Promise<Target> {
       to(portOf(peerAddress), framesOf(token)),
     ),
     play: async () => void (await client.describe({})),
+    stop: kill,
+  };
+}
+
+/** Starts a host for live runs, with an odd runner. Attackers know the token of its peers. */
+async function peersOfLiveHost(): Promise<Target> {
+  const { remotes, pids, token, kill } = await startProcesses(1);
+  const [{ client, peerAddress }] = remotes;
+  const port = portOf(client.address);
+  const frames = fc.oneof(messagesOf(SECRET), messagesOf(''), framesOf(SECRET));
+  return {
+    pid: pids[0],
+    port,
+    inputs: to(portOf(peerAddress), frames),
+    play: oddRunnerOf({ port, peerAddress }, token),
     stop: kill,
   };
 }
@@ -169,6 +186,7 @@ function portOf(address: string): number {
 export const TARGETS: Readonly<Record<string, () => Promise<Target>>> = {
   'strangers to a host': strangersToHost,
   'guests of a host': guestsOfHost,
+  'peers of a live host': peersOfLiveHost,
   'a published node': publishedNode,
   'strangers to the page': strangersToPage,
 };
