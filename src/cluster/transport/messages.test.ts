@@ -148,7 +148,7 @@ tcpTest('takes messages only from peers that have shown the current token', asyn
   await until(() => got.length === 1);
   host.useToken('another');
   await lossOf(peer, address);
-  assert.is((await lossOf(peer, address)).refusal, 'wrong-token');
+  assert.is((await lossOf(peer, address)).message, `${address}: this host requires its token`);
   assert.is(got.length, 1);
 });
 

@@ -145,16 +145,20 @@ function openLink(
 
   const connection = createConnection(traffic, {
     onFrame: (bytes) => receive(readFrame(bytes), sizeOf(bytes)),
-    onClosed({ reason, message, retryable, refusal }) {
+    onClosed(cause) {
       lose();
       clearTimeout(timer);
-      const error = new TransportError(reason, `${name}: ${message}`, retryable, refusal);
+      const error = named(cause);
       for (const { done } of pending.values()) done(error);
       pending.clear();
       onMessagesLost?.(error);
       close();
     },
   });
+
+  function named({ reason, message, retryable, refusal }: TransportError): TransportError {
+    return new TransportError(reason, `${name}: ${message}`, retryable, refusal);
+  }
 
   function lose(): void {
     if (lost) return;
@@ -176,11 +180,10 @@ function openLink(
       pending.delete(id);
       done?.(replyOf(body.value));
     } else if (body.case === 'refusal') {
-      const { message, retryable, refusal } = refusalOf(body.value.reason, body.value.text);
-      const error = new TransportError('refused', `${name}: ${message}`, retryable, refusal);
+      const error = refusalOf(body.value.reason, body.value.text);
       pending.delete(id);
       if (id === 0) fail(error);
-      else done?.(error);
+      else done?.(named(error));
     } else throw garbage('expected a reply or a refusal');
   }
 
