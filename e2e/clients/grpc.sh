@@ -114,9 +114,16 @@ call -import-path "$work" -proto v1alpha.proto -d '{"listServices": ""}' "$net.5
 same 'grpcurl list, with v1alpha' 1 grep -c gossip.v1.HostService "$work/listed"
 "$work/venv/bin/python" e2e/clients/reflection.py "$net.5:11054" secret || failed 'Python grpcio-reflection'
 echo 'ok    Python grpcio-reflection'
+call -H 'gossip-token: secret' "$net.5:11054" gossip.v1.HostService/Watch >"$work/watched" 2>&1 &
+watcher=$!
+children+=("$watcher")
+GOSSIP_TOKEN=secret "${gossip[@]}" runner --hosts "$net.5:11054" --live --nodes 10 --protocol flood --items 1 --warm-up 0s \
+  --duration 2s --repetitions 1 --results "$work/results" >"$work/live" 2>&1 || failed "a live run: $(cat "$work/live")"
 same 'grpcurl Stop' '{}' to Stop
 wait "$host" || failed "the host left with $?"
 echo 'ok    the host exited with 0'
+wait "$watcher" || failed "Watch: $(tail -n 5 "$work/watched")"
+same 'grpcurl Watch, to the end of a live run' 1 grep -c '"isOver": true' "$work/watched"
 
 if command -v deno >/dev/null; then
   # Starts the program directly, because killing a wrapper would leave it running.

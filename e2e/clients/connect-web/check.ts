@@ -1,13 +1,15 @@
 // node e2e/clients/connect-web/check.ts [COMMAND…]: pages in a headless Chromium read the values and rounds of a
 // `gossip node` with a token, started by COMMAND (default: node bin/gossip.js), while a runner drives it. They must see the
 // same as in memory. A page without the token must see the refusal, and a page of an origin that is not allowed nothing.
-// It also runs the example of docs/processes.md. Needs Chromium on PATH.
+// It also runs the example of docs/processes.md, and has the pages watch a live run. Needs Chromium on PATH.
 import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import type { Browser } from 'playwright-core';
 import { createHostClient, type HostClient } from '../../../src/cluster/host/client/index.ts';
 import { configureRequest } from '../../../src/cluster/host/converters/setup-message.ts';
+import { FLOODED, liveDriverOf, liveFlood } from '../../../src/cluster/host/server/live.fixture.ts';
 import { type Processes, startProcesses } from '../../../src/cluster/processes/processes.ts';
 import { createHost, type Host } from '../../../src/engine/index.ts';
 import { contentHash, wordsOfHash } from '../../../src/graph/content-hash.ts';
@@ -130,17 +132,30 @@ try {
   assert.deepEqual(reader.said, [played[ROUNDS].map(({ value }) => value)]);
   console.log(`the example of the docs reads the values, in Chromium ${browser.version()}`);
 
+  const driver = liveDriverOf([{ port: Number(address.split(':')[1]), peerAddress }], TOKEN);
+  await driver.configure(liveFlood(), [], 2);
+  const live = await driver.start();
+  for (const isOver of [false, true]) {
+    const wanted = { call: 'Watch', delivered: FLOODED.delivered, isOver };
+    for (const page of pages) await page.until((said) => isDeepStrictEqual(said.at(-1), wanted));
+    assert.deepEqual(await live.end(), [null]);
+  }
+  console.log(`${PROTOCOLS.join(' and ')}: the pages see a live run as it goes on, and its end`);
+
   await client.stop({});
   for (const [index, page] of pages.entries()) {
     await page.until((said) => said.some((one) => 'ended' in one || 'error' in one));
     const watched = played.slice(BEFORE).map((nodes, i) => ({ round: BEFORE + i, nodes }));
     assert.deepEqual(page.errors, []);
-    assert.deepEqual(page.said, [
-      { call: 'Values', nodes: played[BEFORE] },
-      ...watched.map((round) => ({ call: 'Watch', ...round })),
-      { call: 'Values', nodes: played[ROUNDS] },
-      { call: 'Watch', ended: true },
-    ]);
+    assert.deepEqual(
+      page.said.filter((one) => !('isOver' in one)),
+      [
+        { call: 'Values', nodes: played[BEFORE] },
+        ...watched.map((round) => ({ call: 'Watch', ...round })),
+        { call: 'Values', nodes: played[ROUNDS] },
+        { call: 'Watch', ended: true },
+      ],
+    );
     console.log(
       `${PROTOCOLS[index]}: the values of ${watched.length} rounds are the same as in memory`,
     );

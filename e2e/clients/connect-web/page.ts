@@ -9,6 +9,7 @@ import { HostService, type NodeValue } from '../../../src/base/gen/gossip/v1/hos
 export type Said =
   | { readonly call: 'Values'; readonly nodes: readonly Seen[] }
   | { readonly call: 'Watch'; readonly round: number; readonly nodes: readonly Seen[] }
+  | { readonly call: 'Watch'; readonly delivered: number; readonly isOver: boolean }
   | { readonly call: 'Watch'; readonly ended: true }
   | { readonly call: 'Values' | 'Watch'; readonly error: string };
 
@@ -43,8 +44,9 @@ async function values(): Promise<void> {
 
 async function watch(last: number): Promise<void> {
   try {
-    for await (const { round, nodes } of client.watch({}, { headers })) {
-      say({ call: 'Watch', round, nodes: nodes.map(seen) });
+    for await (const { round, nodes, live } of client.watch({}, { headers })) {
+      if (live) say({ call: 'Watch', delivered: live.delivered, isOver: live.isOver });
+      else say({ call: 'Watch', round, nodes: nodes.map(seen) });
       if (round === last) await values();
     }
     say({ call: 'Watch', ended: true });
