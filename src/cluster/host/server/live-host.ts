@@ -256,7 +256,7 @@ function createRun(
       else if (next < timerAt && endedAt === Infinity) {
         clearTimeout(timer);
         timerAt = next;
-        timer = setTimeout(onTimer, Math.ceil((next - now()) / 1000));
+        timer = setTimeout(onTimer, Math.max(1, Math.ceil((next - now()) / 1000)));
       }
     } catch (error) {
       stop(error);

@@ -11,8 +11,8 @@ import { clientOf } from './host.fixture.ts';
 
 /** For tests: the token of peers, and the id of every run. */
 export const [SECRET, RUN_ID] = ['a secret of peers', 41];
-/** For tests: a duration that no test waits for, in microseconds. */
-export const ENDLESS = 3600e6;
+/** A duration that no test waits for, in microseconds. */
+const ENDLESS = 3600e6;
 /** For tests: what the hosts of `liveFlood` count together for one item. It crosses each edge, and one of them twice. */
 export const FLOODED = { sent: 11, received: 11, delivered: 9 };
 
