@@ -1,4 +1,4 @@
-import { globSync, readFileSync, writeFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
@@ -10,7 +10,7 @@ import { rowsOf } from '../real-libraries/play.ts';
 
 /**
  * Floods. Once the first run is stored, the host of node 0 stops itself in the first half of a run. So the tests act in
- * mid run, however slow the machine is. It also counts the runs that it plays to their end.
+ * mid run, however slow the machine is. It also lists the runs that it plays to their end, each by its first draw.
  */
 const PROTOCOL = `import { appendFileSync, existsSync, globSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
@@ -23,6 +23,7 @@ export default {
   summary: 'floods, and stops its host once',
   start(node) {
     if (isFirst(node)) node.setTimer(20, null);
+    return node.random();
   },
   timeout(node) {
     if (node.now > 1000 || existsSync(cwd + 'stopped')) return;
@@ -31,7 +32,7 @@ export default {
     writeFileSync(cwd + 'stopped', '');
     process.kill(process.pid, 'SIGSTOP');
   },
-  end: (node) => isFirst(node) && appendFileSync(cwd + 'played', '.'),
+  end: (node) => isFirst(node) && appendFileSync(cwd + 'played', node.state + ' '),
   publish: spread,
   receive: (node, from, item) => node.deliver(item, from) && spread(node, item),
 };`;
@@ -68,6 +69,7 @@ function disturbed(disturb: (command: Stopped) => Promise<void>) {
     const traces = () => read('**/*_trace.csv.gz').map((bytes) => bytes.toString('base64'));
     const { child, ended } = startGossip(...args);
     let hosts: number[] = [];
+    let counted = 0;
     try {
       while (!hosts.some(isStopped)) {
         if (child.exitCode !== null) assert.unreachable(`no host stopped: ${(await ended).stderr}`);
@@ -79,9 +81,11 @@ function disturbed(disturb: (command: Stopped) => Promise<void>) {
       await disturb({
         ...{ runner: child.pid!, hosts, stopped: hosts.find(isStopped)!, ended },
         played() {
-          const { length } = readFileSync(join(folder, 'played'));
-          writeFileSync(join(folder, 'played'), '');
-          return length;
+          // All rehearsals have the same draws, and the first comes before any run.
+          const draws = readFileSync(join(folder, 'played'), 'utf8').trim().split(' ');
+          const before = counted;
+          counted = draws.filter((draw) => draw !== draws[0]).length;
+          return counted - before;
         },
         stored: (pattern) => read(pattern).length,
         resume: () => startGossip(...args, '--resume').ended,

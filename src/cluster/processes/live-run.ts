@@ -39,6 +39,8 @@ type Links = readonly (readonly proto.LiveLink[])[];
 
 /** The start is this long after the last host is prepared, plus twice the time that preparing took. */
 const LEAD = 50_000;
+/** For how long hosts rehearse, in milliseconds. */
+const REHEARSALS = 1000;
 
 /** Creates the live runs of hosts that are configured in this epoch. */
 export function createLiveRun(
@@ -48,6 +50,7 @@ export function createLiveRun(
   { watch }: ProcessWatcher,
 ): LiveRun {
   const { warmUp, duration } = configuration.time!;
+  let isRehearsed = false;
 
   async function play(
     { ask, onFacts }: Streams,
@@ -100,6 +103,8 @@ export function createLiveRun(
   return {
     repetition: 0,
     async play(repetition, onProgress) {
+      if (!isRehearsed) await watch('in the rehearsal', rehearse(hosts, epoch));
+      isRehearsed = true;
       const streams = openStreams(hosts, epoch);
       try {
         // The watcher takes every error for a failure of hosts, after which a run is played again.
@@ -115,6 +120,27 @@ export function createLiveRun(
       }
     },
   };
+}
+
+/** Has the hosts play runs in fast motion that count for nothing, so that they do not compile their code in the first. */
+async function rehearse(hosts: readonly Host[], epoch: bigint): Promise<void> {
+  const latencies = Array<number>(hosts.length ** 2).fill(0);
+  for (const end = performance.now() + REHEARSALS; performance.now() < end; ) {
+    const { ask, onFacts, close } = openStreams(hosts, epoch);
+    const { promise: ended, resolve } = Promise.withResolvers<void>();
+    let playing = hosts.length;
+    onFacts((_, { lateness }) => lateness && --playing === 0 && resolve());
+    try {
+      const value = { id: randomInt(2 ** 32), repetition: 0, latencies };
+      const clocks = await ask('clock', () => ({ case: 'prepare', value }));
+      await Promise.race([ended, ask(null, (host) => ({ case: 'start', value: clocks[host] }))]);
+    } catch {
+      // Fast motion may overload hosts. What fails for another reason fails in the run too.
+      return;
+    } finally {
+      close();
+    }
+  }
 }
 
 async function probeAll(ask: Streams['ask'], hosts: readonly Host[]): Promise<Links> {

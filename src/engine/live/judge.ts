@@ -11,9 +11,9 @@ import { LARGEST_LIVE_MESSAGE } from '../../model/time/settings.ts';
 import { BELIEFS } from '../events/beliefs.ts';
 import { createBroadcast } from '../events/broadcast.ts';
 import { createExchanges, EXCHANGE_KINDS } from '../events/exchanges.ts';
-import { MOST_LATENESS, type TimedMeasurements, type Timekeeping } from '../events/measurements.ts';
+import type { TimedMeasurements, Timekeeping } from '../events/measurements.ts';
 import { createTrafficMeter } from '../events/traffic.ts';
-import { createFactList, FACT, FACTS, type Trace, type TraceHead, WIDTH } from './trace.ts';
+import { createFactList, FACT, FACTS, isLate, type Trace, type TraceHead, WIDTH } from './trace.ts';
 
 /** What is measured in a live run, with the trace from which it follows. */
 export interface LiveMeasurements extends TimedMeasurements {
@@ -192,6 +192,8 @@ function timekeepingOf({ hosts, clockUncertainty }: TraceHead): Timekeeping {
   const [latenessP99, latenessMax] = (['p99', 'max'] as const).map(
     (name) => Math.max(...hosts.map(({ lateness }) => lateness[name])) / 1000,
   );
-  const isLate = latenessP99 > MOST_LATENESS.p99 || latenessMax > MOST_LATENESS.max;
-  return { latenessP99, latenessMax, isLate, clockUncertainty: clockUncertainty / 1000 };
+  return {
+    ...{ latenessP99, latenessMax, clockUncertainty: clockUncertainty / 1000 },
+    isLate: hosts.some(({ lateness }) => isLate(lateness)),
+  };
 }

@@ -3,6 +3,7 @@
  * follow from it. Times are whole microseconds, and those of facts count from the start of the nodes.
  */
 import type { HostConfiguration } from '../../model/index.ts';
+import { MOST_LATENESS } from '../events/measurements.ts';
 import type { NodeRange } from '../rounds/shards/shards.ts';
 
 /**
@@ -48,6 +49,11 @@ export interface Lateness {
   /** The 99th percentile, rounded up to 100 microseconds. */
   readonly p99: number;
   readonly max: number;
+}
+
+/** Checks whether a host was too busy to keep time. */
+export function isLate({ p99, max }: Lateness): boolean {
+  return p99 / 1000 > MOST_LATENESS.p99 || max / 1000 > MOST_LATENESS.max;
 }
 
 /** A process of a live run, with its nodes. */

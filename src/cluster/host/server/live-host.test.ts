@@ -89,6 +89,23 @@ timedTest('Watch streams a live run over gRPC, gRPC-web and Connect, to its end'
   }),
 );
 
+timedTest('a rehearsal of an hour ends by itself, and leaves no status and no counts', () =>
+  withHosts(2, async (hosts) => {
+    const driver = liveDriverOf(hosts);
+    await driver.configure();
+    const streams = driver.clients.map((client) => openLive(client));
+    const clocks = await Promise.all(streams.map(({ ask }) => ask(prepare(2, 0))));
+    for (const [host, stream] of streams.entries()) {
+      let answer = await stream.ask({ case: 'start', value: clocks[host] });
+      while (answer.lateness === undefined) answer = await stream.next();
+      stream.cancel();
+    }
+    assert.is((await driver.clients[0].inspect({})).live, undefined);
+    const { runs_total, sent_messages_total } = await scrape(hosts[0]);
+    assert.equal([runs_total, sent_messages_total], [0, 0]);
+  }),
+);
+
 timedTest('a run goes on while a watcher reads nothing', () =>
   withHosts(1, async (hosts) => {
     const driver = liveDriverOf(hosts);
@@ -267,7 +284,6 @@ timedTest('wrong steps are invalid arguments, and leave the host working', () =>
     await refused([start(clock())], /^step must be/);
     await refused([prepare(1)], /in epoch 2/, 2);
     await refused([prepare(2)], /^latencies must be 1 numbers/);
-    await refused([prepare(1, 0)], /^repetition must be 1/);
     const [request] = liveRequests([hosts[0].peerAddress], liveFlood(), 2);
     const calls: [() => Promise<unknown>, RegExp][] = [
       [() => client.configure({ ...request, live: '{' }), /^live must be plain data/],

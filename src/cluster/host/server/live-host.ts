@@ -1,33 +1,21 @@
-/** The part of a host that plays live runs: it joins a hosted run with the host's clock, its peers and its runner. */
+/** The part of a host that plays live runs: it answers the steps of its runner, and the probes of its peers. */
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
 import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
-import { MOST_LATENESS } from '../../../engine/events/measurements.ts';
-import type { NodeRange } from '../../../engine/index.ts';
-import { createHostedRun, type HostedCounts } from '../../../engine/live/hosted-run.ts';
-import { type Lateness, onHosts, WIDTH } from '../../../engine/live/trace.ts';
-import { MOST_LIVE_HOSTS } from '../../../model/time/settings.ts';
+import type { HostedCounts } from '../../../engine/live/hosted-run.ts';
 import type { TcpTransport } from '../../transport/tcp.ts';
 import {
   type ExchangeRequest,
   type ExchangeResult,
-  garbage,
   type MessageHandler,
   refused,
-  type TransportError,
 } from '../../transport/transport.ts';
-import { decodeEnvelope, encodeEnvelope } from '../converters/envelope.ts';
+import { decodeEnvelope } from '../converters/envelope.ts';
 import { clock, probe } from './clock.ts';
+import { type ClockedRun, createClockedRun, type LiveStatus, processesOf } from './clocked-run.ts';
 import type { Configured } from './configuration.ts';
 
 type Answer = MessageInitShape<typeof proto.PlayLiveResponseSchema>;
-
-/** See LiveStatus in host.proto. */
-export interface LiveStatus
-  extends Readonly<HostedCounts>,
-    Omit<proto.LiveStatus, '$typeName' | '$unknown' | 'lateness' | keyof HostedCounts> {
-  readonly lateness: Lateness;
-}
 
 /** Plays the live runs of a process, one at a time. */
 export interface LiveHost {
@@ -64,7 +52,7 @@ export function createLiveHost(
 ): LiveHost {
   const watchers = new Set<() => void>();
   /** The run in progress. Of earlier ones, only the last status and the totals are kept. */
-  let latest: Run | undefined;
+  let latest: ClockedRun | undefined;
   let last: LiveStatus | undefined;
   let past = { runs: 0, sent: 0, sentBytes: 0, received: 0, delivered: 0 };
 
@@ -97,7 +85,7 @@ export function createLiveHost(
     return { links: await Promise.all(links) };
   }
 
-  async function* report(run: Run): AsyncGenerator<Answer> {
+  async function* report(run: ClockedRun): AsyncGenerator<Answer> {
     for (let isOver = false; !isOver; ) {
       isOver = await run.wait(REPORT);
       if (!isOver) for (const watcher of watchers) watcher();
@@ -117,7 +105,7 @@ export function createLiveHost(
   return {
     async *play(requests) {
       const steps = requests[Symbol.asyncIterator]();
-      let run: Run | undefined;
+      let run: ClockedRun | undefined;
       const stop = () => run?.stop();
       try {
         for (let next = steps.next(); ; ) {
@@ -131,7 +119,7 @@ export function createLiveHost(
           if (step.case === 'probe') {
             yield { answer: { case: 'links', value: await linksOf(configuration) } };
           } else if (step.case === 'prepare' && run === undefined) {
-            run = createRun(tcp, configuration, step.value, onStop);
+            run = createClockedRun(tcp, configuration, step.value, onStop);
             latest?.stop(new GossipError('failed', 'another run has replaced this one'));
             latest = run;
             yield { answer: { case: 'clock', value: clock() } };
@@ -162,169 +150,5 @@ export function createLiveHost(
       latest?.stop(new GossipError('failed', reason));
       last = undefined;
     },
-  };
-}
-
-/** Returns the processes of a configuration, in the order of their nodes. Throws GossipError `input` if they do not fit. */
-function processesOf({ peers }: Configured): (NodeRange & { readonly address: string })[] {
-  const sorted = peers.toSorted((a, b) => a.first - b.first);
-  const groups = [...Map.groupBy(sorted, ({ address }) => address)];
-  const processes = groups.map(([address, all]) => ({
-    address,
-    first: all[0].first,
-    end: all.at(-1)!.end,
-  }));
-  if (processes.some(({ first }, index) => first !== (processes[index - 1]?.end ?? 0))) {
-    throw inputError('peers: in a live run, the nodes of each process must be adjacent');
-  }
-  if (processes.length <= MOST_LIVE_HOSTS) return processes;
-  throw inputError(`peers: a live run has at most ${MOST_LIVE_HOSTS} processes`);
-}
-
-function judged(lateness: Lateness): Pick<LiveStatus, 'lateness' | 'isLate'> {
-  const { p99, max } = MOST_LATENESS;
-  return { lateness, isLate: lateness.p99 / 1000 > p99 || lateness.max / 1000 > max };
-}
-
-type Run = ReturnType<typeof createRun>;
-
-/** Creates a run that takes messages, and plays once it is started. */
-function createRun(
-  tcp: TcpTransport,
-  configuration: Configured,
-  preparation: proto.LivePreparation,
-  onStop: () => void,
-) {
-  const { id, repetition, latencies } = preparation;
-  const { graph, ranges } = configuration;
-  const { warmUp, duration } = configuration.time!;
-  const processes = processesOf(configuration);
-  const count = processes.length;
-  const nodes = processes.find(({ first }) => ranges.some((range) => range.first === first));
-  if (nodes === undefined) throw inputError('nodes must be those of one process');
-  if (repetition < 1) throw inputError('repetition must be 1 or greater');
-  if (latencies.length !== count ** 2) throw inputError(`latencies must be ${count ** 2} numbers`);
-  const measured = onHosts(
-    configuration,
-    processes.map((one, row) => ({
-      ...one,
-      latencies: latencies.slice(row * count, (row + 1) * count),
-    })),
-  );
-  const { regionOf } = measured.time!.network.measured!;
-  let [begin, endedAt] = [Infinity, Infinity];
-  let failure: unknown;
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let [timerAt, isWoken] = [Infinity, false];
-  let onEnd = () => {};
-
-  const now = () => Math.floor(clock() - begin);
-  const hosted = createHostedRun(measured, repetition, {
-    ...{ nodes, clock: now },
-    transmit(envelope, bytes) {
-      const { address } = processes[regionOf[envelope.to]];
-      if (endedAt === Infinity) tcp.post(address, encodeEnvelope(id, envelope), bytes, onLost);
-    },
-  });
-
-  function onLost(error: TransportError): void {
-    const text =
-      error.refusal === 'overloaded'
-        ? `${error.message}: send less, by smaller or fewer items (--item-size, --item-interval) or a limited uplink (--upload)`
-        : `messages to a peer may be lost: ${error.message}`;
-    stop(new GossipError('failed', text, { cause: error }));
-  }
-
-  function stop(error?: unknown): void {
-    if (endedAt < Infinity) return;
-    [endedAt, failure] = [Math.max(0, now()), error];
-    clearTimeout(timer);
-    // Frees the facts, even if the runner never reads again.
-    if (error !== undefined) hosted.take();
-    onStop();
-    onEnd();
-  }
-
-  /** Plays what is due, and has itself called again. */
-  function advance(): void {
-    if (endedAt < Infinity || begin === Infinity) return;
-    try {
-      const next = hosted.advance();
-      if (next === null) hosted.end();
-      if (next === null) stop();
-      else if (next <= now()) wake();
-      else if (next < timerAt && endedAt === Infinity) {
-        clearTimeout(timer);
-        timerAt = next;
-        timer = setTimeout(onTimer, Math.max(1, Math.ceil((next - now()) / 1000)));
-      }
-    } catch (error) {
-      stop(error);
-    }
-  }
-
-  function onTimer(): void {
-    timerAt = Infinity;
-    advance();
-  }
-
-  /** Advances after the sockets have been read. */
-  function wake(): void {
-    if (isWoken) return;
-    isWoken = true;
-    setImmediate(() => {
-      isWoken = false;
-      advance();
-    });
-  }
-
-  return {
-    stop,
-    /** Returns false if it has been started before, or the time is more than a minute away. */
-    start(time: number): boolean {
-      if (begin < Infinity || !(Math.abs(time - clock()) < 60e6)) return false;
-      begin = time;
-      advance();
-      return true;
-    },
-    receive(bytes: Uint8Array): void {
-      const envelope = decodeEnvelope(endedAt === Infinity ? id : undefined, bytes);
-      if (envelope === null) return;
-      const { from, to } = envelope;
-      if (from >= graph.nodeCount || from === to || to < nodes.first || to >= nodes.end) {
-        throw garbage(`this host takes no message from node ${from} to node ${to}`);
-      }
-      try {
-        hosted.receive(envelope);
-      } catch (cause) {
-        stop(inputError((cause as Error).message, { cause }));
-      }
-      wake();
-    },
-    /** Waits for some milliseconds or the end. Returns whether the run is over, and throws if it has failed. */
-    async wait(milliseconds: number): Promise<boolean> {
-      const { promise, resolve } = Promise.withResolvers<void>();
-      const pause = setTimeout(resolve, endedAt < Infinity ? 0 : milliseconds);
-      onEnd = resolve;
-      await promise;
-      clearTimeout(pause);
-      if (failure !== undefined) throw failure;
-      return endedAt < Infinity;
-    },
-    take(isLast: boolean): MessageInitShape<typeof proto.LiveFactsSchema>[] {
-      const { facts, until } = hosted.take();
-      const pieces = facts.map((piece) => ({
-        facts: new Uint8Array(piece.buffer, piece.byteOffset, piece.byteLength),
-        until: piece.at(-WIDTH),
-      }));
-      const last = { ...pieces.pop(), until, ...(isLast && { lateness: hosted.lateness() }) };
-      return [...pieces, last];
-    },
-    status: (): LiveStatus => ({
-      ...{ ...hosted.counts, repetition, warmUp, duration, ...judged(hosted.lateness()) },
-      time: Math.max(0, Math.min(now(), endedAt, warmUp + duration)),
-      queuedBytes: tcp.queued(),
-      isOver: endedAt < Infinity,
-    }),
   };
 }

@@ -54,11 +54,12 @@ export function openLive(client: ReturnType<typeof clientOf>, epoch = 1) {
   const leaving = new AbortController();
   const answers = client.playLive(steps, { signal: leaving.signal })[Symbol.asyncIterator]();
   const send = (step: Step) => void steps.write({ epoch: BigInt(epoch), step });
+  const next = async (): Promise<unknown> => (await answers.next()).value.answer.value;
   return {
-    send,
-    async ask(step: Step): Promise<unknown> {
+    ...{ send, next },
+    ask(step: Step): Promise<unknown> {
       send(step);
-      return (await answers.next()).value.answer.value;
+      return next();
     },
     /** Reads to the end of the stream. Resolves with its error, or with null. */
     async ended(): Promise<unknown> {

@@ -1,7 +1,8 @@
 /** The metrics of a host for Prometheus. */
 import type { Metric } from '../../telemetry/metrics.ts';
 import type { Transport } from '../../transport/index.ts';
-import type { LiveHost, LiveStatus } from './live-host.ts';
+import type { LiveStatus } from './clocked-run.ts';
+import type { LiveHost } from './live-host.ts';
 
 /** The name and the help of a counter, by its field. */
 type Counters<Field extends string> = Readonly<Record<Field, readonly [string, string]>>;

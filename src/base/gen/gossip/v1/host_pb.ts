@@ -1090,7 +1090,8 @@ export type LivePreparation = Message<"gossip.v1.LivePreparation"> & {
   id: number;
 
   /**
-   * From 1.
+   * From 1. With 0, the host rehearses: it plays in fast motion for at most 200 ms, so that its code is compiled before
+   * the first run. Watchers and metrics do not show that.
    *
    * @generated from field: uint32 repetition = 2;
    */

@@ -1,0 +1,198 @@
+/** One live run on a host: the nodes of a hosted run, joined with the host's clock, timers and connections. */
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
+import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
+import type { NodeRange } from '../../../engine/index.ts';
+import { createHostedRun, type HostedCounts } from '../../../engine/live/hosted-run.ts';
+import { isLate, type Lateness, onHosts, WIDTH } from '../../../engine/live/trace.ts';
+import { MOST_LIVE_HOSTS } from '../../../model/time/settings.ts';
+import type { TcpTransport } from '../../transport/tcp.ts';
+import { garbage, type MessageHandler, type TransportError } from '../../transport/transport.ts';
+import { decodeEnvelope, encodeEnvelope } from '../converters/envelope.ts';
+import { clock } from './clock.ts';
+import type { Configured } from './configuration.ts';
+
+/** See LiveStatus in host.proto. */
+export interface LiveStatus
+  extends Readonly<HostedCounts>,
+    Omit<proto.LiveStatus, '$typeName' | '$unknown' | 'lateness' | keyof HostedCounts> {
+  readonly lateness: Lateness;
+}
+
+/** A run that has been prepared. */
+export interface ClockedRun {
+  /** Starts the nodes at a time of `clock`. Returns false if they were started before, or it is more than a minute away. */
+  start(time: number): boolean;
+  /** Takes a message of a peer. */
+  readonly receive: MessageHandler;
+  /** Waits for some milliseconds or the end. Returns whether the run is over, and throws if it has failed. */
+  wait(milliseconds: number): Promise<boolean>;
+  /** Returns the facts since the last call, in at least one message. */
+  take(isLast: boolean): MessageInitShape<typeof proto.LiveFactsSchema>[];
+  /** Returns undefined for a rehearsal. */
+  status(): LiveStatus | undefined;
+  /** Ends the run, unless it is over. With an error, it fails. */
+  stop(error?: unknown): void;
+}
+
+/** The longest real time of a rehearsal, in microseconds. */
+const REHEARSAL = 200_000;
+
+/** Returns the processes of a configuration, in the order of their nodes. Throws GossipError `input` if they do not fit. */
+export function processesOf({ peers }: Configured): (NodeRange & { readonly address: string })[] {
+  const sorted = peers.toSorted((a, b) => a.first - b.first);
+  const groups = [...Map.groupBy(sorted, ({ address }) => address)];
+  const processes = groups.map(([address, all]) => ({
+    address,
+    first: all[0].first,
+    end: all.at(-1)!.end,
+  }));
+  if (processes.some(({ first }, index) => first !== (processes[index - 1]?.end ?? 0))) {
+    throw inputError('peers: in a live run, the nodes of each process must be adjacent');
+  }
+  if (processes.length <= MOST_LIVE_HOSTS) return processes;
+  throw inputError(`peers: a live run has at most ${MOST_LIVE_HOSTS} processes`);
+}
+
+/** Creates a run that takes messages, and plays once it is started. Throws GossipError `input` for a wrong preparation. */
+export function createClockedRun(
+  tcp: TcpTransport,
+  configuration: Configured,
+  preparation: proto.LivePreparation,
+  onStop: () => void,
+): ClockedRun {
+  const { id, repetition, latencies } = preparation;
+  const { graph, ranges } = configuration;
+  const { warmUp, duration } = configuration.time!;
+  const processes = processesOf(configuration);
+  const count = processes.length;
+  const nodes = processes.find(({ first }) => ranges.some((range) => range.first === first));
+  if (nodes === undefined) throw inputError('nodes must be those of one process');
+  if (latencies.length !== count ** 2) throw inputError(`latencies must be ${count ** 2} numbers`);
+  const measured = onHosts(
+    configuration,
+    processes.map((one, row) => ({
+      ...one,
+      latencies: latencies.slice(row * count, (row + 1) * count),
+    })),
+  );
+  const { regionOf } = measured.time!.network.measured!;
+  let [begin, endedAt] = [Infinity, Infinity];
+  let failure: unknown;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let [timerAt, isWoken] = [Infinity, false];
+  let onEnd = () => {};
+
+  const speed = repetition === 0 ? Math.max(1, (warmUp + duration) / REHEARSAL) : 1;
+  const now = () => Math.floor((clock() - begin) * speed);
+  const hosted = createHostedRun(measured, repetition, {
+    ...{ nodes, clock: now },
+    transmit(envelope, bytes) {
+      const { address } = processes[regionOf[envelope.to]];
+      if (endedAt === Infinity) tcp.post(address, encodeEnvelope(id, envelope), bytes, onLost);
+    },
+  });
+
+  function onLost(error: TransportError): void {
+    const text =
+      error.refusal === 'overloaded'
+        ? `${error.message}: send less, by smaller or fewer items (--item-size, --item-interval) or a limited uplink (--upload)`
+        : `messages to a peer may be lost: ${error.message}`;
+    stop(new GossipError('failed', text, { cause: error }));
+  }
+
+  function stop(error?: unknown): void {
+    if (endedAt < Infinity) return;
+    [endedAt, failure] = [Math.max(0, now()), error];
+    clearTimeout(timer);
+    // Frees the facts, even if the runner never reads again.
+    if (error !== undefined) hosted.take();
+    onStop();
+    onEnd();
+  }
+
+  /** Plays what is due, and has itself called again. */
+  function advance(): void {
+    if (endedAt < Infinity || begin === Infinity) return;
+    try {
+      const next = hosted.advance();
+      if (next === null) hosted.end();
+      if (next === null) stop();
+      else if (next <= now()) wake();
+      else if (next < timerAt && endedAt === Infinity) {
+        clearTimeout(timer);
+        timerAt = next;
+        timer = setTimeout(onTimer, Math.max(1, Math.ceil((next - now()) / speed / 1000)));
+      }
+    } catch (error) {
+      stop(error);
+    }
+  }
+
+  function onTimer(): void {
+    timerAt = Infinity;
+    advance();
+  }
+
+  /** Advances after the sockets have been read. */
+  function wake(): void {
+    if (isWoken) return;
+    isWoken = true;
+    setImmediate(() => {
+      isWoken = false;
+      advance();
+    });
+  }
+
+  return {
+    stop,
+    start(time) {
+      if (begin < Infinity || !(Math.abs(time - clock()) < 60e6)) return false;
+      begin = time;
+      advance();
+      return true;
+    },
+    receive(bytes) {
+      const envelope = decodeEnvelope(endedAt === Infinity ? id : undefined, bytes);
+      if (envelope === null) return;
+      const { from, to } = envelope;
+      if (from >= graph.nodeCount || from === to || to < nodes.first || to >= nodes.end) {
+        throw garbage(`this host takes no message from node ${from} to node ${to}`);
+      }
+      try {
+        hosted.receive(envelope);
+      } catch (cause) {
+        stop(inputError((cause as Error).message, { cause }));
+      }
+      wake();
+    },
+    async wait(milliseconds) {
+      const { promise, resolve } = Promise.withResolvers<void>();
+      const pause = setTimeout(resolve, endedAt < Infinity ? 0 : milliseconds);
+      onEnd = resolve;
+      await promise;
+      clearTimeout(pause);
+      if (failure !== undefined) throw failure;
+      return endedAt < Infinity;
+    },
+    take(isLast) {
+      const { facts, until } = hosted.take();
+      const pieces = facts.map((piece) => ({
+        facts: new Uint8Array(piece.buffer, piece.byteOffset, piece.byteLength),
+        until: piece.at(-WIDTH),
+      }));
+      const last = { ...pieces.pop(), until, ...(isLast && { lateness: hosted.lateness() }) };
+      return [...pieces, last];
+    },
+    status() {
+      if (repetition === 0) return undefined;
+      const lateness = hosted.lateness();
+      return {
+        ...{ ...hosted.counts, repetition, warmUp, duration, lateness, isLate: isLate(lateness) },
+        time: Math.max(0, Math.min(now(), endedAt, warmUp + duration)),
+        queuedBytes: tcp.queued(),
+        isOver: endedAt < Infinity,
+      };
+    },
+  };
+}
