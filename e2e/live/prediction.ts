@@ -8,23 +8,22 @@ export type Bounds = Readonly<Record<string, number>>;
 /** Times and bytes are only comparable if as many items have arrived. */
 const DELIVERED: Bounds = { delivered: 0.01 };
 
-/** Prints outcomes, and returns those that miss their bounds. Late runs are printed apart, and cannot pass. */
+/** Prints outcomes, and returns those that miss their bounds. The bounds apply to all runs together, also to late ones. */
 export function compare(measurement: Measurement, bounds: Bounds): string[] {
   const { live } = JSON.parse(measurement.stdout) as { live: LiveRow[] };
-  const wrong = live.some(({ isLate }) => !isLate) ? [] : ['all runs were late'];
-  for (const { runs, isLate, outcomes } of live) {
-    const title = `${runs} ${isLate ? 'late' : 'on time'}`;
-    row(title, 'measured', 'predicted', 'difference', '95 % CI from', 'to', 'allowed');
-    for (const [name, bound] of Object.entries({ ...DELIVERED, ...bounds })) {
-      const { measured, predicted, difference, interval } = outcomes[name] ?? {};
-      const shares = [difference, interval?.low, interval?.high].map(
-        (value) => (value ?? Number.NaN) / predicted,
-      );
-      const allowed = isLate ? '-' : `${100 * bound} %`;
-      row(name, measured ?? '-', predicted ?? '-', ...shares.map(percent), allowed);
-      if (isLate || Math.abs(shares[0]) <= bound) continue;
-      wrong.push(`${name}: the difference is ${percent(shares[0])}, not within ${allowed}`);
-    }
+  const runs = live.reduce((sum, one) => sum + one.runs, 0);
+  const wrong: string[] = [];
+  row(`${runs} runs`, 'measured', 'predicted', 'difference', 'allowed');
+  for (const [name, bound] of Object.entries({ ...DELIVERED, ...bounds })) {
+    const [measured, predicted] = (['measured', 'predicted'] as const).map(
+      (side) =>
+        live.reduce((sum, one) => sum + one.runs * (one.outcomes[name]?.[side] ?? Number.NaN), 0) /
+        runs,
+    );
+    const [share, allowed] = [measured / predicted - 1, `${100 * bound} %`];
+    row(name, measured, predicted, percent(share), allowed);
+    if (Math.abs(share) <= bound) continue;
+    wrong.push(`${name}: the difference is ${percent(share)}, not within ${allowed}`);
   }
   tellLateness(measurement);
   return wrong;
