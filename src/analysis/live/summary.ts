@@ -9,6 +9,9 @@ import { nameText } from '../compare/trend/words.ts';
 import { latenciesOf } from './latencies.ts';
 import type { LiveRun, LiveSample } from './predict.ts';
 
+/** The fewest runs whose difference has an interval: of the default 5, one or two are often late. */
+export const FEWEST_LIVE_RUNS = 3;
+
 /** An outcome over some live runs and over their predictions, in its unit. */
 export interface LiveOutcome {
   /** The means over the runs that have a value; null if none has. */
@@ -17,9 +20,9 @@ export interface LiveOutcome {
   /** The numbers of these runs. */
   readonly measuredRuns: number;
   readonly predictedRuns: number;
-  /** Measured - predicted; null for late runs, and if a run or its prediction has no value. */
+  /** Measured - predicted; null if a run or its prediction has no value. That of late runs includes their lateness. */
   readonly difference: number | null;
-  /** Its 95 % confidence interval (Welch); null with fewer than 5 runs, or if neither side varies. */
+  /** Its 95 % confidence interval (Welch); null with fewer than 3 runs, or if neither side varies. */
   readonly interval: Interval | null;
 }
 
@@ -132,20 +135,20 @@ function rowOf(sample: LiveSample, name: string, isLate: boolean): LiveRow {
     clockUncertaintyMs: most((run) => run.clock_uncertainty_ms),
     latenessP99Ms: most((run) => run.lateness_p99_ms),
     latenessMaxMs: most((run) => run.lateness_max_ms),
-    outcomes: Object.fromEntries(compared.map(({ name }) => [name, outcomeOf(runs, name, isLate)])),
+    outcomes: Object.fromEntries(compared.map(({ name }) => [name, outcomeOf(runs, name)])),
   };
 }
 
-function outcomeOf(runs: readonly LiveRun[], name: OutcomeName, isLate: boolean): LiveOutcome {
+function outcomeOf(runs: readonly LiveRun[], name: OutcomeName): LiveOutcome {
   const measured = runs.flatMap((run) => run[name] ?? []);
   const predicted = runs.flatMap((run) => run.predicted?.[name] ?? []);
   // Runs without a time are the slowest, so a difference of the others would mislead.
-  const isCompared = !isLate && measured.length + predicted.length === 2 * runs.length;
+  const isCompared = measured.length + predicted.length === 2 * runs.length;
   return {
     measured: measured.length === 0 ? null : mean(measured),
     predicted: predicted.length === 0 ? null : mean(predicted),
     ...{ measuredRuns: measured.length, predictedRuns: predicted.length },
     difference: isCompared ? mean(measured) - mean(predicted) : null,
-    interval: isCompared ? differenceInterval(measured, predicted) : null,
+    interval: isCompared ? differenceInterval(measured, predicted, FEWEST_LIVE_RUNS) : null,
   };
 }

@@ -1,5 +1,4 @@
 /** Predicted beside measured, as tables and sentences. */
-import { FEWEST_FOR_INTERVAL } from '../../base/statistics/index.ts';
 import { MOST_LATENESS } from '../../engine/events/measurements.ts';
 import { OUTCOME, type OutcomeName } from '../../simulation/record/outcomes.ts';
 import type { Cell } from '../../simulation/storage/index.ts';
@@ -8,7 +7,16 @@ import { notationOf, rateDigits } from '../compare/texts/amounts.ts';
 import type { TextTable } from '../compare/texts/index.ts';
 import { rangeText } from '../compare/texts/numbers.ts';
 import { headOf, meaningsOf } from '../compare/texts/timed-columns.ts';
-import type { LiveOutcome, LivePart, LiveRow, LiveSummary } from './summary.ts';
+import {
+  FEWEST_LIVE_RUNS,
+  type LiveOutcome,
+  type LivePart,
+  type LiveRow,
+  type LiveSummary,
+} from './summary.ts';
+
+/** For the caption of a table or figure with differences of late runs. */
+export const LATE_DIFFERENCE = "The difference of late runs includes the hosts' lateness.";
 
 /** Returns "flood: 4 runs", or "flood: 1 late run". */
 export function rowTitle({ name, runs, isLate }: LiveRow): string {
@@ -19,7 +27,7 @@ export function rowTitle({ name, runs, isLate }: LiveRow): string {
 export function liveTables({ parts }: LiveSummary): TextTable[] {
   return parts.map((part) => {
     const { row, shown } = part;
-    const count = !isPredicted(part) ? 2 : row.isLate ? 3 : 5;
+    const count = isPredicted(part) ? 5 : 2;
     const measured = row.isLate ? 'measured (late)' : 'measured';
     const head = ['outcome', measured, 'predicted', 'difference (95 % CI)', 'relative'];
     const rows = shown.map((name) => {
@@ -67,7 +75,7 @@ function differenceText({ difference, interval }: LiveOutcome, name: OutcomeName
         symbol: '',
       });
   const note = ends.map((end) => signed(end, digits)).join(' to ');
-  const why = runs < FEWEST_FOR_INTERVAL ? '' : ' (no variation)';
+  const why = runs < FEWEST_LIVE_RUNS ? '' : ' (no variation)';
   return `${signed(difference, digits)}${symbol}${note ? ` (${note})` : why}`;
 }
 
@@ -84,8 +92,8 @@ export function lateSentences({ parts }: LiveSummary): string[] {
   const runsOf = (rows: readonly LiveRow[]) => rows.reduce((sum, { runs }) => sum + runs, 0);
   return [
     `${lateText(runsOf(late), runsOf(all))}: hosts were too busy to keep time.`,
-    `Late runs describe the hosts, not the protocol, so they enter no difference, ranking, trend or choice. In them, ${latenessText(late)}; the limits are ${MOST_LATENESS.p99} ms and ${MOST_LATENESS.max} ms.`,
-    'To keep time, stop other programs, use more cores or machines, start fewer processes than there are cores, give each host fewer nodes, or send fewer or smaller items.',
+    `Late runs describe the hosts as well as the protocol, so they enter no ranking, trend or choice. In them, ${latenessText(late)}; the limits are ${MOST_LATENESS.p99} ms and ${MOST_LATENESS.max} ms.`,
+    'To keep time, stop other programs, use more cores or machines, leave each host a core of its own, give it fewer nodes, or send fewer or smaller items.',
   ];
 }
 
@@ -129,7 +137,7 @@ export function hostSentences({ parts }: LiveSummary): string[] {
         `${name === 'faults' ? '' : `${name} `}${[...new Set(entries.map(([, value]) => value))].join(' or ')}${entries.length < rows.length ? ' (not in all runs)' : ''}`,
     );
     return [
-      `${measurements.size > 1 ? `Measurement ${measurement} ran` : 'Measured'} on ${processes} process${processes === '1' ? '' : 'es'}, with median one-way latencies of ${latencies.join(' and ')}.`,
+      `${measurements.size > 1 ? `Measurement ${measurement} ran` : 'Measured'} on ${processes} host${processes === '1' ? '' : 's'}, with median one-way latencies of ${latencies.join(' and ')}.`,
       emulated.length > 0 ? `Emulated on top: ${emulated.join('; ')}.` : 'Nothing was emulated.',
       `Clocks differed by at most ${mostOf(rows, 'clockUncertaintyMs')} after their correction.`,
       ...(onTime.length === 0 ? [] : [`In the runs that kept time, ${latenessText(onTime)}.`]),
@@ -147,7 +155,7 @@ export function hostSentences({ parts }: LiveSummary): string[] {
 /** Says what was played where, and explains the tables. */
 export function liveCaption(summary: LiveSummary): string[] {
   const { parts, setting } = summary;
-  const rows = parts.filter((part) => isPredicted(part) && !part.row.isLate).map(({ row }) => row);
+  const rows = parts.filter(isPredicted).map(({ row }) => row);
   const isPart = parts.some(({ row, shown }) =>
     shown.some((name) => {
       const { measuredRuns, predictedRuns } = row.outcomes[name]!;
@@ -159,10 +167,11 @@ export function liveCaption(summary: LiveSummary): string[] {
     parts.some(isPredicted) &&
       'predicted: the same runs in the event engine, with the latencies that each measured.',
     rows.length > 0 && 'difference: measured - predicted; relative: as a share of predicted.',
-    rows.some(({ runs }) => runs >= FEWEST_FOR_INTERVAL) &&
+    rows.some(({ isLate }) => isLate) && LATE_DIFFERENCE,
+    rows.some(({ runs }) => runs >= FEWEST_LIVE_RUNS) &&
       "Each 95 % confidence interval (Welch's) is for further runs on the same hosts.",
-    rows.some(({ runs }) => runs < FEWEST_FOR_INTERVAL) &&
-      `Intervals need at least ${FEWEST_FOR_INTERVAL} runs that kept time; without one, a difference may be chance.`,
+    rows.some(({ runs }) => runs < FEWEST_LIVE_RUNS) &&
+      `Intervals need at least ${FEWEST_LIVE_RUNS} runs in a table; without one, a difference may be chance.`,
     isPart && '(n of N): only n runs have a value, so there is no difference.',
   ];
   return [

@@ -68,13 +68,14 @@ export function meanInterval(
 
 /**
  * Computes the 95 % confidence interval of mean(one) - mean(other) for independent samples (Welch). Returns null if one
- * has fewer than FEWEST_FOR_INTERVAL values, or if neither varies beyond errors of rounding.
+ * has fewer than `fewest` values, which must be 2 or more, or if neither varies beyond errors of rounding.
  */
 export function differenceInterval(
   one: ArrayLike<number>,
   other: ArrayLike<number>,
+  fewest = FEWEST_FOR_INTERVAL,
 ): Interval | null {
-  if (Math.min(one.length, other.length) < FEWEST_FOR_INTERVAL) return null;
+  if (Math.min(one.length, other.length) < fewest) return null;
   const [a, b] = [one, other].map((values) => standardDeviation(values) ** 2 / values.length);
   const error = Math.sqrt(a + b);
   if (!(error > 1e-12 * (Math.abs(mean(one)) + Math.abs(mean(other))))) return null;

@@ -4,8 +4,8 @@ import { visibleLine } from '../../../base/errors/index.ts';
 import { curveTime } from '../../../engine/events/measurements.ts';
 import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { headOf } from '../../compare/texts/timed-columns.ts';
-import type { LivePart, LiveSummary } from '../../live/summary.ts';
-import { hostSentences, isPredicted, rowTitle } from '../../live/texts.ts';
+import { FEWEST_LIVE_RUNS, type LivePart, type LiveSummary } from '../../live/summary.ts';
+import { hostSentences, isPredicted, LATE_DIFFERENCE, rowTitle } from '../../live/texts.ts';
 import { createSpreadCollector } from '../spread.ts';
 import { valueAxis, withUnit } from './axes.ts';
 import type { Canvas, Figure } from './canvas.ts';
@@ -30,7 +30,7 @@ export function liveFigures(summary: LiveSummary): Figure[] {
       : []),
     ...(parts.some(({ row }) => row.isLate)
       ? [
-          'In late runs, hosts were too busy to keep time: they describe the hosts, not the protocol, and get no difference.',
+          'In late runs, hosts were too busy to keep time: they describe the hosts as well as the protocol.',
         ]
       : []),
     ...summary.setting,
@@ -132,7 +132,7 @@ function differencesFigure(parts: readonly LivePart[]): Drawing | null {
       const ends = interval && { low: percent(interval.low), high: percent(interval.high) };
       return { name, spot: spotOf(null, { value: percent(difference), interval: ends }) };
     });
-    return points.length === 0 ? [] : { title: titleOf(part), points };
+    return points.length === 0 ? [] : { part, points };
   });
   if (drawn.length === 0) return null;
   const spots = drawn.flatMap(({ points }) => points.map(({ spot }) => spot));
@@ -140,9 +140,10 @@ function differencesFigure(parts: readonly LivePart[]): Drawing | null {
 
   function draw(canvas: Canvas): SVGSVGElement {
     const { palette, isNarrow } = canvas;
+    const { measuredOf } = stylesOf(canvas, parts, false);
     const panels = drawn.map(
-      ({ title, points }): GridPanel => ({
-        ...{ title, x, xLabel: 'measured - predicted (% of predicted)' },
+      ({ part, points }): GridPanel => ({
+        ...{ title: titleOf(part), x, xLabel: 'measured - predicted (% of predicted)' },
         rows: points.map(({ name }) => headOf(name)),
         marks(toX, toY, { y1, y2 }) {
           const placed = points.map(({ spot: { y, low, high } }, at) => ({
@@ -150,11 +151,7 @@ function differencesFigure(parts: readonly LivePart[]): Drawing | null {
           }));
           return [
             ruleX([toX(0)], { y1, y2, stroke: palette.ink }),
-            ...lineMarks(
-              [{ style: { color: SERIES[0], symbol: 'circle' }, spots: placed }],
-              palette,
-              true,
-            ),
+            ...lineMarks([{ style: measuredOf(part), spots: placed }], palette, true),
           ];
         },
       }),
@@ -168,10 +165,11 @@ function differencesFigure(parts: readonly LivePart[]): Drawing | null {
   }
   const sentences = [
     'Difference of the means, as a share of the predicted mean, where that is not 0.',
+    drawn.some(({ part }) => part.row.isLate) && LATE_DIFFERENCE,
     spots.some(({ low }) => !Number.isNaN(low)) &&
       "Bars: 95 % confidence intervals of the difference (Welch's), which a point may hide. If a bar crosses 0, the difference is not significant.",
     spots.some(({ low }) => Number.isNaN(low)) &&
-      'There is no bar with fewer than 5 runs, or without variation.',
+      `There is no bar with fewer than ${FEWEST_LIVE_RUNS} runs, or without variation.`,
   ];
   return { caption: sentences.filter(Boolean).join(' '), draw };
 }

@@ -54,11 +54,11 @@ export function liveMethods(live: LiveSummary, hasModel: boolean): string[] {
   );
   return [
     paragraph([
-      'In a live run, the nodes were spread over processes, ran on real timers, and sent all messages over TCP, padded to their size. Senders emulated what the settings ask for on top of the real network.',
+      'In a live run, the nodes were spread over hosts (processes or pods), ran on real timers, and sent all messages over TCP, padded to their size. Senders emulated what the settings ask for on top of the real network.',
       'The seed decides the sources of items, the faults and the random numbers of nodes, but not the timing, so a repeat gives other results. Outcomes were computed from the recorded trace of each run.',
-      'Before each run, the processes exchanged pings. The one-way latency is half of the median round trip, and clocks were corrected by the shortest one.',
+      'Before each run, the hosts exchanged pings. The one-way latency is half of the median round trip, and clocks were corrected by the shortest one.',
       ...hostSentences(live),
-      `A run counts as late if, in any process, more than 1 % of the timers fired more than ${MOST_LATENESS.p99} ms late, or one more than ${MOST_LATENESS.max} ms. Late runs are shown apart and enter no difference, ranking or test.`,
+      `A run counts as late if, at any host, more than 1 % of the timers fired more than ${MOST_LATENESS.p99} ms late, or one more than ${MOST_LATENESS.max} ms. Late runs are shown apart and enter no ranking, trend or choice.`,
     ]),
     paragraph([
       parts.some(isPredicted) &&

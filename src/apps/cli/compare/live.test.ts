@@ -44,7 +44,7 @@ test('each run is predicted with the latencies that it measured, on top of the e
     const { stdout } = await compare(folder);
     assert.match(stdout, /mean time +23\.0 ms +23\.0 ms +0\.00 ms \(-2\.31 to \+2\.31\) +0\.0 %/);
     assert.match(stdout, /bytes\/item .* 0 B \(no variation\)/);
-    assert.match(stdout, 'on 3 processes, with median one-way latencies of 3 ms between them');
+    assert.match(stdout, 'on 3 hosts, with median one-way latencies of 3 ms between them');
     assert.match(stdout, 'Emulated on top: latency 20ms.');
     assert.not.match(stdout, /Datagrams|late run/);
   }));
@@ -55,10 +55,25 @@ test('one run has a difference without an interval, and datagrams are said to us
     const { stdout } = await compare(folder);
     assert.match(stdout, /push-pull: 1 run\n.*?\nmean time [^(\n]* [-+]?[\d.]+ ms +\S+ %\n/s);
     assert.match(stdout, /Nothing was emulated\..*?Datagrams traveled over TCP/s);
-    assert.match(stdout, 'Intervals need at least 5 runs that kept time');
+    assert.match(stdout, 'Intervals need at least 3 runs');
   }));
 
-test('late runs are shown apart, and enter no ranking, difference or curve', () =>
+test('3 runs have an interval, and 2 late ones only a difference of their own', () =>
+  inFolder({}, async (folder) => {
+    await measure(folder, `${FLOOD} --repetitions 5`, {
+      latency: (_a, _b, run) => 1000 * run,
+      delayOf: (run) => (run > 3 ? LATE : 0),
+    });
+    const [onTime, late] = (await jsonOf(folder)).live.map(({ outcomes }) => outcomes.mean_ms);
+    // Both have 21 to 23 ms, and t is 2.776 with 4 degrees of freedom.
+    assert.is(onTime.difference, 0);
+    near(onTime.interval.high, 2.776 * Math.sqrt(2 / 3));
+    assert.equal([late.predicted, late.interval], [24.5, null]);
+    near(late.difference, late.measured - 24.5);
+    assert.ok(late.difference >= LATE / 1000);
+  }));
+
+test('late runs are shown apart, and enter no ranking or curve', () =>
   inFolder({}, async (folder) => {
     const delayOf = (run, protocol) => (protocol === 'plumtree' || run === 6 ? LATE : 100 * run);
     const flags = `${TINY} --protocol flood,plumtree --latency 20ms --repetitions 6`;
@@ -72,7 +87,7 @@ test('late runs are shown apart, and enter no ranking, difference or curve', () 
         name,
         runs,
         isLate,
-        outcomes.mean_ms.difference === null,
+        outcomes.mean_ms.difference > 25,
       ]),
       [
         ['flood', 5, false, false],
@@ -91,7 +106,11 @@ test('late runs are shown apart, and enter no ranking, difference or curve', () 
     );
     const [answer, tables] = stdout.split('flood: 5 runs');
     assert.not.match(answer, /plumtree|are finished/);
-    assert.match(tables, /plumtree: 6 late runs\n\noutcome +measured \(late\) +predicted\n/);
+    assert.match(
+      tables,
+      /plumtree: 6 late runs\n\noutcome +measured \(late\) +predicted +difference/,
+    );
+    assert.match(tables, /difference of late runs includes the hosts' lateness/);
     const report = contentOf(`${folder}/r.html`);
     for (const text of ['live-outcomes', 'live-differences', 'live-delivery', 'measured, late'])
       assert.match(report, text);
@@ -119,13 +138,14 @@ test('if all runs are late, each format has only their numbers and what to chang
         format === 'table' ? said.stdout : said.stderr,
         /All 5 runs were late.*?stop other programs/s,
       );
-      assert.not.match(said.stdout, /cheapest|meets|fastest|95 /);
+      assert.not.match(said.stdout, /cheapest|meets|fastest/);
       if (format === 'json') assert.equal(Object.keys(JSON.parse(said.stdout)), ['live']);
-      if (format === 'csv') assert.match(said.stdout, /,5,1,mean_ms,[\d.]+,[\d.]+,,,\n/);
+      if (format === 'csv') assert.match(said.stdout, /,5,1,mean_ms,[\d.]+,[\d.]+,[\d.]+,/);
     }
     const report = contentOf(`${folder}/r.html`);
     assert.match(report, 'All 5 runs were late');
-    assert.not.match(report, /live-differences|NaN/);
+    assert.match(report, /live-differences.*difference of late runs includes/s);
+    assert.not.match(report, 'NaN');
   }));
 
 test('live runs are not paired, and neither repeats nor simulations share their table', () =>
