@@ -26,8 +26,14 @@ export function parameterProblem(parameter: TimedParameter, value: unknown): str
   if (typeof value !== 'number' || !Number.isFinite(value)) return 'it must be a finite number';
   if (parameter.type === 'integer' && !Number.isSafeInteger(value)) return 'it must be an integer';
   const { minimum, maximum } = boundsOf(parameter);
-  if (value < minimum) return `it must be at least ${writtenValue(parameter, minimum)}`;
-  return value > maximum ? `it must be at most ${writtenValue(parameter, maximum)}` : null;
+  // Executions round durations to microseconds, which may take a value at a bound just beyond it.
+  const isAt = (bound: number) =>
+    parameter.type === 'duration' && value === Math.round(bound * 1000) / 1000;
+  if (value < minimum && !isAt(minimum))
+    return `it must be at least ${writtenValue(parameter, minimum)}`;
+  if (value > maximum && !isAt(maximum))
+    return `it must be at most ${writtenValue(parameter, maximum)}`;
+  return null;
 }
 
 function boundsOf({ type, minimum, maximum }: Exclude<TimedParameter, { type: 'boolean' }>) {

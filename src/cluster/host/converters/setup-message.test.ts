@@ -6,6 +6,7 @@ import * as assert from 'uvu/assert';
 import { ConfigureRequestSchema, type FaultsSchema } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { graphFromEdges } from '../../../graph/index.ts';
 import { BASE, configurations } from '../../../model/configuration.fixture.ts';
+import flood from '../../../model/protocols/builtin/flood.ts';
 import { loadSetup, toSetup } from '../../../model/setup.ts';
 import { openCode } from '../../../simulation/plugins/index.ts';
 import { liveFlood } from '../server/live.fixture.ts';
@@ -134,6 +135,25 @@ test('rejects invalid settings of a live run and names the field', async () => {
   const setup = parse({ ...request, live: request.live.replace('flood', 'gossipsub') });
   const error = await loadSetup(setup, openCode()).catch((error) => error);
   assert.is(error.message, 'time.workload.parameters.d: it must be a finite number');
+});
+
+test('a setup may have a duration that was rounded beyond its bound', async () => {
+  const setup = parse(configureRequest(liveFlood(), 1, ''));
+  const [minimum, maximum] = [100 / 3, 200 / 3];
+  const wait = { type: 'duration', description: 'a wait', default: 50, minimum, maximum } as const;
+  const protocol = { ...flood, parameters: { wait } };
+  const problemOf = (wait: number) => {
+    const workload = { ...setup.time!.workload, parameters: { wait } };
+    const code = { ...openCode(), loadProtocol: async () => protocol };
+    return loadSetup({ ...setup, time: { ...setup.time!, workload } }, code).then(
+      () => null,
+      ({ message }) => message.split(': ')[1],
+    );
+  };
+  assert.equal(await Promise.all([33.332, 33.333, 66.667, 66.668].map(problemOf)), [
+    ...['it must be at least 33.333ms', null],
+    ...[null, 'it must be at most 66.667ms'],
+  ]);
 });
 
 test.run();
