@@ -134,7 +134,11 @@ export function createDriver(run: RunContext, program: Program): Driver {
     receive: (when, id, from, message) => schedule(scheduler, when, RECEIVE, id, from, message),
     isStopped: () => isStopped,
     end: () =>
-      located(() => end(isStopped ? Math.max(0, event.time - time.warmUp) : time.duration)),
+      located(() => {
+        // A host may have slept through its whole run, and nodes without a state cannot end.
+        while (hosting && starts > 0 && playDue(0, 0));
+        return end(isStopped ? Math.max(0, event.time - time.warmUp) : time.duration);
+      }),
   };
 }
 

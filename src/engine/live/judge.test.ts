@@ -134,6 +134,18 @@ test('nodes of a late host start at time 0, as in the event engine, and later on
   assert.equal(starts, [0, 0, 0, 0, 0, 0, 0, 0, 3]);
 });
 
+test('nodes of a host that sleeps through its whole run start before they end', () => {
+  const ended = [];
+  const ending = {
+    ...flood,
+    start: ({ id }) => ({ id }),
+    end: ({ state }) => ended.push(state.id),
+  };
+  const configuration = broadcastOf(ending, RING);
+  const { timekeeping } = playOnHosts(configuration, { wakeAt: (_, due) => due + 2e6 });
+  assert.equal([ended, timekeeping.isLate], [[...Array(8).keys()], true]);
+});
+
 test('hosts that are a little late measure about what is predicted, with each built-in protocol', () => {
   for (const protocol of [gossipsub, plumtree, swim, withFlooding(hyparview)]) {
     const changes = { ...UNEVEN, graph: complete(20), items: 5, interval: 1e6, warmUp: 8e6 };
