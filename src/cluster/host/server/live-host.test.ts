@@ -240,6 +240,20 @@ timedTest('a peer that does not read fails the run, and the next run has no back
   }),
 );
 
+timedTest('a probe that cannot reach a peer says what to check', () =>
+  withHosts(1, async (hosts) => {
+    const rude = await listenAsStranger((socket) => socket.destroy());
+    const driver = liveDriverOf(hosts);
+    await driver.configure(liveFlood(), [rude.address]);
+    const stream = openLive(driver.clients[0]);
+    stream.send({ case: 'probe', value: true });
+    const said = `^cannot measure the link to a peer: ${rude.address}: .*peer port`;
+    const error = await stream.ended();
+    rude.close();
+    assertError(error, Code.Aborted, new RegExp(said));
+  }),
+);
+
 timedTest('a run ends when its runner leaves, when another begins, and when its host stops', () =>
   withHosts(1, async (hosts) => {
     const driver = liveDriverOf(hosts);

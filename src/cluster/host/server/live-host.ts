@@ -82,7 +82,14 @@ export function createLiveHost(
   async function linksOf(configuration: Configured) {
     const epoch = Number(configuration.epoch);
     const links = processesOf(configuration).map(({ address }) => probe(tcp, address, epoch));
-    return { links: await Promise.all(links) };
+    try {
+      return { links: await Promise.all(links) };
+    } catch (cause) {
+      const fix =
+        'each host must reach the peer port of every host, also its own, at the address that the runner has for it';
+      const text = `cannot measure the link to a peer: ${(cause as Error).message}; ${fix}`;
+      throw new GossipError('failed', text, { cause });
+    }
   }
 
   async function* report(run: ClockedRun): AsyncGenerator<Answer> {
