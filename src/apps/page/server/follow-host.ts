@@ -15,8 +15,10 @@ export interface HostNodes {
   /** The number of nodes in the whole graph. */
   readonly nodeCount: number;
   readonly aggregate: Aggregate;
-  /** Empty: no run has started. */
+  /** Empty: no run in rounds has started. */
   readonly nodes: readonly InspectedNode[];
+  /** Whether a live run has started in this epoch. */
+  readonly isLive: boolean;
 }
 
 /** Events of a host that is followed. */
@@ -87,7 +89,7 @@ async function connect(
     const inspected = await inspector.inspect();
     // Otherwise the host was just configured again, and the next look returns the new nodes.
     if (inspected.epoch !== epoch || ended.aborted) return;
-    held = { epoch, nodeCount, aggregate, nodes: inspected.nodes };
+    held = { epoch, nodeCount, aggregate, nodes: inspected.nodes, isLive: !!inspected.live };
     onHeld(held);
   }
 

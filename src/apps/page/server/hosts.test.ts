@@ -8,7 +8,8 @@ import {
   type WatchHostsResponse,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { configureRequest } from '../../../cluster/host/converters/setup-message.ts';
-import { KARATE, settings } from '../../../cluster/host/server/host.fixture.ts';
+import { KARATE, settings, withHosts } from '../../../cluster/host/server/host.fixture.ts';
+import { liveDriverOf } from '../../../cluster/host/server/live.fixture.ts';
 import {
   type Processes,
   type StartedProcesses,
@@ -300,5 +301,25 @@ timedTest('hosts: reports hosts that cannot be watched', async () => {
     assert.match((error as Error).message, 'name them with gossip serve --hosts');
   }
 });
+
+timedTest('hosts: says that a host has a live run, and how to watch it', () =>
+  withHosts(1, async (started) => {
+    const address = `127.0.0.1:${started[0].port}`;
+    const watching = watcher([address], '');
+    try {
+      const one = watching.watch();
+      await until('it waits', () => /waiting for a runner/.test(one.problems()[0]));
+      const driver = liveDriverOf(started);
+      await driver.configure();
+      const run = await driver.start();
+      await until('it is live', () => /has a live run/.test(one.problems()[0]));
+      assert.match(one.problems()[0], `use gossip inspect ${address} --watch`);
+      await run.end();
+      await one.end();
+    } finally {
+      watching.close();
+    }
+  }),
+);
 
 test.run();
