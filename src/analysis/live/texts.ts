@@ -152,8 +152,17 @@ export function hostSentences({ parts }: LiveSummary): string[] {
   ];
 }
 
-/** Says what was played where, and explains the tables. */
-export function liveCaption(summary: LiveSummary): string[] {
+/** Below this predicted mean time, in milliseconds, the work of hosts is a large part of what is measured. */
+const SHORT_MS = 10;
+
+/**
+ * Says what was played where, and explains the tables.
+ *
+ * @param above the text before the tables, whose sentences are not repeated
+ */
+export function liveCaption(summary: LiveSummary, above = ''): string[] {
+  const said = above.replace(/\s+/g, ' ');
+  const isNew = (text: string) => !said.includes(text);
   const { parts, setting } = summary;
   const rows = parts.filter(isPredicted).map(({ row }) => row);
   const isPart = parts.some(({ row, shown }) =>
@@ -167,6 +176,8 @@ export function liveCaption(summary: LiveSummary): string[] {
     parts.some(isPredicted) &&
       'predicted: the same runs in the event engine, with the latencies that each measured.',
     rows.length > 0 && 'difference: measured - predicted; relative: as a share of predicted.',
+    rows.some(({ outcomes }) => (outcomes.mean_ms?.predicted ?? SHORT_MS) < SHORT_MS) &&
+      'The prediction leaves out the time that hosts take to handle messages, which can be most of a time of a few milliseconds.',
     rows.some(({ isLate }) => isLate) && LATE_DIFFERENCE,
     rows.some(({ runs }) => runs >= FEWEST_LIVE_RUNS) &&
       "Each 95 % confidence interval (Welch's) is for further runs on the same hosts.",
@@ -175,11 +186,13 @@ export function liveCaption(summary: LiveSummary): string[] {
     isPart && '(n of N): only n runs have a value, so there is no difference.',
   ];
   return [
-    ...setting,
+    ...setting.filter(isNew),
     ...hostSentences(summary),
-    meaningsOf([...new Set(parts.flatMap(({ shown }) => shown))]).join(' '),
+    meaningsOf([...new Set(parts.flatMap(({ shown }) => shown))])
+      .filter(isNew)
+      .join(' '),
     columns.filter(Boolean).join(' '),
-  ];
+  ].filter(Boolean);
 }
 
 /** Returns the head and the lines of a CSV table with a line for each outcome of each row. */

@@ -119,7 +119,7 @@ export function whereOptions(command: Command): Command {
  */
 export function processesOf(
   plans: readonly SimulationPlan[],
-  flags: WhereFlags,
+  flags: WhereFlags & Pick<RunFlags, 'live'>,
   notice: (text: string) => void,
 ): ProcessSettings | null {
   const { on, nodesPerHost, processes, runsAtOnce, retries } = flags;
@@ -127,7 +127,7 @@ export function processesOf(
   if (on === 'memory') {
     if (live !== undefined) {
       throw inputError(
-        `${live.name} is live, so its nodes need hosts: use --on processes or --on kubernetes, or play it in memory with --live false`,
+        `${live.name} is live, so its nodes need hosts: use --on processes or --on kubernetes, or ${flags.live === undefined ? 'add --live false' : 'remove --live'} to play it in memory`,
       );
     }
     const given = [nodesPerHost, processes, runsAtOnce, retries];

@@ -88,6 +88,7 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
 type Part = readonly [name: string, value: string];
 
 function conditionText([name, value]: Part): string {
+  if (name === 'live') return name;
   // The end is a sentence part such as "until all nodes agree".
   return name === 'end' ? `runs ${value}` : `${name} ${value}`;
 }

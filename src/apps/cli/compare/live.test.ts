@@ -46,7 +46,15 @@ test('each run is predicted with the latencies that it measured, on top of the e
     assert.match(stdout, /bytes\/item .* 0 B \(no variation\)/);
     assert.match(stdout, 'on 3 hosts, with median one-way latencies of 3 ms between them');
     assert.match(stdout, 'Emulated on top: latency 20ms.');
-    assert.not.match(stdout, /Datagrams|late run/);
+    assert.not.match(stdout, /Datagrams|late run|prediction leaves out/);
+    for (const text of ['With flood, each node has', 'delivered: share of', 'half, 99 %, last: '])
+      assert.is(stdout.split(text).length, 2, text);
+  }));
+
+test('very short times come with the reason why they differ from their prediction', () =>
+  inFolder({}, async (folder) => {
+    await measure(folder, `${TINY} --protocol flood --repetitions 1`, { latency: () => 200 });
+    assert.match((await compare(folder)).stdout, 'The prediction leaves out the time that hosts');
   }));
 
 test('one run has a difference without an interval, and datagrams are said to use TCP', () =>
@@ -166,6 +174,7 @@ test('live runs are not paired, and neither repeats nor simulations share their 
       [true, [5, 5], null],
       [true, [5, 5], null],
     ]);
+    assert.match((await compare(folder)).stdout, /^On 8 nodes \(live, measurement /m);
     const { trend } = await jsonOf(folder, '--outcome', 'mean_ms', '--baseline', 'flood');
     assert.equal(
       trend.panels.map(({ lines }) => lines.find(({ versus }) => versus).versus.means.isPaired),

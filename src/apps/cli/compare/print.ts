@@ -42,18 +42,22 @@ export function answerText(
     return `${JSON.stringify({ ...comparison, ...(live && liveJson(live)) }, null, 2)}\n`;
   if (format === 'csv') return csvOf(comparison, live && [liveCells(live)]);
   const [ofComparison, ofLive] = TEXTS[format];
-  return [comparison && ofComparison(comparison), live && ofLive(live)].filter(Boolean).join('\n');
+  const above = comparison ? ofComparison(comparison) : '';
+  return [above, live && ofLive(live, above)].filter(Boolean).join('\n');
 }
 
 const notesOf = (live: LiveSummary) => [...liveCaption(live), ...lateSentences(live)];
 
 const TEXTS: Record<
   'table' | 'markdown' | 'latex',
-  [ofComparison: (comparison: Comparison) => string, ofLive: (live: LiveSummary) => string]
+  [
+    ofComparison: (comparison: Comparison) => string,
+    ofLive: (live: LiveSummary, above: string) => string,
+  ]
 > = {
   table: [
     (comparison) => `${comparisonText(comparison, process.stdout.columns)}\n`,
-    (live) => `${liveText(live, process.stdout.columns)}\n`,
+    (live, above) => `${liveText(live, process.stdout.columns, above)}\n`,
   ],
   markdown: [
     markdownOf,

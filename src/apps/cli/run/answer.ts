@@ -149,7 +149,7 @@ export async function printAnswer(
   const onTime = shown.filter((one) => withoutLate(one).length > 0);
   if (onTime.length > 0)
     texts.push(timedTable(onTime, isBaselineNamed ? baseline : undefined, width));
-  if (samples.length > 0) texts.push(liveText(live, width));
+  if (samples.length > 0) texts.push(liveText(live, width, texts.join(' ')));
   if (rows.length === 0 && measures.length > 0)
     texts.push(
       ...measureTables(measured, width ?? Number.POSITIVE_INFINITY),

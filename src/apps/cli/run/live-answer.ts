@@ -34,8 +34,16 @@ export async function liveSamples(
   return samples;
 }
 
-/** Formats live runs beside their predictions. Tables that are wider than `width` get their intervals on further lines. */
-export function liveText(summary: LiveSummary, width = Number.POSITIVE_INFINITY): string {
+/**
+ * Formats live runs beside their predictions. Tables that are wider than `width` get their intervals on further lines.
+ *
+ * @param above the text that is printed first, whose sentences the caption does not repeat
+ */
+export function liveText(
+  summary: LiveSummary,
+  width = Number.POSITIVE_INFINITY,
+  above = '',
+): string {
   const lines = (texts: readonly string[]) => texts.map((text) => wrap(text, width)).join('\n');
   const tables = liveTables(summary).map((given) => {
     const table = { ...given, title: wrap(given.title, width) };
@@ -46,7 +54,7 @@ export function liveText(summary: LiveSummary, width = Number.POSITIVE_INFINITY)
     );
     return titledTable({ ...table, head, rows });
   });
-  return [...tables, lines(liveCaption(summary)), lines(lateSentences(summary))]
+  return [...tables, lines(liveCaption(summary, above)), lines(lateSentences(summary))]
     .filter(Boolean)
     .join('\n\n');
 }
@@ -67,7 +75,7 @@ export function checkSaveLatency(file: string | undefined, hasLiveRuns: boolean)
   if (file === undefined) return;
   if (!hasLiveRuns)
     throw inputError(
-      '--save-latency requires live runs, which measure the latencies: use gossip run --live, or remove the flag',
+      '--save-latency requires live runs, which measure the latencies: use gossip run --live --on processes, or remove the flag',
     );
   checkFolderOf(file);
   try {

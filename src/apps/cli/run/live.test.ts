@@ -138,7 +138,7 @@ test('gossip plan states the real time of live runs', async () => {
 });
 
 const REFUSED: readonly [flags: readonly string[], problem: RegExp][] = [
-  [['--live'], /is live, so its nodes need hosts: use --on processes/],
+  [['--live'], /is live, so its nodes need hosts: use --on processes .* or remove --live to/],
   [['--live', '--on', 'memory'], /use --on processes/],
   [['--protocol', 'flood', '--on', 'processes'], /add --live/],
   [[...LIVE, '--processes', '101'], /101 processes, but a live run has at most 100/],
