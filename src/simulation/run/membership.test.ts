@@ -4,7 +4,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { filesBelow, gossip, inFolder, timeless } from '../../apps/cli/command.fixture.ts';
 import { onMembership, simulate } from '../../apps/library/index.ts';
-import { OF_MEMBERSHIP } from '../record/outcomes.ts';
+import { UNRESERVED } from '../record/outcomes.ts';
 
 /** Runs a command that must succeed, and returns its output. */
 async function output(...args: string[]): Promise<string> {
@@ -137,7 +137,7 @@ test('a custom protocol may have the name of a membership protocol, and count un
   /** Returns all that is printed of a protocol. The text hides the ending of its names. */
   const printed = (end: string) => {
     const other = (name: string) => name + end;
-    const files = { [`own/${other('swim')}.js`]: flooding(OF_MEMBERSHIP.map(other)) };
+    const files = { [`own/${other('swim')}.js`]: flooding(UNRESERVED.map(other)) };
     return inFolder(files, async (folder) => {
       const results = join(folder, 'results');
       const flags = `--nodes 12 --peers 4 --items 1 --repetitions 5 --crash 1@1s --parameter share=0.5,1 --protocol ${other('swim')}`;
@@ -161,7 +161,7 @@ test('a custom protocol may have the name of a membership protocol, and count un
         .replace(/([ ─])+/g, '$1');
     });
   };
-  assert.ok(OF_MEMBERSHIP.includes('view_size') && !OF_MEMBERSHIP.includes('delivered'));
+  assert.ok(UNRESERVED.includes('view_size') && !UNRESERVED.includes('delivered'));
   assert.is(await printed(''), await printed('qq'));
 });
 
