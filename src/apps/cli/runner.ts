@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Command } from 'commander';
 import { flagOf, inputError } from '../../base/errors/index.ts';
 import type { Identity } from '../../cluster/host/client/index.ts';
@@ -26,6 +27,8 @@ interface RunnerFlags extends RunFlags, TlsFlags {
 /** The default port of published nodes, and the bucket of their runner. */
 const PUBLISHED_PORT = 50051;
 const PUBLISHED_RESULTS = 's3://simulations';
+/** How long a host that has failed a live run gets to come back before each attempt, in milliseconds. */
+const RESTART = 5000;
 /** Flags that require --hosts. */
 const HOSTS_ONLY = [
   'from',
@@ -132,18 +135,24 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
   guardToken({ ...identity, addresses: hosts.map(parseAddress) }, flags, notice);
   // Checks that all hosts answer before anything is measured or written.
   await (await openHosts(hosts, identity)).kill();
-  const processesOf: ProcessesOf = (plans, notice) => ({
-    // A measurement must cross all hosts, also on its smaller graphs.
-    nodesPerHost:
-      nodesPerHost ??
-      (plans.some(({ spec }) => spec.live) ? 1 : Math.ceil(largestOf(plans) / hosts.length)),
-    processes: hosts.length,
-    runsAtOnce,
-    retries,
-    notice,
-    playsAhead: flags.stop === true,
-    start: (count, signal) => openHosts(hosts.slice(0, count), identity, signal),
-  });
+  const processesOf: ProcessesOf = (plans, notice) => {
+    const isLive = plans.some(({ spec }) => spec.live);
+    let opened = 0;
+    return {
+      // A measurement must cross all hosts, also on its smaller graphs.
+      nodesPerHost: nodesPerHost ?? (isLive ? 1 : Math.ceil(largestOf(plans) / hosts.length)),
+      processes: hosts.length,
+      runsAtOnce,
+      retries,
+      notice,
+      playsAhead: flags.stop === true,
+      async start(count, signal) {
+        if (isLive && count === opened) await sleep(RESTART, undefined, { signal });
+        opened = count;
+        return openHosts(hosts.slice(0, count), identity, signal);
+      },
+    };
+  };
   const code = await play(paths, flags, processesOf);
   if (code !== 0 || !flags.stop) return code;
   for (const problem of await stopHosts(hosts, identity)) notice(problem);
