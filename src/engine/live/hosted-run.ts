@@ -82,7 +82,8 @@ export function createHostedRun(
   const last = warmUp + time.duration - 1;
   const real = createDelay(configuration, time.network.measured!, repetition);
   const facts = createFactList();
-  const timers = createLatenessMeter();
+  // Apart, since in a long run the ticks would outnumber the few timers that decide its times.
+  const [timers, ticks] = [createLatenessMeter(), createLatenessMeter()];
   const counts = { sent: 0, sentBytes: 0, received: 0, delivered: 0 };
   const record: Recorder['record'] = (type, node, peer, detail, amount) =>
     facts.add(driver.now(), type, node, peer, detail, amount);
@@ -136,13 +137,17 @@ export function createHostedRun(
     advance() {
       const due = clock();
       if (due < 0) return 0;
-      for (; tick <= Math.min(due, last); tick += TICK) timers.add(due - tick);
+      for (; tick <= Math.min(due, last); tick += TICK) ticks.add(due - tick);
       let now = due;
       while (now <= last && driver.playDue(due, now)) now = clock();
       return due > last ? null : Math.min(driver.next(), tick, last + 1);
     },
     take: () => ({ facts: facts.take(), until: driver.now() }),
-    lateness: timers.read,
+    lateness() {
+      const [one, other] = [timers.read(), ticks.read()];
+      const [p99, max] = [Math.max(one.p99, other.p99), Math.max(one.max, other.max)];
+      return { timers: one.timers + other.timers, p99, max };
+    },
     end() {
       for (const [index, total] of Object.values(driver.end().counters).entries()) {
         facts.add(last, FACT.count, first, 0, index, total);

@@ -122,6 +122,13 @@ test('a run is late if the timers of one host often are, or once by much, but no
   assert.not.ok(timekeeping(stall(100_000, 800_000)).isLate);
 });
 
+test('a long quiet time does not hide that the timers of the one item were late', () => {
+  const configuration = broadcastOf(flood, { ...RING, duration: 60e6 });
+  const wakeAt = (_, due) => (due < 300_000 ? Math.ceil(due / 30_000) * 30_000 : due);
+  const { latenessMax, isLate } = playOnHosts(configuration, { wakeAt }).timekeeping;
+  assert.ok(latenessMax < 100 && isLate);
+});
+
 test('nodes of a late host start at time 0, as in the event engine, and later only after amnesia', () => {
   const starts = [];
   const starting = { start: (node) => starts.push(node.now), publish() {}, receive() {} };

@@ -46,7 +46,7 @@ export const MOST_FACTS = 2 ** 23;
 /** How late the timers of a host have fired after the warm-up. */
 export interface Lateness {
   readonly timers: number;
-  /** The 99th percentile, rounded up to 100 microseconds. */
+  /** The 99th percentile of its nodes' timers or of its own, whichever is higher; rounded up to 100 microseconds. */
   readonly p99: number;
   readonly max: number;
 }

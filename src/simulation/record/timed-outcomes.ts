@@ -372,7 +372,7 @@ export const TIMED_OUTCOMES = {
     heading: 'late',
     unit: '0 or 1',
     definition:
-      'whether a host was too busy to keep time: more than 1 % of its timers fired more than 5 ms late, or one more than 100 ms',
+      'whether a host was too busy to keep time: more than 1 % of the timers of its nodes, or of its own, fired more than 5 ms late, or one more than 100 ms',
     of: (run) => +run.timekeeping!.isLate,
   },
   lateness_p99_ms: timekeeping(
