@@ -58,7 +58,7 @@ export function liveMethods(live: LiveSummary, hasModel: boolean): string[] {
       'The seed decides the sources of items, the faults and the random numbers of nodes, but not the timing, so a repeat gives other results. Outcomes were computed from the recorded trace of each run.',
       'Before each run, the hosts exchanged pings. The one-way latency is half of the median round trip, and clocks were corrected by the shortest one.',
       ...hostSentences(live),
-      `A run counts as late if, at any host, more than 1 % of the timers fired more than ${MOST_LATENESS.p99} ms late, or one more than ${MOST_LATENESS.max} ms. Late runs are shown apart and enter no ranking, trend or choice.`,
+      `A run counts as late if, at any host, more than 1 % of the timers of its nodes, or of its own, fired more than ${MOST_LATENESS.p99} ms late, or one more than ${MOST_LATENESS.max} ms. Late runs are shown apart and enter no ranking, trend or choice.`,
     ]),
     paragraph([
       parts.some(isPredicted) &&

@@ -4,7 +4,7 @@ import { MOST_LATENESS } from '../../../engine/events/measurements.ts';
 import { bytesText, countText } from '../../../simulation/estimate/words.ts';
 
 const LATE = `This host is late: its timers exceed ${MOST_LATENESS.p99} ms at the 99th percentile or ${MOST_LATENESS.max} ms at most, so the times
-describe a busy host, not the protocol. Use more cores or machines, or fewer nodes or items.`;
+describe a busy host as well as the protocol. Use more cores or machines, or fewer nodes or items.`;
 
 /** Checks whether a message of a host is worth a line: every round is, and of a live run each second and the end. */
 export function isNews(now: WatchResponse, before: WatchResponse | undefined): boolean {
