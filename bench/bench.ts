@@ -1,76 +1,123 @@
-/**
- * Measures the host:
- * - `npm run bench`: time and rounds beside loops in C, and the SI process beside EoN and NDlib
- * - `npm run bench -- --time`: only the event engine
- * - `npm run bench -- --large`: ten million nodes
- * - `npm run bench -- --graphs`: creating and measuring graphs, beside igraph, NetworKit and networkx
- * - `npm run bench -- --sockets`: over TCP
- * - `npm run bench -- --soak [minutes] [--share cores]`: over TCP for half an hour or longer
- */
-import { mkdtempSync, rmSync } from 'node:fs';
+/** Measures the host. HELP lists the tables. */
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { COMPILE, compile } from './c-loop.ts';
-import { compare } from './compare.ts';
-import { measureEvents } from './events.ts';
-import { compareGraphs } from './graphs.ts';
-import { compareLanes } from './lanes.ts';
-import { playLarge } from './large.ts';
-import { soak } from './soak.ts';
-import { sockets } from './sockets.ts';
-import { compareSpreading } from './spreading.ts';
-import { measureSwim } from './swim.ts';
-import { DEGREE } from './workload.ts';
+import { MORE_ROWS, measureRounds, ROWS, type Row, type Table } from './rounds.ts';
 
+const ALL_ROWS = [...ROWS, ...MORE_ROWS];
+const namesOf = (rows: readonly Row[]): string => rows.map(({ name }) => name).join(', ');
+const [FEWEST_NODES, MOST_NODES] = [100, 2 ** 22];
 /** Duration in minutes. */
 const SOAK = 30;
 
+const HELP = `npm run bench -- [flags]
+
+Without flags: rounds and the event engine, each beside loops in C.
+
+Only rounds:
+  --rows <a,b,…>       all, or some of: ${namesOf(ROWS)};
+                       by default without: ${namesOf(MORE_ROWS)}
+  --nodes <n,…>        sizes of the graph, from ${FEWEST_NODES} to ${MOST_NODES} (default: 10000,100000)
+  --seconds <s>        time for the pairs of each row and size (default: 0.6)
+  --beside <checkout>  also play the rows with the sources of this checkout
+To profile a row: node --cpu-prof bench/bench.ts --rows push --nodes 10000 --seconds 5; the larger file is the row's.
+
+One of the other measurements:
+  --time               the event engine up to a million nodes, with many items, gossipsub and swim
+  --spreading          the SI process, beside EoN and NDlib
+  --large              ten million nodes
+  --graphs             creating and measuring graphs, beside igraph, NetworKit and networkx
+  --sockets            over TCP
+  --soak [minutes] [--share <cores>]  over TCP for ${SOAK} minutes, or as given`;
+
+const folder = mkdtempSync(join(tmpdir(), 'gossip-bench-'));
+process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+
 try {
+  const [flag, text] = [{ type: 'boolean' }, { type: 'string' }] as const;
   const { values, positionals } = parseArgs({
     allowPositionals: true,
     options: {
-      time: { type: 'boolean' },
-      large: { type: 'boolean' },
-      graphs: { type: 'boolean' },
-      sockets: { type: 'boolean' },
-      soak: { type: 'boolean' },
-      share: { type: 'string', default: 'Infinity' },
+      ...{ rows: text, nodes: text, seconds: text, beside: text, share: text, help: flag },
+      ...{ time: flag, spreading: flag, large: flag, graphs: flag, sockets: flag, soak: flag },
     },
   });
+  const others = {
+    async time() {
+      await (await import('./events.ts')).measureEvents(folder);
+      (await import('./swim.ts')).measureSwim();
+    },
+    spreading: async () => (await import('./spreading.ts')).compareSpreading(),
+    large: async () => (await import('./large.ts')).playLarge(),
+    graphs: async () => (await import('./graphs.ts')).compareGraphs(),
+    sockets: async () => (await import('./sockets.ts')).sockets(),
+    soak: async () =>
+      (await import('./soak.ts')).soak(
+        Number(positionals[0] ?? SOAK),
+        Number(values.share ?? Infinity),
+      ),
+  };
+  const given = Object.keys(values).filter((name) => name !== 'share');
+  const other = given.find((name): name is keyof typeof others => name in others);
+  if (values.help) {
+    console.log(HELP);
+    process.exit();
+  }
+  if (other !== undefined && given.length > 1) {
+    throw new Error(
+      `--${given.join(' and --')} are of different measurements: run them one by one`,
+    );
+  }
+  if (other !== 'soak' && positionals.length > 0) {
+    throw new Error(`${positionals[0]} is no flag: --help lists them`);
+  }
+  const table = tableOf(values);
   console.log(`${cpus()[0].model}, JavaScript engine V8 ${process.versions.v8}, one thread`);
-  if (values.graphs) await compareGraphs();
-  else if (values.sockets) await sockets();
-  else if (values.soak) await soak(Number(positionals[0] ?? SOAK), Number(values.share));
-  else await (values.large ? playLarge() : besideC(values.time === true));
+  // Without a listener, the signal would leave the folder behind.
+  if (other === undefined || other === 'time') process.once('SIGINT', () => process.exit(130));
+  await (other === undefined ? measureRounds(table, folder) : others[other]());
+  if (given.length === 0) await (await import('./events.ts')).compareFlood(folder);
   console.log('Results were not written.');
 } catch (error) {
   console.error(`bench: ${(error as Error).message}`);
   process.exitCode = 1;
 }
 
-async function besideC(isOnlyTime: boolean): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), 'gossip-bench-'));
-  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
-  process.once('SIGINT', () => process.exit(130));
-  await measureEvents(folder);
-  measureSwim();
-  if (isOnlyTime) return;
-  const compiled = await compile(folder, 'uniform');
-  console.log(
-    `\nThe loops in JavaScript.\nRandom graphs of degree ${DEGREE}; aggregate minimum, schedule ascending, start values 0 to 100 at random;\n` +
-      'as many rounds as uniform choice takes to converge. Million exchanges a second, median of 5 runs after a\n' +
-      'warm-up; the time does not include creating graphs and start values.',
-  );
-  console.log(
-    'program' in compiled
-      ? `C: a plain loop, ${COMPILE}, UNIFORM choice in every row; it had the same random numbers, counted\n` +
-          'participations, and must end with the same values as our uniform. ours/C: median of 5 alternating pairs.\n'
-      : `C: not compared, ${compiled.why}\n`,
-  );
-  const program = 'program' in compiled ? compiled.program : null;
-  await compare(program, folder);
-  await compareLanes(program, folder);
-  console.log();
-  await compareSpreading();
+/** Returns the table of rounds that the flags ask for. */
+function tableOf(flags: {
+  rows?: string;
+  nodes?: string;
+  seconds?: string;
+  beside?: string;
+}): Table {
+  const { rows, nodes = '10000,100000', seconds = '0.6' } = flags;
+  const sizes = nodes.split(',').map(Number);
+  if (
+    !sizes.every((size) => Number.isInteger(size) && size >= FEWEST_NODES && size <= MOST_NODES)
+  ) {
+    throw new Error(
+      `--nodes ${nodes}: give integers from ${FEWEST_NODES} to ${MOST_NODES}, such as 1000,10000`,
+    );
+  }
+  if (!(Number(seconds) > 0 && Number(seconds) <= 3600)) {
+    throw new Error(`--seconds ${seconds}: give a number above 0 and up to 3600, such as 5`);
+  }
+  // npm runs scripts in the root of the checkout.
+  const beside = flags.beside && resolve(process.env.INIT_CWD ?? '', flags.beside);
+  if (
+    beside !== undefined &&
+    !['src/simulation', 'node_modules'].every((path) => existsSync(join(beside, path)))
+  ) {
+    throw new Error(`--beside ${flags.beside}: name a checkout of Gossip in which npm ci has run`);
+  }
+  const named = (name: string): Row => {
+    const row = ALL_ROWS.find((one) => one.name === name);
+    if (row !== undefined) return row;
+    throw new Error(
+      `--rows ${rows}: there is no row "${name}"; use all, or some of ${namesOf(ALL_ROWS)}`,
+    );
+  };
+  const chosen = rows === undefined ? ROWS : rows === 'all' ? ALL_ROWS : rows.split(',').map(named);
+  return { rows: chosen, sizes, seconds: Number(seconds), beside };
 }

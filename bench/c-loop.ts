@@ -1,56 +1,39 @@
-import { execFile } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
-import { type Key, mix } from '../src/base/random/index.ts';
-import type { Host } from '../src/engine/index.ts';
-import type { Graph } from '../src/graph/index.ts';
 
-const execute = promisify(execFile);
+const COMPILE = 'cc -O3 -march=native';
+const [CC, ...FLAGS] = COMPILE.split(' ');
 
-/** Flags for compiling the C loop. */
-export const COMPILE = 'cc -O3 -march=native';
+/** Runs a C loop with these arguments, and returns the numbers that it prints. */
+export type CLoop = (...args: string[]) => number[];
 
-/** The output of the C loop. */
-export interface CRun {
-  readonly seconds: number;
-  readonly useful: number;
-  readonly checksum: number;
+const hasCompiler = (): boolean => spawnSync(CC, ['--version']).error === undefined;
+
+/** Returns the line that says what the column of C is, or why it is empty. */
+export function describeC(what: string): string {
+  return hasCompiler() ? `C: ${COMPILE}, ${what}` : 'C: not compared, because there is no cc here.';
 }
 
-/** Compiles a C loop into a folder. Returns the path of the program, or the reason why it is missing. */
-export async function compile(
+/** Compiles a C loop into a folder, with these macros. Returns null if there is no compiler. */
+export function compile(
   folder: string,
-  name: 'uniform' | 'flood',
-): Promise<{ program: string } | { why: string }> {
+  name: 'rounds' | 'flood',
+  macros: readonly string[] = [],
+): CLoop | null {
+  if (!hasCompiler()) return null;
   const source = fileURLToPath(new URL(`${name}.c`, import.meta.url));
-  const program = join(folder, name);
-  const [command, ...flags] = COMPILE.split(' ');
-  try {
-    await execute(command, [...flags, '-o', program, source]);
-    return { program };
-  } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    return { why: code === 'ENOENT' ? 'there is no cc here' : message.trim() };
-  }
-}
-
-/** Writes the input of the C loop: a graph, the keys of the rounds and the start values (integers). */
-export function writeInput(
-  file: string,
-  graph: Graph,
-  keys: readonly Key[],
-  values: Float64Array,
-): void {
-  const { nodeCount, offsets, neighbors } = graph;
-  const words = [
-    nodeCount,
-    neighbors.length,
-    keys.length,
-    ...keys.flatMap(({ k0, k1 }) => [k0, k1]),
-  ];
-  writeWords(file, [words, offsets, neighbors, values]);
+  const program = join(folder, [name, ...macros].join('-'));
+  execFileSync(CC, [
+    ...FLAGS,
+    ...macros.map((macro) => `-D${macro}`),
+    '-o',
+    program,
+    source,
+    '-lm',
+  ]);
+  return (...args) => `${execFileSync(program, args)}`.split(' ').map(Number);
 }
 
 /** Writes lists of numbers into a file, as 32-bit words. */
@@ -62,28 +45,4 @@ export function writeWords(file: string, lists: readonly ArrayLike<number>[]): v
     for (let at = 0; at < bytes.length; ) at += writeSync(descriptor, bytes, at);
   }
   closeSync(descriptor);
-}
-
-/** Runs the C loop on a file of `writeInput`. */
-export async function runC(program: string, file: string): Promise<CRun> {
-  const [seconds, useful, checksum] = await numbersOf(program, file);
-  return { seconds, useful, checksum };
-}
-
-/** Runs a C loop on a file, and returns the numbers that it prints. */
-export async function numbersOf(program: string, file: string): Promise<number[]> {
-  const { stdout } = await execute(program, [file]);
-  return stdout.split(' ').map(Number);
-}
-
-/** Returns the checksum of uniform.c for a host's participations and values. */
-export async function checksumOf(host: Host): Promise<number> {
-  const participations = await host.participations();
-  const values = await host.values();
-  let checksum = 0;
-  for (let node = 0; node < values.length; node++) {
-    checksum = mix(checksum ^ participations[node]);
-    checksum = mix(checksum ^ values[node]);
-  }
-  return checksum >>> 0;
 }

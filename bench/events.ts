@@ -10,7 +10,7 @@ import type { HostConfiguration } from '../src/model/index.ts';
 import flood from '../src/model/protocols/builtin/flood.ts';
 import gossipsub from '../src/model/protocols/builtin/gossipsub.ts';
 import { createDelay } from '../src/model/time/latency.ts';
-import { COMPILE, compile, numbersOf, writeWords } from './c-loop.ts';
+import { type CLoop, compile, describeC, writeWords } from './c-loop.ts';
 import { collectGarbage } from './collect-garbage.ts';
 import { benchGraph, DEGREE, processorSeconds, REPETITION } from './workload.ts';
 
@@ -19,28 +19,35 @@ const ITEMS = 20;
 export const LATENCY = { kind: 'uniform', low: 10_000, high: 150_000 } as const;
 /** The time between items, in microseconds. With the default, one item spreads at a time. */
 const INTERVAL = 3e6;
-/** The number of nodes, the time between items, and the number of alternating pairs of runs. */
-const CASES = [
-  [10 ** 4, INTERVAL, 15],
-  [10 ** 4, 0, 15],
-  [10 ** 5, INTERVAL, 3],
-  [10 ** 5, 0, 3],
-  [10 ** 6, INTERVAL, 1],
+/** The number of nodes, the time between items, and the seconds after which no further pair of runs begins. */
+type Case = readonly [nodes: number, interval: number, seconds: number];
+const SMALL: readonly Case[] = [
+  [10 ** 4, INTERVAL, 2],
+  [10 ** 4, 0, 2],
+];
+const LARGE: readonly Case[] = [
+  [10 ** 5, INTERVAL, 15],
+  [10 ** 5, 0, 15],
+  [10 ** 6, INTERVAL, 0],
 ];
 
-/** Prints the measurements. Call it first in a process, since it reports the peak of the memory. */
-export async function measureEvents(folder: string): Promise<void> {
-  const compiled = await compile(folder, 'flood');
+/** Prints the speed of flooding beside the loop in C. Throws if their events or times differ. */
+export function compareFlood(folder: string, cases = SMALL): void {
+  const loop = compile(folder, 'flood');
   console.log(
-    `The event engine. flood with ${ITEMS} items on random graphs of degree ${DEGREE}, 10 to 150 ms, all outcomes measured.\n` +
-      ('program' in compiled
-        ? `C: a binary heap, ${COMPILE}; it must have the same events and times. Medians of alternating pairs.\n`
-        : `C: not compared, ${compiled.why}\n`),
+    `\nThe event engine. flood with ${ITEMS} items on random graphs of degree ${DEGREE}, 10 to 150 ms, all outcomes measured.\n` +
+      'Million events a second of processor time, medians of alternating pairs.\n' +
+      `${describeC('a binary heap. It must have the same events and times.')}\n`,
   );
-  row('nodes', 'items', 'million events/s', 'C', 'ours/C', 'peak GiB');
-  for (const [nodes, interval, pairs] of CASES) {
-    await besideC(nodes, interval, pairs, 'program' in compiled ? compiled.program : null, folder);
-  }
+  row('nodes', 'items', 'pairs', 'ours', 'C', 'ours/C', 'peak GiB');
+  // The warm-up.
+  timed(floodOn(benchGraph(2000), ITEMS));
+  for (const one of cases) besideC(one, loop, folder);
+}
+
+/** Prints all measurements. Call it first in a process, since it reports the peak of the memory. */
+export async function measureEvents(folder: string): Promise<void> {
+  compareFlood(folder, [...SMALL, ...LARGE]);
   console.log('\nflood on 1,000 nodes, with more items:');
   row('items', 'time / a tenth', 'MB held');
   const graph = benchGraph(1000);
@@ -79,13 +86,7 @@ function timed(
   return { ...measured, seconds: processorSeconds() - start };
 }
 
-async function besideC(
-  nodes: number,
-  interval: number,
-  pairs: number,
-  program: string | null,
-  folder: string,
-): Promise<void> {
+function besideC([nodes, interval, budget]: Case, loop: CLoop | null, folder: string): void {
   const graph = benchGraph(nodes);
   const configuration = floodOn(graph, ITEMS, interval);
   const delay = createDelay(configuration, LATENCY, REPETITION);
@@ -100,11 +101,12 @@ async function besideC(
     sourcesOf(graph),
   ]);
   const [ours, c]: number[][] = [[], []];
-  for (let pair = 0; pair < pairs; pair++) {
+  const end = performance.now() + 1000 * budget;
+  while (ours.length === 0 || performance.now() < end) {
     const { seconds, events, spread } = timed(configuration);
     ours.push(events / seconds / 1e6);
-    if (program === null) continue;
-    const [cSeconds, cEvents, cTimes] = await numbersOf(program, file);
+    if (loop === null) continue;
+    const [cSeconds, cEvents, cTimes] = loop(file);
     if (
       cEvents !== events ||
       Math.abs(cTimes / spread.delivered - 1000 * spread.times!.mean) > 1e-3
@@ -119,6 +121,7 @@ async function besideC(
   row(
     nodes,
     interval === 0 ? 'all at once' : `${interval / 1e6} s apart`,
+    ours.length,
     ...shown,
     (process.resourceUsage().maxRSS / 2 ** 20).toFixed(2),
   );

@@ -5,10 +5,7 @@
  * The file, all uint32 in this machine's byte order: nodes n, entries m, items k (at most 32), the time between
  * them; n + 1 offsets; m neighbors; m delays; k sources. Times are in microseconds. Printed: seconds, events, the sum of the times.
  */
-#include <stdint.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <time.h>
+#include "input.h"
 
 typedef struct {
   uint64_t key; /* time, then sequence */
@@ -36,15 +33,6 @@ static Event pop(void) {
   return first;
 }
 
-static uint32_t *read_words(FILE *file, size_t count) {
-  uint32_t *words = malloc(count * sizeof *words);
-  if (words == NULL || fread(words, sizeof *words, count, file) != count) {
-    fprintf(stderr, "the graph's file is too short, or there is no memory for it\n");
-    exit(1);
-  }
-  return words;
-}
-
 int main(int argc, char **argv) {
   FILE *file = argc == 2 ? fopen(argv[1], "rb") : NULL;
   if (file == NULL) {
@@ -61,7 +49,7 @@ int main(int argc, char **argv) {
   heap = malloc((entries + (size_t)1) * items * sizeof *heap);
   uint64_t events = 0, times = 0;
 
-  const clock_t start = clock();
+  const double start = now();
   for (uint32_t item = 0; item < items; item++) {
     push((Event){(uint64_t)item * interval << 32 | sequence++, sources[item], sources[item], item});
   }
@@ -70,14 +58,14 @@ int main(int argc, char **argv) {
     events++;
     if (seen[event.to] >> event.item & 1) continue;
     seen[event.to] |= 1u << event.item;
-    const uint64_t now = event.key >> 32;
-    times += now - event.item * interval;
+    const uint64_t time = event.key >> 32;
+    times += time - event.item * interval;
     for (uint32_t slot = offsets[event.to]; slot < offsets[event.to + 1]; slot++) {
       if (neighbors[slot] == event.from) continue;
-      push((Event){(now + delays[slot]) << 32 | sequence++, neighbors[slot], event.to, event.item});
+      push((Event){(time + delays[slot]) << 32 | sequence++, neighbors[slot], event.to, event.item});
     }
   }
-  const double seconds = (double)(clock() - start) / CLOCKS_PER_SEC;
+  const double seconds = now() - start;
   printf("%f %llu %llu\n", seconds, (unsigned long long)events, (unsigned long long)times);
   return 0;
 }

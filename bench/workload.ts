@@ -1,5 +1,4 @@
-import { deriveKey, type Key, Purpose, seedWords, sequence } from '../src/base/random/index.ts';
-import { createHost, type Host } from '../src/engine/index.ts';
+import { deriveKey, sequence } from '../src/base/random/index.ts';
 import { contentHash } from '../src/graph/content-hash.ts';
 import { randomRegular } from '../src/graph/generators/index.ts';
 import type { Graph } from '../src/graph/graph.ts';
@@ -41,48 +40,10 @@ export function benchConfiguration(
   };
 }
 
-/** Creates a host with these settings. */
-export async function benchHost(...settings: Parameters<typeof benchConfiguration>): Promise<Host> {
-  const host = createHost();
-  await host.configure(benchConfiguration(...settings));
-  return host;
-}
-
 /** Returns the processor time of this thread in seconds, which other load on the machine does not change. */
 export function processorSeconds(): number {
   const { user, system } = process.threadCpuUsage();
   return (user + system) / 1e6;
-}
-
-/** Returns the keys from which a host draws the choices of these rounds. */
-export function roundKeys(graph: Graph, rounds: number): Key[] {
-  const words = [Purpose.choice, ...seedWords(SEED), ...contentHash(graph), REPETITION];
-  const key = deriveKey(words);
-  return Array.from({ length: rounds }, (_, i) => deriveKey([i + 1], key));
-}
-
-/** Measurements of one run; `seconds` covers only its rounds. */
-export interface Run {
-  readonly rounds: number;
-  readonly seconds: number;
-  readonly exchanges: number;
-  readonly useful: number;
-}
-
-/** Plays the same run each time: a fixed number of rounds, or to convergence. */
-export async function playRun(host: Host, rounds?: number): Promise<Run> {
-  let { converged } = await host.reset(REPETITION);
-  let exchanges = 0;
-  let useful = 0;
-  let round = 0;
-  const start = processorSeconds();
-  while (rounds === undefined ? !converged : round < rounds) {
-    const played = await host.play(++round);
-    converged = played.converged;
-    exchanges += played.exchanges;
-    useful += played.useful;
-  }
-  return { rounds: round, seconds: processorSeconds() - start, exchanges, useful };
 }
 
 /** Returns million exchanges per second. */
