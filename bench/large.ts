@@ -13,7 +13,7 @@ export async function playLarge(): Promise<void> {
   const begin = performance.now();
   const graph = benchGraph(NODES);
   const generated = (performance.now() - begin) / 1000;
-  const host = benchConfiguration(graph, null, 'none');
+  const host = benchConfiguration(graph);
   const setup = { host, run: { maxRounds: 1000, aggregate: host.aggregate } };
   const repetitions = Array.from({ length: RUNS }, (_, index) => index + 1);
   const before = processorSeconds();

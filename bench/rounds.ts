@@ -1,7 +1,7 @@
 /** Measures whole runs in rounds, a row for each kind of simulation, beside loops in C and another checkout. */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
@@ -22,15 +22,15 @@ export interface Row {
   readonly flags: string;
   /** The switches of rounds.c; absent if it cannot play the row. */
   readonly c?: readonly string[];
-  /** The fewest runs that are timed together, so that all lanes have one; by default 1. */
-  readonly runs?: number;
+  /** Whether lanes play it, whose speed depends on the number of runs. */
+  readonly hasLanes?: true;
   /** Whether the edges have random weights. */
   readonly isWeighted?: true;
 }
 
 /** The rows of the daily table. */
 export const ROWS: readonly Row[] = [
-  { name: 'default', flags: '', c: [], runs: 16 },
+  { name: 'default', flags: '', c: [], hasLanes: true },
   { name: 'shuffled', flags: '--schedule shuffled', c: ['SHUFFLED'] },
   { name: 'loss', flags: '--loss 0.1', c: ['LOSS=0.1'] },
   { name: 'asynchronous', flags: '--schedule asynchronous', c: ['CLOCKS'] },
@@ -49,10 +49,10 @@ export const ROWS: readonly Row[] = [
 /** The rows that are only played on request. */
 export const MORE_ROWS: readonly Row[] = [
   { name: 'mean', flags: '--aggregate mean', c: ['MEAN'] },
-  { name: 'weights', flags: '--algorithm edge_weighted', runs: 16, isWeighted: true },
+  { name: 'weights', flags: '--algorithm edge_weighted', hasLanes: true, isWeighted: true },
   { name: 'memory', flags: '--algorithm default_complex_memory' },
   { name: 'memory-shuffled', flags: '--algorithm default_complex_memory --schedule shuffled' },
-  { name: 'synchronous', flags: '--schedule synchronous', runs: 16 },
+  { name: 'synchronous', flags: '--schedule synchronous', hasLanes: true },
   { name: 'synchronous-push', flags: '--schedule synchronous --protocol push' },
   { name: 'flow-updating', flags: '--protocol flow-updating --aggregate mean' },
   { name: 'churn', flags: '--churn 0.1:5/50' },
@@ -76,6 +76,10 @@ const WARM_UP = 0.25;
 /** A row gets this many pairs even if they take longer than its time, but not if they take LONGEST times as long. */
 const FEWEST_PAIRS = 3;
 const LONGEST = 4;
+/** The nodes of all runs of a batch in lanes. A fixed number gives two checkouts the same lanes, equally full. */
+const NODES_IN_LANES = 2 ** 19;
+const LANES = 16;
+const SLOTS_PER_WRITE = 2 ** 16;
 
 /** Prints a table for each size. Throws if a C loop or the other checkout has other results. */
 export async function measureRounds(table: Table, folder: string): Promise<void> {
@@ -105,8 +109,7 @@ export async function measureRounds(table: Table, folder: string): Promise<void>
       'times as fast',
     ]);
     for (const [index, row] of rows.entries()) {
-      const graph = writeGraph(nodes, row, folder);
-      const { ours, c, other } = await measure(row, loops[index], graph, table, folder);
+      const { ours, c, other } = await measure(row, loops[index], nodes, table, folder);
       const over = (speeds: number[]) => speeds.map((speed, pair) => ours[pair] / speed);
       const ratios = over(c).sort((a, b) => a - b);
       firstRatios[index] ??= middle(ratios);
@@ -133,22 +136,26 @@ function writeGraph(nodes: number, { isWeighted }: Row, folder: string): string 
   if (existsSync(file)) return file;
   const graph = benchGraph(nodes);
   const weights = isWeighted && randomWeights(graph);
-  const lines: string[] = [];
-  for (const [slot, other] of graph.neighbors.entries()) {
-    const node = Math.floor(slot / DEGREE);
-    if (node < other)
-      lines.push(`${node} ${other}${weights ? ` ${weights[slot].toFixed(6)}` : ''}\n`);
+  const { neighbors } = graph;
+  for (let first = 0; first < neighbors.length; first += SLOTS_PER_WRITE) {
+    let lines = '';
+    for (let slot = first; slot < Math.min(first + SLOTS_PER_WRITE, neighbors.length); slot++) {
+      const node = Math.floor(slot / DEGREE);
+      if (node > neighbors[slot]) continue;
+      lines += `${node} ${neighbors[slot]}${weights ? ` ${weights[slot].toFixed(6)}` : ''}\n`;
+    }
+    appendFileSync(file, lines);
   }
-  writeFileSync(file, lines.join(''));
   return file;
 }
 
 /** Returns the million exchanges per second of each pair: of ours, of the C loop and of the other checkout. */
-async function measure(row: Row, loop: CLoop | null, graph: string, table: Table, folder: string) {
+async function measure(row: Row, loop: CLoop | null, nodes: number, table: Table, folder: string) {
   const input = join(folder, 'rounds.bin');
+  const files = [input, writeGraph(nodes, row, folder)];
   const speeds = { ours: [] as number[], c: [] as number[], other: [] as number[] };
-  await using other = table.beside ? await startPlayer(table.beside, row, graph, input) : null;
-  await using ours = await startPlayer(HERE, row, graph, input);
+  await using other = table.beside ? await startPlayer(table.beside, row, nodes, files) : null;
+  await using ours = await startPlayer(HERE, row, nodes, files);
   const start = performance.now();
   do {
     const batch = await ours.play();
@@ -175,9 +182,9 @@ function speedOf({ results, seconds }: Batch): number {
 }
 
 /** Starts the process of a row and warms it up. Each has its own, since V8 optimizes for what it has seen. */
-async function startPlayer(checkout: string, row: Row, graph: string, input: string) {
+async function startPlayer(checkout: string, row: Row, nodes: number, files: readonly string[]) {
   const flags = `${COMMON} --seed 1 ${row.flags}`.trim().split(' ');
-  const child = fork(PLAYER, [checkout, input, graph, ...flags], {
+  const child = fork(PLAYER, [checkout, ...files, ...flags], {
     ...{ cwd: HERE, serialization: 'advanced' },
     stdio: ['ignore', 'inherit', 'pipe', 'ipc'],
   });
@@ -188,8 +195,8 @@ async function startPlayer(checkout: string, row: Row, graph: string, input: str
     });
     return (await Promise.race([once(child, 'message'), failure]))[0];
   }
-  const fewest = row.runs ?? 1;
-  let runs = fewest;
+  const isFixed = row.hasLanes && nodes <= NODES_IN_LANES;
+  let runs = isFixed ? LANES * Math.ceil(NODES_IN_LANES / nodes / LANES) : 1;
   function play(): Promise<Batch> {
     child.send(runs);
     return answer();
@@ -198,7 +205,7 @@ async function startPlayer(checkout: string, row: Row, graph: string, input: str
   for (let spent = 0; spent < WARM_UP; ) {
     const { seconds } = await play();
     spent += seconds;
-    runs = fewest * Math.ceil((runs / fewest) * Math.min(4, BATCH / seconds));
+    if (!isFixed) runs = Math.ceil(runs * Math.min(4, BATCH / seconds));
   }
   async function stop(): Promise<void> {
     // A process that ends by itself writes the profile of --cpu-prof.

@@ -2,7 +2,7 @@ import { deriveKey, sequence } from '../src/base/random/index.ts';
 import { contentHash } from '../src/graph/content-hash.ts';
 import { randomRegular } from '../src/graph/generators/index.ts';
 import type { Graph } from '../src/graph/graph.ts';
-import type { HostConfiguration, MemoryKind } from '../src/model/index.ts';
+import type { HostConfiguration } from '../src/model/index.ts';
 
 export const DEGREE = 8;
 const SEED = 1;
@@ -20,17 +20,13 @@ export function randomWeights(graph: Graph): Float64Array {
 }
 
 /** Returns the settings of `gossip run`: minimum, ascending, random start values from 0 to 100. */
-export function benchConfiguration(
-  graph: Graph,
-  weights: Float64Array | null,
-  memory: MemoryKind,
-): HostConfiguration {
+export function benchConfiguration(graph: Graph): HostConfiguration {
   return {
     graph,
     graphWords: [...contentHash(graph)],
     seed: SEED,
-    weights,
-    memory,
+    weights: null,
+    memory: 'none',
     priorPartnerFactor: 0.5,
     aggregate: 'minimum',
     schedule: 'ascending',
