@@ -16,12 +16,15 @@ const HELP = `npm run bench -- [flags]
 Without flags: rounds and the event engine, each beside loops in C.
 
 Only rounds:
-  --rows <a,b,…>       all, or some of: ${namesOf(ROWS)};
-                       by default without: ${namesOf(MORE_ROWS)}
+  --rows <a,b,…>       all, or some of the default rows:
+                       ${namesOf(ROWS)}
+                       and of these:
+                       ${namesOf(MORE_ROWS)}
   --nodes <n,…>        sizes of the graph, from ${FEWEST_NODES} to ${MOST_NODES} (default: 10000,100000)
   --seconds <s>        time for the pairs of each row and size (default: 0.6)
   --beside <checkout>  also play the rows with the sources of this checkout
-To profile a row: node --cpu-prof bench/bench.ts --rows push --nodes 10000 --seconds 5; the larger file is the row's.
+To profile a row: node --cpu-prof bench/bench.ts --rows push --nodes 10000 --seconds 5
+It writes two profiles; the row's has the later time in its name.
 
 One of the other measurements:
   --time               the event engine up to a million nodes, with many items, gossipsub and swim
@@ -30,9 +33,6 @@ One of the other measurements:
   --graphs             creating and measuring graphs, beside igraph, NetworKit and networkx
   --sockets            over TCP
   --soak [minutes] [--share <cores>]  over TCP for ${SOAK} minutes, or as given`;
-
-const folder = mkdtempSync(join(tmpdir(), 'gossip-bench-'));
-process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
 
 try {
   const [flag, text] = [{ type: 'boolean' }, { type: 'string' }] as const;
@@ -45,7 +45,7 @@ try {
   });
   const others = {
     async time() {
-      await (await import('./events.ts')).measureEvents(folder);
+      await (await import('./events.ts')).measureEvents(createFolder());
       (await import('./swim.ts')).measureSwim();
     },
     spreading: async () => (await import('./spreading.ts')).compareSpreading(),
@@ -74,14 +74,24 @@ try {
   }
   const table = tableOf(values);
   console.log(`${cpus()[0].model}, JavaScript engine V8 ${process.versions.v8}, one thread`);
-  // Without a listener, the signal would leave the folder behind.
-  if (other === undefined || other === 'time') process.once('SIGINT', () => process.exit(130));
-  await (other === undefined ? measureRounds(table, folder) : others[other]());
-  if (given.length === 0) await (await import('./events.ts')).compareFlood(folder);
+  if (other !== undefined) await others[other]();
+  else {
+    const folder = createFolder();
+    await measureRounds(table, folder);
+    if (given.length === 0) await (await import('./events.ts')).compareFlood(folder);
+  }
   console.log('Results were not written.');
 } catch (error) {
   console.error(`bench: ${(error as Error).message}`);
   process.exitCode = 1;
+}
+
+/** Creates a folder that is removed when the process ends. */
+function createFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'gossip-bench-'));
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  process.once('SIGINT', () => process.exit(130));
+  return folder;
 }
 
 /** Returns the table of rounds that the flags ask for. */

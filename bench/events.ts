@@ -1,6 +1,7 @@
 /** Measures the event engine: flooding beside a loop in C, its growth with items, and gossipsub. */
 import { join } from 'node:path';
 import { deriveKey, sequence } from '../src/base/random/index.ts';
+import { nextTurn } from '../src/base/runtime/next-turn.ts';
 import { median } from '../src/base/statistics/index.ts';
 import { broadcastOf } from '../src/engine/events/run.fixture.ts';
 import { createTimedRun, type TimedMeasurements } from '../src/engine/index.ts';
@@ -32,7 +33,7 @@ const LARGE: readonly Case[] = [
 ];
 
 /** Prints the speed of flooding beside the loop in C. Throws if their events or times differ. */
-export function compareFlood(folder: string, cases = SMALL): void {
+export async function compareFlood(folder: string, cases = SMALL): Promise<void> {
   const loop = compile(folder, 'flood');
   console.log(
     `\nThe event engine. flood with ${ITEMS} items on random graphs of degree ${DEGREE}, 10 to 150 ms, all outcomes measured.\n` +
@@ -42,12 +43,12 @@ export function compareFlood(folder: string, cases = SMALL): void {
   row('nodes', 'items', 'pairs', 'ours', 'C', 'ours/C', 'peak GiB');
   // The warm-up.
   timed(floodOn(benchGraph(2000), ITEMS));
-  for (const one of cases) besideC(one, loop, folder);
+  for (const one of cases) await besideC(one, loop, folder);
 }
 
 /** Prints all measurements. Call it first in a process, since it reports the peak of the memory. */
 export async function measureEvents(folder: string): Promise<void> {
-  compareFlood(folder, [...SMALL, ...LARGE]);
+  await compareFlood(folder, [...SMALL, ...LARGE]);
   console.log('\nflood on 1,000 nodes, with more items:');
   row('items', 'time / a tenth', 'MB held');
   const graph = benchGraph(1000);
@@ -86,7 +87,11 @@ function timed(
   return { ...measured, seconds: processorSeconds() - start };
 }
 
-function besideC([nodes, interval, budget]: Case, loop: CLoop | null, folder: string): void {
+async function besideC(
+  [nodes, interval, budget]: Case,
+  loop: CLoop | null,
+  folder: string,
+): Promise<void> {
   const graph = benchGraph(nodes);
   const configuration = floodOn(graph, ITEMS, interval);
   const delay = createDelay(configuration, LATENCY, REPETITION);
@@ -103,6 +108,8 @@ function besideC([nodes, interval, budget]: Case, loop: CLoop | null, folder: st
   const [ours, c]: number[][] = [[], []];
   const end = performance.now() + 1000 * budget;
   while (ours.length === 0 || performance.now() < end) {
+    // Lets Ctrl-C end the process.
+    await nextTurn();
     const { seconds, events, spread } = timed(configuration);
     ours.push(events / seconds / 1e6);
     if (loop === null) continue;

@@ -2,7 +2,7 @@
  * A process that plays one row of rounds.ts. Its arguments: the checkout whose sources play, a file for the input of
  * rounds.c, and the arguments of `gossip run`. It answers each number n with the repetitions 1 to n.
  */
-import { enableCompileCache } from 'node:module';
+import module from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { RunResult } from '../src/simulation/run/players/tally.ts';
@@ -14,8 +14,8 @@ export interface Batch {
   readonly results: readonly RunResult[];
 }
 
-// Each row starts a process, which would otherwise spend most of its time on removing types.
-enableCompileCache();
+// Each row starts a process, which would otherwise spend most of its time on removing types. Deno has its own cache.
+module.enableCompileCache?.();
 const [checkout, input, ...args] = process.argv.slice(2);
 const load = (path: string) => import(pathToFileURL(join(checkout, 'src', path)).href);
 const { runCommand }: typeof import('../src/apps/cli/run.ts') = await load('apps/cli/run.ts');
