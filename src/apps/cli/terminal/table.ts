@@ -1,4 +1,4 @@
-import Table from 'cli-table3';
+import stringWidth from 'string-width';
 import type { TextTable } from '../../../analysis/compare/texts/index.ts';
 import { visible } from '../../../base/errors/index.ts';
 
@@ -11,19 +11,34 @@ export function plainTable(
   rows: readonly (readonly string[])[],
   colAligns: ('left' | 'right')[],
 ): string {
-  const table = new Table({
-    head: [...head],
-    style: { head: [], border: [], compact: true, 'padding-left': 0, 'padding-right': 0 },
-    chars: ONLY_BELOW_HEAD,
-    colAligns,
-  });
   // Visible control characters are longer, so they must be replaced before the layout.
-  for (const row of rows) table.push(row.map(visible));
-  return table
-    .toString()
-    .split('\n')
-    .map((line) => line.trimEnd())
-    .join('\n');
+  const cells = [head, ...rows.map((row) => row.map(visible))].map((row) =>
+    row.map((cell) => cell.split('\n')),
+  );
+  const widths: number[] = [];
+  for (const row of cells) {
+    for (const [at, lines] of row.entries())
+      widths[at] = Math.max(widths[at] ?? 1, ...lines.map(widthOf));
+  }
+  const pad = (text: string, at: number) => {
+    const spaces = ' '.repeat(widths[at] - widthOf(text));
+    return colAligns[at] === 'right' ? spaces + text : text + spaces;
+  };
+  const texts = cells.map((row) =>
+    Array.from({ length: Math.max(...row.map((lines) => lines.length)) }, (_, line) =>
+      row
+        .map((lines, at) => pad(lines[line] ?? '', at))
+        .join('  ')
+        .trimEnd(),
+    ).join('\n'),
+  );
+  if (rows.length > 0) texts[0] += `\n${widths.map((width) => '─'.repeat(width)).join('  ')}`;
+  return texts.join('\n');
+}
+
+/** Returns the columns that a line takes in a terminal. The search for emoji is slow to compile, so ASCII skips it. */
+function widthOf(line: string): number {
+  return /^[ -~]*$/.test(line) ? line.length : stringWidth(line);
 }
 
 /** Formats a table with its title. */
@@ -36,13 +51,6 @@ export function titledTable({ title, head, rows, isNumber }: TextTable): string 
 export function fits(table: string, width: number): boolean {
   return table.split('\n').every((line) => line.length <= width);
 }
-
-/** Characters for a table without borders, except for the line below the head that the compact style keeps. */
-const ONLY_BELOW_HEAD = {
-  ...{ top: '', 'top-mid': '', 'top-left': '', 'top-right': '', left: '', right: '' },
-  ...{ bottom: '', 'bottom-mid': '', 'bottom-left': '', 'bottom-right': '' },
-  ...{ 'left-mid': '', mid: '─', 'mid-mid': '  ', 'right-mid': '', middle: '  ' },
-};
 
 /** Breaks a line between words into lines of at most `width` characters. Longer words stay whole. */
 export function wrap(line: string, width: number): string {
