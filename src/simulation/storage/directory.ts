@@ -1,5 +1,7 @@
+import { writeFile } from 'node:fs';
 import { link, lstat, open, readdir, readFile, rename, unlink } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
+import { promisify } from 'node:util';
 import { inputError } from '../../base/errors/index.ts';
 import {
   directoryError,
@@ -95,12 +97,14 @@ export function createDirectoryStorage(path: string): Storage {
 }
 
 async function write(path: string, content: Content): Promise<void> {
+  if (typeof content === 'string' || content instanceof Uint8Array) {
+    // A FileHandle takes longer to create than a small file to write.
+    return promisify(writeFile)(path, content, { flag: 'wx' });
+  }
   const file = await open(path, 'wx');
   try {
-    const pieces =
-      typeof content === 'string' || content instanceof Uint8Array ? [content] : content;
     // Each call continues at the end of the previous one.
-    for (const piece of pieces) await file.writeFile(piece);
+    for (const piece of content) await file.writeFile(piece);
   } finally {
     await file.close();
   }

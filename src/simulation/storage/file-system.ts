@@ -1,7 +1,7 @@
 /** Names of unfinished files, and the removal of those whose process was killed. */
 
 import { createHash, randomBytes } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { lstat, mkdir, readdir, rename, stat, unlink, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -16,13 +16,13 @@ import { codeOf } from './storage.ts';
  * @throws GossipError `input` with the part of the path that cannot be created, and the reason
  */
 export async function makeFolder(path: string): Promise<void> {
-  if (await isFolder(path)) return;
+  if (isFolder(path)) return;
   if (dirname(path) !== path) await makeFolder(dirname(path));
   try {
     await mkdir(path);
   } catch (error) {
     // Another process may have created it at the same time.
-    if (codeOf(error) === 'EEXIST' && (await isFolder(path))) return;
+    if (codeOf(error) === 'EEXIST' && isFolder(path)) return;
     throw inputError(`cannot create the folder ${path}: ${await reasonOf(error, path)}`, {
       cause: error,
     });
@@ -43,12 +43,13 @@ export async function prepareFolder(path: string): Promise<void> {
   }
 }
 
-/** Checks whether a path is a folder or a link to one. */
-async function isFolder(path: string): Promise<boolean> {
-  return stat(path).then(
-    (found) => found.isDirectory(),
-    () => false,
-  );
+/** Checks whether a path is a folder or a link to one. Every write asks, and a thread would take longer than the answer. */
+function isFolder(path: string): boolean {
+  try {
+    return statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
+  } catch {
+    return false;
+  }
 }
 
 /** Explains why a folder or file cannot be created at `path`, and how to fix it. */
