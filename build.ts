@@ -88,13 +88,31 @@ const grpcByRequire: Plugin = {
   },
 };
 
+/**
+ * Keeps all that `gossip run` loads in one file instead of a hundred. esbuild cuts out a file for each set of lazily
+ * loaded modules that share code, so all of them are made to share this.
+ */
+const runInOneFile: Plugin = {
+  name: 'run-in-one-file',
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^\..*\.ts$/ }, ({ path, kind, resolveDir }) =>
+      kind === 'dynamic-import'
+        ? { path: relative('.', join(resolveDir, path)).replaceAll(sep, '/'), namespace: 'lazy' }
+        : null,
+    );
+    onLoad({ filter: /.*/, namespace: 'lazy' }, ({ path }) => ({
+      contents: `import './src/apps/cli/run.ts'; export * from './${path}';`,
+      resolveDir: '.',
+    }));
+  },
+};
+
 process.chdir(fileURLToPath(new URL('.', import.meta.url)));
 await rm(BUNDLE, { recursive: true, force: true });
-const all = await bundle([
-  'src/apps/cli/main.ts',
-  'src/base/runtime/own-files.ts',
-  ...globSync('src/**/*.worker.ts'),
-]);
+// bin/gossip.js names run.js, to compile it at once.
+const all = await bundle(['src/apps/cli/main.ts', 'src/apps/cli/run.ts'], runInOneFile);
+// By themselves, since they need little of that file.
+const threads = await bundle(['src/base/runtime/own-files.ts', ...globSync('src/**/*.worker.ts')]);
 // Only so that LoadedStrategy.file exists: the command has its own copy, in fewer files.
 await bundle(globSync('src/model/strategies/builtin/*.ts'));
 // By itself, since modules are shared by being cut into files, each of which takes time to load.
@@ -104,7 +122,7 @@ if (Object.keys(host.metafile.inputs).some((file) => file.includes('/@kubernetes
 }
 // By themselves, too: the command is not cut into more files for them.
 const deprecated = await bundle(DEPRECATED, errorsOfLibrary);
-const bundled = [all, host, deprecated].map(({ metafile }) => metafile.inputs);
+const bundled = [all, threads, host, deprecated].map(({ metafile }) => metafile.inputs);
 for (const inputs of bundled) refuseLazyCommonJs(inputs);
 const modules = bundled.flatMap(Object.keys);
 for (const configFile of PAGES) {

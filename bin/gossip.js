@@ -39,13 +39,18 @@ Or install the file that npm run package writes in a checkout, which needs no sc
   // Halves the time that the start of a host takes. What was compiled once is kept in a folder of the user: into the
   // system's temporary one, where Node would keep it, others could have put code of theirs.
   const { HOME, XDG_CACHE_HOME = HOME && `${HOME}/.cache` } = process.env;
+  let hasCache = false;
   if (XDG_CACHE_HOME) {
     const { enableCompileCache } = await import('node:module');
-    enableCompileCache?.(`${XDG_CACHE_HOME}/gossip`);
+    hasCache = enableCompileCache?.(`${XDG_CACHE_HOME}/gossip`)?.directory !== undefined;
     // Beside it, measures of graphs that took long. Empty means that none are kept.
     process.env.GOSSIP_CACHE ??= `${XDG_CACHE_HOME}/gossip/measures`;
   }
   const args = process.argv.slice(2);
+  if (!('Deno' in globalThis)) {
+    if (!isBuilt) await resolveExactImports();
+    else if (hasCache && args[0] !== 'node') await importCompiled('../src/apps/cli/run.js');
+  }
   const { main } =
     args[0] === 'node'
       ? await import('../src/apps/cli/node-main.ts')
@@ -64,4 +69,44 @@ Or install the file that npm run package writes in a checkout, which needs no sc
     process.exitCode = code;
     isDone = true;
   });
+}
+
+/**
+ * Resolves the imports that name exact files: those within the program, zod and yaml. For each of these thousands, Node
+ * would look at the disk and parse a package.json, which takes a quarter of the time of a small run.
+ */
+async function resolveExactImports() {
+  const { registerHooks } = await import('node:module');
+  const zod = import.meta.resolve('zod');
+  const folders = [
+    [new URL('../src/', import.meta.url).href, '.ts', 'module-typescript'],
+    [new URL('.', zod).href, '.js', 'module'],
+    [new URL('.', import.meta.resolve('yaml')).href, '.js', 'commonjs'],
+  ];
+  registerHooks({
+    resolve(name, context, next) {
+      const { parentURL } = context;
+      const [, ending, format] = folders.find(([folder]) => parentURL?.startsWith(folder)) ?? [];
+      if (ending && name === 'zod') return { url: zod, format: 'module', shortCircuit: true };
+      if (!ending || name[0] !== '.' || !name.endsWith(ending)) return next(name, context);
+      // zod would load its messages in 60 languages, which the bundle leaves out, too.
+      const file = name === '../locales/index.js' ? '../locales/en.js' : name;
+      return { url: new URL(file, parentURL).href, format, shortCircuit: true };
+    },
+  });
+}
+
+/**
+ * Imports a module with all its functions compiled, so that the cache keeps them. It would keep only the top level, and
+ * compiling each function at its first call takes a fifth of the time of a small run.
+ */
+async function importCompiled(path) {
+  const moduleOf = (code) => `data:text/javascript,${encodeURIComponent(code)}`;
+  const setting = (flag) =>
+    moduleOf(`process.getBuiltinModule("v8").setFlagsFromString("${flag}")`);
+  await import(setting('--no-lazy'));
+  // All imports are compiled before the first one runs, so V8 has its default again before any of the program runs.
+  await import(
+    moduleOf(`import "${setting('--lazy')}"; import "${new URL(path, import.meta.url)}";`)
+  );
 }
