@@ -21,7 +21,6 @@ export { runsCsvOf } from './record/rows.ts';
 export { graphText, readCode } from './record/sources.ts';
 export { setupOf } from './run/interruptible-setup.ts';
 export { announceBetweenness, createMeasurer, type Measurer } from './run/measures.ts';
-export { tryInTime, tryRounds } from './run/pilot-run.ts';
 export { type OnRound, playRun } from './run/players/play-run.ts';
 export { createPlayer, type Player, type RunSetup } from './run/players/player.ts';
 export {

@@ -14,7 +14,6 @@
  */
 
 export { criteriaOf } from './choice/choice.ts';
-export { PLAIN_TEXTS } from './combination.ts';
 export type { ComparedGraph, ComparedRow } from './compared-graph.ts';
 export type { ComparedSeries } from './compared-series.ts';
 export { type Comparison, type ComparisonRequest, compare, partsOf } from './comparison.ts';
@@ -36,15 +35,11 @@ export {
   type RunsSummary,
   roundsOf,
   type SummarizedRun,
-  stoppedOf,
   summarize,
   summarizedRun,
 } from './summarize.ts';
 export { type SummaryRow, summaryRows } from './summary-rows.ts';
-export { cutOffCells, cutOffSentences, endsText, limitHints } from './texts/ends.ts';
-export { differingBehavior } from './texts/names.ts';
-export { type OutcomeColumn, outcomeColumns } from './texts/outcome-columns.ts';
-export { alikeSentences, REACHED_ALL, shareSentences, unconvergedText } from './texts/shares.ts';
+export type { OutcomeColumn } from './texts/outcome-columns.ts';
 export { timedSummary } from './timed-summary.ts';
 export { hasFaultsFor, lackText, statisticOf } from './trend/statistic.ts';
 export { layoutOf } from './trend/trend.ts';

@@ -23,7 +23,8 @@ import {
 import { DEFAULT_RESULTS, formatExamples, listFlag } from './flags/flags.ts';
 import { type RunFlags, runOptions } from './flags/run-flags.ts';
 import { runStoppable } from './results/location.ts';
-import { checkSaveLatency, writeLatency } from './run/live-answer.ts';
+import { checkSaveLatency } from './run/live.ts';
+import { writeLatency } from './run/live-answer.ts';
 import { play } from './run/play.ts';
 import { notice } from './terminal/print.ts';
 

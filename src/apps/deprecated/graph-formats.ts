@@ -31,8 +31,6 @@ export {
   nameProblem,
   /** @deprecated Internal to gossip; there is no replacement. */
   originSpec,
-  /** @deprecated Use `readGraph` of `gossip`. */
-  parseNodeLink,
   /** @deprecated Internal to gossip; there is no replacement. */
   placeOf,
   /** @deprecated Use `readGraph` of `gossip`. */
@@ -44,6 +42,10 @@ export {
   /** @deprecated Use `readGraph` of `gossip`. */
   unlistedGraph,
 } from '../../graph/formats/index.ts';
+export {
+  /** @deprecated Use `readGraph` of `gossip`. */
+  parseNodeLink,
+} from '../../graph/formats/node-link.ts';
 export {
   /** @deprecated Use `readGraph` of `gossip`. */
   chunksOf,

@@ -1,5 +1,5 @@
 import { buffer } from 'node:stream/consumers';
-import { readGraphChunks } from '../../graph/formats/index.ts';
+import { readGraphChunks } from '../../graph/formats/graph-chunks.ts';
 import { chunksOf, readChunks } from '../../graph/formats/read-chunks.ts';
 import type { GraphSource } from '../../graph/index.ts';
 

@@ -31,7 +31,8 @@ export function loadKernel<Functions>(base64: string): Kernel<Functions> | null 
   try {
     if (globalThis.process?.env.GOSSIP_KERNEL === 'js') return null;
     if (!modules.has(base64)) {
-      const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+      const text = atob(base64);
+      const bytes = new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
       modules.set(base64, new WebAssembly.Module(bytes));
     }
     return createKernel(modules.get(base64)!);

@@ -15,6 +15,7 @@ export {
   mapOf,
   orOne,
   type Rule,
+  UNCOMPILED,
   VALIDATIONS,
   withRules,
 } from './schema.ts';

@@ -88,3 +88,6 @@ export function withRules<S extends z.ZodType>(schema: S, rules: readonly Rule<z
 export function byName<T>(record: Readonly<Record<string, T>>): Record<string, T> {
   return Object.fromEntries(Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
+
+/** Options for a schema that checks only a few values: compiling it would take longer than all checks. */
+export const UNCOMPILED = { jitless: true } as const;

@@ -3,7 +3,6 @@ import { createScanner, textsOf } from '../formats/lists/rows.ts';
 import { separatorName } from '../formats/lists/table.ts';
 import { chunksOf, readChunks } from '../formats/read-chunks.ts';
 import { joinText, peek, textBlocks } from '../formats/text.ts';
-import { sheetAsCsv } from '../formats/xlsx.ts';
 
 /** The cells of a file. */
 export interface Table {
@@ -56,7 +55,9 @@ export async function readTable(file: string, noun: string, form?: string): Prom
 
   let separator = ',';
   try {
-    const bytes = /\.xlsx$/i.test(file) ? chunksOf(file, await sheetAsCsv(file, chunks)) : chunks;
+    const bytes = /\.xlsx$/i.test(file)
+      ? chunksOf(file, await (await import('../formats/xlsx.ts')).sheetAsCsv(file, chunks))
+      : chunks;
     // A name in the wrong encoding is no node, and is refused as such.
     const { first, stream } = await peek(textBlocks(bytes, { file, warn() {} }), 1 << 16);
     const start = first.join('');

@@ -4,12 +4,11 @@
  *
  * lists/ reads texts with rows of cells, whose layout is guessed from a sample; numbered/ those that announce their
  * size. Formats that list nodes and edges apart share listed-graph.ts. resource/ reads Graph resources.
+ * The readers are not exported here, so that only a command with such a file loads them.
  */
 
 export { fieldError, type Locate, placeOf } from './field-error.ts';
-export { readGraphChunks } from './graph-chunks.ts';
 export { isGraphFile, nameFromFile, nameFromGraphFile, nameProblem } from './name.ts';
-export { parseNodeLink } from './node-link.ts';
 export { readText } from './read-text.ts';
 export { INPUT_FORMATS, type Reading, readingFlags } from './reading.ts';
 export {

@@ -1,5 +1,6 @@
 import { mean } from '../../base/statistics/index.ts';
-import { chooseLoop, type Loop } from '../../engine/index.ts';
+import type { Loop } from '../../engine/index.ts';
+import { chooseLoop } from '../../engine/rounds/loops.ts';
 import { type Graph, numberOf } from '../../graph/index.ts';
 import type { Measure } from '../../model/strategies/index.ts';
 import { isDrawn, mostRounds } from '../pictures/limits.ts';

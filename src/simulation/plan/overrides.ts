@@ -1,4 +1,5 @@
 import { inputError, placeText } from '../../base/errors/index.ts';
+import { UNCOMPILED } from '../../base/schema/index.ts';
 import { LIVE_REPETITIONS, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 import { hasParameter, lackedParameter, type SimulationCode } from './model/executions-of.ts';
 import type { SimulationSource } from './simulation.ts';
@@ -51,7 +52,7 @@ function specWith(spec: SimulationSpec, { fields, parameters, written }: Overrid
     ...(fields.faults !== undefined && { faults: faultsWith(spec.faults, Object(fields.faults)) }),
     parameters: { ...spec.parameters, ...parameters },
   };
-  const result = simulationSpec.safeParse(given);
+  const result = simulationSpec.safeParse(given, UNCOMPILED);
   if (result.success) return result.data;
   const { path, message } = result.error.issues[0];
   const isFault = path[0] === 'faults' && path.length > 1;

@@ -1,5 +1,5 @@
 import { inputError, type Place } from '../../base/errors/index.ts';
-import { byName } from '../../base/schema/index.ts';
+import { byName, UNCOMPILED } from '../../base/schema/index.ts';
 import { contentHash, sourceHash, wordsOfHash } from '../../graph/content-hash.ts';
 import { type GraphSource, useAttributes } from '../../graph/index.ts';
 import type {
@@ -278,8 +278,7 @@ export async function planOn(
 /** Returns a spec as plans and manifests have it. Specs that mean the same become equal. */
 function plannedSpec(spec: SimulationSpec, planned: readonly PlannedGraph[]): SimulationSpec {
   const start = planned.at(0)?.start;
-  // Parsing again puts the fields into the order of the schema, which the manifest keeps.
-  return simulationSpec.parse({
+  const given = {
     ...withoutDefaults(spec),
     graphSelector: { matchLabels: byName(spec.graphSelector.matchLabels) },
     parameters: byName(spec.parameters),
@@ -293,7 +292,9 @@ function plannedSpec(spec: SimulationSpec, planned: readonly PlannedGraph[]): Si
     faults: isWithoutEffect(spec.faults) ? undefined : spec.faults,
     connect: planned.some(({ connection }) => connection) ? (spec.connect ?? 'largest') : undefined,
     maxRounds: isTimed(spec) ? undefined : (spec.maxRounds ?? DEFAULT_MAX_ROUNDS),
-  });
+  };
+  // Parsing again puts the fields into the order of the schema, which the manifest keeps.
+  return simulationSpec.parse(given, UNCOMPILED);
 }
 
 /**

@@ -11,11 +11,9 @@ import {
   type Locate,
   nameProblem,
   parseGraphResource,
-  parseNodeLink,
   placeOf,
   type Reading,
   type Room,
-  readGraphChunks,
   readingFlags,
 } from '../../graph/formats/index.ts';
 import { wholeText } from '../../graph/formats/text.ts';
@@ -51,8 +49,11 @@ export async function readFound(
   room?: Room,
 ): Promise<void> {
   const { graphs, simulations, warnings } = found;
+  // Readers are loaded for the files that need them.
+  const readGraph = async (bytes: typeof chunks) =>
+    (await import('../../graph/formats/graph-chunks.ts')).readGraphChunks(file, bytes, reading);
   if (!isYaml(file)) {
-    graphs.push(await readGraphChunks(file, chunks, reading));
+    graphs.push(await readGraph(chunks));
     return;
   }
   let documents: AsyncIterable<Uint8Array> = chunks;
@@ -63,15 +64,14 @@ export async function readFound(
     const isData = /^\s*[[{]/.test(text) && (reading.inputFormat ?? 'json') === 'json';
     const graph =
       isData || text.includes('apiVersion')
-        ? parseNodeLink(file, text, reading)
-        : await readGraphChunks(file, bytesOf(text), reading);
+        ? (await import('../../graph/formats/node-link.ts')).parseNodeLink(file, text, reading)
+        : await readGraph(bytesOf(text));
     if (graph !== null) {
       graphs.push(graph);
       return;
     }
     documents = bytesOf(text);
   }
-  // Loaded lazily, because threads that only play need no YAML parser.
   const { readYaml } = await import('./yaml/yaml.ts');
   const errors: GossipError[] = [];
   for (const { value, locate, warnings: odd } of await readYaml(file, documents)) {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Place } from '../../base/errors/index.ts';
-import { withRules } from '../../base/schema/index.ts';
+import { UNCOMPILED, withRules } from '../../base/schema/index.ts';
 import {
   LIVE_REPETITIONS,
   SETTINGS,
@@ -86,9 +86,9 @@ const DEFAULT_REPETITIONS = 30;
 
 /** Returns a Simulation of all graphs with the defaults of the command line; `place` names it in messages. */
 export function plainSimulation(name: string, place: string): SimulationSource {
-  const spec = simulationSpec.parse({
-    graphSelector: { matchLabels: {} },
-    repetitions: DEFAULT_REPETITIONS,
-  });
+  const spec = simulationSpec.parse(
+    { graphSelector: { matchLabels: {} }, repetitions: DEFAULT_REPETITIONS },
+    UNCOMPILED,
+  );
   return { name, place, spec, hasDefaultRepetitions: true };
 }

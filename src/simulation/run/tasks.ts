@@ -1,5 +1,5 @@
 import { type Cache, createCache } from '../../base/runtime/cache.ts';
-import { chooseLoop } from '../../engine/index.ts';
+import { chooseLoop } from '../../engine/rounds/loops.ts';
 import {
   alignPart,
   claim,

@@ -3,7 +3,7 @@ import { leadersOf, levelOf } from '../contrast.ts';
 import type { Sample } from '../samples.ts';
 import { percentText } from '../texts/amounts.ts';
 import { listText } from '../texts/names.ts';
-import { UNKNOWN_REACH } from '../texts/shares.ts';
+import { unknownReach } from '../texts/shares.ts';
 import { durationSentences } from './setting-sentences.ts';
 import {
   deliveredIn,
@@ -195,7 +195,7 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
   }
   const reach = valuesIn(samples, statisticOf('reached_all'));
   if (statistic.outcome === 'reached_all' && reach.includes(Number.NaN))
-    texts.push(`${UNKNOWN_REACH}.`);
+    texts.push(`${unknownReach()}.`);
   if (statistic.lessIsBetter && statistic.outcome !== 'residue' && reach.includes(0)) {
     texts.push(
       `${reach.filter((one) => one === 0).length} of ${reach.length} runs ended before all nodes held the final value, so a lower value need not be better.`,

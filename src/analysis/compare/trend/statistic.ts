@@ -28,7 +28,7 @@ import { hasEndingFault } from '../../results/faults.ts';
 import { differenceProbability, haveSameDraws, levelOf } from '../contrast.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
 import { outcomeIn, ownOutcomes, rateOver, reachesAll, roundsOf } from '../summarize.ts';
-import { UNKNOWN_REACH } from '../texts/shares.ts';
+import { unknownReach } from '../texts/shares.ts';
 
 /** An outcome with its summary over runs. */
 export interface Statistic {
@@ -294,7 +294,7 @@ export function checkOutcome(samples: readonly Sample[], statistic: Statistic, f
   if (!valuesIn(samples, statistic).every(Number.isNaN)) return;
   const why =
     statistic.outcome === 'reached_all' && !samples[0].timedKind
-      ? `${UNKNOWN_REACH.replace('From', 'from')}; use reached`
+      ? `${unknownReach().replace('From', 'from')}; use reached`
       : lackText(statistic, samples);
   throw inputError(`${flag} ${statistic.name}: ${why}`);
 }

@@ -10,12 +10,13 @@ import {
   sizesOf,
   type Way,
 } from '../../../simulation/estimate/index.ts';
-import { createMeasurer, tryInTime, tryRounds } from '../../../simulation/index.ts';
+import { createMeasurer } from '../../../simulation/index.ts';
 import type {
   HistoryKind,
   PlannedSimulation,
   SimulationPlan,
 } from '../../../simulation/plan/index.ts';
+import { tryInTime, tryRounds } from '../../../simulation/run/pilot-run.ts';
 import { deploymentOf } from '../flags/on-kubernetes-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { processesOf, type WhereFlags } from '../run.ts';

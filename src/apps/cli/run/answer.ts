@@ -1,11 +1,7 @@
-import {
-  baselineOf,
-  samplesPlayed,
-  summaryRows,
-  timedSummary,
-  withoutLate,
-} from '../../../analysis/compare/index.ts';
-import { liveSummary } from '../../../analysis/live/index.ts';
+import { baselineOf } from '../../../analysis/compare/groups.ts';
+import { withoutLate } from '../../../analysis/compare/late-runs.ts';
+import { samplesPlayed } from '../../../analysis/compare/samples.ts';
+import { summaryRows } from '../../../analysis/compare/summary-rows.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
 import { type PlayedSimulation, runsCsvOf } from '../../../simulation/index.ts';
@@ -14,14 +10,7 @@ import type { Storage } from '../../../simulation/storage/index.ts';
 import { measureNames } from '../flags/measure-names.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { forReader, notice } from '../terminal/print.ts';
-import {
-  checkSaveLatency,
-  liveJson,
-  liveSamples,
-  liveText,
-  noticeLate,
-  writeLatency,
-} from './live-answer.ts';
+import { checkSaveLatency } from './live.ts';
 import {
   errorsText,
   measureGraphs,
@@ -30,7 +19,6 @@ import {
   valuesOf,
 } from './measured-graphs.ts';
 import { summaryTable } from './summary-table.ts';
-import { timedTable } from './timed-table.ts';
 
 /** How to print the results of a command. */
 export interface AnswerSettings extends Pick<RunFlags, 'format' | 'jobs' | 'saveLatency'> {
@@ -101,14 +89,10 @@ export async function printAnswer(
   signal?: AbortSignal,
 ): Promise<void> {
   const { format, jobs, baseline, isBaselineNamed, measures } = settings;
-  const samples = await liveSamples(storage, simulations, format !== 'csv', {
-    jobs,
-    signal,
-    notice,
-  });
-  const live = liveSummary(samples);
-  await writeLatency(settings.saveLatency, samples);
-  if (format !== 'table') noticeLate(live);
+  // Only runs in time load the code of their answers.
+  const live = simulations.some(({ plan }) => plan.spec.live)
+    ? await (await import('./live-answer.ts')).liveAnswer(storage, simulations, settings, signal)
+    : null;
   const plans = simulations.map(({ plan }) => plan);
   const measured = await measureGraphs(plans, measures, { jobs, notice });
   const valuesOn = (graph: string) => valuesOf(measured, graph);
@@ -136,9 +120,11 @@ export async function printAnswer(
       folder: plan.folder,
       seed: plan.seed,
     }));
-    const all = [...rows, ...(timed.length > 0 ? timedSummary(timed, baseline).rows : [])];
+    const summary =
+      timed.length > 0 && (await import('../../../analysis/compare/timed-summary.ts'));
+    const all = [...rows, ...(summary ? summary.timedSummary(timed, baseline).rows : [])];
     const described = all.map((row) => ({ ...row, ...valuesOn(row.graph) }));
-    const json = { simulations: names, baseline, rows: described, ...liveJson(live) };
+    const json = { simulations: names, baseline, rows: described, ...live?.json };
     console.log(JSON.stringify(json, null, 2));
     return;
   }
@@ -147,9 +133,11 @@ export async function printAnswer(
   // Live runs have tables of their own, which lack only speed-ups.
   const shown = timed.filter((one) => isBaselineNamed || !one.timedKind?.isLive);
   const onTime = shown.filter((one) => withoutLate(one).length > 0);
-  if (onTime.length > 0)
+  if (onTime.length > 0) {
+    const { timedTable } = await import('./timed-table.ts');
     texts.push(timedTable(onTime, isBaselineNamed ? baseline : undefined, width));
-  if (samples.length > 0) texts.push(liveText(live, width, texts.join(' ')));
+  }
+  if (live !== null) texts.push(...live.texts(width, texts.join(' ')));
   if (rows.length === 0 && measures.length > 0)
     texts.push(
       ...measureTables(measured, width ?? Number.POSITIVE_INFINITY),

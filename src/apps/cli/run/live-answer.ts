@@ -1,7 +1,5 @@
 /** What `gossip run` and `gossip compare` print and write of live runs. */
-import { accessSync, constants, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
 import { samplesPlayed } from '../../../analysis/compare/index.ts';
 import {
   type LiveSample,
@@ -9,29 +7,37 @@ import {
   latencyTable,
   lateSentences,
   liveCaption,
+  liveSummary,
   liveTables,
   withPredictions,
 } from '../../../analysis/live/index.ts';
-import { inputError } from '../../../base/errors/index.ts';
 import type { PlayedSimulation } from '../../../simulation/index.ts';
-import { checkFolderOf, type Storage, writeWhole } from '../../../simulation/storage/index.ts';
+import { type Storage, writeWhole } from '../../../simulation/storage/index.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
 import { notice } from '../terminal/print.ts';
 import { fits, titledTable, wrap } from '../terminal/table.ts';
 
-/** Returns the samples of the live ones among simulations, with their hosts, and with their predictions if wanted. */
-export async function liveSamples(
+/** Predicts the live ones among simulations and writes their latencies. Returns what they add to the answer of `gossip run`. */
+export async function liveAnswer(
   storage: Storage,
   simulations: readonly PlayedSimulation[],
-  isPredicted: boolean,
-  options: Parameters<typeof withPredictions>[2],
-): Promise<LiveSample[]> {
+  { format, jobs, saveLatency }: Pick<RunFlags, 'format' | 'jobs' | 'saveLatency'>,
+  signal?: AbortSignal,
+) {
   const samples: LiveSample[] = [];
   for (const { plan, manifest, rows } of simulations.filter((one) => one.plan.spec.live)) {
-    const measured = { folder: plan.folder, manifest, rows, plan: isPredicted ? plan : null };
-    const runs = await withPredictions(storage, measured, options);
+    const measured = { folder: plan.folder, manifest, rows, plan: format === 'csv' ? null : plan };
+    const runs = await withPredictions(storage, measured, { jobs, signal, notice });
     samples.push(...samplesPlayed({ plan, manifest, rows: runs }));
   }
-  return samples;
+  const summary = liveSummary(samples);
+  await writeLatency(saveLatency, samples);
+  if (format !== 'table') noticeLate(summary);
+  return {
+    json: liveJson(summary),
+    texts: (width: number, above: string) =>
+      samples.length > 0 ? [liveText(summary, width, above)] : [],
+  };
 }
 
 /**
@@ -68,25 +74,6 @@ export function liveJson({ parts }: LiveSummary) {
 export function noticeLate(summary: LiveSummary): void {
   const sentences = lateSentences(summary);
   if (sentences.length > 0) notice(sentences.join('\n'));
-}
-
-/** Checks the file of --save-latency before any run. Throws GossipError `input`. */
-export function checkSaveLatency(file: string | undefined, hasLiveRuns: boolean): void {
-  if (file === undefined) return;
-  if (!hasLiveRuns)
-    throw inputError(
-      '--save-latency requires live runs, which measure the latencies: use gossip run --live --on processes, or remove the flag',
-    );
-  checkFolderOf(file);
-  try {
-    accessSync(`${dirname(file)}/.`, constants.W_OK);
-    if (!/(^|\/)$/.test(file) && !statSync(file, { throwIfNoEntry: false })?.isDirectory()) return;
-  } catch (cause) {
-    throw inputError(`--save-latency: cannot write in ${dirname(file)}: choose another folder`, {
-      cause,
-    });
-  }
-  throw inputError(`--save-latency: "${file}" names no file: use one such as latency.csv`);
 }
 
 /** Writes the file of --save-latency, if the flag is given. */

@@ -1,4 +1,6 @@
 /** What the command line adds to live simulations: its refusals, and the real time that is left. */
+import { accessSync, constants, statSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { inputError } from '../../../base/errors/index.ts';
 import {
   liveSizesOf,
@@ -8,7 +10,7 @@ import {
   totalOf,
 } from '../../../simulation/estimate/live.ts';
 import { type SimulationPlan, sizeOfPart, wholeOf } from '../../../simulation/plan/index.ts';
-import { blockOfKey, type Storage } from '../../../simulation/storage/index.ts';
+import { blockOfKey, checkFolderOf, type Storage } from '../../../simulation/storage/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 
 /** Throws GossipError `input` for live plans that cannot be played with these flags, wherever their hosts are. */
@@ -25,6 +27,25 @@ export function refuseLive(plans: readonly SimulationPlan[], { trace, overlay }:
     );
   }
   refuseLongTraces(plans);
+}
+
+/** Checks the file of --save-latency before any run. Throws GossipError `input`. */
+export function checkSaveLatency(file: string | undefined, hasLiveRuns: boolean): void {
+  if (file === undefined) return;
+  if (!hasLiveRuns)
+    throw inputError(
+      '--save-latency requires live runs, which measure the latencies: use gossip run --live --on processes, or remove the flag',
+    );
+  checkFolderOf(file);
+  try {
+    accessSync(`${dirname(file)}/.`, constants.W_OK);
+    if (!/(^|\/)$/.test(file) && !statSync(file, { throwIfNoEntry: false })?.isDirectory()) return;
+  } catch (cause) {
+    throw inputError(`--save-latency: cannot write in ${dirname(file)}: choose another folder`, {
+      cause,
+    });
+  }
+  throw inputError(`--save-latency: "${file}" names no file: use one such as latency.csv`);
 }
 
 /** Counts down the real time of the live runs that are missing. */

@@ -1,14 +1,9 @@
-import {
-  alikeSentences,
-  cutOffSentences,
-  differingBehavior,
-  endsText,
-  limitHints,
-  outcomeColumns,
-  type SummaryRow,
-  shareSentences,
-} from '../../../analysis/compare/index.ts';
+import type { SummaryRow } from '../../../analysis/compare/index.ts';
+import { cutOffSentences, endsText, limitHints } from '../../../analysis/compare/texts/ends.ts';
+import { differingBehavior } from '../../../analysis/compare/texts/names.ts';
 import { isAlike } from '../../../analysis/compare/texts/numbers.ts';
+import { outcomeColumns } from '../../../analysis/compare/texts/outcome-columns.ts';
+import { alikeSentences, shareSentences } from '../../../analysis/compare/texts/shares.ts';
 import { findsMean } from '../../../model/protocols/builtin-protocols.ts';
 import { connectionSentences } from '../../../simulation/plan/graphs/connection.ts';
 

@@ -1,14 +1,10 @@
-import {
-  cutOffCells,
-  type OutcomeColumn,
-  outcomeColumns,
-  PLAIN_TEXTS,
-  REACHED_ALL,
-  type SummaryRow,
-  stoppedOf,
-  unconvergedText,
-} from '../../../analysis/compare/index.ts';
+import { PLAIN_TEXTS } from '../../../analysis/compare/combination.ts';
+import type { OutcomeColumn, SummaryRow } from '../../../analysis/compare/index.ts';
+import { stoppedOf } from '../../../analysis/compare/summarize.ts';
+import { cutOffCells } from '../../../analysis/compare/texts/ends.ts';
 import { withInterval } from '../../../analysis/compare/texts/numbers.ts';
+import { outcomeColumns } from '../../../analysis/compare/texts/outcome-columns.ts';
+import { REACHED_ALL, unconvergedText } from '../../../analysis/compare/texts/shares.ts';
 import type { Interval } from '../../../base/statistics/index.ts';
 import { fits, plainTable, wrap } from '../terminal/table.ts';
 import {

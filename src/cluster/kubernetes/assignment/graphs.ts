@@ -1,11 +1,11 @@
 import pMap from 'p-map';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
 import { sourceHash } from '../../../graph/content-hash.ts';
+import { readGraphChunks } from '../../../graph/formats/graph-chunks.ts';
 import {
   graphFromObject,
   namingFields,
   parseGraphResource,
-  readGraphChunks,
   type UnlistedGraph,
   unlistedGraph,
 } from '../../../graph/formats/index.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { inputError } from '../../../base/errors/index.ts';
-import { byName, mapOf, withRules } from '../../../base/schema/index.ts';
+import { byName, mapOf, UNCOMPILED, withRules } from '../../../base/schema/index.ts';
 import { generateSpec, MOST_EDGES } from '../../generators/index.ts';
 import { type GraphSource, RESOURCE_FORMAT } from '../../source.ts';
 import { fieldError, type Locate, placeOf } from '../field-error.ts';
@@ -228,7 +228,7 @@ function isAscending(adjacencyList: readonly string[]): boolean {
 }
 
 function parse(value: unknown, file: string, locate: Locate) {
-  const parsed = graphResource.safeParse(value);
+  const parsed = graphResource.safeParse(value, UNCOMPILED);
   if (!parsed.success) throw fieldError(graphResource, parsed.error, value, file, locate);
   const { metadata, spec } = parsed.data;
   const problem = nameProblem(metadata.name);

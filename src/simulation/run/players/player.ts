@@ -1,13 +1,9 @@
-import {
-  chooseLoop,
-  createHost,
-  createLanes,
-  type LaneCount,
-  type Lanes,
-  loadRoundsKernel,
-  type RoundsKernel,
-} from '../../../engine/index.ts';
+import { createHost } from '../../../engine/host.ts';
+import type { LaneCount, Lanes, RoundsKernel } from '../../../engine/index.ts';
 import type { LiveMeasurements } from '../../../engine/live/judge.ts';
+import { createLanes } from '../../../engine/rounds/lanes/lanes.ts';
+import { loadRoundsKernel } from '../../../engine/rounds/lanes/layout.ts';
+import { chooseLoop } from '../../../engine/rounds/loops.ts';
 import type { HostConfiguration } from '../../../model/index.ts';
 import { createCutOff } from '../../../model/node/cut-off.ts';
 import {

@@ -1,0 +1,45 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { commandLine, inFolder, KARATE } from '../command.fixture.ts';
+
+/** Lists the modules that a process loads, in a file beside itself. */
+const LISTER = `import { appendFileSync } from 'node:fs';
+import { registerHooks } from 'node:module';
+registerHooks({
+  load(url, context, next) {
+    appendFileSync(new URL('loaded', import.meta.url), url + '\\n');
+    return next(url, context);
+  },
+});`;
+
+/** What a small run in rounds does not need. Import from a file instead of its index, or where the code is used. */
+const NOT_NEEDED: readonly RegExp[] = [
+  /\/src\/cluster\/(?!processes\/on-processes)/,
+  /\/src\/engine\/(events\/(?!measurements)|live\/(?!trace)|rounds\/shards\/)/,
+  /\/src\/analysis\/(live\/|report\/|compare\/(trend\/|choice\/|timed-summary))/,
+  /\/src\/simulation\/(pictures\/(?!limits)|estimate\/index|storage\/minio\.ts)/,
+  /\/src\/graph\/formats\/(xml\/|numbered\/|graph-chunks)/,
+  /\/node_modules\/(@bufbuild|@connectrpc|@grpc|@kubernetes|@opentelemetry|@resvg)\//,
+  /\/node_modules\/(cli-progress|cli-table3|minio|pdfkit|saxes)\//,
+  ...('Deno' in globalThis ? [] : [/\/zod\/.*\/locales\/(?!en\.js)/]),
+];
+
+test('a small run in rounds loads no code for time, clusters, figures or other formats', () =>
+  inFolder({ 'lister.mjs': LISTER }, async (folder) => {
+    const [program, args] = commandLine('run', KARATE, '--results', join(folder, 'results'));
+    // Before the program's path and its four arguments.
+    execFileSync(program, args.toSpliced(-5, 0, '--import', join(folder, 'lister.mjs')), {
+      stdio: 'pipe',
+    });
+    const loaded = readFileSync(join(folder, 'loaded'), 'utf8').split('\n');
+    assert.ok(loaded.some((url) => url.endsWith('/cli/run/summary-table.ts')));
+    assert.equal(
+      loaded.filter((url) => NOT_NEEDED.some((pattern) => pattern.test(url))),
+      [],
+    );
+  }));
+
+test.run();
