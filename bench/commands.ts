@@ -1,11 +1,14 @@
 /**
  * Times whole commands in turn with those of another checkout, or with JavaScript alone:
- * node bench/commands.ts [CHECKOUT].
+ * node bench/commands.ts [--start-up] [CHECKOUT].
+ *
+ * --start-up times only the karate club: from the sources and from the package, which it builds in both checkouts.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
 import { edgeList } from '../src/apps/cli/command.fixture.ts';
 import { median } from '../src/base/statistics/index.ts';
 import { generate } from '../src/graph/generators/index.ts';
@@ -17,9 +20,37 @@ const STUDIES = {
 };
 const PUBLISHED = resolve('../shared/published');
 
-const other = process.argv.at(2);
+const { values, positionals } = parseArgs({
+  options: { 'start-up': { type: 'boolean' } },
+  allowPositionals: true,
+});
+const other = positionals.at(0);
 const folder = mkdtempSync(join(tmpdir(), 'gossip-bench-'));
 try {
+  if (values['start-up']) timeStartUp();
+  else timeStudies();
+} finally {
+  rmSync(folder, { recursive: true });
+}
+
+function timeStartUp(): void {
+  for (const cwd of new Set(['.', other ?? '.']))
+    execFileSync(process.execPath, ['build.ts'], { cwd });
+  for (const [name, program] of [
+    ['checkout', 'bin/gossip.js'],
+    ['package', 'dist/bin/gossip.js'],
+  ]) {
+    const karate = () => [program, 'run', 'examples/karate.yaml', '--results', newFolder()];
+    // Fills the caches of compiled code.
+    for (const cwd of ['.', other ?? '.']) time(cwd, '', karate());
+    compare(`karate, ${name}`, 20, karate);
+    compare(`karate, ${name}, no histories`, 20, () =>
+      run('examples/karate.yaml').with(0, program),
+    );
+  }
+}
+
+function timeStudies(): void {
   const [large, ...graphs] = [1e6, 2000, 3500, 5000].map(writeGraph);
   compare('karate', 20, () => run('examples/karate.yaml'));
   for (const [name, algorithms] of Object.entries(STUDIES)) {
@@ -31,8 +62,10 @@ try {
   if (existsSync(PUBLISHED)) {
     compare('published groups', 3, () => ['e2e/published/check.ts', PUBLISHED, '--jobs', '1']);
   } else console.log('../shared/published is missing: the published groups are not timed');
-} finally {
-  rmSync(folder, { recursive: true });
+}
+
+function newFolder(): string {
+  return mkdtempSync(join(folder, 'results-'));
 }
 
 function writeGraph(nodeCount: number): string {
@@ -60,8 +93,7 @@ function compare(name: string, count: number, argsOf: () => readonly string[]): 
 
 /** Returns the arguments for `gossip run` with one thread and without histories, into a new folder. */
 function run(...args: string[]): string[] {
-  const results = mkdtempSync(join(folder, 'results-'));
-  const flags = ['--seed', '1', '--jobs', '1', '--history', 'none', '--results', results];
+  const flags = ['--seed', '1', '--jobs', '1', '--history', 'none', '--results', newFolder()];
   return ['bin/gossip.js', 'run', ...args, ...flags];
 }
 
