@@ -107,7 +107,7 @@ type Step = 'load' | 'idle' | 'check';
 /** Loads and checks the file that checkPluginFile gave to this thread, if it is of this kind, and sends the findings. */
 export async function answerCheck<Code, Finding>(
   kind: PluginKind<Code>,
-  check: (code: Code, file: string) => readonly Finding[],
+  check: (code: Code, file: string) => readonly Finding[] | Promise<readonly Finding[]>,
 ): Promise<void> {
   if (workerData.noun !== kind.noun) return;
   const say = (message: CheckMessage<Finding>) => parentPort!.postMessage(message);
@@ -118,7 +118,7 @@ export async function answerCheck<Code, Finding>(
     const { code } = await loadPluginFile(kind, workerData.file);
     process.off('beforeExit', idle);
     say({ step: 'check' });
-    say({ findings: check(code, workerData.file) });
+    say({ findings: await check(code, workerData.file) });
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
     say({ refused: error.message });

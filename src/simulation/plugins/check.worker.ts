@@ -1,13 +1,15 @@
 import { answerCheck } from '../../base/plugins/index.ts';
-import { checkProtocol } from '../../model/protocols/conformance.ts';
 import { PROTOCOL } from '../../model/protocols/protocols.ts';
 import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { STRATEGY } from '../../model/strategies/algorithms.ts';
 import { checkStrategy } from '../../model/strategies/conformance.ts';
+import { checkProtocol } from './exchange-check.ts';
 import { checkTimedProtocol } from './timed-check.ts';
 
 // Not awaited, because a top-level await in the file may never settle.
 answerCheck(STRATEGY, checkStrategy);
-answerCheck(PROTOCOL, (protocol, file): readonly unknown[] =>
-  isTimedProtocol(protocol) ? checkTimedProtocol(protocol, file) : checkProtocol(protocol),
+answerCheck(
+  PROTOCOL,
+  async (protocol, file): Promise<readonly unknown[]> =>
+    isTimedProtocol(protocol) ? checkTimedProtocol(protocol, file) : checkProtocol(protocol),
 );

@@ -4,11 +4,11 @@ import { fileURLToPath } from 'node:url';
 import { checkPluginFile, loadPluginFile, openRegistry } from '../../base/plugins/index.ts';
 import { createRegistry } from '../../base/plugins/registry.ts';
 import { ownModule } from '../../base/runtime/own-files.ts';
-import type { ProtocolFinding } from '../../model/protocols/conformance.ts';
 import { createProtocols, PROTOCOL, type Protocols } from '../../model/protocols/protocols.ts';
 import type { NodeCode } from '../../model/setup.ts';
 import { createStrategies, STRATEGY, type Strategies } from '../../model/strategies/algorithms.ts';
 import type { StrategyFinding } from '../../model/strategies/conformance.ts';
+import type { ProtocolFinding } from './exchange-check.ts';
 import type { TimedFinding } from './timed-check.ts';
 
 /** Finds the built-in protocols and those in these folders. Throws the errors of openRegistry. */

@@ -51,7 +51,7 @@ const BUSY = 20;
 const QUIET = 10;
 
 /** Returns the graph with the edges between those nodes a < b that pass a test. */
-function graphOf(nodes: number, isEdge: (a: number, b: number) => boolean): Graph {
+export function graphOf(nodes: number, isEdge: (a: number, b: number) => boolean): Graph {
   const all = Array.from({ length: nodes }, (_, node) => node);
   const edges = all.flatMap((b) => all.filter((a) => a < b && isEdge(a, b)).map((a) => [a, b]));
   const ends = (side: number) => Uint32Array.from(edges, (edge) => edge[side]);

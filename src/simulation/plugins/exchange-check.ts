@@ -1,0 +1,197 @@
+/** The check of an exchange protocol: eight nodes play it in the engine, while its calls are watched. */
+import { deriveKey, sequence } from '../../base/random/index.ts';
+import { createHost } from '../../engine/host.ts';
+import type { HostConfiguration } from '../../model/configuration.ts';
+import { finalValue } from '../../model/node/aggregate.ts';
+import { PLAIN } from '../../model/node/settings.ts';
+import type { Learner } from '../../model/partners/learner.ts';
+import type { Aggregate, Protocol } from '../../model/protocols/protocol.ts';
+import { type CallRule, isSame, watchExchanges } from './exchange-watch.ts';
+import { graphOf } from './timed-check.ts';
+
+/** A rule that a protocol breaks. */
+export interface ProtocolFinding {
+  /** The broken rule. */
+  readonly check: CallRule | 'synchronous rounds' | 'deterministic' | 'agreement' | 'mean kept';
+  /** Describes the first case that breaks the rule. */
+  readonly testCase: string;
+  /** Describes what is wrong and what is expected. */
+  readonly message: string;
+}
+
+/** The first problem of each rule. */
+type Problems = Map<ProtocolFinding['check'], string>;
+
+interface Case {
+  readonly name: string;
+  readonly aggregate: Aggregate;
+  readonly start: Float64Array;
+  readonly schedule: 'ascending' | 'synchronous';
+  readonly fanOut: number;
+  /** How often a node is silent. */
+  readonly silence: number;
+}
+
+const NODES = 8;
+/** Enough rounds for protocols that need several messages for each change. */
+const ROUNDS = 40;
+/** Start values: different ones, and one informed node among others. */
+const STARTS = {
+  'different values': [31.7, 4.2, 88, 0.5, 59.9, 12.25, 97.1, 45],
+  'one informed node': [1, 0, 0, 0, 0, 0, 0, 0],
+} as const;
+
+const CHANGING =
+  'the same exchanges give other values when they are repeated; the protocol must depend only on what its functions are given, and may read said only if the node has spoken';
+const ORDERED =
+  'the outcome depends on the order in which nodes speak; say must not change numbers that a node keeps for its next messages, or set supports.synchronous to false';
+
+/** Differences to a mean that count as agreement, as a share of the differences at the start. */
+const TOLERANCE = 1e-3;
+const EXACT = 1e-6;
+/** Share of the start values by which rounding can change a mean. */
+const ROUNDING = 1e-9;
+
+/**
+ * Lets eight nodes, which all know each other, use a protocol with each aggregate and in each way that it supports. Each
+ * case runs twice. No findings mean that the protocol keeps the contract of Protocol, as far as these cases show. The
+ * protocol's shape is not checked here: loadPluginFile does that.
+ *
+ * @returns the first case that breaks each rule
+ */
+export async function checkProtocol(protocol: Protocol): Promise<ProtocolFinding[]> {
+  const findings = new Map<ProtocolFinding['check'], ProtocolFinding>();
+  for (const testCase of casesOf(protocol)) {
+    const isSynchronous = testCase.schedule === 'synchronous';
+    const first = await play(protocol, testCase, 12345.678, false);
+    const second = await play(protocol, testCase, -54321.5, isSynchronous);
+    const problems: Problems = new Map([...second.problems, ...first.problems]);
+    const isRepeated = first.useful === second.useful && isSame(first.values, second.values);
+    if (problems.size === 0 && !isRepeated) {
+      if (isSynchronous) problems.set('synchronous rounds', ORDERED);
+      else problems.set('deterministic', CHANGING);
+    }
+    // Other problems explain a wrong result.
+    if (problems.size === 0) checkValues(protocol, testCase, first.values, problems);
+    for (const [check, message] of problems) {
+      if (!findings.has(check)) findings.set(check, { check, testCase: testCase.name, message });
+    }
+  }
+  return [...findings.values()];
+}
+
+function casesOf({ aggregates, supports }: Protocol): Case[] {
+  const plain = { schedule: 'ascending', fanOut: 1, silence: 0 } as const;
+  const ways: Readonly<Record<string, Pick<Case, keyof typeof plain>>> = {
+    'one after the other': plain,
+    ...(supports.synchronous && { synchronous: { ...plain, schedule: 'synchronous' } }),
+    ...(supports.fanOut && { 'three partners per turn': { ...plain, fanOut: 3 } }),
+    ...(supports.interest && { 'silent nodes': { ...plain, silence: 0.25 } }),
+  };
+  return Object.entries(ways).flatMap(([way, settings]) =>
+    aggregates
+      // Nodes lose interest only in a rumor, which a mean is not.
+      .filter((aggregate) => settings.silence === 0 || aggregate !== 'mean')
+      .flatMap((aggregate) =>
+        Object.entries(STARTS).map(([name, start]) => ({
+          ...{ aggregate, start: Float64Array.from(start), ...settings },
+          name: `${aggregate}, ${name}, ${way}`,
+        })),
+      ),
+  );
+}
+
+/** Plays a case; see Watch for the last two arguments. `useful` counts the exchanges of synchronous rounds that were news. */
+async function play(protocol: Protocol, testCase: Case, filler: number, isReversed: boolean) {
+  const { aggregate, start, schedule, silence } = testCase;
+  const problems: Problems = new Map();
+  const report = (rule: CallRule, problem: string) => {
+    if (!problems.has(rule)) problems.set(rule, problem);
+  };
+  const random = sequence(deriveKey([1]));
+  const noise = aggregate === 'mean' ? ROUNDING * Math.max(...start) : 0;
+  let round = 1;
+  let useful = 0;
+  const watched = watchExchanges(protocol, {
+    ...{ filler, isReversed, report },
+    isSilent: () => silence > 0 && random() < silence,
+    exchanged(isNews, change) {
+      // Rounding hides small differences from a mean, but not those between start values.
+      const isClear = aggregate !== 'mean' || round === 1;
+      if (schedule === 'synchronous') useful += Number(isNews);
+      else if (change > noise && !isNews) {
+        report('news', 'hear changes value, but isNews returns false for the same message');
+      } else if (change <= noise && isNews && isClear) {
+        report('news', 'isNews returns true, but hear does not change value');
+      }
+    },
+  });
+  const host = createHost();
+  await host.configure(configurationOf(watched, testCase, random));
+  try {
+    await host.reset(1);
+    for (; round <= ROUNDS; round++) await host.play(round);
+  } catch (thrown) {
+    report('runs', `it throws "${thrown}"; it must accept every message of another node`);
+  }
+  return { values: await host.values(), useful, problems };
+}
+
+/** Weights force the partners that `random` draws. They must stay the same, or slow protocols get other verdicts. */
+function configurationOf(
+  protocol: Protocol,
+  { aggregate, start, schedule, fanOut }: Case,
+  random: () => number,
+): HostConfiguration {
+  const learner: Learner = {
+    ...{ tells: 0, begin() {}, tell() {}, hear() {} },
+    weigh(node, _value, _round, weights) {
+      const places = new Set<number>();
+      while (places.size < fanOut) {
+        const partner = (node + 1 + Math.floor(random() * (NODES - 1))) % NODES;
+        places.add(partner > node ? partner - 1 : partner);
+      }
+      weights.fill(0);
+      // Each outweighs the next by so much that they are chosen in this order.
+      for (const [rank, place] of [...places].entries()) weights[place] = 1e-20 ** rank;
+    },
+  };
+  const origin = { ...PLAIN.origin, fanOut, protocol: { name: 'checked', file: '', sha256: null } };
+  return {
+    ...{ graph: graphOf(NODES, () => true), graphWords: [NODES], seed: 1, aggregate, schedule },
+    ...{ weights: null, memory: 'none', priorPartnerFactor: 1, tolerance: 0, redraw: 'run' },
+    start: { kind: 'values', values: start },
+    behavior: { ...PLAIN, origin, protocol, fanOut, createLearner: () => learner },
+  };
+}
+
+/** Checks the values after a case: all nodes agree on the aggregate. */
+function checkValues(
+  { keepsMean = false }: Protocol,
+  { aggregate, start }: Case,
+  values: Float64Array,
+  problems: Problems,
+): void {
+  const [low, high] = [Math.min(...values), Math.max(...values)];
+  const expected = finalValue(aggregate, start);
+  if (aggregate !== 'mean') {
+    if (low === expected && high === expected) return;
+    problems.set(
+      'agreement',
+      `after many rounds, the values are ${low} to ${high}; all must be the ${aggregate}, ${expected}`,
+    );
+    return;
+  }
+  const width = Math.max(...start) - Math.min(...start);
+  if (high - low > TOLERANCE * width) {
+    problems.set(
+      'agreement',
+      `after many rounds, the values are still ${low} to ${high}; they must approach each other`,
+    );
+  } else if (keepsMean && Math.abs(low - expected) > EXACT * width) {
+    problems.set(
+      'mean kept',
+      `the nodes agree on ${low}, but the mean of their start values is ${expected}; correct it, or remove keepsMean`,
+    );
+  }
+}

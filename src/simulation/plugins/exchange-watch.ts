@@ -1,0 +1,130 @@
+/** Watches the calls of an exchange protocol while the engine plays it. */
+import type { Participant, Protocol } from '../../model/protocols/protocol.ts';
+
+/** The rules that the calls of a protocol can break. */
+export type CallRule = 'runs' | 'messages complete' | 'numbers finite' | 'input unchanged' | 'news';
+
+interface Watch {
+  /** The content of arrays that a protocol must overwrite or ignore. */
+  readonly filler: number;
+  /** Whether the nodes of a synchronous round speak in reverse order, as it may be on several hosts. */
+  readonly isReversed: boolean;
+  /** Whether the next speaker stays silent, as a node that has lost interest does. */
+  isSilent(): boolean;
+  /** Is called after each exchange: whether isNews was true for one of its nodes, and the larger change of their values. */
+  exchanged(isNews: boolean, change: number): void;
+  report(rule: CallRule, problem: string): void;
+}
+
+/** The arrays that each method must not change. */
+const FIXED = {
+  begin: ['keptForNeighbor'],
+  say: [],
+  hear: ['message', 'said'],
+  isNews: ['message', 'kept', 'keptForNeighbor'],
+} as const;
+
+/**
+ * Returns a protocol that does what this one does, for one run. Both nodes speak in it, so that it sees whole exchanges.
+ * The engine holds only indices of messages and of kept numbers, so that calls can wait, and be made in reverse order.
+ */
+export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
+  const { summary, aggregates, supports, speakers, numbers } = protocol;
+  const { filler, report } = watch;
+  const unsaid: Float64Array = new Float64Array(numbers.message).fill(filler);
+  /** What nodes have said (null: nothing), and what it did to the other node. */
+  const speeches: { message: Float64Array | null; isNews?: boolean; change?: number }[] = [];
+  const arrays: Float64Array[] = [];
+  /** The calls that wait for the first hear of a reversed round. */
+  const waiting: Record<'say' | 'isNews', (() => void)[]> = { say: [], isNews: [] };
+
+  function arrayAt(index: Float64Array, length: number): Float64Array {
+    index[0] ||= arrays.push(new Float64Array(length));
+    return arrays[index[0] - 1];
+  }
+
+  /** Returns the call of a method for a node. It may be made after the engine has reused the node. */
+  function callOf(method: keyof typeof FIXED, node: Participant, message = unsaid, said = unsaid) {
+    let { value } = node;
+    const kept = arrayAt(node.kept, numbers.node);
+    const keptForNeighbor = arrayAt(node.keptForNeighbor, numbers.neighbor);
+    const parts = { kept, keptForNeighbor, said, message };
+    const guarded: Participant = Object.freeze({
+      aggregate: node.aggregate,
+      kept,
+      keptForNeighbor,
+      said,
+      isInitiator: method === 'begin' || node.isInitiator,
+      exchanges: method === 'hear' ? node.exchanges : 0,
+      get value() {
+        return value;
+      },
+      set value(next) {
+        value = +next;
+        if (method === 'hear') node.value = value;
+        else report('input unchanged', `${method} changes value; only hear may change it`);
+      },
+    });
+    return (): unknown => {
+      const before = FIXED[method].map((part) => parts[part].slice());
+      const result = protocol[method]?.(guarded, message);
+      const changed = FIXED[method].find((part, index) => !isSame(before[index], parts[part]));
+      if (changed) report('input unchanged', `${method} changes ${changed}; it must only read it`);
+      return result;
+    };
+  }
+
+  const reportInfinite = (what: string) =>
+    report('numbers finite', `${what}; it must be a finite number`);
+
+  function checkNumber(value: number, index: number): void {
+    if (!Number.isFinite(value)) reportInfinite(`say writes ${value} to message[${index}]`);
+    if (value !== filler) return;
+    const fix = `it must write all ${numbers.message} numbers`;
+    report('messages complete', `say does not write message[${index}]; ${fix}`);
+  }
+
+  function make(method: keyof typeof waiting, call: () => unknown): void {
+    if (watch.isReversed) waiting[method].push(call);
+    else call();
+  }
+
+  return {
+    ...{ summary, aggregates, supports, speakers: 'both' },
+    numbers: { message: 1, node: 1, neighbor: 1 },
+    begin: (node) => void callOf('begin', node)(),
+    say(node, index) {
+      const speaks = speakers === 'both' || (speakers === 'initiator') === node.isInitiator;
+      const message = speaks && !watch.isSilent() ? unsaid.slice().fill(filler) : null;
+      index[0] = speeches.push({ message }) - 1;
+      if (message === null) return;
+      const say = callOf('say', node, message);
+      make('say', () => {
+        say();
+        message.forEach(checkNumber);
+      });
+    },
+    isNews(node, index) {
+      const heard = speeches[index[0]];
+      const isNews = heard.message && callOf('isNews', node, heard.message);
+      make('isNews', () => (heard.isNews = isNews?.() === true));
+      // After news for one node, the engine need not ask the other.
+      return false;
+    },
+    hear(node, index) {
+      for (const calls of [waiting.say, waiting.isNews]) while (calls.length > 0) calls.pop()!();
+      const [said, heard, before] = [speeches[node.said[0]], speeches[index[0]], node.value];
+      heard.isNews ??= heard.message !== null && callOf('isNews', node, heard.message)() === true;
+      if (heard.message !== null) callOf('hear', node, heard.message, said.message ?? unsaid)();
+      if (!Number.isFinite(node.value)) reportInfinite(`hear sets value to ${node.value}`);
+      heard.change = Math.abs(node.value - before) || 0;
+      if (said.change === undefined) return;
+      watch.exchanged(said.isNews || heard.isNews, Math.max(said.change, heard.change));
+    },
+  };
+}
+
+/** Checks whether two arrays hold the same numbers. */
+export function isSame(a: Float64Array, b: Float64Array): boolean {
+  return a.every((value, index) => Object.is(value, b[index]));
+}
