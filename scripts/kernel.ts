@@ -3,7 +3,11 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { main } from 'assemblyscript/asc';
 
-const SOURCES = { ROUNDS: 'kernel/rounds/index.ts', BRANDES: 'kernel/brandes.ts' };
+const SOURCES = {
+  ROUNDS: 'kernel/rounds/index.ts',
+  FAST: 'kernel/fast/index.ts',
+  BRANDES: 'kernel/brandes.ts',
+};
 const FLAGS = ['-O3', '--noAssert', '--runtime', 'stub', '--importMemory', '--enable', 'simd'];
 
 const [folder = 'src/base/gen'] = process.argv.slice(2);

@@ -78,7 +78,7 @@ function forget(node: u32): void {
   }
 }
 
-/** Picks the partners of a block and makes its exchanges, as exchangeWithMemory in src/engine/rounds/fast does. */
+/** Picks the partners of a block and makes its exchanges, as src/engine/rounds/general.ts does. */
 export function remember(from: u32, to: u32): void {
   if (codeBytes == 1) rememberAs<u8>(from, to);
   else if (codeBytes == 2) rememberAs<u16>(from, to);

@@ -1,12 +1,10 @@
-import type { Key } from '../base/random/index.ts';
 import type { HostConfiguration } from '../model/configuration.ts';
 import type { Damage } from '../model/faults/sum-balance.ts';
 import type { Played, Progress } from '../model/node/progress.ts';
-import { createTurns } from '../model/schedule/turns.ts';
-import { createEngine, type Engine } from './rounds/engine.ts';
-import { createAtOnce, playAtOnce } from './rounds/fast/at-once.ts';
-import { playInTurn, playLossy } from './rounds/fast/in-turn.ts';
-import { createEach } from './rounds/general.ts';
+import type { Engine } from './rounds/engine.ts';
+import { createFast } from './rounds/fast.ts';
+import { createGeneral } from './rounds/general.ts';
+import { chooseLoop } from './rounds/loops.ts';
 
 /** A host with nodes. This is the one interface through which runs are played. */
 export interface Host {
@@ -34,14 +32,15 @@ export interface Host {
 
 /** Creates a host with all nodes of the graph in this process. */
 export function createHost(): Host {
-  let rounds: ReturnType<typeof createRounds> | null = null;
+  let engine: Engine | null = null;
   const configured = () => {
-    if (rounds === null) throw new Error('the host is not configured');
-    return rounds;
+    if (engine === null) throw new Error('the host is not configured');
+    return engine;
   };
   return {
     async configure(configuration) {
-      rounds = createRounds(configuration);
+      const isFast = chooseLoop(configuration, 1) !== 'general';
+      engine = (isFast ? createFast(configuration) : null) ?? createGeneral(configuration);
     },
     async reset(repetition) {
       return configured().reset(repetition);
@@ -56,62 +55,13 @@ export function createHost(): Host {
       return configured().nodes.participations;
     },
     async timeOf(round, place) {
-      return configured().order.timeOf(round, place);
+      return configured().nodes.order.timeOf(round, place);
     },
     async damage() {
       return configured().damage();
     },
     async stop() {
-      rounds = null;
+      engine = null;
     },
   };
-}
-
-/** Number of turns that are prepared at a time: their arrays fill half of a first-level cache. */
-const BLOCK = 2048;
-/** The same with memory: the data that these turns read fits into a second-level cache. */
-const MEMORY_BLOCK = 128;
-
-/** Creates an engine that plays whole rounds. */
-function createRounds(configuration: HostConfiguration) {
-  const engine = createEngine(configuration);
-  const { nodes, order, reset, progress, damage } = engine;
-  const playRound = createPlayRound(engine, configuration);
-  return {
-    nodes,
-    order,
-    reset,
-    damage,
-    play: (round: number): Played & Progress => ({
-      ...playRound(order.begin(round), round),
-      ...progress(),
-    }),
-  };
-}
-
-/** Returns the function that plays a round: a fast loop, unless nodes do more than the plain exchange. */
-function createPlayRound(
-  engine: Engine,
-  { graph: { nodeCount }, schedule, memory }: HostConfiguration,
-): (key: Key, round: number) => Played {
-  const { behavior, losses } = engine;
-  if (behavior !== null) {
-    const playEach = createEach(engine, behavior, schedule);
-    return (key, round) => playEach(key, round, null);
-  }
-  if (schedule === 'synchronous') {
-    const turns = createTurns(nodeCount);
-    const atOnce = createAtOnce(nodeCount);
-    return (key) => playAtOnce(engine, turns, atOnce, key);
-  }
-  const block = createTurns(Math.min(nodeCount, memory === 'none' ? BLOCK : MEMORY_BLOCK));
-  if (losses === null) return (key) => playInTurn(engine, block, key);
-  const length = block.initiators.length;
-  const lossy = {
-    turns: block,
-    asked: new Uint8Array(length),
-    answered: new Uint8Array(length),
-    arrived: new Uint8Array(length),
-  };
-  return (key, round) => playLossy(engine, losses, lossy, key, round);
 }

@@ -2,8 +2,8 @@
  * What plays the model. A browser runs this wing. host.ts is the interface through which runs are played.
  *
  * rounds/ has four loops with the same results, draw by draw:
- * - general/ plays everything, exchange by exchange.
- * - fast/ plays the plain exchange in JavaScript, in blocks of turns.
+ * - general.ts plays everything, exchange by exchange. Read the rule of gossip there.
+ * - fast.ts plays one run in WebAssembly, compiled for the settings of its simulation.
  * - lanes/ plays the plain exchange in WebAssembly, several repetitions at a time.
  * - shards/ plays a part of the nodes, and exchanges messages with the other parts.
  *

@@ -24,8 +24,8 @@ export type {
   Selection,
 } from './faults/settings.ts';
 export type { Damage } from './faults/sum-balance.ts';
-export { hasBalance } from './faults/sum-balance.ts';
 export { AGGREGATES, type Aggregate, finalValue, spread } from './node/aggregate.ts';
+export { hasBalance } from './node/arrays.ts';
 export { createEnding } from './node/ending.ts';
 export { exchange, learn } from './node/exchange.ts';
 export type { Message } from './node/message.ts';
@@ -44,9 +44,9 @@ export type {
   LearningOrigin,
 } from './node/settings.ts';
 export { RANDOM_START_MAXIMUM, type Start } from './node/start.ts';
-export { createChoice, pickAll, resetChoice } from './partners/choice.ts';
+export { createChoice, pickOne, resetChoice } from './partners/choice.ts';
 export type { Learner } from './partners/learner.ts';
 export type { MemoryKind } from './partners/memory.ts';
 export type { Schedule } from './schedule/schedule.ts';
 export { mostTicks } from './schedule/ticks.ts';
-export { createOrder, createTurns } from './schedule/turns.ts';
+export { createOrder } from './schedule/turns.ts';

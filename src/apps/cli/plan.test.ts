@@ -1,6 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossip, KARATE } from './command.fixture.ts';
@@ -37,14 +38,19 @@ test('estimates the needs of runs in memory without storing any', async () => {
   }
 });
 
+const PROTOCOLS = fileURLToPath(new URL('../../../examples/protocols', import.meta.url));
+const HEAR_TWICE = `--protocols ${PROTOCOLS} --protocol hear-twice`;
+
 test('names the loop that plays, and estimates its time', async () => {
   const cases = [
     ['lanes', ''],
     ['fast', '--repetitions 1'],
     ['fast', '--loss 0.1'],
-    ['general', '--loss 0.1 --aggregate mean'],
-    ['general', '--crash 1@2'],
-    ['general', '--fan-out 2'],
+    ['fast', '--loss 0.1 --aggregate mean'],
+    ['fast', '--crash 1@2'],
+    ['fast', '--fan-out 2'],
+    ['fast', HEAR_TWICE],
+    ['general', `${HEAR_TWICE} --algorithm default_memory`],
     ['shards', '--on processes --nodes-per-host 17'],
   ];
   for (const [loop, flags] of cases) {
@@ -56,7 +62,8 @@ test('names the loop that plays, and estimates its time', async () => {
     const { stdout } = await gossip('plan', KARATE, ...fixed, ...flags);
     return JSON.parse(stdout).simulations[0].time.playing;
   };
-  assert.ok((await playing('--crash', '1@2')) > 8 * (await playing()));
+  const general = `${HEAR_TWICE} --algorithm default_memory`.split(' ');
+  assert.ok((await playing(...general)) > 4 * (await playing('--crash', '1@2')));
 });
 
 test('estimates the number of stored objects exactly', async () => {

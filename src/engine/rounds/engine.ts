@@ -1,130 +1,137 @@
 import { reverseEdges } from '../../graph/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
 import { createFaults, type RoundFaults } from '../../model/faults/faults.ts';
-import { createLosses, type Losses } from '../../model/faults/message-loss.ts';
 import { type Damage, damageOf } from '../../model/faults/sum-balance.ts';
+import { createArrays, type NodeArrays } from '../../model/node/arrays.ts';
 import { type Behavior, createBehavior } from '../../model/node/behavior.ts';
 import { createEnding } from '../../model/node/ending.ts';
 import {
   type Beginning,
   beginningOf,
   countHolding,
+  type Played,
   type Progress,
   progressOf,
 } from '../../model/node/progress.ts';
-import { createChoice, resetChoice } from '../../model/partners/choice.ts';
-import { createOrder, type Order } from '../../model/schedule/turns.ts';
-import type { Nodes } from './fast/exchange.ts';
-import { chooseLoop } from './loops.ts';
+import { type Choice, createChoice, resetChoice } from '../../model/partners/choice.ts';
+import { createOrder, type Order, type Turns } from '../../model/schedule/turns.ts';
 
-/** All nodes of a graph in this process, and the order of their turns. */
+/** The state of all nodes, and the order of their turns. */
+export interface Nodes extends NodeArrays {
+  readonly choice: Choice;
+  readonly order: Order;
+  /** Number of exchanges of this run in which each node took part. */
+  readonly participations: Uint32Array;
+}
+
+/** Creates the state of all nodes of a graph. */
+export function createNodes(configuration: HostConfiguration): Nodes {
+  const { graph } = configuration;
+  return {
+    ...createArrays(configuration),
+    choice: createChoice(graph, configuration, () => reverseEdges(graph)),
+    order: createOrder(configuration),
+    participations: new Uint32Array(graph.nodeCount),
+  };
+}
+
+/** What a loop must know of a round. */
+export interface Round {
+  readonly turns: Turns;
+  /** Counted from 1. */
+  readonly round: number;
+  /** null: none are simulated. */
+  readonly faults: RoundFaults | null;
+  /** The value that all nodes hold in the end. */
+  readonly final: number;
+}
+
+/**
+ * Makes the exchanges of a round. `arrived` is the number of nodes that came to hold the final value; absent if the loop
+ * does not count them.
+ */
+export type PlayRound = (round: Round) => { readonly played: Played; readonly arrived?: number };
+
+/** All nodes of a graph in this process. It begins and ends their runs and rounds, and leaves the exchanges to a loop. */
 export interface Engine {
   readonly nodes: Nodes;
-  readonly order: Order;
-  /** What nodes do beyond the plain exchange; null if they do nothing else. */
-  readonly behavior: Behavior | null;
-  /** reverse[slot] is the slot of the same edge at the partner. Empty without a behavior or memory. */
-  readonly reverse: Uint32Array;
-  /** The draws of lost messages if there is a fast loop for them, else null. */
-  readonly losses: Losses | null;
+  readonly behavior: Behavior;
   /** Begins a run (repetition counts from 1). */
   reset(repetition: number): Progress;
-  /** Begins a round and returns its faults; null if none are simulated. */
-  beginFaults(round: number): RoundFaults | null;
-  /** Returns the progress after a round. Must be called once per round. */
-  progress(): Progress;
+  /** Plays one round (counted from 1). */
+  play(round: number): Played & Progress;
   /** Returns what faults have done to the nodes. */
   damage(): Damage;
 }
 
-/**
- * Creates the nodes, without a run.
- *
- * @param hasBehavior whether the general loop plays, which needs the nodes' behavior
- */
+/** Creates an engine, without a run. */
 export function createEngine(
   configuration: HostConfiguration,
-  hasBehavior = chooseLoop(configuration, 1) === 'general',
+  nodes: Nodes,
+  createLoop: (behavior: Behavior) => PlayRound,
 ): Engine {
-  const { graph, aggregate } = configuration;
+  const { aggregate, graph } = configuration;
   const { nodeCount } = graph;
-  const reverse =
-    hasBehavior || configuration.memory !== 'none' ? reverseEdges(graph) : new Uint32Array(0);
-  const choice = createChoice(graph, configuration, () => reverse);
-  const behavior = hasBehavior ? createBehavior(configuration, choice) : null;
-  const nodes: Nodes = {
-    choice,
-    aggregate,
-    values: behavior?.values ?? new Float64Array(nodeCount),
-    participations: new Uint32Array(nodeCount),
-    final: 0,
-    holding: 0,
-  };
-  const order = createOrder(configuration);
-  const faults = createFaults(configuration);
-  const loss = hasBehavior ? undefined : configuration.faults?.loss;
-  const losses = loss === undefined ? null : createLosses(loss, configuration);
+  const { values, order } = nodes;
+  const hasInterest = Boolean(configuration.behavior?.interest);
+  const behavior = createBehavior(configuration, nodes.choice, undefined, nodes);
+  const playRound = createLoop(behavior);
+  const allFaults = createFaults(configuration);
   const ending = createEnding(configuration);
-  let ofRound: RoundFaults | null = null;
-  let beginning: Beginning = { values: nodes.values, final: 0, allowed: 0 };
+  let faults: RoundFaults | null = null;
+  let beginning: Beginning = { values, final: 0, allowed: 0 };
+  /** Number of nodes that hold the final value, of a minimum or maximum. */
+  let holding = 0;
+  /** The last node that spread the rumor. It or one soon after it mostly still does, which ends the search. */
+  let spreader = 0;
 
-  function countSpreading(): number | null {
-    if (behavior === null || !configuration.behavior?.interest) return null;
-    let spreading = 0;
-    for (let node = 0; node < nodeCount; node++) {
-      if (behavior.isSpreading(node) && !ofRound?.isDown(node)) spreading++;
+  function isSpread(): boolean {
+    for (let step = 0; step < nodeCount; step++, spreader = (spreader + 1) % nodeCount) {
+      if (behavior.isSpreading(spreader) && !faults?.isDown(spreader)) return true;
     }
-    return spreading;
+    return false;
   }
 
   function isStuck(): boolean {
-    if (behavior === null || !configuration.behavior?.interest) return false;
-    for (let node = 0; node < nodeCount; node++) if (!behavior.isStuck(node, ofRound)) return false;
+    if (!hasInterest || !behavior.isStuck(spreader, faults)) return false;
+    for (let node = 0; node < nodeCount; node++) if (!behavior.isStuck(node, faults)) return false;
     return true;
   }
 
-  /** Returns the progress by the default rule: a run ends when all nodes that are up agree. */
-  function progressByDefault(): Progress {
-    if (behavior !== null) {
-      return progressOf(aggregate, nodes.values, beginning, countSpreading(), ofRound);
-    }
-    if (aggregate !== 'mean') {
-      return { converged: nodes.holding === nodeCount, holding: nodes.holding };
-    }
-    return progressOf(aggregate, nodes.values, beginning);
+  /** Returns the progress by the default rule. `known` is the new `holding`, unless nodes must be counted. */
+  function progress(known?: number): Progress {
+    if (aggregate !== 'mean') holding = known ?? countHolding(values, beginning.final);
+    const spreading = hasInterest ? +isSpread() : null;
+    return progressOf(aggregate, values, beginning, spreading, faults, holding);
   }
 
   return {
     nodes,
-    order,
     behavior,
-    reverse,
-    losses,
-    progress() {
-      const progress = progressByDefault();
-      if (ending === null) return progress;
-      const { values } = nodes;
-      return ending.judge(progress, { values, beginning, faults: ofRound, isStuck: isStuck() });
-    },
-    damage: () => damageOf(ofRound, behavior?.balance ?? null, nodeCount),
-    beginFaults(round) {
-      ofRound = faults?.ofRound(round) ?? null;
-      return ofRound;
-    },
+    damage: () => damageOf(faults, behavior.balance, nodeCount),
     reset(repetition) {
       order.reset(repetition);
-      faults?.begin(repetition);
-      losses?.begin(repetition);
+      allFaults?.begin(repetition);
       ending?.begin();
-      ofRound = null;
+      faults = null;
       beginning = beginningOf(configuration, repetition);
-      if (behavior === null) nodes.values.set(beginning.values);
-      else behavior.begin(repetition, beginning.values, beginning.final);
+      behavior.begin(repetition, beginning.values, beginning.final);
       nodes.participations.fill(0);
-      nodes.final = beginning.final;
-      nodes.holding = countHolding(nodes.values, nodes.final);
       resetChoice(nodes.choice);
-      return progressByDefault();
+      return progress();
+    },
+    play(round) {
+      const { final } = beginning;
+      faults = allFaults?.ofRound(round) ?? null;
+      for (const node of faults?.restarted ?? []) {
+        holding += +(beginning.values[node] === final) - +(values[node] === final);
+        behavior.restart(node);
+      }
+      const { played, arrived } = playRound({ turns: order.turnsOf(round), round, faults, final });
+      behavior.endRound(0, nodeCount, round);
+      const byDefault = progress(arrived === undefined ? undefined : holding + arrived);
+      const state = { values, beginning, faults, isStuck: ending !== null && isStuck() };
+      return Object.assign(played, ending?.judge(byDefault, state) ?? byDefault);
     },
   };
 }

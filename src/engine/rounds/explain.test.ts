@@ -5,9 +5,8 @@ import { graphFromEdges } from '../../graph/csr.ts';
 import type { Graph } from '../../graph/graph.ts';
 import { reverseEdges } from '../../graph/graph.ts';
 import type { ChoiceSettings } from '../../model/configuration.ts';
-import { createChoice, pickAll } from '../../model/partners/choice.ts';
+import { createChoice, pickOne } from '../../model/partners/choice.ts';
 import { remember } from '../../model/partners/memory.ts';
-import { createTurns } from '../../model/schedule/turns.ts';
 import { explainPick } from './explain.ts';
 
 const ROUNDS = 40;
@@ -52,15 +51,11 @@ for (const [what, { given, says, draws }] of Object.entries(CASES)) {
     for (const degree of [5, 100]) {
       const graph = wheel(degree);
       const choice = createChoice(graph, settings(graph, given), () => reverseEdges(graph));
-      const turns = createTurns(graph.nodeCount);
-      turns.count = graph.nodeCount;
-      for (let node = 0; node < graph.nodeCount; node++) {
-        turns.initiators[node] = node;
-        turns.counters[node] = node;
-      }
       for (let round = 1; round <= ROUNDS; round++) {
         const key = deriveKey([round]);
-        pickAll(choice, turns, key.k0, key.k1);
+        const slots = Array.from({ length: graph.nodeCount }, (_, node) =>
+          pickOne(choice, node, node, key),
+        );
         for (let node = 0; node < graph.nodeCount; node++) {
           const row = (weights: Float64Array) =>
             weights.slice(graph.offsets[node], graph.offsets[node + 1]);
@@ -72,7 +67,7 @@ for (const [what, { given, says, draws }] of Object.entries(CASES)) {
             pick,
             (of) => `node ${of}`,
           );
-          const partner = turns.partners[node];
+          const partner = graph.neighbors[slots[node]];
           assert.is(explained.partner, partner);
           assert.ok(draws.includes(explained.draws.length), explained.derivation);
           assert.ok(explained.draws.every((draw) => draw >= 0 && draw < 1));
@@ -80,7 +75,7 @@ for (const [what, { given, says, draws }] of Object.entries(CASES)) {
           assert.match(explained.derivation, `(node ${partner})`);
           derivations.push(explained.derivation);
         }
-        if (choice.memory !== null) for (const slot of turns.slots) remember(choice.memory, slot);
+        if (choice.memory !== null) for (const slot of slots) remember(choice.memory, slot);
       }
     }
     if (given.memory !== undefined) {

@@ -7,6 +7,7 @@ import { createPlayer } from '../../simulation/index.ts';
 import { chooseLoop } from './loops.ts';
 
 const LOSS = { loss: 0.1, outages: [], partitions: [] };
+const CUSTOM = { ...PLAIN, protocol: { ...PUSH_PULL } };
 const SPLIT = { nodes: { kind: 'random', count: 1 }, from: 1, until: 2, isOneWay: false };
 
 test('chooses the fastest loop that supports all settings', () => {
@@ -19,11 +20,15 @@ test('chooses the fastest loop that supports all settings', () => {
     ['fast', { schedule: 'random' }],
     ['fast', { until: { kind: 'rounds', rounds: 3 } }],
     ['fast', { faults: LOSS }],
-    ['general', { faults: LOSS, aggregate: 'mean' }],
-    ['general', { faults: LOSS, memory: 'plain' }],
-    ['general', { faults: LOSS, schedule: 'synchronous' }],
-    ['general', { faults: { ...LOSS, partitions: [SPLIT] } }],
-    ['general', { behavior: PLAIN }],
+    ['fast', { faults: LOSS, aggregate: 'mean', memory: 'plain', schedule: 'synchronous' }],
+    ['fast', { faults: { ...LOSS, partitions: [SPLIT] } }],
+    ['fast', { behavior: PLAIN }],
+    ['fast', { behavior: CUSTOM, faults: LOSS }],
+    ['fast', { behavior: CUSTOM, aggregate: 'mean' }],
+    ['general', { faults: { ...LOSS, partitions: [SPLIT, SPLIT] } }],
+    ['general', { behavior: CUSTOM, faults: LOSS, aggregate: 'mean' }],
+    ['general', { behavior: CUSTOM, memory: 'plain' }],
+    ['general', { behavior: CUSTOM, schedule: 'synchronous' }],
   ];
   for (const [loop, settings] of cases) {
     assert.is(chooseLoop({ ...BASE, ...settings }, 1000), loop, JSON.stringify(settings));

@@ -2,10 +2,8 @@ import type { Key } from '../../base/random/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
 import type { Fate } from '../../model/faults/faults.ts';
 import type { Played, Progress } from '../../model/node/progress.ts';
-import { createEngine } from './engine.ts';
 import { type ExplainedPick, explainPick } from './explain.ts';
-import type { Watcher } from './general.ts';
-import { createEach } from './general.ts';
+import { createGeneral, type Watcher } from './general.ts';
 import type { LastExchange } from './shards/last-exchanges.ts';
 
 /**
@@ -58,14 +56,7 @@ interface NotedPick {
 
 /** Creates a host that plays turn by turn. */
 export function createSteps(configuration: HostConfiguration): Steps {
-  const engine = createEngine(configuration, true);
-  const { nodes, order } = engine;
-  const { choice, values } = nodes;
-  const behavior = engine.behavior!;
-  const { partners } = behavior;
-  const playEach = createEach(engine, behavior, configuration.schedule);
   let exchanges = createList();
-  let key: Key = { k0: 0, k1: 0 };
   let noted: number | null = null;
   /** The last choice of the noted node; its exchange is null until it is over. */
   let choosing: Omit<NotedPick, 'exchange'> | null = null;
@@ -74,13 +65,13 @@ export function createSteps(configuration: HostConfiguration): Steps {
   let firstPlace = 0;
 
   const watcher: Watcher = {
-    onTurn(node, round, counter, place) {
+    onTurn(node, counter, place, { round, turns: { key } }) {
       if (node !== noted) return;
       firstPlace = place;
       const weights = partners.weightsOf(node, values[node], round);
       choosing = { weights, counter, key, ordinal: 0 };
     },
-    onExchange(turn, initiator, partner, initiatorBefore, partnerBefore, fate) {
+    onExchange({ place: turn, initiator, partner, initiatorBefore, partnerBefore, fate }) {
       const after = values[initiator];
       if (initiator === noted && choosing !== null) {
         const exchange = {
@@ -102,10 +93,13 @@ export function createSteps(configuration: HostConfiguration): Steps {
       if (configuration.faults !== undefined) exchanges.fates.push(fate);
     },
   };
+  const engine = createGeneral(configuration, watcher);
+  const { choice, values, participations } = engine.nodes;
+  const { partners } = engine.behavior;
 
   return {
     values,
-    participations: nodes.participations,
+    participations,
     weightsOf: (node) => partners.weightsOf(node, values[node], current + 1),
     reset(repetition, node) {
       noted = node;
@@ -115,11 +109,9 @@ export function createSteps(configuration: HostConfiguration): Steps {
       return engine.reset(repetition);
     },
     play(round) {
-      key = order.begin(round);
       current = round;
       exchanges = createList();
-      const played = playEach(key, round, watcher);
-      return { ...played, ...engine.progress() };
+      return engine.play(round);
     },
     exchanges: () => exchanges,
     explain(nameOf) {

@@ -1,14 +1,15 @@
-import { keyOf, Purpose } from '../../base/random/index.ts';
+import { deriveKey, type Key, keyOf, Purpose, word } from '../../base/random/index.ts';
 import type { HostConfiguration } from '../configuration.ts';
 import { hasReplies, PLAIN } from '../node/settings.ts';
-import { createLosses, isLost } from './message-loss.ts';
-import { createOutage, select } from './outages.ts';
+import { CUT_OFF, createOutage, DOWN, GONE, MAY_FORGET, RESTARTED, select } from './outages.ts';
 
 /** What happens to the messages of an exchange. A reply can only be lost if the partner sends one. */
 export type Fate = 'delivered' | 'request lost' | 'reply lost';
 
 /** The faults of one round. */
 export interface RoundFaults {
+  /** By node, a bit for each of the next five functions; see outages.ts. Rounds with the same bits share the array. */
+  readonly states: Uint8Array;
   isDown(node: number): boolean;
   /** Whether a node is down for good. */
   isGone(node: number): boolean;
@@ -18,6 +19,10 @@ export interface RoundFaults {
   isRestarted(node: number): boolean;
   /** Whether a node is among the selected nodes of a partition that is in effect. */
   isCutOff(node: number): boolean;
+  /** The nodes that are restarted. */
+  readonly restarted: readonly number[];
+  /** The key of the draws for lost messages. Their counter is the place of the exchange; attempt 0 is for its request, and 1 for its reply. */
+  readonly lossKey: Key;
   /** Returns the fate of an exchange by its place in the round. Its request is also lost if the partner is down. */
   fateOf(place: number, initiator: number, partner: number): Fate;
 }
@@ -39,11 +44,10 @@ export interface FaultsConfiguration
   readonly graph: { readonly nodeCount: number };
 }
 
-/** The bits of a node's state in a round. */
-const DOWN = 1;
-const GONE = 2;
-const RESTARTED = 4;
-const MAY_FORGET = 8;
+/** Returns the number below which a 32-bit draw loses a message, for the probability of a loss. */
+export function lossLimitOf(loss: number): number {
+  return loss * 2 ** 32;
+}
 
 /** Creates the faults of a simulation; null if it has none. */
 export function createFaults(simulation: FaultsConfiguration): Faults | null {
@@ -51,32 +55,49 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
   const { loss, outages, partitions } = simulation.faults;
   const { nodeCount } = simulation.graph;
   const canLoseReplies = hasReplies(simulation.behavior ?? PLAIN);
-  const states = outages.map((outage) => createOutage(outage, nodeCount));
+  const limit = lossLimitOf(loss);
+  const affected = outages.map((outage) => createOutage(outage, nodeCount));
   /** By partition, whether each node is selected. */
   const sides = partitions.map(() => new Uint8Array(nodeCount));
-  const losses = createLosses(loss, simulation);
   let run = 1;
-  /** The round that the states are in; 0: the start. */
+  let losses: Key = { k0: 0, k1: 0 };
+  /** The round that the outages are in (0: the start), and the nodes in it. */
   let current = 0;
+  let marked = { states: new Uint8Array(nodeCount), restarted: [] as number[] };
 
   function beginOutages(): void {
     current = 0;
-    for (const [index, state] of states.entries()) {
-      state.begin(keyOf(simulation, Purpose.outage, run, index));
+    for (const [index, outage] of affected.entries()) {
+      outage.begin(keyOf(simulation, Purpose.outage, run, index));
     }
   }
 
-  /** Brings the states to a round. Nodes that restarted in an earlier round do not count as restarted. */
+  const cutsOf = (round: number) =>
+    partitions.flatMap(({ from, until, isOneWay }, index) =>
+      round >= from && round < until ? [{ side: sides[index], isOneWay }] : [],
+    );
+
+  /** Brings the outages to a round. Nodes that restarted in an earlier round do not count as restarted. */
   function goTo(round: number): void {
     if (round <= current) beginOutages();
-    if (round - 1 > current) for (const state of states) state.advance(round - 1);
-    for (const state of states) state.advance(round);
+    const skips = round - 1 > current;
+    let isNew = skips || partitions.some(({ from, until }) => [1, from, until].includes(round));
+    for (const outage of affected) {
+      if (skips) outage.advance(round - 1);
+      isNew = outage.advance(round) || isNew;
+    }
     current = round;
+    if (!isNew) return;
+    marked = { states: new Uint8Array(nodeCount), restarted: [] };
+    for (const outage of affected) outage.mark(marked.states, marked.restarted);
+    for (const { side } of cutsOf(round)) {
+      for (let node = 0; node < nodeCount; node++) marked.states[node] |= side[node] * CUT_OFF;
+    }
   }
 
   return {
     begin(repetition) {
-      losses.begin(repetition);
+      losses = keyOf(simulation, Purpose.loss, repetition);
       run = repetition;
       beginOutages();
       for (const [index, side] of sides.entries()) {
@@ -86,38 +107,30 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
       }
     },
     ofRound(round) {
-      const key = losses.keyOf(round);
-      const bits = new Uint8Array(nodeCount);
       goTo(round);
-      for (const [index, state] of states.entries()) {
-        const { forgets } = outages[index];
-        for (let node = 0; node < nodeCount; node++) {
-          if (state.isDown(node)) bits[node] |= state.willChange(node) ? DOWN : DOWN | GONE;
-          if (!forgets) continue;
-          if (state.isRestarted(node)) bits[node] |= RESTARTED;
-          if (state.willChange(node)) bits[node] |= MAY_FORGET;
-        }
-      }
-      const cuts = partitions.flatMap(({ from, until, isOneWay }, index) =>
-        round >= from && round < until ? [{ side: sides[index], isOneWay }] : [],
-      );
+      const { states, restarted } = marked;
+      const lossKey = deriveKey([round], losses);
+      const cuts = cutsOf(round);
       const isCut = (sender: number, receiver: number) =>
         cuts.some(({ side, isOneWay }) =>
           isOneWay ? side[sender] > side[receiver] : side[sender] !== side[receiver],
         );
+      const isLost = (sender: number, receiver: number, place: number, attempt: number) =>
+        (cuts.length > 0 && isCut(sender, receiver)) ||
+        (limit > 0 && word(lossKey.k0, lossKey.k1, place, attempt) < limit);
       return {
-        isDown: (node) => (bits[node] & DOWN) !== 0,
-        isGone: (node) => (bits[node] & GONE) !== 0,
-        mayForget: (node) => (bits[node] & MAY_FORGET) !== 0,
-        isRestarted: (node) => (bits[node] & RESTARTED) !== 0,
-        isCutOff: (node) => cuts.some(({ side }) => side[node] === 1),
+        states,
+        restarted,
+        lossKey,
+        isDown: (node) => (states[node] & DOWN) !== 0,
+        isGone: (node) => (states[node] & GONE) !== 0,
+        mayForget: (node) => (states[node] & MAY_FORGET) !== 0,
+        isRestarted: (node) => (states[node] & RESTARTED) !== 0,
+        isCutOff: (node) => (states[node] & CUT_OFF) !== 0,
         fateOf(place, initiator, partner) {
-          const isDown = (bits[partner] & DOWN) !== 0;
-          if (isDown || isCut(initiator, partner) || isLost(losses, key, place, 0)) {
-            return 'request lost';
-          }
-          if (!canLoseReplies) return 'delivered';
-          return isCut(partner, initiator) || isLost(losses, key, place, 1)
+          const isDown = (states[partner] & DOWN) !== 0;
+          if (isDown || isLost(initiator, partner, place, 0)) return 'request lost';
+          return canLoseReplies && isLost(partner, initiator, place, 1)
             ? 'reply lost'
             : 'delivered';
         },

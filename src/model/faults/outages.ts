@@ -1,17 +1,22 @@
 import { deriveKey, integer, type Key, log, pow, unit } from '../../base/random/index.ts';
+import { listNodes } from '../schedule/schedule.ts';
 import type { Duration, Outage, Selection } from './settings.ts';
+
+/** The bits of a node's state in a round; see RoundFaults. */
+export const DOWN = 1;
+export const GONE = 2;
+export const RESTARTED = 4;
+export const MAY_FORGET = 8;
+export const CUT_OFF = 16;
 
 /** Which nodes an outage affects in the current run, round by round. */
 export interface OutageState {
   /** Begins a run; the key identifies its draws. */
   begin(key: Key): void;
-  /** Goes to a round (from 1), which must not be before the last one. */
-  advance(round: number): void;
-  isDown(node: number): boolean;
-  /** Whether a node will go down or come back in a later round. */
-  willChange(node: number): boolean;
-  /** Whether a node came back in this round and has forgotten its state. */
-  isRestarted(node: number): boolean;
+  /** Goes to a round (from 1), which must not be before the last one. Returns false if the bits of all nodes stay the same. */
+  advance(round: number): boolean;
+  /** Sets the bits of its nodes, and lists those that no other outage has restarted yet. */
+  mark(states: Uint8Array, restarted: number[]): void;
 }
 
 /**
@@ -19,11 +24,14 @@ export interface OutageState {
  * a round applies to all of it.
  */
 export function createOutage(outage: Outage, nodeCount: number): OutageState {
-  const { down, up, first, forgets, nodes } = outage;
-  /** By node: the time of the next change, and the number of changes so far. It is down after an odd number. */
-  const next = new Float64Array(nodeCount);
-  const changes = new Uint32Array(nodeCount);
-  const restarted = new Uint8Array(nodeCount);
+  const { down, up, first, forgets } = outage;
+  let nodes: ArrayLike<number> = [];
+  /** By selected node: the time of its next change, the number of changes so far, and its bits. It is down after an odd number. */
+  let next = new Float64Array(0);
+  let changes = new Uint32Array(0);
+  let bits = new Uint8Array(0);
+  /** No bit changes in a round up to this time. */
+  let calmUntil = 0;
   let lengths: Key = { k0: 0, k1: 0 };
 
   const lengthOf = (duration: Duration, node: number, change: number) =>
@@ -32,27 +40,38 @@ export function createOutage(outage: Outage, nodeCount: number): OutageState {
   return {
     begin(key) {
       lengths = deriveKey([0], key);
-      next.fill(Infinity);
-      changes.fill(0);
-      for (const node of select(nodes, nodeCount, deriveKey([1], key))) {
-        next[node] = lengthOf(first, node, 0);
-      }
+      nodes = select(outage.nodes, nodeCount, deriveKey([1], key));
+      next = new Float64Array(nodes.length);
+      changes = new Uint32Array(nodes.length);
+      bits = new Uint8Array(nodes.length);
+      calmUntil = 0;
+      for (let at = 0; at < nodes.length; at++) next[at] = lengthOf(first, nodes[at], 0);
     },
     advance(round) {
-      for (let node = 0; node < nodeCount; node++) {
-        restarted[node] = 0;
-        while (next[node] < round) {
-          const change = ++changes[node];
-          const isUp = change % 2 === 0;
-          if (isUp && forgets) restarted[node] = 1;
-          next[node] += lengthOf(isUp ? up : down, node, change);
+      if (round <= calmUntil) return false;
+      let soonest = Infinity;
+      for (let at = 0; at < nodes.length; at++) {
+        const hasChanged = next[at] < round;
+        while (next[at] < round) {
+          const change = ++changes[at];
+          next[at] += lengthOf(change % 2 === 0 ? up : down, nodes[at], change);
         }
-        if (changes[node] % 2 === 1) restarted[node] = 0;
+        const willChange = next[at] < Infinity;
+        const isDown = changes[at] % 2 === 1;
+        const isRestarted = forgets && hasChanged && !isDown;
+        bits[at] = (isDown ? (willChange ? DOWN : DOWN | GONE) : 0) | (isRestarted ? RESTARTED : 0);
+        if (forgets && willChange) bits[at] |= MAY_FORGET;
+        soonest = Math.min(soonest, isRestarted ? round : next[at]);
+      }
+      calmUntil = soonest;
+      return true;
+    },
+    mark(states, restarted) {
+      for (let at = 0; at < nodes.length; at++) {
+        if ((bits[at] & ~states[nodes[at]] & RESTARTED) !== 0) restarted.push(nodes[at]);
+        states[nodes[at]] |= bits[at];
       }
     },
-    isDown: (node) => changes[node] % 2 === 1,
-    willChange: (node) => next[node] < Infinity,
-    isRestarted: (node) => restarted[node] === 1,
   };
 }
 
@@ -78,7 +97,7 @@ export function select(
   { k0, k1 }: Key,
 ): readonly number[] | Uint32Array {
   if (selection.kind === 'nodes') return selection.nodes;
-  const nodes = Uint32Array.from({ length: nodeCount }, (_, node) => node);
+  const nodes = listNodes(new Uint32Array(nodeCount));
   if (selection.count >= nodeCount) return nodes;
   for (let place = 0; place < selection.count; place++) {
     const other = place + integer(k0, k1, place, nodeCount - place);

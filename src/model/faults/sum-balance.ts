@@ -1,6 +1,4 @@
-import type { HostConfiguration } from '../configuration.ts';
 import type { Participants } from '../node/participants.ts';
-import { PLAIN } from '../node/settings.ts';
 import type { Protocol } from '../protocols/index.ts';
 import type { RoundFaults } from './faults.ts';
 
@@ -29,22 +27,13 @@ export interface Balance {
   forget(node: number, before: number): void;
 }
 
-/** Checks whether a simulation has a balance: it has faults, and its nodes keep the sum of the values. */
-export function hasBalance({
-  faults,
-  aggregate,
-  behavior = PLAIN,
-}: Pick<HostConfiguration, 'faults' | 'aggregate' | 'behavior'>): boolean {
-  return faults !== undefined && aggregate === 'mean' && behavior.protocol.sum !== undefined;
-}
-
-/** Creates the balance of a protocol that keeps the sum. */
+/** Creates the balance of a protocol that keeps the sum. It keeps its numbers in `missing`, by node. */
 export function createBalance(
   { load }: Pick<Participants, 'load'>,
   { held, sent, repaired }: NonNullable<Protocol['sum']>,
   offsets: Uint32Array,
+  missing: Float64Array,
 ): Balance {
-  const missing = new Float64Array(offsets.length - 1);
   const heldBy = (node: number) => held(load(node, offsets[node]));
   return {
     heldBy,
@@ -77,7 +66,7 @@ export function damageOf(
   nodeCount: number,
 ): Damage {
   const each = (of: (node: number) => number) =>
-    Float64Array.from({ length: nodeCount }, (_, node) => of(node));
+    new Float64Array(nodeCount).map((_, node) => of(node));
   return {
     isDown: (node) => ofRound?.isDown(node) ?? false,
     sums: balance && { held: each(balance.heldBy), missing: each(balance.missingAt) },

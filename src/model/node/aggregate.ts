@@ -8,20 +8,19 @@ export const AGGREGATES: readonly Aggregate[] = ['minimum', 'maximum', 'mean'];
 /** Returns the value that all nodes hold in the end: the minimum, the maximum or the mean of the start values. */
 export function finalValue(aggregate: Aggregate, start: Float64Array): number {
   let result = aggregate === 'minimum' ? Infinity : aggregate === 'maximum' ? -Infinity : 0;
-  for (let node = 0; node < start.length; node++) {
-    const value = start[node];
-    if (aggregate === 'minimum') result = Math.min(result, value);
-    else if (aggregate === 'maximum') result = Math.max(result, value);
-    else result += value;
-  }
-  return aggregate === 'mean' ? result / start.length : result;
+  const { length } = start;
+  if (aggregate === 'mean') for (let node = 0; node < length; node++) result += start[node];
+  else if (aggregate === 'minimum')
+    for (let node = 0; node < length; node++) result = Math.min(result, start[node]);
+  else for (let node = 0; node < length; node++) result = Math.max(result, start[node]);
+  return aggregate === 'mean' ? result / length : result;
 }
 
 /** Returns max - min of the values. */
 export function spread(values: Float64Array): number {
   let low = Infinity;
   let high = -Infinity;
-  for (let node = 0; node < values.length; node++) {
+  for (let node = 0, { length } = values; node < length; node++) {
     const value = values[node];
     if (value < low) low = value;
     if (value > high) high = value;

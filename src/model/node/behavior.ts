@@ -1,10 +1,11 @@
 import type { HostConfiguration } from '../configuration.ts';
 import type { RoundFaults } from '../faults/faults.ts';
-import { type Balance, createBalance, hasBalance } from '../faults/sum-balance.ts';
+import { type Balance, createBalance } from '../faults/sum-balance.ts';
 import type { Choice } from '../partners/choice.ts';
 import { createPartners, type Partners } from '../partners/partners.ts';
+import { createArrays, hasBalance, type NodeArrays } from './arrays.ts';
 import { createCounters, type RoundCounters } from './counters.ts';
-import { createInterests } from './interest.ts';
+import { createInterests, type Interests } from './interest.ts';
 import { createMessage, EMPTY, IDLE, KNOWS, type Message, NEWS } from './message.ts';
 import { createParticipants } from './participants.ts';
 import { hasReplies, PLAIN } from './settings.ts';
@@ -16,6 +17,10 @@ export interface Behavior {
   readonly partners: Partners;
   /** Whether the partners of a round do not depend on its exchanges. */
   readonly picksAreFixed: boolean;
+  /** Whether a node tells its neighbors apart in an exchange. If not, any slot stands for all. */
+  readonly readsSlots: boolean;
+  /** null if nodes cannot lose interest. */
+  readonly interests: Interests | null;
   /** Whether partners send a reply. */
   readonly hasReplies: boolean;
   /** What is missing of the sum of all values; null without faults, or if the protocol does not keep it. */
@@ -25,8 +30,6 @@ export interface Behavior {
   createMessage(): Message;
   /** Begins a run with these start values, at whose end all nodes hold `final`. */
   begin(repetition: number, start: Float64Array, final: number): void;
-  /** Restarts all nodes that forget their state in a round. See `restart`. */
-  restartAll(faults: RoundFaults): void;
   /**
    * Gives a node its start value and forgets everything else that it keeps, except for the weights of its neighbors and
    * what its strategy has learned.
@@ -102,17 +105,18 @@ export function createBehavior(
   >,
   choice: Choice,
   counters = createCounters(configuration.graph.nodeCount),
+  arrays: NodeArrays = createArrays(configuration),
 ): Behavior {
   const { graph, aggregate, weights, behavior } = configuration;
   const { protocol, fanOut, interest, createLearner } = behavior ?? PLAIN;
   const { speakers, numbers } = protocol;
-  const { nodeCount } = graph;
+  const { values } = arrays;
   const learner = createLearner?.(graph) ?? null;
-  const interests = interest === null ? null : createInterests(interest, nodeCount, configuration);
-  const participants = createParticipants(graph, aggregate, protocol);
-  const { values, current, load, store } = participants;
+  const interests = interest === null ? null : createInterests(interest, arrays, configuration);
+  const participants = createParticipants(graph, aggregate, protocol, arrays);
+  const { current, load, store } = participants;
   const balance = hasBalance(configuration)
-    ? createBalance(participants, protocol.sum!, graph.offsets)
+    ? createBalance(participants, protocol.sum!, graph.offsets, arrays.missing)
     : null;
   let final = 0;
 
@@ -143,6 +147,8 @@ export function createBehavior(
     values,
     partners: createPartners(choice, weights, fanOut, learner),
     picksAreFixed: choice.memory === null && learner === null,
+    readsSlots: numbers.neighbor > 0 || learner !== null,
+    interests,
     hasReplies: hasReplies({ protocol, interest }),
     balance,
     counters,
@@ -159,9 +165,6 @@ export function createBehavior(
       return true;
     },
     restart,
-    restartAll(faults) {
-      for (let node = 0; node < nodeCount; node++) if (faults.isRestarted(node)) restart(node);
-    },
     begin(repetition, start, end) {
       final = end;
       counters.clear();
@@ -220,7 +223,7 @@ export function createBehavior(
       return rumors(request) + (reply === null ? 0 : rumors(reply));
     },
     endRound(first, end, round) {
-      if (interests === null) return;
+      if (interests === null || speakers === 'initiator') return;
       for (let node = first; node < end; node++) interests.endRound(node, round);
     },
   };

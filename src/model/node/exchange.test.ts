@@ -7,6 +7,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { deriveKey, sequence } from '../../base/random/index.ts';
 import { createHost } from '../../engine/host.ts';
+import { chooseLoop } from '../../engine/index.ts';
 import type { ShardRound } from '../../engine/rounds/shards/shard.ts';
 import { createSteps } from '../../engine/rounds/steps.ts';
 import { createHosts } from '../../engine/testing/hosts.ts';
@@ -24,6 +25,7 @@ import type { HostConfiguration } from '../configuration.ts';
 import { BUILTIN_PROTOCOLS } from '../protocols/index.ts';
 import { SCHEDULES } from '../schedule/schedule.ts';
 import { AGGREGATES } from './aggregate.ts';
+import { PLAIN } from './settings.ts';
 
 /** Number of configurations to try; `.ci/run long-fuzz` tries more. */
 const CONFIGURATIONS = Number(process.env.GOSSIP_FUZZ ?? 100);
@@ -34,12 +36,13 @@ const AT_ONCE = 3;
 async function compare(
   configuration: HostConfiguration,
   { rounds, repetitions, hosts }: { rounds: number; repetitions: number[]; hosts: number },
+  ofHost = configuration,
 ): Promise<void> {
   const { nodeCount } = configuration.graph;
   const draw = sequence(deriveKey([configuration.seed % 2 ** 32]));
   const naive = createNaive(configuration);
   const host = createHost();
-  await host.configure(configuration);
+  await host.configure(ofHost);
   const steps = createSteps(configuration);
   const shards = isForShards(configuration)
     ? createHosts(configuration, Math.min(hosts, nodeCount), draw)
@@ -163,7 +166,40 @@ test('nodes that agree on another value than the mean do not hold the mean', asy
   }
 });
 
-test('lost messages alone have a fast loop that plays the same', async () => {
+/** Returns the same settings, with a copy of the protocol that does not count as built in. */
+function asCustom(configuration) {
+  const { behavior = PLAIN } = configuration;
+  return { ...configuration, behavior: { ...behavior, protocol: { ...behavior.protocol } } };
+}
+
+test('the fast loop plays a custom protocol as the other loops do', async () => {
+  const plain = configurations.map((drawn) => ({ ...drawn, memory: 'none' }));
+  const fast = plain.filter((one) => chooseLoop(asCustom(one), 1) === 'fast');
+  await fc.assert(
+    fc.asyncProperty(fast, (one) =>
+      compare(one, { rounds: 5, repetitions: [1, 7], hosts: 1 }, asCustom(one)),
+    ),
+    { seed: 2, numRuns: CONFIGURATIONS / 2 },
+  );
+});
+
+test('partners, faults and interest carry over from one block of turns to the next', async () => {
+  const graph = randomRegular(1100, 6, sequence(deriveKey([8])));
+  const faults = { loss: 0.3, outages: [], partitions: [] };
+  const coin = { after: 'feedback', by: 'coin', k: 2 };
+  for (const [index, schedule] of SCHEDULES.entries()) {
+    const fields = { fanOut: 3, interest: index % 2 === 0 ? null : coin };
+    const origin = { protocol: { name: 'push', file: null, sha256: null }, ...fields };
+    const behavior = { origin, protocol: BUILTIN_PROTOCOLS.push, ...fields, createLearner: null };
+    const weights = index < 2 ? randomWeights(graph, 1) : null;
+    const configuration = { ...BASE, graph, schedule, weights, faults, behavior };
+    for (const one of [configuration, asCustom(configuration)]) {
+      await compare(configuration, { rounds: 3, repetitions: [1], hosts: 1 }, one);
+    }
+  }
+});
+
+test('all implementations lose the same messages', async () => {
   const faults = { loss: 0.3, outages: [], partitions: [] };
   const small = randomRegular(60, 4, sequence(deriveKey([6])));
   for (const [index, schedule] of SCHEDULES.entries()) {

@@ -1,4 +1,5 @@
 import { deriveKey, type Key, keyOf, Purpose, unit } from '../../base/random/index.ts';
+import type { NodeArrays } from './arrays.ts';
 
 /**
  * When a node that spreads a rumor loses interest (Demers et al., 1987). An exchange counts if the other node already
@@ -16,6 +17,8 @@ export interface Interest {
 export interface Interests {
   /** Begins a run (repetition counts from 1). */
   begin(repetition: number): void;
+  /** Returns the key for the coins of a round. */
+  coinsOf(round: number): Key;
   hasLost(node: number): boolean;
   /** Gives a node its interest back. */
   restart(node: number): void;
@@ -31,43 +34,47 @@ export interface Interests {
 const ASKED = 0;
 const ANSWERED = 1;
 
-/** Creates the interests of `nodeCount` nodes. */
+/** Creates the interests of all nodes. */
 export function createInterests(
   { after, by, k }: Interest,
-  nodeCount: number,
+  { bored, tellings, answered }: NodeArrays,
   simulation: { readonly seed: number; readonly graphWords: readonly number[] },
 ): Interests {
-  const lost = new Uint8Array(nodeCount);
-  const counts = new Uint32Array(nodeCount);
-  /** By node: 0 without an answer in this round, 1 if no answer was news, 2 if one was. */
-  const answered = new Uint8Array(nodeCount);
   let key: Key = { k0: 0, k1: 0 };
+  let coins = { round: 0, key };
+
+  function coinsOf(round: number): Key {
+    if (coins.round !== round) coins = { round, key: deriveKey([round], key) };
+    return coins.key;
+  }
 
   function count(node: number, wasNews: boolean, round: number, place: number, attempt: number) {
     if (after === 'feedback' && wasNews) {
-      counts[node] = 0;
+      tellings[node] = 0;
       return;
     }
-    if (by === 'counter' ? ++counts[node] >= k : toss(round, place, attempt)) lost[node] = 1;
+    if (by === 'counter' ? ++tellings[node] >= k : toss(round, place, attempt)) bored[node] = 1;
   }
 
   function toss(round: number, place: number, attempt: number): boolean {
-    const { k0, k1 } = deriveKey([round], key);
+    const { k0, k1 } = coinsOf(round);
     return unit(k0, k1, place, attempt) * k < 1;
   }
 
   return {
     begin(repetition) {
-      lost.fill(0);
-      counts.fill(0);
+      bored.fill(0);
+      tellings.fill(0);
       answered.fill(0);
       key = keyOf(simulation, Purpose.interest, repetition);
+      coins = { round: 0, key };
     },
     restart(node) {
-      lost[node] = 0;
-      counts[node] = 0;
+      bored[node] = 0;
+      tellings[node] = 0;
     },
-    hasLost: (node) => lost[node] === 1,
+    coinsOf,
+    hasLost: (node) => bored[node] === 1,
     countAsked: (node, wasNews, round, exchange) => count(node, wasNews, round, exchange, ASKED),
     noteAnswered(node, wasNews) {
       answered[node] = Math.max(answered[node], wasNews ? 2 : 1);

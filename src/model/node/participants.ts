@@ -1,41 +1,49 @@
 import type { Graph } from '../../graph/index.ts';
 import type { Aggregate, Participant, Protocol } from '../protocols/index.ts';
+import type { NodeArrays } from './arrays.ts';
 
-/** The values of all nodes, and the numbers that they keep for a protocol. */
+/** Shows a protocol the value of a node, and the numbers that the node keeps for it. */
 export interface Participants {
-  readonly values: Float64Array;
   /** The participant that a protocol sees; the same object for all nodes. */
   readonly current: { -readonly [Field in keyof Participant]: Participant[Field] };
   /** Fills `current` with the numbers of a node, for an exchange with the neighbor in `slot`. */
   load(node: number, slot: number): Participant;
   /** Stores the numbers of `current`. */
   store(node: number, slot: number): void;
-  /** Gives all nodes their start values. */
+  /** Gives all nodes their start values, which must not change during the run. */
   begin(start: Float64Array): void;
   /** Gives a node its start value again. */
   restart(node: number): void;
 }
 
-/** Creates the participants for the nodes of a graph. */
-export function createParticipants(
-  { nodeCount, neighbors, offsets }: Graph,
+/** Creates the object by which a protocol sees one node after another. */
+export function createParticipant(
   aggregate: Aggregate,
-  { numbers, begin }: Protocol,
-): Participants {
-  const start = new Float64Array(nodeCount);
-  const values = new Float64Array(nodeCount);
-  const kept = new Float64Array(nodeCount * numbers.node);
-  const keptForNeighbors = new Float64Array(neighbors.length * numbers.neighbor);
-  const keeps = numbers.node + numbers.neighbor > 0;
-  const current = {
+  { numbers }: Protocol,
+  isInitiator: boolean,
+): Participants['current'] {
+  return {
     aggregate,
     value: 0,
     kept: new Float64Array(numbers.node),
     keptForNeighbor: new Float64Array(numbers.neighbor),
-    isInitiator: true,
-    said: new Float64Array(0) as Float64Array,
+    isInitiator,
+    said: new Float64Array(numbers.message),
     exchanges: 0,
   };
+}
+
+/** Creates the participants for the nodes of a graph. */
+export function createParticipants(
+  { nodeCount, offsets }: Graph,
+  aggregate: Aggregate,
+  protocol: Protocol,
+  { values, kept, keptForNeighbors }: NodeArrays,
+): Participants {
+  const { numbers, begin } = protocol;
+  let start: Float64Array = values;
+  const keeps = numbers.node + numbers.neighbor > 0;
+  const current = createParticipant(aggregate, protocol, true);
 
   function load(node: number, slot: number): Participant {
     current.value = values[node];
@@ -56,29 +64,33 @@ export function createParticipants(
     }
   }
 
-  function restart(node: number): void {
-    values[node] = start[node];
-    kept.fill(0, node * numbers.node, (node + 1) * numbers.node);
-    keptForNeighbors.fill(
-      0,
-      offsets[node] * numbers.neighbor,
-      offsets[node + 1] * numbers.neighbor,
-    );
+  /** Lets the protocol begin at a node whose numbers are 0. */
+  function beginAt(node: number): void {
     if (begin === undefined) return;
     begin(load(node, offsets[node]));
     store(node, offsets[node]);
   }
 
   return {
-    values,
     current,
     load,
     store,
-    restart,
+    restart(node) {
+      values[node] = start[node];
+      kept.fill(0, node * numbers.node, (node + 1) * numbers.node);
+      keptForNeighbors.fill(
+        0,
+        offsets[node] * numbers.neighbor,
+        offsets[node + 1] * numbers.neighbor,
+      );
+      beginAt(node);
+    },
     begin(startValues) {
-      start.set(startValues);
+      start = startValues;
       values.set(start);
-      if (keeps) for (let node = 0; node < nodeCount; node++) restart(node);
+      kept.fill(0);
+      keptForNeighbors.fill(0);
+      if (keeps) for (let node = 0; node < nodeCount; node++) beginAt(node);
     },
   };
 }

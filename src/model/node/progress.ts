@@ -73,8 +73,9 @@ const ROUNDING = 1e-9;
 /**
  * Returns the progress of a run whose nodes hold these values.
  *
- * @param spreading number of nodes that spread the rumor; null if they cannot lose interest
+ * @param spreading 0 if no node spreads the rumor any more; null if nodes cannot lose interest
  * @param faults the faults of the last round; null: none. Nodes that are down need not agree.
+ * @param counted for a minimum or maximum, the number of nodes that hold the final value, if it is known
  */
 export function progressOf(
   aggregate: Aggregate,
@@ -82,26 +83,42 @@ export function progressOf(
   { final, allowed, values: start }: Beginning,
   spreading: number | null = null,
   faults: Pick<RoundFaults, 'isDown'> | null = null,
+  counted?: number,
 ): Progress {
-  const up = faults === null ? values : values.filter((_, node) => !faults.isDown(node));
   if (aggregate === 'mean') {
-    const holding = values.filter((value) => Math.abs(value - final) <= allowed).length;
-    const converged = up.length > 0 && spread(up) <= allowed;
+    const holding = countHolding(values, final, allowed);
+    const converged = agree(values, allowed, faults);
     if (!converged || faults !== null) return { converged, holding };
     // If the protocol keeps the mean, it is between the values, but `final` may have been rounded to a number outside.
     const most = allowed + ROUNDING * (Math.abs(final) + spread(start));
-    const isMean = values.every((value) => Math.abs(value - final) <= most);
+    const isMean = countHolding(values, final, most) === values.length;
     return { converged, holding: isMean ? values.length : holding };
   }
-  const holding = countHolding(values, final);
+  const holding = counted ?? countHolding(values, final);
   if (spreading !== null) return { converged: spreading === 0, holding };
   if (faults === null) return { converged: holding === values.length, holding };
-  return { converged: up.length > 0 && spread(up) === 0, holding };
+  return { converged: agree(values, 0, faults), holding };
 }
 
-/** Counts the nodes that hold exactly the final value. */
-export function countHolding(values: Float64Array, final: number): number {
+/** Checks that some nodes are up, and that their values differ by at most `most`. It stops at the first that differs more. */
+function agree(values: Float64Array, most: number, faults: Pick<RoundFaults, 'isDown'> | null) {
+  let low = Infinity;
+  let high = -Infinity;
+  for (let node = 0, { length } = values; node < length; node++) {
+    const value = values[node];
+    if ((value >= low && value <= high) || faults?.isDown(node)) continue;
+    if (value < low) low = value;
+    if (value > high) high = value;
+    if (high - low > most) return false;
+  }
+  return low <= high;
+}
+
+/** Counts the nodes whose value differs from the final one by at most `most`. */
+export function countHolding(values: Float64Array, final: number, most = 0): number {
   let holding = 0;
-  for (const value of values) if (value === final) holding++;
+  for (let node = 0, { length } = values; node < length; node++) {
+    holding += Math.abs(values[node] - final) <= most ? 1 : 0;
+  }
   return holding;
 }

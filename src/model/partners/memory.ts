@@ -9,8 +9,6 @@ export interface Memory {
   readonly kind: MemoryKind;
   readonly start: Float64Array;
   readonly weights: Float64Array;
-  /** Whether a slot was already contacted in this run; empty for complex memory. */
-  readonly met: Uint8Array;
   /** reverse[slot] is the slot of the same edge at the partner. */
   readonly reverse: Uint32Array;
   readonly factor: number;
@@ -23,23 +21,19 @@ export function createMemory(
   reverse: Uint32Array,
   factor: number,
 ): Memory {
-  const met = new Uint8Array(kind === 'plain' ? start.length : 0);
-  return { kind, start, weights: start.slice(), met, reverse, factor };
+  return { kind, start, weights: start.slice(), reverse, factor };
 }
 
-/** Resets all weights and contacts for a new run. */
+/** Resets all weights for a new run. */
 export function clearMemory(memory: Memory): void {
   memory.weights.set(memory.start);
-  memory.met.fill(0);
 }
 
 /** Records one side of a contact: the owner of `slot` has exchanged with the neighbor in it. */
 export function remember(memory: Memory, slot: number): void {
-  if (memory.kind === 'plain') {
-    if (memory.met[slot] === 1) return;
-    memory.met[slot] = 1;
-  }
-  memory.weights[slot] *= memory.factor;
+  // Plain memory lowers a weight only once, so it always lowers the start weight.
+  const lowered = memory.kind === 'plain' ? memory.start : memory.weights;
+  memory.weights[slot] = lowered[slot] * memory.factor;
 }
 
 /** Resets the weights of the slots begin..end-1 to their start weights. Plain memory never forgets. */

@@ -1,6 +1,5 @@
 import { type Key, unit } from '../../base/random/index.ts';
-import { createTurns } from '../schedule/turns.ts';
-import { type Choice, pickAll } from './choice.ts';
+import { type Choice, pickOne } from './choice.ts';
 import type { Learner } from './learner.ts';
 import { largestDegree, pickByScan } from './sampling.ts';
 
@@ -29,8 +28,6 @@ export function createPartners(
 ): Partners {
   const { offsets, memory } = choice;
   const slots = new Uint32Array(fanOut);
-  const one = createTurns(1);
-  one.count = 1;
   /** The places of the chosen neighbors among the node's, ascending. */
   const taken = new Uint32Array(fanOut);
 
@@ -64,7 +61,7 @@ export function createPartners(
         place++;
         before++;
       }
-      taken.copyWithin(before + 1, before, count);
+      for (let at = count; at > before; at--) taken[at] = taken[at - 1];
       taken[before] = place;
       slots[count] = begin + place;
     }
@@ -95,10 +92,7 @@ export function createPartners(
     },
     choose(node, value, round, counter, key) {
       if (isPlain) {
-        one.initiators[0] = node;
-        one.counters[0] = counter;
-        pickAll(choice, one, key.k0, key.k1);
-        slots[0] = one.slots[0];
+        slots[0] = pickOne(choice, node, counter, key);
         return 1;
       }
       const begin = offsets[node];

@@ -16,6 +16,12 @@ export const SCHEDULES: readonly Schedule[] = [
   'asynchronous',
 ];
 
+/** Fills an array with the nodes from 0, ascending, and returns it. */
+export function listNodes(nodes: Uint32Array): Uint32Array {
+  for (let node = 0; node < nodes.length; node++) nodes[node] = node;
+  return nodes;
+}
+
 /**
  * Writes the initiators of one round into `turns`, in order. The result depends only on the keys and the round. Only
  * shuffled and random schedules need it.
@@ -34,7 +40,7 @@ export function drawTurns(
     return;
   }
   const { k0, k1 } = deriveKey([round], orderKey);
-  for (let node = 0; node < count; node++) turns[node] = node;
+  listNodes(turns);
   for (let last = count - 1; last > 0; last--) {
     const other = integer(k0, k1, last, last + 1);
     const held = turns[last];

@@ -6,9 +6,10 @@ import {
   keyOf,
   Purpose,
   unit,
+  word,
 } from '../../base/random/index.ts';
 import type { Graph } from '../../graph/index.ts';
-import { aliasTables, pickByAlias } from '../partners/sampling.ts';
+import { type AliasTables, aliasTables, pickByAlias } from '../partners/sampling.ts';
 
 /**
  * The ticks of Poisson clocks, one clock per node. A round is a unit of time. In each round, the number of all ticks is
@@ -18,6 +19,10 @@ import { aliasTables, pickByAlias } from '../partners/sampling.ts';
 export interface Ticks {
   /** Begins a run (repetition counts from 1). */
   begin(repetition: number): void;
+  /** Those of the rates; null if all nodes have the rate 1. */
+  readonly tables: AliasTables | null;
+  /** Returns the number of ticks of a round (from 1). */
+  count(round: number): number;
   /** Returns the nodes of the ticks of a round (from 1), in the order of time; valid until the next call. */
   draw(round: number): Uint32Array;
   /** Returns the time of a tick by its place in the round, in rounds since the start of the run. */
@@ -56,16 +61,22 @@ export function createTicks(
   });
   let keys = keysOf(0);
   let nodes = new Uint32Array(0);
+  let last = { round: 0, count: 0 };
 
   function count(round: number): number {
+    if (last.round === round) return last.count;
     const { k0, k1 } = deriveKey([round], keys.count);
     let sum = firstAbove(rest, unit(k0, k1, parts, 0));
     for (let index = 0; index < parts; index++) sum += firstAbove(part, unit(k0, k1, index, 0));
+    last = { round, count: sum };
     return sum;
   }
 
   return {
+    tables,
+    count,
     begin(repetition) {
+      last = { round: 0, count: 0 };
       keys = keysOf(repetition);
     },
     draw(round) {
@@ -99,25 +110,32 @@ function cumulativePoisson(mean: number): number[] {
   return sums;
 }
 
+/** Searches without a branch on the draw, which would be mispredicted. */
 function firstAbove(sums: readonly number[], draw: number): number {
   let place = 0;
-  while (place < sums.length && sums[place] <= draw) place++;
+  for (let left = sums.length; left > 0; left >>= 1) {
+    place += ((left + 1) >> 1) & -(sums[place + (left >> 1)] <= draw);
+  }
   return place;
 }
 
-/** Returns the draw with this rank (from 0) among `count` uniform ones, in linear time. */
+/** Returns the draw with this rank (from 0) among `count` uniform ones. It sorts only those near its expected value. */
 function uniformOfRank({ k0, k1 }: Key, count: number, rank: number): number {
-  // Each of `count` equal intervals has one draw on average.
-  const intervalOf = (draw: number) => Math.floor(draw * count);
-  const sizes = new Uint32Array(count);
-  for (let index = 0; index < count; index++) sizes[intervalOf(unit(k0, k1, index, 0))]++;
-  let interval = 0;
-  let before = 0;
-  while (before + sizes[interval] <= rank) before += sizes[interval++];
-  const inside: number[] = [];
-  for (let index = 0; index < count; index++) {
-    const draw = unit(k0, k1, index, 0);
-    if (intervalOf(draw) === interval) inside.push(draw);
+  const deviation = Math.sqrt(((rank + 1) * (count - rank)) / count);
+  for (let width = 3 * deviation; ; width *= 4) {
+    // The first word of a draw is its highest 32 bits.
+    const low = Math.max(0, Math.floor(((rank - width) / count) * 2 ** 32));
+    const span = Math.min(2 ** 32 - 1, Math.ceil(((rank + width) / count) * 2 ** 32)) - low;
+    const near: number[] = [];
+    let below = 0;
+    for (let index = 0; index < count; index++) {
+      const high = word(k0, k1, index, 0);
+      below += +(high < low);
+      if ((high - low) >>> 0 <= span) near.push(unit(k0, k1, index, 0));
+    }
+    if (below <= rank && rank < below + near.length)
+      return Float64Array.from(near).sort()[rank - below];
+    if (span === 2 ** 32 - 1)
+      throw new RangeError(`a round of ${count} ticks has no place ${rank}`);
   }
-  return inside.sort((a, b) => a - b)[rank - before];
 }

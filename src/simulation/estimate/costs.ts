@@ -29,7 +29,7 @@ export const EXCHANGE = {
   general: [2e-7, 4e-7],
 } as const;
 export const CACHED_SLOTS = 2_000_000;
-/** The part of this time that the kernel takes: a middle figure of bench/lanes.ts. */
+/** The part of this time that lanes take: between the figures of bench/rounds.ts without and with memory. */
 export const IN_LANES = 0.25;
 /** Seconds per run in memory, in addition to its exchanges. */
 export const RUN = 5e-5;

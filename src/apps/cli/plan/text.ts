@@ -91,8 +91,8 @@ function holderLines(
 }
 
 const LOOPS: Readonly<Record<Needs['loops'][number], string>> = {
-  lanes: 'in WebAssembly if it is available, or else the fast loop',
-  fast: 'in JavaScript, in blocks of turns',
+  lanes: 'in WebAssembly if it is available, or else the general loop',
+  fast: 'in WebAssembly if it is available, or else the general loop',
   general: 'exchange by exchange, since no faster loop supports these settings',
   events: 'event by event, in time',
   shards: 'each host plays its own nodes',

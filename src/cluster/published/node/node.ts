@@ -2,10 +2,9 @@ import { deriveKey, integer, keyOf, Purpose } from '../../../base/random/index.t
 import { withDefaultSignals } from '../../../base/runtime/index.ts';
 import {
   createChoice,
-  createTurns,
   exchange,
   learn,
-  pickAll,
+  pickOne,
   RANDOM_START_MAXIMUM,
   resetChoice,
 } from '../../../model/index.ts';
@@ -77,9 +76,6 @@ export async function createPublishedNode(
   const seed = environment.seed ?? drawSeed();
   const simulation = { seed, graphWords: environment.graphWords };
   const first = environment.start === 'random' ? drawFirst() : environment.start;
-  const turns = createTurns(1);
-  turns.counters[0] = index;
-  turns.count = 1;
 
   let execution = 0;
   let repetition = 1;
@@ -113,9 +109,7 @@ export async function createPublishedNode(
     isNeighbor: (name) => slots.has(name),
 
     pick() {
-      const { k0, k1 } = deriveKey([++round], runKey);
-      pickAll(choice, turns, k0, k1);
-      return neighbors[turns.partners[0]];
+      return neighbors[pickOne(choice, 0, index, deriveKey([++round], runKey))];
     },
 
     meet(partner, value) {

@@ -2,7 +2,7 @@ import type { Key } from '../../../base/random/index.ts';
 import type { RoundFaults } from '../../../model/faults/faults.ts';
 import type { Choice } from '../../../model/partners/choice.ts';
 import type { Partners } from '../../../model/partners/partners.ts';
-import { createTurns, type Order } from '../../../model/schedule/turns.ts';
+import type { Order } from '../../../model/schedule/turns.ts';
 
 /** Stands for a partner that is not picked yet. */
 export const UNDECIDED = 0xffffffff;
@@ -42,11 +42,10 @@ export function planRound(
 ): RoundPlan {
   const { offsets, neighbors } = choice;
   const nodeCount = offsets.length - 1;
-  const key = order.begin(round);
-  const turns = createTurns(order.places);
-  order.take(turns, 0);
+  const { key } = order.turnsOf(round);
+  const nodes = order.draw(round);
   /** The number of exchanges by turn. Each turn is decided once, so that the model can count it. */
-  const sizes = turns.initiators.subarray(0, turns.count).map((node) => {
+  const sizes = nodes.map((node) => {
     if (faults?.isDown(node)) return 0;
     return Math.min(fanOut, offsets[node + 1] - offsets[node]);
   });
@@ -59,9 +58,10 @@ export function planRound(
     partners: new Uint32Array(count).fill(UNDECIDED),
   };
   let exchange = 0;
-  for (let turn = 0; turn < turns.count; turn++) {
-    const node = turns.initiators[turn];
-    const counter = turns.counters[turn];
+  for (let turn = 0; turn < nodes.length; turn++) {
+    if (sizes[turn] === 0) continue;
+    const node = nodes[turn];
+    const counter = order.drawsByPlace ? turn : node;
     // Fixed weights depend neither on the value nor on the round.
     if (isFixed) partners.choose(node, 0, round, counter, key);
     for (let ordinal = 0; ordinal < sizes[turn]; ordinal++, exchange++) {

@@ -71,7 +71,10 @@ export async function playRun(
   // A run can end before all nodes agree: if they lose interest in a rumor, or by another rule.
   const agree = isMean || spread(values) === 0;
   let busiest = 0;
-  for (const count of await host.participations()) busiest = Math.max(busiest, count);
+  const participations = await host.participations();
+  for (let node = 0; node < participations.length; node++) {
+    if (participations[node] > busiest) busiest = participations[node];
+  }
   return tally.end({
     converged: progress.converged,
     cutOff: progress.cutOff,
@@ -84,10 +87,13 @@ export async function playRun(
 
 /** Returns the values of the nodes that are up. It copies them only if a node is down. */
 function valuesUp(values: Float64Array, { isDown }: Damage): Float64Array {
-  for (let node = 0; node < values.length; node++) {
-    if (isDown(node)) return values.filter((_, other) => !isDown(other));
-  }
-  return values;
+  let count = 0;
+  while (count < values.length && !isDown(count)) count++;
+  if (count === values.length) return values;
+  const up = values.slice();
+  for (let node = count; node < values.length; node++)
+    if (!isDown(node)) up[count++] = values[node];
+  return up.subarray(0, count);
 }
 
 function shortSpread(values: Float64Array): number {

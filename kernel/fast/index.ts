@@ -1,0 +1,131 @@
+/**
+ * The fast loop: rounds of the built-in protocols. `npm run kernel` compiles this AssemblyScript to src/base/gen/kernel.ts.
+ * src/engine/rounds/fast.ts calls it, and documents its functions and its memory.
+ *
+ * It lists the exchanges of a block of turns, and then makes them. Short loops let the processor overlap many
+ * multiplications and many reads of memory.
+ */
+import { drawWords, integer, Key, unit } from './draw';
+import { beginExchanges, count, exchangeAtOnce, exchangeInTurn, isIdle, REPLY, REQUEST } from './exchange';
+import {
+  exchanges, greatestLost, keys, neighbors, nodeCount, nodeWords, offsets, pickWords, rateAlias, rateKeep, replyWords,
+  requestWords, states, turns,
+} from './layout';
+import { List, none } from './list';
+import { pickByAlias, pickNext, pickOne } from './partners';
+import {
+  answers, fanOut, hasFaults, hasInterest, hasLoss, hasOutages, hasPartition, hasRates, hasReplies, hasWeights, isOneWay,
+  isSynchronous, Memory, memoryKind, Rule, rule, Schedule, schedule, tossesCoin,
+} from './settings';
+
+export * from './layout';
+
+/** The bits of `states`, as in src/model/faults/outages.ts. */
+const DOWN: u32 = 1;
+const CUT_OFF: u32 = 16;
+
+/** The place in the round of the first exchange of a block, and the number of those that are listed but not made. */
+let nextPlace: u32 = 0;
+let waiting: u32 = 0;
+
+export function begin(final: f64): void {
+  beginExchanges(final);
+  nextPlace = 0;
+  waiting = 0;
+  if (schedule() == Schedule.SHUFFLED) shuffle(keys[Key.NODES]);
+}
+
+/** Does the same as drawTurns in src/model/schedule/schedule.ts. */
+function shuffle(key: u64): void {
+  const nodes = turns;
+  for (let node: u32 = 0, end = nodeCount; node < end; node++) nodes[node] = node;
+  drawWords(nodeWords, key, 0, 0, nodeCount);
+  for (let left = nodeCount, words = nodeWords; left > 1; left--) {
+    const other = integer(words[left - 1], left);
+    const held = nodes[left - 1];
+    nodes[left - 1] = nodes[other];
+    nodes[other] = held;
+  }
+}
+
+export function play(from: u32, to: u32): u32 {
+  // Such a turn depends on the exchanges before it: by its weights, or by whether its node spreads the rumor.
+  const looksBack = !isSynchronous() && (memoryKind() != Memory.NONE || (hasInterest() && !answers()));
+  const drawsByPlace = schedule() == Schedule.RANDOM || schedule() == Schedule.ASYNCHRONOUS;
+  const initiators = keys[Key.NODES], choices = keys[Key.PICKS];
+  const isUniform = fanOut() == 1 && !hasWeights() && memoryKind() == Memory.NONE;
+  if (drawsByPlace && !hasRates()) drawWords(nodeWords, initiators, 0, from, to - from);
+  if (isUniform) drawWords(pickWords, choices, 0, from, to - from, schedule() == Schedule.SHUFFLED ? turns : none<List<u32>>());
+  if (hasLoss()) drawWords(requestWords, keys[Key.LOSSES], 0, nextPlace, (to - from) * fanOut());
+  if (hasLoss() && hasReplies()) drawWords(replyWords, keys[Key.LOSSES], 1, nextPlace, (to - from) * fanOut());
+  let place = nextPlace;
+  let listed = waiting;
+  for (let turn = from; turn < to; turn++) {
+    let node = turn;
+    if (schedule() == Schedule.SHUFFLED) node = turns[turn];
+    else if (hasRates()) node = pickByAlias(rateKeep, rateAlias, unit(initiators, turn, 0), 0, nodeCount);
+    else if (drawsByPlace) node = integer(nodeWords[turn - from], nodeCount);
+    if (hasOutages() && states[node] & DOWN) continue;
+    const first = offsets[node];
+    const degree = offsets[node + 1] - first;
+    if (degree == 0) continue;
+    const partners: u32 = fanOut() == 1 ? 1 : min(fanOut(), degree);
+    if (isIdle(node)) {
+      place += partners;
+      continue;
+    }
+    const counter = drawsByPlace ? turn : node;
+    if (isUniform) list(listed++, node, first + integer(pickWords[turn - from], degree), counter, place++);
+    else if (fanOut() == 1) list(listed++, node, pickOne(choices, counter, first, degree), counter, place++);
+    else {
+      for (let index: u32 = 0; index < partners; index++) {
+        list(listed++, node, degree <= fanOut() ? first + index : pickNext(choices, counter, first, degree, index), counter, place++);
+      }
+    }
+    if (!looksBack) continue;
+    exchangeInTurn(partners);
+    listed = 0;
+  }
+  nextPlace = place;
+  if (isSynchronous()) waiting = listed;
+  else if (!looksBack) exchangeInTurn(listed);
+  count();
+  return listed;
+}
+
+export function end(): void {
+  if (!isSynchronous()) return;
+  exchangeAtOnce(waiting);
+  count();
+}
+
+@inline
+function list(index: u32, node: u32, slot: u32, counter: u32, place: u32): void {
+  const exchange = exchanges[index];
+  const partner = neighbors[slot];
+  exchange.node = node;
+  exchange.partner = partner;
+  if (memoryKind() != Memory.NONE || rule() >= Rule.FLOW_UPDATING) exchange.slot = slot;
+  if (schedule() == Schedule.ASYNCHRONOUS) exchange.counter = counter;
+  if (tossesCoin()) exchange.place = place;
+  if (hasFaults()) exchange.flags = drawFate(place, node, partner);
+}
+
+/** Returns the flags of the messages that arrive, as `fateOf` in src/model/faults/faults.ts. */
+@inline
+function drawFate(place: u32, node: u32, partner: u32): u32 {
+  let request: u32 = 1;
+  let reply: u32 = 1;
+  if (hasLoss()) {
+    request = <u32>(requestWords[place - nextPlace] > greatestLost);
+    if (hasReplies()) reply = <u32>(replyWords[place - nextPlace] > greatestLost);
+  }
+  if (hasOutages()) request &= ~states[partner] & DOWN;
+  if (hasPartition()) {
+    const own = states[node] & CUT_OFF;
+    const other = states[partner] & CUT_OFF;
+    request &= <u32>(isOneWay() ? own <= other : own == other);
+    if (hasReplies()) reply &= <u32>(other <= own);
+  }
+  return request * REQUEST + (request & reply) * REPLY;
+}

@@ -1,0 +1,33 @@
+/**
+ * What a simulation uses. loadKernel in src/base/runtime/kernel.ts replaces each call of `constant` with its result, so the
+ * runtime compiles only the code that the simulation needs. src/engine/rounds/fast.ts lists the results in this order.
+ */
+@external('env', 'constant')
+declare function constant(tag: u32): i32;
+
+const TAG: u32 = 0x5eed0000;
+
+export const enum Rule { MINIMUM, MAXIMUM, MEAN, PUSH_SUM, FLOW_UPDATING, CUSTOM }
+export const enum Schedule { ASCENDING, SHUFFLED, RANDOM, SYNCHRONOUS, ASYNCHRONOUS }
+export const enum Memory { NONE, PLAIN, COMPLEX }
+
+@inline export function rule(): Rule { return constant(TAG + 0); }
+@inline export function schedule(): Schedule { return constant(TAG + 1); }
+@inline export function memoryKind(): Memory { return constant(TAG + 2); }
+@inline export function fanOut(): u32 { return constant(TAG + 3); }
+@inline export function asks(): bool { return constant(TAG + 4) != 0; }
+@inline export function answers(): bool { return constant(TAG + 5) != 0; }
+@inline export function hasReplies(): bool { return constant(TAG + 6) != 0; }
+@inline export function hasWeights(): bool { return constant(TAG + 7) != 0; }
+@inline export function hasRates(): bool { return constant(TAG + 8) != 0; }
+@inline export function hasInterest(): bool { return constant(TAG + 9) != 0; }
+@inline export function hasFeedback(): bool { return constant(TAG + 10) != 0; }
+@inline export function tossesCoin(): bool { return constant(TAG + 11) != 0; }
+@inline export function hasLoss(): bool { return constant(TAG + 12) != 0; }
+@inline export function hasOutages(): bool { return constant(TAG + 13) != 0; }
+@inline export function hasPartition(): bool { return constant(TAG + 14) != 0; }
+@inline export function isOneWay(): bool { return constant(TAG + 15) != 0; }
+@inline export function hasBalance(): bool { return constant(TAG + 16) != 0; }
+
+@inline export function isSynchronous(): bool { return schedule() == Schedule.SYNCHRONOUS; }
+@inline export function hasFaults(): bool { return hasLoss() || hasOutages() || hasPartition(); }

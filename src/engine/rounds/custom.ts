@@ -1,0 +1,87 @@
+/** The part of the fast loop that calls a custom protocol. The kernel lists the exchanges, and counts their messages. */
+import type { HostConfiguration } from '../../model/configuration.ts';
+import type { NodeArrays } from '../../model/node/arrays.ts';
+import { createParticipant } from '../../model/node/participants.ts';
+import type { Protocol } from '../../model/protocols/protocol.ts';
+
+/** The words of an Exchange of kernel/fast/list.ts, and the flags of its messages that arrive. */
+export const WORDS_AN_EXCHANGE = 6;
+const [NODE, PARTNER, SLOT, COUNTER, FLAGS] = [0, 1, 2, 3, 5];
+const [REQUEST, REPLY] = [1, 2];
+
+/** What nodes have heard in a round so far. See Played and PlayRound. */
+export interface Heard {
+  useful: number;
+  arrived: number;
+  readonly arrivals: number[];
+}
+
+/**
+ * Returns a function that makes the first `listed` exchanges, one after the other. It copies the numbers of nodes itself:
+ * the runtime inlines only so much into one function, and the protocol needs all of that.
+ */
+export function createCustom(
+  { aggregate, schedule }: HostConfiguration,
+  protocol: Protocol,
+  arrays: NodeArrays & { readonly exchanges: Uint32Array; readonly reverse: Uint32Array },
+): (listed: number, final: number, heard: Heard) => void {
+  const { exchanges, reverse, values, kept, keptForNeighbors } = arrays;
+  const { node: own, neighbor: each } = protocol.numbers;
+  const asks = protocol.speakers !== 'partner';
+  const answers = protocol.speakers !== 'initiator';
+  const hasArrivals = schedule === 'asynchronous' && aggregate !== 'mean';
+  const initiator = createParticipant(aggregate, protocol, true);
+  const partner = createParticipant(aggregate, protocol, false);
+  const { said: request, kept: first, keptForNeighbor: forth } = initiator;
+  const { said: reply, kept: second, keptForNeighbor: back } = partner;
+
+  function arrive(at: number, before: number, after: number, final: number, heard: Heard): void {
+    if (before === final) heard.arrived--;
+    if (after !== final) return;
+    heard.arrived++;
+    if (hasArrivals) heard.arrivals.push(exchanges[at + COUNTER]);
+  }
+
+  return (listed, final, heard) => {
+    for (let at = 0; at < listed * WORDS_AN_EXCHANGE; at += WORDS_AN_EXCHANGE) {
+      const node = exchanges[at + NODE];
+      const other = exchanges[at + PARTNER];
+      const flags = exchanges[at + FLAGS];
+      const nodeBefore = values[node];
+      const otherBefore = values[other];
+      initiator.value = nodeBefore;
+      partner.value = otherBefore;
+      for (let index = 0; index < own; index++) {
+        first[index] = kept[node * own + index];
+        second[index] = kept[other * own + index];
+      }
+      for (let index = 0; index < each; index++) {
+        forth[index] = keptForNeighbors[exchanges[at + SLOT] * each + index];
+        back[index] = keptForNeighbors[reverse[exchanges[at + SLOT]] * each + index];
+      }
+
+      const tells = asks && (flags & REQUEST) !== 0;
+      const learns = answers && (flags & REPLY) !== 0;
+      if (asks) protocol.say(initiator, request);
+      if (answers && (flags & REQUEST) !== 0) protocol.say(partner, reply);
+      if (tells && protocol.isNews(partner, request)) heard.useful++;
+      else if (learns && protocol.isNews(initiator, reply)) heard.useful++;
+      if (tells) protocol.hear(partner, request);
+      if (learns) protocol.hear(initiator, reply);
+
+      values[node] = initiator.value;
+      values[other] = partner.value;
+      for (let index = 0; index < own; index++) {
+        kept[node * own + index] = first[index];
+        kept[other * own + index] = second[index];
+      }
+      for (let index = 0; index < each; index++) {
+        keptForNeighbors[exchanges[at + SLOT] * each + index] = forth[index];
+        keptForNeighbors[reverse[exchanges[at + SLOT]] * each + index] = back[index];
+      }
+      if (aggregate === 'mean') continue;
+      if (values[node] !== nodeBefore) arrive(at, nodeBefore, values[node], final, heard);
+      if (values[other] !== otherBefore) arrive(at, otherBefore, values[other], final, heard);
+    }
+  };
+}
