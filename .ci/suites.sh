@@ -87,7 +87,7 @@ suite_theory() {
   check 'every mark of every figure of 30 random studies is where pandas puts it' python -B e2e/report/figures.py
 }
 
-suite published all 1 'python shared' 'our runs and measures, compared with published ones'
+suite published all 1 'deno python shared' 'our runs and measures, compared with published ones'
 suite_published() {
   check 'measures agree with networkx' node e2e/graphs/measures.ts examples ../shared/published/graphs
   check 'our runs agree with the published runs' npm run --silent published -- ../shared/published
