@@ -1,11 +1,9 @@
 /** The choice of partners of src/model/partners, whose functions have the same names. */
+import { LARGE_DEGREE, REJECTIONS, scan } from '../scan';
 import { unit, whole } from './draw';
 import { alias, keep, left, startWeights, sums, taken, weights } from './layout';
 import { List } from './list';
 import { fanOut, hasWeights, Memory, memoryKind } from './settings';
-
-const LARGE_DEGREE: u32 = 64;
-const REJECTIONS: u32 = 4;
 
 @inline
 export function pickByAlias(keep: List<f64>, alias: List<u32>, draw: f64, begin: u32, degree: u32): u32 {
@@ -14,36 +12,9 @@ export function pickByAlias(keep: List<f64>, alias: List<u32>, draw: f64, begin:
   return select(slot, alias[slot], scaled - floor(scaled) < keep[slot]);
 }
 
-/**
- * Takes four weights at a time, since the processor cannot predict the end of a loop over single ones. Up to three of them
- * lie behind the node's own, and their sums are too large to count.
- */
 @inline
 function pickByScan(all: List<f64>, begin: u32, degree: u32, draw: f64): u32 {
-  const end = sums.at(degree);
-  let running: f64 = 0;
-  let at = sums.at(0);
-  let weight = all.at(begin);
-  do {
-    const a = running + load<f64>(weight);
-    const b = a + load<f64>(weight, 8);
-    const c = b + load<f64>(weight, 16);
-    running = c + load<f64>(weight, 24);
-    v128.store(at, f64x2(a, b));
-    v128.store(at, f64x2(c, running), 16);
-    weight += 32;
-  } while ((at += 32) < end);
-  const sum = load<f64>(end - 8);
-  if (!(sum > 0)) return begin + whole(draw * <f64>degree);
-  const target = f64x2.splat(draw * sum);
-  let passed = i64x2.splat(0);
-  at = sums.at(0);
-  do {
-    passed = i64x2.sub(passed, i64x2.add(f64x2.le(v128.load(at), target), f64x2.le(v128.load(at, 16), target)));
-  } while ((at += 32) < end);
-  let slot = begin + <u32>(i32x4.extract_lane(passed, 0) + i32x4.extract_lane(passed, 2));
-  if (slot >= begin + degree) for (slot = begin + degree - 1; all[slot] == 0; ) slot--;
-  return slot;
+  return begin + scan(all.at(begin), sums.at(0), degree, draw);
 }
 
 function pickByRejection(key: u64, counter: u32, begin: u32, degree: u32): u32 {

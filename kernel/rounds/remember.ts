@@ -1,4 +1,5 @@
 /** Rounds of nodes with memory, in one lane. Each pick depends on the exchange before it. */
+import { LARGE_DEGREE, REJECTIONS, scan } from '../scan';
 import { drawUnit, toUnit } from './draw';
 import { receive } from './exchange';
 import {
@@ -8,46 +9,9 @@ import {
 import { pickByAlias } from './pick';
 import { spill } from './runs';
 
-/** As in src/model/partners/sampling.ts. */
-const LARGE_DEGREE: u32 = 64;
-const REJECTIONS: u32 = 4;
-
-/**
- * Does the same as pickByScan in src/model/partners/sampling.ts. It takes four weights at a time, since the processor cannot predict the end
- * of a loop over single ones. Up to three of them belong to later nodes, and their sums are too large to count.
- */
 @inline
 function pickByScan(unit: f64, begin: u32, degree: u32): u32 {
-  const own = weights + (begin << 3);
-  const first = sums;
-  const end = first + (degree << 3);
-  let running: f64 = 0;
-  let at = first;
-  let weight = own;
-  do {
-    const a = running + load<f64>(weight);
-    const b = a + load<f64>(weight, 8);
-    const c = b + load<f64>(weight, 16);
-    running = c + load<f64>(weight, 24);
-    v128.store(at, f64x2(a, b));
-    v128.store(at, f64x2(c, running), 16);
-    weight += 32;
-  } while ((at += 32) < end);
-  const sum = load<f64>(end - 8);
-  if (!(sum > 0)) return begin + <u32>(unit * <f64>degree);
-  const target = f64x2.splat(unit * sum);
-  let passed = i64x2.splat(0);
-  at = first;
-  do {
-    passed = i64x2.sub(passed, i64x2.add(f64x2.le(v128.load(at), target), f64x2.le(v128.load(at, 16), target)));
-  } while ((at += 32) < end);
-  let column = <u32>(i32x4.extract_lane(passed, 0) + i32x4.extract_lane(passed, 2));
-  if (column >= degree) {
-    column = degree;
-    do column--;
-    while (load<f64>(own + (column << 3)) == 0);
-  }
-  return begin + column;
+  return begin + scan(weights + (begin << 3), sums, degree, unit);
 }
 
 /** Does the same as pickByRejection in src/model/partners/sampling.ts. */
