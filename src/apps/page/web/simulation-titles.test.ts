@@ -1,0 +1,101 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import {
+  contrastsOf,
+  fieldTexts,
+  nameText,
+  type Titled,
+  titlesOf,
+  titleText,
+} from './simulation-titles.ts';
+
+const ROUNDS = { factor: '-', schedule: 'ascending', aggregate: 'minimum', start: 'random' };
+const TIME = { protocol: 'gossipsub', latency: '50ms', warm_up_ms: '90000', d: '6', dLow: '5' };
+
+function inRounds(fields = {}, more: Partial<Titled> = {}): Titled {
+  return { algorithm: 'default', seed: 1n, fields: { ...ROUNDS, ...fields }, ...more };
+}
+const inTime = (fields = {}): Titled => ({ algorithm: 'default', fields: { ...TIME, ...fields } });
+const texts = (...all: Titled[]) => titlesOf(all).map((title) => titleText(title));
+
+test('a simulation alone names its faults and unusual settings', () => {
+  const [title] = titlesOf([inRounds({ faults: 'loss 0.07', protocol: 'push', fan_out: '2' })]);
+  assert.is(titleText(title, 'karate'), 'Default strategy on karate · push · 7 % loss · fan-out 2');
+  assert.equal(texts(inRounds()), ['Default strategy']);
+});
+
+test('titles name what differs, but not the parameters that another strategy lacks', () => {
+  const weighted = (factor: string) => inRounds({ factor }, { algorithm: 'weighted_factor' });
+  assert.equal(texts(inRounds(), weighted('3')), ['Default strategy', 'Weighted factor']);
+  assert.equal(texts(weighted('2'), weighted('3')), [
+    'Weighted factor · factor 2',
+    'Weighted factor · factor 3',
+  ]);
+  assert.equal(texts(inRounds(), inRounds({ start: 'source', source: 'random' })), [
+    'Default strategy · random values',
+    'Default strategy · a rumor',
+  ]);
+  assert.equal(texts(inRounds(), inRounds({ skip: '0.5' }))[1], 'Default strategy · skip = 0.5');
+});
+
+test('rows of a comparison omit what all share, and name usual values', () => {
+  const rows = [inRounds({ protocol: 'push' }), inRounds({ protocol: 'push', faults: 'loss 0.1' })];
+  assert.equal(
+    contrastsOf(rows).map(({ details }) => details),
+    [['no faults'], ['10 % loss']],
+  );
+});
+
+test('seeds, names and folders are the last resort, and long seeds are cut', () => {
+  const seeded = (seed: bigint, more = {}) => inRounds({}, { seed, ...more });
+  const details = (...all: Titled[]) => titlesOf(all).map((title) => title.details.join());
+  assert.equal(details(seeded(7n), seeded(4821937465019283n)), ['seed 7', 'seed 4821…']);
+  assert.equal(details(seeded(4821937465019283n), seeded(4821037465019283n)), [
+    'seed 48219…',
+    'seed 48210…',
+  ]);
+  assert.equal(details(seeded(7n, { name: 'a' }), seeded(7n, { name: 'b' })), ['a', 'b']);
+  assert.equal(details(seeded(7n, { graphs: ['a'] }), seeded(8n, { graphs: ['b'] })), ['', '']);
+});
+
+test('in time, the protocol is the subject, and what follows from a field is left out', () => {
+  assert.equal(texts(inTime(), inTime({ d: '4', dLow: '3', warm_up_ms: '1' })), [
+    'Gossipsub · d = 6',
+    'Gossipsub · d = 4',
+  ]);
+  const swim = (preset: string, probeInterval: string) =>
+    inTime({ protocol: 'swim', preset, probeInterval });
+  assert.equal(texts(swim('lan', '1s'), swim('wan', '5s')), [
+    'SWIM · lan preset',
+    'SWIM · wan preset',
+  ]);
+  const flood = { protocol: 'flood', latency: '10ms..1.5s', upload_mbit: '20' };
+  assert.equal(texts(inTime(), { algorithm: 'default', fields: flood }), [
+    'Gossipsub · latency 50 ms',
+    'Flood · upload 20 Mbit/s · latency 10 ms to 1.5 s',
+  ]);
+});
+
+test('faults read as words, and lose nothing', () => {
+  const faults = [
+    'crash (share 0.1, at 2)',
+    'crash (count 1, at 10s, recover 5s, amnesia true)',
+    'churn (session (mean 50, distribution exponential), pause (mean 5, distribution pareto, shape 2))',
+    'partition (nodes 3 4, from 1, until 4, oneWay true)',
+  ];
+  assert.equal(fieldTexts('faults', faults.join(', ')), [
+    'crash of 10 % in round 2',
+    'crash of 1 node at 10 s for 5 s with amnesia',
+    'churn (up 50 rounds, down 5 rounds, distribution pareto, shape 2)',
+    'partition of nodes 3 4 from round 1 until round 4 one way',
+  ]);
+});
+
+test('names keep their words, also those of custom strategies', () => {
+  assert.is(nameText('default_complex_memory'), 'default with complex memory');
+  assert.is(nameText('least_recently_met'), 'least recently met');
+  assert.equal(texts(inRounds({}, { algorithm: 'eDonkey_v2' })), ['eDonkey v2']);
+  assert.equal(fieldTexts('constructor', '1'), ['constructor = 1']);
+});
+
+test.run();

@@ -1,0 +1,290 @@
+/** Titles of simulations for people, in rounds and in time. Commands and details have the exact names and seeds. */
+
+import type { Simulation } from '../../../base/gen/gossip/v1/simulation_pb.ts';
+import { count, counted } from './format.ts';
+
+/** What a title is made of. Simulations have all of it. */
+export type Titled = Pick<Simulation, 'algorithm' | 'fields'> &
+  Partial<Pick<Simulation, 'graphs' | 'seed' | 'name' | 'folder'>>;
+
+/** A title in parts, which `titleText` joins. */
+export interface Title {
+  /** The strategy, or a timed protocol: "Default with memory", "Gossipsub". */
+  readonly subject: string;
+  /** Such as "10 % loss" and "d = 4". */
+  readonly details: readonly string[];
+}
+
+/** The value of a field that a simulation does not have. */
+const NONE = '-';
+
+/** Settings that a title names whenever they have another value than this one, in the order of titles. */
+const USUAL = new Map(
+  Object.entries({
+    protocol: 'push-pull',
+    preset: NONE,
+    faults: NONE,
+    fan_out: '1',
+    interest: NONE,
+    aggregate: 'minimum',
+    schedule: 'ascending',
+    clock_rate: '1',
+    sources: '1',
+    until: NONE,
+    jitter_ms: '0',
+    upload_mbit: NONE,
+    live: NONE,
+  }),
+);
+
+/** Fields that mostly follow from others. A title names them only if nothing else tells it from another. */
+const MINOR =
+  /^(graph .*|redraw|tolerance|max_rounds|measure_decimals|betweenness_sample|warm_up_ms|max_duration_ms|stream_timeout_ms|measurement)$/;
+
+/**
+ * Returns a distinct title for each simulation, which can stand alone: it names faults and other unusual settings, and
+ * whatever else the simulations differ in. Graphs count as a difference, but `titleText` names them.
+ */
+export function titlesOf(all: readonly Titled[]): Title[] {
+  return titles(all, (name, value) =>
+    USUAL.has(name) ? value !== USUAL.get(name) && value !== NONE : undefined,
+  );
+}
+
+/** Like `titlesOf`, for the rows of one comparison: they omit what all share, and name usual values, such as "no faults". */
+export function contrastsOf(all: readonly Titled[]): Title[] {
+  return titles(all, () => undefined);
+}
+
+/** Joins a title: "Default with memory on karate · 10 % loss". */
+export function titleText({ subject, details }: Title, graph = ''): string {
+  return [graph === '' ? subject : `${subject} on ${graph}`, ...details].join(' · ');
+}
+
+/** @param isSaid whether a title names a value; undefined: if the simulations differ in it */
+function titles(
+  all: readonly Titled[],
+  isSaid: (name: string, value: string) => boolean | undefined,
+): Title[] {
+  const names = [
+    ...new Set([...USUAL.keys(), ...all.flatMap(({ fields }) => Object.keys(fields))]),
+  ];
+  const main = names.filter((name) => !MINOR.test(name));
+  const differing = new Set(main.filter((name) => differs(all, name)));
+  const kin = Map.groupBy(all, subjectOf);
+  const own = new Map([...kin].map(([subject, some]) => [subject, differingIn(some, main)]));
+  const drafts = all.map((one) => {
+    const subject = subjectOf(one);
+    const said = main.filter((name) => {
+      const value = valueIn(one, name);
+      if (name === 'protocol' && isTimedProtocol(one)) return false;
+      if (value === NONE && !USUAL.has(name)) return false;
+      const apart = own.get(subject)!;
+      return isSaid(name, value) ?? apart.get(name) ?? differing.has(name);
+    });
+    return { one, subject, details: said.flatMap((name) => fieldTexts(name, valueIn(one, name))) };
+  });
+  const seeds = seedTexts(all.map(({ seed }) => seed));
+  const lastResorts: ((one: Titled) => string)[] = [
+    ...names
+      .filter((name) => MINOR.test(name))
+      .map((name) => (one: Titled) => fieldTexts(name, valueIn(one, name)).join()),
+    ({ seed }) => seeds.get(seed)!,
+    ({ name }) => name ?? '',
+    ({ folder }) => folder ?? '',
+  ];
+  for (const textOf of lastResorts) {
+    const alike = Map.groupBy(drafts, (draft) => titleText(draft, `${draft.one.graphs}`));
+    for (const group of alike.values()) {
+      if (new Set(group.map(({ one }) => textOf(one))).size === 1) continue;
+      for (const { one, details } of group) if (textOf(one) !== '') details.push(textOf(one));
+    }
+  }
+  return drafts.map(({ subject, details }) => ({ subject, details }));
+}
+
+/** Checks whether a field has several values. That another strategy lacks a parameter is no difference. */
+function differs(all: readonly Titled[], name: string): boolean {
+  const values = new Set(all.map((one) => valueIn(one, name)));
+  if (!USUAL.has(name)) values.delete(NONE);
+  return values.size > 1;
+}
+
+/**
+ * Returns the fields in which simulations of one subject differ, and whether titles name them. They omit what follows
+ * from another field: dLow from d, and all parameters from a preset.
+ */
+function differingIn(kin: readonly Titled[], names: readonly string[]): Map<string, boolean> {
+  const ways = (...some: string[]) =>
+    new Set(kin.map((one) => some.map((name) => valueIn(one, name)).join('\n'))).size;
+  const apart = names.filter((name) => ways(name) > 1);
+  return new Map(
+    apart.map((name) => {
+      const isParameter = !USUAL.has(name) && !WORDS.has(name) && !name.includes('_');
+      const causes = isParameter ? ['preset', name.replace(/[A-Z].*/, '')] : [];
+      if (name === 'source') causes.push('start');
+      const follows = causes.some((cause) => cause !== name && ways(cause) === ways(cause, name));
+      return [name, !follows];
+    }),
+  );
+}
+
+function valueIn({ fields }: Titled, name: string): string {
+  return Object.hasOwn(fields, name) ? fields[name] : (USUAL.get(name) ?? NONE);
+}
+
+/** Timed protocols have no turns, so they have no schedule. */
+function isTimedProtocol({ fields }: Titled): boolean {
+  return 'protocol' in fields && 'latency' in fields && !('schedule' in fields);
+}
+
+function subjectOf(one: Titled): string {
+  const strategy = one.algorithm === 'default' ? [] : [nameText(one.algorithm)];
+  const protocol = isTimedProtocol(one) ? [nameText(one.fields.protocol)] : [];
+  const text = [...protocol, ...strategy].join(', ') || 'default strategy';
+  // A name such as "eDonkey" keeps its letters.
+  return text.replace(/^[a-z](?![a-z]*[A-Z])/, (first) => first.toUpperCase());
+}
+
+/** Returns the name of a strategy or protocol in words: "default with complex memory". All its words stay. */
+export function nameText(name: string): string {
+  if (name === 'swim') return 'SWIM';
+  const words = name.replace(/(?<=.)(?<!_with)_((complex_)?memory)$/, '_with_$1');
+  return words.replaceAll(/_+/g, ' ').trim() || name;
+}
+
+/** Returns a text for each seed: "seed 7", and of a long one as many digits as tell it from the others, "seed 4821…". */
+export function seedTexts(
+  seeds: readonly (bigint | undefined)[],
+): ReadonlyMap<bigint | undefined, string> {
+  const distinct = [...new Set(seeds)];
+  for (let digits = 4; ; digits++) {
+    const texts = distinct.map((seed) => {
+      if (seed === undefined) return 'unknown seed';
+      return `seed ${`${seed}`.length > digits + 2 ? `${`${seed}`.slice(0, digits)}…` : seed}`;
+    });
+    if (new Set(texts).size === texts.length)
+      return new Map(distinct.map((seed, index) => [seed, texts[index]]));
+  }
+}
+
+const STARTS = new Map([
+  ['source', 'a rumor'],
+  ['values', 'values of the graph'],
+  ['numbers', 'node numbers as values'],
+  ['random', 'random values'],
+]);
+
+/** The words for fields whose names and values do not speak for themselves. */
+const WORDS = new Map<string, (value: string) => string>(
+  Object.entries({
+    protocol: nameText,
+    preset: (value) => `${nameText(value)} preset`,
+    fan_out: (value) => `fan-out ${value}`,
+    interest: (value) => `interest lost by ${value.replace(/^(\w+) (\w+) /, '$1 $2, k = ')}`,
+    aggregate: (value) => (value === 'mean' ? 'averaging' : value),
+    schedule: (value) => `${value} schedule`,
+    start: (value) => STARTS.get(value) ?? `start ${value}`,
+    source: (value) => (value === 'random' ? 'random source' : `source ${value}`),
+    sources: (value) => counted(Number(value), 'source'),
+    until: (value) =>
+      value.replace(/^fixed (\d+)$/, 'for $1 rounds').replace(/^(?!for )/, 'until '),
+    redraw: (value) => `start drawn for each ${value}`,
+    favor: (value) => `favors ${value}`,
+    priorPartnerFactor: (value) => `memory factor ${value}`,
+    weightingParamA: (value) => `community share ${value}`,
+    factor: (value) => `factor ${value}`,
+    latency: (value) => `latency ${spaced(value.replace('..', ' to ').replace(':', ' '))}`,
+    item_bytes: (value) => `items of ${count(Number(value))} bytes`,
+    items: (value) => counted(Number(value), 'item'),
+    peers: (value) => counted(Number(value), 'peer'),
+    max_rounds: (value) => `at most ${counted(Number(value), 'round')}`,
+    live: () => 'live',
+  } satisfies Record<string, (value: string) => string>),
+);
+
+/** The words for settings that are absent. */
+const WITHOUT = new Map([
+  ['faults', 'no faults'],
+  ['interest', 'interest never lost'],
+  ['upload_mbit', 'unlimited upload'],
+  ['live', 'simulated'],
+]);
+
+const UNITS = new Map([
+  ['ms', 'ms'],
+  ['mbit', 'Mbit/s'],
+  ['bytes', 'bytes'],
+]);
+
+/** Returns any field of `Simulation.fields` in words: "upload 20 Mbit/s". Faults have one text each. */
+export function fieldTexts(name: string, value: string): string[] {
+  if (value === NONE) return WITHOUT.has(name) ? [WITHOUT.get(name)!] : [];
+  if (name === 'faults') return partsOf(value).map(faultText);
+  if (WORDS.has(name)) return [WORDS.get(name)!(value)];
+  if (name.startsWith('graph ')) return [`${name} ${value}`];
+  const unit = UNITS.get(name.split('_').at(-1)!);
+  if (unit !== undefined && name.includes('_')) return [`${fieldName(name)} ${value} ${unit}`];
+  return [`${fieldName(name)} = ${spaced(value)}`];
+}
+
+/** Returns the name of a field in words, without its unit: "probe interval", "fan-out". */
+export function fieldName(name: string): string {
+  return name
+    .replace(/^(property|parameter)_|_(ms|mbit|bytes)$/g, '')
+    .replace(/^(fan|warm)_/, '$1-')
+    .replaceAll(/(?<=[a-z])[A-Z](?=[a-z])/g, (letter) => ` ${letter.toLowerCase()}`)
+    .replaceAll('_', ' ');
+}
+
+/** Separates durations from their units: "50 ms". */
+function spaced(text: string): string {
+  return text.replaceAll(/(?<=(?:^| )[\d.]+)(?=(?:us|ms|s|min|h)\b)/g, ' ');
+}
+
+/** Splits a text at the commas outside parentheses. */
+function partsOf(text: string): string[] {
+  const parts = [''];
+  let depth = 0;
+  for (const letter of text) {
+    depth += Number(letter === '(') - Number(letter === ')');
+    if (letter === ',' && depth === 0) parts.push('');
+    else parts[parts.length - 1] += letter;
+  }
+  return parts.map((part) => part.trim());
+}
+
+const percent = (share: string) => `${Number((100 * Number(share)).toPrecision(10))} %`;
+const length = (text: string) => (/^[\d.]+$/.test(text) ? counted(Number(text), 'round') : text);
+
+/** How the fields of a fault read. Others stay as they are. */
+const OF_FAULTS: readonly [RegExp, (...groups: string[]) => string][] = [
+  [/^share (.*)/, (share) => `of ${percent(share)}`],
+  [/^count (.*)/, (nodes) => `of ${counted(Number(nodes), 'node')}`],
+  [/^nodes (\S*)$/, (node) => `of node ${node}`],
+  [/^(nodes|community) (.*)/, (what, names) => `of ${what} ${names}`],
+  [/^at (\d+)$/, (round) => `in round ${round}`],
+  [/^(from|until) (\d+)$/, (end, round) => `${end} round ${round}`],
+  [/^rate (.*)/, (rate) => `at a rate of ${percent(rate)}`],
+  [/^recover (.*)/, (mean) => `for ${length(mean)}`],
+  [/^(?:length|delay) (.*)/, (time) => `for ${time}`],
+  [
+    /^(session|pause) \(mean ([^,]*)(?:, distribution exponential)?(.*)\)/,
+    (what, mean, more) => `(${what === 'session' ? 'up' : 'down'} ${length(mean)}${more})`,
+  ],
+  [/^amnesia true/, () => 'with amnesia'],
+  [/^oneWay true/, () => 'one way'],
+];
+
+/** Turns "crash (share 0.1, at 2)" into "crash of 10 % in round 2". */
+function faultText(text: string): string {
+  const [, loss] = /^loss (.*)/.exec(text) ?? [];
+  if (loss !== undefined) return `${percent(loss)} loss`;
+  const [, kind, fields] = /^(\w+) \((.*)\)$/s.exec(text) ?? [];
+  if (kind === undefined) return text;
+  const words = partsOf(fields).map((part) => {
+    const [pattern, say] = OF_FAULTS.find(([one]) => one.test(part)) ?? [];
+    return say?.(...pattern!.exec(part)!.slice(1)) ?? part;
+  });
+  return spaced([kind === 'slow' ? 'delay' : kind, ...words].join(' ').replace(') (', ', '));
+}
