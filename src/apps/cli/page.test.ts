@@ -284,7 +284,7 @@ test('reports what cannot be exported, and writes no file', () =>
         /large-default-\w+ has runs on large with 20001 nodes, but an exported page supports at most 20000/,
       ],
       [[results, 'other', '--output', output], /there is no simulation other in /],
-      [[TIMED, '--output', output], /a page cannot show \S+ in time: use gossip results/],
+      [[TIMED, '--output', output], /page cannot show \S+ in time: use gossip serve/],
       [[folder, '--output', output], /there is no simulation in /],
       [[results], /required option '--output <file>' not specified/],
     ];

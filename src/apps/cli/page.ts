@@ -119,7 +119,7 @@ async function foldersOf(location: ResultsLocation, names: readonly string[]): P
   }
   if (inTime.size === 0) return [...folders];
   const which = inTime.size === 1 ? [...inTime][0] : `${inTime.size} simulations`;
-  const text = `a page cannot show ${which} in time: use gossip results or gossip compare`;
+  const text = `an exported page cannot show ${which} in time: use gossip serve, gossip results or gossip compare`;
   if (folders.size === 0) throw inputError(text);
   notice(text);
   return [...folders];

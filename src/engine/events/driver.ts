@@ -69,7 +69,8 @@ const [UP, PAUSED, CRASHED] = [0, 1, 2];
 type Call = readonly [type: number, node: number, argument: number, payload: unknown];
 
 /** Creates the driver of a run, before its first event. */
-export function createDriver(run: RunContext, program: Program): Driver {
+export function createDriver(...given: [run: RunContext, program: Program]): Driver {
+  const [run, program] = given[0].instrument?.(...given) ?? given;
   const { time, faults, hosting } = run;
   const scheduler = createScheduler(time.warmUp + time.duration);
   // Live, outages overtake the events that are late, so that no node acts at a time at which it is down.

@@ -112,6 +112,7 @@ export function createExchanges(
   const protocol: TimedProtocol<number, Datagram, number> = {
     summary: 'nodes take turns of an exchange protocol',
     kinds: EXCHANGE_KINDS,
+    drawing: { timerName: () => 'turn' },
     start(node) {
       behavior.restart(node.id);
       agreement.restart(node.id);

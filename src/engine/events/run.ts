@@ -1,8 +1,22 @@
 import type { HostConfiguration } from '../../model/index.ts';
 import { createTimedFaults } from '../../model/time/faults.ts';
+import type { createAgreement } from './agreement.ts';
 import { createBroadcast } from './broadcast.ts';
+import type { createDeliveries } from './deliveries.ts';
 import { createExchanges } from './exchanges.ts';
 import type { TimedRun, TracedMessage } from './measurements.ts';
+import type { Instrument } from './post.ts';
+import type { createViews } from './views.ts';
+
+/** Looks into a run: by the meters that its nodes report to, which must wrap the real ones, and by its handlers. */
+export interface Observer {
+  readonly meters: {
+    readonly createDeliveries: typeof createDeliveries;
+    readonly createViews: typeof createViews;
+    readonly createAgreement: typeof createAgreement;
+  };
+  readonly instrument?: Instrument;
+}
 
 /**
  * Creates a repetition (from 1) of a configuration that has `time`. It has the same events on every runtime.
@@ -14,13 +28,16 @@ export function createTimedRun(
   configuration: HostConfiguration,
   repetition: number,
   onMessage?: (message: TracedMessage) => void,
+  { meters, instrument }: Partial<Observer> = {},
 ): TimedRun {
   const time = configuration.time!;
   const faults = createTimedFaults(configuration, time, repetition);
-  const run = { configuration, time, repetition, faults, onMessage };
+  const run = { configuration, time, repetition, faults, onMessage, instrument };
   const { workload } = time;
   const { driver, end, views } =
-    workload.kind === 'broadcast' ? createBroadcast(run, workload) : createExchanges(run, workload);
+    workload.kind === 'broadcast'
+      ? createBroadcast(run, workload, meters)
+      : createExchanges(run, workload, meters);
   return {
     advance: (events) => (driver.advance(events) ? null : { ...driver.end(), ...end() }),
     progress: () => driver.now() / (time.warmUp + time.duration),

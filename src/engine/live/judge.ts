@@ -12,6 +12,7 @@ import { BELIEFS } from '../events/beliefs.ts';
 import { createBroadcast } from '../events/broadcast.ts';
 import { createExchanges, EXCHANGE_KINDS } from '../events/exchanges.ts';
 import type { TimedMeasurements, Timekeeping } from '../events/measurements.ts';
+import type { Observer } from '../events/run.ts';
 import { createTrafficMeter } from '../events/traffic.ts';
 import { createFactList, FACT, FACTS, isLate, type Trace, type TraceHead, WIDTH } from './trace.ts';
 
@@ -52,8 +53,9 @@ export function createJudge(
   configuration: HostConfiguration,
   repetition: number,
   hostCount: number,
+  observer?: Observer,
 ): Judge {
-  const meters = createMeters(configuration, repetition);
+  const meters = createMeters(configuration, repetition, observer);
   const kept = createFactList();
   /** By host: its pieces that are not judged yet, and the position in the first. */
   const hosts = Array.from({ length: hostCount }, () => ({
@@ -124,7 +126,7 @@ type Fact = [
 ];
 
 /** Returns the meters of a run. `add` and `advanceTo` return false if the nodes have agreed by that time. */
-function createMeters(configuration: HostConfiguration, repetition: number) {
+function createMeters(configuration: HostConfiguration, repetition: number, observer?: Observer) {
   const time = configuration.time!;
   const { graph, timedProtocol } = configuration;
   const last = time.warmUp + time.duration - 1;
@@ -133,8 +135,8 @@ function createMeters(configuration: HostConfiguration, repetition: number) {
   const run = { configuration, time, repetition, faults, hosting };
   const { driver, deliveries, views, agreement, end } =
     time.workload.kind === 'broadcast'
-      ? createBroadcast(run, time.workload)
-      : createExchanges(run, time.workload);
+      ? createBroadcast(run, time.workload, observer?.meters)
+      : createExchanges(run, time.workload, observer?.meters);
   const kinds = agreement ? EXCHANGE_KINDS : (timedProtocol!.kinds ?? []);
   const traffic = createTrafficMeter(faults, time.network.latency, kinds);
   const counters = Object.keys(timedProtocol?.counters ?? {}).map((name): [string, number] => [

@@ -2,12 +2,14 @@
  * A broadcast protocol on top of a membership protocol, as one timed protocol. Each of the two has a state, messages and
  * timers of its own. The upper one has the lower one's view as its neighbors, and is told when they come and go.
  */
-import type {
-  Belief,
-  MembershipNode,
-  MembershipProtocol,
-  TimedProtocol,
-  TimedValues,
+import {
+  type Belief,
+  type Drawing,
+  type MembershipNode,
+  type MembershipProtocol,
+  type TimedProtocol,
+  type TimedValues,
+  timerNameOf,
 } from './timed-protocol.ts';
 
 interface State {
@@ -95,6 +97,7 @@ export function onMembership(
     kinds: [...upperKinds, ...prefixed.values()],
     counters: merged(upper.counters, lower.counters, 'counter'),
     membership: { views, bytesPerMember: bytesPerMember + BYTES_PER_NEIGHBOR },
+    drawing: drawingOf(upper, lower),
     defaults(values, preset) {
       const {
         streamTimeout,
@@ -145,6 +148,16 @@ export function onMembership(
     },
   };
   return protocol as TimedProtocol & MembershipProtocol;
+}
+
+/** Returns the drawing of both protocols. The edges of the upper one take precedence. */
+function drawingOf(upper: TimedProtocol, lower: MembershipProtocol): Drawing<State, Wrapped> {
+  const layer = upper.drawing?.edges ? 'upper' : 'lower';
+  const edges = { upper, lower }[layer].drawing?.edges;
+  return {
+    edges: edges && { name: edges.name, of: (state) => edges.of(state[layer]) },
+    timerName: (timer) => timerNameOf(Object(timer).isLower ? lower : upper, unwrap(timer)),
+  };
 }
 
 function isNeighbor(node: Node, peer: number): boolean {

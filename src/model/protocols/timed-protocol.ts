@@ -127,6 +127,20 @@ export type TimedParameter = { readonly description: string } & (
 /** The values of parameters, by name. */
 export type TimedValues = Readonly<Record<string, number | boolean>>;
 
+/** What pictures of a run show of a protocol. Its functions must not change the state or the timer. */
+export interface Drawing<State = unknown, Timer = unknown> {
+  /** The edges worth drawing: their name, such as "mesh", and the peers to which a node has one. */
+  readonly edges?: { readonly name: string; of(state: State): Iterable<number> };
+  /** Returns what a node waits for, such as "heartbeat". Default: the timer if it is a string, or else its `kind`. */
+  timerName?(timer: Timer): string;
+}
+
+/** Returns the name of a timer for people, by Drawing.timerName. */
+export function timerNameOf({ drawing }: Pick<TimedProtocol, 'drawing'>, timer: unknown): string {
+  const name = drawing?.timerName?.(timer) ?? Object(timer).kind ?? timer;
+  return typeof name === 'string' ? name : 'timer';
+}
+
 /** What a node does when something happens to it. */
 export interface TimedProtocol<
   State = unknown,
@@ -152,6 +166,7 @@ export interface TimedProtocol<
   readonly counters?: Readonly<Record<string, string>>;
   /** Whether it calls `node.pick`, so that the strategy matters. Default: false. */
   readonly picks?: boolean;
+  readonly drawing?: Drawing<State, Timer>;
   /**
    * Makes the values of parameters fit each other, before anything is played.
    *

@@ -177,7 +177,7 @@ test('a page is not exported of live results', () =>
       join(folder, 'page.html'),
     );
     assert.is(code, 2);
-    assert.match(stderr, /a page cannot show \S+ in time: use gossip results/);
+    assert.match(stderr, /page cannot show \S+ in time: use gossip serve/);
   }));
 
 test.run();

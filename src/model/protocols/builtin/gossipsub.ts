@@ -107,6 +107,10 @@ export default {
     mesh_degree: "peers in a node's mesh at the end",
     pulled_items: 'items whose first copy a node pulled with IWANT',
   },
+  drawing: {
+    edges: { name: 'mesh', of: (state) => state.mesh },
+    timerName: (timer) => (timer === 'heartbeat' ? timer : 'validation'),
+  },
   settle,
 
   start(node) {

@@ -73,6 +73,10 @@ export default {
   },
   kinds: ['gossip', 'ihave', 'graft', 'prune'],
   counters: { eager_degree: "a node's eager peers at the end; just under 2 in a tree" },
+  drawing: {
+    edges: { name: 'eager links', of: (state) => state.eager },
+    timerName: (timer) => (timer === 'dispatch' ? 'dispatch of announcements' : 'graft timeout'),
+  },
 
   start: (node) => ({
     eager: new Set(node.neighbors()),

@@ -5,8 +5,14 @@ import { timedKindOf } from '../../../../simulation/plan/index.ts';
 import type { Storage } from '../../../../simulation/storage/index.ts';
 import { impossible, invalid, missing } from './refusals.ts';
 
-/** Finds a stored simulation by its folder. Throws ConnectError if it does not exist, is in time, or the name is invalid. */
-export type FindSimulation = (folder: string) => Promise<StoredSimulation>;
+/**
+ * Finds a stored simulation by its folder. Throws ConnectError if it does not exist, the name is invalid, or it is not
+ * played in the way that the caller reads (default: in rounds).
+ */
+export type FindSimulation = (
+  folder: string,
+  played?: 'rounds' | 'time',
+) => Promise<StoredSimulation>;
 
 /** Time for which a simulation is cached, in milliseconds, so that a page's requests share one read of the storage. */
 const AGE = 2000;
@@ -17,9 +23,16 @@ const LONGEST_SHOWN = 80;
 /** @param ended the same as in StoredReaderOptions */
 export function createFindSimulation(storage: Storage, ended: () => number): FindSimulation {
   const found = createCache<StoredSimulation>({ most: MOST_CACHED, weigh: () => 1, age: AGE });
-  return async (folder) => {
+  return async (folder, played = 'rounds') => {
     refuseFolder(folder);
-    return found.get(`${ended()} ${folder}`, () => find(storage, folder));
+    const simulation = await found.get(`${ended()} ${folder}`, () => find(storage, folder));
+    const isTimed = timedKindOf(simulation.manifest) !== undefined;
+    if (isTimed === (played === 'time')) return simulation;
+    throw impossible(
+      isTimed
+        ? `${folder} is played in time, and this needs rounds: watch it from the overview, or use gossip results or gossip compare`
+        : `${folder} is played in rounds, and this needs time: open it from the overview`,
+    );
   };
 }
 
@@ -30,13 +43,7 @@ async function find(storage: Storage, folder: string): Promise<StoredSimulation>
     const fail = (problem: Error) => {
       throw problem;
     };
-    for await (const simulation of findSimulations(storage, wanted, fail)) {
-      if (timedKindOf(simulation.manifest) !== undefined)
-        throw impossible(
-          `${folder} is played in time, which the page does not show: use gossip results or gossip compare`,
-        );
-      return simulation;
-    }
+    for await (const simulation of findSimulations(storage, wanted, fail)) return simulation;
   }
   throw missing(`the results contain no simulation ${shown(folder)}`);
 }

@@ -23,6 +23,7 @@ import { getReport } from './report/get-report.ts';
 import { createMeasureEntered, getTrend } from './report/get-trend.ts';
 import { createRowsOf } from './rows.ts';
 import { createGraphOf } from './stored-graphs.ts';
+import { getRecording, getTimedSimulation } from './timed.ts';
 
 /** The options for reading stored simulations. */
 export interface StoredReaderOptions {
@@ -57,6 +58,8 @@ interface StoredReader {
     | 'getMeasure'
     | 'measureGraph'
     | 'listStrategies'
+    | 'getTimedSimulation'
+    | 'getRecording'
   >;
   readonly openRun: OpenRun;
   /** Draws and measures a graph that is not stored, for PreviewGraph. */
@@ -78,6 +81,7 @@ export function openStoredReader(options: StoredReaderOptions): StoredReader {
   const enter = createEnterContestants(find, rowsOf, createKnowledge(strategies));
   const analyzer = createGraphAnalyzer(createGraphWorker(signal));
   const measure = createMeasureEntered(graphOf, analyzer);
+  const prepareRuns = createPrepareRuns(strategies, analyzer);
   return {
     handlers: {
       listSimulations: listSimulations(storage, ended),
@@ -90,8 +94,10 @@ export function openStoredReader(options: StoredReaderOptions): StoredReader {
       getMeasure: getMeasure(find, graphOf, analyzer),
       measureGraph: measureGraph(find, graphOf, analyzer),
       listStrategies: listStrategies(strategies, notice),
+      getTimedSimulation: getTimedSimulation(find, rowsOf),
+      getRecording: getRecording(storage, find, graphOf, prepareRuns),
     },
-    openRun: createOpenRun(storage, find, graphOf, createPrepareRuns(strategies, analyzer)),
+    openRun: createOpenRun(storage, find, graphOf, prepareRuns),
     preview: createPreviewGraph(analyzer),
     graphOf: async (folder, graph) => (await graphOf(await find(folder), graph)).source,
   };

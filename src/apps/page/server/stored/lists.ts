@@ -47,17 +47,16 @@ async function pageAfter(storage: Storage, after: string | null, size: number): 
   const problems: string[] = [];
   const rest = { ...storage, folders: () => foldersAfter(storage, after) };
   let last = '';
-  let inTime = 0;
+  const timed: typeof simulations = [];
+  const page = () => ({ simulations, timed, problems, inTime: timed.length });
   for await (const simulation of findSimulations(rest, ALL, addProblem)) {
-    if (simulations.length === size) {
-      return { simulations, problems, inTime, nextPageToken: pageToken([last]) };
+    if (simulations.length + timed.length === size) {
+      return { ...page(), nextPageToken: pageToken([last]) };
     }
-    if (timedKindOf(simulation.manifest) === undefined)
-      simulations.push(simulationMessage(simulation));
-    else inTime++;
+    (timedKindOf(simulation.manifest) ? timed : simulations).push(simulationMessage(simulation));
     last = simulation.folder;
   }
-  return { simulations, problems, inTime };
+  return page();
 
   function addProblem({ message }: Error) {
     problems.push(wellFormed(message));

@@ -98,7 +98,7 @@ function fromHistory(
 }
 
 /** Throws ConnectError if the manifest does not plan this run. */
-function refuseRun({ manifest }: StoredSimulation, asked: AskedPlace): void {
+export function refuseRun({ manifest }: StoredSimulation, asked: AskedPlace): void {
   const { execution, run } = asked;
   const isPlanned =
     manifest === null ||
@@ -107,11 +107,13 @@ function refuseRun({ manifest }: StoredSimulation, asked: AskedPlace): void {
   throw missing(`there is no ${described(asked)}`);
 }
 
-function described({ folder, graph, execution, run }: AskedPlace): string {
+/** Names a run in messages. */
+export function described({ folder, graph, execution, run }: AskedPlace): string {
   return `run ${run} of execution ${execution} on ${graph} in ${folder}`;
 }
 
-function placeOf({ folder, name, manifest }: StoredSimulation, asked: AskedPlace): RunPlace {
+/** Returns where a run is stored. The simulation must have a manifest. */
+export function placeOf({ folder, name, manifest }: StoredSimulation, asked: AskedPlace): RunPlace {
   const { graph, execution, run } = asked;
   const executions = manifest!.executions.length;
   const { repetitions } = manifest!.spec;

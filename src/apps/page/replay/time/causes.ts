@@ -1,0 +1,209 @@
+/**
+ * Why handlers are called. Each message and timer gets an envelope that names the event in which it was sent or set, so
+ * that a delivery can be followed back. Times are microseconds since the nodes started.
+ */
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { type RecordedStepSchema, StepKind } from '../../../../base/gen/gossip/v1/recording_pb.ts';
+import type { TracedMessage } from '../../../../engine/events/measurements.ts';
+import type { Instrument, RunContext } from '../../../../engine/events/post.ts';
+import {
+  type TimedNode,
+  type TimedProtocol,
+  type TimedValues,
+  timerNameOf,
+} from '../../../../model/protocols/timed-protocol.ts';
+import { createDelay } from '../../../../model/time/latency.ts';
+import type { Recorder } from './recorder.ts';
+
+/** What a handler is called for. */
+interface Cause {
+  /** The cause of the handler that sent the message or set the timer, at the time `begin`; null if that is of no use. */
+  readonly before: Cause | null;
+  readonly begin: number;
+  readonly node: number;
+  readonly name: string;
+  /** When it is due. A node that is not up handles it later. */
+  due: number;
+  readonly message?: { readonly to: number; left: number; index: number; isDialed: boolean };
+}
+
+/** The engine copies messages, so they have only the number of their cause. */
+interface Letter {
+  readonly kind: unknown;
+  readonly cause: number;
+  readonly value: unknown;
+}
+
+type Node = TimedNode<unknown, unknown, unknown, TimedValues>;
+type Step = MessageInitShape<typeof RecordedStepSchema>;
+
+/** Returns an instrument that tells a recorder of messages and edges, and explains its copies. */
+export function followCauses(recorder: Recorder): Instrument {
+  return (run, program) => {
+    const { protocol } = program;
+    const { warmUp } = run.time;
+    const kinds = protocol.kinds ?? ['item'];
+    const delay = createDelay(run.configuration, run.time.network.latency, run.repetition);
+    const onTheirWay = new Map<number, Cause>();
+    const states: unknown[] = [];
+    let [letters, now] = [0, 0];
+    let current: Cause;
+    let own: { -readonly [Name in keyof Node]: Node[Name] };
+
+    const before = () => (recorder.followsHops(now) ? current : null);
+
+    function nodeFor(node: Node): Node {
+      const post = (send: Node['send']) => (to: number, value: unknown, bytes: number) => {
+        const { kind } = Object(value);
+        const name = protocol.kinds ? (kind ?? kinds[0]) : kinds[0];
+        const message = { to, left: 0, index: -1, isDialed: false };
+        onTheirWay.set(++letters, {
+          ...{ before: before(), begin: now, node: node.id, name, due: 0, message },
+        });
+        send(to, { kind, cause: letters, value } satisfies Letter, bytes);
+      };
+      return {
+        ...node,
+        ...{ send: post(node.send), dial: post(node.dial), sendDatagram: post(node.sendDatagram) },
+        setTimer(wait, value) {
+          const [name, due] = [timerNameOf(protocol, value), now + Math.round(wait * 1000)];
+          const from = current.message ? current : before();
+          const cause: Cause = { before: from, begin: now, node: node.id, name, due };
+          node.setTimer(wait, { cause, value });
+        },
+      };
+    }
+
+    /** Calls a handler. One without a message or a timer has its name as its cause. */
+    function handle<Result>(node: Node, cause: Cause | string, handler: (node: Node) => Result) {
+      own ??= nodeFor(node);
+      own.id = node.id;
+      own.now = node.now;
+      own.state = node.state;
+      now = Math.round(node.now * 1000);
+      current =
+        typeof cause === 'string'
+          ? { before: null, begin: -Infinity, node: node.id, name: cause, due: -Infinity }
+          : cause;
+      recorder.beginEdges(now, peersOf);
+      const result = handler(own);
+      if (cause === 'start') states[node.id] = result;
+      recorder.updateEdges(now, node.id, peersOf);
+      return result;
+    }
+
+    function peersOf(node: number): Iterable<number> {
+      const edges = protocol.drawing?.edges;
+      if (edges === undefined) return program.views!.neighbors(node);
+      return protocol.start && !(node in states) ? [] : edges.of(states[node]);
+    }
+
+    function onMessage(traced: TracedMessage): void {
+      const { cause: number, value } = traced.message as Letter;
+      const { from, to, left, arrives } = traced;
+      const cause = onTheirWay.get(number)!;
+      const message = cause.message!;
+      message.left = warmUp + Math.round(left * 1000);
+      message.isDialed = traced.transport === 'dialed';
+      const isLost = arrives === null;
+      cause.due = isLost ? message.left + delay(from, to) : warmUp + Math.round(arrives * 1000);
+      const kind = kinds.indexOf(traced.kind);
+      message.index = recorder.messages.add(from, to, kind, message.left, cause.due, isLost);
+      if (isLost) onTheirWay.delete(number);
+      run.onMessage?.({ ...traced, message: value });
+    }
+
+    /** By sender, receiver and kind, the latest message that was received. */
+    const received = new Map<string, number>();
+    recorder.explainBy({
+      sender: () => (current.message ? current.node : null),
+      // A protocol may deliver in a timer, such as after a validation, and then also the copies that came meanwhile.
+      message(node, from) {
+        const { message, name } = current.message ? current : (current.before ?? current);
+        return message && (received.get(`${from} ${node} ${name}`) ?? -1);
+      },
+      steps: (since) => stepsOf(current, since, now, run, delay),
+    });
+
+    const { start, timeout, unreachable, reachable, end } = protocol;
+    const wrapped: TimedProtocol = {
+      ...protocol,
+      start: start && ((node) => handle(node, 'start', (own) => protocol.start!(own as never))),
+      publish: (node, item) => handle(node, 'publish', (own) => protocol.publish(own, item)),
+      receive(node, from, letter) {
+        const { cause: number, value } = letter as Letter;
+        const cause = onTheirWay.get(number)!;
+        onTheirWay.delete(number);
+        const { index } = cause.message!;
+        if (index >= 0) received.set(`${from} ${node.id} ${cause.name}`, index);
+        else if (received.size > 0) received.delete(`${from} ${node.id} ${cause.name}`);
+        handle(node, cause, (own) => protocol.receive(own, from, value));
+      },
+      timeout:
+        timeout &&
+        ((node, timer) => {
+          const { cause, value } = timer as { cause: Cause; value: unknown };
+          handle(node, cause, (own) => protocol.timeout!(own, value));
+        }),
+      unreachable:
+        unreachable &&
+        ((node, peer) => handle(node, 'unreachable', (own) => protocol.unreachable!(own, peer))),
+      reachable:
+        reachable &&
+        ((node, peer) => handle(node, 'reachable', (own) => protocol.reachable!(own, peer))),
+      end: end && ((node) => handle(node, 'end', (own) => protocol.end!(own))),
+    };
+    return [
+      { ...run, onMessage },
+      { ...program, protocol: wrapped },
+    ];
+  };
+}
+
+/** Returns how the time from `since` to `now` was spent, along the causes of a handler that is called now. */
+function stepsOf(
+  last: Cause,
+  since: number,
+  now: number,
+  run: RunContext,
+  delay: (from: number, to: number) => number,
+): Step[] {
+  const steps: Step[] = [];
+  let end = now;
+  const add = (begin: number, step: Step) => {
+    const from = Math.max(since, begin);
+    if (from < end) steps.push({ ...step, duration: (end - from) / 1000 });
+    end = Math.min(end, from);
+  };
+  for (let cause: Cause | null = last; cause !== null && end > since; cause = cause.before) {
+    const { node, name, message, begin, due } = cause;
+    const handler = begin === -Infinity ? name : '';
+    add(due, { kind: StepKind.OUTAGE, node: message?.to ?? node, name: handler });
+    if (message === undefined) {
+      add(begin, { kind: StepKind.TIMER, node, name });
+      continue;
+    }
+    const link = { node, peer: message.to, name };
+    const why = delayCause(run, message.isDialed);
+    add(message.left + delay(node, message.to), { ...link, kind: StepKind.DELAY, cause: why });
+    add(message.left, { ...link, kind: StepKind.LINK });
+    add(begin, { ...link, kind: StepKind.UPLINK });
+  }
+  return steps.reverse();
+}
+
+/** Returns what can make a message take longer than the latency in this run. The network does not say which it was. */
+function delayCause({ configuration, time, faults }: RunContext, isDialed: boolean): string {
+  const { jitter, streams, measured } = time.network;
+  const isLossy = streams !== 'reliable' && (configuration.faults?.loss ?? 0) > 0;
+  const canRetransmit =
+    time.workload.kind === 'broadcast' && (isLossy || faults.hasOutages || faults.hasPartitions);
+  const causes = [
+    measured && 'the real network',
+    isDialed && 'the handshake',
+    jitter > 0 && 'jitter',
+    canRetransmit && 'a retransmission of this or an earlier message',
+    faults.hasSlowNodes && 'a slow receiver',
+  ];
+  return causes.filter(Boolean).join(' or ');
+}

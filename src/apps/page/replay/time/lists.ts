@@ -1,0 +1,153 @@
+/** The long lists of a recording. Each stops at a limit, and says so. Times are microseconds since the nodes started. */
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import {
+  MessageFate,
+  type RecordedChangesSchema,
+  type RecordedMessagesSchema,
+} from '../../../../base/gen/gossip/v1/recording_pb.ts';
+
+/** Maximum length of a list. An entry takes up to 16 bytes on the wire. */
+export const MOST_ENTRIES = 400_000;
+
+/** Returns a list up to a time. `ms` converts a time to that of the recording. */
+type Until<List> = (end: number, ms: (time: number) => number) => List;
+
+/** The messages of a recording. */
+export interface Messages {
+  /** Adds a message when it leaves, and returns its index; -1 if it is not recorded. */
+  add(
+    from: number,
+    to: number,
+    kind: number,
+    left: number,
+    arrived: number,
+    isLost: boolean,
+  ): number;
+  /** Notes that a message had a copy. A first copy is not made a duplicate by another item in it. */
+  mark(index: number, fate: MessageFate): void;
+  /** Corrects the arrival of a message. */
+  arrive(index: number, time: number): void;
+  readonly until: Until<MessageInitShape<typeof RecordedMessagesSchema>>;
+}
+
+/** Creates the list of the messages that arrive from a time on. */
+export function createMessages(begin: number): Messages {
+  const [senders, receivers, kinds, lefts, arrivals, fates]: number[][] = [[], [], [], [], [], []];
+  let cutAt = Infinity;
+  return {
+    add(from, to, kind, left, arrived, isLost) {
+      if (arrived < begin) return -1;
+      if (senders.length === MOST_ENTRIES) {
+        cutAt = Math.min(cutAt, left);
+        return -1;
+      }
+      receivers.push(to);
+      kinds.push(kind);
+      lefts.push(left);
+      arrivals.push(arrived);
+      fates.push(isLost ? MessageFate.LOST : MessageFate.UNSPECIFIED);
+      return senders.push(from) - 1;
+    },
+    mark(index, fate) {
+      if (index >= 0) fates[index] = Math.max(fates[index], fate);
+    },
+    arrive(index, time) {
+      arrivals[index] = time;
+    },
+    until(end, ms) {
+      const some = upTo(lefts, end);
+      return {
+        ...{ senders: some(senders), receivers: some(receivers) },
+        ...{ kinds: some(kinds), fates: some(fates) as MessageFate[] },
+        ...{ left: some(lefts).map(ms), arrived: some(arrivals).map(ms) },
+        cutAt: cutAt < end ? ms(cutAt) : undefined,
+      };
+    },
+  };
+}
+
+/** Changes of something that nodes hold. */
+interface Changes {
+  /** Returns false if the list is full. */
+  add(time: number, node: number, peer: number, value: number): boolean;
+  readonly until: Until<MessageInitShape<typeof RecordedChangesSchema>>;
+}
+
+/** Creates an empty list of changes. */
+export function createChanges(): Changes {
+  const [times, nodes, peers, values]: number[][] = [[], [], [], []];
+  let cutAt = Infinity;
+  return {
+    add(time, node, peer, value) {
+      if (times.length === MOST_ENTRIES) {
+        cutAt = Math.min(cutAt, time);
+        return false;
+      }
+      times.push(time);
+      nodes.push(node);
+      peers.push(peer);
+      values.push(value);
+      return true;
+    },
+    until(end, ms) {
+      const some = upTo(times, end);
+      return {
+        ...{ times: some(times).map(ms), nodes: some(nodes), peers: some(peers) },
+        ...{ values: some(values), cutAt: cutAt < end ? ms(cutAt) : undefined },
+      };
+    },
+  };
+}
+
+/** Returns a function that cuts lists that are parallel to these ascending times. */
+function upTo(times: readonly number[], end: number): (list: number[]) => number[] {
+  const length = times.findLastIndex((time) => time <= end) + 1;
+  return (list) => list.slice(0, length);
+}
+
+type PeersOf = (node: number) => Iterable<number>;
+
+/** The edges that a protocol names. */
+export interface Edges {
+  /** Must be called before each handler. The first call in the recording notes the edges of all nodes. */
+  beginEdges(time: number, peersOf: PeersOf): void;
+  /** Notes how a handler has changed the edges of its node. */
+  updateEdges(time: number, node: number, peersOf: PeersOf): void;
+  readonly changes: Changes;
+}
+
+/** Creates the edges of a number of nodes, from a time on. */
+export function createEdges(nodeCount: number, begin: number): Edges {
+  const changes = createChanges();
+  const known: Set<number>[] = [];
+  let hasRoom = true;
+
+  function updateEdges(time: number, node: number, peersOf: PeersOf): void {
+    const had = known[node];
+    if (had === undefined || !hasRoom) return;
+    let kept = 0;
+    for (const peer of peersOf(node)) kept += had.has(peer) ? 1 : Infinity;
+    if (kept === had.size) return;
+    known[node] = new Set(peersOf(node));
+    for (const peer of had) if (!known[node].has(peer)) changes.add(time, node, peer, 0);
+    for (const peer of known[node]) {
+      if (peer >>> 0 !== peer || peer >= nodeCount) {
+        throw new Error(
+          `drawing.edges has ${peer}, but must have nodes from 0 to ${nodeCount - 1}`,
+        );
+      }
+      if (!had.has(peer)) hasRoom = changes.add(time, node, peer, 1);
+    }
+  }
+
+  return {
+    ...{ changes, updateEdges },
+    beginEdges(time, peersOf) {
+      if (time < begin || known.length > 0) return;
+      for (let node = 0; node < nodeCount; node++) {
+        known.push(new Set());
+        updateEdges(begin, node, peersOf);
+      }
+    },
+  };
+}

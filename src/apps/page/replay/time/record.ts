@@ -1,0 +1,177 @@
+/** Recordings of runs in time, on the server and in browsers: from the seed, or from the trace of a live run. */
+import { create } from '@bufbuild/protobuf';
+import { inputError } from '../../../../base/errors/index.ts';
+import {
+  RecordedNetworkSchema,
+  type Recording,
+} from '../../../../base/gen/gossip/v1/recording_pb.ts';
+import { EXCHANGE_KINDS } from '../../../../engine/events/exchanges.ts';
+import type { TimedMeasurements } from '../../../../engine/events/measurements.ts';
+import { createTimedRun } from '../../../../engine/events/run.ts';
+import { createJudge } from '../../../../engine/live/judge.ts';
+import { FACT, onHosts, type Trace, WIDTH } from '../../../../engine/live/trace.ts';
+import type { HostConfiguration } from '../../../../model/index.ts';
+import { isMembership } from '../../../../model/protocols/timed-protocol.ts';
+import { createDelay } from '../../../../model/time/latency.ts';
+import type { RunOutcome } from '../../../../simulation/record/outcomes.ts';
+import { edgesOf } from '../edges.ts';
+import { createYield } from '../yield.ts';
+import { followCauses } from './causes.ts';
+import { createRecorder, itemCountOf, type Recorder } from './recorder.ts';
+
+/** What to record of a run. */
+export interface RecordOptions {
+  /** As in GetRecordingRequest. */
+  readonly item?: number;
+  /** The names of the nodes, and of the regions in the order of their table. Default: their numbers. */
+  readonly names?: readonly string[];
+  readonly regions?: readonly string[];
+  /** Those of Recording.outcomes. Default: none. */
+  readonly outcomes?: readonly RunOutcome[];
+  readonly signal?: AbortSignal;
+}
+
+/** Number of events that are played between two looks at the clock, and in all. The latter take about a minute. */
+const SLICE = 2048;
+const MOST_EVENTS = 2 ** 25;
+
+/**
+ * Plays a repetition (from 1) of a configuration in time, and returns its recording.
+ *
+ * @throws GossipError `input` if there is no such item, the run is too long, or a handler throws; the signal's reason
+ */
+export async function recordRun(
+  configuration: HostConfiguration,
+  repetition: number,
+  options: RecordOptions = {},
+): Promise<Recording> {
+  const recorder = createRecorder(configuration, repetition, itemOf(configuration, options.item));
+  const observer = { meters: recorder.meters, instrument: followCauses(recorder) };
+  const run = createTimedRun(configuration, repetition, undefined, observer);
+  const yieldIfDue = createYield(options.signal);
+  for (let events = 0; events < MOST_EVENTS; events += SLICE) {
+    const measured = run.advance(SLICE);
+    if (measured !== null) return recordingOf(configuration, recorder, measured, options);
+    await yieldIfDue();
+  }
+  throw inputError(
+    `the run has more than ${MOST_EVENTS} events, which is the limit for pictures: use fewer nodes or items, or a shorter duration`,
+  );
+}
+
+/**
+ * Returns the recording of a live run from its trace.
+ *
+ * @param until while the run goes on, a time that none of its later facts is before
+ * @throws GossipError `input` if there is no such item, or a fact cannot have happened; the signal's reason
+ */
+export async function recordTrace(
+  configuration: HostConfiguration,
+  repetition: number,
+  { facts, ...head }: Trace,
+  options: RecordOptions = {},
+  until: number = Infinity,
+): Promise<Recording> {
+  const recorder = createRecorder(configuration, repetition, itemOf(configuration, options.item));
+  const addMessages = followFacts(onHosts(configuration, head.hosts), repetition, recorder);
+  const judge = createJudge(configuration, repetition, 1, recorder);
+  const yieldIfDue = createYield(options.signal);
+  for (const piece of facts) {
+    addMessages(piece);
+    judge.add(0, piece, piece.at(-WIDTH) ?? 0);
+    await yieldIfDue();
+  }
+  judge.add(0, new Float64Array(0), until);
+  const reached = until < Infinity ? until : judge.end(head);
+  return { ...recordingOf(configuration, recorder, reached, options), edgesName: '', isLive: true };
+}
+
+function itemOf(configuration: HostConfiguration, wanted: number | undefined): number {
+  const count = itemCountOf(configuration);
+  const { timedProtocol, faults } = configuration;
+  const isAboutViews = isMembership(timedProtocol) && (faults?.outages.length ?? 0) > 0;
+  if (wanted === undefined) return count === 0 || isAboutViews ? 0 : 1;
+  if (wanted <= count) return wanted;
+  throw inputError(
+    `item: the run has no item ${wanted}: use at most ${count}, or 0 for the whole run`,
+  );
+}
+
+/**
+ * Returns a function that adds the messages among some facts. A trace has no arrivals, so a copy is taken to be the
+ * message from its sender that the model lets arrive nearest to it.
+ */
+function followFacts(configuration: HostConfiguration, repetition: number, recorder: Recorder) {
+  const { latency, measured } = configuration.time!.network;
+  const { nodeCount } = configuration.graph;
+  const [modeled, real] = [latency, measured!].map((one) =>
+    createDelay(configuration, one, repetition),
+  );
+  /** By pair, the messages that no copy is known for. */
+  const open = new Map<number, { index: number; left: number; due: number }[]>();
+  recorder.explainBy({
+    sender: () => null,
+    steps: () => [],
+    message(node, from, time) {
+      const sent = open.get(from * nodeCount + node) ?? [];
+      const away = (at: number) => Math.abs(sent[at].due - time);
+      let nearest = sent.findLastIndex(({ left }) => left < time);
+      while (nearest > 0 && away(nearest - 1) <= away(nearest)) nearest--;
+      if (nearest === -1) return -1;
+      const [{ index }] = sent.splice(nearest, 1);
+      recorder.messages.arrive(index, time);
+      return index;
+    },
+  });
+  return (facts: Float64Array): void => {
+    for (let at = 0; at < facts.length; at += WIDTH) {
+      const [left, type, from, to, kind] = facts.subarray(at, at + WIDTH);
+      // The judge refuses other nodes.
+      if (type >= FACT.publish || from >= nodeCount || to >= nodeCount) continue;
+      const due = left + modeled(from, to) + real(from, to);
+      const index = recorder.messages.add(from, to, kind, left, due, false);
+      const pair = from * nodeCount + to;
+      if (index === -1) continue;
+      if (!open.has(pair)) open.set(pair, []);
+      open.get(pair)!.push({ index, left, due });
+    }
+  };
+}
+
+/** @param reached what was measured, or the time up to which a live run is known */
+function recordingOf(
+  { graph, time, timedProtocol }: HostConfiguration,
+  recorder: Recorder,
+  reached: TimedMeasurements | number,
+  { names, regions, outcomes = [] }: RecordOptions,
+): Recording {
+  const { network, warmUp, workload } = time!;
+  const { latency } = network;
+  const isOver = typeof reached !== 'number';
+  const recording = recorder.end(
+    isOver ? warmUp + Math.round(reached.duration * 1000) : reached,
+    isOver,
+  );
+  const kinds = workload.kind === 'exchanges' ? EXCHANGE_KINDS : (timedProtocol!.kinds ?? ['item']);
+  recording.messages!.kindNames = [...kinds];
+  recording.network = create(RecordedNetworkSchema, {
+    names: Array.from({ length: graph.nodeCount }, (_, node) => names?.[node] ?? `${node}`),
+    ...edgesOf(graph),
+    ...(latency.kind === 'regions' && {
+      regions: Array.from(
+        { length: latency.count },
+        (_, at) => regions?.[at] ?? `Region ${at + 1}`,
+      ),
+      regionOf: Array.from(latency.regionOf),
+    }),
+    ...(latency.kind === 'distance' && {
+      latitudes: Array.from(latency.latitudes),
+      longitudes: Array.from(latency.longitudes),
+    }),
+  });
+  for (const { name, of } of isOver ? outcomes : []) {
+    const value = of(reached as never);
+    if (value !== null) recording.outcomes[name] = value;
+  }
+  return recording;
+}

@@ -1,0 +1,277 @@
+/**
+ * Collects a Recording from what the nodes of a run report, in the event engine or in the trace of a live run. Times are
+ * microseconds since the nodes started, until `end` converts them.
+ */
+import { create, type MessageInitShape } from '@bufbuild/protobuf';
+import {
+  MessageFate,
+  type RecordedHopSchema,
+  type Recording,
+  RecordingSchema,
+} from '../../../../base/gen/gossip/v1/recording_pb.ts';
+import { createAgreement } from '../../../../engine/events/agreement.ts';
+import { BELIEFS, UNKNOWN } from '../../../../engine/events/beliefs.ts';
+import { createDeliveries } from '../../../../engine/events/deliveries.ts';
+import type { Observer } from '../../../../engine/events/run.ts';
+import { createViews } from '../../../../engine/events/views.ts';
+import type { HostConfiguration } from '../../../../model/index.ts';
+import { hasFullViews, isMembership } from '../../../../model/protocols/timed-protocol.ts';
+import { createTimedFaults, type TimedFaults } from '../../../../model/time/faults.ts';
+import { createChanges, createEdges, createMessages, type Edges, type Messages } from './lists.ts';
+
+type Hop = MessageInitShape<typeof RecordedHopSchema> & { node: number; time: number };
+
+/** What the player of a run knows of the copy that a node reports now. */
+interface Explainer {
+  /** Returns the sender of the message that is being handled; null if it is unknown. */
+  sender(): number | null;
+  /** Returns the index of the message that had the copy; -1 or undefined if it is not recorded. */
+  message(node: number, from: number, time: number): number | undefined;
+  /** Returns how the time was spent since the sender got the item. */
+  steps(since: number): Hop['steps'];
+}
+
+/** Takes the events of one run. */
+export interface Recorder extends Edges {
+  readonly meters: Observer['meters'];
+  readonly messages: Messages;
+  /** Checks whether hops that are recorded can have begun by a time. */
+  followsHops(time: number): boolean;
+  /** Must be called before the first copy is reported. */
+  explainBy(explainer: Explainer): void;
+  /** Returns the recording of a run that has got to this time, without its network and outcomes. */
+  end(time: number, isOver: boolean): Recording;
+}
+
+/** Returns the number of items that a run has. */
+export function itemCountOf({ time, aggregate }: HostConfiguration): number {
+  return time!.workload.kind === 'broadcast' ? time!.workload.items : +(aggregate !== 'mean');
+}
+
+/** Creates the recorder of a repetition (from 1). `item` is as in Recording, and must not exceed `itemCountOf`. */
+export function createRecorder(
+  configuration: HostConfiguration,
+  repetition: number,
+  item: number,
+): Recorder {
+  const { timedProtocol, graph } = configuration;
+  const time = configuration.time!;
+  const { warmUp, workload } = time;
+  const faults = createTimedFaults(configuration, time, repetition);
+  const interval = workload.kind === 'broadcast' ? workload.interval : 0;
+  const begin = warmUp + Math.max(0, item - 1) * interval;
+  const messages = createMessages(begin);
+  const isFull = hasFullViews(timedProtocol);
+  const isPartial = isMembership(timedProtocol) && !isFull;
+  const edgesName = timedProtocol?.drawing?.edges?.name ?? (isPartial ? 'views' : '');
+  const edges = createEdges(edgesName === '' ? 0 : graph.nodeCount, begin);
+  const beliefs = isMembership(timedProtocol) && item === 0 ? createBeliefs(warmUp) : null;
+  const copies = createCopies(faults, item, messages);
+
+  return {
+    ...{ ...edges, messages, explainBy: copies.explainBy },
+    meters: { ...copies.meters, createViews: beliefs?.createViews ?? createViews },
+    followsHops: (now) => item > 0 && now >= begin,
+    end(now, isOver) {
+      // A live run publishes late.
+      const first = copies.hops[0]?.time ?? begin;
+      const ms = (at: number) => (at - first) / 1000;
+      const items = copies.items(now);
+      const isSpreading = !isOver && items[item - 1]?.reached !== items[item - 1]?.receivers;
+      const wanted =
+        item === 0 || isSpreading ? Infinity : lengthOf(first, copies.hops, copies.duplicates);
+      const end = Math.max(first, Math.min(now, first + wanted));
+      const joiners = Array.from(faults.goneAt.keys()).filter((node) => !faults.isFounder(node));
+      return create(RecordingSchema, {
+        ...{ items, item, edgesName, begin: (first - warmUp) / 1000, length: ms(end) },
+        messages: messages.until(end, ms),
+        hops: copies.hops.map((hop) => ({ ...hop, time: ms(hop.time) })),
+        duplicates: copies.duplicates.map(ms),
+        edges: edges.changes.until(end, ms),
+        outages: outagesOf(faults, joiners).until(end, ms),
+        ...(beliefs && {
+          beliefs: { hasFullViews: isFull, joiners, changes: beliefs.until(end, ms) },
+        }),
+      });
+    },
+  };
+}
+
+/** The time for which an item that reaches nobody is shown. */
+const UNDELIVERED = 1e6;
+
+/** Returns how long an item is shown: long enough for duplicates and their answers, but not for stragglers among them. */
+function lengthOf(begin: number, hops: readonly Hop[], duplicates: readonly number[]): number {
+  const last = (hops.at(-1)?.time ?? begin) - begin;
+  const lastCopy = Math.max(last, (duplicates.at(-1) ?? begin) - begin);
+  return last === 0 ? UNDELIVERED : Math.ceil(Math.min(1.6 * last, 1.3 * lastCopy));
+}
+
+/** Returns meters that note the copies of items. */
+function createCopies(faults: TimedFaults, followed: number, messages: Messages) {
+  const { goneAt } = faults;
+  const hops: Hop[] = [];
+  const duplicates: number[] = [];
+  /** By node, the index of its hop. */
+  const hopOf = new Map<number, number>();
+  const items: {
+    published: number;
+    since: number;
+    receivers: number;
+    reached: number;
+    last: number;
+  }[] = [];
+  let explainer: Explainer;
+  /** With exchanges, returns the one item of a run that ends at a time. */
+  let finalValue:
+    | ((end: number) => { receivers: number; reached: number; last: number })
+    | undefined;
+
+  function addHop(hop: Hop): void {
+    hopOf.set(hop.node, hops.length);
+    hops.push(hop);
+  }
+
+  function addCopy(
+    node: number,
+    item: number,
+    from: number | null,
+    time: number,
+    isFirst: boolean,
+  ) {
+    if (followed !== 0 && item !== followed - 1) return;
+    const message = from === null ? undefined : explainer.message(node, from, time);
+    messages.mark(message ?? -1, isFirst ? MessageFate.FIRST_COPY : MessageFate.DUPLICATE);
+    if (followed === 0) return;
+    if (!isFirst && goneAt[node] === Infinity) duplicates.push(time);
+    if (!isFirst) return;
+    const before = from === null ? undefined : hopOf.get(from);
+    const steps = before === undefined ? [] : explainer.steps(hops[before].time);
+    addHop({ node, time, before, steps, counts: finalValue === undefined && counts(node, item) });
+  }
+
+  const counts = (node: number, item: number) =>
+    goneAt[node] === Infinity && !faults.isCrashed(node, items[item].published);
+
+  const ofItems: typeof createDeliveries = (nodeCount) => {
+    const deliveries = createDeliveries(nodeCount, faults);
+    return {
+      ...deliveries,
+      publish(sources, time) {
+        deliveries.publish(sources, time);
+        const item = { published: time, since: time, receivers: 0, reached: 0, last: 0 };
+        const index = items.push(item) - 1;
+        for (let node = 0; node < nodeCount; node++) {
+          if (!sources.includes(node) && counts(node, index)) item.receivers++;
+        }
+        if (index === followed - 1)
+          for (const node of sources) addHop({ node, time, isSource: true });
+      },
+      postpone(item, time) {
+        deliveries.postpone(item, time);
+        items[item].since = time;
+        if (item === followed - 1) for (const hop of hops) hop.time = time;
+      },
+      deliver(node, item, from, time) {
+        const isFirst = deliveries.deliver(node, item, from, time);
+        if (isFirst && counts(node, item)) {
+          items[item].reached++;
+          items[item].last = (time - items[item].since) / 1000;
+        }
+        addCopy(node, item, from, time, isFirst);
+        return isFirst;
+      },
+    };
+  };
+
+  const ofExchanges: typeof createAgreement = (run, driver, ...rest) => {
+    const agreement = createAgreement(run, driver, ...rest);
+    if (run.configuration.aggregate === 'mean') return agreement;
+    const holds = (node: number) => agreement.hopsFrom(node) > 0;
+    const nodes = Array.from(goneAt.keys());
+    const sources = new Set(nodes.filter(holds));
+    const since = new Float64Array(nodes.length);
+    const time = run.time.warmUp;
+    if (followed > 0) for (const node of sources) addHop({ node, time, isSource: true });
+    finalValue = (end) => {
+      const receivers = nodes.filter((node) => goneAt[node] > end && !sources.has(node));
+      const reached = receivers.filter(holds);
+      for (const node of followed > 0 ? reached : []) hops[hopOf.get(node)!].counts = true;
+      const last = reached.reduce((latest, node) => Math.max(latest, since[node]), time);
+      return { receivers: receivers.length, reached: reached.length, last: (last - time) / 1000 };
+    };
+    return {
+      ...agreement,
+      hear(node, length, hasChanged) {
+        const had = holds(node);
+        agreement.hear(node, length, hasChanged);
+        const isFirst = !had && holds(node);
+        if (isFirst) since[node] = driver.now();
+        if (isFirst || (had && length > 0))
+          addCopy(node, 0, explainer.sender(), driver.now(), isFirst);
+      },
+    };
+  };
+
+  return {
+    ...{ hops, duplicates },
+    meters: { createDeliveries: ofItems, createAgreement: ofExchanges },
+    explainBy(given: Explainer): void {
+      explainer = given;
+    },
+    items: (end: number) =>
+      finalValue
+        ? [finalValue(end)]
+        : items.map(({ receivers, reached, last }) => ({ receivers, reached, last })),
+  };
+}
+
+/** Returns views that note each change of a belief. Of the warm-up, only the result is kept. */
+function createBeliefs(warmUp: number) {
+  const changes = createChanges();
+  const early = new Map<string, Parameters<typeof changes.add>>();
+
+  function add(...change: Parameters<typeof changes.add>): void {
+    const [time, node, peer] = change;
+    if (time < warmUp) return void early.set(`${node} ${peer}`, change);
+    endWarmUp();
+    changes.add(...change);
+  }
+
+  function endWarmUp(): void {
+    for (const [, ...change] of early.values()) changes.add(warmUp, ...change);
+    early.clear();
+  }
+
+  const recording: typeof createViews = (...given) => {
+    const views = createViews(...given);
+    return {
+      ...views,
+      believe(node, peer, belief, time) {
+        const before = views.beliefOf(node, peer);
+        views.believe(node, peer, belief, time);
+        const after = views.beliefOf(node, peer);
+        if (after !== before) add(time, node, peer, BELIEFS.indexOf(after));
+      },
+      change(node, time, forgets) {
+        views.change(node, time, forgets);
+        if (forgets) add(time, node, node, UNKNOWN);
+      },
+    };
+  };
+  const until: typeof changes.until = (...given) => {
+    endWarmUp();
+    return changes.until(...given);
+  };
+  return { createViews: recording, until };
+}
+
+function outagesOf(faults: TimedFaults, joiners: readonly number[]) {
+  const all = joiners.map((node) => [0, node]);
+  faults.forEachChange((node, time) => all.push([time, node]));
+  const changes = createChanges();
+  for (const [time, node] of all.sort(([one], [other]) => one - other)) {
+    changes.add(time, node, 0, faults.isCrashed(node, time) ? 2 : +faults.isPaused(node, time));
+  }
+  return changes;
+}

@@ -1,0 +1,171 @@
+/** The calls about simulations in time. */
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import type { HandlerContext } from '@connectrpc/connect';
+import pLimit from 'p-limit';
+import type { StoredSimulation } from '../../../../analysis/results/index.ts';
+import { GossipError } from '../../../../base/errors/index.ts';
+import type { Recording } from '../../../../base/gen/gossip/v1/recording_pb.ts';
+import type {
+  GetRecordingRequest,
+  GetTimedSimulationRequest,
+  GetTimedSimulationResponseSchema,
+  RunPlace,
+} from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { createCache } from '../../../../base/runtime/cache.ts';
+import { createFactList, onHosts } from '../../../../engine/live/trace.ts';
+import { hasFullViews } from '../../../../model/protocols/timed-protocol.ts';
+import { readRow } from '../../../../simulation/index.ts';
+import { runsPerBlockOf, timedKindOf } from '../../../../simulation/plan/index.ts';
+import type { RunOutcome } from '../../../../simulation/record/outcomes.ts';
+import { outcomesOf } from '../../../../simulation/record/record-of.ts';
+import { openTrace } from '../../../../simulation/run/live.ts';
+import type { Storage } from '../../../../simulation/storage/index.ts';
+import { recordRun, recordTrace } from '../../replay/time/record.ts';
+import { type FindSimulation, refuseGraph } from './find.ts';
+import { fieldsMessage, simulationMessage, uint32, wellFormed } from './messages.ts';
+import { described, placeOf, refuseRun } from './open-run.ts';
+import type { PrepareRuns } from './prepared-runs.ts';
+import { impossible, invalid, tooLarge } from './refusals.ts';
+import { allOf, type RowsOf } from './rows.ts';
+import { type GraphOf, namesOf } from './stored-graphs.ts';
+
+/** Implements SimulationService.getTimedSimulation. */
+export function getTimedSimulation(find: FindSimulation, rowsOf: RowsOf) {
+  return async ({
+    folder,
+  }: GetTimedSimulationRequest): Promise<
+    MessageInitShape<typeof GetTimedSimulationResponseSchema>
+  > => {
+    const simulation = await find(folder, 'time');
+    const manifest = simulation.manifest!;
+    const rows = await allOf(rowsOf(simulation, null));
+    const groups = Map.groupBy(rows, ({ graph, execution }) => `${execution} ${graph}`);
+    const names = outcomesIn(simulation).map(({ name }) => name);
+    const summaries = manifest.graphs.flatMap(({ name: graph, nodes }) =>
+      manifest.executions.map((_, index) => {
+        const execution = index + 1;
+        const runs = groups.get(`${execution} ${graph}`) ?? [];
+        const means = names.map((name): [string, number] => [
+          name,
+          runs.reduce((sum, row) => sum + (cellOf(row, name) ?? Number.NaN), 0) / runs.length,
+        ]);
+        return {
+          ...{ graph: wellFormed(graph), execution, nodes: uint32(nodes), runs: runs.length },
+          fields: fieldsMessage(simulation, { graph, execution }),
+          outcomes: Object.fromEntries(means.filter(([, mean]) => !Number.isNaN(mean))),
+        };
+      }),
+    );
+    return {
+      ...{ simulation: simulationMessage(simulation), summaries },
+      repetitions: uint32(manifest.spec.repetitions),
+      isLive: timedKindOf(manifest)!.isLive,
+    };
+  };
+}
+
+/** Size of the cache in messages and nodes, of about 60 bytes each. */
+const MOST_CACHED = 2_000_000;
+/** Maximum number of runs that are replayed at a time, and of nodes with full views, whose pairs take memory. */
+const AT_ONCE = 2;
+const MOST_MEMBERS = 3000;
+
+/** Implements SimulationService.getRecording. */
+export function getRecording(
+  storage: Storage,
+  find: FindSimulation,
+  graphOf: GraphOf,
+  prepareRuns: PrepareRuns,
+) {
+  const limit = pLimit(AT_ONCE);
+  const recordings = createCache<Recording>({
+    most: MOST_CACHED,
+    weigh: ({ messages, network }) => messages!.left.length + network!.names.length,
+  });
+
+  async function record(
+    simulation: StoredSimulation,
+    asked: RunPlace,
+    { item, predicted }: GetRecordingRequest,
+    signal: AbortSignal,
+  ): Promise<Recording> {
+    const manifest = simulation.manifest!;
+    const place = placeOf(simulation, asked);
+    const row = await readRow(storage, place, runsPerBlockOf(manifest));
+    if (row === null) throw impossible(`${described(asked)} is not finished yet`);
+    const graph = await graphOf(simulation, asked.graph);
+    const setup = await prepareRuns(simulation, graph, asked.execution);
+    if ('problem' in setup)
+      throw impossible(`${described(asked)} cannot be shown: ${setup.problem}`);
+    const { host } = setup;
+    const { nodeCount } = host.graph;
+    if (hasFullViews(host.timedProtocol) && nodeCount > MOST_MEMBERS) {
+      throw tooLarge(`the run has ${nodeCount} nodes: full views are shown up to ${MOST_MEMBERS}`);
+    }
+    const outcomes = outcomesIn(simulation, predicted);
+    const regions = manifest.spec.regions?.names.map(wellFormed);
+    const options = { item, outcomes, regions, signal, names: namesOf(graph) };
+    const facts = createFactList();
+    const head = host.time!.isLive && (await openTrace(storage, place, nodeCount, facts));
+    if (head && predicted) return recordRun(onHosts(host, head.hosts), asked.run, options);
+    const recording = await (head
+      ? recordTrace(host, asked.run, { ...head, facts: facts.take() }, options)
+      : recordRun(host, asked.run, options));
+    const other = outcomes.find(
+      ({ name }) => !isAlike(recording.outcomes[name], cellOf(row, name)),
+    );
+    if (other === undefined) return recording;
+    throw impossible(
+      `${described(asked)} cannot be shown: played again, it has another ${other.name} than is stored. Check it with gossip verify`,
+    );
+  }
+
+  async function answer(request: GetRecordingRequest, signal: AbortSignal): Promise<Recording> {
+    const { item, predicted, place } = request;
+    if (place === undefined) throw invalid('place: it is missing. Name a folder and a graph');
+    const asked = { ...place, execution: place.execution || 1, run: place.run || 1 };
+    const simulation = await find(asked.folder, 'time');
+    refuseGraph(simulation, asked.graph);
+    refuseRun(simulation, asked);
+    if (predicted && !timedKindOf(simulation.manifest)!.isLive) {
+      throw invalid('predicted: only live runs have a prediction. Leave it out');
+    }
+    const key = JSON.stringify([asked, simulation.timestamp, item, predicted]);
+    let isOwn = false;
+    try {
+      return await recordings.get(key, () => {
+        isOwn = true;
+        return limit(record, simulation, asked, request, signal);
+      });
+    } catch (error) {
+      // The caller whose work this one has shared may have left.
+      if (!isOwn) return answer(request, signal);
+      if (!(error instanceof GossipError) || error.code !== 'input') throw error;
+      throw invalid(withoutPaths(error.message));
+    }
+  }
+
+  return async (request: GetRecordingRequest, { signal }: HandlerContext) => ({
+    recording: await answer(request, signal),
+  });
+}
+
+/** Returns the outcomes of a simulation's runs, or of their predictions. */
+function outcomesIn({ manifest }: StoredSimulation, predicted = false): RunOutcome[] {
+  const timedKind = { ...timedKindOf(manifest)!, ...(predicted && { isLive: undefined }) };
+  return outcomesOf({ spec: manifest!.spec, timedKind });
+}
+
+function cellOf(row: object, name: string): number | undefined {
+  return (row as Readonly<Record<string, number | null>>)[name] ?? undefined;
+}
+
+/** Rows have at least 4 decimals. Those of earlier releases lack some outcomes. */
+function isAlike(played: number | undefined, stored: number | undefined): boolean {
+  return stored === undefined || Math.abs((played ?? Number.NaN) - stored) <= 1e-4;
+}
+
+/** Callers must not learn the folder of a custom protocol, with which its errors begin. */
+function withoutPaths(message: string): string {
+  return message.replace(/^(?:[A-Z]:)?[^:,]*[/\\]/, '');
+}
