@@ -16,6 +16,8 @@ export interface ServedOptions {
   /** Port; 0: a free one. */
   readonly port?: number;
   readonly on?: 'node' | 'deno';
+  /** The folder of the checkout that serves; default: this one. */
+  readonly checkout?: string;
   readonly env?: Readonly<Record<string, string>>;
 }
 
@@ -28,11 +30,12 @@ export async function serve(
   flags: readonly string[],
   options: ServedOptions = {},
 ): Promise<Served> {
-  const { port = 0, on = 'node', env = {} } = options;
+  const { port = 0, on = 'node', env = {}, checkout } = options;
   const [command, ...before] =
     on === 'node' ? [process.execPath, PROGRAM] : ['deno', 'run', '-A', PROGRAM];
   const args = [...before, 'serve', '--port', `${port}`, ...flags];
   const child = spawn(command, args, {
+    cwd: checkout,
     stdio: ['ignore', 'pipe', 'pipe'],
     env: { ...process.env, ...env },
   });

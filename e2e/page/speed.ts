@@ -1,15 +1,17 @@
-// node e2e/page/speed.ts [part…]: measures the speed of the page in a headless Chromium, which draws WebGL without a
-// GPU, and the transferred bytes. Prints figures without checking them, since they depend on the machine, which should
-// be idle. Parts (default: all): first, thousand, large, messages, exchanges, wire, followers. Needs Chromium on PATH;
-// followers needs Linux.
+// node e2e/page/speed.ts [part…] [--beside CHECKOUT]: measures the speed of the page in a headless Chromium, which draws
+// WebGL without a GPU, and the transferred bytes. Prints figures without checking them, since they depend on the machine,
+// which should be idle. Parts (default: all): first, picture, thousand, large, messages, exchanges, wire, followers. With
+// --beside, picture takes turns with another checkout whose page is built. Needs Chromium on PATH; followers needs Linux.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import type { Page } from 'playwright-core';
 import { median } from '../../src/base/statistics/index.ts';
 import { launchChromium } from '../../testing/chromium.ts';
 import { PICTURES } from './look.ts';
 import { serve } from './served.ts';
+import { type Opening, openAnew } from './speed/first-picture.ts';
 import { playFollowed, type Took } from './speed/followed.ts';
 import { type Frames, framesDuring, framesText, scrub, scrubWithin } from './speed/frames.ts';
 import { processesOf, processorTimes } from './speed/processes.ts';
@@ -29,9 +31,13 @@ const TIMES = 3;
 /** Number of runs with 500 to 1,000 rounds on 1,000 nodes, which take some seconds. */
 const REPETITIONS = 20;
 
-const PARTS = { first, thousand, large, messages, exchanges, wire, followers };
+const PARTS = { first, picture, thousand, large, messages, exchanges, wire, followers };
 
-const named = process.argv.slice(2) as (keyof typeof PARTS)[];
+const { values, positionals } = parseArgs({
+  options: { beside: { type: 'string' } },
+  allowPositionals: true,
+});
+const named = positionals as (keyof typeof PARTS)[];
 const results = mkdtempSync(join(tmpdir(), 'gossip-'));
 const served = await serve(['--results', results]);
 const browser = await launchChromium();
@@ -56,6 +62,32 @@ async function first(): Promise<void> {
   say('first view', `${kB(bytes)} of ${taken.size} requests`);
   say('first view', await describeLoading(page));
   await page.context().close();
+}
+
+/** Measures the first picture of 5,000 and 50,000 nodes. */
+async function picture(): Promise<void> {
+  const checkouts = ['.', ...(values.beside === undefined ? [] : [values.beside])];
+  for (const [name, times] of [
+    ['medium', 7],
+    ['largest', 3],
+  ] as const) {
+    const link = storeRun(results, name);
+    const took = checkouts.map((): Opening[] => []);
+    for (let time = 0; time < times; time++) {
+      for (const [index, checkout] of checkouts.entries())
+        took[index].push(await openAnew(checkout, results, link));
+    }
+    for (const what of ['picture', 'movable'] as const) {
+      const [own, other] = took.map((each) => each.map((one) => Math.round(one[what])));
+      say(`${name}, ${what}`, `after ${median(own)} ms (${own.join(' ')})`);
+      if (other === undefined) continue;
+      const ratio = median(own.map((one, time) => one / other[time])).toFixed(2);
+      say(
+        `${name}, ${what}`,
+        `${ratio} times the ${median(other)} ms beside it (${other.join(' ')})`,
+      );
+    }
+  }
 }
 
 /** Measures scrubbing with 1,000 nodes. */

@@ -47,15 +47,16 @@ export interface Settling {
 /** Numbers per node and per edge in the arrays of `iterate`. */
 const [PER_NODE, PER_EDGE] = [10, 3];
 
-/** Begins the layout that layOut computes. */
+/** Begins the layout that layOut computes, or one from other first positions. */
 export function settle(
   graph: Graph,
   communities: ArrayLike<number> | null,
   isAiry = false,
+  first: GraphLayout | null = null,
 ): Settling {
   const { nodeCount, edgeCount, offsets, neighbors } = graph;
   const of = (node: number) => communities?.[node] ?? 0;
-  const start = startOf(nodeCount, of);
+  const start = first ?? startOf(nodeCount, of);
   // Larger graphs have more edges between communities.
   const usual = Math.min(20, Math.max(3, Math.sqrt(nodeCount) / 1.6));
   const pull = communities === null ? 1 : isAiry ? 1.5 : usual;

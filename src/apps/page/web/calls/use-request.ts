@@ -1,5 +1,5 @@
 import { type CallOptions, Code, ConnectError } from '@connectrpc/connect';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { type SimulationClient, useClient } from './client.ts';
 import { useConnection, whileShown } from './connection.ts';
 import { retrying } from './retrying.ts';
@@ -37,7 +37,8 @@ export function useRequest<T>(
     answer: RequestState<T>;
   }>();
   const known = answered !== undefined && same(answered.about, about) ? answered.answer : PENDING;
-  useEffect(() => {
+  // Not after the next frame, since a view often needs one answer for its next request.
+  useLayoutEffect(() => {
     const ending = new AbortController();
     const answer = (given: RequestState<T>) => {
       if (!ending.signal.aborted) setAnswered({ about, answer: given });

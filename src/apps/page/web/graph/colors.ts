@@ -32,6 +32,14 @@ export function themeNow(scheme?: 'light' | 'dark'): GraphTheme {
   };
 }
 
+/** Above this number, edges are thin lines, since wider ones are slow without a GPU. */
+export const MANY_EDGES = 600;
+
+/** Returns the opacity of each edge. The more edges, the paler they are. */
+export function edgeOpacity(edges: number): number {
+  return edges <= MANY_EDGES ? 0.8 : Math.max(0.03, 8 / Math.sqrt(edges));
+}
+
 /** Formats a color for CSS, with an opacity from 0 to 1. */
 export function rgb([red, green, blue]: Color, opacity = 1): string {
   return `rgba(${red}, ${green}, ${blue}, ${opacity})`;

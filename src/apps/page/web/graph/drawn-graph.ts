@@ -4,10 +4,10 @@ import { EdgeLineProgram, EdgeRectangleProgram } from 'sigma/rendering';
 import type { Settings } from 'sigma/settings';
 import type { Coordinates } from 'sigma/types';
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { type GraphTheme, themeNow } from './colors.ts';
+import { edgeOpacity, type GraphTheme, MANY_EDGES, themeNow } from './colors.ts';
 import { createDiscProgram, type DiscData, type DiscLook, NoDiscs } from './disc-program.ts';
 import { createDrawings } from './drawings.ts';
-import { boundsOf, nodeAt, type Places, radiiOf } from './geometry.ts';
+import { boxBelow, nodeAt, PADDING, type Places, radiiOf } from './geometry.ts';
 import { shortName } from './names.ts';
 import type { Marks } from './overlay.ts';
 import type { Paint } from './paint.ts';
@@ -66,17 +66,16 @@ export function drawGraph(
   let places: Places = { x: picture.x, y: picture.y };
   let radii = radiiOf(picture.x.length, null, areaOf(element));
   const graph = sigmaGraph(picture, radii);
-  const renderer = new Sigma(graph, element, {
+  // Sigma renders at once, and edges are slow without a GPU, so it gets the graph after its section.
+  const renderer = new Sigma(new Graph(), element, {
     ...sigmaSettings(picture.sources.length),
     ...themeSettings(picture.sources.length, theme),
     nodeProgramClasses: { disc: discs.programClass },
     nodeHoverProgramClasses: { disc: NoDiscs },
   });
-  const fit = () => renderer.setCustomBBox(boxBelow(places, element, headroom));
-  if (headroom > 0) {
-    fit();
-    renderer.refresh();
-  }
+  const fit = () => renderer.setCustomBBox(boxBelow(places, element.clientHeight, headroom));
+  if (headroom > 0) fit();
+  renderer.setGraph(graph);
   const drawings = createDrawings(renderer, picture, { look, marks, theme: () => theme, textOf });
   // Sigma has already rendered once.
   drawings.draw();
@@ -192,24 +191,6 @@ function areaOf(element: HTMLElement): number {
   return Math.max(1, element.clientWidth * element.clientHeight);
 }
 
-/** Height of the legend below a graph with texts above it, in pixels. */
-const FOOTROOM = 30;
-
-/** Returns the section of the graph that is fitted into the element: all nodes, and space above them. */
-function boxBelow({ x, y }: Places, { clientHeight }: HTMLElement, headroom: number) {
-  const [left, right] = boundsOf(x);
-  const [top, bottom] = boundsOf(y);
-  const above = Math.min(0.3, headroom / Math.max(1, clientHeight));
-  const below = FOOTROOM / Math.max(1, clientHeight);
-  const perShare = (bottom - top) / Math.max(0.2, 1 - above - below);
-  const box: { x: [number, number]; y: [number, number] } = {
-    x: [left, right],
-    // Sigma's y axis points up.
-    y: [-bottom - below * perShare, -top + above * perShare],
-  };
-  return box;
-}
-
 /** Converts a graph for sigma. Keys of nodes and edges are their numbers. */
 function sigmaGraph({ names, sources, targets, x, y }: GraphPicture, radii: Float32Array): Graph {
   const graph = new Graph({ type: 'undirected', allowSelfLoops: false });
@@ -230,8 +211,6 @@ function sigmaGraph({ names, sources, targets, x, y }: GraphPicture, radii: Floa
   return graph;
 }
 
-/** Above this number, edges are thin lines, since wider ones are slow without a GPU. */
-const MANY_EDGES = 600;
 /** Above this number, edges are hidden while the camera moves. */
 const TOO_MANY_EDGES = 20_000;
 
@@ -247,15 +226,15 @@ function sigmaSettings(edges: number): Partial<Settings> {
     hideEdgesOnMove: edges > TOO_MANY_EDGES,
     minCameraRatio: 0.02,
     maxCameraRatio: 4,
-    stagePadding: 28,
+    stagePadding: PADDING,
     minEdgeThickness: 1.5,
     zoomingRatio: 1.4,
   };
 }
 
-/** Returns sigma's settings for a theme. The more edges, the paler they are. */
+/** Returns sigma's settings for a theme. */
 function themeSettings(edges: number, { line }: GraphTheme): Partial<Settings> {
-  const opacity = edges <= MANY_EDGES ? 0.8 : Math.max(0.03, 8 / Math.sqrt(edges));
+  const opacity = edgeOpacity(edges);
   // Sigma blends premultiplied colors.
   const parts = line.map((part) => Math.round(part * opacity));
   return {

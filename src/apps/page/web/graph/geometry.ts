@@ -3,6 +3,10 @@ export interface Places {
   readonly x: ArrayLike<number>;
   readonly y: ArrayLike<number>;
 }
+
+/** Graphs with more nodes take seconds to lay out and to draw, so they begin with a rough layout and a still. */
+export const LARGE_GRAPH = 2000;
+
 /** Returns the least and the greatest coordinate. */
 export function boundsOf(coordinates: ArrayLike<number>): [least: number, greatest: number] {
   let [least, greatest] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
@@ -70,4 +74,24 @@ export function nodeAt(
     }
   }
   return nearest;
+}
+
+/** The space around a drawn graph, in pixels. */
+export const PADDING = 28;
+/** Height of the legend below a graph with texts above it, in pixels. */
+const FOOTROOM = 30;
+
+/** Returns the section of the graph that is fitted into this height in pixels: all nodes, and space above them. */
+export function boxBelow({ x, y }: Places, height: number, headroom: number) {
+  const [left, right] = boundsOf(x);
+  const [top, bottom] = boundsOf(y);
+  const above = Math.min(0.3, headroom / Math.max(1, height));
+  const below = headroom > 0 ? FOOTROOM / Math.max(1, height) : 0;
+  const perShare = (bottom - top) / Math.max(0.2, 1 - above - below);
+  const box: { x: [number, number]; y: [number, number] } = {
+    x: [left, right],
+    // Sigma's y axis points up.
+    y: [-bottom - below * perShare, -top + above * perShare],
+  };
+  return box;
 }

@@ -3,11 +3,13 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useTheme } from '../charts/colors.ts';
 import { type CameraLink, moveCamera } from './camera.ts';
+import { themeNow } from './colors.ts';
 import type { DrawnGraph } from './drawn-graph.ts';
 import type { Flight } from './flight.ts';
-import type { Places } from './geometry.ts';
+import { LARGE_GRAPH, type Places } from './geometry.ts';
 import { shortName } from './names.ts';
 import type { Paint } from './paint.ts';
+import { drawStill } from './still.ts';
 
 export interface GraphViewProps {
   /** The graph. A new object is drawn from scratch. */
@@ -137,6 +139,9 @@ export function GraphView(props: GraphViewProps) {
         onMouseDown={(event) => event.preventDefault()}
         onKeyDown={onKeyDown}
       />
+      {drawn === null && problem === null && picture.x.length > LARGE_GRAPH && (
+        <Still picture={picture} paint={paint} headroom={props.headroom} />
+      )}
       {problem !== null && (
         <p class="graph-problem" role="status">
           {problem} The table of values shows the same data.{' '}
@@ -154,6 +159,24 @@ export function GraphView(props: GraphViewProps) {
       </div>
     </div>
   );
+}
+
+/** The graph until WebGL draws it. */
+function Still({
+  picture,
+  paint,
+  headroom = 0,
+}: Pick<GraphViewProps, 'picture' | 'paint' | 'headroom'>) {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  useLayoutEffect(() => {
+    const element = canvas.current!;
+    const image = new ImageData(element.clientWidth || 1, element.clientHeight || 1);
+    drawStill(image, picture, paint, themeNow(), headroom);
+    Object.assign(element, { width: image.width, height: image.height });
+    // This keeps the canvas in memory, so that it does not wait for the GPU either.
+    element.getContext('2d', { willReadFrequently: true })?.putImageData(image, 0, 0);
+  }, [picture, paint, headroom]);
+  return <canvas class="graph-still" ref={canvas} />;
 }
 
 const NO_WEBGL = 'This browser cannot draw the graph: WebGL is missing or disabled.';

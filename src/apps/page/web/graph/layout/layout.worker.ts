@@ -1,13 +1,15 @@
 import { keyOf, Purpose, sequence } from '../../../../../base/random/index.ts';
 import { graphFromEdges } from '../../../../../graph/index.ts';
 import { communities } from '../../../../../graph/measures/louvain.ts';
-import { isHigh, settle } from '../../../../../simulation/pictures/layout.ts';
+import { type GraphLayout, isHigh, settle } from '../../../../../simulation/pictures/layout.ts';
 
 /** A graph to lay out, as the ends of its edges. */
 export interface LayoutRequest {
   readonly nodes: number;
   readonly sources: Uint32Array;
   readonly targets: Uint32Array;
+  /** The positions that are shown already; null: none. */
+  readonly rough: GraphLayout | null;
 }
 
 /** The positions of all nodes: x to the right, y down, in any unit. */
@@ -37,13 +39,13 @@ scope.onmessage = ({ data }) => {
 };
 
 /** Computes a layout, and sends the positions while it settles. */
-async function layOut({ nodes, sources, targets }: LayoutRequest): Promise<void> {
+async function layOut({ nodes, sources, targets, rough }: LayoutRequest): Promise<void> {
   const graph = graphFromEdges(nodes, sources, targets);
   // They only separate the parts of the picture. The communities of a simulation depend on its seed.
   const key = keyOf({ seed: 0, graphWords: [nodes, sources.length] }, Purpose.community);
   const found = nodes > MANY_NODES ? null : communities(graph, sequence(key));
-  const settling = settle(graph, found, true);
-  let isTurned: boolean | null = null;
+  const settling = settle(graph, found, true, rough);
+  let isTurned: boolean | null = rough === null ? null : false;
   const send = (isOver: boolean) => {
     const layout = settling.layout();
     // Decided once, so that the picture does not turn while it settles.
@@ -53,7 +55,7 @@ async function layOut({ nodes, sources, targets }: LayoutRequest): Promise<void>
     isShown = false;
   };
   let steps = 0;
-  send(false);
+  if (rough === null) send(false);
   let last = performance.now();
   const pause = nodes > MANY_NODES ? 20 * PAUSE : PAUSE;
   while (settling.step()) {

@@ -1,18 +1,20 @@
 import { create } from '@bufbuild/protobuf';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import {
   type GraphPicture,
   GraphPictureSchema,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useCall } from '../../calls/use-request.ts';
+import { LARGE_GRAPH, type Places } from '../geometry.ts';
 import type { LayoutRequest, LayoutStep } from './layout.worker.ts';
+import { roughLayout } from './rough-layout.ts';
 import { createLayoutWorker } from './start-worker.ts';
 
 /** A graph that can be drawn while its layout settles. */
 interface SettlingPicture {
   /** The graph with its first positions; undefined until they are known. */
   readonly picture: GraphPicture | undefined;
-  /** The latest positions; null: those of the picture are final. */
+  /** The latest positions; null: those of the picture. */
   readonly places: LayoutStep | null;
   readonly error: string | undefined;
 }
@@ -26,19 +28,20 @@ export function usePicture(folder: string, graph: string): SettlingPicture {
   );
   const value = response?.graph;
   const [settled, setSettled] = useState<Omit<SettlingPicture, 'error'> & { of: unknown }>();
+  const rough = useMemo(() => {
+    if (value === undefined || value.x.length > 0 || value.names.length <= LARGE_GRAPH) return null;
+    const layout = roughLayout(value.names.length, value);
+    return { layout, picture: placed(value, layout) };
+  }, [value]);
   useEffect(() => {
     if (value === undefined || value.x.length === value.names.length) return;
     const worker = createLayoutWorker!();
     const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
-    let picture: GraphPicture | undefined;
+    let picture = rough?.picture;
     worker.onmessage = ({ data }: MessageEvent<LayoutStep>) => {
       if (data.isOver) worker.terminate();
       else if (isStill) return;
-      picture ??= create(GraphPictureSchema, {
-        ...value,
-        x: Array.from(data.x),
-        y: Array.from(data.y),
-      });
+      picture ??= placed(value, data);
       setSettled({ of: value, picture, places: data });
       // After the next frame, so that steps do not pile up.
       requestAnimationFrame(() => setTimeout(() => worker.postMessage('shown'), 0));
@@ -47,6 +50,7 @@ export function usePicture(folder: string, graph: string): SettlingPicture {
       nodes: value.names.length,
       sources: Uint32Array.from(value.sources),
       targets: Uint32Array.from(value.targets),
+      rough: rough?.layout ?? null,
     };
     worker.postMessage(request);
     return () => worker.terminate();
@@ -55,5 +59,9 @@ export function usePicture(folder: string, graph: string): SettlingPicture {
   if (isPlaced) return { picture: value, places: null, error };
   return settled?.of === value && settled !== undefined
     ? { picture: settled.picture, places: settled.places, error }
-    : { picture: undefined, places: null, error };
+    : { picture: rough?.picture, places: null, error };
+}
+
+function placed(graph: GraphPicture, { x, y }: Places): GraphPicture {
+  return create(GraphPictureSchema, { ...graph, x: Array.from(x), y: Array.from(y) });
 }

@@ -1,0 +1,102 @@
+import type { GraphLayout } from '../../../../../simulation/pictures/layout.ts';
+import { degreesOf } from '../geometry.ts';
+
+interface Edges {
+  readonly sources: ArrayLike<number>;
+  readonly targets: ArrayLike<number>;
+}
+
+const PIVOTS = 16;
+const ITERATIONS = 100;
+/** Angle between consecutive nodes of a spiral that fills a disk evenly. */
+const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
+
+/**
+ * Places nodes by their distances to a few of them, in the time of some breadth-first searches. Neighbors are near each
+ * other, and the longer axis is x. This is Pivot MDS (U. Brandes and C. Pich: Eigensolver methods for progressive
+ * multidimensional scaling of large data, Graph Drawing 2006). Its size suits the start of `settle`.
+ */
+export function roughLayout(nodes: number, edges: Edges): GraphLayout {
+  const columns = centered(squaredDistances(nodes, edges));
+  const products = columns.map((one) => Float64Array.from(columns, (other) => dot(one, other)));
+  const first = mainAxis(products, null);
+  const [x, y] = [first, mainAxis(products, first)].map((axis) => combine(columns, axis));
+  const scale = (8 * nodes) / (Math.sqrt(dot(x, x) + dot(y, y)) || 1);
+  // Nodes with the same distances would cover each other, and forces could not part them.
+  for (let node = 0; node < nodes; node++) {
+    const aside = 0.6 * Math.sqrt(nodes * ((node * Math.SQRT2) % 1));
+    x[node] = scale * x[node] + aside * Math.cos(node * GOLDEN_ANGLE);
+    y[node] = scale * y[node] + aside * Math.sin(node * GOLDEN_ANGLE);
+  }
+  return { x, y };
+}
+
+/** Returns the squared distances from each pivot, by node. Nodes out of its reach count as one step beyond the farthest. */
+function squaredDistances(nodes: number, edges: Edges): Float64Array[] {
+  const { sources, targets } = edges;
+  const starts = new Uint32Array(nodes + 1);
+  starts.set(degreesOf(nodes, edges));
+  for (let node = 1; node <= nodes; node++) starts[node] += starts[node - 1];
+  const neighbors = new Uint32Array(2 * sources.length);
+  for (let edge = 0; edge < sources.length; edge++) {
+    neighbors[--starts[sources[edge]]] = targets[edge];
+    neighbors[--starts[targets[edge]]] = sources[edge];
+  }
+  const queue = new Uint32Array(nodes);
+  return Array.from({ length: PIVOTS }, (_, pivot) => {
+    const away = new Float64Array(nodes).fill(-1);
+    // Equal steps would put all pivots of a lattice into one column.
+    queue[0] = Math.floor(nodes * (((pivot + 1) * Math.SQRT2) % 1));
+    away[queue[0]] = 0;
+    let end = 1;
+    for (let at = 0; at < end; at++) {
+      const node = queue[at];
+      for (let slot = starts[node]; slot < starts[node + 1]; slot++) {
+        if (away[neighbors[slot]] >= 0) continue;
+        away[neighbors[slot]] = away[node] + 1;
+        queue[end++] = neighbors[slot];
+      }
+    }
+    const beyond = away[queue[end - 1]] + 1;
+    for (let node = 0; node < nodes; node++)
+      away[node] = (away[node] < 0 ? beyond : away[node]) ** 2;
+    return away;
+  });
+}
+
+/** Subtracts the means of all rows and columns, in place. */
+function centered(columns: Float64Array[]): Float64Array[] {
+  const means = combine(columns, new Float64Array(PIVOTS).fill(1 / PIVOTS));
+  for (const column of columns) {
+    let sum = 0;
+    for (let node = 0; node < column.length; node++) sum += column[node] - means[node];
+    for (let node = 0; node < column.length; node++)
+      column[node] -= means[node] + sum / column.length;
+  }
+  return columns;
+}
+
+/** Returns the eigenvector of the largest eigenvalue at a right angle to `other`, by power iteration. */
+function mainAxis(matrix: readonly Float64Array[], other: Float64Array | null): Float64Array {
+  let axis: Float64Array = matrix[0].map((_, index) => Math.sin(index + (other === null ? 1 : 2)));
+  for (let step = 0; step < ITERATIONS; step++) {
+    let next = combine(matrix, axis);
+    if (other !== null) next = combine([next, other], [1, -dot(next, other)]);
+    axis = combine([next], [1 / (Math.sqrt(dot(next, next)) || 1)]);
+  }
+  return axis;
+}
+
+function combine(columns: readonly Float64Array[], weights: ArrayLike<number>): Float64Array {
+  const sum = new Float64Array(columns[0].length);
+  for (const [index, column] of columns.entries()) {
+    for (let row = 0; row < sum.length; row++) sum[row] += weights[index] * column[row];
+  }
+  return sum;
+}
+
+function dot(one: Float64Array, other: Float64Array): number {
+  let sum = 0;
+  for (let row = 0; row < one.length; row++) sum += one[row] * other[row];
+  return sum;
+}
