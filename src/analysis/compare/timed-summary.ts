@@ -100,6 +100,7 @@ export function timedSummary(given: readonly Sample[], baseline?: string) {
   function tableWithout(
     leftOut: readonly string[],
     isBrief: boolean,
+    explains = true,
   ): Omit<TextTable, 'title'> & { caption: string[] } {
     const outcomes = timedColumns(played, times, isBrief, shown).filter(
       ({ name }) => !leftOut.includes(name),
@@ -115,12 +116,12 @@ export function timedSummary(given: readonly Sample[], baseline?: string) {
       rows: played.map((row) => columns.map(({ cell }) => cell(row))),
       caption: [
         ...connectionSentences(groups.map(({ conditions }) => conditions)),
-        ...playedSentences(design),
-        ...consulSentences(played),
-        ...timedCaption(played, outcomes, answer.length > 0),
+        ...playedSentences(design, explains),
+        ...consulSentences(played, explains),
+        ...timedCaption(played, outcomes, answer.length > 0, explains),
         ...(hasSpeedUps
           ? [
-              `speed-up: ${timedBy} of ${[...baselines].join(' or ')} / ${hasViews ? 'that' : timedBy} of the row, under the same conditions. Its 95 % interval is adjusted for the number of such rows.`,
+              `speed-up: ${timedBy} of ${[...baselines].join(' or ')} / ${hasViews ? 'that' : timedBy} of the row${explains ? ', under the same conditions. Its 95 % interval is adjusted for the number of such rows' : ''}.`,
             ]
           : []),
       ],

@@ -67,6 +67,8 @@ export interface LiveSummary {
   readonly parts: readonly LivePart[];
   /** Sentences on what was played. */
   readonly setting: readonly string[];
+  /** The same for a short caption. */
+  readonly shortSetting: readonly string[];
 }
 
 /**
@@ -75,7 +77,7 @@ export interface LiveSummary {
  * @param isSorted whether to order them by their settings, and not as given
  */
 export function liveSummary(samples: readonly LiveSample[], isSorted = false): LiveSummary {
-  if (samples.length === 0) return { parts: [], setting: [] };
+  if (samples.length === 0) return { parts: [], setting: [], shortSetting: [] };
   const isNetwork = samples.every(({ conditions }) => conditions.isNetwork);
   const design = designOf(samples, isNetwork ? 'family' : 'graph');
   const [protocol] = [...design.variables, ...design.shared].filter(
@@ -92,7 +94,7 @@ export function liveSummary(samples: readonly LiveSample[], isSorted = false): L
       return { row: rowOf(sample, name, isLate), sample, shown: shownOf(sample) };
     });
   });
-  return { parts, setting: playedSentences(design) };
+  return { parts, setting: playedSentences(design), shortSetting: playedSentences(design, false) };
 }
 
 function shownOf(sample: LiveSample): OutcomeName[] {

@@ -6,7 +6,7 @@ import { lateText } from '../compare/late-runs.ts';
 import { notationOf, rateDigits } from '../compare/texts/amounts.ts';
 import type { TextTable } from '../compare/texts/index.ts';
 import { rangeText } from '../compare/texts/numbers.ts';
-import { headOf, meaningsOf } from '../compare/texts/timed-columns.ts';
+import { caveatsOf, headOf, meaningsOf } from '../compare/texts/timed-columns.ts';
 import {
   FEWEST_LIVE_RUNS,
   type LiveOutcome,
@@ -110,8 +110,15 @@ function latenessText(rows: readonly LiveRow[]): string {
   return `99 % of a host's timers fired at most ${mostOf(rows, 'latenessP99Ms')} late, and all at most ${mostOf(rows, 'latenessMaxMs')}`;
 }
 
-/** Says for each measurement where it ran, what was emulated and how well its hosts kept time. */
-export function hostSentences({ parts }: LiveSummary): string[] {
+/** Clocks that differ by more, in milliseconds, blur times more than the resolution of timers does. */
+const NOTABLE_CLOCKS_MS = 1;
+
+/**
+ * Says for each measurement where it ran, what was emulated and how well its hosts kept time.
+ *
+ * @param explains false: says nothing of clocks and timers that were good enough
+ */
+export function hostSentences({ parts }: LiveSummary, explains = true): string[] {
   const all = parts.map(({ row }) => row);
   const measurements = Map.groupBy(all, ({ measurement }) => measurement);
   const described = [...measurements].map(([measurement, rows]) => {
@@ -139,8 +146,14 @@ export function hostSentences({ parts }: LiveSummary): string[] {
     return [
       `${measurements.size > 1 ? `Measurement ${measurement} ran` : 'Measured'} on ${processes} host${processes === '1' ? '' : 's'}, with median one-way latencies of ${latencies.join(' and ')}.`,
       emulated.length > 0 ? `Emulated on top: ${emulated.join('; ')}.` : 'Nothing was emulated.',
-      `Clocks differed by at most ${mostOf(rows, 'clockUncertaintyMs')} after their correction.`,
-      ...(onTime.length === 0 ? [] : [`In the runs that kept time, ${latenessText(onTime)}.`]),
+      ...(explains || rows.some((row) => row.clockUncertaintyMs > NOTABLE_CLOCKS_MS)
+        ? [
+            `Clocks differed by at most ${mostOf(rows, 'clockUncertaintyMs')} after their correction.`,
+          ]
+        : []),
+      ...(!explains || onTime.length === 0
+        ? []
+        : [`In the runs that kept time, ${latenessText(onTime)}.`]),
     ].join(' ');
   });
   const hasDatagrams = all.some(({ outcomes }) => outcomes.datagrams_per_s?.measured);
@@ -159,11 +172,12 @@ const SHORT_MS = 10;
  * Says what was played where, and explains the tables.
  *
  * @param above the text before the tables, whose sentences are not repeated
+ * @param explains false: only what was played, and what the tables would mislead without
  */
-export function liveCaption(summary: LiveSummary, above = ''): string[] {
+export function liveCaption(summary: LiveSummary, above = '', explains = true): string[] {
   const said = above.replace(/\s+/g, ' ');
   const isNew = (text: string) => !said.includes(text);
-  const { parts, setting } = summary;
+  const { parts, setting, shortSetting } = summary;
   const rows = parts.filter(isPredicted).map(({ row }) => row);
   const isPart = parts.some(({ row, shown }) =>
     shown.some((name) => {
@@ -172,25 +186,33 @@ export function liveCaption(summary: LiveSummary, above = ''): string[] {
     }),
   );
   const columns = [
-    'Values are means over runs.',
-    parts.some(isPredicted) &&
+    explains && 'Values are means over runs.',
+    explains &&
+      parts.some(isPredicted) &&
       'predicted: the same runs in the event engine, with the latencies that each measured.',
-    rows.length > 0 && 'difference: measured - predicted; relative: as a share of predicted.',
+    explains &&
+      rows.length > 0 &&
+      'difference: measured - predicted; relative: as a share of predicted.',
     rows.some(({ outcomes }) => (outcomes.mean_ms?.predicted ?? SHORT_MS) < SHORT_MS) &&
       'The prediction leaves out the time that hosts take to handle messages, which can be most of a time of a few milliseconds.',
     rows.some(({ isLate }) => isLate) && LATE_DIFFERENCE,
-    rows.some(({ runs }) => runs >= FEWEST_LIVE_RUNS) &&
+    explains &&
+      rows.some(({ runs }) => runs >= FEWEST_LIVE_RUNS) &&
       "Each 95 % confidence interval (Welch's) is for further runs on the same hosts.",
     rows.some(({ runs }) => runs < FEWEST_LIVE_RUNS) &&
       `Intervals need at least ${FEWEST_LIVE_RUNS} runs in a table; without one, a difference may be chance.`,
     isPart && '(n of N): only n runs have a value, so there is no difference.',
   ];
+  const names = [...new Set(parts.flatMap(({ shown }) => shown))];
+  const isPartial = (share: OutcomeName) =>
+    parts.some(
+      ({ row: { outcomes } }) =>
+        Math.min(outcomes[share]?.measured ?? 1, outcomes[share]?.predicted ?? 1) < 1,
+    );
   return [
-    ...setting.filter(isNew),
-    ...hostSentences(summary),
-    meaningsOf([...new Set(parts.flatMap(({ shown }) => shown))])
-      .filter(isNew)
-      .join(' '),
+    ...(explains ? setting : shortSetting).filter(isNew),
+    ...hostSentences(summary, explains),
+    (explains ? meaningsOf(names) : caveatsOf(names, isPartial)).filter(isNew).join(' '),
     columns.filter(Boolean).join(' '),
   ].filter(Boolean);
 }

@@ -37,7 +37,7 @@ interface CompareFlags extends Omit<RunFlags, 'format'>, QuestionFlags, WrittenF
 /** Flags that apply to stored results. All others require new runs. */
 const OF_RESULTS = [
   ...['algorithm', 'baseline', 'format', 'graph', 'simulation', 'strategies'],
-  ...['protocols', 'saveLatency'],
+  ...['protocols', 'saveLatency', 'explain'],
   ...QUESTION,
   ...WRITTEN,
 ];
@@ -92,7 +92,7 @@ export function compareCommand(done: (code: number) => void): Command {
         const isAllLate = live !== undefined && samples.flatMap(withoutLate).length === 0;
         const storages = results.map(({ storage }) => storage);
         const comparison = isAllLate ? null : await answer(samples, flags, storages);
-        printComparison(comparison, flags.format, live);
+        printComparison(comparison, flags, live);
         await writeAsked(comparison, flags, storages, [], live);
         await writeLatency(flags.saveLatency, liveSamples);
         return failed === 0 ? 0 : 1;
@@ -125,7 +125,7 @@ function playAndCompare(
       const storage = await openStorage(flags.results ?? DEFAULT_RESULTS, process.env, { notice });
       const samples = simulations.flatMap(samplesPlayed);
       const comparison = await answer(samples, { ...flags, baseline }, [storage]);
-      printComparison(comparison, flags.format);
+      printComparison(comparison, flags);
       await writeAsked(comparison, flags, [storage], drawnSeed(simulations, flags));
     },
     (plans) => checkAnswerable(plans, flags),

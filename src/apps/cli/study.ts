@@ -6,7 +6,7 @@ import { WRITTEN, writtenOptions } from './compare/written.ts';
 import { createChoiceOption, formatExamples, RESULTS_FLAG } from './flags/flags.ts';
 import { openNamedCode } from './flags/named-code.ts';
 import { refuseElsewhere } from './flags/on-kubernetes-flags.ts';
-import { preparingOptions } from './flags/run-flags.ts';
+import { EXPLAIN_FLAG, preparingOptions } from './flags/run-flags.ts';
 import { personAtTerminal } from './generate/parameters.ts';
 import { whereOptions } from './run.ts';
 import { estimateStudy } from './study/estimate.ts';
@@ -34,6 +34,7 @@ export function studyCommand(done: (code: number) => void): Command {
     .addOption(
       createChoiceOption('--format <format>', 'output format', COMPARISON_FORMATS).default('table'),
     )
+    .option(...EXPLAIN_FLAG)
     .addHelpText(
       'after',
       formatExamples(

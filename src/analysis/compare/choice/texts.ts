@@ -6,7 +6,14 @@ import { aboutRuns } from '../texts/numbers.ts';
 import type { TextTable } from '../texts/text-table.ts';
 import { type Estimate, isDetection, type Statistic, statisticOf } from '../trend/statistic.ts';
 import { levelCell } from '../trend/variables.ts';
-import { definitionsOf, estimateText, FEW, nameText, placeText } from '../trend/words.ts';
+import {
+  cautionsOf,
+  definitionsOf,
+  estimateText,
+  FEW,
+  nameText,
+  placeText,
+} from '../trend/words.ts';
 import type { Alternative, Candidate, Choice } from './choice.ts';
 import { isAssuming } from './requirement.ts';
 
@@ -274,29 +281,42 @@ function verdictText({ isChosen, verdict, runsToDecide }: Candidate): string {
   return runsToDecide === null ? verdict : `${verdict} (${aboutRuns(runsToDecide)})`;
 }
 
-/** Says what the numbers and verdicts of a choice are. Its table and its figure both need this. */
-export function choiceCaption(choice: Choice, isOfFigure = false): string[] {
+/**
+ * Says what the numbers and verdicts of a choice are. Its table and its figure both need this.
+ *
+ * @param explains false: without definitions and methods
+ */
+export function choiceCaption(choice: Choice, isOfFigure = false, explains = true): string[] {
   const { requirements, cost, cases } = choice;
   const candidates = cases.flatMap((one) => one.candidates);
   const statistics = [cost, choice.outcome, ...requirements.map(({ statistic }) => statistic)];
   const runs = [...new Set(candidates.map((one) => one.cost.runs))].sort((a, b) => a - b);
   const assuming = requirements.filter(isAssuming).map(({ text }) => text);
+  const isUndecided = !isOfFigure && candidates.some(({ runsToDecide }) => runsToDecide !== null);
   return [
-    ...definitionsOf(...statistics),
-    `Each value is from ${runs.length > 1 ? `${runs[0]} to ` : ''}${runs.at(-1)} run${runs.at(-1) === 1 ? '' : 's'}. Its 95 % confidence interval, if it has one, is for further runs on the same graphs.`,
-    requirements.length > 0 &&
-      `${isOfFigure ? 'Verdicts are' : 'verdict:'} from one-sided tests${candidates.length > 1 ? `, adjusted for all ${candidates.length} candidates (Bonferroni)` : ''}. The probability of accepting any that fails a requirement is at most 5 %.${!isOfFigure && candidates.some(({ runsToDecide }) => runsToDecide !== null) ? ' In parentheses: the repetitions that would decide.' : ''}`,
+    ...(explains ? definitionsOf : cautionsOf)(...statistics),
+    `Each value is from ${runs.length > 1 ? `${runs[0]} to ` : ''}${runs.at(-1)} run${runs.at(-1) === 1 ? '' : 's'}. ${explains ? 'Its 95 % confidence interval, if it has one, is' : 'Intervals are'} for further runs on the same graphs.`,
+    !explains && isUndecided && 'After "undecided": the repetitions that would decide.',
+    explains &&
+      requirements.length > 0 &&
+      `${isOfFigure ? 'Verdicts are' : 'verdict:'} from one-sided tests${candidates.length > 1 ? `, adjusted for all ${candidates.length} candidates (Bonferroni)` : ''}. The probability of accepting any that fails a requirement is at most 5 %.${isUndecided ? ' In parentheses: the repetitions that would decide.' : ''}`,
     !isOfFigure &&
       isShortened(choice) &&
       'The table has the choice of each case, or else the nearest, and the cheapest undecided ones; --details shows all.',
-    assuming.length > 0 &&
+    !explains &&
+      assuming.length > 0 &&
+      `Verdicts on ${listText(assuming)} assume that no rare runs lie far beyond those seen.`,
+    explains &&
+      assuming.length > 0 &&
       `For ${listText(assuming)}, this assumes that no rare runs lie far beyond those seen. A limit on a quantile${candidates[0].isExchange === undefined ? '' : ` over runs, such as ${candidates[0].delivered === undefined ? 'all_dead_ms' : 'max_ms'}:p90,`} needs no assumption.`,
     requirements.some(({ statistic }) => statistic.kind === 'rate') &&
-      'A rate meets a limit if its one-sided Poisson bound does. That is widened if events come in clusters, but runs without events cannot show whether they do.',
+      (explains
+        ? 'A rate meets a limit if its one-sided Poisson bound does. That is widened if events come in clusters, but runs without events cannot show whether they do.'
+        : 'Runs without false alarms cannot show whether these come in bursts.'),
     statistics.some(isDetection) &&
       candidates.some(({ detected = 1 }) => detected < 1) &&
       'A run that missed a crash counts as infinitely slow.',
     requirements.some((one) => isAssuming(one) && one.statistic.outcome === 'delivered') &&
-      `The 5 % do not cover rare failures to deliver: if 1 run in ${10 * runs[0]} delivered nothing, ${runs[0]} run${runs[0] === 1 ? '' : 's'} would miss it 9 times in 10. A limit on converged covers them.`,
+      `${explains ? 'The 5 %' : 'Verdicts'} do not cover rare failures to deliver: if 1 run in ${10 * runs[0]} delivered nothing, ${runs[0]} run${runs[0] === 1 ? '' : 's'} would miss it 9 times in 10. A limit on converged covers them.`,
   ].filter((text) => text !== false);
 }

@@ -16,6 +16,16 @@ export function distinctEnds(ends: readonly string[]): string[] {
   return [...all];
 }
 
+/** Checks whether runs with this end stop when nodes agree, as a reader expects. */
+export function isAgreement(end: string): boolean {
+  return /^until all nodes (that are up )?agree$/.test(end);
+}
+
+/** Returns a sentence on when runs end, unless all end by agreement. */
+export function unusualEnds(ends: readonly string[]): string[] {
+  return ends.every(isAgreement) ? [] : [`Runs last ${endsText(ends)}.`];
+}
+
 /** Describes the ends of all rows as one sentence part, such as "until all nodes agree". */
 export function endsText(ends: readonly string[]): string {
   const all = distinctEnds(ends);

@@ -202,22 +202,29 @@ export function isSwim({ settings, timedKind }: PlayedRow): boolean {
   return timedKind?.views === 'full' && /(^|\+)swim$/.test(`${settings.protocol}`);
 }
 
-/** Returns the settings of swim in these rows under their names in Consul, in a sentence for each preset. */
-export function consulSentences(rows: readonly PlayedRow[]): string[] {
+/**
+ * Returns the settings of swim in these rows under their names in Consul, in a sentence for each preset.
+ *
+ * @param explains false: only for the presets of which a value was changed
+ */
+export function consulSentences(rows: readonly PlayedRow[], explains = true): string[] {
   const presets = Map.groupBy(rows.filter(isSwim), ({ settings }) => `${settings.preset ?? 'lan'}`);
-  return [...presets].map(([preset, some]) => {
+  return [...presets].flatMap(([preset, some]) => {
     const block = preset === 'wan' ? 'wan' : 'lan';
     const usual: Record<string, unknown> = SETTINGS.presets[block];
     const [named, others]: string[][] = [[], []];
+    let isChanged = false;
     for (const [name, declared] of Object.entries(SETTINGS.parameters)) {
       const values = [...new Set(some.map(({ parameterValues }) => `${parameterValues[name]}`))];
       const inConsul = /Consul: (\w+_\w+)/.exec(declared.description)?.[1];
       const own = usual[name] ?? declared.default;
       const text = declared.type === 'duration' ? settingAmount(Number(own), 'ms') : `${own}`;
+      const differs = values.some((value) => value !== text);
+      isChanged ||= differs;
       if (inConsul) named.push(`${inConsul} ${values.join(' or ')}`);
-      else if (values.some((value) => value !== text))
-        others.push(`${wordsOf(name, ' ')} ${values.join(' or ')}`);
+      else if (differs) others.push(`${wordsOf(name, ' ')} ${values.join(' or ')}`);
     }
+    if (!explains && !isChanged) return [];
     const fixed = others.length > 0 ? ` Consul has no setting for: ${others.join(', ')}.` : '';
     return `In Consul's words${presets.size > 1 ? `, preset ${preset}` : ''} (gossip_${block}): ${named.join(', ')}.${fixed}`;
   });

@@ -4,16 +4,23 @@ import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import { DIFFERENCE_LEVEL } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
 import { deliveredOf, hasRumors, stoppedOf } from '../summarize.ts';
-import { settingSentences } from '../trend/setting-sentences.ts';
+import { durationSentences, settingSentences } from '../trend/setting-sentences.ts';
 import { ratioCaption, trendCaption } from '../trend/texts.ts';
 import { designIn } from '../trend/variables.ts';
 import { measuredText } from './amounts.ts';
-import { cutOffSentences, endsText, limitHints, RUMOR_END, USUAL_END } from './ends.ts';
+import {
+  cutOffSentences,
+  endsText,
+  limitHints,
+  RUMOR_END,
+  USUAL_END,
+  unusualEnds,
+} from './ends.ts';
 import { consulSentences } from './membership.ts';
 import { createNames, listText, type Names } from './names.ts';
 import { alikeSentences, hasAlike, shareSentences } from './shares.ts';
 import { alarmColumns, type Detail, outcomesOf, rankedColumns } from './tables.ts';
-import { rankedText, timedCaption, viewsCaption } from './timed-columns.ts';
+import { caveatsOf, rankedText, timedCaption, viewsCaption } from './timed-columns.ts';
 
 /**
  * Returns limitations of a comparison: missing runs, runs that did not converge, unpaired runs, graphs with the same
@@ -135,12 +142,10 @@ function ofVersions(graphs: readonly ComparedGraph[]): string[] {
   ];
 }
 
-/** Returns when runs end. */
-function endOf(graphs: readonly ComparedGraph[]): string {
-  return endsText(
-    graphs.flatMap(({ conditions, rows }) =>
-      rows.map(({ rumor }) => conditions.fields.end ?? (rumor ? RUMOR_END : USUAL_END)),
-    ),
+/** Returns when the runs of each row end. */
+function endsOf(graphs: readonly ComparedGraph[]): string[] {
+  return graphs.flatMap(({ conditions, rows }) =>
+    rows.map(({ rumor }) => conditions.fields.end ?? (rumor ? RUMOR_END : USUAL_END)),
   );
 }
 
@@ -154,6 +159,50 @@ export function captionOf(comparison: Comparison, detail: Detail = 3): string[] 
       ? rankingCaption(comparison, detail)
       : [...viewsCaption(alarmColumns(comparison)), ...createNames(comparison).connections]),
   ];
+}
+
+/** Like `captionOf`, but says only what was played, and what the tables would mislead without. */
+export function shortCaption(comparison: Comparison, detail: Detail): string[] {
+  const { graphs, series, choice, trend, isRanked } = comparison;
+  const { parameters, conditions, connections } = createNames(comparison);
+  const rows = graphs.flatMap((graph) => graph.rows);
+  const { isTimed } = graphs[0].conditions;
+  const design = designIn(graphs);
+  const texts = [...connections];
+  if (choice || trend || isTimed) texts.push(...settingSentences(design, false));
+  else {
+    if (conditions !== '') texts.push(`Conditions: ${conditions}.`);
+    if (parameters !== '') texts.push(`Parameters of algorithms that use them: ${parameters}.`);
+    texts.push(...unusualEnds(endsOf(graphs)));
+  }
+  if (choice) {
+    const { cost, outcome, requirements } = choice;
+    texts.push(
+      ...choiceCaption(choice, false, false),
+      ...durationSentences(
+        [cost, outcome, ...requirements.map(({ statistic }) => statistic)],
+        design.placed.map(({ sample }) => sample),
+      ),
+    );
+  }
+  if (trend) texts.push(...trendCaption(trend, false), ...ratioCaption(trend, detail === 1, false));
+  if (!isRanked)
+    texts.push(
+      ...caveatsOf(
+        alarmColumns(comparison).map(({ name }) => name),
+        () => false,
+      ),
+    );
+  else if (isTimed)
+    texts.push(...timedCaption(rows, rankedColumns(graphs, detail), rows.length === 1, false));
+  else texts.push(...shareSentences(rows, false), ...alikeSentences(rows.filter(hasAlike)));
+  if (isRanked && rows.length > 1 && graphs.some(({ main }) => main))
+    texts.push(`Rows are ranked by ${headingsOf(graphs)}.`);
+  if (isRanked && series.length > 0)
+    texts.push(
+      'Over several graphs, intervals need at least 5 graphs, and assume that these are a random sample.',
+    );
+  return [...new Set(texts)];
 }
 
 /** Explains the columns of the tables of the ranking by rounds. */
@@ -226,7 +275,7 @@ function roundsCaption(graphs: readonly ComparedGraph[], detail: Detail): string
   const rows = graphs.flatMap((graph) => graph.rows);
   const texts: string[] = [];
   texts.push(
-    `rounds: mean number of rounds ${endOf(graphs)}.${detail < 3 || graphs.every(hasRumors) ? '' : ' SD: standard deviation of the rounds.'}`,
+    `rounds: mean number of rounds ${endsText(endsOf(graphs))}.${detail < 3 || graphs.every(hasRumors) ? '' : ' SD: standard deviation of the rounds.'}`,
   );
   const outcomes = graphs.map(outcomesOf);
   const rumor = outcomes.find((one) => one.rumor.length > 0)?.rumor;

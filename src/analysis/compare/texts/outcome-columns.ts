@@ -16,6 +16,8 @@ export interface OutcomeColumn {
   readonly head: string;
   /** A sentence that explains the column. */
   readonly caption: string;
+  /** Whether a row has no mean, since some of its runs never got that far. */
+  readonly isMissed?: boolean;
   /** Returns the mean of a row, or else its range, or "-". `nodes` is the size of its graph; null: unknown. */
   cell(row: SummarizedRow, nodes: number | null): string;
   /** Formats any mean of this outcome, with an interval if one is given. */
@@ -50,7 +52,10 @@ export function outcomeColumns(
       const column = columnOf(outcome);
       const isMissed = outcome.isNullable && rows.some((row) => column.cell(row, 1) === '-');
       const why = ' It is left out (-) if a run never gets that far.';
-      return [outcome.name, isMissed ? { ...column, caption: column.caption + why } : column];
+      return [
+        outcome.name,
+        isMissed ? { ...column, isMissed, caption: column.caption + why } : column,
+      ];
     }),
   );
 }

@@ -24,13 +24,17 @@ export function unconvergedText({
 export const unknownReach = (): string =>
   `From ${UNSEEN_NODE.toLocaleString('en-US')} nodes on, the stored share of nodes does not show one missed node, so it can be unknown whether a run reached all`;
 
-/** Explains the shares of runs in a table of these rows. */
-export function shareSentences(rows: readonly RunsSummary[]): string[] {
+/** Explains the shares of runs in a table of these rows; unless it `explains`, only why one is unknown. */
+export function shareSentences(rows: readonly RunsSummary[], explains = true): string[] {
   return [
-    rows.some(({ reachedAll }) => reachedAll !== undefined) &&
+    explains &&
+      rows.some(({ reachedAll }) => reachedAll !== undefined) &&
       'reached all: runs in which all nodes got the rumor.',
     rows.some(({ reachedAll }) => reachedAll === null) && `${unknownReach()}.`,
-    rows.some(({ reachedAll, runs, converged }) => reachedAll !== undefined || converged < runs) &&
+    explains &&
+      rows.some(
+        ({ reachedAll, runs, converged }) => reachedAll !== undefined || converged < runs,
+      ) &&
       'A share of runs has its exact 95 % confidence interval, in percent (Clopper and Pearson).',
   ].filter((text) => text !== false);
 }

@@ -135,6 +135,41 @@ export function meaningsOf(
   ].filter((text) => text !== false);
 }
 
+const RATES: readonly OutcomeName[] = ['false_suspicions', 'false_deaths', 'healthy_deaths'];
+
+/**
+ * Says what a reader must know of these outcomes even without their definitions: units, and what times leave out.
+ *
+ * @param isPartial whether the mean of a share is below 1 in some row
+ */
+export function caveatsOf(
+  names: readonly OutcomeName[],
+  isPartial: (share: OutcomeName) => boolean,
+): string[] {
+  const lacks = (share: OutcomeName) => names.includes(share) && isPartial(share);
+  const hasRates = RATES.some((name) => names.includes(name));
+  return [
+    lacks('delivered') && 'Times count only the nodes that got an item.',
+    lacks('detected') && 'Times leave out the crashes that did not get that far.',
+    hasRates && 'False alarms are per node and hour.',
+    names.includes('bytes_per_s') && 'Bytes are per node.',
+  ].filter((text) => text !== false);
+}
+
+/** Like `caveatsOf`, for the columns of a table of these rows. */
+function tableCaveats(rows: readonly PlayedRow[], columns: readonly TimedColumn[]): string[] {
+  const names = columns.map(({ name }) => name);
+  return [
+    ...caveatsOf(names, (share) => rows.some((row) => (knownMean(row, share).mean ?? 1) < 1)),
+    rows.some(isSwim) && "swim's member lists count uncompressed, unlike memberlist's.",
+    columns.includes(DEATHS_IN_A_RUN) &&
+      `Compare false deaths by ${DEATHS_IN_A_RUN.head}: rates fall with the length of a run.`,
+    names.includes('duplicates') &&
+      rows.some(isFirstApart) &&
+      'Duplicates of the first item stand apart from those of later ones.',
+  ].filter((text) => text !== false);
+}
+
 /** Explains the columns of membership among these. */
 export function viewsCaption(columns: readonly Pick<TimedColumn, 'name'>[]): string[] {
   const meanings = new Set(columns.map(({ name }) => OF_VIEWS[name]));
@@ -216,11 +251,13 @@ function isFirstApart({ outcomes }: PlayedRow): boolean {
  * Explains the columns of outcomes in a table of these rows.
  *
  * @param isAnswered whether sentences have said what the outcomes of membership are
+ * @param explains false: only what the numbers would mislead without
  */
 export function timedCaption(
   rows: readonly PlayedRow[],
   columns: readonly TimedColumn[],
   isAnswered = false,
+  explains = true,
 ): string[] {
   const has = (name: OutcomeName) => columns.some((column) => column.name === name);
   const means = rows.map((row) => knownMean(row, row.timedKind?.views ? 'bytes_per_s' : 'mean_ms'));
@@ -231,26 +268,31 @@ export function timedCaption(
     isCut('first_suspect_ms', 'first_dead_ms', 'all_dead_ms') && 'no crash got that far',
     isCut('agreed_ms') && disagreementText(cut('agreed_ms')),
   ].filter(Boolean);
-  const rates = ['false_suspicions', 'false_deaths', 'healthy_deaths'] as const;
+  const hasRates = RATES.some(has);
+  const further = ` for further runs${columns.some(({ hasWideOnly }) => hasWideOnly) ? `; values other than times ${hasRates ? 'and false alarms ' : ''}have it only if it exceeds ±${100 * NOTABLE} %` : ''}`;
   const lines = [
-    meaningsOf(
-      columns.map(({ name }) => name),
-      isAnswered ? [] : viewsCaption(columns),
-      rows.some(isSwim) &&
-        "swim's member lists (push_pull) are counted without compression, which makes them several times smaller in memberlist.",
-      rows.some(isFirstApart),
-    ),
+    !explains
+      ? []
+      : meaningsOf(
+          columns.map(({ name }) => name),
+          isAnswered ? [] : viewsCaption(columns),
+          rows.some(isSwim) &&
+            "swim's member lists (push_pull) are counted without compression, which makes them several times smaller in memberlist.",
+          rows.some(isFirstApart),
+        ),
     [
-      `Values are means over ${has('delivered') ? 'items and ' : ''}runs.`,
+      ...(explains
+        ? [`Values are means over ${has('delivered') ? 'items and ' : ''}runs.`]
+        : tableCaveats(rows, columns)),
       means.some(({ interval }) => interval !== null) &&
-        `±${rates.some(has) ? ' and (… to …)' : ''}: 95 % confidence interval for further runs${columns.some(({ hasWideOnly }) => hasWideOnly) ? `; values other than times ${rates.some(has) ? 'and false alarms ' : ''}have it only if it exceeds ±${100 * NOTABLE} %` : ''}.`,
+        `±${hasRates ? ' and (… to …)' : ''}: 95 % confidence interval${explains ? further : ''}.`,
       means.some(({ mean, interval }) => mean !== null && interval === null) &&
-        (rates.some(has)
+        (hasRates
           ? 'False alarms have a 95 % confidence interval; other values need at least 5 repetitions for one.'
           : 'Intervals need at least 5 repetitions.'),
-      rates.some((name) => has(name) && rows.some((row) => row.outcomes?.[name]?.events === 0)) &&
-        '"at most" falls with more repetitions, and holds unless false alarms come in rare bursts.',
-      isAnswered && rates.some(has) && !rows.every(isSteady) && UNSTEADY,
+      RATES.some((name) => has(name) && rows.some((row) => row.outcomes?.[name]?.events === 0)) &&
+        `"at most" ${explains ? 'falls with more repetitions, and ' : ''}holds unless false alarms come in rare bursts.`,
+      isAnswered && hasRates && !rows.every(isSteady) && UNSTEADY,
       rows.some((row) => row.outcomes?.mean_ms && knownMean(row, 'mean_ms').runs === 0) &&
         'There is no time (-) if no run delivered anything.',
       reasons.length > 0 &&

@@ -5,7 +5,7 @@ import { isSteady } from '../../results/faults.ts';
 import type { Conditions } from '../conditions.ts';
 import type { Sample } from '../samples.ts';
 import { settingAmount } from '../texts/amounts.ts';
-import { distinctEnds, USUAL_END } from '../texts/ends.ts';
+import { distinctEnds, isAgreement, USUAL_END } from '../texts/ends.ts';
 import { listText } from '../texts/names.ts';
 import { rangeText } from '../texts/numbers.ts';
 import type { Statistic } from './statistic.ts';
@@ -21,8 +21,12 @@ const UNSAID: Readonly<Record<string, unknown>> = {
   ...{ max_rounds: 10_000, jitter_ms: 0 },
 };
 
-/** Returns sentences on the graphs and the settings of a design, so that a caption can stand alone in a paper. */
-export function settingSentences(design: Design): string[] {
+/**
+ * Returns sentences on the graphs and the settings of a design, so that a caption can stand alone in a paper.
+ *
+ * @param explains false: without what the table shows, and what holds by default
+ */
+export function settingSentences(design: Design, explains = true): string[] {
   const { variables, placed } = design;
   const conditions = placed.map(({ sample }) => sample.conditions);
   const fixed = fixedOf(design);
@@ -32,15 +36,20 @@ export function settingSentences(design: Design): string[] {
   const isDrawnOnce = conditions.some(({ fields }) => 'seed of the start' in fields);
   const seeds = new Set(placed.map(({ sample }) => sample.seed));
   const seed = seeds.size === 1 && !seeds.has(null) ? [`seed ${[...seeds][0]}`] : [];
+  const graphs = describeGraphs(conditions);
+  const same = `Fixed: ${[...fixed.map(levelsOf), ...seed].join('; ')}.`;
+  const { isTimed } = conditions[0];
   return [
-    describeGraphs(conditions),
-    ...(varied.length === 0 ? [] : [`Varied: ${varied.map(levelsOf).join('; ')}.`]),
-    `Fixed: ${[...fixed.map(levelsOf), ...seed].join('; ')}.`,
-    ...(isDrawnOnce
-      ? ['The start is drawn once per graph and seed, and is the same in all its runs.']
-      : []),
-    ...(conditions[0].isTimed ? timedSentences(design) : [`Runs last ${widest.join('; or ')}.`]),
-  ];
+    explains && graphs,
+    explains && varied.length > 0 && `Varied: ${varied.map(levelsOf).join('; ')}.`,
+    explains ? same : `${graphs} ${same}`,
+    isDrawnOnce &&
+      (explains
+        ? 'The start is drawn once per graph and seed, and is the same in all its runs.'
+        : 'All runs with one graph and seed have the same start.'),
+    ...(isTimed ? timedSentences(design, explains) : []),
+    !isTimed && (explains || !ends.every(isAgreement)) && `Runs last ${widest.join('; or ')}.`,
+  ].filter((text) => text !== false);
 }
 
 /** Values that go without saying in time. A short caption names these settings only with other values. */
@@ -76,7 +85,7 @@ function fixedOf({ shared, placed }: Design): Variable[] {
 }
 
 /** Like `settingSentences`, but without parameters, for a table in time that has a column for each variable. */
-export function playedSentences(design: Design): string[] {
+export function playedSentences(design: Design, explains = true): string[] {
   const samples = design.placed.map(({ sample }) => sample);
   const fixed = fixedOf(design).filter((one) => isOfNetwork(one) || one.name in USUAL_IN_TIME);
   const seeds = new Set(samples.map(({ seed }) => seed));
@@ -88,22 +97,26 @@ export function playedSentences(design: Design): string[] {
   ];
   return [
     `${describeGraphs(samples.map(({ conditions }) => conditions))} ${capitalized(parts.join('; '))}.`,
-    ...timedSentences(design),
+    ...timedSentences(design, explains),
   ];
 }
 
 /** Names what differs without a column, and states the workloads, since these decide what bytes mean. */
-function timedSentences({ following, placed }: Design): string[] {
+function timedSentences({ variables, following, placed }: Design, explains: boolean): string[] {
   const labels = following.filter(({ name }) => !OF_WORKLOAD.test(name)).map(({ label }) => label);
   const kinds = Map.groupBy(
     placed.map(({ sample }) => sample),
     ({ timedKind: kind }) => (kind?.isBroadcast ? `${!kind.views} ${kind.isWithoutItems}` : ''),
   );
+  // A preset stands for many values, so nobody expects them to be the same.
+  const isExpected = !explains && variables.some(({ name }) => name === 'preset');
   return [
-    ...(labels.length === 0
+    ...(labels.length === 0 || isExpected
       ? []
       : [`Along with what is varied, these differ too: ${labels.join(', ')}.`]),
-    ...[...kinds].map(([kind, some]) => (kind ? broadcastText : exchangeText)(some)),
+    ...[...kinds].map(([kind, some]) =>
+      kind ? broadcastText(some, explains) : exchangeText(some, explains || kinds.size > 1),
+    ),
     ...(placed.some(({ sample }) => isUnsettled(sample))
       ? [
           `hyparview's nodes join during the warm-up. With much less than its default of ${hyparview.warmUp / 1000}s, the overlay may not have settled, and items can be late or lost without any fault.`,
@@ -137,7 +150,7 @@ function anyOf(values: readonly (string | number)[]): string {
   return [values.slice(0, -1).join(', '), values.at(-1)].filter(Boolean).join(' or ');
 }
 
-function broadcastText(samples: readonly Sample[]): string {
+function broadcastText(samples: readonly Sample[], explains: boolean): string {
   const said = (name: string, some = samples) => anyOf(valuesOf(some, name));
   const protocolsOf = (some: readonly Sample[]) => listText(valuesOf(some, 'protocol'));
   const { views, isWithoutItems } = samples[0].timedKind!;
@@ -159,10 +172,11 @@ function broadcastText(samples: readonly Sample[]): string {
       : ` (after a warm-up of ${said('warm_up_ms', whose ? warm : samples)}${whose})`;
   if (isWithoutItems)
     return `With ${protocolsOf(samples)}, ${peers}a run lasts ${said('max_duration_ms')}${warmUp}.`;
-  return `With ${protocolsOf(samples)}, ${peers}a run of ${said('max_duration_ms')}${warmUp} has ${items}. Bytes per second depend on this workload.`;
+  return `With ${protocolsOf(samples)}, ${peers}a run of ${said('max_duration_ms')}${warmUp} has ${items}.${explains ? ' Bytes per second depend on this workload.' : ''}`;
 }
 
-function exchangeText(samples: readonly Sample[]): string {
+/** @param explainsBytes whether to say why its bytes per item do not compete with those of a broadcast */
+function exchangeText(samples: readonly Sample[], explainsBytes: boolean): string {
   const said = (name: string) => anyOf(valuesOf(samples, name));
   const knows = samples.every(({ conditions }) => conditions.isNetwork)
     ? 'knows all others and '
@@ -186,7 +200,7 @@ function exchangeText(samples: readonly Sample[]): string {
       (name) => /^(pause_|churn_|restart_|crash_recover)/.test(name) && settings[name],
     ),
   );
-  return `With ${listText(valuesOf(samples, 'protocol'))}, each node ${knows}takes a turn every ${said('period_ms')}, and a run has one item, ${item}. It ends when the ${mayBeDown ? 'nodes that are up' : 'live nodes'} agree${joined}${isLate ? `, even before ${joined ? 'another' : 'a'} fault begins` : ''}, or else after ${said('max_duration_ms')}. Bytes per item count only until then; real nodes go on sending at their bytes per second.`;
+  return `With ${listText(valuesOf(samples, 'protocol'))}, each node ${knows}takes a turn every ${said('period_ms')}, and a run has one item, ${item}. It ends when the ${mayBeDown ? 'nodes that are up' : 'live nodes'} agree${joined}${isLate ? `, even before ${joined ? 'another' : 'a'} fault begins` : ''}, or else after ${said('max_duration_ms')}.${explainsBytes ? ' Bytes per item count only until then; real nodes go on sending at their bytes per second.' : ''}`;
 }
 
 /** What to say of rates unless `isSteady`. */

@@ -4,7 +4,7 @@ import type { TextTable } from '../texts/text-table.ts';
 import type { Degradation } from './robustness.ts';
 import type { Trend, TrendPoint } from './trend.ts';
 import { type Level, levelCell, levelText } from './variables.ts';
-import { capitalized, definitionsOf, endsOf, estimateText } from './words.ts';
+import { capitalized, cautionsOf, definitionsOf, endsOf, estimateText } from './words.ts';
 
 /** With more levels of `by` than this, a table has a row for each. */
 const MOST_COLUMNS = 5;
@@ -26,8 +26,12 @@ const INTERVALS = {
   rate: "Poisson's, widened if events come in clusters",
 };
 
-/** Says what the numbers of a trend are, and from which runs. Its table and its figure both need this. */
-export function trendCaption(trend: Trend): string[] {
+/**
+ * Says what the numbers of a trend are, and from which runs. Its table and its figure both need this.
+ *
+ * @param explains false: without definitions, methods and settings
+ */
+export function trendCaption(trend: Trend, explains = true): string[] {
   const { kind } = trend.statistic;
   const points = pointsIn(trend);
   const graphs = rangeText(points.map((point) => point.graphs));
@@ -36,15 +40,15 @@ export function trendCaption(trend: Trend): string[] {
     ({ value, interval, isAlike }) => value !== null && !interval && !isAlike,
   );
   return [
-    ...definitionsOf(trend.statistic),
+    ...(explains ? definitionsOf : cautionsOf)(trend.statistic),
     [
       `Each value is from ${runs} run${runs === '1' ? '' : 's'}${graphs === '1' ? '' : ` on ${graphs} graphs`}`,
       points.some(({ interval }) => interval !== null)
-        ? `, with its 95 % confidence interval (${INTERVALS[kind]}) for further runs on the same graph${graphs === '1' ? '' : 's'}.`
+        ? `, with its 95 % confidence interval${explains ? ` (${INTERVALS[kind]})` : ''} for further runs on the same graph${graphs === '1' ? '' : 's'}.`
         : '.',
       bare ? ' Values without an interval have too few runs for one.' : '',
     ].join(''),
-    ...trend.setting,
+    ...(explains ? trend.setting : []),
   ];
 }
 
@@ -96,12 +100,12 @@ function ratioOf(
 }
 
 /** Explains the column of ratios, if the table has it. */
-export function ratioCaption(trend: Trend, isNarrow = false): string[] {
+export function ratioCaption(trend: Trend, isNarrow = false, explains = true): string[] {
   const ratio = ratioOf(trend, isNarrow);
   const adjusted = " Its interval is Fieller's, adjusted for the number of ratios (Bonferroni).";
   return ratio === null
     ? []
-    : [`ratio: ${ratio}.${trend.statistic.kind === 'mean' ? adjusted : ''}`];
+    : [`ratio: ${ratio}.${explains && trend.statistic.kind === 'mean' ? adjusted : ''}`];
 }
 
 /** Without `by`, orders lines from the best to the worst. */

@@ -36,10 +36,22 @@ export function definitionsOf(...statistics: readonly Statistic[]): string[] {
           `${/_ms$|_per_s(_|$)/.test(outcome) ? outcome : capitalized(outcome.replaceAll('_', ' '))}${unit === RATE ? `, ${unit}` : ''}: ${definition}.`,
       ),
     ),
-    ...(named.some(({ outcome }) => /^bytes_per_s_push_pull$/.test(outcome))
-      ? ['Lists count without compression, so memberlist sends several times fewer of these bytes.']
-      : []),
+    ...compressionSentences(statistics),
   ];
+}
+
+/** Returns what a reader must know of statistics even without their definitions. */
+export function cautionsOf(...statistics: readonly Statistic[]): string[] {
+  return [
+    ...(statistics.some(({ unit }) => unit === RATE) ? [`False alarms are ${RATE}.`] : []),
+    ...compressionSentences(statistics),
+  ];
+}
+
+function compressionSentences(statistics: readonly Statistic[]): string[] {
+  return statistics.some(({ outcome }) => outcome === 'bytes_per_s_push_pull')
+    ? ['Lists count without compression, so memberlist sends several times fewer of these bytes.']
+    : [];
 }
 
 /** Returns "on ba with loss 0.1"; empty without levels. */

@@ -47,8 +47,16 @@ test('each run is predicted with the latencies that it measured, on top of the e
     assert.match(stdout, 'on 3 hosts, with median one-way latencies of 3 ms between them');
     assert.match(stdout, 'Emulated on top: latency 20ms.');
     assert.not.match(stdout, /Datagrams|late run|prediction leaves out/);
-    for (const text of ['With flood, each node has', 'delivered: share of', 'half, 99 %, last: '])
-      assert.is(stdout.split(text).length, 2, text);
+    assert.not.match(stdout, /delivered: |predicted: |timers fired/);
+    assert.match(stdout, /\n--explain defines the columns\.\n$/);
+    const explained = (await compare(folder, '--explain')).stdout;
+    for (const text of [
+      'With flood, each',
+      'delivered: share of',
+      'half, 99 %, last: ',
+      'timers fired',
+    ])
+      assert.is(explained.split(text).length, 2, text);
   }));
 
 test('very short times come with the reason why they differ from their prediction', () =>

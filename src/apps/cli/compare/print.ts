@@ -10,6 +10,7 @@ import {
   markdownTable,
   markdownText,
   problemsOf,
+  shortCaption,
   type TextTable,
   tablesOf,
 } from '../../../analysis/compare/texts/index.ts';
@@ -22,7 +23,7 @@ import {
 } from '../../../analysis/live/index.ts';
 import { liveJson, liveText, noticeLate } from '../run/live-answer.ts';
 import { forReader } from '../terminal/print.ts';
-import { fits, MEMBERSHIP_WIDTH, titledTable, wrap } from '../terminal/table.ts';
+import { fits, MEMBERSHIP_WIDTH, titledTable, withPointer, wrap } from '../terminal/table.ts';
 
 /** The output formats of a comparison. */
 export const COMPARISON_FORMATS = ['table', 'markdown', 'latex', 'csv', 'json'] as const;
@@ -32,18 +33,20 @@ export type ComparisonFormat = (typeof COMPARISON_FORMATS)[number];
  * Returns a comparison, followed by live runs beside their predictions.
  *
  * @param comparison null if all runs were late
+ * @param explains whether the captions of the format `table` also define the columns, as the others always do
  */
 export function answerText(
   comparison: Comparison | null,
   format: ComparisonFormat,
   live?: LiveSummary,
+  explains = false,
 ): string {
   if (format === 'json')
     return `${JSON.stringify({ ...comparison, ...(live && liveJson(live)) }, null, 2)}\n`;
   if (format === 'csv') return csvOf(comparison, live && [liveCells(live)]);
   const [ofComparison, ofLive] = TEXTS[format];
-  const above = comparison ? ofComparison(comparison) : '';
-  return [above, live && ofLive(live, above)].filter(Boolean).join('\n');
+  const above = comparison ? ofComparison(comparison, explains) : '';
+  return [above, live && ofLive(live, above, explains)].filter(Boolean).join('\n');
 }
 
 const notesOf = (live: LiveSummary) => [...liveCaption(live), ...lateSentences(live)];
@@ -51,13 +54,13 @@ const notesOf = (live: LiveSummary) => [...liveCaption(live), ...lateSentences(l
 const TEXTS: Record<
   'table' | 'markdown' | 'latex',
   [
-    ofComparison: (comparison: Comparison) => string,
-    ofLive: (live: LiveSummary, above: string) => string,
+    ofComparison: (comparison: Comparison, explains: boolean) => string,
+    ofLive: (live: LiveSummary, above: string, explains: boolean) => string,
   ]
 > = {
   table: [
-    (comparison) => `${comparisonText(comparison, process.stdout.columns)}\n`,
-    (live, above) => `${liveText(live, process.stdout.columns, above)}\n`,
+    (comparison, explains) => `${comparisonText(comparison, process.stdout.columns, explains)}\n`,
+    (live, above, explains) => `${liveText(live, process.stdout.columns, above, explains)}\n`,
   ],
   markdown: [
     markdownOf,
@@ -70,11 +73,11 @@ const TEXTS: Record<
 /** Prints what answerText returns. */
 export function printComparison(
   comparison: Comparison | null,
-  format: ComparisonFormat,
+  { format, explain = false }: { readonly format: ComparisonFormat; readonly explain?: boolean },
   live?: LiveSummary,
 ): void {
-  const text = answerText(comparison, format, live);
-  if (format === 'table') console.log(text.slice(0, -1));
+  const text = answerText(comparison, format, live, explain);
+  if (format === 'table') console.log(withPointer(text.slice(0, -1), explain));
   else process.stdout.write(forReader(text));
   if (live && format !== 'table') noticeLate(live);
 }
@@ -93,10 +96,17 @@ const LAYOUTS: readonly [detail: Detail, isNarrow: boolean][] = [
  * Formats a comparison for a terminal: the answer, one table per graph, and notes on the numbers.
  *
  * @param width the maximum length of a line in characters; wider tables are broken into more lines and fewer columns
+ * @param explains whether the notes also define the columns
  */
-export function comparisonText(comparison: Comparison, width = Number.POSITIVE_INFINITY): string {
+export function comparisonText(
+  comparison: Comparison,
+  width = Number.POSITIVE_INFINITY,
+  explains = false,
+): string {
   if (comparison.inTime) {
-    const [inRounds, inTime] = partsOf(comparison).map((part) => comparisonText(part, width));
+    const [inRounds, inTime] = partsOf(comparison).map((part) =>
+      comparisonText(part, width, explains),
+    );
     return `In rounds\n\n${inRounds}\n\nIn time\n\n${inTime}`;
   }
   const layoutOf = ([detail, isNarrow]: (typeof LAYOUTS)[number]) => {
@@ -114,7 +124,10 @@ export function comparisonText(comparison: Comparison, width = Number.POSITIVE_I
   return [
     lines(answerOf(comparison)),
     ...tables,
-    lines([...problemsOf(comparison), ...captionOf(comparison, detail)]),
+    lines([
+      ...problemsOf(comparison),
+      ...(explains ? captionOf : shortCaption)(comparison, detail),
+    ]),
   ].join('\n\n');
 }
 

@@ -25,10 +25,17 @@ export interface RunFlags extends SettingFlags, Reading {
   readonly trace?: string;
   readonly overlay?: string;
   readonly format: 'table' | 'json' | 'csv';
+  readonly explain?: boolean;
   readonly baseline?: string;
   readonly withMeasures?: readonly string[];
   readonly saveLatency?: string;
 }
+
+/** The flag of all commands whose tables have captions. Formats for papers have the definitions anyway. */
+export const EXPLAIN_FLAG = [
+  '--explain',
+  'with --format table, also define the columns and name the methods',
+] as const;
 
 /** Adds the options of RunFlags: the simulation, its preparation, and its results. */
 export function runOptions(
@@ -65,6 +72,7 @@ export function runOptions(
       ),
     )
     .addOption(createChoiceOption('--format <format>', 'output format', formats).default('table'))
+    .option(...EXPLAIN_FLAG)
     .option(
       '--baseline <a>',
       'algorithm that speed-ups are relative to (default: the one named default, or else the first)',

@@ -10,6 +10,7 @@ import type { Storage } from '../../../simulation/storage/index.ts';
 import { measureNames } from '../flags/measure-names.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { forReader, notice } from '../terminal/print.ts';
+import { withPointer } from '../terminal/table.ts';
 import { checkSaveLatency } from './live.ts';
 import {
   errorsText,
@@ -21,7 +22,8 @@ import {
 import { summaryTable } from './summary-table.ts';
 
 /** How to print the results of a command. */
-export interface AnswerSettings extends Pick<RunFlags, 'format' | 'jobs' | 'saveLatency'> {
+export interface AnswerSettings
+  extends Pick<RunFlags, 'format' | 'explain' | 'jobs' | 'saveLatency'> {
   /** The algorithm that the others are compared with. */
   readonly baseline: string;
   /** Whether a flag names it. Only then does a table in time have speed-ups. */
@@ -37,7 +39,7 @@ export interface AnswerSettings extends Pick<RunFlags, 'format' | 'jobs' | 'save
  */
 export function answerSettings(
   plans: readonly SimulationPlan[],
-  { format, jobs, baseline, withMeasures, saveLatency }: RunFlags,
+  { format, explain, jobs, baseline, withMeasures, saveLatency }: RunFlags,
 ): AnswerSettings {
   checkSaveLatency(
     saveLatency,
@@ -57,6 +59,7 @@ export function answerSettings(
   if (measures.length > 0) refuseSeveralParts(plans);
   return {
     format,
+    explain,
     jobs,
     saveLatency,
     baseline: baselineOf(plans, baseline),
@@ -88,7 +91,7 @@ export async function printAnswer(
   storage: Storage,
   signal?: AbortSignal,
 ): Promise<void> {
-  const { format, jobs, baseline, isBaselineNamed, measures } = settings;
+  const { format, explain = false, jobs, baseline, isBaselineNamed, measures } = settings;
   // Only runs in time load the code of their answers.
   const live = simulations.some(({ plan }) => plan.spec.live)
     ? await (await import('./live-answer.ts')).liveAnswer(storage, simulations, settings, signal)
@@ -129,21 +132,21 @@ export async function printAnswer(
     return;
   }
   const width = process.stdout.columns;
-  const texts = rows.length > 0 ? [summaryTable(rows, baseline, width, measured)] : [];
+  const texts = rows.length > 0 ? [summaryTable(rows, baseline, width, measured, explain)] : [];
   // Live runs have tables of their own, which lack only speed-ups.
   const shown = timed.filter((one) => isBaselineNamed || !one.timedKind?.isLive);
   const onTime = shown.filter((one) => withoutLate(one).length > 0);
   if (onTime.length > 0) {
     const { timedTable } = await import('./timed-table.ts');
-    texts.push(timedTable(onTime, isBaselineNamed ? baseline : undefined, width));
+    texts.push(timedTable(onTime, isBaselineNamed ? baseline : undefined, width, explain));
   }
-  if (live !== null) texts.push(...live.texts(width, texts.join(' ')));
+  if (live !== null) texts.push(...live.texts(width, texts.join(' '), explain));
   if (rows.length === 0 && measures.length > 0)
     texts.push(
       ...measureTables(measured, width ?? Number.POSITIVE_INFINITY),
-      ...measureMeanings(measured),
+      ...(explain ? measureMeanings(measured) : []),
     );
-  console.log(texts.join('\n\n'));
+  console.log(withPointer(texts.join('\n\n'), explain));
 }
 
 /** Maximum number of simulations that a message names. */

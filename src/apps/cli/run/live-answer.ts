@@ -35,8 +35,8 @@ export async function liveAnswer(
   if (format !== 'table') noticeLate(summary);
   return {
     json: liveJson(summary),
-    texts: (width: number, above: string) =>
-      samples.length > 0 ? [liveText(summary, width, above)] : [],
+    texts: (width: number, above: string, explains: boolean) =>
+      samples.length > 0 ? [liveText(summary, width, above, explains)] : [],
   };
 }
 
@@ -44,11 +44,13 @@ export async function liveAnswer(
  * Formats live runs beside their predictions. Tables that are wider than `width` get their intervals on further lines.
  *
  * @param above the text that is printed first, whose sentences the caption does not repeat
+ * @param explains whether the caption also defines the columns
  */
 export function liveText(
   summary: LiveSummary,
   width = Number.POSITIVE_INFINITY,
   above = '',
+  explains = false,
 ): string {
   const lines = (texts: readonly string[]) => texts.map((text) => wrap(text, width)).join('\n');
   const tables = liveTables(summary).map((given) => {
@@ -60,7 +62,7 @@ export function liveText(
     );
     return titledTable({ ...table, head, rows });
   });
-  return [...tables, lines(liveCaption(summary, above)), lines(lateSentences(summary))]
+  return [...tables, lines(liveCaption(summary, above, explains)), lines(lateSentences(summary))]
     .filter(Boolean)
     .join('\n\n');
 }

@@ -21,10 +21,11 @@ async function said(folder: string, ...args: string[]): Promise<string> {
 
 test('prints the measures of one graph as a sentence, and of several as columns', () =>
   inFolder(RINGS, async (folder) => {
-    const one = await said(folder, KARATE, ...MEASURED);
+    const one = await said(folder, KARATE, ...MEASURED, '--explain');
     assert.match(one, /^karate: diameter 5; density 0\.13904\.\ndiameter: longest distance/m);
     const [a, b] = Object.keys(RINGS).map((file) => join(folder, file));
     const several = await said(folder, a, b, ...MEASURED);
+    assert.not.match(several, 'longest distance');
     assert.match(several, /^graph .* diameter +density\n/);
     assert.match(several, /^a .* 4 +0\.25$/m);
     assert.match(several, /^b .* 6 +0\.18182$/m);

@@ -21,7 +21,7 @@ const tablesIn = (text) => text.split('\n\n').filter((part) => part.includes('â”
 const isNarrow = (table) => table.split('\n').every(({ length }) => length <= 120);
 
 test('one run of swim is answered in sentences, with the names that Consul has', () =>
-  played('--protocol swim --latency regions --crash 1@10s', async (text, compare) => {
+  played('--protocol swim --latency regions --crash 1@10s --explain', async (text, compare) => {
     assert.match(text, /^On average, a crashed node is suspected after .* by all nodes after/);
     // 5 runs of 70 s, in which one of 12 nodes is up for only 10 s: -ln(0.025) / 1.083.
     assert.match(text, 'in 1.1 node-hours: at most 3.5 false deaths per node and hour');
@@ -35,6 +35,16 @@ test('one run of swim is answered in sentences, with the names that Consul has',
     assert.match(head, /,ranked_by,.*,false_deaths_high,false_deaths_events,/);
     assert.match(row, ',all_dead_ms,');
   }));
+
+test('a short caption has the unit of false alarms, and the settings of swim only if one is changed', async () => {
+  await played('--protocol swim --preset lan,wan --duration 5s', (text) => {
+    assert.match(text, 'False alarms are per node and hour.');
+    assert.not.match(text, /Consul|these differ too/);
+  });
+  await played('--protocol swim --parameter suspicionMult=6 --duration 5s', (text) =>
+    assert.match(text, 'suspicion_mult 6'),
+  );
+});
 
 test('without a question, a line names the flags that ask one', () =>
   played('--protocol swim --preset local --duration 5s', (text) => {

@@ -44,7 +44,7 @@ const SENTENCES = {
   sameNodes: 'from the same informed nodes',
   newNode: 'each from a newly drawn informed node',
   fewRuns: 'Intervals need at least 5 repetitions.',
-  sample: 'applies to further graphs if these are a random sample',
+  sample: / to further graphs if these are a random sample/,
   fewGraphs: 'Their interval needs at least 5 graphs',
   sizes: 'If graphs differ in size',
   common: 'The speed-up over all graphs is the geometric mean',
@@ -54,7 +54,8 @@ const SENTENCES = {
   someLarge: 'so on graphs with at least 200 nodes about 1 %',
   agree: 'rounds until all nodes agree.',
   noSpreader: 'rounds until no node spreads the rumor.',
-  eachEnd: 'all nodes agree, or until no node spreads the rumor if nodes can lose interest.',
+  eachEnd:
+    'rounds until all nodes agree, or until no node spreads the rumor if nodes can lose interest.',
   residue: 'residue: share of nodes that never got the rumor.',
   messages: 'messages per node: all requests and replies',
   time: 'time: mean time until all nodes hold the final value',
@@ -70,6 +71,13 @@ type Sentence = keyof typeof SENTENCES;
 
 /** The sentences about the end of a run. Cases without one of them have `agree`. */
 const ENDS: readonly Sentence[] = ['agree', 'noSpreader', 'eachEnd', 'agreeUp', 'fixed'];
+
+/** The sentences that only --explain prints. */
+const DEFINITIONS: readonly Sentence[] = [
+  ...ENDS,
+  ...['t99', 'tolerance', 'speedUp', 'together', 'fewGraphs', 'common'],
+  ...['residue', 'messages', 'time', 'size', 'reached'],
+];
 
 /** Command lines with the exact set of sentences that apply to them. */
 const CASES: readonly (readonly [args: readonly string[], sentences: readonly Sentence[]])[] = [
@@ -198,22 +206,41 @@ for (const [args, sentences] of CASES) {
         : ['--repetitions', '5'];
       // The flag would override the seed in the file.
       const seed = args.includes('reseeded.yaml') ? [] : ['--seed', '9'];
-      const { code, stdout, stderr } = await gossip(
-        ...['run', ...paths, ...repetitions, ...seed, '--results', join(folder, 'results')],
-      );
-      assert.is(code, 0, stderr);
-      const caption = stdout.slice(stdout.indexOf('\n\n'));
+      async function check(flags: string[], expected: readonly Sentence[]): Promise<string> {
+        const { code, stdout, stderr } = await gossip(
+          ...[
+            'run',
+            ...paths,
+            ...repetitions,
+            ...seed,
+            '--results',
+            join(folder, 'results'),
+            ...flags,
+          ],
+        );
+        assert.is(code, 0, stderr);
+        const caption = stdout.slice(stdout.indexOf('\n\n'));
+        const said = Object.entries(SENTENCES).filter(([, sentence]) =>
+          typeof sentence === 'string' ? caption.includes(sentence) : sentence.test(caption),
+        );
+        assert.equal(
+          said.map(([key]) => key),
+          expected,
+          caption,
+        );
+        return caption;
+      }
       const expected = sentences.some((sentence) => ENDS.includes(sentence))
         ? sentences
         : [...sentences, 'agree'];
-      const said = Object.entries(SENTENCES).filter(([, sentence]) =>
-        typeof sentence === 'string' ? caption.includes(sentence) : sentence.test(caption),
+      assert.not.match(await check(['--explain'], expected), '--explain');
+      const short = await check(
+        [],
+        expected.filter((key) => !DEFINITIONS.includes(key)),
       );
-      assert.equal(
-        said.map(([key]) => key),
-        expected,
-        caption,
-      );
+      const isUsualEnd = expected.includes('agree') || expected.includes('agreeUp');
+      assert.is(short.includes('Runs last until'), !isUsualEnd, short);
+      assert.match(short, /\n--explain defines the columns\.\n$/);
     }));
 }
 

@@ -1,5 +1,10 @@
 import type { SummaryRow } from '../../../analysis/compare/index.ts';
-import { cutOffSentences, endsText, limitHints } from '../../../analysis/compare/texts/ends.ts';
+import {
+  cutOffSentences,
+  endsText,
+  limitHints,
+  unusualEnds,
+} from '../../../analysis/compare/texts/ends.ts';
 import { differingBehavior } from '../../../analysis/compare/texts/names.ts';
 import { isAlike } from '../../../analysis/compare/texts/numbers.ts';
 import { outcomeColumns } from '../../../analysis/compare/texts/outcome-columns.ts';
@@ -15,21 +20,29 @@ const MANY_NODES = 200;
 /** The names of random starts in rows. */
 const DRAWN_STARTS = ['random', 'random each run'];
 
-/** Returns sentences that explain the numbers of `gossip run`. Each applies to something that the table contains. */
-export function captionOf(rows: readonly SummaryRow[], baseline: string): string[] {
+/**
+ * Returns sentences on the numbers of `gossip run`. Each applies to something that the table contains.
+ *
+ * @param explains false: only what the numbers would mislead without
+ */
+export function captionOf(
+  rows: readonly SummaryRow[],
+  baseline: string,
+  explains: boolean,
+): string[] {
   const graphs = rows.filter(({ population }) => population === 'runs');
   const series = rows.filter(({ population }) => population === 'graphs');
   const compared = rows.filter(({ isBaseline }) => !isBaseline);
   return [
     ...connectionSentences(graphs),
-    columns(rows),
-    ...shareSentences(rows),
+    ...(explains ? [columns(rows)] : [...unusualEnds(rows.map(({ end }) => end)), ...gaps(rows)]),
+    ...shareSentences(rows, explains),
     ...alikeSentences(graphs.filter(({ interval }) => isAlike(interval))),
     ...cutOffSentences(graphs),
     ...limitHints(graphs),
-    ...speedUps(compared, rows, baseline),
+    ...speedUps(compared, rows, baseline, explains),
     ...intervals(graphs),
-    ...overGraphs(series),
+    ...overGraphs(series, explains),
     ...randomStarts(graphs),
     ...lateFaults(graphs),
     ...nearMeans(graphs),
@@ -52,16 +65,25 @@ function columns(rows: readonly SummaryRow[]): string {
     .join(' ');
 }
 
+/** Says why columns lack some means. */
+function gaps(rows: readonly SummaryRow[]): string[] {
+  return Object.values(outcomeColumns(rows))
+    .filter(({ isMissed }) => isMissed)
+    .map(({ head }) => `${head} is left out (-) if a run never gets that far.`);
+}
+
 function speedUps(
   compared: readonly SummaryRow[],
   rows: readonly SummaryRow[],
   baseline: string,
+  explains: boolean,
 ): string[] {
   if (compared.length === 0) return [];
   const hasRatio = ({ speedUp, ranges }: SummaryRow) => speedUp !== null || !!ranges?.speedUp;
   const texts: string[] = [];
-  if (compared.some(hasRatio)) {
-    const isSweep = compared.some(({ algorithm }) => algorithm === baseline);
+  // The head names only the algorithm, which in a sweep does not tell the baseline from other rows.
+  const isSweep = compared.some(({ algorithm }) => algorithm === baseline);
+  if (compared.some(hasRatio) && (explains || isSweep)) {
     const differing = differingBehavior(rows);
     const chosen = rows.flatMap((row) => {
       const behavior = differing.map((name) => `${name} ${row.behavior[name]}`);
@@ -69,7 +91,7 @@ function speedUps(
     });
     const parameters = isSweep ? [...new Set(chosen)].map((text) => ` with ${text}`) : [];
     texts.push(
-      `speed-up: mean rounds of ${baseline}${parameters.join(' or')} / mean rounds of the algorithm, for paired runs with the same random draws.`,
+      `speed-up: mean rounds of ${baseline}${parameters.join(' or')} / mean rounds of the algorithm${explains ? ', for paired runs with the same random draws' : ''}.`,
     );
   }
   if (compared.some(({ speedUp }) => speedUp?.isPaired === false)) {
@@ -77,7 +99,7 @@ function speedUps(
       `Runs with another seed than ${baseline} are not paired: they are compared as independent samples.`,
     );
   }
-  if (compared.filter(({ speedUp }) => speedUp?.interval).length > 1) {
+  if (explains && compared.filter(({ speedUp }) => speedUp?.interval).length > 1) {
     texts.push(
       'The intervals of speed-ups are adjusted for multiple comparisons: in 95 % of studies, all intervals of a graph contain the true speed-up.',
     );
@@ -110,15 +132,17 @@ function intervals(graphs: readonly SummaryRow[]): string[] {
   return texts;
 }
 
-function overGraphs(series: readonly SummaryRow[]): string[] {
+function overGraphs(series: readonly SummaryRow[], explains: boolean): string[] {
   const texts: string[] = [];
   const means = series.filter(({ meanRounds }) => meanRounds !== null);
-  if (means.some(({ interval }) => interval !== null)) {
+  if (!explains && series.some(({ interval, speedUp }) => interval || speedUp?.interval))
+    texts.push('Over all graphs, intervals apply to further graphs if these are a random sample.');
+  if (explains && means.some(({ interval }) => interval !== null)) {
     texts.push(
       "Over all graphs, rounds are the mean of the graphs' means. Their interval applies to further graphs if these are a random sample.",
     );
   }
-  if (means.some(({ interval }) => interval === null)) {
+  if (explains && means.some(({ interval }) => interval === null)) {
     texts.push(
       "Over all graphs, rounds are the mean of the graphs' means. Their interval needs at least 5 graphs.",
     );
@@ -127,7 +151,7 @@ function overGraphs(series: readonly SummaryRow[]): string[] {
     texts.push('If graphs differ in size, the row for all graphs has ranges instead of means.');
   }
   const compared = series.filter(({ isBaseline }) => !isBaseline);
-  if (compared.some(({ speedUp }) => speedUp !== null)) {
+  if (explains && compared.some(({ speedUp }) => speedUp !== null)) {
     texts.push(
       'The speed-up over all graphs is the geometric mean of their speed-ups. Its interval applies to further graphs if these are a random sample.',
     );

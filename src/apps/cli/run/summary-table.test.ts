@@ -46,11 +46,14 @@ test('explains the columns, the schedule and the intervals below the table', () 
 test('time and t99 keep their columns if a run misses a node, and the caption says why', () =>
   inFolder({}, async (folder) => {
     const rumor = [KARATE, '--schedule', 'asynchronous', '--start', 'source'];
-    const why = 'It is left out (-) if a run never gets that far.';
+    const why = 'is left out (-) if a run never gets that far.';
     const crashed = await said(folder, ...rumor, '--crash', '0.05@3');
     assert.match(crashed, /\) +time +t99 .*\n.*\n.*\) +- +- /);
-    assert.match(crashed, `a round is a unit of time. ${why}`);
-    assert.match(crashed, `99 % of nodes hold the final value. ${why}`);
+    assert.match(crashed, `\ntime ${why}`);
+    assert.match(crashed, `\nt99 ${why}`);
+    const explained = await said(folder, ...rumor, '--crash', '0.05@3', '--explain');
+    assert.match(explained, `a round is a unit of time. It ${why}`);
+    assert.match(explained, `99 % of nodes hold the final value. It ${why}`);
     const lost = await said(
       folder,
       ...rumor,
@@ -93,7 +96,7 @@ test('names the baseline in the head, and uses the first combination of a sweep'
     assert.match(out, 'mean rounds of weighted_factor with factor=1.5 favor=inside / mean rounds');
 
     const chosen = ['--algorithm', 'default,default_memory', '--baseline', 'default_memory'];
-    const other = await said(folder, KARATE, '--repetitions', '5', ...chosen);
+    const other = await said(folder, KARATE, '--repetitions', '5', ...chosen, '--explain');
     assert.match(other, /speed-up over default_memory\n/);
     assert.match(other, 'mean rounds of default_memory / mean rounds');
     const json = JSON.parse(

@@ -49,18 +49,20 @@ const IDENTITY: readonly Column[] = [
 const SIMULATION: Column = { head: 'simulation', cell: ({ simulation }) => simulation };
 
 /**
- * Formats the rows of `gossip run` as a table with a caption that explains its numbers.
+ * Formats the rows of `gossip run` as a table with a caption.
  *
  * @param baseline the algorithm that the others are compared with
  * @param width the width of the terminal in characters; a wider table is broken into more lines and fewer columns
  * @param measured the measures of the graphs: a sentence for one graph, columns for several, or a separate table if the
  * columns do not fit
+ * @param explains whether the caption also defines the columns
  */
 export function summaryTable(
   rows: readonly SummaryRow[],
   baseline: string,
   width = Number.POSITIVE_INFINITY,
   measured: MeasuredGraphs = { measures: [], findings: new Map() },
+  explains = false,
 ): string {
   const numbers = numbersOf(rows, baseline);
   const isSeveral = measured.findings.size > 1;
@@ -71,8 +73,8 @@ export function summaryTable(
   const caption = [
     ...shared,
     ...(isSeveral ? [] : measureLine(measured)),
-    ...measureMeanings(measured),
-    ...captionOf(rows, baseline),
+    ...(explains ? measureMeanings(measured) : []),
+    ...captionOf(rows, baseline, explains),
   ];
   const tables = [table, ...(isSeveral && !isBeside ? measureTables(measured, width) : [])];
   return [...tables, caption.map((line) => wrap(line, width)).join('\n')].join('\n\n');

@@ -30,19 +30,25 @@ const QUESTIONS =
 const USUAL_WIDTH = 100;
 
 /**
- * Formats samples in time as a table, with a caption that says what was played and explains the numbers.
+ * Formats samples in time as a table, with a caption that says what was played.
  *
  * @param baseline the algorithm or protocol that the others are compared with; absent: the table has no speed-ups
  * @param width the width of the terminal in characters; a wider table loses intervals, and then columns
+ * @param explains whether the caption also defines the columns
  */
-export function timedTable(samples: readonly Sample[], baseline?: string, width?: number): string {
+export function timedTable(
+  samples: readonly Sample[],
+  baseline?: string,
+  width?: number,
+  explains = false,
+): string {
   const { answer, tableWithout } = timedSummary(samples, baseline);
   const hasViews = samples.some(({ timedKind }) => timedKind?.views);
   const tried = hasViews
     ? MEMBERSHIP_LAYOUTS
     : LAYOUTS.slice(0, width === undefined ? 2 : undefined);
   const layouts = tried.map(({ isBrief, isNarrow, leftOut }) => {
-    const { head, rows, isNumber, caption } = tableWithout(leftOut, isBrief);
+    const { head, rows, isNumber, caption } = tableWithout(leftOut, isBrief, explains);
     const table = plainTable(
       head.map((text) => (isNarrow ? text.replace(/(?<=^\w+) (?=[a-z])|(?=\/item)/, '\n') : text)),
       isNarrow

@@ -37,6 +37,7 @@ export interface StudyFlags extends WhereFlags, QuestionFlags, WrittenFlags {
   readonly sample?: number;
   readonly jobs: number;
   readonly format: ComparisonFormat;
+  readonly explain?: boolean;
 }
 
 /** Runs what is missing of a study, prints its results, and returns the exit code. */
@@ -174,16 +175,19 @@ async function printStudy(
   { baseline, measures, storage }: Asked,
   flags: StudyFlags,
 ): Promise<Comparison> {
-  const { format, jobs } = flags;
+  const { format, explain, jobs } = flags;
   const samples = simulations.flatMap(samplesPlayed);
   const comparison = await answer(samples, { ...flags, baseline }, [storage]);
-  printComparison(comparison, format);
+  printComparison(comparison, flags);
   if (measures.length === 0) return comparison;
   if (format === 'table') {
     const plans = simulations.map(({ plan }) => plan);
     const measured = await measureGraphs(plans, measures, { jobs, notice });
     const width = process.stdout.columns ?? Number.POSITIVE_INFINITY;
-    const texts = [...measureTables(measured, width), ...measureMeanings(measured)];
+    const texts = [
+      ...measureTables(measured, width),
+      ...(explain ? measureMeanings(measured) : []),
+    ];
     console.log(`\n${texts.join('\n\n')}`);
   } else notice('the measures of graphs are printed only with --format table');
   return comparison;

@@ -47,6 +47,11 @@ export function titledTable({ title, head, rows, isNumber }: TextTable): string 
   return `${title}\n\n${plainTable(head, rows, alignment)}`;
 }
 
+/** Ends tables and their captions with a line on --explain, unless that flag is given. */
+export function withPointer(text: string, explains: boolean): string {
+  return explains ? text : `${text}\n--explain defines the columns.`;
+}
+
 /** Returns whether no line of a table is longer than `width` characters. */
 export function fits(table: string, width: number): boolean {
   return table.split('\n').every((line) => line.length <= width);

@@ -1,0 +1,60 @@
+import { join } from 'node:path';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { gossip, inFolder, KARATE } from '../command.fixture.ts';
+
+const FEW = '--repetitions 5 --seed 1 --jobs 1';
+const POINTER = /\n--explain defines the columns\.\n$/;
+const FLOOD = '--nodes 20 --protocol flood,gossipsub --peers 4 --items 2 --warm-up 3s';
+
+async function printed(...args: string[]): Promise<string> {
+  const { code, stdout, stderr } = await gossip(...args);
+  assert.is(code, 0, stderr);
+  return stdout;
+}
+
+const tablesIn = (text: string) => text.split('\n\n').filter((part) => part.includes('─'));
+
+/** Command lines, with what their short caption must say, and what only --explain says. */
+const CASES = [
+  ['compare KARATE --algorithm default,default_memory', /seed of the start 1/, /^p: p-value/m],
+  ['compare KARATE --until fixed=3', /^Runs last until the fixed end/m, /^rounds: mean/m],
+  ['compare KARATE --loss 0,0.2', /seed 1\.\n.*from 5 runs.*\nratio: /s, /Student's t/],
+  ['compare KARATE --fan-out 1,2 --require rounds<=9', /no rare runs/, /Bonferroni/],
+  [`compare ${FLOOD} --partition 0.5@0s-60s`, /Times count only the nodes/, /^delivered: /m],
+  [`run ${FLOOD} --partition 0.5@0s-60s`, /Times count only the nodes/, /^delivered: /m],
+  [`run ${FLOOD}`, /^Bytes are per node\. ±: 95 % confidence interval\.$/m, /transport headers/],
+] as const;
+
+for (const [line, kept, defined] of CASES) {
+  test(`${line} keeps its caveats, and leaves definitions to --explain`, () =>
+    inFolder({}, async (folder) => {
+      const words = `${line} ${FEW}`.split(' ').map((word) => (word === 'KARATE' ? KARATE : word));
+      const short = await printed(...words, '--results', folder);
+      const explained = await printed(...words, '--results', folder, '--explain');
+      assert.match(short, kept);
+      assert.match(short, POINTER);
+      assert.not.match(short, defined);
+      assert.match(explained, defined);
+      assert.not.match(explained, POINTER);
+      assert.equal(tablesIn(short), tablesIn(explained));
+    }));
+}
+
+test('a study and its stored results take --explain, and Markdown has definitions without it', () =>
+  inFolder(
+    {
+      'study.yaml': `graphs: ${JSON.stringify(KARATE)}\nrepetitions: 5\n`,
+    },
+    async (folder) => {
+      const results = join(folder, 'results');
+      const study = ['study', join(folder, 'study.yaml'), '--results', results];
+      for (const command of [study, ['compare', results]]) {
+        assert.match(await printed(...command), POINTER);
+        assert.match(await printed(...command, '--explain'), 'rounds: mean number');
+        assert.match(await printed(...command, '--format', 'markdown'), 'rounds: mean number');
+      }
+    },
+  ));
+
+test.run();
