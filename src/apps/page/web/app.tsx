@@ -23,6 +23,7 @@ import { showTitle } from './title.ts';
 const VIEWS: Readonly<Record<ViewName, PageView>> = {
   simulations: part(() => import('./views/simulations/index.tsx')),
   run: part(() => import('./views/run/index.tsx')),
+  time: part(() => import('./views/time/index.tsx')),
   compare: part(() => import('./views/compare/index.tsx')),
   trend: part(() => import('./views/trend/index.tsx')),
   start: part(() => import('./views/start/index.tsx')),
@@ -32,6 +33,7 @@ const VIEWS: Readonly<Record<ViewName, PageView>> = {
 const TITLES: Readonly<Record<ViewName, string>> = {
   simulations: '',
   run: 'Run',
+  time: 'Run in time',
   compare: 'Compare',
   trend: 'Outcome by setting',
   start: 'New simulation',

@@ -153,6 +153,7 @@ function recordingOf(
     isOver,
   );
   const kinds = workload.kind === 'exchanges' ? EXCHANGE_KINDS : (timedProtocol!.kinds ?? ['item']);
+  recording.isRunning = !isOver;
   recording.messages!.kindNames = [...kinds];
   recording.network = create(RecordedNetworkSchema, {
     names: Array.from({ length: graph.nodeCount }, (_, node) => names?.[node] ?? `${node}`),

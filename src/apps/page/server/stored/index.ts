@@ -95,7 +95,7 @@ export function openStoredReader(options: StoredReaderOptions): StoredReader {
       measureGraph: measureGraph(find, graphOf, analyzer),
       listStrategies: listStrategies(strategies, notice),
       getTimedSimulation: getTimedSimulation(find, rowsOf),
-      getRecording: getRecording(storage, find, graphOf, prepareRuns),
+      getRecording: getRecording(storage, find, rowsOf, graphOf, prepareRuns),
     },
     openRun: createOpenRun(storage, find, graphOf, prepareRuns),
     preview: createPreviewGraph(analyzer),

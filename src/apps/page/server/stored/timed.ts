@@ -14,8 +14,7 @@ import type {
 import { createCache } from '../../../../base/runtime/cache.ts';
 import { createFactList, onHosts } from '../../../../engine/live/trace.ts';
 import { hasFullViews } from '../../../../model/protocols/timed-protocol.ts';
-import { readRow } from '../../../../simulation/index.ts';
-import { runsPerBlockOf, timedKindOf } from '../../../../simulation/plan/index.ts';
+import { timedKindOf } from '../../../../simulation/plan/index.ts';
 import type { RunOutcome } from '../../../../simulation/record/outcomes.ts';
 import { outcomesOf } from '../../../../simulation/record/record-of.ts';
 import { openTrace } from '../../../../simulation/run/live.ts';
@@ -74,6 +73,7 @@ const MOST_MEMBERS = 3000;
 export function getRecording(
   storage: Storage,
   find: FindSimulation,
+  rowsOf: RowsOf,
   graphOf: GraphOf,
   prepareRuns: PrepareRuns,
 ) {
@@ -91,8 +91,11 @@ export function getRecording(
   ): Promise<Recording> {
     const manifest = simulation.manifest!;
     const place = placeOf(simulation, asked);
-    const row = await readRow(storage, place, runsPerBlockOf(manifest));
-    if (row === null) throw impossible(`${described(asked)} is not finished yet`);
+    const rows = await allOf(rowsOf(simulation, asked.graph));
+    const row = rows.find(
+      ({ execution, run }) => execution === asked.execution && run === asked.run,
+    );
+    if (row === undefined) throw impossible(`${described(asked)} is not finished yet`);
     const graph = await graphOf(simulation, asked.graph);
     const setup = await prepareRuns(simulation, graph, asked.execution);
     if ('problem' in setup)

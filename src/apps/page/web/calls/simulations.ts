@@ -10,8 +10,8 @@ export interface Stored {
   readonly simulations: readonly Simulation[];
   /** Messages about folders that could not be read. */
   readonly problems: readonly string[];
-  /** Number of simulations in time, which the server leaves out. */
-  readonly inTime: number;
+  /** The simulations in time, which are not among `simulations`. */
+  readonly timed: readonly Simulation[];
   /** Whether all simulations are loaded. */
   readonly isComplete: boolean;
   readonly error: string | undefined;
@@ -20,7 +20,7 @@ export interface Stored {
 const NOTHING: Stored = {
   simulations: [],
   problems: [],
-  inTime: 0,
+  timed: [],
   isComplete: false,
   error: undefined,
 };
@@ -50,7 +50,7 @@ export function useSimulations(): Stored {
           ...read,
           simulations: [...read.simulations, ...page.simulations],
           problems: [...read.problems, ...page.problems],
-          inTime: read.inTime + page.inTime,
+          timed: [...read.timed, ...page.timed],
           isComplete: pageToken === '',
         };
         const now = read;

@@ -75,3 +75,10 @@ export function createCameraLink(): CameraLink {
     },
   };
 }
+
+/** The buttons that zoom: the key for `moveCamera`, the sign, and the name. */
+export const ZOOMS = [
+  ['+', '+', 'Zoom in'],
+  ['-', '−', 'Zoom out'],
+  ['0', 'Reset', 'Reset zoom'],
+] as const;

@@ -13,13 +13,14 @@ import { Jobs } from './jobs.tsx';
 import { facetsOf, filtered } from './rows.ts';
 import { MOST_IN_TREND } from './selection.ts';
 import { SimulationTable } from './table.tsx';
+import { TimedSimulations } from './timed.tsx';
 import { Welcome } from './welcome.tsx';
 import './simulations.css';
 
 /** The overview: running simulations, the latest answers, and all stored simulations. */
 const Simulations: PageView = ({ params }) => {
   const jobs = useJobs();
-  const { simulations, problems, inTime, isComplete, error } = useSimulations();
+  const { simulations, problems, timed, isComplete, error } = useSimulations();
   const filter = params.get('filter') ?? '';
   const chosen = params.getAll('with');
   // Running simulations are listed as jobs.
@@ -45,7 +46,7 @@ const Simulations: PageView = ({ params }) => {
       ? counted(stored.length, 'simulation')
       : `${count(found.length)} of ${counted(stored.length, 'simulation')}`;
   const played = found.flatMap(({ folder, finished }) => (finished > 0 ? folder : [])).sort();
-  const isEmpty = isComplete && simulations.length === 0 && jobs.length === 0;
+  const isEmpty = isComplete && simulations.length + timed.length === 0 && jobs.length === 0;
   return (
     <div class="overview">
       <h1 class="unseen">Overview</h1>
@@ -56,14 +57,9 @@ const Simulations: PageView = ({ params }) => {
         </p>
       )}
       <Problems problems={problems} />
-      {inTime > 0 && (
-        <p class="notice">
-          This page does not show {counted(inTime, 'simulation')} in time: use{' '}
-          <code>gossip results</code> or <code>gossip compare</code>.
-        </p>
-      )}
       {isEmpty && <Welcome />}
       {isComplete && <Answers groups={groups} />}
+      {timed.length > 0 && <TimedSimulations simulations={timed} />}
       {simulations.length > 0 && (
         <section class="stored" aria-labelledby="stored">
           <h2 id="stored">Simulations</h2>

@@ -1,0 +1,109 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { Recording } from '../../../../base/gen/gossip/v1/recording_pb.ts';
+import type {
+  GetRecordingRequestSchema,
+  GetTimedSimulationResponse,
+  TimedSummary,
+} from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import type { Titled } from '../simulation-titles.ts';
+import { useClient } from './client.ts';
+import { errorText, useRequest } from './use-request.ts';
+
+/** An execution on a graph of a simulation in time. */
+export interface TimedExecution extends Titled {
+  readonly folder: string;
+  readonly about: GetTimedSimulationResponse;
+  readonly summary: TimedSummary;
+}
+
+/** The state of a request whose previous answer stays until the next one has come. */
+interface Lasting<T> {
+  readonly value: T | undefined;
+  readonly error: string | undefined;
+  readonly isPending: boolean;
+}
+
+function useLasting<T>(
+  ask: (signal: AbortSignal) => Promise<T>,
+  about: readonly unknown[],
+): Lasting<T> {
+  const { value, error, isPending } = useRequest(ask, about);
+  const last = useRef(value);
+  if (!isPending) last.current = value;
+  return { value: last.current, error, isPending };
+}
+
+/** Loads the executions of simulations in time, again when `version` changes. Only the first must exist. */
+export function useExecutions(
+  folders: readonly string[],
+  version: string,
+): Lasting<TimedExecution[]> {
+  const client = useClient();
+  return useLasting(
+    async (signal) => {
+      const calls = folders.map((folder) => client.getTimedSimulation({ folder }, { signal }));
+      const [answers] = await Promise.all([Promise.allSettled(calls), calls[0]]);
+      return answers.flatMap((answer) => {
+        if (answer.status === 'rejected') return [];
+        const about = answer.value;
+        return about.summaries.map((summary) => ({
+          ...{ ...about.simulation!, about, summary },
+          ...{ fields: summary.fields, graphs: [summary.graph] },
+        }));
+      });
+    },
+    [client, folders.join('/'), version],
+  );
+}
+
+/** Time between an answer about a live run that goes on and the next request, in milliseconds. */
+const POLL = 500;
+
+/** A recording to load, and its title. */
+export interface Wanted {
+  readonly label: string;
+  readonly request: Omit<MessageInitShape<typeof GetRecordingRequestSchema>, '$typeName'>;
+}
+
+/**
+ * Loads a recording, and follows it while it grows. That beside it shows the same item, and waits for a live run to end.
+ * Without `first`, nothing is loaded.
+ */
+export function useRecordings(
+  first: Wanted | undefined,
+  second: Wanted | undefined,
+): Lasting<{
+  sides: { label: string; recording: Recording }[];
+  subject: string;
+  problem?: string;
+}> {
+  const client = useClient();
+  const [polls, setPolls] = useState(0);
+  const subject = JSON.stringify([first?.request, second?.request]);
+  const answer = useLasting(
+    async (signal) => {
+      if (first === undefined) return undefined;
+      const load = async ({ label, request }: Wanted, item = request.item) => {
+        const { recording } = await client.getRecording({ ...request, item }, { signal });
+        return { label, recording: recording! };
+      };
+      const one = await load(first);
+      const { item, isRunning } = one.recording;
+      if (second === undefined || isRunning)
+        return { sides: [one], subject: `${subject} ${isRunning}` };
+      return load(second, item).then(
+        (other) => ({ sides: [one, other], subject }),
+        (error) => ({ sides: [one], subject, problem: `${second.label}: ${errorText(error)}` }),
+      );
+    },
+    [client, subject, first?.label, second?.label, polls],
+  );
+  const isRunning = answer.value?.sides[0].recording.isRunning;
+  useEffect(() => {
+    if (!isRunning) return;
+    const timer = setTimeout(() => setPolls((count) => count + 1), POLL);
+    return () => clearTimeout(timer);
+  }, [answer.value]);
+  return { ...answer, isPending: answer.isPending && !isRunning };
+}

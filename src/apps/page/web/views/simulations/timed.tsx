@@ -1,0 +1,93 @@
+import './timed.css';
+import { useState } from 'preact/hooks';
+import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { type TimedExecution, useExecutions } from '../../calls/timed.ts';
+import { count } from '../../format.ts';
+import { placeLink } from '../../place.ts';
+import { titlesOf, titleText } from '../../simulation-titles.ts';
+import { Heads, Scroll } from '../../table.tsx';
+import { OUTCOME_WORDS, outcomeText } from '../time/outcomes.ts';
+
+/** Number of simulations that are shown at first, and that each press of the button adds. */
+const PAGE = 12;
+const COLUMNS = ['delivered', 'max_ms', 'all_dead_ms', 'bytes_per_s'];
+
+/** The simulations in time, the latest first, with a table for each graph. */
+export function TimedSimulations({ simulations }: { simulations: readonly Simulation[] }) {
+  const [most, setMost] = useState(PAGE);
+  const shown = simulations
+    .toSorted((one, other) => other.timestamp.localeCompare(one.timestamp))
+    .slice(0, most);
+  const { value = [], error } = useExecutions(
+    shown.map(({ folder }) => folder),
+    shown.map(({ finished }) => finished).join(),
+  );
+  return (
+    <section class="stored timed" aria-labelledby="timed">
+      <h2 id="timed">Simulations in time</h2>
+      <p class="quiet">
+        Select one to watch its messages. The numbers are means over its runs, and times count only
+        the nodes that got an item. For intervals and rankings, use <code>gossip compare</code>.
+      </p>
+      {error !== undefined && <p class="notice wrong">{error}</p>}
+      {[...Map.groupBy(value, ({ summary }) => summary.graph)].map(([graph, some]) => (
+        <Executions key={graph} graph={graph} executions={some} />
+      ))}
+      {simulations.length > most && (
+        <button type="button" onClick={() => setMost(most + PAGE)}>
+          Show more of {count(simulations.length)}
+        </button>
+      )}
+    </section>
+  );
+}
+
+function Executions({
+  graph,
+  executions,
+}: {
+  graph: string;
+  executions: readonly TimedExecution[];
+}) {
+  const titles = titlesOf(executions);
+  const columns = COLUMNS.filter((name) =>
+    executions.some(({ summary }) => name in summary.outcomes),
+  );
+  return (
+    <Scroll label={`On ${graph}`}>
+      <table>
+        <thead>
+          <tr>
+            <Heads names={[`On ${graph}`]} />
+            <Heads names={[...columns.map((name) => OUTCOME_WORDS[name][0]), 'Runs']} isNumber />
+          </tr>
+        </thead>
+        <tbody>
+          {executions.map(({ folder, about, summary: { execution, runs, outcomes } }, at) => (
+            <tr key={`${folder} ${execution}`}>
+              <th scope="row">
+                {runs === 0 ? (
+                  titleText(titles[at])
+                ) : (
+                  <a href={placeLink('time', { simulation: folder, graph, execution })}>
+                    {titleText(titles[at])}
+                  </a>
+                )}
+              </th>
+              {columns.map((name) => (
+                <td key={name} class="number">
+                  {outcomeText(outcomes, name)}
+                </td>
+              ))}
+              <td class="number">
+                {runs < about.repetitions
+                  ? `${count(runs)} of ${count(about.repetitions)}`
+                  : count(runs)}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </Scroll>
+  );
+}

@@ -1,0 +1,125 @@
+/** What nodes believe of one node, the subject, over time. Times are milliseconds since the recording began. */
+import { CRASHED, type Scene } from './scene.ts';
+
+/** The values of RecordedBeliefs.changes. */
+export const [ALIVE, SUSPECT, DEAD, UNKNOWN] = [0, 1, 2, 3];
+
+/** A change of what a node believes of the subject, or of whether that counts because the node is up. */
+interface Turn {
+  readonly time: number;
+  readonly node: number;
+  readonly belief: number;
+  /** Whether the belief has changed. */
+  readonly isNew: boolean;
+  /** By belief, how many nodes that are up hold it afterwards. */
+  readonly counts: readonly number[];
+}
+
+/** The beliefs about a subject. */
+export interface Reputation {
+  /** By node, what it believes at first. */
+  readonly first: Uint8Array;
+  /** The first has only the counts at the beginning. */
+  readonly turns: readonly Turn[];
+}
+
+/** Returns the beliefs about a node. The recording must have beliefs. */
+export function reputationOf({ recording, names }: Scene, subject: number): Reputation {
+  const { hasFullViews, joiners, changes } = recording.beliefs!;
+  const { times, nodes, peers, values } = changes!;
+  const outages = recording.outages!;
+  const isKnown = hasFullViews && !joiners.includes(subject);
+  const first = new Uint8Array(names.length).fill(isKnown ? ALIVE : UNKNOWN);
+  for (const node of joiners) first[node] = UNKNOWN;
+  const held = first.slice();
+  const isUp = new Uint8Array(names.length).fill(1);
+  const counts = [0, 0, 0, 0];
+  for (const [node, belief] of held.entries()) if (node !== subject) counts[belief]++;
+
+  const events = [
+    ...outages.times.map((time, at) => ({
+      ...{ time, node: outages.nodes[at], belief: null },
+      up: +(outages.values[at] !== CRASHED),
+    })),
+    ...times.flatMap((time, at) =>
+      peers[at] === subject || peers[at] === nodes[at]
+        ? { time, node: nodes[at], belief: values[at], up: null }
+        : [],
+    ),
+  ].sort((one, other) => one.time - other.time);
+  const turns: Turn[] = [
+    { time: -Infinity, node: subject, belief: ALIVE, isNew: false, counts: [...counts] },
+  ];
+  for (const { time, node, belief, up } of events) {
+    if (node === subject) continue;
+    const isNew = belief !== null && belief !== held[node];
+    counts[held[node]] -= isUp[node];
+    held[node] = belief ?? held[node];
+    isUp[node] = up ?? isUp[node];
+    counts[held[node]] += isUp[node];
+    turns.push({ time, node, belief: held[node], isNew, counts: [...counts] });
+  }
+  return { first, turns };
+}
+
+/** Returns the nodes worth a look: those that crash, and then those that others doubt, the most doubted first. */
+export function notableNodes({ recording }: Scene): number[] {
+  const { changes, joiners } = recording.beliefs!;
+  const outages = recording.outages!;
+  const doubts = new Map<number, number>();
+  for (const [at, peer] of changes!.peers.entries()) {
+    const belief = changes!.values[at];
+    if (belief === SUSPECT || belief === DEAD) doubts.set(peer, (doubts.get(peer) ?? 0) + 1);
+  }
+  const down = outages.nodes.filter((_, at) => outages.values[at] > 0 && outages.times[at] >= 0);
+  const doubted = [...doubts].sort(([, one], [, other]) => other - one).map(([node]) => node);
+  return [...new Set([...down, ...doubted, ...joiners])];
+}
+
+/** Something that happened to a subject, or to what others believe of it. */
+export interface Milestone {
+  readonly time: number;
+  readonly what:
+    | 'crashes'
+    | 'pauses'
+    | 'is up'
+    | 'suspected'
+    | 'declared dead'
+    | 'dropped by all'
+    | 'trusted';
+  /** Who was the first to suspect it or declare it dead. */
+  readonly by?: number;
+  /** The time since its crash, if it is down. */
+  readonly sinceCrash?: number;
+}
+
+/** Returns the milestones of a subject in the order of time. */
+export function milestonesOf(
+  { recording }: Scene,
+  subject: number,
+  { turns }: Reputation,
+): Milestone[] {
+  const { times, nodes, values } = recording.outages!;
+  const own = times.flatMap((time, at): Milestone[] =>
+    nodes[at] === subject && time >= 0
+      ? [{ time, what: (['is up', 'pauses', 'crashes'] as const)[values[at]] }]
+      : [],
+  );
+  const doubts = (counts: readonly number[]) => counts[SUSPECT] + counts[DEAD];
+  const listed = (counts: readonly number[]) => counts[ALIVE] + counts[SUSPECT];
+  const ofOthers = turns.slice(1).flatMap(({ time, node: by, counts, isNew }, at): Milestone[] => {
+    const before = turns[at].counts;
+    const latest = own.findLast((one) => one.time <= time);
+    const base = { time, ...(latest?.what === 'crashes' && { sinceCrash: time - latest.time }) };
+    const found: Milestone[] = [];
+    if (isNew && doubts(before) === 0 && counts[SUSPECT] > 0)
+      found.push({ ...base, by, what: 'suspected' });
+    if (isNew && before[DEAD] === 0 && counts[DEAD] > 0)
+      found.push({ ...base, by, what: 'declared dead' });
+    if (listed(before) > 0 && listed(counts) === 0) found.push({ ...base, what: 'dropped by all' });
+    if (doubts(before) > 0 && doubts(counts) === 0 && listed(counts) > 0)
+      found.push({ time, what: 'trusted' });
+    return time < 0 ? [] : found;
+  });
+  return [...own, ...ofOthers].sort((one, other) => one.time - other.time);
+}

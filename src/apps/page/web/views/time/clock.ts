@@ -1,0 +1,106 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { isTaken, type KeyGroup, useKeyDown, useKeyHelp } from '../../keys.ts';
+
+/** The present of a figure, in milliseconds since its recordings began. */
+export interface Clock {
+  readonly time: number;
+  readonly length: number;
+  readonly isPlaying: boolean;
+  /** Recorded time for each real time, and its choices. */
+  readonly speed: number;
+  readonly speeds: readonly number[];
+  setSpeed(speed: number): void;
+  toggle(): void;
+  /** Pauses at a time. */
+  goTo(time: number): void;
+  /** Pauses a number of steps further. */
+  step(steps: number): void;
+}
+
+const SPEEDS = [1e-5, 1e-4, 1e-3, 1 / 300, 0.01, 1 / 30, 0.1, 1 / 3, 1, 3, 10, 30, 100, 1e3, 1e4];
+/** By default, playing takes at most this long, in milliseconds. */
+const USUAL = 20_000;
+const STEPS = 100;
+
+const KEYS: KeyGroup = {
+  title: 'Run in time',
+  keys: [
+    ['Space', 'play or pause'],
+    ['← →', 'a hundredth of the time back or forward; with Shift, a tenth'],
+    ['Home End', 'beginning, end'],
+  ],
+};
+
+/**
+ * Returns a clock that the keyboard controls too.
+ *
+ * @param wanted the time to show; null: it plays from the beginning, or with reduced motion shows the end
+ * @param subject it begins anew when this changes
+ * @param isGrowing whether `length` follows a live run, which it then plays in real time
+ */
+export function useClock(
+  length: number,
+  wanted: number | null,
+  subject: unknown,
+  isGrowing: boolean,
+): Clock {
+  const [state, setState] = useState({ time: wanted ?? 0, isPlaying: false });
+  const [chosen, setSpeed] = useState<number | null>(null);
+  const fitting = SPEEDS.find((speed) => length / speed <= USUAL) ?? 1;
+  const usual = isGrowing ? 1 : fitting;
+  const speeds = SPEEDS.filter(
+    (speed) => speed === 1 || (speed >= usual / 40 && speed <= usual * 11),
+  );
+  const speed = chosen !== null && speeds.includes(chosen) ? chosen : usual;
+  const latest = useRef({ length, speed, isGrowing });
+  latest.current = { length, speed, isGrowing };
+
+  const goTo = (time: number) =>
+    setState({ time: Math.max(0, Math.min(length, time)), isPlaying: false });
+  useEffect(() => {
+    if (wanted !== null) goTo(wanted);
+  }, [wanted]);
+  useEffect(() => {
+    if (wanted !== null) return;
+    if (matchMedia('(prefers-reduced-motion: reduce)').matches) goTo(length);
+    else setState({ time: isGrowing ? Math.max(0, length - 1000) : 0, isPlaying: true });
+  }, [subject]);
+  useEffect(() => {
+    if (!state.isPlaying) return;
+    let before: number | undefined;
+    let frame = requestAnimationFrame(function advance(now) {
+      const { length, speed, isGrowing } = latest.current;
+      // A hidden tab gets no frames, and must not jump when it is back.
+      const passed = Math.min(isGrowing ? Infinity : 250, now - (before ?? now)) * speed;
+      before = now;
+      setState((was) => {
+        const time = Math.min(length, was.time + passed);
+        return was.isPlaying ? { time, isPlaying: isGrowing || time < length } : was;
+      });
+      frame = requestAnimationFrame(advance);
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [state.isPlaying]);
+
+  const time = Math.min(state.time, length);
+  const clock: Clock = {
+    ...{ time, length, isPlaying: state.isPlaying, speed, speeds, setSpeed, goTo },
+    toggle: () =>
+      setState({ time: time < length || isGrowing ? time : 0, isPlaying: !state.isPlaying }),
+    step: (steps) => goTo(time + (steps * length) / STEPS),
+  };
+  useKeyHelp(KEYS);
+  useKeyDown((event) => {
+    const { key, shiftKey, target } = event;
+    const isOnTrack = target instanceof Element && target.matches('.track input');
+    const isPress = key === ' ' && target instanceof Element && target.matches('button, summary');
+    if ((isTaken(event) && !isOnTrack) || isPress) return;
+    if (key === ' ') clock.toggle();
+    else if (key === 'Home' || key === 'End') goTo(key === 'End' ? length : 0);
+    else if (key === 'ArrowLeft' || key === 'ArrowRight')
+      clock.step((key === 'ArrowLeft' ? -1 : 1) * (shiftKey ? 10 : 1));
+    else return;
+    event.preventDefault();
+  });
+  return clock;
+}

@@ -1,0 +1,101 @@
+import type { Recording } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+import { count } from '../../format.ts';
+import { OUTCOME_WORDS, outcomeText } from './outcomes.ts';
+import { timeText } from './words.ts';
+
+/** A value of a menu, and its text. */
+export type Option = readonly [value: string, text: string];
+
+interface MenuProps {
+  readonly label: string;
+  readonly value: string;
+  readonly options: readonly Option[];
+  readonly onChoose: (value: string) => void;
+}
+
+/** A labeled menu; nothing if there is no choice. */
+export function Menu({ label, value, options, onChoose }: MenuProps) {
+  if (options.length < 2) return null;
+  return (
+    <label>
+      {label}
+      <select value={value} onChange={(event) => onChoose(event.currentTarget.value)}>
+        {options.map(([one, text]) => (
+          <option key={one} value={one}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** Maximum number of entries of a menu of numbers. The URL takes any. */
+const MOST = 200;
+
+/** Returns the options for the numbers from 1 to `last`; of many, the first ones and those that are `kept`. */
+export function numbered(
+  last: number,
+  kept: readonly number[],
+  textOf: (number: number) => string,
+): Option[] {
+  const first = Array.from({ length: Math.min(MOST, last) }, (_, at) => at + 1);
+  const all = new Set([...first, ...kept.filter((number) => number >= 1 && number <= last)]);
+  return [...all].map((number) => [`${number}`, textOf(number)]);
+}
+
+/** Returns the options for what a recording shows: the whole run, or an item. */
+export function itemOptions({ items, item, isRunning }: Recording): Option[] {
+  const slowest =
+    1 + items.reduce((worst, { last }, at) => (last > items[worst].last ? at : worst), 0);
+  const options = numbered(items.length, [item, slowest], (number) => {
+    const { receivers, reached, last } = items[number - 1];
+    const notes = [
+      timeText(last),
+      reached < receivers && `${count(receivers - reached)} missed`,
+      number === slowest && items.length > 1 && 'slowest',
+    ];
+    return isRunning ? `item ${number}` : `item ${number}: ${notes.filter(Boolean).join(', ')}`;
+  });
+  return [['0', 'the whole run'], ...options];
+}
+
+/** The outcomes of the whole runs. */
+export function Outcomes({ sides }: { sides: readonly { label: string; recording: Recording }[] }) {
+  const all = sides.map(({ recording }) => recording.outcomes);
+  const names = Object.keys(OUTCOME_WORDS).filter((name) => all.some((one) => name in one));
+  if (names.length === 0) return null;
+  return (
+    <table class="outcomes">
+      <caption class="caption">
+        The whole run{sides[0].recording.items.length > 1 && ', with means over its items'}
+      </caption>
+      {sides.length > 1 && (
+        <thead>
+          <tr>
+            <td />
+            {sides.map(({ label }, side) => (
+              <th key={side} scope="col" class={`number side side-${side}`} title={label}>
+                {sides[0].recording.isLive && !sides[1].recording.isLive
+                  ? ['measured', 'simulated'][side]
+                  : ['first', 'second'][side]}
+              </th>
+            ))}
+          </tr>
+        </thead>
+      )}
+      <tbody>
+        {names.map((name) => (
+          <tr key={name}>
+            <th scope="row">{OUTCOME_WORDS[name][0]}</th>
+            {all.map((outcomes, side) => (
+              <td key={side} class="number">
+                {outcomeText(outcomes, name)}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,257 @@
+/** Draws a moment of a recording on two canvases: below, what changes rarely; above, nodes and messages. */
+import { MessageFate } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+import { resolveColor, seriesStyle } from '../../charts/colors.ts';
+import { shortName } from '../../graph/names.ts';
+import type { Guide } from './arrangement.ts';
+import { STATES } from './progress.ts';
+import { pathTo, type Scene } from './scene.ts';
+
+/** What a reader has switched off: these names, and "kind NAME" for a kind of messages. */
+export type Hidden = ReadonlySet<'duplicates' | 'tree' | 'edges' | 'graph' | `kind ${string}`>;
+
+/** The places of a scene on a canvas, in pixels. */
+export interface Projection {
+  readonly x: Float32Array;
+  readonly y: Float32Array;
+  readonly guides: readonly Guide[];
+  /** The radius of a node. */
+  readonly radius: number;
+}
+
+/** What to draw. */
+export interface Moment {
+  readonly scene: Scene;
+  /** Milliseconds since the recording began. */
+  readonly time: number;
+  /** By node, an index into STATES. */
+  readonly states: Uint8Array;
+  /** The number of entries of `scene.flying`. */
+  readonly flying: number;
+  readonly hidden: Hidden;
+  readonly selected: number | null;
+}
+
+type Context = CanvasRenderingContext2D;
+const TOKENS = ['ground', 'text', 'quiet', 'line', 'edge', ...STATES] as const;
+type Palette = Readonly<Record<(typeof TOKENS)[number], string>> & {
+  readonly kinds: readonly string[];
+  readonly font: string;
+};
+
+/** Returns the color of a kind of messages, by its index. The first is that of news, since it has the items. */
+export function kindColor(kind: number): string {
+  return seriesStyle([2, 1, 3, 4, 0, 7, 5, 6][kind % 8]).color;
+}
+
+/** Resolves the colors of the current theme. */
+export function paletteNow(): Palette {
+  const colors = TOKENS.map((token) => [token, resolveColor(`var(--${token})`)]);
+  const kinds = Array.from({ length: 8 }, (_, kind) => resolveColor(kindColor(kind)));
+  return { ...Object.fromEntries(colors), kinds, font: getComputedStyle(document.body).fontFamily };
+}
+
+function stroke(context: Context, color: string, width: number, alpha = 1): void {
+  context.strokeStyle = color;
+  context.lineWidth = width;
+  context.globalAlpha = alpha;
+  context.stroke();
+  context.globalAlpha = 1;
+}
+
+function fill(context: Context, color: string): void {
+  context.fillStyle = color;
+  context.fill();
+}
+
+function addLine(context: Context, { x, y }: Projection, from: number, to: number): void {
+  context.moveTo(x[from], y[from]);
+  context.lineTo(x[to], y[to]);
+}
+
+function addDisc(context: Context, x: number, y: number, radius: number): void {
+  // So small a square looks the same, and is much faster.
+  if (radius < 1.8) return void context.rect(x - radius, y - radius, 2 * radius, 2 * radius);
+  context.moveTo(x + radius, y);
+  context.arc(x, y, radius, 0, 2 * Math.PI);
+}
+
+function addCross(context: Context, x: number, y: number, size: number): void {
+  context.moveTo(x - size, y - size);
+  context.lineTo(x + size, y + size);
+  context.moveTo(x - size, y + size);
+  context.lineTo(x + size, y - size);
+}
+
+/** The more lines, the paler they are. */
+const alphaOf = (lines: number) => Math.min(0.7, Math.max(0.04, 7 / Math.sqrt(lines)));
+
+/** Draws the guides, the edges of the graph, and those that the protocol names. */
+export function drawBelow(
+  context: Context,
+  at: Projection,
+  { scene, time, hidden }: Moment,
+  palette: Palette,
+): void {
+  context.beginPath();
+  for (const { x, y, radius } of at.guides) addDisc(context, x, y, radius);
+  stroke(context, palette.line, 1);
+  const { sources, targets } = scene.recording.network!;
+  if (!hidden.has('graph')) {
+    context.beginPath();
+    for (let edge = 0; edge < sources.length; edge++)
+      addLine(context, at, sources[edge], targets[edge]);
+    stroke(context, palette.edge, 1, alphaOf(sources.length) / 2);
+  }
+  if (hidden.has('edges')) return;
+  const { nodes, peers, from, until } = scene.edges;
+  const outages = scene.outagesAt(time);
+  let lines = 0;
+  context.beginPath();
+  for (let edge = 0; edge < nodes.length; edge++) {
+    if (from[edge] > time || until[edge] <= time || outages[nodes[edge]] > 0) continue;
+    addLine(context, at, nodes[edge], peers[edge]);
+    lines++;
+  }
+  stroke(context, palette.edge, 1, alphaOf(2 * lines));
+}
+
+/** Draws the tree, the nodes, the messages, and the path to the selected node. */
+export function drawAbove(
+  context: Context,
+  at: Projection,
+  moment: Moment,
+  palette: Palette,
+): void {
+  const { scene, time, hidden, selected } = moment;
+  const { hops } = scene.recording;
+  if (!hidden.has('tree')) {
+    context.beginPath();
+    for (let index = 0; index < hops.length && hops[index].time <= time; index++) {
+      const { before, node } = hops[index];
+      if (before !== undefined) addLine(context, at, hops[before].node, node);
+    }
+    stroke(context, palette.heard, 1.25, alphaOf(hops.length) * (selected === null ? 1 : 0.5));
+  }
+  const path = selected === null ? [] : pathTo(scene, selected).map(({ node }) => node);
+  context.beginPath();
+  for (let index = 1; index < path.length; index++)
+    addLine(context, at, path[index - 1], path[index]);
+  stroke(context, palette.ground, 6);
+  stroke(context, palette.text, 2.5);
+  drawNodes(context, at, moment, palette);
+  drawMessages(context, at, moment, palette);
+
+  context.font = `600 12px ${palette.font}`;
+  context.textAlign = 'center';
+  for (const { x, y, radius, label } of at.guides)
+    drawLabel(context, label, x, y - radius - 5, palette.quiet, palette);
+  const sources = hops[1]?.isSource ? [] : hops.slice(0, 1).map(({ node }) => node);
+  for (const node of new Set([...sources, ...path, ...(selected === null ? [] : [selected])])) {
+    const reach = at.radius + 4;
+    context.beginPath();
+    addDisc(context, at.x[node], at.y[node], reach);
+    if (node === selected || sources.includes(node)) stroke(context, palette.text, 2);
+    const name = shortName(scene.names[node]);
+    const label = sources.includes(node) ? `source ${name}` : name;
+    drawLabel(context, label, at.x[node], at.y[node] + reach + 14, palette.text, palette);
+  }
+}
+
+function drawLabel(
+  context: Context,
+  text: string,
+  x: number,
+  y: number,
+  color: string,
+  { ground }: Palette,
+): void {
+  context.lineJoin = 'round';
+  context.lineWidth = 4;
+  context.strokeStyle = ground;
+  context.strokeText(text, x, y);
+  context.fillStyle = color;
+  context.fillText(text, x, y);
+}
+
+function drawNodes(
+  context: Context,
+  { x, y, radius }: Projection,
+  moment: Moment,
+  palette: Palette,
+): void {
+  const { scene, time, states } = moment;
+  const outages = scene.outagesAt(time);
+  for (const [state, token] of STATES.entries()) {
+    context.beginPath();
+    for (let node = 0; node < states.length; node++) {
+      if (states[node] === state && outages[node] === 0) addDisc(context, x[node], y[node], radius);
+    }
+    const isHollow = token === 'unheard' && radius >= 3;
+    fill(context, isHollow ? palette.ground : palette[token]);
+    if (radius >= 3) stroke(context, isHollow ? palette.edge : palette.ground, isHollow ? 1.5 : 1);
+  }
+  context.beginPath();
+  for (let node = 0; node < states.length; node++) {
+    if (outages[node] > 0) addCross(context, x[node], y[node], Math.max(3, 0.8 * radius));
+  }
+  stroke(context, palette.text, 2);
+}
+
+/** By fate, the size of a message's mark beside that of a first copy. */
+const SIZES = [0.55, 0.8, 1, 0.9];
+/** In the order of drawing. */
+const FATES = [
+  MessageFate.UNSPECIFIED,
+  MessageFate.DUPLICATE,
+  MessageFate.LOST,
+  MessageFate.FIRST_COPY,
+];
+
+/** A first copy is an arrowhead, a duplicate a ring, and any other message a dot. A lost one ends halfway, as a cross. */
+function drawMessages(context: Context, at: Projection, moment: Moment, palette: Palette): void {
+  const { scene, time, flying, hidden } = moment;
+  const { senders, receivers, left, arrived, kinds, fates, kindNames } = scene.recording.messages!;
+  const unit = Math.min(5, Math.max(2.4, 0.7 * at.radius));
+  for (const fate of FATES) {
+    if (fate === MessageFate.DUPLICATE && hidden.has('duplicates')) continue;
+    const size = unit * SIZES[fate];
+    for (const [kind, name] of kindNames.entries()) {
+      if (hidden.has(`kind ${name}`)) continue;
+      context.beginPath();
+      for (let index = 0; index < flying; index++) {
+        const message = scene.flying[index];
+        if (kinds[message] !== kind || fates[message] !== fate) continue;
+        const from = senders[message];
+        const right = at.x[receivers[message]] - at.x[from];
+        const down = at.y[receivers[message]] - at.y[from];
+        const passed = (time - left[message]) / (arrived[message] - left[message]);
+        const along = fate === MessageFate.LOST ? Math.min(0.5, passed) : passed;
+        const x = at.x[from] + along * right;
+        const y = at.y[from] + along * down;
+        if (fate === MessageFate.FIRST_COPY) addArrowhead(context, x, y, right, down, size);
+        else if (along < passed) addCross(context, x, y, size);
+        else addDisc(context, x, y, fate === MessageFate.LOST ? size / 3 : size);
+      }
+      const color = palette.kinds[kind % palette.kinds.length];
+      if (fate === MessageFate.DUPLICATE) stroke(context, color, 1.25, 0.8);
+      else if (fate === MessageFate.LOST) stroke(context, color, 1.75);
+      else fill(context, color);
+    }
+  }
+}
+
+function addArrowhead(
+  context: Context,
+  x: number,
+  y: number,
+  right: number,
+  down: number,
+  size: number,
+): void {
+  const length = Math.sqrt(right * right + down * down) || 1;
+  const dx = (size * right) / length;
+  const dy = (size * down) / length;
+  context.moveTo(x + 1.6 * dx, y + 1.6 * dy);
+  context.lineTo(x - dx - dy, y - dy + dx);
+  context.lineTo(x - dx + dy, y - dy - dx);
+}

@@ -1,0 +1,176 @@
+import { useSimulations } from '../../calls/simulations.ts';
+import {
+  type TimedExecution,
+  useExecutions,
+  useRecordings,
+  type Wanted,
+} from '../../calls/timed.ts';
+import { goTo, linkWith, type PageView, parsePlace, placeLink } from '../../place.ts';
+import { titlesOf, titleText } from '../../simulation-titles.ts';
+import { useTitle } from '../../title.ts';
+import { runParamsOf } from '../run/run-params.ts';
+import { itemOptions, Menu, numbered, type Option, Outcomes } from './controls.tsx';
+import { type Choices, TimedFigure } from './figure.tsx';
+
+/** The values of `beside` in the URL that name no execution. A live run has its prediction by default. */
+const [NOTHING, PREDICTION] = ['nothing', 'prediction'];
+/** Maximum number of other simulations that are offered beside a run: the latest ones. */
+const MOST_BESIDE = 24;
+
+const keyOf = ({ folder, summary }: TimedExecution) => `${folder}:${summary.execution}`;
+
+function change(changes: Record<string, string | null>): void {
+  // The figure reports its moment after a pause, by which time the reader may have left.
+  const { view, params } = parsePlace(location.hash);
+  if (view === 'time') goTo(linkWith(view, params, changes), { replace: true });
+}
+
+/** A stored or live run in time, alone or beside another. */
+const TimeView: PageView = ({ params }) => {
+  const { folder, graph, execution, run, node } = runParamsOf(params);
+  const { own, others, besideKey, error } = useChoiceOfExecutions(
+    folder,
+    graph,
+    execution,
+    params.get('beside'),
+  );
+  const beside = others.find((one) => keyOf(one) === besideKey);
+  const shown = own === undefined ? [] : beside === undefined ? [own] : [own, beside];
+  const labels = titlesOf(shown).map((title) => titleText(title));
+  const item = /^\d{1,9}$/.test(params.get('item') ?? '') ? Number(params.get('item')) : undefined;
+  const [first, second] = shown.map(({ folder, summary }, side): Wanted => {
+    const place = { folder, graph: summary.graph, execution: summary.execution, run };
+    return { label: labels[side], request: { place, item } };
+  });
+  const predicted = first &&
+    besideKey === PREDICTION && {
+      ...{ label: 'Its prediction', request: { ...first.request, predicted: true } },
+    };
+  const loaded = useRecordings(first, predicted || second);
+  const title = own
+    ? `${titleText(titlesOf([own])[0], own.summary.graph)}, run ${run}`
+    : 'Run in time';
+  useTitle(title);
+
+  const problem = error ?? loaded.error;
+  if (own === undefined || loaded.value === undefined) {
+    return (
+      <div class="timed-run">
+        <h1 class="unseen">{title}</h1>
+        {problem === undefined ? (
+          <p class="quiet">Playing the run again…</p>
+        ) : (
+          <p class="notice">
+            <span class="wrong">{problem}</span>{' '}
+            <a href={placeLink('simulations')}>All simulations</a>
+          </p>
+        )}
+      </div>
+    );
+  }
+  const { sides, subject } = loaded.value;
+  const [{ recording }] = sides;
+  const texts = titlesOf([own, ...others]).map((one) => titleText(one));
+  const besides: Option[] = [
+    [NOTHING, 'nothing'],
+    ...(own.about.isLive ? [[PREDICTION, 'its prediction'] as const] : []),
+    ...others.map((one, at): Option => [keyOf(one), texts[at + 1]]),
+  ];
+  const time = Number(params.get('time') || Number.NaN);
+  const choices = { node, time: time >= 0 ? time : null, arrangement: params.get('arrange') };
+  const choose = ({ time, node, arrangement }: Partial<Choices>) =>
+    change({
+      ...(time !== undefined && { time: time === null ? null : `${time}` }),
+      ...(node !== undefined && { node: node === null ? null : `${node}` }),
+      ...(arrangement !== undefined && { arrange: arrangement }),
+    });
+  const controls = (
+    <>
+      <h1>{title}</h1>
+      <div class="choices">
+        <Menu
+          label="Show"
+          value={`${item ?? recording.item}`}
+          options={itemOptions(recording)}
+          onChoose={(item) => change({ item, time: null, node: null })}
+        />
+        <Menu
+          label="Beside it"
+          value={besideKey}
+          options={besides}
+          onChoose={(beside) => change({ beside, time: null })}
+        />
+      </div>
+      <p role="status" class={loaded.value.problem ? 'wrong' : 'quiet'}>
+        {loaded.isPending ? 'Playing the run again…' : loaded.value.problem}
+        {recording.isRunning &&
+          (recording.length > 0 ? 'This run is going on now.' : 'The nodes are warming up.')}
+      </p>
+    </>
+  );
+  const runs = own.about.isLive ? Math.max(run, own.summary.runs) : own.about.repetitions;
+  return (
+    <div class="timed-run">
+      <TimedFigure
+        {...{ sides, subject, choices, controls }}
+        onChoose={choose}
+        isGrowing={recording.isRunning}
+      >
+        <div class="choices">
+          <Menu
+            label="Run"
+            value={`${run}`}
+            options={numbered(runs, [run], (number) => `${number} of ${own.about.repetitions}`)}
+            onChoose={(run) => change({ run, time: null, node: null })}
+          />
+        </div>
+        <Outcomes sides={sides} />
+        {recording.isLive && (
+          <p class="quiet">
+            A live run measures when messages leave and when copies of items arrive. Other messages
+            are drawn with the modeled latency, also those that were lost.
+          </p>
+        )}
+      </TimedFigure>
+    </div>
+  );
+};
+
+/** Loads the execution that the URL names, and those on a graph of the same name that can stand beside it. */
+function useChoiceOfExecutions(
+  folder: string,
+  graph: string,
+  execution: number,
+  beside: string | null,
+) {
+  const { timed } = useSimulations();
+  const name = graph || timed.find((one) => one.folder === folder)?.graphs[0];
+  const latest = timed
+    .filter(({ graphs, finished }) => finished > 0 && graphs.includes(name!))
+    .sort((one, other) => other.timestamp.localeCompare(one.timestamp))
+    .slice(0, MOST_BESIDE)
+    .map((one) => one.folder);
+  const named = /^(.+):\d+$/s.exec(beside ?? '')?.slice(1) ?? [];
+  const version = `${timed.find((one) => one.folder === folder)?.finished}`;
+  const {
+    value: all = [],
+    error,
+    isPending,
+  } = useExecutions([...new Set([folder, ...latest, ...named])], version);
+  const own = all.find(
+    (one) =>
+      one.folder === folder &&
+      one.summary.execution === execution &&
+      (graph === '' || one.summary.graph === graph),
+  );
+  return {
+    own,
+    others: all.filter(
+      (one) => one !== own && one.summary.graph === own?.summary.graph && one.summary.runs > 0,
+    ),
+    besideKey: beside ?? (own?.about.isLive ? PREDICTION : NOTHING),
+    error: error ?? (own || isPending ? undefined : `${folder} has no such graph or execution.`),
+  };
+}
+
+export default TimeView;

@@ -1,0 +1,119 @@
+import { StepKind } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+import { count, counted } from '../../format.ts';
+import { Name } from '../../name.tsx';
+import { pathTo, type Scene } from './scene.ts';
+import { roundPath, SPENT, stepText, timeText } from './words.ts';
+
+/** What the explanations of a figure can do with it. */
+export interface Explaining {
+  readonly scene: Scene;
+  readonly onSelect: (node: number) => void;
+  readonly onTime: (time: number) => void;
+}
+
+/** Says how far the item got, and leads to the node that got it last. */
+export function Spread({ scene, onSelect }: Explaining) {
+  const { recording, names, hopOf, deliveries } = scene;
+  const { reached = 0, receivers = 0, last = 0 } = recording.items[recording.item - 1] ?? {};
+  const slowest = deliveries.at(-1)?.node;
+  const outages = scene.outagesAt(Infinity);
+  const missed = names.findIndex((_, node) => hopOf[node] === undefined && outages[node] === 0);
+  const some = reached === receivers ? 'all' : `${count(reached)} of`;
+  return (
+    <>
+      <p class="finding">
+        {recording.items.length > 1 ? `Item ${recording.item}` : 'It'}{' '}
+        {reached === 0
+          ? `reached none of ${counted(receivers, 'receiver')}.`
+          : `reached ${some} ${counted(receivers, 'receiver')} in ${timeText(last)}.`}
+      </p>
+      <p class="row">
+        {slowest !== undefined && (
+          <button type="button" class="main" onClick={() => onSelect(slowest)}>
+            Why was node <Name text={names[slowest]} /> last?
+          </button>
+        )}
+        {reached < receivers && missed !== -1 && (
+          <button type="button" onClick={() => onSelect(missed)}>
+            Show a node without it
+          </button>
+        )}
+      </p>
+    </>
+  );
+}
+
+/** Explains when a node got its first copy: along which path, and on what the time was spent. */
+export function Path({ scene, node, onSelect, onTime }: Explaining & { node: number }) {
+  const { names, recording } = scene;
+  const path = pathTo(scene, node);
+  if (path.length === 0) return <p class="finding">It got no copy of this item.</p>;
+  if (path.at(-1)!.isSource) return <p class="finding">It is a source of this item.</p>;
+  const { text, hops, totals } = roundPath(path);
+  const total = hops.at(-1)!.time;
+  const [[largest, most] = []] = totals;
+  return (
+    <div class="path">
+      <p class="finding">
+        It got the item after <span class="total">{text(total)}</span>
+        {path[0].isSource && ` and ${counted(path.length - 1, 'hop')}`}
+        {largest !== undefined &&
+          `, ${most === total ? 'all' : text(most!)} of it ${SPENT.get(largest)}`}
+        .
+      </p>
+      {totals.length > 1 && (
+        <>
+          <div class="spent-bar" aria-hidden="true">
+            {path.flatMap(({ steps }, hop) =>
+              steps.map(({ kind, duration }, at) => (
+                <i key={`${hop} ${at}`} class={classOf(kind)} style={{ flexGrow: duration }} />
+              )),
+            )}
+          </div>
+          <ul class="spent">
+            {totals.map(([kind, units]) => (
+              <li key={kind}>
+                <i class={classOf(kind)} /> <span>{SPENT.get(kind)}</span> <b>{text(units)}</b>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      <ol class="hops">
+        {path.map(({ node, time, steps, isSource }, hop) => (
+          <li key={hop}>
+            {steps.length > 0 && (
+              <ul class="spent">
+                {steps.map((step, at) => (
+                  <li key={at}>
+                    <i class={classOf(step.kind)} /> <span>{stepText(step, names)}</span>{' '}
+                    <b>{text(hops[hop].steps[at])}</b>
+                  </li>
+                ))}
+              </ul>
+            )}
+            <p>
+              <span>
+                <button type="button" class="link" onClick={() => onSelect(node)}>
+                  Node <Name text={names[node]} />
+                </button>{' '}
+                {isSource ? 'has it' : 'gets it'}
+              </span>
+              <button type="button" class="link" onClick={() => onTime(time)}>
+                at {text(hops[hop].time)}
+              </button>
+            </p>
+          </li>
+        ))}
+      </ol>
+      {recording.isLive && (
+        <p class="quiet">A trace has when nodes got an item, but not on what the time was spent.</p>
+      )}
+    </div>
+  );
+}
+
+const CLASSES = new Map<StepKind, string>(
+  Object.entries(StepKind).map(([name, kind]) => [kind, `of-${name.toLowerCase()}`]),
+);
+const classOf = (kind: StepKind) => CLASSES.get(kind);

@@ -1,0 +1,171 @@
+import '../../graph/graph.css';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useTheme } from '../../charts/colors.ts';
+import { type Movable, moveCamera, ZOOMS } from '../../graph/camera.ts';
+import { boundsOf, nodeAt, radiiOf } from '../../graph/geometry.ts';
+import type { Arrangement } from './arrangement.ts';
+import { drawAbove, drawBelow, type Moment, type Projection, paletteNow } from './draw.ts';
+import { countUpTo } from './scene.ts';
+
+type Section = ReturnType<Movable['getState']>;
+type Size = readonly [width: number, height: number];
+
+/** The section that shows all nodes. */
+export const WHOLE: Section = { x: 0.5, y: 0.5, ratio: 1 };
+
+interface PictureProps {
+  readonly moment: Moment;
+  readonly arrangement: Arrangement;
+  /** A description for screen readers. */
+  readonly label: string;
+  readonly section: Section;
+  readonly onSection: (section: Section) => void;
+  readonly onSelect: (node: number | null) => void;
+}
+
+/** The space around the nodes, and the least distance from which a click finds one, in pixels. */
+const PADDING = 24;
+const REACH = 12;
+
+/** A moment of a recording, which can be moved and zoomed by mouse and keyboard. */
+export function Picture({
+  moment,
+  arrangement,
+  label,
+  section,
+  onSection,
+  onSelect,
+}: PictureProps) {
+  const box = useRef<HTMLDivElement>(null);
+  const [size, setSize] = useState<Size>([0, 0]);
+  useLayoutEffect(() => {
+    const element = box.current!;
+    const watching = new ResizeObserver(() => setSize([element.clientWidth, element.clientHeight]));
+    watching.observe(element);
+    return () => watching.disconnect();
+  }, []);
+  const palette = useMemo(paletteNow, [useTheme()]);
+  const projection = useMemo(
+    () => project(arrangement, size, section),
+    [arrangement, size, section],
+  );
+  const { scene, time, hidden } = moment;
+  const { edges, outages } = scene.recording;
+  const changes = countUpTo(edges!.times, time) + countUpTo(outages!.times, time);
+  const layer = (index: number) => cleared(box.current!.children[index] as HTMLCanvasElement, size);
+  useLayoutEffect(
+    () => drawBelow(layer(0), projection, moment, palette),
+    [projection, palette, scene, hidden, changes],
+  );
+  useLayoutEffect(
+    () => drawAbove(layer(1), projection, moment, palette),
+    [projection, palette, moment],
+  );
+
+  const camera: Movable = {
+    getState: () => section,
+    setState: (next) => onSection({ ...next, ratio: Math.min(1, Math.max(0.02, next.ratio)) }),
+  };
+  const dragged = useRef(0);
+  const nodeUnder = ({ offsetX: x, offsetY: y }: MouseEvent) =>
+    nodeAt(
+      { x, y },
+      projection,
+      projection.x.map(() => Math.max(REACH, projection.radius)),
+      1,
+    );
+  return (
+    <div class="graph">
+      <div
+        class="graph-canvas"
+        role="img"
+        aria-label={label}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard moves and zooms the picture.
+        tabIndex={0}
+        ref={box}
+        style={{ touchAction: section.ratio < 1 ? 'none' : 'auto' }}
+        // Clicks do not move the focus here, so that the page's shortcuts keep working.
+        onMouseDown={(event) => event.preventDefault()}
+        onPointerDown={() => {
+          dragged.current = 0;
+        }}
+        onPointerMove={(event) => {
+          const { buttons, movementX, movementY, currentTarget } = event;
+          currentTarget.style.cursor = nodeUnder(event) === null ? '' : 'pointer';
+          if (buttons !== 1 || section.ratio === 1) return;
+          dragged.current += Math.hypot(movementX, movementY);
+          const step = section.ratio / Math.min(...size);
+          onSection({
+            ...section,
+            x: section.x - movementX * step,
+            y: section.y + movementY * step,
+          });
+        }}
+        onClick={(event) => dragged.current < REACH && onSelect(nodeUnder(event))}
+        onKeyDown={(event) => {
+          const isPlain = !(event.ctrlKey || event.metaKey || event.altKey);
+          if (isPlain && moveCamera(camera, event.key)) event.preventDefault();
+        }}
+      >
+        <canvas />
+        <canvas />
+      </div>
+      <div class="graph-zoom">
+        {ZOOMS.map(([key, sign, name]) => (
+          <button
+            type="button"
+            key={key}
+            aria-label={name}
+            title={name}
+            onClick={() => moveCamera(camera, key)}
+          >
+            {sign}
+          </button>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/** Returns the context of an empty canvas, in CSS pixels. */
+function cleared(canvas: HTMLCanvasElement, size: Size): CanvasRenderingContext2D {
+  const [width, height] = size.map((length) => Math.round(length * devicePixelRatio));
+  if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
+  const context = canvas.getContext('2d')!;
+  context.reset();
+  context.scale(devicePixelRatio, devicePixelRatio);
+  return context;
+}
+
+function project(
+  { x, y, guides }: Arrangement,
+  [width, height]: Size,
+  section: Section,
+): Projection {
+  const around = (places: ArrayLike<number>, axis: 'x' | 'y') =>
+    boundsOf([
+      ...boundsOf(places),
+      ...guides.flatMap((one) => [one[axis] - one.radius, one[axis] + one.radius]),
+    ]);
+  const [[left, right], [top, bottom]] = [around(x, 'x'), around(y, 'y')];
+  const room = (length: number, extent: number) =>
+    Math.max(1, length - 2 * PADDING) / (extent || 1e-9);
+  const fit = Math.min(room(width, right - left), room(height, bottom - top));
+  const scale = fit / section.ratio;
+  const side = Math.min(width, height) / section.ratio;
+  // The y axis of a section points up.
+  const toX = (at: number) =>
+    width / 2 + (at - (left + right) / 2) * scale - (section.x - 0.5) * side;
+  const toY = (at: number) =>
+    height / 2 + (at - (top + bottom) / 2) * scale + (section.y - 0.5) * side;
+  const [usual] = radiiOf(x.length, null, (0.6 * Math.min(width, height) ** 2) / section.ratio);
+  return {
+    ...{ x: Float32Array.from(x, toX), y: Float32Array.from(y, toY), radius: Math.min(9, usual) },
+    guides: guides.map((one) => ({
+      ...one,
+      x: toX(one.x),
+      y: toY(one.y),
+      radius: one.radius * scale,
+    })),
+  };
+}

@@ -1,0 +1,161 @@
+import type { ComponentChildren, ComponentProps } from 'preact';
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { MessageFate } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+import { count } from '../../format.ts';
+import type { Places } from '../../graph/geometry.ts';
+import { createLayoutWorker } from '../../graph/layout/start-worker.ts';
+import { type ArrangementName, arrange } from './arrangement.ts';
+import { type Hidden, kindColor } from './draw.ts';
+import { Picture } from './picture.tsx';
+import { type Progress, STATES } from './progress.ts';
+import type { Scene } from './scene.ts';
+import { kindText, timeText } from './words.ts';
+
+interface StageProps
+  extends Pick<ComponentProps<typeof Picture>, 'section' | 'onSection' | 'onSelect'> {
+  readonly scene: Scene;
+  readonly progress: Progress;
+  readonly time: number;
+  readonly selected: number | null;
+  readonly arrangement: ArrangementName;
+  /** As for `arrange`. */
+  readonly latest: number;
+  /** The heading. */
+  readonly children: ComponentChildren;
+}
+
+/** Up to this number, the edges of the graph are drawn unless they are switched off. */
+const FEW_EDGES = 400;
+
+/** A recording at a moment: how far it has got, its picture, and switches for what that shows. */
+export function Stage(props: StageProps) {
+  const { scene, progress, selected, arrangement: name, latest, children, ...view } = props;
+  const { length, network, edgesName } = scene.recording;
+  const time = Math.min(props.time, length);
+  const [hidden, setHidden] = useState<Hidden>(
+    new Set(edgesName !== '' || network!.sources.length > FEW_EDGES ? ['graph'] : []),
+  );
+  const links = useLinks(name === 'links' ? scene : null);
+  const arrangement = useMemo(
+    () => (links ? { ...links, guides: [] } : arrange(name, scene, latest)),
+    [name, scene, latest, links],
+  );
+  const states = useMemo(() => new Uint8Array(scene.names.length), [scene]);
+  const { figure, text, moment } = useMemo(() => {
+    // Beside a longer recording, this one has nothing of the time after its end.
+    const flying = props.time > length ? 0 : scene.findFlying(time);
+    return {
+      ...progress.at(time, states),
+      moment: { scene, time, states, flying, hidden, selected },
+    };
+  }, [progress, props.time, hidden, selected]);
+  const said =
+    props.time > length
+      ? `Shown until ${timeText(time)}: ${text}`
+      : `At ${timeText(time)}: ${text}; ${count(moment.flying)} in flight`;
+  const legend = useMemo(
+    () => <Legend {...{ scene, progress, hidden }} onHidden={setHidden} />,
+    [scene, progress, hidden],
+  );
+  return (
+    <div class="timed-stage">
+      <div class="timed-head">
+        {children}
+        <p class="moment">
+          <b class="share">{figure}</b> <span>{said}</span>
+        </p>
+      </div>
+      <Picture {...view} moment={moment} arrangement={arrangement} label={said} />
+      {legend}
+    </div>
+  );
+}
+
+/** Lays out the graph of a scene in a worker. Returns the latest places; null before the first. */
+function useLinks(scene: Scene | null): Places | null {
+  const network = scene?.recording.network;
+  // Each item has a recording of its own, with the same graph.
+  const key = useMemo(() => `${network?.sources} ${network?.targets}`, [network]);
+  const [laid, setLaid] = useState<{ key: string; places: Places }>();
+  useEffect(() => {
+    if (network === undefined) return;
+    const worker = createLayoutWorker!();
+    worker.onmessage = ({ data }) => {
+      setLaid({ key, places: data });
+      requestAnimationFrame(() => worker.postMessage('shown'));
+    };
+    const [sources, targets] = [network.sources, network.targets].map((ends) =>
+      Uint32Array.from(ends),
+    );
+    worker.postMessage({ nodes: network.names.length, sources, targets, rough: null });
+    return () => worker.terminate();
+  }, [key]);
+  return laid?.key === key ? laid.places : null;
+}
+
+interface LegendProps extends Pick<StageProps, 'scene' | 'progress'> {
+  readonly hidden: Hidden;
+  readonly onHidden: (hidden: Hidden) => void;
+}
+
+/** Explains the marks that a recording has, and switches them. */
+function Legend({ scene, progress, hidden, onHidden }: LegendProps) {
+  const { messages, network, edgesName, hops, outages } = scene.recording;
+  const [kinds, fates] = [new Set(messages!.kinds), new Set(messages!.fates)];
+  const toggle = (
+    name: Parameters<Hidden['has']>[0],
+    text: string,
+    mark: string,
+    color?: string,
+  ) => (
+    <label key={name} style={{ '--mark': color }}>
+      <input
+        type="checkbox"
+        checked={!hidden.has(name)}
+        onChange={() =>
+          onHidden(
+            new Set(
+              hidden.has(name) ? [...hidden].filter((one) => one !== name) : [...hidden, name],
+            ),
+          )
+        }
+      />
+      {mark !== '' && <i class={mark} />}
+      {text}
+    </label>
+  );
+  const explain = (text: string, mark: string) => (
+    <span key={mark}>
+      <i class={mark} />
+      {text}
+    </span>
+  );
+  return (
+    <div class="timed-legend">
+      <p>
+        <b>Nodes</b>
+        {STATES.map(
+          (state, at) => progress.legend[at] !== '' && explain(progress.legend[at], state),
+        )}
+        {outages!.times.length > 0 && explain('down', 'cross')}
+      </p>
+      <p>
+        <b>Messages</b>
+        {messages!.kindNames.map(
+          (name, kind) =>
+            kinds.has(kind) && toggle(`kind ${name}`, kindText(name), '', kindColor(kind)),
+        )}
+      </p>
+      <p>
+        <b>Marks</b>
+        {fates.has(MessageFate.FIRST_COPY) && explain('first copy', 'first')}
+        {fates.has(MessageFate.DUPLICATE) && toggle('duplicates', 'duplicate', 'duplicate')}
+        {fates.has(MessageFate.LOST) && explain('lost', 'cross lost')}
+        {hops.some(({ before }) => before !== undefined) &&
+          toggle('tree', 'tree of first copies', 'line tree')}
+        {edgesName !== '' && toggle('edges', edgesName, 'line')}
+        {network!.sources.length > 0 && toggle('graph', 'all links', 'line faint')}
+      </p>
+    </div>
+  );
+}

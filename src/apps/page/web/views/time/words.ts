@@ -1,0 +1,80 @@
+/** Times and the steps of paths in words. */
+import { measuredText } from '../../../../../analysis/compare/texts/amounts.ts';
+import {
+  type RecordedHop,
+  type RecordedStep,
+  StepKind,
+} from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+
+/** Returns milliseconds as the terminal's tables do: "412 ms", "1.30 s". A round one has no trailing zeros. */
+export function timeText(time: number, isRound = false): string {
+  if (!isRound) return measuredText(time, null, 'ms');
+  return time >= 1000 ? `${Number((time / 1000).toPrecision(10))} s` : `${time} ms`;
+}
+
+/** Returns the kind of a message in words: "ping req". */
+export function kindText(kind: string): string {
+  return kind.replaceAll('_', ' ');
+}
+
+/** What the time of steps is spent on, in the order of legends. */
+export const SPENT = new Map<StepKind, string>([
+  [StepKind.LINK, 'on links'],
+  [StepKind.UPLINK, 'in uplinks'],
+  [StepKind.TIMER, 'waiting for timers'],
+  [StepKind.DELAY, 'in delays beyond the latency'],
+  [StepKind.OUTAGE, 'waiting for nodes that were down'],
+]);
+
+/** Says what a step was spent on. */
+export function stepText(
+  { kind, node, peer, name, cause }: RecordedStep,
+  names: readonly string[],
+): string {
+  const [own, message] = [names[node], kindText(name)];
+  switch (kind) {
+    case StepKind.LINK:
+      return `${message} on the link ${own} → ${names[peer]}`;
+    case StepKind.UPLINK:
+      return `${message} in the uplink of ${own}`;
+    case StepKind.TIMER:
+      return `${own} waits for its ${name}`;
+    case StepKind.DELAY:
+      return `${message} delayed by ${cause}`;
+    default:
+      return /reachable/.test(name) ? `until ${own} finds a peer ${name}` : `until ${own} is up`;
+  }
+}
+
+/** A path with times that are rounded so that its parts still add up. All are in units of its last digit. */
+export interface RoundedPath {
+  /** Returns a number of units as milliseconds: "12.5 ms". */
+  text(units: number): string;
+  /** By hop: its time, and the duration of each step. */
+  readonly hops: readonly { readonly time: number; readonly steps: readonly number[] }[];
+  /** The sums of the steps by kind, the largest first. */
+  readonly totals: readonly (readonly [StepKind, number])[];
+}
+
+/** Rounds the times at which steps end, and takes their differences. */
+export function roundPath(path: readonly RecordedHop[]): RoundedPath {
+  const digits = path.at(-1)!.time < 10 ? 3 : 1;
+  const round = (time: number) => Math.round(Math.round(time * 1000) / 10 ** (3 - digits));
+  const totals = new Map<StepKind, number>();
+  const hops = path.map(({ time, steps }, at) => {
+    let reached = path[at - 1]?.time ?? 0;
+    const durations = steps.map(({ kind, duration }) => {
+      const units = round(reached + duration) - round(reached);
+      reached += duration;
+      totals.set(kind, (totals.get(kind) ?? 0) + units);
+      return units;
+    });
+    return { time: round(time), steps: durations };
+  });
+  const format = new Intl.NumberFormat('en', { minimumFractionDigits: digits });
+  return {
+    text: (units) => `${format.format(units / 10 ** digits)} ms`,
+    hops,
+    totals: [...totals].filter(([, units]) => units > 0).sort(([, one], [, other]) => other - one),
+  };
+}
