@@ -25,6 +25,7 @@ import { protocols } from './flows/protocols.ts';
 import { readingOnly, token } from './flows/reading-only.ts';
 import { restart } from './flows/restart.ts';
 import { node, scrub, scrubExchanges } from './flows/scrub.ts';
+import { timedBeliefs, timedItems, timedLive } from './flows/time.ts';
 import { trend } from './flows/trend.ts';
 import { waiting } from './flows/waiting.ts';
 import { openGrpcurl } from './grpcurl.ts';
@@ -45,6 +46,9 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'leaving: a view that was left does not come back': leaving,
   'node: found by its name, it says what it has been through': node,
   'faults: nodes that are down or cut off, and lost messages, are in sight': faults,
+  'time: times and counts are those of the stored rows, and paths add up': timedItems,
+  'time: beliefs about a crashed node are those of the stored row': timedBeliefs,
+  'time: a live run appears as it happens, and then beside its prediction': timedLive,
   'compare: the numbers are those of gossip compare, and runs go in step': compare,
   'trend: one click shows what a study asks, as gossip compare does, also in an export': trend,
   'link to a run, round, exchange and node: another browser shows the same': runLinked,

@@ -1,6 +1,6 @@
 // node e2e/page/speed.ts [part…] [--beside CHECKOUT]: measures the speed of the page in a headless Chromium, which draws
 // WebGL without a GPU, and the transferred bytes. Prints figures without checking them, since they depend on the machine,
-// which should be idle. Parts (default: all): first, picture, thousand, large, messages, exchanges, wire, followers. With
+// which should be idle. Parts (default: all): first, picture, thousand, large, messages, time, exchanges, wire, followers. With
 // --beside, picture takes turns with another checkout whose page is built. Needs Chromium on PATH; followers needs Linux.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,6 +18,7 @@ import { processesOf, processorTimes } from './speed/processes.ts';
 import { describeLoading, timeTasks } from './speed/script.ts';
 import { type RunName, storeRun } from './speed/stored.ts';
 import { stepBack } from './speed/threads.ts';
+import { timeFrames } from './speed/timed.ts';
 import { countBytes } from './speed/wire.ts';
 import { openTab, type Tab, WIDE } from './tab.ts';
 
@@ -31,7 +32,7 @@ const TIMES = 3;
 /** Number of runs with 500 to 1,000 rounds on 1,000 nodes, which take some seconds. */
 const REPETITIONS = 20;
 
-const PARTS = { first, picture, thousand, large, messages, exchanges, wire, followers };
+const PARTS = { first, picture, thousand, large, messages, time, exchanges, wire, followers };
 
 const { values, positionals } = parseArgs({
   options: { beside: { type: 'string' } },
@@ -97,6 +98,13 @@ async function thousand(): Promise<void> {
     await sayFrames(`${name}, scrubbing`, () => scrub(tab.page, WHILE));
     await sayFrames(`${name}, moving it`, () => framesDuring(tab.page, () => moveAbout(tab.page)));
     await tab.close();
+  }
+}
+
+/** Measures the frames of runs in time with 1,000 nodes, while at least 5,000 messages are in flight. */
+async function time(): Promise<void> {
+  for (const protocol of ['flood', 'plumtree']) {
+    say(protocol, await timeFrames(browser, served.url, results, protocol));
   }
 }
 

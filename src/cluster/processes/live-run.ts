@@ -9,7 +9,7 @@ import { GossipError, inputError } from '../../base/errors/index.ts';
 import type * as proto from '../../base/gen/gossip/v1/host_pb.ts';
 import type { NodeRange } from '../../engine/index.ts';
 import { createJudge, type LiveMeasurements } from '../../engine/live/judge.ts';
-import type { Lateness } from '../../engine/live/trace.ts';
+import type { Lateness, TraceSoFar } from '../../engine/live/trace.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { decoded } from '../host/client/caller.ts';
 import type { HostClient } from '../host/client/index.ts';
@@ -20,11 +20,13 @@ export interface LiveRun {
   /** Always 0, since repetitions can be played in any order. */
   readonly repetition: 0;
   /**
-   * @param onProgress called with the share of the run's longest time that has passed
+   * @param onProgress called with the share of the run's longest time that has passed, and its trace so far
    * @throws GossipError `input` if the protocol throws or exceeds a limit; `failed` if a host or a connection does
    */
-  play(repetition: number, onProgress?: (share: number) => void): Promise<LiveMeasurements>;
+  play(repetition: number, onProgress?: OnProgress): Promise<LiveMeasurements>;
 }
+
+type OnProgress = (share: number, live: { run: number; soFar(): TraceSoFar }) => void;
 
 /** A process with its nodes, and its name for messages. */
 interface Host extends NodeRange {
@@ -55,7 +57,7 @@ export function createLiveRun(
   async function play(
     { ask, onFacts }: Streams,
     repetition: number,
-    onProgress?: (share: number) => void,
+    onProgress?: OnProgress,
   ): Promise<LiveMeasurements> {
     const judge = createJudge(configuration, repetition, hosts.length);
     const before = await probeAll(ask, hosts);
@@ -71,12 +73,18 @@ export function createLiveRun(
 
     const { promise: ended, resolve: end, reject } = Promise.withResolvers<void>();
     const lateness: Lateness[] = [];
+    const placed = hosts.map(({ first, end }, host) => ({
+      first,
+      end,
+      latencies: latencies[host],
+    }));
+    const soFar = () => ({ ...judge.soFar(), hosts: placed });
     onFacts((host, { facts, until, lateness: last }) => {
       try {
         if (last) lateness[host] = { timers: last.timers, p99: last.p99, max: last.max };
         const numbers = new Float64Array(new Uint8Array(facts).buffer);
         if (!judge.add(host, numbers, last ? Infinity : until)) end();
-        if (host === 0) onProgress?.(until / (warmUp + duration));
+        if (host === 0) onProgress?.(until / (warmUp + duration), { run: repetition, soFar });
       } catch (error) {
         reject(error);
       }

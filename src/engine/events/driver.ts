@@ -64,12 +64,17 @@ export interface Workload {
   end(): Pick<TimedMeasurements, 'spread' | 'value' | 'meanError' | 'membership'>;
 }
 
+/** Returns what a driver plays in place of a run and its program, to look into it. The same must happen in both. */
+export type Instrument = (run: RunContext, program: Program) => readonly [RunContext, Program];
+
 const [UP, PAUSED, CRASHED] = [0, 1, 2];
 
 type Call = readonly [type: number, node: number, argument: number, payload: unknown];
 
 /** Creates the driver of a run, before its first event. */
-export function createDriver(...given: [run: RunContext, program: Program]): Driver {
+export function createDriver(
+  ...given: [run: RunContext & { readonly instrument?: Instrument }, program: Program]
+): Driver {
   const [run, program] = given[0].instrument?.(...given) ?? given;
   const { time, faults, hosting } = run;
   const scheduler = createScheduler(time.warmUp + time.duration);

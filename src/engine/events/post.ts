@@ -6,7 +6,6 @@ import { createNetwork, TIMED_OUT, type Transport } from '../../model/time/netwo
 import type { TimeSettings } from '../../model/time/settings.ts';
 import { createUplink, type Uplink } from '../../model/time/uplink.ts';
 import type { TracedMessage, Traffic } from './measurements.ts';
-import type { Program } from './node.ts';
 import {
   hold,
   RECEIVE,
@@ -26,12 +25,7 @@ export interface RunContext {
   readonly onMessage?: (message: TracedMessage) => void;
   /** Only in a live run. */
   readonly hosting?: Hosting;
-  /** Returns what the driver plays in place of this run and program, for those who look into a run. */
-  readonly instrument?: Instrument;
 }
-
-/** Wraps the handlers of a run. It must not change what happens in it. */
-export type Instrument = (run: RunContext, program: Program) => readonly [RunContext, Program];
 
 /** What it takes to play only some nodes of a run, by a clock. */
 export interface Hosting {

@@ -3,9 +3,9 @@ import { createTimedFaults } from '../../model/time/faults.ts';
 import type { createAgreement } from './agreement.ts';
 import { createBroadcast } from './broadcast.ts';
 import type { createDeliveries } from './deliveries.ts';
+import type { Instrument } from './driver.ts';
 import { createExchanges } from './exchanges.ts';
 import type { TimedRun, TracedMessage } from './measurements.ts';
-import type { Instrument } from './post.ts';
 import type { createViews } from './views.ts';
 
 /** Looks into a run: by the meters that its nodes report to, which must wrap the real ones, and by its handlers. */

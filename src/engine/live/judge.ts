@@ -14,7 +14,16 @@ import { createExchanges, EXCHANGE_KINDS } from '../events/exchanges.ts';
 import type { TimedMeasurements, Timekeeping } from '../events/measurements.ts';
 import type { Observer } from '../events/run.ts';
 import { createTrafficMeter } from '../events/traffic.ts';
-import { createFactList, FACT, FACTS, isLate, type Trace, type TraceHead, WIDTH } from './trace.ts';
+import {
+  createFactList,
+  FACT,
+  FACTS,
+  isLate,
+  type Trace,
+  type TraceHead,
+  type TraceSoFar,
+  WIDTH,
+} from './trace.ts';
 
 /** What is measured in a live run, with the trace from which it follows. */
 export interface LiveMeasurements extends TimedMeasurements {
@@ -32,6 +41,8 @@ export interface Judge {
    * @throws GossipError `input` if a fact cannot have happened, or there are too many
    */
   add(host: number, facts: Float64Array, until: number): boolean;
+  /** Returns the facts that are judged so far, always in the same list, which grows. */
+  soFar(): Omit<TraceSoFar, 'hosts'>;
   /** Returns the outcomes, once the run does not go on. */
   end(head: TraceHead): LiveMeasurements;
 }
@@ -57,6 +68,8 @@ export function createJudge(
 ): Judge {
   const meters = createMeters(configuration, repetition, observer);
   const kept = createFactList();
+  const judged: Float64Array[] = [];
+  const known = () => Math.min(...hosts.map((host) => host.until));
   /** By host: its pieces that are not judged yet, and the position in the first. */
   const hosts = Array.from({ length: hostCount }, () => ({
     pieces: [] as Float64Array[],
@@ -104,14 +117,18 @@ export function createJudge(
       if (facts.length % WIDTH !== 0) throw inputError(`a fact must have ${WIDTH} numbers`);
       if (facts.length > 0) hosts[index].pieces.push(facts);
       hosts[index].until = until;
-      const known = Math.min(...hosts.map((host) => host.until));
-      while (judgeNext(known));
-      return meters.advanceTo(known - 1) && known < Infinity;
+      const before = known();
+      while (judgeNext(before));
+      return meters.advanceTo(before - 1) && before < Infinity;
+    },
+    soFar() {
+      judged.push(...kept.take());
+      return { facts: judged, until: known() };
     },
     end: (head) => ({
       ...meters.end(),
       timekeeping: timekeepingOf(head),
-      trace: { ...head, facts: kept.take() },
+      trace: { ...head, facts: [...judged, ...kept.take()] },
     }),
   };
 }

@@ -79,6 +79,13 @@ export interface Trace extends TraceHead {
   readonly facts: readonly Float64Array[];
 }
 
+/** What is known of a run that goes on. */
+export interface TraceSoFar extends Pick<Trace, 'facts'> {
+  readonly hosts: readonly Pick<TracedHost, 'first' | 'end' | 'latencies'>[];
+  /** A time that none of the later facts is before. */
+  readonly until: number;
+}
+
 /** Collects facts in pieces, so that none is ever copied to make room. */
 export interface FactList {
   /** Throws if there have been more than MOST_FACTS. */
@@ -125,7 +132,7 @@ export function createFactList(): FactList {
 /** Returns a configuration whose network has the latencies between these hosts beneath those that it models. */
 export function onHosts(
   configuration: HostConfiguration,
-  hosts: readonly Pick<TracedHost, 'first' | 'end' | 'latencies'>[],
+  hosts: TraceSoFar['hosts'],
 ): HostConfiguration {
   const { isLive: _, ...time } = configuration.time!;
   const regionOf = new Uint32Array(configuration.graph.nodeCount);

@@ -2,15 +2,15 @@
  * A broadcast protocol on top of a membership protocol, as one timed protocol. Each of the two has a state, messages and
  * timers of its own. The upper one has the lower one's view as its neighbors, and is told when they come and go.
  */
-import {
-  type Belief,
-  type Drawing,
-  type MembershipNode,
-  type MembershipProtocol,
-  type TimedProtocol,
-  type TimedValues,
-  timerNameOf,
+import type {
+  Belief,
+  Drawing,
+  MembershipNode,
+  MembershipProtocol,
+  TimedProtocol,
+  TimedValues,
 } from './timed-protocol.ts';
+import { timerNameOf } from './timer-name.ts';
 
 interface State {
   upper: unknown;

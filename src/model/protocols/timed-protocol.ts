@@ -135,12 +135,6 @@ export interface Drawing<State = unknown, Timer = unknown> {
   timerName?(timer: Timer): string;
 }
 
-/** Returns the name of a timer for people, by Drawing.timerName. */
-export function timerNameOf({ drawing }: Pick<TimedProtocol, 'drawing'>, timer: unknown): string {
-  const name = drawing?.timerName?.(timer) ?? Object(timer).kind ?? timer;
-  return typeof name === 'string' ? name : 'timer';
-}
-
 /** What a node does when something happens to it. */
 export interface TimedProtocol<
   State = unknown,

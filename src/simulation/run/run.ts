@@ -22,6 +22,7 @@ import {
   withStoredEnds,
 } from '../plan/index.ts';
 import { type PlayedRun, piecesOf } from '../record/history.ts';
+import { createLiveFeed } from '../record/live-feed.ts';
 import { recordOf } from '../record/record-of.ts';
 import { recordedExecution } from '../record/recorded-execution.ts';
 import { createTimings } from '../record/timings.ts';
@@ -81,6 +82,7 @@ export async function runSimulations(
   const tasks = tasksOf(finished, options, useThreads ? threads : 1);
   const timings = createTimings(options.storage);
   const writing = createBackground(RUNS_WRITTEN, BYTES_WRITTEN);
+  const feed = createLiveFeed(options.storage);
   const players: RecordingPlayer[] = [];
   const close = () => Promise.all(players.map((player) => player.close()));
   const abort = () => void close();
@@ -94,7 +96,7 @@ export async function runSimulations(
     /** Runs in time that are played, but wait for the rest of their block to be stored. */
     let waiting = 0;
     const report = () => options.onProgress?.(shares.reduce((sum, one) => sum + one, waiting));
-    // Nothing else is played or written during a live run, since that could make its timers late.
+    // Nothing else is played, and only the feed is written, during a live run, since that could make its timers late.
     const isLive = plans.some(({ spec }) => spec.live);
     const played = Promise.all(
       (isLive ? players : players.flatMap(loopsOf)).map(async (player, index) => {
@@ -127,6 +129,7 @@ export async function runSimulations(
               run,
               await keepTrace(options.storage, { ...place, run }, setup.host, result),
             );
+            await feed.clear();
           };
           const playAll = () =>
             player.playAll(
@@ -134,7 +137,10 @@ export async function runSimulations(
               repetitions,
               onResult,
               (run) => options.watch?.(setup, { ...place, run }),
-              onProgress,
+              (share, live) => {
+                onProgress(share);
+                if (live !== undefined) feed.add({ ...place, run: live.run }, live.soFar);
+              },
             );
           await (isTimed ? at(nameOf(place), playAll) : playAll());
         }
@@ -151,6 +157,7 @@ export async function runSimulations(
     await close();
     // Finished runs are still written. The first failure is already being thrown.
     await writing.end().catch(() => {});
+    await feed.clear();
     await timings.flush();
   }
   return finished;

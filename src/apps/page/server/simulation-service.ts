@@ -62,7 +62,7 @@ export function openSimulations(
       getServer,
       ...reading.handlers,
       ...runHandlers({ open: reading.openRun }),
-      ...jobHandlers(jobs),
+      ...jobHandlers(jobs, reading.liveRuns),
       previewGraph: async (request) => reading.preview(await jobs.read(request)),
       ...hosts({ addresses, identity, signal }),
     },

@@ -6,6 +6,7 @@ import type {
   TracedMessage,
 } from '../../../engine/events/measurements.ts';
 import type { Host, Lanes } from '../../../engine/index.ts';
+import type { TraceSoFar } from '../../../engine/live/trace.ts';
 import {
   type Aggregate,
   type Damage,
@@ -192,8 +193,8 @@ export async function playLanes(
 export interface TimedListeners {
   readonly signal?: AbortSignal;
   readonly onMessage?: (message: TracedMessage) => void;
-  /** Called about 20 times a second, with the share of the run's time that has been played. */
-  readonly onProgress?: (share: number) => void;
+  /** Called about 20 times a second, with the share of the run's time that has been played. Live, it offers the trace. */
+  readonly onProgress?: (share: number, live?: { run: number; soFar(): TraceSoFar }) => void;
   readonly onEnd?: (run: TimedRun) => void;
 }
 

@@ -4,14 +4,15 @@
  */
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { type RecordedStepSchema, StepKind } from '../../../../base/gen/gossip/v1/recording_pb.ts';
+import type { Instrument } from '../../../../engine/events/driver.ts';
 import type { TracedMessage } from '../../../../engine/events/measurements.ts';
-import type { Instrument, RunContext } from '../../../../engine/events/post.ts';
-import {
-  type TimedNode,
-  type TimedProtocol,
-  type TimedValues,
-  timerNameOf,
+import type { RunContext } from '../../../../engine/events/post.ts';
+import type {
+  TimedNode,
+  TimedProtocol,
+  TimedValues,
 } from '../../../../model/protocols/timed-protocol.ts';
+import { timerNameOf } from '../../../../model/protocols/timer-name.ts';
 import { createDelay } from '../../../../model/time/latency.ts';
 import type { Recorder } from './recorder.ts';
 

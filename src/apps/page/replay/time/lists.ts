@@ -7,7 +7,7 @@ import {
 } from '../../../../base/gen/gossip/v1/recording_pb.ts';
 
 /** Maximum length of a list. An entry takes up to 16 bytes on the wire. */
-export const MOST_ENTRIES = 400_000;
+const MOST_ENTRIES = 400_000;
 
 /** Returns a list up to a time. `ms` converts a time to that of the recording. */
 type Until<List> = (end: number, ms: (time: number) => number) => List;

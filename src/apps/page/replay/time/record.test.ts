@@ -243,7 +243,12 @@ test('reads a live run from its trace, also while it goes on', async () => {
   );
   assert.ok(messages.fates.every((fate) => fate === MessageFate.FIRST_COPY));
   const facts = trace.facts.map((piece) => piece.subarray(0, 6 * 4));
-  const early = await recordTrace(configuration, 1, { ...trace, facts }, {}, 70_000);
+  const early = await recordTrace(
+    configuration,
+    1,
+    { ...trace, facts, until: 70_000 },
+    { item: 1 },
+  );
   assert.equal([early.items[0].reached, early.begin + early.length, early.outcomes], [1, 70, {}]);
 });
 

@@ -9,7 +9,13 @@ import { EXCHANGE_KINDS } from '../../../../engine/events/exchanges.ts';
 import type { TimedMeasurements } from '../../../../engine/events/measurements.ts';
 import { createTimedRun } from '../../../../engine/events/run.ts';
 import { createJudge } from '../../../../engine/live/judge.ts';
-import { FACT, onHosts, type Trace, WIDTH } from '../../../../engine/live/trace.ts';
+import {
+  FACT,
+  onHosts,
+  type Trace,
+  type TraceSoFar,
+  WIDTH,
+} from '../../../../engine/live/trace.ts';
 import type { HostConfiguration } from '../../../../model/index.ts';
 import { isMembership } from '../../../../model/protocols/timed-protocol.ts';
 import { createDelay } from '../../../../model/time/latency.ts';
@@ -60,29 +66,29 @@ export async function recordRun(
 }
 
 /**
- * Returns the recording of a live run from its trace.
+ * Returns the recording of a live run from its trace, also while it goes on.
  *
- * @param until while the run goes on, a time that none of its later facts is before
  * @throws GossipError `input` if there is no such item, or a fact cannot have happened; the signal's reason
  */
 export async function recordTrace(
   configuration: HostConfiguration,
   repetition: number,
-  { facts, ...head }: Trace,
+  trace: Trace | TraceSoFar,
   options: RecordOptions = {},
-  until: number = Infinity,
 ): Promise<Recording> {
-  const recorder = createRecorder(configuration, repetition, itemOf(configuration, options.item));
-  const addMessages = followFacts(onHosts(configuration, head.hosts), repetition, recorder);
+  // An item is soon over, so a run that goes on is shown as a whole.
+  const item = itemOf(configuration, options.item ?? ('until' in trace ? 0 : undefined));
+  const recorder = createRecorder(configuration, repetition, item);
+  const addMessages = followFacts(onHosts(configuration, trace.hosts), repetition, recorder);
   const judge = createJudge(configuration, repetition, 1, recorder);
   const yieldIfDue = createYield(options.signal);
-  for (const piece of facts) {
+  for (const piece of trace.facts) {
     addMessages(piece);
-    judge.add(0, piece, piece.at(-WIDTH) ?? 0);
+    if (piece.length > 0) judge.add(0, piece, piece.at(-WIDTH)!);
     await yieldIfDue();
   }
-  judge.add(0, new Float64Array(0), until);
-  const reached = until < Infinity ? until : judge.end(head);
+  judge.add(0, new Float64Array(0), 'until' in trace ? trace.until : Infinity);
+  const reached = 'until' in trace ? trace.until : judge.end(trace);
   return { ...recordingOf(configuration, recorder, reached, options), edgesName: '', isLive: true };
 }
 

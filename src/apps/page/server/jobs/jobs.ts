@@ -6,6 +6,7 @@ import type {
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
 import { timestamp } from '../../../../simulation/plan/index.ts';
+import type { FedRun } from '../../../../simulation/record/live-feed.ts';
 import {
   accepted,
   checkedFiles,
@@ -67,7 +68,10 @@ export interface Jobs {
   /** Reads or generates a graph as `start` does, with the same errors. */
   read(request: ReadRequest): Promise<GraphSource>;
   /** Yields all jobs, now and after each change, until the signal aborts or the jobs are stopped. */
-  watch(signal: AbortSignal): AsyncIterable<{ jobs: JobMessage[] }>;
+  watch(
+    signal: AbortSignal,
+    findLive?: FindLive,
+  ): AsyncIterable<{ jobs: JobMessage[]; liveRuns: FedRun[] }>;
   /** Yields the progress of a job until it ends or the signal aborts. Throws ConnectError NotFound. */
   follow(id: string, signal: AbortSignal): AsyncIterable<FollowMessage>;
   /** Cancels a job and waits until it has ended. Does nothing for finished jobs. Throws ConnectError NotFound. */
@@ -76,6 +80,11 @@ export interface Jobs {
   stop(): Promise<void>;
 }
 
+/** Returns the live runs that go on, which are no jobs of this server. It does not throw. */
+type FindLive = () => Promise<FedRun[]>;
+
+/** Time between two looks for live runs, in milliseconds. */
+const POLL = 1000;
 /** Number of finished jobs that stay listed. */
 const MOST_OVER = 20;
 /**
@@ -197,15 +206,17 @@ export function createJobs(options: JobsOptions): Jobs {
       refuseStopped();
       return readGraph(request, preparing, limits);
     },
-    async *watch(signal) {
+    async *watch(signal, findLive = async () => []) {
+      const live = poll(findLive, notifier.notify);
       signal.addEventListener('abort', notifier.notify);
       try {
         while (!signal.aborted && !stopped) {
           const notified = notifier.next();
-          yield { jobs: list() };
+          yield { jobs: list(), liveRuns: live.runs };
           await notified;
         }
       } finally {
+        clearInterval(live.timer);
         signal.removeEventListener('abort', notifier.notify);
       }
     },
@@ -226,6 +237,20 @@ export function createJobs(options: JobsOptions): Jobs {
       await Promise.all(jobs.map((job) => job.over));
     },
   };
+}
+
+/** Looks for live runs until its timer is cleared, and calls `changed` when they are others. */
+function poll(findLive: FindLive, changed: () => void) {
+  const live = {
+    runs: [] as FedRun[],
+    timer: setInterval(async () => {
+      const found = await findLive();
+      if (JSON.stringify(found) === JSON.stringify(live.runs)) return;
+      live.runs = found;
+      changed();
+    }, POLL),
+  };
+  return live;
 }
 
 /** Returns the message for a simulation that was only checked. */
@@ -265,7 +290,7 @@ type Handlers = Pick<
 >;
 
 /** Returns the handlers of SimulationService that start and follow simulations. */
-export function jobHandlers(jobs: Jobs): Handlers {
+export function jobHandlers(jobs: Jobs, findLive?: FindLive): Handlers {
   return {
     startSimulations: (request) => jobs.start(request),
     followSimulation: ({ id }, context) => jobs.follow(id, context.signal),
@@ -273,6 +298,6 @@ export function jobHandlers(jobs: Jobs): Handlers {
       await jobs.cancel(id);
       return {};
     },
-    watchServer: (_, context) => jobs.watch(context.signal),
+    watchServer: (_, context) => jobs.watch(context.signal, findLive),
   };
 }

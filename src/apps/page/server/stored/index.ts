@@ -8,6 +8,7 @@ import type {
 import type { GraphSource } from '../../../../graph/index.ts';
 import type { Strategies } from '../../../../model/strategies/index.ts';
 import { createKnowledge } from '../../../../model/strategies/index.ts';
+import { createFeedReader, type FeedReader } from '../../../../simulation/record/live-feed.ts';
 import type { Storage } from '../../../../simulation/storage/index.ts';
 import type { OpenRun } from '../../replay/index.ts';
 import { compareSimulations, createEnterContestants } from './compare.ts';
@@ -62,6 +63,7 @@ interface StoredReader {
     | 'getRecording'
   >;
   readonly openRun: OpenRun;
+  readonly liveRuns: FeedReader['list'];
   /** Draws and measures a graph that is not stored, for PreviewGraph. */
   preview(source: GraphSource): Promise<MessageInitShape<typeof PreviewGraphResponseSchema>>;
   /** Returns the graph of a stored simulation, for new simulations. Throws the errors of getGraph. */
@@ -81,6 +83,7 @@ export function openStoredReader(options: StoredReaderOptions): StoredReader {
   const enter = createEnterContestants(find, rowsOf, createKnowledge(strategies));
   const analyzer = createGraphAnalyzer(createGraphWorker(signal));
   const measure = createMeasureEntered(graphOf, analyzer);
+  const feeds = createFeedReader(storage);
   const prepareRuns = createPrepareRuns(strategies, analyzer);
   return {
     handlers: {
@@ -95,9 +98,10 @@ export function openStoredReader(options: StoredReaderOptions): StoredReader {
       measureGraph: measureGraph(find, graphOf, analyzer),
       listStrategies: listStrategies(strategies, notice),
       getTimedSimulation: getTimedSimulation(find, rowsOf),
-      getRecording: getRecording(storage, find, rowsOf, graphOf, prepareRuns),
+      getRecording: getRecording(storage, find, rowsOf, graphOf, prepareRuns, feeds),
     },
     openRun: createOpenRun(storage, find, graphOf, prepareRuns),
+    liveRuns: feeds.list,
     preview: createPreviewGraph(analyzer),
     graphOf: async (folder, graph) => (await graphOf(await find(folder), graph)).source,
   };

@@ -264,16 +264,16 @@ test('reports a damaged runs.csv', async () => {
   assert.match(said, /^results\/.*runs\.csv, line 1\b/);
 });
 
-test('counts simulations in time, and says where to see them', () =>
+test('lists simulations in time apart, and says where to see them', () =>
   inResults(async (storage) => {
     const spec = { protocol: 'flood', items: 1, randomInitialization: undefined };
     const timed = (await playInto(storage, 'default', { spec })).plan.folder;
     const { plan } = await playInto(storage, 'default');
     const client = reader(storage);
-    const { simulations, problems, inTime } = await client.listSimulations({});
+    const { simulations, problems, inTime, timed: listed } = await client.listSimulations({});
     assert.equal(
-      [simulations.map(({ folder }) => folder), problems, inTime],
-      [[plan.folder], [], 1],
+      [simulations.map(({ folder }) => folder), problems, inTime, listed[0].folder],
+      [[plan.folder], [], 1, timed],
     );
     for (const call of [client.getSimulation, client.listRuns]) {
       assert.match(

@@ -12,13 +12,15 @@ import type {
   RunPlace,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
-import { createFactList, onHosts } from '../../../../engine/live/trace.ts';
+import { createFactList, onHosts, type TraceSoFar } from '../../../../engine/live/trace.ts';
 import { hasFullViews } from '../../../../model/protocols/timed-protocol.ts';
 import { timedKindOf } from '../../../../simulation/plan/index.ts';
+import type { FeedReader } from '../../../../simulation/record/live-feed.ts';
 import type { RunOutcome } from '../../../../simulation/record/outcomes.ts';
 import { outcomesOf } from '../../../../simulation/record/record-of.ts';
 import { openTrace } from '../../../../simulation/run/live.ts';
 import type { Storage } from '../../../../simulation/storage/index.ts';
+import { traceKey } from '../../../../simulation/storage/layout.ts';
 import { recordRun, recordTrace } from '../../replay/time/record.ts';
 import { type FindSimulation, refuseGraph } from './find.ts';
 import { fieldsMessage, simulationMessage, uint32, wellFormed } from './messages.ts';
@@ -76,6 +78,7 @@ export function getRecording(
   rowsOf: RowsOf,
   graphOf: GraphOf,
   prepareRuns: PrepareRuns,
+  feeds: FeedReader,
 ) {
   const limit = pLimit(AT_ONCE);
   const recordings = createCache<Recording>({
@@ -88,6 +91,7 @@ export function getRecording(
     asked: RunPlace,
     { item, predicted }: GetRecordingRequest,
     signal: AbortSignal,
+    soFar: TraceSoFar | null = null,
   ): Promise<Recording> {
     const manifest = simulation.manifest!;
     const place = placeOf(simulation, asked);
@@ -95,7 +99,9 @@ export function getRecording(
     const row = rows.find(
       ({ execution, run }) => execution === asked.execution && run === asked.run,
     );
-    if (row === undefined) throw impossible(`${described(asked)} is not finished yet`);
+    // The trace of a live run is stored before its row.
+    const isOver = row !== undefined || (await storage.get(traceKey(place))) !== null;
+    if (!isOver && soFar === null) throw impossible(`${described(asked)} is not finished yet`);
     const graph = await graphOf(simulation, asked.graph);
     const setup = await prepareRuns(simulation, graph, asked.execution);
     if ('problem' in setup)
@@ -108,6 +114,7 @@ export function getRecording(
     const outcomes = outcomesIn(simulation, predicted);
     const regions = manifest.spec.regions?.names.map(wellFormed);
     const options = { item, outcomes, regions, signal, names: namesOf(graph) };
+    if (!isOver) return recordTrace(host, asked.run, soFar!, options);
     const facts = createFactList();
     const head = host.time!.isLive && (await openTrace(storage, place, nodeCount, facts));
     if (head && predicted) return recordRun(onHosts(host, head.hosts), asked.run, options);
@@ -115,7 +122,7 @@ export function getRecording(
       ? recordTrace(host, asked.run, { ...head, facts: facts.take() }, options)
       : recordRun(host, asked.run, options));
     const other = outcomes.find(
-      ({ name }) => !isAlike(recording.outcomes[name], cellOf(row, name)),
+      ({ name }) => !isAlike(recording.outcomes[name], cellOf(row ?? {}, name)),
     );
     if (other === undefined) return recording;
     throw impossible(
@@ -130,9 +137,11 @@ export function getRecording(
     const simulation = await find(asked.folder, 'time');
     refuseGraph(simulation, asked.graph);
     refuseRun(simulation, asked);
-    if (predicted && !timedKindOf(simulation.manifest)!.isLive) {
+    const { isLive } = timedKindOf(simulation.manifest)!;
+    if (predicted && !isLive)
       throw invalid('predicted: only live runs have a prediction. Leave it out');
-    }
+    const soFar = isLive && !predicted ? await feeds.read(asked) : null;
+    if (soFar !== null) return limit(record, simulation, asked, request, signal, soFar);
     const key = JSON.stringify([asked, simulation.timestamp, item, predicted]);
     let isOwn = false;
     try {

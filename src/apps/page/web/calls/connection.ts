@@ -1,7 +1,7 @@
 import { Code, ConnectError } from '@connectrpc/connect';
 import { createContext } from 'preact';
 import { useContext, useEffect, useState } from 'preact/hooks';
-import type { Job } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import type { Job, RunPlace } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { SimulationClient } from './client.ts';
 import { retrying, StreamEnded, wake } from './retrying.ts';
 
@@ -23,9 +23,17 @@ export interface ConnectionState {
   readonly version: number;
   /** The queued, running and recently finished simulations, in the order of WatchServer. */
   readonly jobs: readonly Job[];
+  /** The live runs that go on. */
+  readonly liveRuns: readonly RunPlace[];
 }
 
-const BEGINNING: ConnectionState = { state: 'connecting', nextAttempt: null, version: 0, jobs: [] };
+const BEGINNING: ConnectionState = {
+  state: 'connecting',
+  nextAttempt: null,
+  version: 0,
+  jobs: [],
+  liveRuns: [],
+};
 
 /** The WatchServer stream, which all views share. */
 interface ConnectionSource {
@@ -47,11 +55,11 @@ export function createConnection(client: SimulationClient): ConnectionSource {
 
   async function watch(signal: AbortSignal, answered: () => void): Promise<never> {
     try {
-      for await (const { jobs } of client.watchServer({}, { signal })) {
+      for await (const { jobs, liveRuns } of client.watchServer({}, { signal })) {
         answered();
         const back = connection.state === 'away';
         const version = connection.version + (back ? 1 : 0);
-        change({ state: 'connected', nextAttempt: null, version, jobs });
+        change({ state: 'connected', nextAttempt: null, version, jobs, liveRuns });
         if (back) wake();
       }
     } catch (error) {

@@ -25,10 +25,10 @@ const NOTHING: Stored = {
   error: undefined,
 };
 
-/** Loads all stored simulations, page by page. Reloads them when a simulation ends and after an outage. */
+/** Loads all stored simulations, page by page. Reloads them when a simulation or a live run ends, and after an outage. */
 export function useSimulations(): Stored {
   const client = useClient();
-  const { version, jobs } = useConnection();
+  const { version, jobs, liveRuns } = useConnection();
   const [stored, setStored] = useState(NOTHING);
   const ended = jobs.filter(({ state }) => state >= JobState.FINISHED).map(({ id }) => id);
   useEffect(() => {
@@ -58,6 +58,6 @@ export function useSimulations(): Stored {
         setStored((before) => (before.isComplete && !now.isComplete ? before : now));
       } while (pageToken !== '');
     }
-  }, [client, version, ended.join(' ')]);
+  }, [client, version, ended.join(' '), JSON.stringify(liveRuns)]);
   return stored;
 }

@@ -10,6 +10,7 @@ import { Chosen } from './chosen.tsx';
 import { Filter } from './filter.tsx';
 import { isOver } from './job-state.ts';
 import { Jobs } from './jobs.tsx';
+import { LiveRuns } from './live-runs.tsx';
 import { facetsOf, filtered } from './rows.ts';
 import { MOST_IN_TREND } from './selection.ts';
 import { SimulationTable } from './table.tsx';
@@ -51,6 +52,7 @@ const Simulations: PageView = ({ params }) => {
     <div class="overview">
       <h1 class="unseen">Overview</h1>
       <Jobs />
+      <LiveRuns />
       {error !== undefined && (
         <p role="alert" class="notice wrong">
           Cannot list the stored simulations: {error}

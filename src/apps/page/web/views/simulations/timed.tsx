@@ -83,6 +83,7 @@ function Executions({
                 {runs < about.repetitions
                   ? `${count(runs)} of ${count(about.repetitions)}`
                   : count(runs)}
+                {outcomes.is_late > 0 && `, ${Math.round(outcomes.is_late * runs)} late`}
               </td>
             </tr>
           ))}

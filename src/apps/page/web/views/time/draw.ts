@@ -160,11 +160,18 @@ export function drawAbove(
 function drawLabel(
   context: Context,
   text: string,
-  x: number,
+  center: number,
   y: number,
   color: string,
   { ground }: Palette,
 ): void {
+  const half = context.measureText(text).width / 2 + 2;
+  const { clientWidth } = context.canvas;
+  // A label near the edge moves inward, unless its place is out of sight.
+  const x =
+    center < 0 || center > clientWidth
+      ? center
+      : Math.max(half, Math.min(clientWidth - half, center));
   context.lineJoin = 'round';
   context.lineWidth = 4;
   context.strokeStyle = ground;

@@ -9,6 +9,7 @@ import { goTo, linkWith, type PageView, parsePlace, placeLink } from '../../plac
 import { titlesOf, titleText } from '../../simulation-titles.ts';
 import { useTitle } from '../../title.ts';
 import { runParamsOf } from '../run/run-params.ts';
+import { LiveRuns } from '../simulations/live-runs.tsx';
 import { itemOptions, Menu, numbered, type Option, Outcomes } from './controls.tsx';
 import { type Choices, TimedFigure } from './figure.tsx';
 
@@ -106,6 +107,12 @@ const TimeView: PageView = ({ params }) => {
         {recording.isRunning &&
           (recording.length > 0 ? 'This run is going on now.' : 'The nodes are warming up.')}
       </p>
+      {recording.outcomes.is_late === 1 && (
+        <p class="wrong">
+          This run is late: its hosts were too busy to keep time, so its times are too long.
+        </p>
+      )}
+      {!recording.isRunning && <LiveRuns only={folder} />}
     </>
   );
   const runs = own.about.isLive ? Math.max(run, own.summary.runs) : own.about.repetitions;

@@ -107,7 +107,9 @@ export function Path({ scene, node, onSelect, onTime }: Explaining & { node: num
         ))}
       </ol>
       {recording.isLive && (
-        <p class="quiet">A trace has when nodes got an item, but not on what the time was spent.</p>
+        <p class="quiet">
+          A live run measures when nodes get an item, but not what the time is spent on.
+        </p>
       )}
     </div>
   );

@@ -111,7 +111,7 @@ export function Picture({
         <canvas />
       </div>
       <div class="graph-zoom">
-        {ZOOMS.map(([key, sign, name]) => (
+        {ZOOMS.slice(0, section.ratio < 1 ? 3 : 2).map(([key, sign, name]) => (
           <button
             type="button"
             key={key}

@@ -1,0 +1,192 @@
+/** Opens runs in time by keyboard. What the page says must be what runs.csv has, which is read without the code under test. */
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import { lookAt } from '../look.ts';
+import { serve } from '../served.ts';
+import { gossip, inTab, type Stage } from '../stage.ts';
+import type { Tab } from '../tab.ts';
+
+const NODES = 90;
+const ITEMS = 3;
+
+/** Returns the first row of the simulation whose folder has a word in its name. */
+async function rowOf(results: string, word: string): Promise<Record<string, number>> {
+  const folder = (await readdir(results)).find((name) => name.includes(word))!;
+  const [head, first] = (await readFile(join(results, folder, 'runs.csv'), 'utf8')).split(/\r?\n/);
+  // The outcomes come before the first quoted field.
+  const cells = first.split(',');
+  return Object.fromEntries(head.split(',').map((name, at) => [name, Number(cells[at])]));
+}
+
+/** Returns a time as the page writes it, in milliseconds, and half of its last digit. */
+function timeIn(text: string): [number, number] {
+  const [, whole, decimals = '', unit] = /([\d,]+)(?:\.(\d+))? (ms|s)\b/.exec(text)!;
+  const scale = unit === 's' ? 1000 : 1;
+  return [
+    Number(`${whole.replaceAll(',', '')}.${decimals}`) * scale,
+    (scale * 0.5) / 10 ** decimals.length,
+  ];
+}
+
+function differs(what: string, [shown, error]: [number, number], stored: number): string[] {
+  return Math.abs(shown - stored) <= error + 1e-4 ? [] : [`${what} is ${shown}, not ${stored}`];
+}
+
+/** Presses Tab until an element has the focus. */
+async function tabTo(page: Page, wanted: Locator): Promise<void> {
+  await wanted.waitFor();
+  for (let presses = 0; presses < 200; presses++) {
+    if (await wanted.evaluate((element) => element === document.activeElement)) return;
+    await page.keyboard.press('Tab');
+  }
+  throw new Error(`Tab does not reach ${wanted}`);
+}
+
+async function press(page: Page, wanted: Locator, key = 'Enter'): Promise<void> {
+  await tabTo(page, wanted);
+  await page.keyboard.press(key);
+}
+
+async function served(stage: Stage, results: string, flow: (tab: Tab) => Promise<string[]>) {
+  const server = await serve(['--results', results]);
+  try {
+    return await inTab(stage, server.url, flow);
+  } finally {
+    await server.stop();
+  }
+}
+
+const outcome = (page: Page, name: string, side = 0) =>
+  page.getByRole('row', { name }).getByRole('cell').nth(side).innerText();
+
+export async function timedItems(stage: Stage): Promise<string[]> {
+  const results = join(stage.folder, 'results-time');
+  await gossip(
+    ...`run --nodes ${NODES} --protocol gossipsub,plumtree --latency regions:east-us,west-europe,japan-east --loss 0.05`.split(
+      ' ',
+    ),
+    ...`--upload 20Mbit --item-size 10kB --items ${ITEMS} --repetitions 2 --seed 1 --results`.split(
+      ' ',
+    ),
+    results,
+  );
+  const [row, other] = [await rowOf(results, 'gossipsub'), await rowOf(results, 'plumtree')];
+  return served(stage, results, async (tab) => {
+    const { page } = tab;
+    const link = page.getByRole('link', { name: /^Gossipsub.*5 % loss/ });
+    await link.waitFor();
+    const wrong = await lookAt(tab, 'time-overview');
+    await press(page, link);
+    let lasts = 0;
+    for (let item = 1; item <= ITEMS; item++) {
+      if (item > 1) await press(page, page.getByLabel('Show'), 'ArrowDown');
+      await page.getByText(`Item ${item} reached all ${NODES - 1} receivers`).waitFor();
+      await press(page, page.getByRole('button', { name: /^Why was node .* last/ }));
+      const [total] = timeIn(await page.locator('.path .total').innerText());
+      for (const parts of ['.hops .spent b', '.path > .spent b']) {
+        const times = (await page.locator(parts).allInnerTexts()).map((text) => timeIn(text)[0]);
+        wrong.push(
+          ...differs(`the sum of ${parts}`, [times.reduce((sum, one) => sum + one), 0], total),
+        );
+      }
+      lasts += total;
+    }
+    wrong.push(
+      ...differs('the mean time of the last nodes', [lasts / ITEMS, 0.05], row.max_ms),
+      ...differs('half', timeIn(await outcome(page, 'Half have it')), row.p50_ms),
+      ...differs('duplicates', [Number(await outcome(page, 'Duplicates')), 0.005], row.duplicates),
+    );
+    await press(page, page.locator('.hops p button').last());
+    await page.getByText(`${NODES - 1} of ${NODES - 1} receivers`).waitFor();
+    await press(page, page.getByLabel('Time', { exact: true }), 'Shift+ArrowLeft');
+    wrong.push(...(await lookAt(tab, 'time-path')));
+
+    const picture = () =>
+      page
+        .locator('.timed-stage canvas')
+        .nth(1)
+        .evaluate((one: HTMLCanvasElement) => one.toDataURL());
+    for (const name of ['message', 'duplicate', 'tree of first copies']) {
+      const before = await picture();
+      await press(page, page.getByRole('checkbox', { name, exact: true }), 'Space');
+      if ((await picture()) === before) wrong.push(`the switch ${name} changes nothing`);
+      await page.keyboard.press('Space');
+    }
+    await press(page, page.getByRole('button', { name: 'Back' }));
+    await press(page, page.getByLabel('Beside it'), 'ArrowDown');
+    await page.getByRole('heading', { name: /^Plumtree/ }).waitFor();
+    wrong.push(
+      ...differs('last beside it', timeIn(await outcome(page, 'Last has it', 1)), other.max_ms),
+    );
+    await press(page, page.getByLabel('Arrange nodes'), 'ArrowDown');
+    await press(page, page.getByLabel('Time', { exact: true }), 'Home');
+    for (let step = 0; step < 3; step++) await page.keyboard.press('Shift+ArrowRight');
+    await page.waitForURL(/time=[1-9]/);
+    wrong.push(...(await lookAt(tab, 'time-beside')));
+    const said = await page.locator('.moment').allInnerTexts();
+    await page.reload();
+    for (const text of said) await page.getByText(text.replace(/^.*?%\s*/s, '')).waitFor();
+    return wrong;
+  });
+}
+
+export async function timedBeliefs(stage: Stage): Promise<string[]> {
+  const results = join(stage.folder, 'results-beliefs');
+  const flags = `--nodes ${NODES} --protocol swim --crash 1@5s --loss 0.05 --duration 20s --repetitions 1 --seed 1`;
+  await gossip('run', ...flags.split(' '), '--results', results);
+  const row = await rowOf(results, 'nodes');
+  return served(stage, results, async (tab) => {
+    const { page } = tab;
+    await press(page, page.getByRole('link', { name: /^SWIM/ }));
+    const wrong: string[] = [];
+    const stages = {
+      'first suspected': 'first_suspect_ms',
+      'first declared dead': 'first_dead_ms',
+      'dead for all': 'all_dead_ms',
+    };
+    const entry = (words: string) =>
+      page.locator('.entries li', { hasText: new RegExp(`${words}.*after the crash`) });
+    for (const [words, column] of Object.entries(stages)) {
+      wrong.push(
+        ...differs(words, timeIn(await entry(words).locator('span').innerText()), row[column]),
+      );
+    }
+    await press(page, entry('dead for all').getByRole('button'));
+    await page.getByText(`is dead for ${NODES - 1}, suspect for 0, alive for 0`).waitFor();
+    await page.keyboard.press('ArrowLeft');
+    return [...wrong, ...(await lookAt(tab, 'time-beliefs'))];
+  });
+}
+
+export async function timedLive(stage: Stage): Promise<string[]> {
+  const results = join(stage.folder, 'results-live');
+  const flags =
+    '--nodes 30 --peers 6 --protocol flood --latency 40ms..120ms --items 30 --item-interval 1s --duration 30s';
+  return served(stage, results, async (tab) => {
+    const { page } = tab;
+    const running = gossip(
+      'run',
+      ...`${flags} --live --on processes --processes 2 --repetitions 1 --seed 1 --results`.split(
+        ' ',
+      ),
+      results,
+    );
+    try {
+      await press(page, page.getByRole('link', { name: 'Watch it' }));
+      await page.getByText('This run is going on now.').waitFor();
+      await page.getByText(/ [1-9][\d,]* messages so far/).waitFor();
+      const wrong = await lookAt(tab, 'time-live');
+      await page.getByRole('heading', { name: 'Its prediction' }).waitFor();
+      await running;
+      const row = await rowOf(results, 'nodes');
+      wrong.push(...differs('last', timeIn(await outcome(page, 'Last has it')), row.max_ms));
+      await press(page, page.getByRole('button', { name: /^Why was node .* last/ }).first());
+      await page.getByLabel('Time', { exact: true }).press('End');
+      if ((await readdir(join(results, '_live'))).length > 0) wrong.push('the feed is left behind');
+      return [...wrong, ...(await lookAt(tab, 'time-prediction'))];
+    } finally {
+      await running;
+    }
+  });
+}

@@ -1,0 +1,39 @@
+import { useConnection } from '../../calls/connection.ts';
+import { useExecutions } from '../../calls/timed.ts';
+import { placeLink } from '../../place.ts';
+import { titlesOf, titleText } from '../../simulation-titles.ts';
+
+/** Links to the live runs that go on: all, or that of one simulation. */
+export function LiveRuns({ only }: { only?: string }) {
+  const runs = useConnection().liveRuns.filter(({ folder }) => folder === (only ?? folder));
+  const { value: executions = [] } = useExecutions(
+    runs.map(({ folder }) => folder),
+    '',
+  );
+  if (runs.length === 0) return null;
+  return (
+    <div>
+      {runs.map(({ folder, graph, execution, run }) => {
+        const kin = executions.filter(
+          (one) => one.folder === folder && one.summary.graph === graph,
+        );
+        const title = titlesOf(kin)[execution - 1];
+        return (
+          title && (
+            <p key={folder} class="notice row">
+              <span class="grow">
+                Going on now: {titleText(title, graph)}, run {run} of {kin[0].about.repetitions}.
+              </span>
+              <a
+                class="button main"
+                href={placeLink('time', { simulation: folder, graph, execution, run })}
+              >
+                Watch it
+              </a>
+            </p>
+          )
+        );
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,111 @@
+import fc from 'fast-check';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { NO_GRAPH, simulateWith } from '../../../../library/simulate-with.ts';
+import { recordRun } from '../../../replay/time/record.ts';
+import { arrange, arrangementsOf } from './arrangement.ts';
+import { milestonesOf, notableNodes, reputationOf } from './beliefs.ts';
+import { progressOf } from './progress.ts';
+import { pathTo, sceneOf } from './scene.ts';
+import { roundPath } from './words.ts';
+
+const sum = (numbers) => numbers.reduce((total, one) => total + one, 0);
+
+/** Returns the scene and the row of a first run among 30 nodes. */
+async function played(options, item?) {
+  const hosts = [];
+  const all = { nodes: 30, repetitions: 1, seed: 3, ...options };
+  const { rows } = await simulateWith(NO_GRAPH, all, (host) => hosts.push(host));
+  return { scene: sceneOf(await recordRun(hosts[0], 1, { item })), row: rows[0] };
+}
+const LOSSY = {
+  protocol: 'plumtree',
+  items: 2,
+  latency: 'regions',
+  jitter: '3ms',
+  upload: '1Mbit',
+  faults: { loss: 0.2 },
+};
+
+test('finds the messages that are on their way at any time', async () => {
+  const { scene } = await played(LOSSY);
+  const { left, arrived } = scene.recording.messages;
+  const times = fc.oneof(
+    fc.double({ min: 0, max: scene.recording.length, noNaN: true }),
+    fc.constantFrom(...left, ...arrived),
+  );
+  fc.assert(
+    fc.property(times, (time) => {
+      const found = [...scene.flying.subarray(0, scene.findFlying(time))];
+      assert.equal(
+        found,
+        [...left.keys()].filter((at) => left[at] <= time && time < arrived[at]),
+      );
+    }),
+    { seed: 1 },
+  );
+});
+
+test('rounds the parts of a path so that they add up to the time of each hop', async () => {
+  const { scene } = await played(LOSSY, 2);
+  for (const node of scene.names.keys()) {
+    const path = pathTo(scene, node);
+    const { hops, totals, text } = roundPath(path);
+    for (const [at, { time, steps }] of hops.entries())
+      assert.is((hops[at - 1]?.time ?? 0) + sum(steps), time);
+    assert.is(sum(totals.map(([, units]) => units)), hops.at(-1).time);
+    assert.ok(
+      Math.abs(Number(text(hops.at(-1).time).replace(/,| ms/g, '')) - path.at(-1).time) < 0.051,
+    );
+  }
+});
+
+test('says 100 % only when the last node has the item, and puts that node outermost', async () => {
+  const { scene, row } = await played({ protocol: 'flood', items: 1, latency: '10ms..90ms' });
+  const { at } = progressOf(scene, 0);
+  const states = new Uint8Array(30);
+  const { node, time } = scene.deliveries.at(-1);
+  assert.equal(
+    [time, at(time - 0.001, states).figure, states[node], at(time, states).figure, states[node]],
+    [row.max_ms, '97 %', 0, '100 %', 1],
+  );
+  assert.equal(arrangementsOf([scene]), ['arrival', 'disc', 'links']);
+  const { x, y } = arrange('arrival', scene, time);
+  for (const hop of scene.recording.hops)
+    assert.ok(Math.abs(Math.hypot(x[hop.node], y[hop.node]) - hop.time / time) < 1e-9);
+});
+
+test('puts each node inside the circle of its region', async () => {
+  const { scene } = await played(LOSSY);
+  const { x, y, guides } = arrange(arrangementsOf([scene])[0], scene, 1);
+  const around = (node) =>
+    guides.flatMap((one, at) =>
+      Math.hypot(x[node] - one.x, y[node] - one.y) < one.radius ? at : [],
+    );
+  assert.equal(
+    [...scene.names.keys()].map(around),
+    scene.recording.network.regionOf.map((region) => [region]),
+  );
+});
+
+test('tells the story of a crash with the times of the row, and of the return', async () => {
+  const faults = { restart: { count: 1, from: '5s', until: '35s' } };
+  const { scene, row } = await played({ protocol: 'swim', faults });
+  const [subject] = notableNodes(scene);
+  const milestones = milestonesOf(scene, subject, reputationOf(scene, subject));
+  assert.equal(
+    milestones.map(({ what, sinceCrash }) => [what, sinceCrash && Number(sinceCrash.toFixed(4))]),
+    [
+      ['crashes', undefined],
+      ['suspected', row.first_suspect_ms],
+      ['declared dead', row.first_dead_ms],
+      ['dropped by all', row.all_dead_ms],
+      ['is up', undefined],
+      ['trusted', undefined],
+    ],
+  );
+  const { text } = progressOf(scene, subject).at(milestones[3].time, new Uint8Array(30));
+  assert.is(text, `node ${subject} is dead for 29, suspect for 0, alive for 0`);
+});
+
+test.run();

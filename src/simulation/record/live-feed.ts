@@ -1,0 +1,177 @@
+/**
+ * The feed of a live run that goes on, by which `gossip serve` shows it. About once a second, the runner stores the new
+ * facts as a piece in the folder `_live` of the results, and it removes all pieces when the run is over. A piece is a
+ * line of JSON, and then the numbers of its facts as little-endian doubles. Feeds are no results: nothing else reads them.
+ */
+import pMap from 'p-map';
+import { z } from 'zod';
+import { type Cache, createCache } from '../../base/runtime/cache.ts';
+import { MOST_FACTS, type TraceSoFar, WIDTH } from '../../engine/live/trace.ts';
+import { LONGEST_TIME, MOST_LIVE_HOSTS } from '../../model/time/settings.ts';
+import type { RunPlace } from '../storage/layout.ts';
+import type { Storage } from '../storage/storage.ts';
+
+const PREFIX = '_live/';
+/** The least time between two pieces, and the age from which the runner of the latest is taken to be gone, in milliseconds. */
+const PAUSE = 1000;
+const STALE = 15_000;
+
+const count = z.int().min(0);
+const latencies = z.array(z.int().min(0).max(LONGEST_TIME)).max(MOST_LIVE_HOSTS);
+const head = z.object({
+  ...{ folder: z.string(), graph: z.string(), execution: count, run: count },
+  hosts: z
+    .array(z.object({ first: count, end: count, latencies }))
+    .max(MOST_LIVE_HOSTS)
+    .refine((hosts) => hosts.every((host) => host.latencies.length === hosts.length)),
+  until: z.number(),
+  /** Milliseconds since 1970. */
+  written: z.number(),
+});
+
+/** A live run that goes on. */
+export type FedRun = Pick<RunPlace, 'folder' | 'graph' | 'execution' | 'run'>;
+
+/** Writes the feed of one run at a time. It never throws, since a run must not fail for its audience. */
+export interface LiveFeed {
+  /** Stores a piece if one is due. Another list of facts begins a new feed. */
+  add(run: FedRun, soFar: () => TraceSoFar): void;
+  /** Removes the feed, and what killed runners of its simulation have left. */
+  clear(): Promise<void>;
+}
+
+/** Creates a feed that has no run yet. */
+export function createLiveFeed(storage: Storage): LiveFeed {
+  let feed: {
+    folder: string;
+    facts: TraceSoFar['facts'];
+    id: number;
+    pieces: number;
+    taken: number;
+  } | null = null;
+  let writing: Promise<void> | null = null;
+  let last = -Infinity;
+
+  async function write(
+    { folder, graph, execution, run }: FedRun,
+    { facts, hosts, until }: TraceSoFar,
+  ) {
+    // The last facts of the run have come, and its trace is stored next.
+    if (until === Infinity) return;
+    if (feed?.facts !== facts) feed = { folder, facts, id: Date.now(), pieces: 0, taken: 0 };
+    const own = feed;
+    const line = JSON.stringify({
+      folder,
+      graph,
+      execution,
+      run,
+      hosts,
+      until,
+      written: Date.now(),
+    });
+    const numbers = facts
+      .slice(own.taken)
+      .map((one) => Buffer.from(one.buffer, one.byteOffset, one.byteLength));
+    const key = `${PREFIX}${folder}.${own.id}.${`${own.pieces}`.padStart(7, '0')}`;
+    await storage.put(key, Buffer.concat([Buffer.from(`${line}\n`), ...numbers]));
+    own.pieces++;
+    own.taken += numbers.length;
+  }
+
+  return {
+    add(run, soFar) {
+      if (writing !== null || performance.now() - last < PAUSE) return;
+      last = performance.now();
+      writing = write(run, soFar())
+        .catch(() => {})
+        .finally(() => {
+          writing = null;
+        });
+    },
+    async clear() {
+      await writing;
+      if (feed === null) return;
+      const prefix = `${PREFIX}${feed.folder}.`;
+      feed = null;
+      await Array.fromAsync(storage.list(prefix))
+        .then((keys) => pMap(keys, (key) => storage.remove(key), { concurrency: 8 }))
+        .catch(() => {});
+    },
+  };
+}
+
+/** Reads the feeds of a storage. Those that are stale, damaged or being removed count as absent. */
+export interface FeedReader {
+  /** Returns the runs that go on; none if the storage fails. Calls within half a second share one look into it. */
+  list(): Promise<FedRun[]>;
+  /** Returns what is known of a run; null unless it goes on. */
+  read(run: FedRun): Promise<TraceSoFar | null>;
+}
+
+type Piece = Partial<{ head: z.infer<typeof head>; facts: Float64Array }>;
+
+/** Creates a reader, which reads each piece once. */
+export function createFeedReader(storage: Storage): FeedReader {
+  const pieces: Cache<Piece> = createCache({
+    most: MOST_FACTS * WIDTH,
+    weigh: ({ facts }) => 100 + (facts?.length ?? 0),
+    age: 40 * STALE,
+  });
+  const pieceOf = (key: string) => pieces.get(key, async () => parsePiece(await storage.get(key)));
+
+  /** Returns the latest feed of each simulation, if it is fresh. */
+  async function feeds(prefix: string) {
+    const keys = await Array.fromAsync(storage.list(PREFIX + prefix));
+    const byFeed = Map.groupBy(keys, (key) => key.replace(/\.\d+$/, ''));
+    const latest = new Map([...byFeed].map(([feed, some]) => [feed.replace(/\.\d+$/, ''), some]));
+    const found = await pMap(
+      latest.values(),
+      async (keys) => ({ keys, ...(await pieceOf(keys.at(-1)!)) }),
+      { concurrency: 8 },
+    );
+    return found.flatMap(({ keys, head }) =>
+      head && Date.now() - head.written < STALE ? { keys, head } : [],
+    );
+  }
+
+  const looks = createCache<FedRun[]>({ most: 1, weigh: () => 1, age: PAUSE / 2 });
+  const runs = async () =>
+    (await feeds('')).map(({ head: { folder, graph, execution, run } }) => ({
+      folder,
+      graph,
+      execution,
+      run,
+    }));
+
+  return {
+    list: () => looks.get('', runs).catch(() => []),
+    async read({ folder, graph, execution, run }) {
+      const feed = (await feeds(`${folder}.`)).find(
+        ({ head }) => head.graph === graph && head.execution === execution && head.run === run,
+      );
+      if (
+        feed === undefined ||
+        Number(feed.keys.at(-1)!.split('.').at(-1)) !== feed.keys.length - 1
+      )
+        return null;
+      const facts = (await pMap(feed.keys, pieceOf, { concurrency: 8 })).map(
+        (piece) => piece.facts,
+      );
+      return facts.every((piece) => piece !== undefined) ? { ...feed.head, facts } : null;
+    },
+  };
+}
+
+function parsePiece(bytes: Uint8Array | null): Piece {
+  const end = bytes?.indexOf(10) ?? -1;
+  if (bytes === null || end === -1 || (bytes.length - end - 1) % (8 * WIDTH) !== 0) return {};
+  try {
+    const line = JSON.parse(new TextDecoder().decode(bytes.subarray(0, end)));
+    return {
+      head: head.parse(line),
+      facts: new Float64Array(new Uint8Array(bytes.subarray(end + 1)).buffer),
+    };
+  } catch {
+    return {};
+  }
+}
