@@ -44,7 +44,29 @@ export async function simulateWith(
   onSetup: PlaySettings['onSetup'],
 ): Promise<Simulation | SimulationWithRounds> {
   checkOptions(options);
-  const { graphs, notices, implied } = await graphsOf(graph, options);
+  return simulateOn(await graphsOf(graph, options), options, onSetup);
+}
+
+/**
+ * Does the same for a number of `nodes`. A bundle that uses only this contains no readers of graph files.
+ *
+ * @param onRows called after each run with the rows so far
+ */
+export async function simulateNodes(
+  options: TimedOptions & { readonly nodes: number },
+  onSetup: PlaySettings['onSetup'],
+  onRows?: (rows: readonly Row[]) => void,
+): Promise<Simulation> {
+  checkOptions(options);
+  return simulateOn({ graphs: [], notices: [], implied: {} }, options, onSetup, onRows);
+}
+
+async function simulateOn(
+  { graphs, notices, implied }: Awaited<ReturnType<typeof graphsOf>>,
+  options: TimedOptions & Pick<SimulateOptions, 'rounds'>,
+  onSetup: PlaySettings['onSetup'],
+  onRows?: (rows: readonly Row[]) => void,
+): Promise<Simulation | SimulationWithRounds> {
   const {
     name = graphs[0]?.name ?? nodesName(options.nodes!),
     algorithm = 'default',
@@ -75,6 +97,7 @@ export async function simulateWith(
     onRun(row: Row, values: readonly Float64Array[]) {
       rows.push(row);
       rounds.push(values);
+      onRows?.(rows);
     },
   };
   for (const plan of plans) await play(plan, settings);
