@@ -22,6 +22,7 @@ import { comparisonLinked, runLinked } from './flows/links.ts';
 import { live } from './flows/live.ts';
 import { motion } from './flows/motion.ts';
 import { protocols } from './flows/protocols.ts';
+import { broadcastQuestion, crashQuestion } from './flows/questions.ts';
 import { readingOnly, token } from './flows/reading-only.ts';
 import { restart } from './flows/restart.ts';
 import { node, scrub, scrubExchanges } from './flows/scrub.ts';
@@ -62,6 +63,8 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'restart: the page says that the server is away, and goes on by itself': restart,
   'first view: under 300 kB, from this server alone, under a strict policy': firstView,
   'read file: controls say how to read a dropped file, and a line says what was read': readFile,
+  'question of a crash: by keyboard and without permission, as its command prints': crashQuestion,
+  'question of broadcasts: protocols and two meshes, as its commands print': broadcastQuestion,
   'reading only: on other addresses the form says so, and nobody starts': readingOnly,
   'token: who shows it starts, nobody else': token,
   'protocols at once on Node: gRPC, Connect and gRPC-web': (stage) =>

@@ -20,7 +20,7 @@ import { KeyboardHelp } from './shell/keyboard-help.tsx';
 import { showTitle } from './title.ts';
 
 /** Each view's code is loaded when the view is first shown. */
-const VIEWS: Readonly<Record<ViewName, PageView>> = {
+const VIEWS: Readonly<Record<Exclude<ViewName, 'ask'>, PageView>> = {
   simulations: part(() => import('./views/simulations/index.tsx')),
   run: part(() => import('./views/run/index.tsx')),
   time: part(() => import('./views/time/index.tsx')),
@@ -38,29 +38,38 @@ const TITLES: Readonly<Record<ViewName, string>> = {
   trend: 'Outcome by setting',
   start: 'New simulation',
   hosts: 'Hosts',
+  ask: 'Questions',
 };
 
+interface AppProps {
+  readonly client: SimulationClient;
+  /** Loads the questions. An exported page has none, since it would have to contain the event engine. */
+  readonly loadQuestions?: () => Promise<{ default: PageView }>;
+}
+
 /** The root component. */
-export function App({ client }: { client: SimulationClient }) {
+export function App({ client, loadQuestions }: AppProps) {
+  const questions = useMemo(() => loadQuestions && part(loadQuestions), [loadQuestions]);
   const connection = useMemo(() => createConnection(client), [client]);
   useEffect(() => connection.start(), [connection]);
   return (
     <ClientProvider value={client}>
       <ConnectionProvider value={connection}>
-        <Page />
+        <Page questions={questions} />
       </ConnectionProvider>
     </ClientProvider>
   );
 }
 
-function Page() {
-  const { view, params } = usePlace();
+function Page({ questions }: { questions: PageView | undefined }) {
+  const { view: named, params } = usePlace();
+  const view = named === 'ask' && questions === undefined ? 'simulations' : named;
   const server = useCall('getServer', {});
   const [isHelpOpen, setHelpOpen] = useState(false);
   // Runs before the effects of the view, which may set a more specific title.
   useLayoutEffect(() => showTitle(TITLES[view]), [view]);
   useHeadingFocus(view);
-  const Shown = VIEWS[view];
+  const Shown = view === 'ask' ? questions! : VIEWS[view];
   return (
     <ServerProvider value={server}>
       <button type="button" class="skip" onClick={skip}>

@@ -13,4 +13,7 @@ setLayoutWorker(
 const client = createSimulationClient(
   createGrpcWebTransport({ baseUrl: new URL('.', location.href).href }),
 );
-render(<App client={client} />, document.getElementById('app')!);
+render(
+  <App client={client} loadQuestions={() => import('./views/ask/index.tsx')} />,
+  document.getElementById('app')!,
+);

@@ -11,7 +11,7 @@ export function Header({ view, onHelp }: { view: ViewName; onHelp: () => void })
     ['simulations', 'Overview'],
     ['compare', 'Compare'],
   ];
-  if (state !== 'none') links.push(['start', 'New simulation']);
+  if (state !== 'none') links.push(['ask', 'Questions'], ['start', 'New simulation']);
   if ((server?.hosts.length ?? 0) > 0) links.push(['hosts', 'Hosts']);
   const current = view === 'trend' ? 'compare' : view;
   return (

@@ -10,6 +10,7 @@ import { Name } from '../../name.tsx';
 import { placeLink } from '../../place.ts';
 import { Sketch } from '../../sketch/index.tsx';
 import { TokenForm } from '../../token-field.tsx';
+import { QuestionLinks } from '../ask/links.tsx';
 import { exampleTitle } from './words.ts';
 
 /** The empty state of the list: offers examples to run. */
@@ -24,6 +25,7 @@ export function Welcome() {
           No simulations in <Name text={server.storage} /> yet. This server is read-only. To add
           simulations, write results there with <code>gossip run --results</code>.
         </p>
+        <QuestionLinks />
       </div>
     );
   }
@@ -41,6 +43,7 @@ export function Welcome() {
           No simulations in <Name text={server.storage} /> yet.
         </span>
       </p>
+      <QuestionLinks />
       <TokenForm />
       <div class="examples">
         {server.examples.map((example) => (

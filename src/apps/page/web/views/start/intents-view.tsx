@@ -1,4 +1,5 @@
 import { useId } from 'preact/hooks';
+import { QuestionLinks } from '../ask/links.tsx';
 import { CONTROL, type Form } from './form.ts';
 import { hasIntent, intentsOf, withIntent } from './intents.ts';
 import type { Known } from './resources.ts';
@@ -29,6 +30,7 @@ export function Intents({
           <span class="quiet">{intent.summary}</span>
         </label>
       ))}
+      <QuestionLinks />
     </fieldset>
   );
 }

@@ -1,0 +1,101 @@
+/** Asks the questions like a new user, and checks the answers against the commands that the page shows. */
+import { join } from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import { lookAt } from '../look.ts';
+import { unprinted } from '../printed.ts';
+import { serve } from '../served.ts';
+import { gossip, inTab, type Stage } from '../stage.ts';
+
+/** Maximum number of bytes of the worker, with compression. */
+const MOST_WORKER = 200_000;
+
+/** By keyboard alone, and without the token that starting a simulation needs. */
+export async function crashQuestion(stage: Stage): Promise<string[]> {
+  const results = join(stage.folder, 'none');
+  const env = { GOSSIP_TOKEN: 'a-token-that-nobody-enters' };
+  const served = await serve(['--allow-start', '--results', results], { env });
+  try {
+    return await inTab(stage, served.url, async (tab) => {
+      const { page } = tab;
+      const wrong: string[] = [];
+      await tabTo(page, page.getByRole('link', { name: /notice a crash/ }));
+      await page.keyboard.press('Enter');
+      await answer(page, /^Among 100 nodes/);
+      await tabTo(page, page.getByRole('spinbutton', { name: 'Nodes' }));
+      await page.keyboard.type('5000');
+      await page
+        .getByText('Enter a whole number from 5 to 2,000. The answer is for 500.')
+        .waitFor();
+      if ((await page.locator('.headline').innerText()).includes('100 nodes'))
+        wrong.push('the answer for 100 nodes stays');
+      await page.keyboard.press('Backspace');
+      await page.getByText(/^From \d+ of 20 runs so far/).waitFor();
+      await answer(page, /^Among 500 nodes, all know of a crash after/);
+      await page.waitForURL(/nodes=500$/);
+      wrong.push(...(await differences(stage, page)), ...(await lookAt(tab, 'question-crash')));
+      await page.keyboard.press('Shift+Tab');
+      await page.keyboard.press('Home');
+      await answer(page, /^Among 5 nodes/);
+      await page.goto(`${served.url}#/ask?nodes=20&loss=30&preset=local&suspicionMult=4,1`);
+      await answer(page, /^With a suspicion multiplier of 1 instead of 4/);
+      return [...wrong, ...(await differences(stage, page))];
+    });
+  } finally {
+    await served.stop();
+  }
+}
+
+/** From New simulation to all protocols, and to two sizes of the mesh. */
+export function broadcastQuestion(stage: Stage): Promise<string[]> {
+  return inTab(stage, `${stage.url}#/start`, async (tab) => {
+    const { page, context } = tab;
+    const worker = context.waitForEvent('requestfinished', (one) =>
+      one.url().includes('ask.worker'),
+    );
+    await page.getByRole('link', { name: /Which broadcast protocol/ }).click();
+    await answer(page, /is fastest .* sends least/);
+    const wrong = [
+      ...(await differences(stage, page)),
+      ...(await lookAt(tab, 'question-broadcast')),
+    ];
+    const sent = await fetch((await worker).url(), {
+      method: 'HEAD',
+      headers: { 'Accept-Encoding': 'br' },
+    });
+    const bytes = Number(sent.headers.get('content-length'));
+    console.log(`      the worker has ${(bytes / 1000).toFixed(0)} kB`);
+    if (bytes === 0 || bytes > MOST_WORKER) wrong.push(`${bytes} bytes: at most ${MOST_WORKER}`);
+
+    await page.getByRole('spinbutton', { name: 'Mesh size' }).fill('8');
+    await page.getByRole('button', { name: /^Compare .* Mesh size/ }).press('Space');
+    await page.getByRole('spinbutton', { name: 'Compared with' }).fill('4');
+    const mesh =
+      /^With a mesh of 4 instead of 8, nodes send \d+\s% less, but items take \d+\s% longer/;
+    const said = await answer(page, mesh);
+    wrong.push(...(await differences(stage, page)), ...(await lookAt(tab, 'question-mesh')));
+    await page.waitForURL(/mesh=8%2C4/);
+    await page.reload();
+    if ((await answer(page, mesh)) !== said) wrong.push('its link has another answer');
+
+    await page.goto(`${stage.url}#/ask?question=broadcast&nodes=30&size=200&upload=2&loss=5`);
+    await answer(page, /delivered every item/);
+    return [...wrong, ...(await differences(stage, page))];
+  });
+}
+
+/** Waits for an answer from all runs, and returns it. */
+function answer(page: Page, hasText: RegExp): Promise<string> {
+  return page.locator('.headline[aria-busy=false] .answer-text', { hasText }).innerText();
+}
+
+function differences({ folder }: Stage, page: Page): Promise<string[]> {
+  return unprinted(page, (...args) => gossip(...args, '--results', join(folder, 'asked')));
+}
+
+async function tabTo(page: Page, target: Locator): Promise<void> {
+  for (let presses = 0; presses < 30; presses++) {
+    if (await target.evaluate((element) => element === document.activeElement)) return;
+    await page.keyboard.press('Tab');
+  }
+  throw new Error(`Tab does not reach ${target}`);
+}

@@ -1,0 +1,82 @@
+import { notationOf, percentText } from '../../../../../analysis/compare/texts/amounts.ts';
+import { ticks } from '../../charts/axis.ts';
+import {
+  type Chart,
+  completeShare,
+  type Estimate,
+  estimate,
+  estimateText,
+  type Measure,
+} from './measures.ts';
+import { capital, type Played } from './words.ts';
+import './bars.css';
+
+/** A bar from 0 for each outcome of a chart and each side, with its 95 % interval and its numbers. */
+export function Bars({ chart, played }: { chart: Chart; played: readonly Played[] }) {
+  const lines = chart.measures.flatMap((measure) =>
+    played.map((side, at) => ({ measure, side, at, found: estimate(side.rows, measure) })),
+  );
+  const most = Math.max(...lines.map(({ found }) => found?.interval?.high ?? found?.mean ?? 0));
+  const place = (value: number) => `${(100 * Math.max(0, value)) / (most || 1)}%`;
+  const marks = ticks(0, most, 4);
+  const last = marks.at(-1)!;
+  const { digits, symbol } = notationOf(last, chart.measures[0].unit) ?? {
+    digits: String,
+    symbol: '',
+  };
+  return (
+    <table class="bars">
+      <caption>{chart.title}</caption>
+      <tbody>
+        {lines.map(({ measure, side, at, found }) => (
+          <tr
+            key={`${measure.name} ${at}`}
+            data-outcome={measure.name}
+            style={{ color: `var(--series-${at + 1})` }}
+          >
+            <th scope="row">{capital(measure.label ?? side.label)}</th>
+            <td class="bar">
+              {found !== null && <span class="length" style={{ width: place(found.mean) }} />}
+              {found?.interval && (
+                <span
+                  class="spread"
+                  style={{
+                    left: place(found.interval.low),
+                    right: `calc(100% - ${place(found.interval.high)})`,
+                  }}
+                />
+              )}
+            </td>
+            <td class="number">
+              <b>{found === null ? '–' : estimateText(found, measure)}</b>
+              <small>{caveatOf(side, measure, found)}</small>
+            </td>
+          </tr>
+        ))}
+        <tr class="axis">
+          <td />
+          <td class="bar">
+            <div aria-hidden="true">
+              {marks.map((tick) => (
+                <span key={tick} style={{ left: place(tick) }}>
+                  {Number(digits(tick))}
+                  {tick === last && tick > 0 && symbol}
+                </span>
+              ))}
+            </div>
+          </td>
+          <td />
+        </tr>
+      </tbody>
+    </table>
+  );
+}
+
+/** Says what a number leaves out. */
+function caveatOf({ rows }: Played, { unit }: Measure, found: Estimate | null): string {
+  if (rows.length === 0) return '';
+  const share = completeShare(rows);
+  if (rows[0].delivered !== undefined && share < 1) return `${percentText(share)} delivered`;
+  const runs = found?.runs ?? 0;
+  return unit === 'ms' && runs < rows.length ? `in ${runs} of ${rows.length} runs` : '';
+}

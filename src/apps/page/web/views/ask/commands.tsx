@@ -1,0 +1,18 @@
+import { commandsOf } from './command-lines.ts';
+import type { Trial } from './questions.ts';
+import './commands.css';
+
+/** The commands that print the numbers of a trial. */
+export function Commands({ trial }: { trial: Trial }) {
+  return (
+    <>
+      {commandsOf(trial).map((command) => (
+        <pre key={command} class="command">
+          {command.split(/(?= --)/).map((flag) => (
+            <span key={flag}>{flag}</span>
+          ))}
+        </pre>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,159 @@
+import { useId, useState } from 'preact/hooks';
+import {
+  type Asked,
+  parseValue,
+  type Range,
+  type Setting,
+  type Value,
+  valuesOf,
+  valueText,
+} from './asked.ts';
+
+interface ControlsProps {
+  readonly settings: readonly Setting[];
+  readonly asked: Asked;
+  readonly onChange: (asked: Asked) => void;
+}
+
+/** The settings of a question. One of them can have a second value. */
+export function Controls({ settings, asked, onChange }: ControlsProps) {
+  const values = valuesOf(settings, asked);
+  const { given, other } = asked;
+
+  function set({ name, resets = [] }: Setting, value: Value): void {
+    const kept = Object.entries(given).filter(([one]) => !resets.includes(one));
+    // The URL holds a second value only after a first.
+    const compared = other && { [other.name]: values[other.name] };
+    onChange({ given: { ...compared, ...Object.fromEntries(kept), [name]: value }, other });
+  }
+
+  function toggle(setting: Setting): void {
+    const { name } = setting;
+    const second =
+      other?.name === name ? undefined : { name, value: nextValue(setting, values[name]) };
+    onChange({ given: { ...given, [name]: values[name] }, other: second });
+  }
+
+  return (
+    <section class="controls" aria-label="Settings">
+      {settings
+        .filter(({ matters }) => matters?.(asked) ?? true)
+        .map((setting) => {
+          const { name, label, phrase } = setting;
+          const isCompared = other?.name === name;
+          return (
+            <div key={name} class={isCompared ? 'setting compared' : 'setting'}>
+              <Control
+                {...{ setting, label }}
+                value={values[name]}
+                onChange={(value) => set(setting, value)}
+              />
+              {phrase !== undefined && (
+                <button
+                  type="button"
+                  aria-label={`Compare two values: ${label}`}
+                  aria-pressed={isCompared}
+                  onClick={() => toggle(setting)}
+                >
+                  Compare
+                </button>
+              )}
+              {isCompared && (
+                <Control
+                  {...{ setting, label: 'Compared with', value: other.value }}
+                  onChange={(value) => onChange({ given, other: { name, value } })}
+                />
+              )}
+            </div>
+          );
+        })}
+    </section>
+  );
+}
+
+/** Returns a value that is worth comparing with another. */
+function nextValue(setting: Setting, value: Value): Value {
+  if ('choices' in setting) return Object.keys(setting.choices).find((one) => one !== value)!;
+  const at = nearestStop(setting, Number(value));
+  return setting.stops[at + 2] ?? setting.stops[at - 2];
+}
+
+function nearestStop({ stops }: Range, value: number): number {
+  const distances = stops.map((stop) => Math.abs(stop - value));
+  return distances.indexOf(Math.min(...distances));
+}
+
+interface ControlProps {
+  readonly setting: Setting;
+  readonly label: string;
+  readonly value: Value;
+  readonly onChange: (value: Value) => void;
+}
+
+/** A menu, or a slider with a field for the exact number. */
+function Control({ setting, label, value, onChange }: ControlProps) {
+  const id = useId();
+  // The text in the field while it is edited. On its way to 500, it is 5, and before that empty.
+  const [typed, setTyped] = useState<string | null>(null);
+  if ('choices' in setting) {
+    return (
+      <div class="control">
+        <label for={id}>{label}</label>
+        <select id={id} value={value} onChange={(event) => onChange(event.currentTarget.value)}>
+          {Object.entries(setting.choices).map(([name, title]) => (
+            <option key={name} value={name}>
+              {title}
+            </option>
+          ))}
+        </select>
+      </div>
+    );
+  }
+  const { stops, unit } = setting;
+  const isWrong = typed !== null && parseValue(setting, typed) === undefined;
+  const [least, most, now] = [stops[0], stops.at(-1)!, value].map((one) => valueText(setting, one));
+  return (
+    <div class="control">
+      <label for={id}>
+        {label}
+        {unit !== undefined && <span class="unseen"> in {unit}</span>}
+      </label>
+      <input
+        type="range"
+        aria-label={`${label}, slider`}
+        aria-valuetext={now}
+        min={0}
+        max={stops.length - 1}
+        value={nearestStop(setting, Number(value))}
+        onInput={(event) => {
+          setTyped(null);
+          onChange(stops[event.currentTarget.valueAsNumber]);
+        }}
+      />
+      <input
+        id={id}
+        type="number"
+        min={stops[0]}
+        max={stops.at(-1)}
+        step={unit === undefined ? 1 : 'any'}
+        value={typed ?? value}
+        aria-invalid={isWrong}
+        onInput={({ currentTarget: { value: text } }) => {
+          setTyped(text);
+          const parsed = parseValue(setting, text);
+          if (parsed !== undefined) onChange(parsed);
+        }}
+        onBlur={() => setTyped(null)}
+      />
+      <span class="quiet" aria-hidden="true">
+        {unit}
+      </span>
+      {isWrong && (
+        <p class="wrong" role="alert">
+          Enter {unit === undefined ? 'a whole number' : 'a number'} from {least} to {most}. The
+          answer is for {now}.
+        </p>
+      )}
+    </div>
+  );
+}

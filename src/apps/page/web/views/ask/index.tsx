@@ -1,0 +1,115 @@
+import { useState } from 'preact/hooks';
+import { copyText } from '../../copy.ts';
+import { type PageView, placeLink, useInUrl } from '../../place.ts';
+import { useTitle } from '../../title.ts';
+import { paramsOf, parseAsked } from './asked.ts';
+import { Bars } from './bars.tsx';
+import { commandsOf } from './command-lines.ts';
+import { Commands } from './commands.tsx';
+import { Controls } from './controls.tsx';
+import { QUESTIONS, trialOf } from './questions.ts';
+import { TITLES } from './titles.ts';
+import { useAnswer } from './use-answer.ts';
+import './ask.css';
+
+type Name = keyof typeof QUESTIONS;
+
+/** Longer answers, in characters, are set in smaller letters. */
+const LONG = 80;
+
+const startWorker = () =>
+  new Worker(new URL('./ask.worker.ts', import.meta.url), { type: 'module' });
+
+/** Questions with sliders, which the browser answers by itself. */
+const Ask: PageView = ({ params }) => {
+  const names = Object.keys(QUESTIONS) as Name[];
+  const name = names.find((one) => one === params.get('question')) ?? names[0];
+  useTitle(TITLES[name]);
+  return (
+    <div class="ask">
+      <h1 class="unseen">{TITLES[name]}</h1>
+      <nav aria-label="Questions">
+        {names.map((question) => (
+          <a
+            key={question}
+            href={placeLink('ask', { question })}
+            aria-current={question === name ? 'page' : undefined}
+          >
+            {TITLES[question]}
+          </a>
+        ))}
+      </nav>
+      <Answered key={name} name={name} params={params} />
+    </div>
+  );
+};
+
+export default Ask;
+
+function Answered({ name, params }: { name: Name; params: URLSearchParams }) {
+  const question = QUESTIONS[name];
+  const { settings } = question;
+  const [asked, ask] = useInUrl('ask', parseAsked(settings, params), (one) => ({
+    ...{ question: name, ...paramsOf(settings, one) },
+  }));
+  const trial = trialOf(question, asked);
+  const { played, headline, details, basis, isOver, problem } = useAnswer(
+    startWorker,
+    question.words,
+    trial,
+  );
+  const commands = commandsOf(trial).join('\n');
+  return (
+    <>
+      <div class="headline" role="status" aria-busy={!isOver}>
+        {problem !== undefined && <p class="wrong">{problem}</p>}
+        {headline !== null && (
+          <p class={headline.length > LONG ? 'answer-text long' : 'answer-text'}>{headline}</p>
+        )}
+        {problem === undefined && <p class="basis quiet">{basis}</p>}
+      </div>
+      <div class="side">
+        <Controls settings={settings} asked={asked} onChange={ask} />
+        <h2>Try</h2>
+        <ul>
+          {Object.entries(question.examples).map(([title, query]) => (
+            <li key={title}>
+              <a href={`${placeLink('ask', { question: name })}&${query}`}>{title}</a>
+            </li>
+          ))}
+        </ul>
+      </div>
+      <section class="findings" aria-label="Runs">
+        <p class="details">{details}</p>
+        <div class="charts">
+          {question.charts(trial.sides).map((chart) => (
+            <Bars key={chart.title} chart={chart} played={played} />
+          ))}
+        </div>
+        <p class="quiet">
+          Bars are means, with their 95 % confidence intervals from five runs on.{' '}
+          {question.notes(trial.sides).join(' ')}
+        </p>
+        <div class="row">
+          <h2>The same numbers in a terminal</h2>
+          <Copy key={commands} text={commands} />
+        </div>
+        <Commands trial={trial} />
+      </section>
+    </>
+  );
+}
+
+function Copy({ text }: { text: string }) {
+  const [said, setSaid] = useState('');
+  return (
+    <>
+      <button type="button" onClick={() => copyText(text).then(setSaid)}>
+        Copy
+      </button>
+      <span role="status" class="quiet">
+        {said}
+      </span>
+    </>
+  );
+}

@@ -1,0 +1,19 @@
+import { useConnection } from '../../calls/connection.ts';
+import { placeLink } from '../../place.ts';
+import { TITLES } from './titles.ts';
+import './links.css';
+
+/** Leads to the questions, unless the page is exported. */
+export function QuestionLinks() {
+  if (useConnection().state === 'none') return null;
+  return (
+    <p class="question-links">
+      <span class="quiet">Answered at once, in your browser:</span>
+      {Object.entries(TITLES).map(([question, title]) => (
+        <a key={question} href={placeLink('ask', { question })}>
+          {title}
+        </a>
+      ))}
+    </p>
+  );
+}

@@ -1,0 +1,94 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import type { TimedRow } from '../../../../library/simulation.ts';
+import { paramsOf, parseAsked } from './asked.ts';
+import { commandsOf } from './command-lines.ts';
+import { playTimed } from './play-timed.ts';
+import { QUESTIONS, type Question, trialOf } from './questions.ts';
+
+const { crash, broadcast } = QUESTIONS;
+const askedOf = ({ settings }: Question, query: string) =>
+  parseAsked(settings, new URLSearchParams(query));
+const trial = (question: Question, query: string) => trialOf(question, askedOf(question, query));
+
+test('what a URL has wrong is left out', () => {
+  const query =
+    'nodes=1e9&latency=&loss=abc&preset=constructor&suspicionMult=2.5&probeTimeout=300,-1';
+  assert.equal(askedOf(crash, query), { given: { probeTimeout: 300 }, other: undefined });
+});
+
+test('only one setting has two values', () => {
+  const { given, other } = askedOf(broadcast, 'loss=0,5&mesh=8,4&protocol=flood,plumtree');
+  assert.equal(given, { protocol: 'flood', loss: 0, mesh: 8 });
+  assert.equal(other, { name: 'loss', value: 5 });
+});
+
+test('each example is valid, and the URL holds it', () => {
+  for (const question of [crash, broadcast]) {
+    for (const query of Object.values(question.examples)) {
+      const params = Object.entries(paramsOf(question.settings, askedOf(question, query)));
+      const written = Object.fromEntries(params.filter(([, value]) => value !== null));
+      assert.equal(written, Object.fromEntries(new URLSearchParams(query)));
+    }
+  }
+});
+
+test('two mesh sizes are those of gossipsub, whatever protocol was chosen before', () => {
+  const { sides, change } = trial(broadcast, 'protocol=flood&mesh=8,4');
+  assert.is(change, 'a mesh of 4 instead of 8');
+  assert.equal(
+    sides.map(({ label, options }) => [label, options.protocol, options.parameters]),
+    [
+      ['mesh of 8', 'gossipsub', { d: 8 }],
+      ['mesh of 4', 'gossipsub', { d: 4 }],
+    ],
+  );
+});
+
+test('two equal values are one side', () => {
+  const { sides, change } = trial(broadcast, 'mesh=4,4');
+  assert.equal([sides.length, change], [1, undefined]);
+});
+
+test('a command names only the parameters that differ from the preset', () => {
+  assert.equal(commandsOf(trial(crash, 'preset=wan&loss=0.7&suspicionMult=6&probeInterval=2000')), [
+    'gossip run --protocol swim --nodes 100 --latency 1ms --preset wan --loss 0.007 --crash 1@10s --parameter probeInterval=2000ms --repetitions 20 --seed 1',
+  ]);
+});
+
+test('presets are compared as they are', () => {
+  const { sides } = trial(crash, 'preset=lan,wan&suspicionMult=2');
+  assert.equal(
+    sides.map(({ options }) => options.parameters),
+    [{}, {}],
+  );
+});
+
+test('each end of each control can be played and put in words', async () => {
+  for (const question of [crash, broadcast]) {
+    for (const setting of question.settings) {
+      const ends =
+        'stops' in setting
+          ? [setting.stops[0], setting.stops.at(-1)]
+          : Object.keys(setting.choices);
+      for (const end of setting.name === 'nodes' ? ends.slice(0, 1) : ends) {
+        const query = `${setting.name}=${end}&nodes=8`;
+        const played = [];
+        for (const side of trial(question, query).sides) {
+          const options = { ...side.options, repetitions: 1 };
+          played.push({ ...side, rows: (await playTimed({ options }, () => {})) as TimedRow[] });
+        }
+        assert.not.match(JSON.stringify(question.words(played)), /undefined|NaN|null|_/, query);
+      }
+    }
+  }
+});
+
+test('the rows so far are told after each run', async () => {
+  const told: number[] = [];
+  const options = { protocol: 'flood', nodes: 8, repetitions: 3, seed: 1 };
+  await playTimed({ options }, (rows) => told.push((rows as TimedRow[]).length));
+  assert.equal(told, [1, 2, 3]);
+});
+
+test.run();

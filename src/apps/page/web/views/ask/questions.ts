@@ -1,0 +1,200 @@
+/** The questions: their settings, and what is played for them. */
+import { SETTINGS as SWIM } from '../../../../../model/protocols/builtin/swim/parameters.ts';
+import type { TimedOptions } from '../../../../library/options.ts';
+import { type Asked, type Setting, type Values, valuesOf, valueText } from './asked.ts';
+import { BROADCAST_CHARTS, type Chart, CRASH_CHARTS, CRASH_COMPARED } from './measures.ts';
+import type { Side } from './play-timed.ts';
+import { broadcastWords, crashWords, type Played, type Words } from './words.ts';
+
+/** What is played for the settings that someone has chosen. */
+export interface Trial {
+  readonly sides: readonly Side[];
+  /** Only if two values are compared: the second side in words, "a mesh of 4 instead of 8". */
+  readonly change?: string;
+}
+
+/** A question that the browser answers. */
+export interface Question {
+  readonly settings: readonly Setting[];
+  /** Settings to begin with, each with its parameters of the URL. */
+  readonly examples: Readonly<Record<string, string>>;
+  /** Returns a side for each protocol that is played with these values. */
+  sides(values: Values, isCompared: boolean): Side[];
+  /** Says what runs show. Each side has the same number of them, and at least one. */
+  words(played: readonly Played[], change?: string): Words;
+  charts(sides: readonly Side[]): readonly Chart[];
+  /** Says what is played, and what the numbers leave out. */
+  notes(sides: readonly Side[]): string[];
+}
+
+const nodes = (usual: number): Setting => ({
+  ...{ name: 'nodes', label: 'Nodes', phrase: '# nodes', usual },
+  stops: [5, 10, 20, 30, 50, 100, 200, 300, 500, 750, 1000, 1500, 2000],
+});
+const latency = (usual: number): Setting => ({
+  ...{ name: 'latency', label: 'Latency, one way', phrase: 'a latency of #', unit: 'ms', usual },
+  stops: [0.1, 0.5, 1, 2, 5, 10, 20, 30, 50, 75, 100, 150, 200, 300, 500],
+});
+const LOSS: Setting = {
+  ...{ name: 'loss', label: 'Lost messages', phrase: '# loss', unit: '%', usual: 0 },
+  stops: [0, 0.5, 1, 2, 5, 10, 15, 20, 30, 40, 50],
+};
+
+function networkOf({ nodes, latency, loss }: Values, faults?: TimedOptions['faults']) {
+  const all = { ...(loss !== 0 && { loss: Number((Number(loss) / 100).toFixed(5)) }), ...faults };
+  return {
+    ...{ nodes: Number(nodes), latency: `${latency}ms` },
+    ...(Object.keys(all).length > 0 && { faults: all }),
+  };
+}
+
+const OF_PRESET = ['probeInterval', 'probeTimeout', 'suspicionMult'] as const;
+
+function inPreset(name: (typeof OF_PRESET)[number], { preset }: Values): number {
+  return Object(SWIM.presets)[preset][name] ?? SWIM.parameters[name].default;
+}
+
+/** Presets are compared as they are. */
+const ofPreset = (name: (typeof OF_PRESET)[number]) => ({
+  name,
+  usual: (before: Values) => inPreset(name, before),
+  matters: ({ other }: Asked) => other?.name !== 'preset',
+});
+
+const CRASH: Question = {
+  settings: [
+    nodes(100),
+    latency(1),
+    LOSS,
+    {
+      ...{ name: 'preset', label: 'Preset', phrase: 'the preset #', usual: 'lan' },
+      ...{ choices: { lan: 'LAN', wan: 'WAN', local: 'Local' }, resets: OF_PRESET },
+    },
+    {
+      ...ofPreset('probeInterval'),
+      ...{ label: 'Probe interval', phrase: 'a probe every #', unit: 'ms' },
+      stops: [200, 300, 500, 750, 1000, 1500, 2000, 3000, 5000, 10_000],
+    },
+    {
+      ...ofPreset('probeTimeout'),
+      ...{ label: 'Probe timeout', phrase: 'a probe timeout of #', unit: 'ms' },
+      stops: [50, 100, 200, 300, 500, 750, 1000, 2000, 3000, 5000],
+    },
+    {
+      ...ofPreset('suspicionMult'),
+      ...{ label: 'Suspicion multiplier', phrase: 'a suspicion multiplier of #' },
+      stops: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10],
+    },
+  ],
+  examples: {
+    '500 nodes': 'nodes=500',
+    'WAN instead of LAN': 'latency=50&preset=lan,wan',
+    'Less patience on a bad network': 'nodes=30&loss=30&suspicionMult=4,1',
+  },
+  sides(values) {
+    const changed = OF_PRESET.filter((name) => values[name] !== inPreset(name, values));
+    const parameters = Object.fromEntries(
+      changed.map((name) => [name, name === 'suspicionMult' ? values[name] : `${values[name]}ms`]),
+    );
+    const network = networkOf(values, { crash: { count: 1, at: '10s' } });
+    const preset = `${values.preset}`;
+    const options = { protocol: 'swim', ...network, preset, parameters, repetitions: 20, seed: 1 };
+    return [{ label: 'SWIM', options }];
+  },
+  words: crashWords,
+  charts: (sides) => (sides.length > 1 ? CRASH_COMPARED : CRASH_CHARTS),
+  notes: () => [
+    'The nodes run SWIM as memberlist and Consul do. In each run, one node crashes.',
+    'Each message is lost independently. Bursts of loss and overloaded nodes cause more false alarms. Bytes are without transport headers and compression.',
+  ],
+};
+
+const PROTOCOLS = {
+  ...{ flood: 'flooding', gossipsub: 'gossipsub' },
+  ...{ plumtree: 'Plumtree', 'push-pull': 'push-pull' },
+};
+
+const choosesProtocol = ({ other }: Asked) => other !== undefined && other.name !== 'mesh';
+
+const BROADCAST: Question = {
+  settings: [
+    {
+      ...{ name: 'protocol', label: 'Protocol', usual: 'gossipsub' },
+      ...{ choices: PROTOCOLS, matters: choosesProtocol },
+    },
+    nodes(100),
+    latency(50),
+    LOSS,
+    {
+      ...{ name: 'size', label: 'Item size', phrase: 'items of #', unit: 'kB', usual: 1 },
+      stops: [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000],
+    },
+    {
+      ...{ name: 'upload', label: 'Upload', phrase: 'an upload of #', unit: 'Mbit/s', usual: 100 },
+      stops: [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 10_000],
+    },
+    {
+      ...{ name: 'mesh', label: 'Mesh size of gossipsub', phrase: 'a mesh of #', usual: 6 },
+      stops: [2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 14, 16],
+      matters: (asked) =>
+        !choosesProtocol(asked) || (asked.given.protocol ?? 'gossipsub') === 'gossipsub',
+    },
+  ],
+  examples: {
+    'A mesh of 4 instead of 8': 'mesh=8,4',
+    'Large items on slow links': 'size=200&upload=10',
+    'Plumtree with and without loss': 'protocol=plumtree&loss=0,10',
+  },
+  sides: (values, isCompared) =>
+    Object.entries(PROTOCOLS)
+      .filter(([protocol]) => !isCompared || protocol === values.protocol)
+      .map(([protocol, label]) => ({
+        label,
+        options: {
+          ...{ protocol, ...networkOf(values) },
+          ...{ itemSize: `${values.size}kB`, upload: `${values.upload}Mbit` },
+          ...(protocol === 'gossipsub' && { parameters: { d: values.mesh } }),
+          // As `gossip run` plays it beside broadcast protocols: a rumor from a new source in each run.
+          ...(protocol === 'push-pull' && ({ start: 'source', redraw: 'run' } as const)),
+          ...{ repetitions: 10, seed: 1 },
+        },
+      })),
+  words: broadcastWords,
+  charts: () => BROADCAST_CHARTS,
+  notes(sides) {
+    const protocols = sides.map(({ options }) => options.protocol);
+    const hasStreams = protocols.some((protocol) => protocol !== 'push-pull');
+    const hasLoss = sides.some(({ options }) => options.faults?.loss !== undefined);
+    return [
+      hasStreams &&
+        'Each node has up to 20 peers. A run has 20 items from random nodes, one every 3 s.',
+      protocols.includes('plumtree') && 'Plumtree floods the first item, which builds its tree.',
+      protocols.includes('push-pull') &&
+        `${hasStreams ? 'Push-pull does other work, so it is not ranked' : 'With push-pull'}: each node knows all others and calls one every 200 ms, and a run has one item. Its bytes count only until all have it, but real nodes go on sending.`,
+      hasStreams &&
+        hasLoss &&
+        'Between peers, a lost message is sent again, which takes time but is not counted in the bytes.',
+      'Bytes are without transport headers.',
+    ].filter((note) => note !== false);
+  },
+};
+
+/** The questions by their names in the URL. */
+export const QUESTIONS = { crash: CRASH, broadcast: BROADCAST } as const;
+
+/** Returns what is played: all protocols of a question, or one with each of two values. */
+export function trialOf({ settings, sides }: Question, asked: Asked): Trial {
+  const both = [valuesOf(settings, asked), valuesOf(settings, asked, true)];
+  const setting = settings.find(({ name }) => name === asked.other?.name);
+  if (setting === undefined) return { sides: sides(both[0], false) };
+  const texts = both.map((values) => valueText(setting, values[setting.name]));
+  if (texts[0] === texts[1]) return { sides: sides(both[0], true) };
+  const phrases = texts.map((text) => setting.phrase!.replace('#', text));
+  return {
+    sides: both.map((values, at) => ({
+      ...sides(values, true)[0],
+      label: phrases[at].replace(/^(an?|the) /, ''),
+    })),
+    change: `${phrases[1]} instead of ${texts[0]}`,
+  };
+}

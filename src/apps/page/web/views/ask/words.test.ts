@@ -1,0 +1,118 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import type { TimedRow } from '../../../../library/simulation.ts';
+import { broadcastWords, crashWords, type Played } from './words.ts';
+
+type Columns = Record<string, number | null | readonly number[]>;
+
+/** Returns a side whose runs have these values: one for all, or one for each. */
+function side(protocol: string, columns: Columns, runs = 5): Played {
+  const rows = Array.from({ length: runs }, (_, run) =>
+    Object.fromEntries(
+      Object.entries(columns).map(([name, value]) => [
+        name,
+        Array.isArray(value) ? value[run] : value,
+      ]),
+    ),
+  );
+  return { label: protocol, options: { protocol, nodes: 100 }, rows: rows as TimedRow[] };
+}
+
+const spread = (
+  protocol: string,
+  p99_ms: Columns[string],
+  bytes_per_item: number,
+  delivered = 1,
+  runs = 5,
+) => side(protocol, { p99_ms, bytes_per_item, delivered }, runs);
+const swim = (columns: Columns) =>
+  side('swim', {
+    ...{ detected: 1, first_suspect_ms: 2000, first_dead_ms: 9000, all_dead_ms: 10_000 },
+    ...{ false_deaths: 0, node_hours: 2, bytes_per_s: 300, ...columns },
+  });
+const headline = (...played: Played[]) => broadcastWords(played).headline;
+const [FLOOD, MESH, TREE] = [
+  spread('flood', 100, 9000),
+  spread('mesh', 150, 5000),
+  spread('tree', 200, 2000),
+];
+
+test('names the fastest protocol and the one that sends least', () => {
+  assert.is(
+    headline(FLOOD, MESH, TREE, spread('push-pull', 900, 4000)),
+    'Flood is fastest (100 ms), and tree sends least (2.00 kB per item).',
+  );
+});
+
+test('calls none fastest within noise', () => {
+  const noisy = spread('mesh', [60, 150, 80, 140, 90], 5000);
+  assert.match(headline(FLOOD, noisy, TREE), /^None is clearly fastest, and tree sends least/);
+});
+
+test('compares nothing with fewer than five runs', () => {
+  const few = [spread('flood', 100, 9000, 1, 4), spread('mesh', 900, 5000, 1, 4)];
+  assert.is(broadcastWords(few).headline, 'It takes more runs to compare.');
+  assert.is(broadcastWords(few, 'this').headline, 'It takes more runs to compare.');
+});
+
+test('does not rank push-pull, and says so if it would win', () => {
+  assert.match(
+    headline(FLOOD, MESH, TREE, spread('push-pull', 900, 1000)),
+    /^Apart from push-pull, flood is fastest .* tree sends least/,
+  );
+});
+
+test('a protocol that misses deliveries cannot win, and has no time', () => {
+  const { headline, details } = broadcastWords([spread('flood', 77, 900, 0.6), MESH, TREE]);
+  assert.match(headline, /^Of those that delivered every item, mesh is faster/);
+  assert.match(details.join(' '), 'Flood made 60 % of the deliveries');
+  assert.not.match(details.join(' '), '77');
+});
+
+test('says if one protocol or none delivers all', () => {
+  const [none, some] = [spread('flood', null, 0, 0), spread('mesh', 100, 10, 0.5)];
+  assert.is(headline(none, some), 'No protocol delivered every item.');
+  assert.is(headline(none, some, TREE), 'Only tree delivered every item.');
+});
+
+test('says what a change saves, and then what it costs', () => {
+  const changed = (other: Played) => broadcastWords([MESH, other], 'this').headline;
+  assert.is(changed(TREE), 'With this, nodes send 60 % less, but items take 33 % longer.');
+  assert.is(
+    changed(spread('a', 450, 5000)),
+    'With this, items take 3 times as long, with no clear difference in cost.',
+  );
+  assert.is(changed(MESH), 'With this, these runs show no clear difference.');
+  assert.is(
+    changed(spread('a', 10, 10, 0.9)),
+    'With this, 90 % of the deliveries were made, against 100 %.',
+  );
+});
+
+test('gives the time of a crash only if all crashes became known', () => {
+  assert.is(
+    crashWords([swim({})]).headline,
+    'Among 100 nodes, all know of a crash after 10.0 s on average.',
+  );
+  const words = crashWords([swim({ detected: [1, 1, 1, 1, 0] })]);
+  assert.match(words.headline, '80 % of the crashes');
+  assert.not.match(JSON.stringify(words), '10.0 s');
+});
+
+test('gives false alarms for the whole cluster', () => {
+  assert.match(crashWords([swim({ false_deaths: 0.5 })]).details.join(' '), '1,200 a day');
+});
+
+test('claims more false alarms only beyond chance', () => {
+  const hasty = (false_deaths: Columns[string]) =>
+    crashWords([swim({}), swim({ all_dead_ms: 5000, false_deaths })], 'haste');
+  assert.is(
+    hasty(20).headline,
+    'With haste, noticing a crash takes 50 % less time, but there are more false alarms.',
+  );
+  const once = hasty([0.5, 0, 0, 0, 0]);
+  assert.not.match(once.headline, 'false alarms');
+  assert.match(once.details.join(' '), 'which may be chance');
+});
+
+test.run();

@@ -1,0 +1,222 @@
+/** What the runs of a question show, in sentences. A difference is claimed only if the runs tell it from chance. */
+import { percentText, rateDigits } from '../../../../../analysis/compare/texts/amounts.ts';
+import { FEWEST_FOR_INTERVAL } from '../../../../../base/statistics/index.ts';
+import type { TimedRow } from '../../../../library/simulation.ts';
+import { count } from '../../format.ts';
+import { amount, clearRatio, completeShare, estimate, MEASURES, type Measure } from './measures.ts';
+import type { Side } from './play-timed.ts';
+
+/** A side with its runs so far. */
+export interface Played extends Side {
+  readonly rows: readonly TimedRow[];
+}
+
+/** An answer. */
+export interface Words {
+  readonly headline: string;
+  readonly details: readonly string[];
+}
+
+const { reach, perItem, suspected, firstDead, allDead, deaths, perSecond } = MEASURES;
+const LIST = new Intl.ListFormat('en');
+const TOO_FEW = 'It takes more runs to compare.';
+
+/** Begins a text with a capital letter. */
+export function capital(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+function meanText({ rows }: Played, measure: Measure): string | undefined {
+  const found = estimate(rows, measure);
+  return found === null ? undefined : amount(found.mean, measure);
+}
+
+const isComplete = ({ rows }: Played) => completeShare(rows) === 1;
+const shareText = ({ rows }: Played) => percentText(completeShare(rows));
+const hasFewRuns = ({ rows }: Played) => rows.length < FEWEST_FOR_INTERVAL;
+
+/** Answers how soon a crash is noticed, or what a change does to that. */
+export function crashWords(played: readonly Played[], change?: string): Words {
+  if (change !== undefined) return crashChange(played, change);
+  const [side] = played;
+  const among = `Among ${count(side.options.nodes)} nodes`;
+  const aDay = 24 * side.options.nodes * estimate(side.rows, deaths)!.mean;
+  const alarms =
+    aDay === 0
+      ? 'In these runs, no running node was marked failed'
+      : `Running nodes were marked failed at a rate of ${rateDigits(aDay)} a day in the whole cluster`;
+  const price = [`The price: each node sends ${meanText(side, perSecond)}.`, `${alarms}.`];
+  if (!isComplete(side)) {
+    return {
+      headline: `${among}, ${shareText(side)} of the crashes became known to all before the run ended.`,
+      details: price,
+    };
+  }
+  return {
+    headline: `${among}, all know of a crash after ${meanText(side, allDead)} on average.`,
+    details: [
+      `One node suspects it after ${meanText(side, suspected)}, and one marks it failed after ${meanText(side, firstDead)}.`,
+      ...price,
+    ],
+  };
+}
+
+function crashChange(played: readonly Played[], change: string): Words {
+  const [base, other] = played;
+  const [before, after] = played.map(({ rows }) => estimate(rows, deaths)!);
+  const isMore = after.interval!.low > before.interval!.high;
+  const isFewer = after.interval!.high < before.interval!.low;
+  const alarms = (isMore || isFewer) && `there are ${isMore ? 'more' : 'fewer'} false alarms`;
+  const wrongly =
+    before.mean + after.mean === 0
+      ? 'With neither was a running node marked failed.'
+      : `Per node and hour, running nodes were marked failed ${amount(after.mean, deaths)} times instead of ${amount(before.mean, deaths)}${alarms ? '' : ', which may be chance'}.`;
+  const bytes = `Each node sends ${instead(played, perSecond)}.`;
+  if (!played.every(isComplete)) {
+    return {
+      headline: `With ${change}, ${shareText(other)} of the crashes became known to all, against ${shareText(base)}.`,
+      details: [wrongly, bytes],
+    };
+  }
+  const time = timeChange(played, allDead, 'noticing a crash takes');
+  const price = alarms ? { text: alarms, isBetter: isFewer } : bytesChange(played, perSecond);
+  return {
+    headline: hasFewRuns(base) ? TOO_FEW : changeText(change, time, price),
+    details: [`On average, all know of a crash after ${instead(played, allDead)}.`, wrongly, bytes],
+  };
+}
+
+/** Answers which protocol is fastest and which sends least, or what a change does to one protocol. */
+export function broadcastWords(played: readonly Played[], change?: string): Words {
+  if (change !== undefined) return broadcastChange(played, change);
+  if (played.length === 1) {
+    const [headline, ...details] = sideTexts(played);
+    return { headline, details };
+  }
+  const ranked = played.filter(({ options }) => options.protocol !== 'push-pull');
+  const apart = played.filter((side) => !ranked.includes(side));
+  const details = sideTexts(ranked);
+  const complete = ranked.filter(isComplete);
+  const pairs = (played.length * (played.length - 1)) / 2;
+  const beats = (side: Played, other: Played, measure: Measure) =>
+    side === other || (clearRatio(side.rows, other.rows, measure, pairs) ?? 1) < 1;
+  // The headline must also hold for the row that is not ranked.
+  const scoped = (holds: (unranked: Played) => boolean, text: string) => ({
+    headline: capital(apart.every(holds) ? text : `apart from push-pull, ${text}`),
+    details,
+  });
+  if (complete.length < 2) {
+    const who = complete.length === 0 ? 'no protocol' : `only ${complete[0].label}`;
+    return scoped((side) => !isComplete(side), `${who} delivered every item.`);
+  }
+  if (hasFewRuns(played[0])) return { headline: TOO_FEW, details };
+  const [fastest, leanest] = [reach, perItem].map((measure) =>
+    complete.find((side) => complete.every((other) => beats(side, other, measure))),
+  );
+  const [fast, least] = complete.length > 2 ? ['fastest', 'least'] : ['faster', 'less'];
+  const speed = fastest
+    ? `${fastest.label} is ${fast} (${meanText(fastest, reach)})`
+    : `none is clearly ${fast}`;
+  const cost = leanest
+    ? `${leanest === fastest ? 'it' : leanest.label} sends ${least} (${meanText(leanest, perItem)} per item)`
+    : `none clearly sends ${least}`;
+  const among = complete.length < ranked.length ? 'of those that delivered every item, ' : '';
+  return scoped(
+    (side) =>
+      (among !== '' && !isComplete(side)) ||
+      [reach, perItem].every((measure) => complete.some((one) => beats(one, side, measure))),
+    `${among}${speed}, and ${cost}.`,
+  );
+}
+
+/** Gives times only of the sides that delivered all. */
+function sideTexts(played: readonly Played[]): string[] {
+  const complete = played.filter(isComplete);
+  const times = complete.map((side) => `${meanText(side, reach)} with ${side.label}`);
+  const bytes = complete.map((side) => `${meanText(side, perItem)}`);
+  return [
+    ...(complete.length === 0
+      ? []
+      : [
+          `An item reaches 99 % of the nodes in ${LIST.format(times)}.`,
+          `For that, a node sends ${LIST.format(bytes)}.`,
+        ]),
+    ...played
+      .filter((side) => !isComplete(side))
+      .map(
+        (side) =>
+          `${capital(side.label)} made ${shareText(side)} of the deliveries before the run ended.`,
+      ),
+  ];
+}
+
+function broadcastChange(played: readonly Played[], change: string): Words {
+  const [base, other] = played;
+  const bytes = `A node sends ${instead(played, perItem, ' per item')}.`;
+  if (!played.every(isComplete)) {
+    return {
+      headline: `With ${change}, ${shareText(other)} of the deliveries were made, against ${shareText(base)}.`,
+      details: [
+        'Times are only of the deliveries that were made, so they are not compared.',
+        bytes,
+      ],
+    };
+  }
+  const time = timeChange(played, reach, 'items take');
+  return {
+    headline: hasFewRuns(base) ? TOO_FEW : changeText(change, time, bytesChange(played, perItem)),
+    details: [
+      `An item reaches 99 % of the nodes in ${instead(played, reach)}.`,
+      bytes,
+      'With both, every item reached every node.',
+    ],
+  };
+}
+
+function instead([base, other]: readonly Played[], measure: Measure, per = ''): string {
+  const [before, after] = [meanText(base, measure), meanText(other, measure)];
+  return `${after}${per} ${before === after ? 'with both' : `instead of ${before}`}`;
+}
+
+/** A clear difference between two sides. */
+interface Change {
+  readonly text: string;
+  readonly isBetter: boolean;
+}
+
+/** Returns the ratio of the second side to the first as "30 % more"; null if it is not clear, or rounds to 0 %. */
+function ratioWords(
+  [base, other]: readonly Played[],
+  measure: Measure,
+  subject: string,
+  [less, more, times]: readonly string[],
+): Change | null {
+  const ratio = clearRatio(other.rows, base.rows, measure, 2) ?? 1;
+  // Rounding up would turn a small remainder into "100 % less".
+  const percent = Math.min(99, Math.round(100 * Math.abs(ratio - 1)));
+  if (percent === 0) return null;
+  const size =
+    ratio >= 1.95
+      ? `${count(Number(ratio.toPrecision(2)))} times ${times}`
+      : `${percent} % ${ratio < 1 ? less : more}`;
+  return { text: `${subject} ${size}`, isBetter: ratio < 1 };
+}
+
+function timeChange(played: readonly Played[], measure: Measure, subject: string): Change | null {
+  return ratioWords(played, measure, subject, ['less time', 'longer', 'as long']);
+}
+
+function bytesChange(played: readonly Played[], measure: Measure): Change | null {
+  return ratioWords(played, measure, 'nodes send', ['less', 'more', 'as much']);
+}
+
+/** Says the gain before the price. */
+function changeText(change: string, time: Change | null, price: Change | null): string {
+  const clear = [time, price].filter((one) => one !== null);
+  const [first, second] = clear.toSorted((a, b) => Number(b.isBetter) - Number(a.isBetter));
+  if (first === undefined) return `With ${change}, these runs show no clear difference.`;
+  if (second === undefined) {
+    return `With ${change}, ${first.text}, with no clear difference in ${time === null ? 'time' : 'cost'}.`;
+  }
+  return `With ${change}, ${first.text}, ${first.isBetter === second.isBetter ? 'and' : 'but'} ${second.text}.`;
+}
