@@ -1,6 +1,6 @@
 // node e2e/page/playground.ts: checks that `gossip page playground` writes a page that Chromium opens from disk, without
 // a network. Each lesson must show a result, without console messages and without serious findings of axe. The commands
-// that the page shows must print the mean rounds that it shows. Needs Chromium on PATH, and the built page or vite.
+// that the page shows must print the numbers that it shows. Needs Chromium on PATH, and the built page or vite.
 import * as assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -10,9 +10,11 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { launchChromium } from '../../testing/chromium.ts';
 import { lookAt } from './look.ts';
-import { openTab } from './tab.ts';
+import { unprinted } from './printed.ts';
+import { NARROW, openTab } from './tab.ts';
 
 const LESSONS = ['gossip', 'hubs', 'communities', 'memory', 'order', 'play'];
+const IN_TIME = ['loss', 'broadcast', 'crash'];
 const PROGRAM = resolve('bin/gossip.js');
 
 const folder = await mkdtemp(join(tmpdir(), 'gossip-playground-'));
@@ -49,6 +51,26 @@ try {
     assert.ok(Math.abs(Number(mean) - shown[side]) <= 0.0551, `${mean} in ${printed}`);
   }
   console.log('ok    its commands print the same numbers');
+
+  for (const lesson of IN_TIME) {
+    await page.goto(`${pathToFileURL(file).href}#/${lesson}`);
+    await page.locator(`nav [href="#/${lesson}"][aria-current]`).waitFor();
+    await page.getByRole('radio').first().press('ArrowRight');
+    await page.locator('.result[aria-busy="false"]').waitFor();
+    assert.deepEqual(await unprinted(page, gossip), []);
+    assert.deepEqual(await lookAt(tab, `playground-${lesson}`), []);
+  }
+  assert.deepEqual(complaints, []);
+  console.log(`ok    ${IN_TIME.length} lessons in time have the numbers of their commands`);
+
+  await page.setViewportSize(NARROW);
+  const links = await page.getByRole('navigation').getByRole('link').all();
+  assert.equal(links.length, LESSONS.length + IN_TIME.length);
+  for (const link of links) {
+    const { x, width } = (await link.boundingBox())!;
+    assert.ok(x >= 0 && x + width <= NARROW.width, await link.innerText());
+  }
+  console.log('ok    a phone shows the links to all of them');
 } finally {
   await browser.close();
   await rm(folder, { recursive: true });

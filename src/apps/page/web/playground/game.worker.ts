@@ -1,20 +1,9 @@
-import type { Game, GameChoices } from './game.ts';
+import { playTimed, type TimedRequest } from '../views/ask/play-timed.ts';
+import { answerRequests } from '../work/answer-requests.ts';
+import type { GameChoices } from './game.ts';
 import { playChoices } from './play-choices.ts';
 
-/** A played game, or why it cannot be played. */
-export type GameResult =
-  | { readonly game: Game }
-  | { readonly problem: string; readonly choices: GameChoices };
-
-const scope = globalThis as unknown as {
-  onmessage: (event: MessageEvent<GameChoices>) => void;
-  postMessage: (answer: GameResult) => void;
-};
-
-scope.onmessage = async ({ data }) => {
-  try {
-    scope.postMessage({ game: await playChoices(data) });
-  } catch (error) {
-    scope.postMessage({ problem: (error as Error).message, choices: data });
-  }
-};
+// One worker plays rounds and time, since the file would contain the library once for each.
+answerRequests<GameChoices | TimedRequest>((request, tell) =>
+  'graph' in request ? playChoices(request) : playTimed(request, tell),
+);

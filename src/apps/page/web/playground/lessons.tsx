@@ -1,15 +1,14 @@
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
-import { Figure } from './figure.tsx';
 import type { Game, GameChoices, GraphChoices } from './game.ts';
-import { meanRounds, Rounds } from './rounds.tsx';
-import { useGame } from './use-game.ts';
+import { meanRounds } from './rounds.tsx';
 
 /** A short page about one idea, with a figure that its choices change. */
-interface Lesson {
+export interface Lesson {
   /** The name in the URL. */
   readonly name: string;
   readonly title: string;
+  /** Stands for the title in the navigation. */
+  readonly short?: string;
   readonly text: ComponentChildren;
   /** What readers can change. */
   readonly question: string;
@@ -41,10 +40,12 @@ const rounds = (game: Game, side = 0) => meanRounds(game.sides[side]).toFixed(1)
 const busiest = ({ sides: [{ rows }] }: Game) =>
   (rows.reduce((sum, row) => sum + row.max_load, 0) / rows.length).toFixed(0);
 
-export const LESSONS: readonly Lesson[] = [
+/** The lessons in rounds, in their order. */
+export const ROUND_LESSONS: readonly Lesson[] = [
   {
     name: 'gossip',
     title: 'What gossip is',
+    short: 'Gossip',
     text: (
       <>
         <p>
@@ -159,6 +160,7 @@ export const LESSONS: readonly Lesson[] = [
   {
     name: 'order',
     title: 'The order of play',
+    short: 'Order',
     text: (
       <>
         <p>
@@ -191,48 +193,3 @@ export const LESSONS: readonly Lesson[] = [
       `Over 30 runs, ${rounds(game)} rounds in turn, and ${rounds(game, 1)} all at once.`,
   },
 ];
-
-/** A lesson: its text and choices, and the figure that they change. */
-export function LessonView({ lesson }: { lesson: Lesson }) {
-  const [chosen, choose] = useState(0);
-  const { game, problem, isPlaying } = useGame(lesson.variants[chosen].choices);
-  const number = LESSONS.indexOf(lesson);
-  const next = LESSONS[number + 1];
-  return (
-    <div class="lesson">
-      <article>
-        <h1>{lesson.title}</h1>
-        {lesson.text}
-        <fieldset class="choices">
-          <legend>{lesson.question}</legend>
-          {lesson.variants.map(({ label }, index) => (
-            <label key={label}>
-              <input
-                type="radio"
-                name="choice"
-                checked={index === chosen}
-                onChange={() => choose(index)}
-              />
-              {label}
-            </label>
-          ))}
-        </fieldset>
-        <p class="result" role="status" aria-busy={isPlaying}>
-          {game === null ? 'Playing…' : lesson.result(game)}
-        </p>
-        {problem !== '' && <p class="wrong">{problem}</p>}
-        {game !== null && <Rounds sides={game.sides} />}
-        <p>
-          {next === undefined ? (
-            <a href="#/play">Now play yourself</a>
-          ) : (
-            <a href={`#/${next.name}`}>Next: {next.title}</a>
-          )}
-        </p>
-      </article>
-      {game !== null && (
-        <Figure key={game.key} game={game} communities={lesson.communities ?? false} />
-      )}
-    </div>
-  );
-}

@@ -11,7 +11,7 @@ import LayoutWorker from '../graph/layout/layout.worker.ts?worker&inline';
 import { setLayoutWorker } from '../graph/layout/start-worker.ts';
 import { Mark } from '../shell/header.tsx';
 import { showStoredTheme, ThemeSwitch } from '../theme.tsx';
-import { LESSONS, LessonView } from './lessons.tsx';
+import { LESSONS, LessonView } from './lesson-view.tsx';
 import { Sandbox } from './sandbox.tsx';
 import { gameHandlers } from './use-game.ts';
 
@@ -44,7 +44,7 @@ function Playground() {
               href={`#/${one.name}`}
               aria-current={current(!isSandbox && one === lesson)}
             >
-              {one.title}
+              {one.short ?? one.title}
             </a>
           ))}
           <a href="#/play" aria-current={current(isSandbox)}>

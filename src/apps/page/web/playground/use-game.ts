@@ -1,16 +1,16 @@
 import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useRef } from 'preact/hooks';
 import type { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createReplay, openReplay, runHandlers } from '../../replay/index.ts';
+import { useWork } from '../work/use-work.ts';
 import type { Game, GameChoices } from './game.ts';
-import type { GameResult } from './game.worker.ts';
 import GameWorker from './game.worker.ts?worker&inline';
 
-/** All games that were played, by their keys. */
+/** All games that were played, by the JSON of their choices. */
 const games = new Map<string, Game>();
 
-/** Delay before a game is played, in milliseconds, since sliders change its choices quickly. */
-const PAUSE = 120;
+/** Creates the worker of the playground. */
+export const startWorker = (): Worker => new GameWorker();
 
 /** Plays a game in a worker. The previous game stays until the next one is over. */
 export function useGame(choices: GameChoices): {
@@ -18,35 +18,10 @@ export function useGame(choices: GameChoices): {
   problem: string;
   isPlaying: boolean;
 } {
-  const key = JSON.stringify({ chosenGraph: choices.graph, sides: choices.sides });
-  const [answered, setAnswered] = useState<{ key: string; game: Game | null; problem: string }>({
-    ...{ key: '', game: null, problem: '' },
-  });
-  const worker = useRef<Worker | null>(null);
-  useEffect(() => () => worker.current?.terminate(), []);
-  useEffect(() => {
-    const known = games.get(key);
-    if (known !== undefined) {
-      setAnswered({ key, game: known, problem: '' });
-      return;
-    }
-    const timer = setTimeout(() => {
-      // The previous game may still be playing.
-      worker.current?.terminate();
-      worker.current = new GameWorker();
-      worker.current.onmessage = ({ data }: MessageEvent<GameResult>) => {
-        if ('game' in data) games.set(key, data.game);
-        setAnswered((before) =>
-          'game' in data
-            ? { key, game: data.game, problem: '' }
-            : { ...before, key, problem: data.problem },
-        );
-      };
-      worker.current.postMessage(choices);
-    }, PAUSE);
-    return () => clearTimeout(timer);
-  }, [key]);
-  return { ...answered, isPlaying: answered.key !== key };
+  const [{ found, problem = '', isOver }] = useWork(startWorker, [choices], games);
+  const latest = useRef<Game | null>(null);
+  latest.current = found ?? latest.current;
+  return { game: latest.current, problem, isPlaying: !isOver };
 }
 
 /**
@@ -58,7 +33,7 @@ export function gameHandlers(): Partial<ServiceImpl<typeof SimulationService>> {
   return {
     ...runHandlers({
       async open({ folder, execution, run }) {
-        const game = games.get(folder);
+        const game = [...games.values()].find(({ key }) => key === folder);
         const side = game?.sides[execution - 1];
         if (game === undefined || side === undefined) throw missing();
         const replay = createReplay(side, run);

@@ -1,0 +1,104 @@
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import { Bars } from '../views/ask/bars.tsx';
+import { Commands } from '../views/ask/commands.tsx';
+import { useAnswer } from '../views/ask/use-answer.ts';
+import { Figure } from './figure.tsx';
+import { type Lesson, ROUND_LESSONS } from './lessons.tsx';
+import { Rounds } from './rounds.tsx';
+import { TIMED_LESSONS, type TimedLesson } from './timed-lessons.ts';
+import { startWorker, useGame } from './use-game.ts';
+
+/** All lessons, in their order. */
+export const LESSONS: readonly (Lesson | TimedLesson)[] = [...ROUND_LESSONS, ...TIMED_LESSONS];
+
+/** A lesson: its text and choices, and the figure that they change. */
+export function LessonView({ lesson }: { lesson: Lesson | TimedLesson }) {
+  return 'paragraphs' in lesson ? <InTime lesson={lesson} /> : <InRounds lesson={lesson} />;
+}
+
+function InRounds({ lesson }: { lesson: Lesson }) {
+  const [chosen, choose] = useState(0);
+  const { game, problem, isPlaying } = useGame(lesson.variants[chosen].choices);
+  return (
+    <div class="lesson">
+      <Article {...{ lesson, chosen, choose }} text={lesson.text}>
+        <p class="result" role="status" aria-busy={isPlaying}>
+          {game === null ? 'Playing…' : lesson.result(game)}
+        </p>
+        {problem !== '' && <p class="wrong">{problem}</p>}
+        {game !== null && <Rounds sides={game.sides} />}
+      </Article>
+      {game !== null && (
+        <Figure key={game.key} game={game} communities={lesson.communities ?? false} />
+      )}
+    </div>
+  );
+}
+
+function InTime({ lesson }: { lesson: TimedLesson }) {
+  const [chosen, choose] = useState(0);
+  const { trial } = lesson.variants[chosen];
+  const { played, headline, basis, isOver, problem } = useAnswer(startWorker, lesson.words, trial);
+  const text = lesson.paragraphs.map((paragraph) => <p key={paragraph}>{paragraph}</p>);
+  return (
+    <div class="lesson">
+      <Article {...{ lesson, chosen, choose, text }}>
+        <p class="result" role="status" aria-busy={!isOver}>
+          {headline ?? 'Playing…'}
+        </p>
+        {problem !== undefined && <p class="wrong">{problem}</p>}
+        {lesson.charts.map((chart) => (
+          <Bars key={chart.title} chart={chart} played={played} />
+        ))}
+        <p class="quiet">{headline !== null && `${basis} Means with 95 % intervals.`}</p>
+        <details>
+          <summary>The same numbers in a terminal</summary>
+          <Commands trial={trial} />
+        </details>
+      </Article>
+    </div>
+  );
+}
+
+interface ArticleProps {
+  readonly lesson: Lesson | TimedLesson;
+  readonly text: ComponentChildren;
+  /** The index of the variant. */
+  readonly chosen: number;
+  readonly choose: (index: number) => void;
+  /** What the runs show. */
+  readonly children: ComponentChildren;
+}
+
+function Article({ lesson, text, chosen, choose, children }: ArticleProps) {
+  const next = LESSONS[LESSONS.indexOf(lesson) + 1];
+  return (
+    <article>
+      <h1>{lesson.title}</h1>
+      {text}
+      <fieldset class="choices">
+        <legend>{lesson.question}</legend>
+        {lesson.variants.map(({ label }, index) => (
+          <label key={label}>
+            <input
+              type="radio"
+              name="choice"
+              checked={index === chosen}
+              onChange={() => choose(index)}
+            />
+            {label}
+          </label>
+        ))}
+      </fieldset>
+      {children}
+      <p>
+        {next === undefined ? (
+          <a href="#/play">Now play yourself</a>
+        ) : (
+          <a href={`#/${next.name}`}>Next: {next.title}</a>
+        )}
+      </p>
+    </article>
+  );
+}

@@ -1,0 +1,90 @@
+import { parseAsked } from '../views/ask/asked.ts';
+import { BROADCAST_CHARTS, type Chart, CRASH_COMPARED } from '../views/ask/measures.ts';
+import type { Side } from '../views/ask/play-timed.ts';
+import { QUESTIONS, type Question, type Trial, trialOf } from '../views/ask/questions.ts';
+
+/** A lesson that is played in time. Each variant is a case of one of the page's questions. */
+export interface TimedLesson {
+  /** The name in the URL. */
+  readonly name: string;
+  readonly title: string;
+  /** Stands for the title in the navigation. */
+  readonly short: string;
+  /** The tests beside this file check what they claim of the runs. */
+  readonly paragraphs: readonly string[];
+  /** What readers can change. */
+  readonly question: string;
+  readonly variants: readonly { readonly label: string; readonly trial: Trial }[];
+  readonly words: Question['words'];
+  readonly charts: readonly Chart[];
+}
+
+const { broadcast, crash } = QUESTIONS;
+
+function caseOf(question: Question, query: string, options: Partial<Side['options']> = {}): Trial {
+  const trial = trialOf(question, parseAsked(question.settings, new URLSearchParams(query)));
+  const sides = trial.sides.map((side) => ({ ...side, options: { ...side.options, ...options } }));
+  return { ...trial, sides };
+}
+
+/** With fewer peers than usual, single links can be seen. */
+const [FLOOD, GOSSIPSUB, PLUMTREE] = caseOf(broadcast, 'nodes=50', { peers: 12 }).sides;
+
+/** The lessons in time, in their order. */
+export const TIMED_LESSONS: readonly TimedLesson[] = [
+  {
+    name: 'loss',
+    title: 'Lost messages',
+    short: 'Loss',
+    paragraphs: [
+      'Real networks have no rounds: messages take time, and some never arrive. Here, each of 50 nodes calls a random other one five times a second, and a message takes 50 ms.',
+      'Nobody notices a loss, and nobody sends a message again. The next call simply does the job. So the rumor still reaches everyone, even if half of all messages are lost. It only takes longer.',
+    ],
+    question: 'How many messages are lost?',
+    variants: [20, 35, 50].map((loss) => ({
+      label: `${loss} %`,
+      trial: caseOf(broadcast, `protocol=push-pull&nodes=50&loss=0,${loss}`, { repetitions: 30 }),
+    })),
+    words: broadcast.words,
+    charts: BROADCAST_CHARTS.slice(0, 1),
+  },
+  {
+    name: 'broadcast',
+    title: 'Flood, mesh or tree',
+    short: 'Broadcast',
+    paragraphs: [
+      'With flooding, a node passes each new item on to all its peers. The item takes the shortest path, but most copies reach a node that has it already.',
+      'Gossipsub passes it on only to a few peers, its mesh. Plumtree drops each link that brought a duplicate, until a tree is left. Both merely announce the item to other peers, who can ask for it. That saves bytes, and costs time.',
+    ],
+    question: 'Which protocols?',
+    variants: [
+      { label: 'Flood and mesh', trial: { sides: [FLOOD, GOSSIPSUB] } },
+      { label: 'Flood and tree', trial: { sides: [FLOOD, PLUMTREE] } },
+      { label: 'Mesh and tree', trial: { sides: [GOSSIPSUB, PLUMTREE] } },
+    ],
+    words: broadcast.words,
+    charts: BROADCAST_CHARTS,
+  },
+  {
+    name: 'crash',
+    title: 'Noticing a crash',
+    short: 'Crashes',
+    paragraphs: [
+      'A crashed node cannot say so. With SWIM, each node probes another one every second. If no answer comes, even through others, it spreads a suspicion. A suspect that does not object in time is marked failed.',
+      'How long is in time? Here, patient nodes wait four times as long as hasty ones. Haste notices a crash sooner. But a lost message looks just like a crash, so on a bad network, haste marks more running nodes failed.',
+    ],
+    question: 'How many messages are lost?',
+    variants: [0, 30].map((loss) => {
+      const { sides } = caseOf(crash, `nodes=30&latency=50&loss=${loss}&suspicionMult=4,1`);
+      return {
+        label: loss === 0 ? 'None' : `${loss} %`,
+        trial: {
+          sides: sides.map((side, at) => ({ ...side, label: ['patient', 'hasty'][at] })),
+          change: 'hasty nodes instead of patient ones',
+        },
+      };
+    }),
+    words: crash.words,
+    charts: CRASH_COMPARED.slice(0, 2),
+  },
+];
