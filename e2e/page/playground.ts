@@ -57,6 +57,7 @@ try {
     await page.locator(`nav [href="#/${lesson}"][aria-current]`).waitFor();
     await page.getByRole('radio').first().press('ArrowRight');
     await page.locator('.result[aria-busy="false"]').waitFor();
+    await page.locator('.timed-stage canvas').first().waitFor();
     assert.deepEqual(await unprinted(page, gossip), []);
     assert.deepEqual(await lookAt(tab, `playground-${lesson}`), []);
   }

@@ -66,6 +66,9 @@ export function broadcastQuestion(stage: Stage): Promise<string[]> {
     console.log(`      the worker has ${(bytes / 1000).toFixed(0)} kB`);
     if (bytes === 0 || bytes > MOST_WORKER) wrong.push(`${bytes} bytes: at most ${MOST_WORKER}`);
 
+    await page.getByLabel('Protocol of the second picture').selectOption('Plumtree');
+    await page.locator('.timed-stage').getByRole('heading', { name: 'Plumtree' }).waitFor();
+
     await page.getByRole('spinbutton', { name: 'Mesh size' }).fill('8');
     await page.getByRole('button', { name: /^Compare .* Mesh size/ }).press('Space');
     await page.getByRole('spinbutton', { name: 'Compared with' }).fill('4');
@@ -83,9 +86,13 @@ export function broadcastQuestion(stage: Stage): Promise<string[]> {
   });
 }
 
-/** Waits for an answer from all runs, and returns it. */
-function answer(page: Page, hasText: RegExp): Promise<string> {
-  return page.locator('.headline[aria-busy=false] .answer-text', { hasText }).innerText();
+/** Waits for an answer from all runs and for its picture, and returns the answer. */
+async function answer(page: Page, hasText: RegExp): Promise<string> {
+  const text = await page
+    .locator('.headline[aria-busy=false] .answer-text', { hasText })
+    .innerText();
+  await page.locator('.timed-stage canvas').first().waitFor();
+  return text;
 }
 
 function differences({ folder }: Stage, page: Page): Promise<string[]> {

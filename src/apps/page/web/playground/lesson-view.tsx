@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { Bars } from '../views/ask/bars.tsx';
 import { Commands } from '../views/ask/commands.tsx';
+import { FirstRun } from '../views/ask/first-run.tsx';
 import { useAnswer } from '../views/ask/use-answer.ts';
 import { Figure } from './figure.tsx';
 import { type Lesson, ROUND_LESSONS } from './lessons.tsx';
@@ -57,6 +58,7 @@ function InTime({ lesson }: { lesson: TimedLesson }) {
           <Commands trial={trial} />
         </details>
       </Article>
+      <FirstRun start={startWorker} played={played} />
     </div>
   );
 }
@@ -77,7 +79,7 @@ function Article({ lesson, text, chosen, choose, children }: ArticleProps) {
     <article>
       <h1>{lesson.title}</h1>
       {text}
-      <fieldset class="choices">
+      <fieldset class="variants">
         <legend>{lesson.question}</legend>
         {lesson.variants.map(({ label }, index) => (
           <label key={label}>

@@ -27,8 +27,11 @@ function caseOf(question: Question, query: string, options: Partial<Side['option
   return { ...trial, sides };
 }
 
-/** With fewer peers than usual, single links can be seen. */
-const [FLOOD, GOSSIPSUB, PLUMTREE] = caseOf(broadcast, 'nodes=50', { peers: 12 }).sides;
+/** With fewer peers than usual, single links can be seen. With equal latencies, all messages would move in step. */
+const [FLOOD, GOSSIPSUB, PLUMTREE] = caseOf(broadcast, 'nodes=50', {
+  peers: 12,
+  latency: '20ms..80ms',
+}).sides;
 
 /** The lessons in time, in their order. */
 export const TIMED_LESSONS: readonly TimedLesson[] = [

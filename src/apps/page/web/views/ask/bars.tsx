@@ -18,7 +18,7 @@ export function Bars({ chart, played }: { chart: Chart; played: readonly Played[
   );
   const most = Math.max(...lines.map(({ found }) => found?.interval?.high ?? found?.mean ?? 0));
   const place = (value: number) => `${(100 * Math.max(0, value)) / (most || 1)}%`;
-  const marks = ticks(0, most, 4);
+  const marks = ticks(0, most, 3);
   const last = marks.at(-1)!;
   const { digits, symbol } = notationOf(last, chart.measures[0].unit) ?? {
     digits: String,

@@ -8,7 +8,7 @@ export function Commands({ trial }: { trial: Trial }) {
     <>
       {commandsOf(trial).map((command) => (
         <pre key={command} class="command">
-          {command.split(/(?= --)/).map((flag) => (
+          {command.split(/(?<= )(?=--)/).map((flag) => (
             <span key={flag}>{flag}</span>
           ))}
         </pre>

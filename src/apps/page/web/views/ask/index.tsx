@@ -1,21 +1,26 @@
 import { useState } from 'preact/hooks';
 import { copyText } from '../../copy.ts';
-import { type PageView, placeLink, useInUrl } from '../../place.ts';
+import { goTo, linkWith, type PageView, placeLink, useInUrl } from '../../place.ts';
 import { useTitle } from '../../title.ts';
 import { paramsOf, parseAsked } from './asked.ts';
 import { Bars } from './bars.tsx';
 import { commandsOf } from './command-lines.ts';
 import { Commands } from './commands.tsx';
 import { Controls } from './controls.tsx';
+import { FirstRun } from './first-run.tsx';
 import { QUESTIONS, trialOf } from './questions.ts';
 import { TITLES } from './titles.ts';
 import { useAnswer } from './use-answer.ts';
+import { capital, type Played } from './words.ts';
 import './ask.css';
 
 type Name = keyof typeof QUESTIONS;
 
 /** Longer answers, in characters, are set in smaller letters. */
 const LONG = 80;
+
+/** The parameters of the URL that name the protocols of the two pictures. */
+const PLACES = ['first', 'second'];
 
 const startWorker = () =>
   new Worker(new URL('./ask.worker.ts', import.meta.url), { type: 'module' });
@@ -96,7 +101,42 @@ function Answered({ name, params }: { name: Name; params: URLSearchParams }) {
         </div>
         <Commands trial={trial} />
       </section>
+      <Watch played={played} params={params} />
     </>
+  );
+}
+
+/** The first run of all sides, or of two that the reader selects if there are more. */
+function Watch({ played, params }: { played: readonly Played[]; params: URLSearchParams }) {
+  const hasChoice = played.length > 2;
+  const shown = played.slice(0, 2).map((usual, at) => {
+    const named = played.find(({ options }) => options.protocol === params.get(PLACES[at]));
+    return (hasChoice && named) || usual;
+  });
+  const select = (place: string, protocol: string) =>
+    goTo(linkWith('ask', params, { [place]: protocol }), { replace: true });
+  return (
+    <section class="watch" aria-labelledby="watch">
+      <div class="row">
+        <h2 id="watch">Watch the first run</h2>
+        {hasChoice &&
+          PLACES.map((place, at) => (
+            <select
+              key={place}
+              aria-label={`Protocol of the ${place} picture`}
+              value={shown[at].options.protocol}
+              onChange={(event) => select(place, event.currentTarget.value)}
+            >
+              {played.map(({ label, options: { protocol } }) => (
+                <option key={protocol} value={protocol}>
+                  {capital(label)}
+                </option>
+              ))}
+            </select>
+          ))}
+      </div>
+      <FirstRun start={startWorker} played={shown} />
+    </section>
   );
 }
 

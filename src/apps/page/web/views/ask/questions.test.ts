@@ -84,6 +84,18 @@ test('each end of each control can be played and put in words', async () => {
   }
 });
 
+test('a shorter run, as the picture shows it, is the beginning of the whole one', async () => {
+  const [{ options }] = trial(crash, 'nodes=20&loss=20').sides;
+  const [whole, short] = await Promise.all(
+    [undefined, '30s'].map(async (duration) => {
+      const rows = await playTimed({ options: { ...options, duration, repetitions: 1 } }, () => {});
+      return (rows as TimedRow[])[0].all_dead_ms;
+    }),
+  );
+  assert.type(whole, 'number');
+  assert.is(short, whole);
+});
+
 test('the rows so far are told after each run', async () => {
   const told: number[] = [];
   const options = { protocol: 'flood', nodes: 8, repetitions: 3, seed: 1 };

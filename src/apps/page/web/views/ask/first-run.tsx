@@ -1,0 +1,56 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { Recording } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+import { microseconds } from '../../../../../base/schema/units.ts';
+import { useWork } from '../../work/use-work.ts';
+import { TimedFigure } from '../time/figure.tsx';
+import type { TimedRequest } from './play-timed.ts';
+import { capital, type Played } from './words.ts';
+
+/** For how long a picture goes on after all know of a crash, in milliseconds. */
+const AFTER_CRASH = 3000;
+
+/** The moving picture of the first run of one or two sides. It waits for their rows, since the answer comes first. */
+export function FirstRun({ start, played }: { start: () => Worker; played: readonly Played[] }) {
+  const requests = played.every(({ rows }) => rows.length > 0) ? requestsOf(played) : [];
+  const all = useWork<Recording>(start, requests);
+  const problem = all.find((one) => one.problem !== undefined)?.problem;
+  const sides = all.flatMap(({ found }, at) =>
+    found ? { label: capital(played[at].label), recording: found } : [],
+  );
+  // Below a long answer, the picture would be over before anyone sees it. So it begins anew when it comes into sight.
+  const [isSeen, setSeen] = useState(false);
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const observer = new IntersectionObserver(
+      (entries) => setSeen((was) => was || entries.some((one) => one.isIntersecting)),
+      { rootMargin: '0px 0px -40%' },
+    );
+    observer.observe(box.current!);
+    return () => observer.disconnect();
+  }, []);
+  return (
+    <div class="first-run" ref={box}>
+      {problem !== undefined ? (
+        <p class="wrong">There is no picture: {problem}</p>
+      ) : sides.length < played.length ? (
+        <p class="quiet">Recording…</p>
+      ) : (
+        <TimedFigure key={JSON.stringify(requests)} sides={sides} subject={isSeen} />
+      )}
+    </div>
+  );
+}
+
+/** A run goes on long after its crash is known. The picture leaves that out, and so can play more slowly. */
+function requestsOf(played: readonly Played[]): TimedRequest[] {
+  const ends = played.map(({ options, rows: [{ all_dead_ms, duration_ms }] }) =>
+    typeof all_dead_ms === 'number'
+      ? microseconds(options.faults!.crash!.at!) / 1000 + all_dead_ms + AFTER_CRASH
+      : duration_ms,
+  );
+  const end = Math.ceil(Math.max(...ends));
+  return played.map(({ options, rows: [{ duration_ms }] }) => ({
+    options: end < duration_ms ? { ...options, duration: `${end}ms` } : options,
+    isRecorded: true,
+  }));
+}
