@@ -45,13 +45,13 @@ test('colors nodes by value, and marks nodes with the final value', () => {
   assert.match(svg, 'holds the final value, 2');
 });
 
-test('nodes either heard a rumor, also just now, or not yet', () => {
+test('nodes know a rumor, have just learned it, or do not know it', () => {
   const paint = { ...MOMENT.paint, held: Uint8Array.of(1, 0, 2), isRumor: true };
   const svg = svgOf({ ...MOMENT, paint });
   for (const fill of ['#8c1d5b', '#b7aebc', '#d97400']) {
     assert.is(count(svg, `r="14" fill="${fill}"`), 1);
   }
-  assert.match(svg, 'not yet');
+  assert.match(svg, 'does not know');
 });
 
 test('escapes names', () => {

@@ -14,7 +14,7 @@ import { colorOf, type NodeColors } from './colors.ts';
 import { listCuts } from './cuts.ts';
 import { boundsOf, radiiOf } from './geometry.ts';
 import { shortName } from './names.ts';
-import { holdsText, type Paint, type ValueRange } from './paint.ts';
+import { holdsText, type Paint, RUMOR_STATES, type ValueRange } from './paint.ts';
 
 /** The contents of a picture file: a graph at a moment. */
 export interface GraphMoment {
@@ -120,11 +120,15 @@ function legendOf({ paint, scale, final, isMean, palette, colors, communities }:
   const dot = (x: number, fill: string) => disc(x, y - 5, 7, fill);
   const shapes: SvgShape[] = [
     dot(420, hex(colors.heard)),
-    text(paint.isRumor ? 'heard it' : holdsText(final, isMean), 434),
+    text(paint.isRumor ? RUMOR_STATES.knows : holdsText(final, isMean), 434),
   ];
-  if (!isMean) shapes.push(dot(660, hex(colors.news)), text('just now', 674));
+  if (!isMean)
+    shapes.push(
+      dot(660, hex(colors.news)),
+      text(paint.isRumor ? RUMOR_STATES.news : 'just now', 674),
+    );
   if (paint.isRumor) {
-    shapes.push(dot(BOX.left + 7, hex(colors.unheard)), text('not yet', BOX.left + 21));
+    shapes.push(dot(BOX.left + 7, hex(colors.unheard)), text(RUMOR_STATES.not, BOX.left + 21));
   } else {
     const { shades } = colors;
     const bar = Array.from({ length: 32 }, (_, step): SvgShape => {

@@ -2,7 +2,7 @@ import { hex } from '../../../../simulation/pictures/colors.ts';
 import { shortNumber } from '../../../../simulation/pictures/film.ts';
 import type { Affected } from '../../replay/affected.ts';
 import { valueShades } from './colors.ts';
-import { holdsText, type ValueRange } from './paint.ts';
+import { holdsText, RUMOR_STATES, type ValueRange } from './paint.ts';
 
 export interface ValueLegendProps {
   readonly scale: ValueRange;
@@ -24,7 +24,7 @@ export function ValueLegend(props: ValueLegendProps) {
     <p class="value-legend">
       {isRumor ? (
         <span>
-          <span class="dot unheard" /> not yet
+          <span class="dot unheard" /> {RUMOR_STATES.not}
         </span>
       ) : (
         <span>
@@ -34,12 +34,12 @@ export function ValueLegend(props: ValueLegendProps) {
       )}
       {final !== null && (
         <span>
-          <span class="dot heard" /> {isRumor ? 'heard it' : holdsText(final, isMean)}
+          <span class="dot heard" /> {isRumor ? RUMOR_STATES.knows : holdsText(final, isMean)}
         </span>
       )}
       {final !== null && !isMean && (
         <span>
-          <span class="dot news" /> just now
+          <span class="dot news" /> {isRumor ? RUMOR_STATES.news : 'just now'}
         </span>
       )}
       {Boolean(props.affected?.down.length) && (

@@ -2,6 +2,7 @@ import { Aggregate } from '../../../../base/gen/gossip/v1/host_pb.ts';
 import { shortNumber } from '../../../../simulation/pictures/film.ts';
 import type { Affected } from '../../replay/affected.ts';
 import type { HistoryDecoder } from '../../replay/history-decoder.ts';
+import { formatNumber } from '../charts/axis.ts';
 
 /** The colors of a graph's nodes. A new object is drawn, even if it has the same arrays as the previous one. */
 export interface Paint {
@@ -107,4 +108,18 @@ export function holdsText(final: number, isMean: boolean): string {
   return isMean
     ? `within the tolerance of ${shortNumber(final)}`
     : `holds the final value, ${shortNumber(final)}`;
+}
+
+/** Formats the value of a node. The numbers of a rumor mean nothing to people, so it has words. */
+export function valueText(value: number, rumor: number | null): string {
+  if (rumor === null) return formatNumber(value);
+  return value === rumor ? RUMOR_STATES.knows : RUMOR_STATES.not;
+}
+
+/** The states of a node in a rumor, for legends and tables. */
+export const RUMOR_STATES = { not: 'does not know', knows: 'knows', news: 'just learned' } as const;
+
+/** Returns the value of nodes that know the rumor of a run; null if the run has no rumor. */
+export function rumorOf(run: (Parameters<typeof isRumor>[0] & { readonly final: number }) | null) {
+  return run !== null && isRumor(run) ? run.final : null;
 }

@@ -7,6 +7,7 @@ import { Ranking } from '../../answer/ranking.tsx';
 import { useHistories } from '../../calls/history.ts';
 import { Distribution } from '../../charts/distribution.tsx';
 import { LineChart } from '../../charts/line-chart.tsx';
+import { rumorOf } from '../../graph/paint.ts';
 import { goTo, linkWith, placeLink } from '../../place.ts';
 import { AllRuns } from './all-runs.tsx';
 import { Controls, RunChoice, usePlayback } from './controls.tsx';
@@ -41,7 +42,9 @@ export function Comparison({
   const last = longest(all.map((shown, index) => shown.last ?? ends[index]));
   const playback = usePlayback(params, last);
   const isMean = histories.every(({ decoder }) => decoder.beginning?.aggregate === Aggregate.MEAN);
-  const curve = curveName(params.get('curve'), isMean);
+  const areRumors = histories.every(({ decoder }) => rumorOf(decoder.beginning) !== null);
+  // The other curves of a rumor say nothing but when it has reached all nodes.
+  const curve = areRumors ? 'holding' : curveName(params.get('curve'), isMean);
   const lines = useMemo(
     () =>
       all.map(({ label, color, dashed }, index) => {
@@ -74,9 +77,9 @@ export function Comparison({
         <Pictures all={all} histories={histories} round={playback.round} />
       </section>
       <section class="curves" aria-label="Progress by round">
-        <CurveChoice curve={curve} onChoose={choose('curve')} />
+        {!areRumors && <CurveChoice curve={curve} onChoose={choose('curve')} />}
         <LineChart
-          title={CURVES[curve].title}
+          title={areRumors ? 'Nodes that know the rumor (%)' : CURVES[curve].title}
           lines={lines}
           marker={playback.round}
           logarithmic={curve === 'spread' && isMean}

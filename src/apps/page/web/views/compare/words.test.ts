@@ -139,11 +139,11 @@ test('finds a run by its number even if other runs are missing', () => {
 test('describes the values of nodes for minimum and for mean', () => {
   const figures = { holding: 12, distinct: 3, spread: 1.5 };
   assert.is(
-    holdingText(figures, { nodes: 34, final: 2, aggregate: Aggregate.MINIMUM }),
+    holdingText(figures, { nodes: 34, levels: [], final: 2, aggregate: Aggregate.MINIMUM }),
     '12 of 34 nodes with the final value 2, 3 distinct values',
   );
   assert.is(
-    holdingText(figures, { nodes: 1000, final: 50.25, aggregate: Aggregate.MEAN }),
+    holdingText(figures, { nodes: 1000, levels: [], final: 50.25, aggregate: Aggregate.MEAN }),
     '12 of 1,000 nodes within the tolerance of 50.25, spread 1.5',
   );
 });
@@ -151,6 +151,11 @@ test('describes the values of nodes for minimum and for mean', () => {
 test('counts runs that did not converge', () => {
   assert.is(runsText(2000, 2000), '2,000');
   assert.is(runsText(30, 21), '9 of 30 not converged (14.7 to 49.4 %)');
+});
+
+test('a rumor is known, and has no values', () => {
+  const run = { nodes: 34, final: 0, aggregate: Aggregate.MINIMUM, levels: [0, 1] };
+  assert.is(holdingText({ holding: 3, distinct: 2, spread: 1 }, run), '3 of 34 nodes know it');
 });
 
 test.run();

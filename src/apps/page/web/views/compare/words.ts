@@ -12,6 +12,7 @@ import type { RoundFigures } from '../../../replay/history-decoder.ts';
 import { formatNumber } from '../../charts/axis.ts';
 import type { DistributionRow } from '../../charts/distribution.ts';
 import { count, counted } from '../../format.ts';
+import { isRumor } from '../../graph/paint.ts';
 import { differences, OF_STRATEGIES } from '../simulations/differences.ts';
 
 type Named = Pick<Compared, 'name' | 'algorithm' | 'parameters' | 'seed' | 'contestant' | 'fields'>;
@@ -108,9 +109,15 @@ export function runOf(
 /** Describes the values of the nodes after a round. */
 export function holdingText(
   { holding, distinct, spread }: Omit<RoundFigures, 'round'>,
-  { nodes, final, aggregate }: Pick<HistoryBeginning, 'nodes' | 'final' | 'aggregate'>,
+  {
+    nodes,
+    final,
+    aggregate,
+    levels,
+  }: Pick<HistoryBeginning, 'nodes' | 'final' | 'aggregate' | 'levels'>,
 ): string {
   const some = `${count(holding)} of ${counted(nodes, 'node')}`;
+  if (isRumor({ aggregate, levels })) return `${some} know it`;
   return aggregate === Aggregate.MEAN
     ? `${some} within the tolerance of ${formatNumber(final)}, spread ${formatNumber(spread)}`
     : `${some} with the final value ${formatNumber(final)}, ${counted(distinct, 'distinct value')}`;

@@ -62,7 +62,7 @@ function whenText({ position, last, isWhole, exchanges }: Moment): string {
 
 function holdingText(moment: Moment): string {
   const { nodes, holding, final, isMean, isRumor, spread, position } = moment;
-  if (isRumor) return `${count(holding)} of ${count(nodes)} nodes heard it`;
+  if (isRumor) return `${count(holding)} of ${count(nodes)} nodes know it`;
   if (!isMean) return `${count(holding)} of ${count(nodes)} nodes hold ${formatNumber(final)}`;
   // Nodes within the tolerance are counted only after rounds.
   if (position.exchange !== null) return `the mean is ${formatNumber(final)}`;

@@ -8,6 +8,7 @@ interface CurveProps {
   readonly rounds: readonly RoundFigures[];
   readonly known: unknown;
   readonly isMean: boolean;
+  readonly isRumor?: boolean;
   /** The selected round. */
   readonly round: number;
   /** Called when a round is selected; absent: rounds cannot be selected. */
@@ -17,7 +18,7 @@ interface CurveProps {
 }
 
 /** The progress of a run: nodes with the final value and distinct values by round or, for mean, the spread. */
-export function Curve({ rounds, known, isMean, round, onPick, fileName }: CurveProps) {
+export function Curve({ rounds, known, isMean, isRumor, round, onPick, fileName }: CurveProps) {
   const [logarithmic, setLogarithmic] = useState(true);
   const lines = useMemo(() => {
     const line = (label: string, figure: 'holding' | 'distinct' | 'spread', color: number) => ({
@@ -25,14 +26,15 @@ export function Curve({ rounds, known, isMean, round, onPick, fileName }: CurveP
       values: byRound(rounds, figure),
       color: `var(--series-${color})`,
     });
+    if (isRumor) return [line('nodes that know', 'holding', 2)];
     return isMean
       ? [line('max − min', 'spread', 1)]
       : [line('nodes with the final value', 'holding', 2), line('distinct values', 'distinct', 1)];
-  }, [rounds, known, isMean]);
+  }, [rounds, known, isMean, isRumor]);
   return (
     <div class="curve">
       <LineChart
-        title={isMean ? 'Spread by round' : 'Values by round'}
+        title={isMean ? 'Spread by round' : `${isRumor ? 'The rumor' : 'Values'} by round`}
         lines={lines}
         marker={round}
         {...(onPick === undefined ? {} : { onPick })}

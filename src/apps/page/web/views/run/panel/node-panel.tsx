@@ -5,12 +5,13 @@ import { useCall } from '../../../calls/use-request.ts';
 import { formatNumber } from '../../../charts/axis.ts';
 import { LineChart } from '../../../charts/line-chart.tsx';
 import { count, counted } from '../../../format.ts';
+import { rumorOf, valueText } from '../../../graph/paint.ts';
 import { Name } from '../../../name.tsx';
 import { Heads, Scroll } from '../../../table.tsx';
 import { valuesOfNode } from '../stage/shown-values.ts';
 import { useSettled } from '../use-settled.ts';
 import { describeLoss } from '../words.ts';
-import { neighborRows, percent } from './nodes.ts';
+import { changesOf, neighborRows, ownChangeText, percent } from './nodes.ts';
 
 interface NodePanelProps {
   readonly place: HistoryPlace;
@@ -49,6 +50,7 @@ export function NodePanel(props: NodePanelProps) {
   }, [history]);
   const seen = history ?? (shown?.node === node ? shown : undefined);
   const values = useMemo(() => valuesOfNode(known.decoder, node), [known, node]);
+  const rumor = rumorOf(known.decoder.beginning);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (found !== null) heading.current?.focus();
@@ -64,27 +66,60 @@ export function NodePanel(props: NodePanelProps) {
         </button>
       </div>
       <p>
-        Value: <b>{formatNumber(value)}</b>.
+        {rumor === null ? 'Value:' : 'This node'} <b>{valueText(value, rumor)}</b>
+        {rumor === null ? '.' : ' the rumor.'}
         {props.faults !== '' && ` This node is ${props.faults}.`}
         {seen !== undefined &&
           ` It took part in ${counted(seen.participations, 'exchange')} up to round ${seen.values.length - 1}.`}
       </p>
-      <LineChart
-        title="Value by round"
-        lines={[{ label: name, values, color: 'var(--series-1)' }]}
-        marker={props.round}
-        onPick={onRound}
-        height={110}
-        fileName={`node ${name}`}
-      />
+      {rumor !== null ? (
+        <Learning values={values} rumor={rumor} onRound={onRound} />
+      ) : (
+        <LineChart
+          title="Value by round"
+          lines={[{ label: name, values, color: 'var(--series-1)' }]}
+          marker={props.round}
+          onPick={onRound}
+          height={110}
+          fileName={`node ${name}`}
+        />
+      )}
       {error !== undefined && <p class="quiet">Details are not available: {error}.</p>}
       {seen !== undefined && (
         <>
-          <LastPick history={seen} onSelect={onSelect} />
+          <LastPick rumor={rumor} history={seen} onSelect={onSelect} />
           <Neighbors history={seen} onSelect={onSelect} />
         </>
       )}
     </section>
+  );
+}
+
+/** When a node learns a rumor, and forgets it if it comes back with amnesia. Each round can be selected. */
+function Learning({
+  values,
+  rumor,
+  onRound,
+}: {
+  values: readonly (number | null)[];
+  rumor: number;
+  onRound: (round: number) => void;
+}) {
+  const changes = changesOf(values, rumor);
+  if (changes.length === 0) return <p>It does not learn it in this run.</p>;
+  return (
+    <p>
+      {changes.slice(0, FEW).map(({ round, text }) => (
+        <span key={round}>
+          {text}{' '}
+          <button type="button" class="link" onClick={() => onRound(round)}>
+            round {round}
+          </button>
+          .{' '}
+        </span>
+      ))}
+      {changes.length > FEW && `${counted(changes.length - FEW, 'more change')} follow.`}
+    </p>
   );
 }
 
@@ -93,7 +128,7 @@ interface NodeHistoryProps {
   readonly onSelect: (node: number) => void;
 }
 
-/** Number of neighbors shown at first. */
+/** Number of neighbors and changes shown at first. */
 const FEW = 20;
 
 /** A node's neighbors, with the weights of its next selection and the number of exchanges. */
@@ -145,7 +180,7 @@ function Neighbors({ history, onSelect }: NodeHistoryProps) {
 }
 
 /** Explains how a node selected its last partner. */
-function LastPick({ history, onSelect }: NodeHistoryProps) {
+function LastPick({ history, rumor, onSelect }: NodeHistoryProps & { rumor: number | null }) {
   const { choice } = history;
   const exchange = choice?.exchange;
   if (choice === undefined || exchange === undefined) {
@@ -153,7 +188,6 @@ function LastPick({ history, onSelect }: NodeHistoryProps) {
   }
   const rows = neighborRows({ neighbors: choice.neighbors, meetings: [] });
   const partner = rows.find(({ node }) => node === exchange.other)!;
-  const [before, after] = [exchange.valueBefore, exchange.valueAfter].map(formatNumber);
   return (
     <section aria-label="Last selected partner">
       <h3>Last selected partner</h3>
@@ -162,8 +196,7 @@ function LastPick({ history, onSelect }: NodeHistoryProps) {
         <button type="button" class="link" onClick={() => onSelect(exchange.other)}>
           <Name text={exchange.otherName} />
         </button>
-        {describeLoss(exchange.fate)}. Its own value{' '}
-        {before === after ? `stayed ${after}` : `went from ${before} to ${after}`}.
+        {describeLoss(exchange.fate)}. {ownChangeText(exchange, rumor)}
       </p>
       {choice.draws.length === 0 ? (
         <p>It asks every neighbor in each turn, so it drew no partner.</p>

@@ -3,7 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GetNodeResponseSchema } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { csv } from '../../../charts/download.ts';
-import { findNodes, neighborRows, valueRecords } from './nodes.ts';
+import { changesOf, findNodes, neighborRows, ownChangeText, valueRecords } from './nodes.ts';
 
 const NAMES = ['Annabel', 'Bo', 'Joanna', 'anna', 'Ann'];
 
@@ -16,6 +16,24 @@ test('limits the number of matches, and finds none for an empty text', () => {
   assert.equal(findNodes(NAMES, 'n', 2), [0, 2]);
   assert.equal(findNodes(NAMES, '  ', 2), []);
   assert.equal(findNodes(NAMES, '.*', 2), []);
+});
+
+test('says in words when a node learns and forgets a rumor', () => {
+  const said = (...values: (number | null)[]) =>
+    changesOf(values, 0).map(({ text, round }) => `${text} ${round}`);
+  assert.equal(said(1, 1), []);
+  assert.equal(said(0, 0), ['It knows it from 0']);
+  assert.equal(said(1, 0, 1, null, 0), [
+    'It learns it in 1',
+    'It forgets it in 2',
+    'It learns it by 4',
+  ]);
+  assert.is(ownChangeText({ valueBefore: 1, valueAfter: 1 }, 0), 'It did not learn the rumor.');
+  assert.is(ownChangeText({ valueBefore: 1, valueAfter: 0 }, 0), 'It learned the rumor.');
+  assert.is(
+    ownChangeText({ valueBefore: 1, valueAfter: 0 }, null),
+    'Its own value went from 1 to 0.',
+  );
 });
 
 test.run();

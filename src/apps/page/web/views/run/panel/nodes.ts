@@ -1,4 +1,5 @@
 import type { GetNodeResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { formatNumber } from '../../../charts/axis.ts';
 
 /** Returns nodes by name, ignoring case. Exact matches come first, then prefixes, then other matches. */
 export function findNodes(names: readonly string[], typed: string, most: number): number[] {
@@ -53,6 +54,37 @@ export function neighborRows({
       lastRound: met.get(node)?.lastRound ?? null,
     }))
     .sort((a, b) => b.chance - a.chance || a.node - b.node);
+}
+
+/**
+ * Returns the rounds in which a node learns or forgets a rumor, each with the beginning of its sentence.
+ *
+ * @param values by round; null: the history omits the round
+ * @param rumor the value of nodes that know it
+ */
+export function changesOf(
+  values: readonly (number | null)[],
+  rumor: number,
+): { round: number; text: string }[] {
+  let knows = false;
+  return values.flatMap((value, round) => {
+    if (value === null || (value === rumor) === knows) return [];
+    knows = !knows;
+    const when = values[round - 1] === null ? 'by' : 'in';
+    const text = round === 0 ? 'It knows it from' : `It ${knows ? 'learns' : 'forgets'} it ${when}`;
+    return { round, text };
+  });
+}
+
+/** Describes what an exchange did to a node. `rumor` is the value of nodes that know it; null: there is none. */
+export function ownChangeText(
+  { valueBefore, valueAfter }: { valueBefore: number; valueAfter: number },
+  rumor: number | null,
+): string {
+  if (valueBefore === rumor) return 'It knew the rumor already.';
+  if (rumor !== null) return `It ${valueAfter === rumor ? 'learned' : 'did not learn'} the rumor.`;
+  const [before, after] = [valueBefore, valueAfter].map(formatNumber);
+  return `Its own value ${before === after ? `stayed ${after}` : `went from ${before} to ${after}`}.`;
 }
 
 /** Formats a probability with 3 digits. */

@@ -121,6 +121,7 @@ export function RunDetails(props: RunDetailsProps) {
         rounds={rounds}
         known={known}
         isMean={isMean}
+        isRumor={paint.isRumor}
         round={track.position.round}
         onPick={(round) => moments.go({ round, exchange: null })}
         fileName={`${title} rounds`}
@@ -128,6 +129,7 @@ export function RunDetails(props: RunDetailsProps) {
       <ValueTable
         names={names}
         values={values}
+        rumor={paint.isRumor ? final : null}
         held={paint.held}
         affected={paint.affected}
         steps={isMean && !beginning?.exact ? place : null}

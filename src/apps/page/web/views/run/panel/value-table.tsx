@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import type { Affected } from '../../../../replay/affected.ts';
 import type { HistoryPlace } from '../../../calls/history.ts';
 import { useCall } from '../../../calls/use-request.ts';
-import { formatNumber } from '../../../charts/axis.ts';
+import { valueText } from '../../../graph/paint.ts';
 import { Name } from '../../../name.tsx';
 import { Heads, Scroll, VirtualRows } from '../../../table.tsx';
 import type { Position } from '../run-params.ts';
@@ -12,7 +12,9 @@ import { describeFaults } from '../words.ts';
 export interface ValueTableProps {
   readonly names: readonly string[];
   readonly values: Float64Array;
-  /** By node: 1 if it holds the final value. */
+  /** The value of nodes that know the rumor; null: the values are no rumor. */
+  readonly rumor: number | null;
+  /** By node: above 0 if it holds the final value. */
   readonly held: Uint8Array;
   readonly affected?: Affected;
   /** The run, if its values are only known in 256 steps and exact ones must be requested; null: they are exact. */
@@ -48,20 +50,20 @@ function ExactRows(props: ValueTableProps & { place: HistoryPlace }) {
   );
 }
 
-function Rows({ names, values, held, affected, onSelect }: ValueTableProps) {
+function Rows({ names, values, rumor, held, affected, onSelect }: ValueTableProps) {
   return (
     <Scroll label="Node values" isTall>
       <table>
         <thead>
           <tr>
             <Heads names={['Node']} />
-            <Heads names={['Value']} isNumber />
-            <Heads names={['Final']} />
+            <Heads names={[rumor === null ? 'Value' : 'Rumor']} isNumber />
+            {rumor === null && <Heads names={['Final']} />}
           </tr>
         </thead>
         <VirtualRows
           rows={names}
-          columns={3}
+          columns={rumor === null ? 3 : 2}
           row={(name, node) => (
             <tr key={node}>
               <th scope="row">
@@ -74,8 +76,8 @@ function Rows({ names, values, held, affected, onSelect }: ValueTableProps) {
                 )}
                 {affected && <span class="quiet"> {describeFaults(affected, node)}</span>}
               </th>
-              <td class="number">{formatNumber(values[node])}</td>
-              <td>{held[node] === 1 ? 'yes' : ''}</td>
+              <td class="number">{valueText(values[node], rumor)}</td>
+              {rumor === null && <td>{held[node] > 0 ? 'yes' : ''}</td>}
             </tr>
           )}
         />

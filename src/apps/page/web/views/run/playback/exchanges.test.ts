@@ -30,4 +30,13 @@ test('describes an exchange', () => {
   );
 });
 
+test('describes the exchange of a rumor by who knows it', () => {
+  const text = (before: [number, number], after: [number, number]) =>
+    exchangeText({ initiator: 0, partner: 1, before, after }, NAMES, false, 0);
+  assert.is(text([1, 1], [1, 1]), '12 asked 33: neither knows');
+  assert.is(text([1, 0], [0, 0]), '12 asked 33: only 33 knows → both know');
+  assert.is(text([0, 1], [0, 1]), '12 asked 33: only 12 knows');
+  assert.is(text([0, 0], [0, 0]), '12 asked 33: both know');
+});
+
 test.run();

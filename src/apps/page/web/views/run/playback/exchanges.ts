@@ -41,17 +41,30 @@ export function applyExchanges(values: Float64Array, exchanges: Exchanges, count
   }
 }
 
-/** Describes an exchange: "12 asked 33: 7 and 2 → 2". `atOnce`: all exchanges of a round take effect at its end. */
+/**
+ * Describes an exchange: "12 asked 33: 7 and 2 → 2", or "12 asked 33: only 33 knows → both know".
+ *
+ * @param atOnce whether all exchanges of a round take effect at its end
+ * @param rumor the value of nodes that know the rumor; null: the values are no rumor
+ */
 export function exchangeText(
   { initiator, partner, before, after, fate }: Exchange,
   names: readonly string[],
   atOnce: boolean,
+  rumor: number | null = null,
 ): string {
-  const [mine, theirs] = after.map(formatNumber);
-  const held = before.map(formatNumber).join(' and ');
-  const result = mine === theirs ? mine : `${mine} and ${theirs}`;
+  const pair = [names[initiator], names[partner]];
   const when = atOnce ? ' at the end of the round' : '';
-  return `${names[initiator]} asked ${names[partner]}: ${held} → ${result}${when}${describeLoss(fate)}`;
+  const told = (change: string) => `${pair.join(' asked ')}: ${change}${describeLoss(fate)}`;
+  if (rumor === null) {
+    const result = [...new Set(after.map(formatNumber))].join(' and ');
+    return told(`${before.map(formatNumber).join(' and ')} → ${result}${when}`);
+  }
+  const [from, to] = [before, after].map((values) => {
+    const knowing = pair.filter((_, end) => values[end] === rumor);
+    return ['neither knows', `only ${knowing[0]} knows`, 'both know'][knowing.length];
+  });
+  return told(from === to ? from : `${from} → ${to}${when}`);
 }
 
 /** The exchanges of the requested rounds. */

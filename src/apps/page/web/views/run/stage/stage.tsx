@@ -1,11 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import type { GraphPicture } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { shortNumber } from '../../../../../../simulation/pictures/film.ts';
-import { formatNumber } from '../../../charts/axis.ts';
 import type { CameraLink } from '../../../graph/camera.ts';
 import { GraphView, type GraphViewProps } from '../../../graph/graph-view.tsx';
 import { ValueLegend } from '../../../graph/legend.tsx';
 import { shortName } from '../../../graph/names.ts';
+import { valueText } from '../../../graph/paint.ts';
 import type { Track } from './use-track.ts';
 
 export interface StageProps
@@ -39,7 +39,9 @@ export function Stage(props: StageProps) {
         communities={communities}
         exchange={exchange}
         flight={flight}
-        textOf={(node) => `${shortName(picture.names[node])}: ${formatNumber(values[node])}`}
+        textOf={(node) =>
+          `${shortName(picture.names[node])}: ${valueText(values[node], paint.isRumor ? final : null)}`
+        }
       />
       <div class="stage-head">
         {children}

@@ -1,6 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import type { KnownHistory } from '../../../calls/history.ts';
 import type { Flight } from '../../../graph/flight.ts';
+import { rumorOf } from '../../../graph/paint.ts';
 import {
   type Exchange,
   exchangeAt,
@@ -80,7 +81,8 @@ export function useTrack(settings: TrackSettings): Track | null {
     exchange,
     flight,
     text,
-    exchangeText: exchange === null ? '' : exchangeText(exchange, names, isAtOnce),
+    exchangeText:
+      exchange === null ? '' : exchangeText(exchange, names, isAtOnce, rumorOf(beginning)),
   };
 }
 

@@ -8,6 +8,7 @@ import { useClient } from '../../../calls/client.ts';
 import { useHistory } from '../../../calls/history.ts';
 import { useRequest } from '../../../calls/use-request.ts';
 import { count } from '../../../format.ts';
+import { rumorOf } from '../../../graph/paint.ts';
 import { placeLink } from '../../../place.ts';
 import { Sketch } from '../../../sketch/index.tsx';
 import { parseSelected } from '../selection.ts';
@@ -154,6 +155,7 @@ function Film({ compared }: { compared: Compared | undefined }) {
     [history, picture],
   );
   const isMean = history.decoder.beginning?.aggregate === Aggregate.MEAN;
+  const isRumor = rumorOf(history.decoder.beginning) !== null;
   if (
     asked.error !== undefined ||
     asked.value === 'large' ||
@@ -174,7 +176,7 @@ function Film({ compared }: { compared: Compared | undefined }) {
                 <Sketch
                   picture={picture!}
                   states={states}
-                  label={`${heard} of ${states.length} nodes hold the final value`}
+                  label={`${heard} of ${states.length} nodes ${isRumor ? 'know it' : 'hold the final value'}`}
                 />
                 <span class="quiet">
                   round {round} · <b>{count(heard)}</b> of {count(states.length)}
