@@ -3,10 +3,12 @@ import * as assert from 'uvu/assert';
 import {
   contrastsOf,
   fieldTexts,
+  inWords,
   nameText,
   type Titled,
   titlesOf,
   titleText,
+  withParameters,
 } from './simulation-titles.ts';
 
 const ROUNDS = { factor: '-', schedule: 'ascending', aggregate: 'minimum', start: 'random' };
@@ -96,6 +98,20 @@ test('names keep their words, also those of custom strategies', () => {
   assert.is(nameText('least_recently_met'), 'least recently met');
   assert.equal(texts(inRounds({}, { algorithm: 'eDonkey_v2' })), ['eDonkey v2']);
   assert.equal(fieldTexts('constructor', '1'), ['constructor = 1']);
+});
+
+test('sentences get names for people, but commands keep theirs', () => {
+  assert.is(
+    inWords(
+      'default_memory wins with seed 4821937465019283; try --outcome max_load --seed 12345678',
+    ),
+    'default with memory wins with seed 4821…; try --outcome max_load --seed 12345678',
+  );
+});
+
+test('an execution has its own parameters', () => {
+  const { fields } = withParameters(inRounds({ factor: '2, 3' }), 'factor=3 side=far left');
+  assert.equal([fields.factor, fields.side], ['3', 'far left']);
 });
 
 test.run();

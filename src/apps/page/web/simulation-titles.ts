@@ -138,7 +138,8 @@ function isTimedProtocol({ fields }: Titled): boolean {
   return 'protocol' in fields && 'latency' in fields && !('schedule' in fields);
 }
 
-function subjectOf(one: Titled): string {
+/** Returns the subject of a title. */
+export function subjectOf(one: Titled): string {
   const strategy = one.algorithm === 'default' ? [] : [nameText(one.algorithm)];
   const protocol = isTimedProtocol(one) ? [nameText(one.fields.protocol)] : [];
   const text = [...protocol, ...strategy].join(', ') || 'default strategy';
@@ -151,6 +152,22 @@ export function nameText(name: string): string {
   if (name === 'swim') return 'SWIM';
   const words = name.replace(/(?<=.)(?<!_with)_((complex_)?memory)$/, '_with_$1');
   return words.replaceAll(/_+/g, ' ').trim() || name;
+}
+
+/** Rewrites the names and long seeds in a text of the terminal for people. Values of flags stay, since they are typed. */
+export function inWords(text: string): string {
+  return text
+    .replaceAll(/(?<![\w/=-]|--[\w-]+ )[a-z]\w*_\w+/gi, nameText)
+    .replaceAll(/(?<!-)\bseed (\d+)/g, (_, seed) => [...seedTexts([BigInt(seed)]).values()][0]);
+}
+
+/** Returns a simulation with the parameters of one execution, such as "factor=2 favor=inside", instead of those of all. */
+export function withParameters<T extends Titled>(one: T, parameters = ''): T {
+  const own = [...parameters.matchAll(/([^\s=]+)=(.*?)(?= [^\s=]+=|$)/g)].map(([, name, value]) => [
+    `parameter_${name}` in one.fields ? `parameter_${name}` : name,
+    value,
+  ]);
+  return { ...one, fields: { ...one.fields, ...Object.fromEntries(own) } };
 }
 
 /** Returns a text for each seed: "seed 7", and of a long one as many digits as tell it from the others, "seed 4821…". */

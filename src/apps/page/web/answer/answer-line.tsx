@@ -1,4 +1,6 @@
+import { inWords } from '../simulation-titles.ts';
 import './answer.css';
+import { leadOf } from './lead.ts';
 
 /** Longer statements, in characters, are set in smaller letters. */
 const LONG = 40;
@@ -14,7 +16,7 @@ export function Answer({
   return (
     <section class="answer" aria-label="Answer">
       {answer.map((text, index) =>
-        index === 0 ? <AnswerLine key={text} text={text} /> : <p key={text}>{text}</p>,
+        index === 0 ? <AnswerLine key={text} text={text} /> : <p key={text}>{inWords(text)}</p>,
       )}
       {problems.length > 0 && (
         <ul class="quiet">
@@ -28,35 +30,14 @@ export function Answer({
 }
 
 /**
- * A sentence of `gossip compare` with its main statement in large letters: the words before the first colon, or else the
- * whole first sentence.
+ * A sentence of `gossip compare` with its main statement in large letters.
  */
 export function AnswerLine({ text }: { text: string }) {
   const [lead, rest] = leadOf(text);
   return (
     <p class="answer-line">
-      <b class={lead.length > LONG ? 'answer-text long' : 'answer-text'}>{breakable(lead)}</b>{' '}
+      <b class={lead.length > LONG ? 'answer-text long' : 'answer-text'}>{lead}</b>{' '}
       {rest !== '' && <span>{rest}</span>}
     </p>
-  );
-}
-
-/** Splits "On karate, a is fastest: 3.53 rounds. The …" into its main statement and the rest. */
-function leadOf(text: string): [lead: string, rest: string] {
-  const end = /: |\. (?=[A-Z])/.exec(text);
-  if (end === null) return [text, ''];
-  return [text.slice(0, end.index + 1), text.slice(end.index + 2)];
-}
-
-/** Keeps names such as default_complex_memory on one line. One that is longer than a line breaks after an underscore. */
-function breakable(text: string) {
-  return text.split(/(\S*_\S*)/).map((part, index) =>
-    index % 2 === 0 ? (
-      part
-    ) : (
-      <span key={index} class="long-name">
-        {part.split(/(?<=_)/).flatMap((piece) => [piece, <wbr />])}
-      </span>
-    ),
   );
 }

@@ -1,9 +1,12 @@
 import { ALIKE, isAlike } from '../../../../analysis/compare/texts/numbers.ts';
 import type { Compared, Summary } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { formatNumber, ticks } from '../charts/axis.ts';
 import { decimal } from '../format.ts';
-import { Name } from '../name.tsx';
 import { type ShownExecution, shownOf } from '../views/compare/executions.ts';
 import './answer.css';
+
+/** With this many wanted marks, an axis has at least two. */
+const MARKS = 5;
 
 /**
  * Ranks strategies from the fastest: a dot for the mean number of rounds, and a bar for its 95 % confidence interval.
@@ -49,13 +52,29 @@ export function Ranking({
           <Row key={shown.key} shown={shown} span={span} {...{ hasColors, hasSpeedUps }} />
         ))}
       </tbody>
+      {/* Screen readers get the intervals as numbers. */}
+      <tfoot aria-hidden="true">
+        <tr>
+          <td />
+          <td class="track">
+            <span class="axis">
+              {ticks(Math.max(0, span[0]), span[1], MARKS).map((mark) => (
+                <span key={mark} style={{ left: placeIn(span, mark) }}>
+                  {formatNumber(mark)}
+                </span>
+              ))}
+            </span>
+            <span class="unit">rounds</span>
+          </td>
+        </tr>
+      </tfoot>
     </table>
   );
 }
 
 function Row({
   shown,
-  span: [low, high],
+  span,
   hasColors,
   hasSpeedUps,
 }: {
@@ -66,13 +85,13 @@ function Row({
 }) {
   const { summary, speedUp, ranks, unpaired } = shown.compared;
   const { mean, interval } = summary ?? {};
-  const at = (rounds: number) => `${(100 * (rounds - low)) / (high - low)}%`;
+  const at = (rounds: number) => placeIn(span, rounds);
   const color = hasColors ? shown.color : ranks?.first === 1 ? 'var(--accent)' : 'var(--text)';
   return (
     <tr>
       <th scope="row">
         <a href={shown.runLink(0)}>
-          <Name text={shown.label} />
+          <bdi>{shown.label}</bdi>
         </a>
       </th>
       <td class="track">
@@ -111,6 +130,10 @@ function Row({
       )}
     </tr>
   );
+}
+
+function placeIn([low, high]: readonly [number, number], rounds: number): string {
+  return `${(100 * (rounds - low)) / (high - low)}%`;
 }
 
 /** Returns the range of a chart of means and their intervals, with a margin on both sides. */

@@ -3,6 +3,7 @@ import { useSimulations } from '../../calls/simulations.ts';
 import { useCall } from '../../calls/use-request.ts';
 import { counted, decimal, timestampText } from '../../format.ts';
 import { Name } from '../../name.tsx';
+import { subjectOf } from '../../simulation-titles.ts';
 import { differences } from '../simulations/differences.ts';
 import { filtered } from '../simulations/rows.ts';
 import { selectedParam } from '../simulations/selection.ts';
@@ -62,7 +63,7 @@ export function Add({ list, graph, onAdd }: AddProps) {
       </p>
       <ul>
         {fitting.slice(0, MOST_SHOWN).map((simulation) => {
-          const { folder, name, algorithm, timestamp } = simulation;
+          const { folder, name, timestamp } = simulation;
           return (
             <li key={folder}>
               <div class="row tight">
@@ -71,7 +72,7 @@ export function Add({ list, graph, onAdd }: AddProps) {
                   aria-expanded={opened === folder}
                   onClick={() => setOpened(opened === folder ? null : folder)}
                 >
-                  {algorithm}
+                  {subjectOf(simulation)}
                 </button>
                 <Name text={name} /> <Name text={apart.get(simulation) ?? ''} />
                 <span class="quiet moment">{timestampText(timestamp)}</span>

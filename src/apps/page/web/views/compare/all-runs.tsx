@@ -11,12 +11,13 @@ import { useMeasures } from '../../measures/graph-measures.tsx';
 import { MAIN_MEASURES, measureText } from '../../measures/words.ts';
 import { Name } from '../../name.tsx';
 import { goTo, linkWith, placeLink } from '../../place.ts';
+import { nameText } from '../../simulation-titles.ts';
 import { Heads, Scroll } from '../../table.tsx';
 import { runsCsv } from '../simulations/runs-csv.ts';
 import type { ShownExecution } from './executions.ts';
 import { listOf, withFirst, without } from './list.ts';
 import { Report } from './report.tsx';
-import { captionOf, differencesOf, graphsOf, runsText, speedUpText } from './words.ts';
+import { captionOf, graphsOf, runsText, speedUpText } from './words.ts';
 
 interface AllRunsProps {
   readonly all: readonly ShownExecution[];
@@ -62,11 +63,10 @@ function StatisticsTable({ all, baseline, caption, isMean, params }: AllRunsProp
     goTo(linkWith('compare', params, { with: withFirst(list, key), baseline: key }));
   // A single row has nothing to be compared with.
   const isCompared = all.some(({ compared }) => compared.speedUp || compared.unpaired);
-  const speedUp = [`Speed-up over ${all[baseline].compared.algorithm} (95 % CI)`, 'p'];
+  const speedUp = [`Speed-up over ${nameText(all[baseline].compared.algorithm)} (95 % CI)`, 'p'];
   const ordered = all.toSorted((a, b) => a.compared.place - b.compared.place);
   const hasGraphs = graphsOf(all.map(({ compared }) => compared)).length > 1;
   const measure = hasGraphs ? graphMeasureOf(params) : null;
-  const apart = differencesOf(all.map(({ compared }) => compared));
   return (
     <>
       {hasGraphs && <MeasureChoice params={params} />}
@@ -75,7 +75,7 @@ function StatisticsTable({ all, baseline, caption, isMean, params }: AllRunsProp
           <thead>
             <tr>
               {isCompared && <Heads names={['Rank']} isNumber />}
-              <Heads names={['Algorithm', ...(hasGraphs ? ['Graph'] : [])]} />
+              <Heads names={['Strategy', ...(hasGraphs ? ['Graph'] : [])]} />
               {measure !== null && <Heads names={[capitalized(MAIN_MEASURES[measure])]} isNumber />}
               <Heads names={[...NUMBERS, ...(isCompared ? speedUp : [])]} isNumber />
               <Heads names={['Must know']} />
@@ -96,13 +96,12 @@ function StatisticsTable({ all, baseline, caption, isMean, params }: AllRunsProp
                       class={dashed ? 'swatch dashed' : 'swatch'}
                       style={{ borderColor: color }}
                     />
-                    {compared.algorithm}
+                    {label}
                     <span class="parameters quiet">{compared.parameters}</span>
                     <span class="parameters">
                       <a href={placeLink('simulations', { simulation: place.folder })}>
                         <Name text={compared.name} />
                       </a>
-                      <span class="parameters quiet">{apart.get(compared)}</span>
                     </span>
                   </th>
                   {hasGraphs && (

@@ -23,7 +23,10 @@ const ALL = ['default', 'default_memory'].map((algorithm, index) =>
 
 test('all contestants show the same run, and link to the round shown', () => {
   const shown = shownOf(ALL, 1);
-  assert.is(standingsText(shown, 4), 'default: round 4; default_memory: converged after 3 rounds');
+  assert.is(
+    standingsText(shown, 4),
+    'Default strategy: round 4; Default with memory: converged after 3 rounds',
+  );
   assert.is(standingsText(shownOf(ALL, 2), 9).match(/not converged after 4 rounds/g)!.length, 2);
   assert.is(
     shown[1].runLink(4),
@@ -35,7 +38,7 @@ test('all contestants show the same run, and link to the round shown', () => {
 test('an unfinished run has no last round', () => {
   const [first] = shownOf(ALL, 7);
   assert.is(first.last, null);
-  assert.is(standingsText([first], 3), 'default: round 3');
+  assert.is(standingsText([first], 3), 'Default strategy: round 3');
 });
 
 test.run();

@@ -10,6 +10,7 @@ import { Comparison } from './comparison.tsx';
 import { listOf, withAlso, without } from './list.ts';
 import { ReportFigures } from './report.tsx';
 import { Suggestions } from './suggestions.tsx';
+import { sharedOf } from './words.ts';
 
 /**
  * Compares algorithms. Parameters of the URL: `with` names each execution as "folder/graph/execution", `baseline` the
@@ -30,6 +31,7 @@ const Compare: PageView = ({ params }) => {
   const graph = list.length === 0 ? null : parseSelected(list[0]).graph;
   const change = (changed: string[]) => goTo(linkWith('compare', params, { with: changed }));
   const all = answer?.contestants ?? [];
+  const shared = sharedOf(all).join(' · ');
   return (
     <div class="compare" aria-busy={asked.isPending}>
       <div class="row between">
@@ -47,6 +49,7 @@ const Compare: PageView = ({ params }) => {
       {list.length > 0 && all.length === 0 && asked.isPending && <p class="quiet">Comparing…</p>}
       {answer && all.length > 0 && (
         <>
+          {shared !== '' && <p class="quiet">In all runs: {shared}</p>}
           <Answer {...answer} />
           <Comparison
             executions={all}

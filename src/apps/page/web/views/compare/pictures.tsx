@@ -14,7 +14,6 @@ import {
   paintOf,
   type ValueRange,
 } from '../../graph/paint.ts';
-import { Name } from '../../name.tsx';
 import { type ShownExecution, standingText } from './executions.ts';
 import { holdingText } from './words.ts';
 
@@ -114,7 +113,7 @@ function Picture({ shown, round, history, scale, isRumor, link }: PictureProps) 
       <p class="heading">
         <span class="swatch" style={{ borderColor: shown.color }} />
         <b>
-          <Name text={shown.label} />
+          <bdi>{shown.label}</bdi>
         </b>
         <a href={shown.runLink(round)}>run {shown.place.run}</a>
       </p>

@@ -8,6 +8,7 @@ import { useServer } from '../../calls/server.ts';
 import { useCall } from '../../calls/use-request.ts';
 import { download, fileName } from '../../charts/download.ts';
 import { DownloadButton } from '../../charts/download-button.tsx';
+import { inWords } from '../../simulation-titles.ts';
 
 type ReportProps = Pick<CompareSimulationsResponse, 'contestants' | 'baseline'>;
 
@@ -67,7 +68,7 @@ export function Drawn({ figure: { title, caption, wide, narrow } }: { figure: Re
   return (
     <figure class="chart drawn">
       <figcaption>
-        <b>{title}</b>
+        <b>{inWords(title)}</b>
       </figcaption>
       <Svg kind="wide" label={title} text={wide} />
       <Svg kind="narrow" label={title} text={narrow} />
@@ -80,6 +81,13 @@ function Svg({ kind, label, text }: { kind: string; label: string; text: string 
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const parsed = new DOMParser().parseFromString(text, 'image/svg+xml');
+    // Not `inWords`, whose longer names would not fit the space that the server has measured.
+    const texts = parsed.createTreeWalker(parsed, NodeFilter.SHOW_TEXT);
+    while (texts.nextNode()) {
+      const { currentNode: node } = texts;
+      if (node.parentElement?.closest('text'))
+        node.nodeValue = node.nodeValue!.replaceAll('_', ' ');
+    }
     box.current!.replaceChildren(parsed.documentElement);
   }, [text]);
   return <div class={kind} role="img" aria-label={label} ref={box} />;

@@ -10,6 +10,7 @@ import {
   pairingText,
   runOf,
   runsText,
+  sharedOf,
   speedUpText,
 } from './words.ts';
 
@@ -43,8 +44,8 @@ test('labels include the fields in which simulations of the same name differ', (
     fields: { schedule, start: 'random' },
   }));
   assert.equal(labelsOf([contestant(ascending), contestant(synchronous)]), [
-    'default schedule=ascending',
-    'default schedule=synchronous',
+    'Default strategy · ascending schedule',
+    'Default strategy · synchronous schedule',
   ]);
 });
 
@@ -54,10 +55,16 @@ test('labels name differing settings also if the algorithms differ, but no unuse
     contestant({}),
     contestant({ algorithm: 'b', parameters: 'power=2', fields: lossy }),
   ];
-  assert.equal(labelsOf(all), [
-    'default protocol=push-pull faults=none',
-    'b protocol=push faults=loss 0.1',
-  ]);
+  assert.equal(labelsOf(all), ['Default strategy · push-pull · no faults', 'B · push · 10 % loss']);
+});
+
+test('faults that all executions share are said once', () => {
+  const faults = 'loss 0.1';
+  const all = [
+    contestant({ fields: { faults } }),
+    contestant({ fields: { faults, fan_out: '2' } }),
+  ];
+  assert.equal(sharedOf(all), ['10 % loss']);
 });
 
 test('labels are as short as uniqueness allows', () => {
@@ -70,27 +77,27 @@ test('labels are as short as uniqueness allows', () => {
     contestant({ seed: 2n, folder: 'b-1' }),
   ];
   assert.equal(labelsOf(all), [
-    'default seed 1',
-    'weighted_factor factor=1',
-    'weighted_factor factor=2',
-    'default_memory',
-    'default seed 2',
+    'Default strategy · seed 1',
+    'Weighted factor · factor 1',
+    'Weighted factor · factor 2',
+    'Default with memory',
+    'Default strategy · seed 2',
   ]);
   assert.equal(labelsOf([contestant({}), contestant({ graph: 'ring' })]), [
-    'default on karate',
-    'default on ring',
+    'Default strategy on karate',
+    'Default strategy on ring',
   ]);
   assert.equal(labelsOf([contestant({}), contestant({ name: 'b', folder: 'b-1' })]), [
-    'default (a)',
-    'default (b)',
+    'Default strategy · a',
+    'Default strategy · b',
   ]);
   assert.equal(labelsOf([contestant({}), contestant({ folder: 'a-2' })]), [
-    'default a-1',
-    'default a-2',
+    'Default strategy · a-1',
+    'Default strategy · a-2',
   ]);
   assert.equal(labelsOf([contestant({}), contestant({ execution: 2 })]), [
-    'default execution 1',
-    'default execution 2',
+    'Default strategy · a-1',
+    'Default strategy · a-1, execution 2',
   ]);
 });
 

@@ -13,37 +13,35 @@ import { formatNumber } from '../../charts/axis.ts';
 import type { DistributionRow } from '../../charts/distribution.ts';
 import { count, counted } from '../../format.ts';
 import { isRumor } from '../../graph/paint.ts';
-import { differences, OF_STRATEGIES } from '../simulations/differences.ts';
+import {
+  contrastsOf,
+  type Titled,
+  titlesOf,
+  titleText,
+  withParameters,
+} from '../../simulation-titles.ts';
 
 type Named = Pick<Compared, 'name' | 'algorithm' | 'parameters' | 'seed' | 'contestant' | 'fields'>;
 
-/** Returns the settings in which each differs from any other, except parameters: "schedule=synchronous". */
-export function differencesOf<T extends Named>(all: readonly T[]): ReadonlyMap<T, string> {
-  const parameters = all.flatMap((one) => one.parameters.match(/[^\s=]+(?==)/g) ?? []);
-  // Only some strategies need betweenness.
-  return differences(all, () => '', [...OF_STRATEGIES, ...parameters, 'betweenness_sample']);
+/** Returns unique labels: the strategy, and whatever the executions differ in. */
+export function labelsOf(all: readonly Named[]): string[] {
+  const hasGraphs = graphsOf(all).length > 1;
+  return contrastsOf(all.map(titled)).map((title, index) =>
+    titleText(title, hasGraphs ? all[index].contestant?.graph : ''),
+  );
 }
 
-/** Returns unique labels: the algorithm, the settings that differ, and as much more as tells executions apart. */
-export function labelsOf(all: readonly Named[]): string[] {
-  const apart = differencesOf(all);
-  const parts = [
-    ({ algorithm }: Named) => algorithm,
-    ({ parameters }: Named) => parameters,
-    ({ contestant }: Named) => `on ${contestant?.graph}`,
-    ({ seed }: Named) => (seed === undefined ? 'unknown seed' : `seed ${seed}`),
-    ({ name }: Named) => `(${name})`,
-    ({ contestant }: Named) => `${contestant?.folder}`,
-    ({ contestant }: Named) => `execution ${contestant?.execution}`,
-  ].filter((part, index) => index < 2 || new Set(all.map(part)).size > 1);
-  const label = (one: Named, count: number) =>
-    [...parts.slice(0, count).map((part) => part(one)), apart.get(one)].filter(Boolean).join(' ');
-  return all.map((one) => {
-    const counts = parts.map((_, index) => index + 1);
-    const isEnough = (count: number) =>
-      all.every((other) => other === one || label(other, count) !== label(one, count));
-    return label(one, counts.find(isEnough) ?? parts.length);
-  });
+/** Returns the faults and other unusual settings that all executions share, which their labels omit. */
+export function sharedOf(all: readonly Named[]): string[] {
+  const [first = [], ...others] = all.map((one) => titlesOf([titled(one)])[0].details);
+  return first.filter((detail) => others.every((details) => details.includes(detail)));
+}
+
+function titled(one: Named): Titled {
+  const { graph = '', folder = '', execution = 1 } = one.contestant ?? {};
+  const place = execution === 1 ? folder : `${folder}, execution ${execution}`;
+  // Results of the published system have parameters, but no fields.
+  return withParameters({ ...one, graphs: [graph], folder: place }, one.parameters);
 }
 
 /** Returns the speed-up over the baseline, or the reason why it cannot be computed. */

@@ -4,7 +4,6 @@ import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
 import { useHistory } from '../../calls/history.ts';
 import { usePicture } from '../../graph/layout/use-picture.ts';
 import { type PageView, placeLink } from '../../place.ts';
-import { useTitle } from '../../title.ts';
 import { LiveRun } from './live-run.tsx';
 import { runParamsOf } from './run-params.ts';
 import { RunScreen } from './run-screen.tsx';
@@ -32,7 +31,6 @@ function StoredRun({ params }: { params: URLSearchParams }) {
   const known = about.value !== undefined && graph !== '';
   const place = { folder, graph, execution, run: run.run, exact };
   const history = useHistory(known ? place : null);
-  useTitle(`${about.value?.simulation?.name ?? folder}, run ${run.run}`);
 
   const error = about.error ?? problem;
   if (about.value === undefined) {

@@ -6,12 +6,13 @@ import { useClient } from '../../calls/client.ts';
 import { emptyHistory, type KnownHistory } from '../../calls/history.ts';
 import { StreamEnded } from '../../calls/retrying.ts';
 import { useServer } from '../../calls/server.ts';
-import { useStream } from '../../calls/use-request.ts';
+import { useCall, useStream } from '../../calls/use-request.ts';
 import { count, decimal } from '../../format.ts';
 import type { Places } from '../../graph/geometry.ts';
 import { usePicture } from '../../graph/layout/use-picture.ts';
-import { Name } from '../../name.tsx';
+import { Name, TitleLine } from '../../name.tsx';
 import { placeLink } from '../../place.ts';
+import { titlesOf, titleText } from '../../simulation-titles.ts';
 import { Heads, Scroll } from '../../table.tsx';
 import { useTitle } from '../../title.ts';
 import { TokenForm } from '../../token-field.tsx';
@@ -24,11 +25,13 @@ import { momentText } from './words.ts';
 /** A running simulation: its progress, and the rounds of one run as they happen. */
 export function LiveRun({ id }: { id: string }) {
   const { job, runs, history, error } = useLive(id);
-  useTitle(job === undefined ? 'Live' : `${job.name}, live`);
   const said = useSettled(job === undefined ? '' : jobText(job), 1000);
   const place = history.decoder.beginning?.place;
   const { folder = '', graph = '' } = place ?? {};
   const { picture, places, error: problem } = usePicture(folder, graph);
+  const stored = useCall('getSimulation', folder === '' ? null : { folder }).value?.simulation;
+  const [title] = titlesOf([stored ?? { algorithm: job?.algorithm ?? '', fields: {} }]);
+  useTitle(job === undefined ? 'Live' : `${titleText(title, job.graphs.join(', '))} · live`);
   if (job === undefined) {
     return (
       <>
@@ -46,7 +49,7 @@ export function LiveRun({ id }: { id: string }) {
   }
   const heading = (
     <h1>
-      <Name text={job.name} /> on <Name text={job.graphs.join(', ')} />
+      <TitleLine title={title} graph={job.graphs.join(', ')} />
     </h1>
   );
   return (

@@ -6,8 +6,10 @@ import type {
 import type { HistoryPlace, KnownHistory } from '../../calls/history.ts';
 import { createCameraLink } from '../../graph/camera.ts';
 import type { Places } from '../../graph/geometry.ts';
-import { Name } from '../../name.tsx';
+import { TitleLine } from '../../name.tsx';
 import { goTo, linkWith, parsePlace, useInUrl } from '../../place.ts';
+import { titleText } from '../../simulation-titles.ts';
+import { useTitle } from '../../title.ts';
 import { NodePanel } from './panel/node-panel.tsx';
 import { Panel, RunDetails } from './panel/panel.tsx';
 import { BesideChoice } from './panel/view-options.tsx';
@@ -16,6 +18,7 @@ import { positionChanges, type RunParams } from './run-params.ts';
 import { measureOf, useCommunities, useSizes } from './stage/measures.ts';
 import { Stage } from './stage/stage.tsx';
 import { isAtOnce, useBeside, usePair } from './stage/use-pair.ts';
+import { useTitles } from './stage/use-titles.ts';
 import { Timeline } from './timeline/timeline.tsx';
 import { useSettled } from './use-settled.ts';
 import { describeFaults } from './words.ts';
@@ -36,17 +39,20 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
   const { names } = picture;
   const { simulation } = about;
   const beside = useBeside(params.get('beside') ?? '', place);
+  const titles = useTitles(about, run, beside.about);
+  const title = `${titleText(titles.own, run.graph)} · run ${run.run}`;
+  useTitle(title);
   const [named, move] = useInUrl('run', run.position, positionChanges);
   const { moments, track, ...pair } = usePair(
     names,
     [
       {
-        ...{ place, known, label: simulation?.algorithm ?? '' },
+        ...{ place, known, label: titles.labels[0] },
         isAtOnce: isAtOnce(simulation?.schedule),
       },
       {
         ...{ place: beside.place, known: beside.known },
-        label: beside.simulation?.algorithm ?? '',
+        label: titles.labels[1] ?? '',
         isAtOnce: isAtOnce(beside.simulation?.schedule),
       },
     ],
@@ -94,14 +100,12 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
       <div class={pair.beside === null ? 'stages' : 'stages two'}>
         <Stage {...view} track={track} onSelect={select} lookAt={found}>
           <h1>
-            <Name text={simulation?.name || run.folder} /> on <Name text={run.graph} />
+            <TitleLine title={titles.own} graph={run.graph} />
           </h1>
         </Stage>
         {pair.beside !== null && (
           <Stage {...view} track={pair.beside} onSelect={select}>
-            <h2>
-              <Name text={beside.simulation?.name ?? ''} />
-            </h2>
+            <h2>{titles.beside && <TitleLine title={titles.beside} />}</h2>
           </Stage>
         )}
         {beside.error !== undefined && <p class="wrong">{beside.error}</p>}
@@ -111,7 +115,7 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
           {...{ about, run, params, picture, known, place, moments, track, measure, communities }}
           places={places ?? picture}
           areCommunitiesShown={areCommunitiesShown}
-          {...{ sized, change, select, field }}
+          {...{ title, sized, change, select, field }}
           onFind={(node) => {
             select(node);
             setFound({ node });
@@ -119,7 +123,7 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
           beside={
             <BesideChoice
               simulation={simulation}
-              graph={run.graph}
+              titles={titles.others}
               chosen={beside.place.folder}
               onChoose={(folder) => change({ beside: folder })}
             />

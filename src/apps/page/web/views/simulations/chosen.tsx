@@ -3,8 +3,8 @@ import {
   JobState,
   type Simulation,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { Name } from '../../name.tsx';
 import { goTo, linkWith, placeLink } from '../../place.ts';
+import { contrastsOf, titleText } from '../../simulation-titles.ts';
 import { isOver } from './job-state.ts';
 import { comparisonOf, MOST_COMPARED, MOST_IN_TREND, parseSelected } from './selection.ts';
 
@@ -23,6 +23,7 @@ export function Chosen({
   if (chosen.length === 0) return null;
   const choices = chosen.map(parseSelected);
   const result = comparisonOf(choices, simulations);
+  const titles = choiceTitles(chosen, simulations);
   // The list is loaded again after a job has finished.
   const isComing = ({ state, folder }: Job) =>
     state === JobState.FINISHED && !simulations.some((one) => one.folder === folder);
@@ -43,7 +44,7 @@ export function Chosen({
       <ol>
         {chosen.map((choice, index) => (
           <li key={choice}>
-            <Name text={choice} />
+            <bdi title={choice}>{titles[index]}</bdi>
             {index === 0 && <span class="quiet"> baseline</span>}
           </li>
         ))}
@@ -70,4 +71,18 @@ export function Chosen({
       </p>
     </section>
   );
+}
+
+/** Returns a title for each choice. One that is not stored yet has its folder. */
+function choiceTitles(chosen: readonly string[], simulations: readonly Simulation[]): string[] {
+  const choices = chosen.map(parseSelected);
+  const found = choices.map(({ folder }) => simulations.find((one) => one.folder === folder));
+  const stored = [...new Set(found.filter((one) => one !== undefined))];
+  const titles = contrastsOf(stored);
+  return found.map((one, index) => {
+    if (one === undefined) return chosen[index];
+    const { graph, execution } = choices[index];
+    const title = titleText(titles[stored.indexOf(one)], graph || one.graphs.join(', '));
+    return execution > 1 ? `${title} · execution ${execution}` : title;
+  });
 }

@@ -1,4 +1,5 @@
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { titlesOf } from '../../simulation-titles.ts';
 
 type WithFields = Pick<Simulation, 'fields'>;
 
@@ -19,21 +20,19 @@ const DEFAULTS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Returns how each simulation differs from the others in its group, such as "schedule=synchronous start=source"; an
- * empty text if it does not. By default, simulations with the same name form a group.
+ * Returns the details of each simulation's title among those on the same graphs, such as "10 % loss · a rumor". Lists show
+ * names and seeds anyway, so these omit them.
  */
-export function differences<T extends Pick<Simulation, 'name' | 'fields'>>(
+export function differences<T extends Pick<Simulation, 'algorithm' | 'graphs' | 'fields'>>(
   all: readonly T[],
-  groupOf: (one: T) => string = ({ name }) => name,
-  omitted: readonly string[] = [],
 ): ReadonlyMap<T, string> {
-  const texts = new Map<T, string>();
-  for (const group of Map.groupBy(all, groupOf).values()) {
-    const names = differingFields(group).filter((name) => !omitted.includes(name));
-    for (const one of group)
-      texts.set(one, names.map((name) => `${name}=${textOf(one, name)}`).join(' '));
-  }
-  return texts;
+  return new Map(
+    [...Map.groupBy(all, ({ graphs }) => graphs.join()).values()].flatMap((group) =>
+      titlesOf(group.map(({ algorithm, fields }) => ({ algorithm, fields }))).map(
+        ({ details }, index) => [group[index], details.join(' · ')] as const,
+      ),
+    ),
+  );
 }
 
 /** Returns the fields whose values differ. Only simulations on a graph have that graph's field. */

@@ -1,7 +1,8 @@
 import { useRef } from 'preact/hooks';
 import { isTaken, useKeyDown, useKeyHelp } from '../../keys.ts';
 import { useInUrl } from '../../place.ts';
-import { chosenIn, type Facet, withChosen } from './rows.ts';
+import { fieldName } from '../../simulation-titles.ts';
+import { chosenIn, type Facet, facetText, withChosen } from './rows.ts';
 
 const KEYS = { title: 'Simulations', keys: [['/', 'filter simulations']] } as const;
 
@@ -46,10 +47,10 @@ export function Filter({
           value={chosenIn(text, name)}
           onChange={({ currentTarget: { value } }) => setText(withChosen(text, name, value))}
         >
-          <option value="">any {name.replaceAll('_', ' ')}</option>
+          <option value="">any {fieldName(name)}</option>
           {values.map((value) => (
             <option key={value} value={value}>
-              {value === '-' ? `no ${name}` : value}
+              {facetText(name, value)}
             </option>
           ))}
         </select>

@@ -5,8 +5,9 @@ import { useSimulations } from '../../calls/simulations.ts';
 import { count, counted } from '../../format.ts';
 import { goTo, linkWith, type PageView, placeLink } from '../../place.ts';
 import { Answers } from './answers/answers.tsx';
-import { differencesIn, groupsOf, type SimulationGroup } from './answers/groups.ts';
+import { groupsOf, type SimulationGroup } from './answers/groups.ts';
 import { Chosen } from './chosen.tsx';
+import { differences } from './differences.ts';
 import { Filter } from './filter.tsx';
 import { isOver } from './job-state.ts';
 import { Jobs } from './jobs.tsx';
@@ -32,7 +33,7 @@ const Simulations: PageView = ({ params }) => {
   );
   const found = useMemo(() => filtered(stored, filter), [stored, filter]);
   const groups = useMemo(() => groupsOf(stored), [stored]);
-  const apart = useMemo(() => differencesIn(simulations, groups), [simulations, groups]);
+  const apart = useMemo(() => differences(simulations), [simulations]);
   const baselines = useMemo(() => baselinesOf(groups), [groups]);
 
   function choose(choice: string, isChosen: boolean) {

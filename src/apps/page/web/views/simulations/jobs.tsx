@@ -3,6 +3,7 @@ import { useJobs } from '../../calls/connection.ts';
 import { useServer } from '../../calls/server.ts';
 import { Name } from '../../name.tsx';
 import { placeLink } from '../../place.ts';
+import { nameText } from '../../simulation-titles.ts';
 import { TokenForm } from '../../token-field.tsx';
 import { announcement, isOver, jobText, useCancel } from './job-state.ts';
 
@@ -46,7 +47,7 @@ function JobRow({ job, mayCancel }: { job: Job; mayCancel: boolean }) {
       <div class="what">
         <Name text={name} />
         <span class="quiet">
-          <Name text={algorithm} /> on <Name text={graphs.join(', ')} />
+          <Name text={nameText(algorithm)} /> on <Name text={graphs.join(', ')} />
         </span>
       </div>
       <div class="how">

@@ -8,6 +8,7 @@ import { type SimulationClient, useClient } from '../../calls/client.ts';
 import { count, timestampText } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { goTo, linkWith, placeLink } from '../../place.ts';
+import { subjectOf } from '../../simulation-titles.ts';
 import { roundsText, speedUpText } from './words.ts';
 
 /** A simulation in the list, with its results. */
@@ -22,7 +23,7 @@ export function Row({
   onChoose,
 }: {
   row: Simulation;
-  /** How it differs from others with the same name. */
+  /** How it differs from others on its graphs. */
   difference: string;
   /** The simulation that its speed-up is relative to. */
   baseline: Simulation | undefined;
@@ -32,7 +33,7 @@ export function Row({
   params: URLSearchParams;
   onChoose: (choice: string, isChosen: boolean) => void;
 }) {
-  const { folder, name, algorithm, graphs, seed, finished, runs, timestamp } = row;
+  const { folder, name, graphs, seed, finished, runs, timestamp } = row;
   const place = { simulation: folder, graph: graphs[0], execution: 1, run: 1 };
   const details = { simulation: isOpen ? null : folder, graph: null, execution: null };
   const note = connectionNote((column) => row.fields[column]);
@@ -80,7 +81,7 @@ export function Row({
         )}
       </td>
       <td class="of-algorithm">
-        <Name text={algorithm} />
+        <bdi title={row.algorithm}>{subjectOf(row)}</bdi>
       </td>
       <td class="of-graphs">
         <Name text={graphs.join(', ')} />

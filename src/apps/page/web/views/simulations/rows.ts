@@ -1,4 +1,5 @@
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { fieldName, fieldTexts, nameText, subjectOf } from '../../simulation-titles.ts';
 import { fieldOf } from './differences.ts';
 
 /** The columns that sort the list. */
@@ -48,7 +49,7 @@ export function filtered<T extends Row>(rows: readonly T[], filter: string): rea
   if (words.length === 0) return rows;
   return rows.filter((row) => {
     const { name, folder, algorithm, graphs, seed } = row;
-    const texts = [name, folder, algorithm, ...graphs, `${seed ?? ''}`];
+    const texts = [name, folder, algorithm, subjectOf(row), ...graphs, `${seed ?? ''}`];
     const lower = texts.map((text) => text.toLowerCase());
     return words.every((word) => {
       const [field, ...value] = word.split('=');
@@ -124,6 +125,16 @@ function textsOf({ algorithm, graphs, fields }: Faceted, name: string): readonly
   // The filter separates words at spaces.
   const value = fieldOf({ fields }, name)?.replaceAll(/\s+/g, '_');
   return value === undefined ? [] : [value];
+}
+
+/** Returns a value of a facet in words. */
+export function facetText(name: string, value: string): string {
+  if (name === 'graph') return value;
+  if (name === 'strategy') return nameText(value);
+  const isNone = value === '-' || (name === 'faults' && value === 'none');
+  return isNone
+    ? `no ${fieldName(name)}`
+    : fieldTexts(name, value.replaceAll('_', ' ')).join(' · ');
 }
 
 /** Returns the value that a filter selects for a field; empty: all. */

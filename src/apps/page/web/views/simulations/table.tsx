@@ -34,7 +34,7 @@ export function SimulationTable({
   onChoose,
 }: {
   simulations: readonly Simulation[];
-  /** How each simulation differs from others with the same name. */
+  /** How each simulation differs from others on its graphs. */
   differences: ReadonlyMap<Simulation, string>;
   /** The simulation that each is compared with, by folder. */
   baselines: ReadonlyMap<string, Simulation>;

@@ -3,6 +3,7 @@ import type { GetTrendResponse, Table } from '../../../../../base/gen/gossip/v1/
 import { Answer } from '../../answer/answer-line.tsx';
 import { useCall } from '../../calls/use-request.ts';
 import { goTo, linkWith, type PageView, placeLink } from '../../place.ts';
+import { inWords } from '../../simulation-titles.ts';
 import { Scroll } from '../../table.tsx';
 import { Drawn, Report } from '../compare/report.tsx';
 import { Suggestions } from '../compare/suggestions.tsx';
@@ -78,14 +79,14 @@ function TrendTable({ table: { title, head, isNumber, rows } }: { table: Table }
   const kind = (column: number) => (isNumber[column] ? 'number' : undefined);
   return (
     <>
-      <h2>{title}</h2>
+      <h2>{inWords(title)}</h2>
       <Scroll label="Table of the outcome">
         <table>
           <thead>
             <tr>
               {head.map((name, column) => (
                 <th key={column} scope="col" class={kind(column)}>
-                  {name}
+                  {inWords(name)}
                 </th>
               ))}
             </tr>
@@ -95,7 +96,7 @@ function TrendTable({ table: { title, head, isNumber, rows } }: { table: Table }
               <tr key={row}>
                 {cells.map((cell, column) => (
                   <td key={column} class={kind(column)}>
-                    {cell}
+                    {inWords(cell)}
                   </td>
                 ))}
               </tr>

@@ -7,6 +7,7 @@ import {
 import { useServer } from '../../../calls/server.ts';
 import { count, timestampText } from '../../../format.ts';
 import { goTo, linkWith, placeLink } from '../../../place.ts';
+import { fieldTexts } from '../../../simulation-titles.ts';
 import type { RunParams } from '../run-params.ts';
 import { commandOf } from '../words.ts';
 
@@ -31,8 +32,14 @@ export function AboutRun({ about, run, params }: AboutRunProps) {
     <section aria-label="Run">
       <h2>Run</h2>
       <dl class="facts">
+        <Fact term="name" text={simulation?.name ?? ''} />
         <Fact term="algorithm" text={simulation?.algorithm ?? ''} />
         {parameters && <Fact term="parameters" text={parameters} />}
+        <Fact term="protocol" text={simulation?.fields.protocol ?? ''} />
+        <Fact
+          term="faults"
+          text={fieldTexts('faults', simulation?.fields.faults ?? '').join('; ')}
+        />
         <Fact term="aggregate" text={wordOf(AGGREGATE_CODES, simulation?.aggregate ?? 0) ?? ''} />
         <Fact term="schedule" text={wordOf(SCHEDULE_CODES, simulation?.schedule ?? 0) ?? ''} />
         <Fact

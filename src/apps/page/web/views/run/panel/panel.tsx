@@ -44,6 +44,8 @@ export function Panel({ isOpen, onOpen, children }: PanelProps) {
 }
 
 interface RunDetailsProps {
+  /** The title of pictures. */
+  readonly title: string;
   readonly about: GetSimulationResponse;
   readonly run: RunParams;
   readonly params: URLSearchParams;
@@ -75,17 +77,17 @@ export function RunDetails(props: RunDetailsProps) {
   const { about, run, params, picture, places, known, place, moments, track, communities } = props;
   const { values, paint, scale, final, isMean } = track.shown;
   const { names } = picture;
-  const title = `${about.simulation?.name || place.folder} on ${picture.name}, run ${place.run}`;
+  const file = `${about.simulation?.name || place.folder} on ${picture.name}, run ${place.run}`;
   const { beginning, rounds } = known.decoder;
   return (
     <>
       <NodeSearch names={names} onFind={props.onFind} field={props.field} />
       <Share link={linkWith('run', params, positionChanges(track.position))}>
         <Downloads
-          name={`${title} round ${track.position.round}`}
+          name={`${file} round ${track.position.round}`}
           moment={() => ({
             graph: { ...picture, x: Array.from(places.x), y: Array.from(places.y) },
-            ...{ paint, scale, final, isMean, communities, title },
+            ...{ paint, scale, final, isMean, communities, title: props.title },
             sizes: props.sized.sizes,
             exchange: track.exchange,
             caption: [track.text, track.exchangeText].filter(Boolean).join('; '),
@@ -124,7 +126,7 @@ export function RunDetails(props: RunDetailsProps) {
         isRumor={paint.isRumor}
         round={track.position.round}
         onPick={(round) => moments.go({ round, exchange: null })}
-        fileName={`${title} rounds`}
+        fileName={`${file} rounds`}
       />
       <ValueTable
         names={names}

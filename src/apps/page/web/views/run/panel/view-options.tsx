@@ -1,5 +1,5 @@
 import type { Simulation } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { useSimulations } from '../../../calls/simulations.ts';
+import { type Title, titleText } from '../../../simulation-titles.ts';
 import { MEASURES, measureOf, type SizeMeasure } from '../stage/measures.ts';
 
 interface GraphOptionsProps {
@@ -49,22 +49,16 @@ export function GraphOptions(props: GraphOptionsProps) {
 
 interface BesideChoiceProps {
   readonly simulation: Simulation | undefined;
-  readonly graph: string;
+  /** The other simulations on its graph. */
+  readonly titles: ReadonlyMap<Simulation, Title>;
   /** The folder of the simulation beside this one; empty: none. */
   readonly chosen: string;
   readonly onChoose: (folder: string) => void;
 }
 
 /** Selects a simulation whose run is shown beside this one: on the same graph, and if possible with the same seed. */
-export function BesideChoice({ simulation, graph, chosen, onChoose }: BesideChoiceProps) {
-  const { simulations } = useSimulations();
-  const hash = `graph ${graph}`;
-  const others = simulations.filter(
-    (one) =>
-      one.folder !== simulation?.folder &&
-      one.graphs.includes(graph) &&
-      one.fields[hash] === simulation?.fields[hash],
-  );
+export function BesideChoice({ simulation, titles, chosen, onChoose }: BesideChoiceProps) {
+  const others = [...titles.keys()];
   const isPaired = (one: Simulation) => one.seed === simulation?.seed;
   const groups = [
     ['Same seed', others.filter(isPaired)],
@@ -84,7 +78,7 @@ export function BesideChoice({ simulation, graph, chosen, onChoose }: BesideChoi
               <optgroup key={label} label={label}>
                 {some.map((one) => (
                   <option key={one.folder} value={one.folder}>
-                    {one.name}
+                    {titleText(titles.get(one)!)}
                   </option>
                 ))}
               </optgroup>

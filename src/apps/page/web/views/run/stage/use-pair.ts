@@ -2,7 +2,10 @@ import {
   Schedule,
   type Schedule as ScheduleCode,
 } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
-import type { Simulation } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import type {
+  GetSimulationResponse,
+  Simulation,
+} from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { type HistoryPlace, type KnownHistory, useHistory } from '../../../calls/history.ts';
 import { useCall } from '../../../calls/use-request.ts';
 import { useExchangesNear } from '../playback/exchanges.ts';
@@ -68,6 +71,7 @@ export function usePair(
 
 /** The run beside another: the same repetition on the same graph, of another simulation. */
 interface Beside {
+  readonly about: GetSimulationResponse | undefined;
   readonly simulation: Simulation | undefined;
   readonly place: HistoryPlace;
   readonly known: KnownHistory;
@@ -79,7 +83,7 @@ export function useBeside(folder: string, { graph, run, exact }: HistoryPlace): 
   const { value, error } = useCall('getSimulation', folder === '' ? null : { folder });
   const place = { folder, graph, execution: 1, run, exact };
   const known = useHistory(folder === '' ? null : place);
-  return { simulation: value?.simulation, place, known, error: error ?? known.error };
+  return { about: value, simulation: value?.simulation, place, known, error: error ?? known.error };
 }
 
 /** Returns whether all exchanges of a round take effect at its end. */

@@ -10,6 +10,7 @@ import { useRequest } from '../../../calls/use-request.ts';
 import { count } from '../../../format.ts';
 import { rumorOf } from '../../../graph/paint.ts';
 import { placeLink } from '../../../place.ts';
+import { inWords, nameText } from '../../../simulation-titles.ts';
 import { Sketch } from '../../../sketch/index.tsx';
 import { parseSelected } from '../selection.ts';
 import { framesOf, MOST_FRAMES } from './frames.ts';
@@ -77,7 +78,7 @@ function SweepAnswer({ group, about, isLarge }: AnswerProps) {
         {error !== undefined && <p class="wrong">{error}</p>}
         {error === undefined && value === undefined && <p class="quiet">Comparing…</p>}
         {value !== undefined && <AnswerLine text={value.answer[0]} />}
-        {isLarge && value?.answer[1] && <p class="quiet">{value.answer[1]}</p>}
+        {isLarge && value?.answer[1] && <p class="quiet">{inWords(value.answer[1])}</p>}
       </div>
       {value?.problems[0] && <p class="quiet">{value.problems[0]}</p>}
       <p>
@@ -114,7 +115,7 @@ function RankingAnswer({ group, about, isLarge }: AnswerProps) {
           </div>
         )}
         {/* An empty chart of the same height keeps what is below in its place. */}
-        <div class="ranked" style={{ minHeight: `${2.1 * members.length + 1.5}rem` }}>
+        <div class="ranked" style={{ minHeight: `${2.1 * members.length + 3.5}rem` }}>
           {value !== undefined && <Ranking executions={all} label={title} />}
         </div>
         <p>
@@ -165,7 +166,10 @@ function Film({ compared }: { compared: Compared | undefined }) {
     return null;
   }
   return (
-    <ol class="film" aria-label={`Run ${run} with ${compared?.algorithm ?? ''}, round by round`}>
+    <ol
+      class="film"
+      aria-label={`Run ${run} with ${nameText(compared?.algorithm ?? '')}, round by round`}
+    >
       {frames.length === 0
         ? Array.from({ length: MOST_FRAMES }, (_, index) => (
             <li key={index} class="empty" aria-hidden="true" />

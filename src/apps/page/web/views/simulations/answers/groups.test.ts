@@ -1,13 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import {
-  conditionsOf,
-  differencesIn,
-  type Grouped,
-  groupsOf,
-  groupTitle,
-  mainGroups,
-} from './groups.ts';
+import { conditionsOf, type Grouped, groupsOf, groupTitle, mainGroups } from './groups.ts';
 
 function simulation(changes: Partial<Grouped> = {}): Grouped {
   const { algorithm = 'default', timestamp = '1' } = changes;
@@ -85,20 +78,22 @@ function titlesOf(all: readonly Grouped[]): string[] {
   return groups.map((group) => groupTitle(group, apart.get(group)));
 }
 
-test('tells groups apart by faults, protocol and fan-out, also at their defaults', () => {
+test('tells groups apart by faults, protocol and fan-out', () => {
   const all = sweep([{}, { protocol: 'push', faults: 'loss 0.1' }, { fan_out: '2' }]);
   assert.equal(titlesOf(all), [
     'karate · 6 simulations by strategy, protocol, faults, fan-out',
-    'karate · 2 strategies · protocol push-pull, faults none, fan_out 2',
-    'karate · 2 strategies · protocol push, faults loss 0.1, fan_out 1',
-    'karate · 2 strategies · protocol push-pull, faults none, fan_out 1',
+    'karate · 2 strategies · fan-out 2',
+    'karate · 2 strategies · push · 10 % loss',
+    'karate · 2 strategies',
   ]);
 });
 
-test('the list says in what the simulations of a sweep differ, whatever their names', () => {
-  const all = sweep([{}, { faults: 'loss 0.1' }]).map((one) => ({ ...one, name: one.folder }));
-  const apart = differencesIn(all, groupsOf(all));
-  assert.equal([apart.get(all[0]), apart.get(all[2])], ['faults=none', 'faults=loss 0.1']);
+test('groups that differ only in long seeds show their first digits', () => {
+  const seeded = (seed: bigint) => sweep([{}]).map((one) => ({ ...one, seed }));
+  assert.equal(titlesOf([...seeded(4821937465019283n), ...seeded(7n)]), [
+    'karate · 2 strategies · seed 4821…',
+    'karate · 2 strategies · seed 7',
+  ]);
 });
 
 test('ranks a simulation with faults against the same without them', () => {

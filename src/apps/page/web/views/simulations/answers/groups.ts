@@ -1,6 +1,7 @@
 import type { Simulation } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { placeLink } from '../../../place.ts';
-import { differences, differingFields, OF_STRATEGIES } from '../differences.ts';
+import { fieldName, nameText, titlesOf } from '../../../simulation-titles.ts';
+import { differingFields, OF_STRATEGIES } from '../differences.ts';
 import { comparisonOf, MOST_COMPARED, MOST_IN_TREND, parseSelected } from '../selection.ts';
 
 /** The fields of a simulation that groups depend on. */
@@ -100,7 +101,7 @@ function latest(members: readonly Grouped[]): string {
   return members.reduce((last, { timestamp }) => (timestamp > last ? timestamp : last), '');
 }
 
-/** Returns the title of a comparison: "karate · 3 strategies · start source, seed 7". */
+/** Returns the title of a comparison: "karate · 3 strategies · a rumor · seed 7". */
 export function groupTitle(
   { differ, graphs, members }: SimulationGroup<Grouped>,
   conditions = '',
@@ -109,45 +110,35 @@ export function groupTitle(
   const varied = [
     ...(algorithms.size > 1 ? ['strategy'] : []),
     ...differingFields(members).filter((name) => !OF_STRATEGIES.includes(name)),
-  ].map((name) => name.replace('fan_out', 'fan-out').replaceAll('_', ' '));
+  ].map(fieldName);
+  const [{ algorithm }] = members;
+  const strategy = algorithm === 'default' ? 'the default strategy' : nameText(algorithm);
   const what = {
     strategies: `${members.length} strategies`,
-    faults: `${members[0].algorithm} under faults`,
-    settings: `${members.length} simulations${algorithms.size > 1 ? '' : ` of ${members[0].algorithm}`} by ${varied.join(', ')}`,
+    faults: `${strategy} under faults`,
+    settings: `${members.length} simulations${algorithms.size > 1 ? '' : ` of ${strategy}`} by ${varied.join(', ')}`,
   }[differ];
   return [graphs.join(', '), what, conditions].filter(Boolean).join(' · ');
 }
 
-/** Returns how groups on the same graphs differ: "start source, seed 7". */
+/** Returns the faults and other unusual settings of each group, and how it differs from others on its graphs. */
 export function conditionsOf<T extends SimulationGroup<Grouped>>(
   groups: readonly T[],
 ): ReadonlyMap<T, string> {
-  const baselines = groups.map(({ members, graphs }) => {
+  const conditions = ({ members }: T) => {
     const [{ fields, seed }] = members;
     // What varies within a group is no condition of it.
-    const varied = Object.fromEntries(differingFields(members).map((name) => [name, '-']));
-    return { name: graphs.join(' '), fields: { ...fields, ...varied, seed: `${seed ?? '-'}` } };
-  });
-  const apart = differences(baselines);
+    const varied = [...OF_STRATEGIES, ...differingFields(members)];
+    const fixed = Object.entries(fields).filter(([name]) => !varied.includes(name));
+    return { algorithm: 'default', seed, fields: Object.fromEntries(fixed) };
+  };
   return new Map(
-    groups.map((group, index) => {
-      const parts = (apart.get(baselines[index]) ?? '')
-        .split(/ (?=\S+=)/)
-        .filter((part) => !/=-?$/.test(part));
-      return [group, parts.map((part) => part.replace('=', ' ')).join(', ')];
-    }),
+    [...Map.groupBy(groups, ({ graphs }) => graphs.join()).values()].flatMap((some) =>
+      titlesOf(some.map(conditions)).map(
+        ({ details }, index) => [some[index], details.join(' · ')] as const,
+      ),
+    ),
   );
-}
-
-/** Returns how each simulation differs from others of its name, or else from the others of its sweep. */
-export function differencesIn<T extends Grouped & Pick<Simulation, 'name'>>(
-  simulations: readonly T[],
-  groups: readonly SimulationGroup<T>[],
-): ReadonlyMap<T, string> {
-  const ofSweeps = groups.flatMap(({ differ, members }) =>
-    differ !== 'strategies' ? [...differences(members, () => '', OF_STRATEGIES)] : [],
-  );
-  return new Map([...ofSweeps, ...[...differences(simulations)].filter(([, text]) => text !== '')]);
 }
 
 /** Returns the link to the view that compares a group. */
