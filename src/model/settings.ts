@@ -88,7 +88,12 @@ const interest = z.strictObject({
     .enum(['counter', 'coin'])
     .default('counter')
     .describe('lose interest after k such exchanges, or with probability 1 / k after each'),
-  k: z.int().min(1).max(1_000_000).default(1).describe('see by'),
+  k: z
+    .int()
+    .min(1)
+    .max(1_000_000)
+    .default(1)
+    .describe('number of such exchanges until a node loses interest; with coin, their mean'),
 });
 
 const clock = z.strictObject({

@@ -362,7 +362,7 @@ spec:
                         - counter
                         - coin
                     k:
-                      description: "see by (default: 1)"
+                      description: "number of such exchanges until a node loses interest; with coin, their mean (default: 1)"
                       type: integer
                       minimum: 1
                       maximum: 1000000

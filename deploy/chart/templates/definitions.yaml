@@ -1010,7 +1010,7 @@ spec:
                         - coin
                       type: string
                     k:
-                      description: "see by (default: 1)"
+                      description: "number of such exchanges until a node loses interest; with coin, their mean (default: 1)"
                       maximum: 1000000
                       minimum: 1
                       type: integer

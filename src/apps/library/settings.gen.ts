@@ -24,7 +24,7 @@ export interface SettingOptions {
     readonly after?: "feedback" | "blind";
     /** lose interest after k such exchanges, or with probability 1 / k after each (default: counter) */
     readonly by?: "counter" | "coin";
-    /** see by (default: 1) */
+    /** number of such exchanges until a node loses interest; with coin, their mean (default: 1) */
     readonly k?: number;
   };
   /** with aggregate: mean, a run has converged when max - min has fallen to this share of its start (default: 0.001) */

@@ -30,6 +30,12 @@ export default function GraphMeasures({ folder, graph, isTime = true }: GraphMea
       ) : (
         <p class="quiet">Measures are not available: {some.error}</p>
       )}
+      {some.value && (
+        <p class="quiet remark">
+          A random search finds the communities with this simulation's seed. The preview and other
+          seeds may find more or fewer.
+        </p>
+      )}
       {some.value?.remarks.map((remark) => (
         <p key={remark} class="quiet remark">
           {remark}

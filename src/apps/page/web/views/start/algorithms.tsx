@@ -1,9 +1,10 @@
 import { useId } from 'preact/hooks';
 import type { StrategyChoice } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { Name } from '../../name.tsx';
+import { inWords, nameText } from '../../simulation-titles.ts';
 import { algorithmGroups } from './algorithm-groups.ts';
 import { SchemaField } from './field.tsx';
 import type { Form } from './form.ts';
+import { sentence } from './labels.ts';
 import type { Known } from './resources.ts';
 import { boundsOf, type FieldSchema } from './schema.ts';
 
@@ -32,9 +33,9 @@ export function Algorithms({
   };
   return (
     <fieldset class="algorithms" aria-describedby={`${id}-help ${id}-problem`}>
-      <legend>Algorithms</legend>
+      <legend>Strategies</legend>
       <p id={`${id}-help`} class="quiet">
-        How a node selects its partner. Each algorithm runs as a separate simulation with the same
+        How a node selects its partner. Each strategy runs as a separate simulation with the same
         seed, so you can compare them. Memory lowers the weight of a neighbor after the first
         exchange. Complex memory lowers it after each exchange, until the node's value changes.
       </p>
@@ -46,10 +47,10 @@ export function Algorithms({
           <li key={group.name}>
             <p>
               <b>
-                <Name text={group.name} />
+                <bdi title={group.name}>{nameText(group.name)}</bdi>
               </b>{' '}
               <span class="quiet">
-                {group.summary}; nodes need to know {group.knows}
+                {inWords(group.summary).replaceAll('`', '')}; nodes need to know {group.knows}
               </span>
             </p>
             <p class="row">
@@ -64,7 +65,7 @@ export function Algorithms({
                         aria-invalid={problem !== undefined}
                         onChange={({ currentTarget }) => change(name, currentTarget.checked)}
                       />
-                      <span class="unseen">{group.name}, </span>
+                      <span class="unseen">{nameText(group.name)}, </span>
                       {title}
                     </label>
                   )
@@ -126,11 +127,9 @@ export function ParameterFields({
 }
 
 function helpOf(name: string, schema: FieldSchema, of: readonly string[]): string {
-  const words = schema.enum !== undefined && name !== 'favor' ? schema.enum.join(', ') : '';
+  const words =
+    schema.enum !== undefined && name !== 'favor' ? `one of ${schema.enum.join(', ')}` : '';
   const limits = words || boundsOf(schema);
-  return [
-    schema.description ?? '',
-    limits === '' ? '' : `; ${limits}`,
-    of.length === 0 ? '' : `. For ${of.join(', ')}`,
-  ].join('');
+  const users = of.length === 0 ? '' : `for ${of.map(nameText).join(', ')}`;
+  return [schema.description ?? '', limits, users].filter(Boolean).map(sentence).join(' ');
 }

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useId, useState } from 'preact/hooks';
-import { type FieldSchema, labelOf } from './schema.ts';
+import { hintOf, labelOf } from './labels.ts';
+import type { FieldSchema } from './schema.ts';
 
 /** Attributes that connect an input with its label, help and error for screen readers. */
 export interface Described {
@@ -56,13 +57,13 @@ export function SchemaField({
   /** The default value to display; absent: the schema's default. */
   usual?: string;
   problem?: string;
-  /** Absent: the schema's description. */
+  /** Absent: the hint of the spec's field. */
   help?: ComponentChildren;
   onInput: (text: string) => void;
 }) {
   const words = schema.type === 'boolean' ? ['true', 'false'] : schema.enum;
   const fallback = usual ?? (schema.default === undefined ? '' : `${schema.default}`);
-  const common = { label: labelOf(name), help: help ?? schema.description, problem };
+  const common = { label: labelOf(name), help: help ?? hintOf(name, schema.description), problem };
   if (words !== undefined) {
     return (
       <Field {...common}>

@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { ListStrategiesResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useServer } from '../../calls/server.ts';
+import { nameText } from '../../simulation-titles.ts';
 import { TokenField } from '../../token-field.tsx';
 import { Algorithms, ParameterFields } from './algorithms.tsx';
 import { type Asked, useCheck, useSubmit } from './check.ts';
@@ -14,6 +15,7 @@ import type { GraphOptions } from './graph/graph-options.ts';
 import { GraphPreview, usePreview } from './graph/preview.tsx';
 import { type FileReading, ReadingFields, useReading } from './graph/reading-fields.tsx';
 import { ControlField, Intents } from './intents-view.tsx';
+import { headingOf, labelOf } from './labels.ts';
 import { Outcome } from './outcome.tsx';
 import { placed } from './problems.ts';
 import {
@@ -24,7 +26,7 @@ import {
   resourcesOf,
   yamlOf,
 } from './resources.ts';
-import { formFields, labelOf, propertiesOf } from './schema.ts';
+import { formFields, propertiesOf } from './schema.ts';
 import type { Given } from './use-contents.ts';
 
 /** The form, the simulations that it would start, and the equivalent command and file. */
@@ -77,7 +79,6 @@ export function FormView({
         schema={known.spec[field]}
         value={form.fields[field] ?? ''}
         usual={USUAL[field]}
-        help={HELP[field]}
         problem={problemOf(field)}
         onInput={(text) => onChange({ fields: { ...form.fields, [field]: text } })}
       />
@@ -115,7 +116,7 @@ export function FormView({
         />
         <Folded
           title="Strategies"
-          says={form.algorithms.join(', ') || 'none'}
+          says={form.algorithms.map(nameText).join(', ') || 'none'}
           isOpen={ofStrategies.some(problemOf)}
         >
           <Algorithms
@@ -161,8 +162,14 @@ export function FormView({
                 />
               )}
             </Field>
-            {further.map(schemaField)}
+            {further.filter((field) => headingOf(field) === '').map(schemaField)}
           </div>
+          {[...Map.groupBy(further.filter(headingOf), headingOf)].map(([heading, some]) => (
+            <fieldset key={heading}>
+              <legend>{heading}</legend>
+              <div class="fields">{some.map(schemaField)}</div>
+            </fieldset>
+          ))}
         </Folded>
       </div>
       <section class="result" aria-label="Summary">
@@ -232,9 +239,11 @@ const USUAL: Readonly<Record<string, string>> = {
   seed: 'random',
   maxRounds: '10000',
   source: 'random',
-};
-const HELP: Readonly<Record<string, string>> = {
-  seed: 'Seed of the random numbers: the same seed gives the same runs. By default, all algorithms share one random seed.',
+  sources: '1',
+  protocol: 'push-pull',
+  fanOut: '1',
+  'interest.k': 'never',
+  'until.rounds': '1',
 };
 
 function knownOf({ strategies, specSchema }: ListStrategiesResponse): Known {

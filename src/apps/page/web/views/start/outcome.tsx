@@ -2,6 +2,7 @@ import type { StartSimulationsResponse } from '../../../../../base/gen/gossip/v1
 import { storedToken } from '../../calls/token.ts';
 import { counted } from '../../format.ts';
 import { Name } from '../../name.tsx';
+import { nameText } from '../../simulation-titles.ts';
 import type { Checked } from './check.ts';
 import type { ServerProblem } from './problems.ts';
 
@@ -49,7 +50,8 @@ function WouldBe({ answer }: { answer: StartSimulationsResponse }) {
           <li key={name}>
             <Name text={name} />{' '}
             <span class="quiet">
-              <Name text={algorithm} /> on <Name text={graphs.join(', ')} />, {counted(runs, 'run')}
+              <Name text={nameText(algorithm)} /> on <Name text={graphs.join(', ')} />,{' '}
+              {counted(runs, 'run')}
             </span>
           </li>
         ))}

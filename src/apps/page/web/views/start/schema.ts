@@ -27,8 +27,8 @@ export function propertiesOf(schema: string): Schemas {
   }
 }
 
-/** Deepest field in the form: "faults.crash.at". */
-const DEEPEST = 3;
+/** Deepest field in the form: "faults.churn.session.mean". */
+const DEEPEST = 4;
 
 /**
  * Returns the fields that a form can show: texts, numbers and selections. Fields of an object have its name before theirs,
@@ -42,20 +42,6 @@ export function formFields(schemas: Schemas, depth = 1): Schemas {
     return Object.entries(below).map(([inner, one]) => [`${name}.${inner}`, one]);
   });
   return Object.fromEntries(all);
-}
-
-/** Labels of fields whose names are not clear enough. */
-const LABELS: Readonly<Record<string, string>> = {
-  start: 'Start values',
-  source: 'Informed node',
-  weightingParamA: 'Weighting parameter a',
-};
-
-/** Returns the label of a field: "Prior partner factor" for "priorPartnerFactor". */
-export function labelOf(name: string): string {
-  if (Object.hasOwn(LABELS, name)) return LABELS[name];
-  const words = name.replaceAll(/([a-z])([A-Z])/g, '$1 $2').replaceAll(/[_.]/g, ' ');
-  return words.charAt(0).toUpperCase() + words.slice(1).toLowerCase();
 }
 
 /** Describes the bounds of a number: "at least 0 and at most 1". */

@@ -61,6 +61,10 @@ export function GraphPreview({
           );
         })}
       </dl>
+      <figcaption class="quiet small">
+        A random search finds the communities. Each simulation searches with its own seed, and may
+        find more or fewer.
+      </figcaption>
     </figure>
   );
 }

@@ -1,0 +1,191 @@
+/** The words of the form. The schema describes fields for those who write YAML files, also in time. */
+
+import { fieldName } from '../../simulation-titles.ts';
+
+/** The label of a field, and its hint unless the schema's description serves. */
+type Words = readonly [label: string, hint?: string];
+
+/** The fields that select the nodes of a fault. */
+function selection(fault: string, verb: string): Record<string, Words> {
+  return {
+    [`faults.${fault}.share`]: [
+      `Share of nodes that ${verb}`,
+      'Such as 0.1 for 10 %. Each run draws the nodes anew.',
+    ],
+    [`faults.${fault}.count`]: [`Number of nodes that ${verb}`, 'Use this instead of a share.'],
+  };
+}
+
+/** The fields of the random lengths of churn. */
+function lengths(field: string, state: string): Record<string, Words> {
+  return {
+    [`faults.churn.${field}.mean`]: [
+      `Mean rounds ${state}`,
+      `How long a node is ${state} each time, on average.`,
+    ],
+    [`faults.churn.${field}.distribution`]: [
+      `Distribution of rounds ${state}`,
+      'How much these lengths vary. Pareto has a few very long ones.',
+    ],
+    [`faults.churn.${field}.shape`]: [
+      `Shape for rounds ${state}`,
+      'Only for Weibull (at least 0.5) and Pareto (at least 1.1).',
+    ],
+  };
+}
+
+const WORDS = new Map(
+  Object.entries<Words>({
+    repetitions: ['Repetitions', 'Number of runs for each strategy and combination of parameters.'],
+    seed: [
+      'Seed',
+      'The same seed gives the same runs. By default, all strategies share one random seed.',
+    ],
+    priorPartnerFactor: ['Memory factor'],
+    weightingParamA: ['Community share'],
+    favor: ['Favored neighbors'],
+    randomInitialization: [
+      'Random start values',
+      'Draws them from 0 to 100. By default, only if the graph has no values.',
+    ],
+    visualize: [
+      'Save pictures',
+      'Stores each run as GIF, PNG and GEXF. This page does not need them.',
+    ],
+    aggregate: ['What nodes agree on'],
+    protocol: [
+      'Protocol',
+      'What two nodes tell each other: push-pull, push, pull, push-sum, flow-updating, or a custom protocol.',
+    ],
+    fanOut: ['Fan-out', 'Number of partners that a node chooses in each turn.'],
+    tolerance: [
+      'Tolerance',
+      'Nodes agree when the range of their values has fallen to this share of its start.',
+    ],
+    orderNodes: ['Order of named nodes', 'As in the file (the default), or sorted by name.'],
+    connect: [
+      'If the graph has several parts',
+      'Play the largest part, join the parts with random edges, or do none of this. The default is the largest part, unless the rounds are limited.',
+    ],
+    start: [
+      'Start values',
+      "The graph's values, the numbers of the nodes, random values, or a rumor at a source. By default, the graph's values if it has any, or else random ones.",
+    ],
+    source: [
+      'Informed node',
+      'Who knows the rumor at the start: names such as ann,bob, or random, or max-degree.',
+    ],
+    sources: ['Number of informed nodes', 'They are random, unless you name them.'],
+    'clock.rate': [
+      'Turns per round',
+      "1, degree, or the name of a number that the graph's file has for each node.",
+    ],
+    redraw: [
+      'Draw start values for each',
+      'With graph, all runs start alike. With run, each has its own start.',
+    ],
+    communities: [
+      'Communities',
+      "Louvain (the default) searches for them. Planted uses those of the graph's file or generator.",
+    ],
+    maxRounds: [
+      'Round limit',
+      'A run stops after this many rounds, even if nodes do not agree yet.',
+    ],
+    measureDecimals: [
+      'Decimals of measures',
+      'Strategies use measures rounded to these. By default 4, and all above 1,000 nodes.',
+    ],
+    nodes: ['Nodes without a graph', 'Leave this empty to play on the selected graph.'],
+    'interest.after': [
+      'Exchanges that count',
+      'With feedback, only those with a node that knew the rumor. With blind, all.',
+    ],
+    'interest.by': [
+      'How a node gives up',
+      'With counter, after k exchanges that count. With coin, with a chance of 1 in k after each.',
+    ],
+    'interest.k': [
+      'Exchanges until it gives up (k)',
+      'Enter a number to let nodes stop spreading a rumor. Otherwise they never stop.',
+    ],
+    'faults.loss': [
+      'Share of lost messages',
+      'Such as 0.05 for 5 %. Requests and replies are lost independently.',
+    ],
+    ...selection('crash', 'crash'),
+    'faults.crash.at': ['Round of the crash', 'The nodes are down from this round on.'],
+    'faults.crash.rate': ['Chance of a crash per round', 'Use this instead of one round for all.'],
+    'faults.crash.recover': [
+      'Mean rounds until recovery',
+      'By default, crashed nodes never come back.',
+    ],
+    'faults.crash.amnesia': ['Forget in a crash'],
+    ...selection('churn', 'come and go'),
+    ...lengths('session', 'up'),
+    ...lengths('pause', 'down'),
+    'faults.churn.amnesia': ['Forget while away'],
+    ...selection('partition', 'are cut off'),
+    'faults.partition.community': [
+      'Community that is cut off',
+      'Use this instead of a share or a number. It needs planted communities.',
+    ],
+    'faults.partition.from': [
+      'Round of the split',
+      'Links between the two sides fail from this round on.',
+    ],
+    'faults.partition.until': ['Round of the repair', 'They work again from this round on.'],
+    'faults.partition.oneWay': [
+      'Cut one way only',
+      'Messages from the cut-off nodes are lost, and those to them arrive.',
+    ],
+    ...selection('pause', 'pause'),
+    'faults.pause.from': [
+      'Round in which they stop',
+      'The nodes are down from this round on, and keep their state.',
+    ],
+    'faults.pause.until': ['Round in which they resume', 'They are up again from this round on.'],
+    'until.among': ['Nodes that must agree', 'Those that are up (the default), or all.'],
+    'until.rounds': ['Rounds of agreement', 'They must agree after this many rounds in a row.'],
+    'until.coverage': [
+      'Share of nodes to reach',
+      'Ends a run when this share of all nodes holds the final value, such as 0.99.',
+    ],
+    'until.fixed': ['Fixed number of rounds', 'Ends each run after exactly this many rounds.'],
+  }),
+);
+
+/** Headings of the fields that begin with a name. */
+const HEADINGS = [
+  ['interest.', 'Loss of interest in a rumor'],
+  ['faults.loss', 'Lost messages'],
+  ['faults.crash.', 'Crashes'],
+  ['faults.churn.', 'Churn'],
+  ['faults.partition.', 'Partition'],
+  ['faults.pause.', 'Pause'],
+  ['until.', 'End of a run'],
+] as const;
+
+/** Returns the label of a field. Fields without words of their own get their name: "Skip lines" for "skipLines". */
+export function labelOf(name: string): string {
+  return WORDS.get(name)?.[0] ?? capitalized(fieldName(name.replaceAll('.', ' ')));
+}
+
+/** Returns the hint of a field of the spec: its own, or else its description. */
+export function hintOf(name: string, description = ''): string {
+  return WORDS.get(name)?.[1] ?? sentence(description);
+}
+
+/** Returns the heading that a field of the spec is below; empty: none. */
+export function headingOf(name: string): string {
+  return HEADINGS.find(([beginning]) => name.startsWith(beginning))?.[1] ?? '';
+}
+
+/** Turns a description of a schema into a sentence. */
+export function sentence(description: string): string {
+  return capitalized(description.replaceAll('`', '').replace(/[^.]$/, '$&.'));
+}
+
+function capitalized(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
