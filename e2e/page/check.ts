@@ -29,6 +29,7 @@ import { node, scrub, scrubExchanges } from './flows/scrub.ts';
 import { timedBeliefs, timedItems, timedLive } from './flows/time.ts';
 import { trend } from './flows/trend.ts';
 import { waiting } from './flows/waiting.ts';
+import { words } from './flows/words.ts';
 import { openGrpcurl } from './grpcurl.ts';
 import { serve } from './served.ts';
 import type { Stage } from './stage.ts';
@@ -50,6 +51,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'time: times and counts are those of the stored rows, and paths add up': timedItems,
   'time: beliefs about a crashed node are those of the stored row': timedBeliefs,
   'time: a live run appears as it happens, and then beside its prediction': timedLive,
+  'words: titles, rumors, the axis of a ranking and the form are for people': words,
   'compare: the numbers are those of gossip compare, and runs go in step': compare,
   'trend: one click shows what a study asks, as gossip compare does, also in an export': trend,
   'link to a run, round, exchange and node: another browser shows the same': runLinked,

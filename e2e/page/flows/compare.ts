@@ -6,6 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseHTML } from 'linkedom';
 import type { Page } from 'playwright-core';
+import { gist } from '../gist.ts';
 import { lookAt } from '../look.ts';
 import { ALGORITHMS, CLUBS, gossip, inTab, type Stage } from '../stage.ts';
 import { distinctOf, folderOf, holdingOf, leastOf, type StoredRun, storedRun } from '../stored.ts';
@@ -19,6 +20,8 @@ interface Row {
 
 /** Columns of `gossip compare` that the page also has, in the order of the page. */
 const SHARED = [0, 1, 2, 3, 5, 6, 7, 9, 10];
+
+const TITLES = { default: 'default', default_complex_memory: 'default with complex memory' };
 
 export function compare(stage: Stage): Promise<string[]> {
   return inTab(stage, stage.url, async (tab) => {
@@ -48,7 +51,7 @@ export function compare(stage: Stage): Promise<string[]> {
     await drawsCurves(page);
     wrong.push(...(await lookAt(tab, 'compare')));
     wrong.push(...(await reports(page)));
-    await page.getByRole('button', { name: `Make baseline: ${other}` }).click();
+    await page.getByRole('button', { name: `Make baseline: ${TITLES[other]}` }).click();
     return [...wrong, ...(await saysTheSame(stage, page, other))];
   });
 }
@@ -78,22 +81,26 @@ async function reports(page: Page): Promise<string[]> {
   const figures = document.querySelectorAll('svg').length;
   const text = document.querySelector('.answer')?.textContent ?? '';
   const [sentence] = answer.replaceAll(/\s+/g, ' ').split('. ');
-  if (figures > 2 && text.includes(sentence)) return [];
+  if (figures > 2 && gist(text).includes(gist(sentence))) return [];
   return [`the report has ${figures} figures and says ${text}, not ${sentence}`];
 }
 
 /** Checks that the answer and the table are the same as in the output of `gossip compare` for these simulations. */
-async function saysTheSame(stage: Stage, page: Page, baseline: string): Promise<string[]> {
+async function saysTheSame(
+  stage: Stage,
+  page: Page,
+  baseline: keyof typeof TITLES,
+): Promise<string[]> {
   const folders = await Promise.all(CLUBS.map((name) => folderOf(stage.results, name)));
   const paths = folders.map((folder) => join(stage.results, folder));
   const printed = (await gossip('compare', ...paths, '--baseline', baseline)).split('\n');
   const { rows }: { rows: Row[] } = JSON.parse(await readFile(reportFile(stage), 'utf8'));
   const table = page.getByRole('region', { name: 'Comparison table' });
-  await table.getByRole('columnheader', { name: `Speed-up over ${baseline} (` }).waitFor();
+  await table.getByRole('columnheader', { name: `Speed-up over ${TITLES[baseline]} (` }).waitFor();
   const answer = await page.getByRole('region', { name: 'Answer' }).locator('p').allInnerTexts();
   const wrong = answer
     .map((text) => text.replaceAll(/\s+/g, ' '))
-    .filter((text, line) => text !== printed[line])
+    .filter((text, line) => gist(text) !== gist(printed[line]))
     .map((text) => `the page answers ${text}, gossip compare ${printed[0]}`);
   if (answer.length < 2) wrong.push(`the page answers only ${answer}`);
   const lines = printed.map((line) => line.trim().split(/ {2,}/));
@@ -105,7 +112,8 @@ async function saysTheSame(stage: Stage, page: Page, baseline: string): Promise<
   for (const [index, cells] of expected.entries()) {
     const row = table.locator('tbody tr').nth(index).locator('th, td.number, td.knows');
     const said = (await row.allInnerTexts()).map((text) => text.trim().split('\n')[0]);
-    if (`${said}` !== `${cells}`) wrong.push(`the table says ${said}, gossip compare ${cells}`);
+    if (gist(said.join(' | ')) !== gist(cells.join(' | ')))
+      wrong.push(`the table says ${said}, gossip compare ${cells}`);
   }
   if (expected.length !== rows.length) wrong.push(`gossip compare prints ${printed.join('\n')}`);
   return wrong;

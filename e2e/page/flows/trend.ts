@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseHTML } from 'linkedom';
 import type { Page } from 'playwright-core';
+import { gist } from '../gist.ts';
 import { lookAt } from '../look.ts';
 import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
@@ -77,12 +78,12 @@ async function chooses(page: Page, results: string): Promise<string[]> {
 /** Checks that the answer and the table are those that `gossip compare` has printed. */
 async function saysTheSame(page: Page, title: string, printed: string): Promise<string[]> {
   await page.getByRole('heading', { name: title }).waitFor();
-  const lines = printed.split('\n').map(plain);
+  const lines = printed.split('\n').map(gist);
   const answer = await page.getByRole('region', { name: 'Answer' }).locator('p').allInnerTexts();
   const table = page.getByRole('region', { name: 'Table of the outcome' });
   const rows = await table.locator('tr').allInnerTexts();
   const wrong = [...answer, ...rows]
-    .filter((text) => !lines.includes(plain(text)))
+    .filter((text) => !lines.includes(gist(text)))
     .map((text) => `gossip compare does not print ${text}`);
   if (answer.length === 0 || rows.length !== 19)
     wrong.push(`${answer.length} paragraphs and ${rows.length} rows`);
@@ -102,10 +103,6 @@ async function reports(page: Page, results: string): Promise<string[]> {
   const printed = await gossip(...command.replaceAll('RESULTS', results).split(' ').slice(1, -2));
   const [answer] = printed.split('\n');
   const wrong = await saysTheSame(page, 'Median messages by fan-out', printed);
-  const text = plain(document.querySelector('.answer')!.textContent!);
-  return text.includes(answer.split('. ')[0]) ? wrong : [...wrong, `the report says ${text}`];
-}
-
-function plain(text: string): string {
-  return text.replaceAll(/\s+/g, ' ').trim();
+  const text = gist(document.querySelector('.answer')!.textContent!);
+  return text.includes(gist(answer.split('. ')[0])) ? wrong : [...wrong, `the report says ${text}`];
 }

@@ -40,7 +40,7 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
   const { simulation } = about;
   const beside = useBeside(params.get('beside') ?? '', place);
   const titles = useTitles(about, run, beside.about);
-  const title = `${titleText(titles.own, run.graph)} · run ${run.run}`;
+  const title = titleText(titles.own, `${run.graph}, run ${run.run}`);
   useTitle(title);
   const [named, move] = useInUrl('run', run.position, positionChanges);
   const { moments, track, ...pair } = usePair(
