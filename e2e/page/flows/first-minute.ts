@@ -12,7 +12,7 @@ export function firstMinute(stage: Stage): Promise<string[]> {
     await karate.getByRole('button', { name: /^Run / }).first().click();
     await page.getByRole('link', { name: 'View runs' }).click();
     await page
-      .getByText(/^round 0 of \d+: 1 of 34 nodes (hold|heard)/)
+      .getByText(/^round 0 of \d+: 1 of 34 nodes (hold|know)/)
       .first()
       .waitFor();
     return wrong;

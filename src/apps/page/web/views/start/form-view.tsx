@@ -242,7 +242,7 @@ const USUAL: Readonly<Record<string, string>> = {
   sources: '1',
   protocol: 'push-pull',
   fanOut: '1',
-  'interest.k': 'never',
+  'interest.k': '',
   'until.rounds': '1',
 };
 

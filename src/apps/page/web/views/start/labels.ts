@@ -107,7 +107,7 @@ const WORDS = new Map(
     ],
     'interest.k': [
       'Exchanges until it gives up (k)',
-      'Enter a number to let nodes stop spreading a rumor. Otherwise they never stop.',
+      'Nodes never give up unless you change a field of this group. Then k is 1 by default.',
     ],
     'faults.loss': [
       'Share of lost messages',

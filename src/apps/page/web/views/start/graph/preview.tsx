@@ -61,7 +61,7 @@ export function GraphPreview({
           );
         })}
       </dl>
-      <figcaption class="quiet small">
+      <figcaption class="quiet">
         A random search finds the communities. Each simulation searches with its own seed, and may
         find more or fewer.
       </figcaption>
