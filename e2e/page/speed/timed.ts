@@ -9,7 +9,7 @@ import { timeTasks } from './script.ts';
 
 const [FRAMES, LEAST_FLYING] = [100, 5000];
 
-/** Plays a protocol on 1,000 nodes, and describes the frames of the moments in which most messages are in flight. */
+/** Plays a protocol on 1,000 nodes, and describes its frames with just over 5,000 messages in flight, and with more. */
 export async function timeFrames(
   browser: Browser,
   url: string,
@@ -25,14 +25,23 @@ export async function timeFrames(
     Array.from({ length: FRAMES }, (_, frame) => from + ((until - from) * frame) / FRAMES);
   const all = spread(0, length);
   const counts = await show(page, all);
-  const busy = all.filter((_, frame) => counts[frame] >= LEAST_FLYING);
-  let flying: number[] = [];
-  const { scripts, all: tasks } = await timeTasks(page, async () => {
-    flying = await show(page, spread(busy[0], busy.at(-1)!));
-  });
+  const texts: string[] = [];
+  for (const most of [1.4 * LEAST_FLYING, Infinity]) {
+    const first = counts.findIndex((count) => count >= LEAST_FLYING);
+    const end = counts.findIndex(
+      (count, at) => at > first && (count > most || count < LEAST_FLYING),
+    );
+    let flying: number[] = [];
+    const { scripts, all: tasks } = await timeTasks(page, async () => {
+      flying = await show(page, spread(all[first], all.at(end)!));
+    });
+    texts.push(
+      `a frame with ${Math.min(...flying)} to ${Math.max(...flying)} messages takes ${(tasks / FRAMES).toFixed(1)} ms of the main thread, ${(scripts / FRAMES).toFixed(1)} ms in scripts`,
+    );
+  }
   await page.screenshot({ path: join(PICTURES, `timed-${protocol}.png`) });
   await close();
-  return `a frame with ${Math.min(...flying)} to ${Math.max(...flying)} messages takes ${(tasks / FRAMES).toFixed(1)} ms of the main thread, ${(scripts / FRAMES).toFixed(1)} ms in scripts`;
+  return texts.join('; ');
 }
 
 /** Shows each time for one frame, and returns the numbers of messages in flight. */

@@ -31,6 +31,9 @@ export interface Moment {
   readonly selected: number | null;
 }
 
+/** Above this number of messages, dots and rings are specks on whole pixels, which are drawn much faster. */
+const CROWD = 2000;
+
 type Context = CanvasRenderingContext2D;
 const TOKENS = ['ground', 'text', 'quiet', 'line', 'edge', ...STATES] as const;
 type Palette = Readonly<Record<(typeof TOKENS)[number], string>> & {
@@ -58,21 +61,21 @@ function stroke(context: Context, color: string, width: number, alpha = 1): void
   context.globalAlpha = 1;
 }
 
-function fill(context: Context, color: string): void {
-  context.fillStyle = color;
-  context.fill();
-}
-
 function addLine(context: Context, { x, y }: Projection, from: number, to: number): void {
   context.moveTo(x[from], y[from]);
   context.lineTo(x[to], y[to]);
 }
 
 function addDisc(context: Context, x: number, y: number, radius: number): void {
-  // So small a square looks the same, and is much faster.
-  if (radius < 1.8) return void context.rect(x - radius, y - radius, 2 * radius, 2 * radius);
   context.moveTo(x + radius, y);
   context.arc(x, y, radius, 0, 2 * Math.PI);
+}
+
+/** Fills a disc. One path of many discs would take far longer than each on its own. */
+function drawDisc(context: Context, x: number, y: number, radius: number): void {
+  context.beginPath();
+  context.arc(x, y, radius, 0, 2 * Math.PI);
+  context.fill();
 }
 
 function addCross(context: Context, x: number, y: number, size: number): void {
@@ -130,7 +133,9 @@ export function drawAbove(
       const { before, node } = hops[index];
       if (before !== undefined) addLine(context, at, hops[before].node, node);
     }
-    stroke(context, palette.heard, 1.25, alphaOf(hops.length) * (selected === null ? 1 : 0.5));
+    // Lines of one pixel are drawn much faster than wider ones.
+    const width = hops.length > CROWD / 4 ? 1 : 1.25;
+    stroke(context, palette.heard, width, alphaOf(hops.length) * (selected === null ? 1 : 0.5));
   }
   const path = selected === null ? [] : pathTo(scene, selected).map(({ node }) => node);
   context.beginPath();
@@ -189,13 +194,16 @@ function drawNodes(
   const { scene, time, states } = moment;
   const outages = scene.outagesAt(time);
   for (const [state, token] of STATES.entries()) {
-    context.beginPath();
-    for (let node = 0; node < states.length; node++) {
-      if (states[node] === state && outages[node] === 0) addDisc(context, x[node], y[node], radius);
-    }
     const isHollow = token === 'unheard' && radius >= 3;
-    fill(context, isHollow ? palette.ground : palette[token]);
-    if (radius >= 3) stroke(context, isHollow ? palette.edge : palette.ground, isHollow ? 1.5 : 1);
+    context.fillStyle = isHollow ? palette.ground : palette[token];
+    context.strokeStyle = isHollow ? palette.edge : palette.ground;
+    context.lineWidth = isHollow ? 1.5 : 1;
+    for (let node = 0; node < states.length; node++) {
+      if (states[node] !== state || outages[node] > 0) continue;
+      if (radius < 2) context.fillRect(Math.round(x[node]) - 2, Math.round(y[node]) - 2, 4, 4);
+      else drawDisc(context, x[node], y[node], radius);
+      if (radius >= 3) context.stroke();
+    }
   }
   context.beginPath();
   for (let node = 0; node < states.length; node++) {
@@ -206,48 +214,50 @@ function drawNodes(
 
 /** By fate, the size of a message's mark beside that of a first copy. */
 const SIZES = [0.55, 0.8, 1, 0.9];
-/** In the order of drawing. */
-const FATES = [
-  MessageFate.UNSPECIFIED,
-  MessageFate.DUPLICATE,
-  MessageFate.LOST,
-  MessageFate.FIRST_COPY,
-];
 
 /** A first copy is an arrowhead, a duplicate a ring, and any other message a dot. A lost one ends halfway, as a cross. */
 function drawMessages(context: Context, at: Projection, moment: Moment, palette: Palette): void {
   const { scene, time, flying, hidden } = moment;
   const { senders, receivers, left, arrived, kinds, fates, kindNames } = scene.recording.messages!;
+  const isCrowded = flying > CROWD;
   const unit = Math.min(5, Math.max(2.4, 0.7 * at.radius));
-  for (const fate of FATES) {
-    if (fate === MessageFate.DUPLICATE && hidden.has('duplicates')) continue;
+  // Each mark in turn, since a change of color is slow, and so that first copies lie above duplicates.
+  const marks = new Set<number>();
+  for (let index = 0; index < flying; index++) {
+    marks.add(fates[scene.flying[index]] * kindNames.length + kinds[scene.flying[index]]);
+  }
+  for (const mark of [...marks].sort((one, other) => one - other)) {
+    const [fate, kind] = [Math.floor(mark / kindNames.length), mark % kindNames.length];
+    const isDuplicate = fate === MessageFate.DUPLICATE;
+    if (hidden.has(`kind ${kindNames[kind]}`) || (isDuplicate && hidden.has('duplicates')))
+      continue;
     const size = unit * SIZES[fate];
-    for (const [kind, name] of kindNames.entries()) {
-      if (hidden.has(`kind ${name}`)) continue;
-      context.beginPath();
-      for (let index = 0; index < flying; index++) {
-        const message = scene.flying[index];
-        if (kinds[message] !== kind || fates[message] !== fate) continue;
-        const from = senders[message];
-        const right = at.x[receivers[message]] - at.x[from];
-        const down = at.y[receivers[message]] - at.y[from];
-        const passed = (time - left[message]) / (arrived[message] - left[message]);
-        const along = fate === MessageFate.LOST ? Math.min(0.5, passed) : passed;
-        const x = at.x[from] + along * right;
-        const y = at.y[from] + along * down;
-        if (fate === MessageFate.FIRST_COPY) addArrowhead(context, x, y, right, down, size);
-        else if (along < passed) addCross(context, x, y, size);
-        else addDisc(context, x, y, fate === MessageFate.LOST ? size / 3 : size);
-      }
-      const color = palette.kinds[kind % palette.kinds.length];
-      if (fate === MessageFate.DUPLICATE) stroke(context, color, 1.25, 0.8);
-      else if (fate === MessageFate.LOST) stroke(context, color, 1.75);
-      else fill(context, color);
+    context.fillStyle = context.strokeStyle = palette.kinds[kind % palette.kinds.length];
+    context.lineWidth = isDuplicate ? 1 : 1.75;
+    context.globalAlpha = isDuplicate ? (isCrowded ? 0.3 : 0.7) : 1;
+    for (let index = 0; index < flying; index++) {
+      const message = scene.flying[index];
+      if (kinds[message] !== kind || fates[message] !== fate) continue;
+      const from = senders[message];
+      const right = at.x[receivers[message]] - at.x[from];
+      const down = at.y[receivers[message]] - at.y[from];
+      const passed = (time - left[message]) / (arrived[message] - left[message]);
+      const along = fate === MessageFate.LOST ? Math.min(0.5, passed) : passed;
+      const x = at.x[from] + along * right;
+      const y = at.y[from] + along * down;
+      if (fate === MessageFate.FIRST_COPY) drawArrowhead(context, x, y, right, down, size);
+      else if (isCrowded && along === passed) context.fillRect(x | 0, y | 0, 2, 2);
+      else if (isDuplicate || along < passed) {
+        context.beginPath();
+        (isDuplicate ? addDisc : addCross)(context, x, y, size);
+        context.stroke();
+      } else drawDisc(context, x, y, unit * SIZES[MessageFate.UNSPECIFIED]);
     }
   }
+  context.globalAlpha = 1;
 }
 
-function addArrowhead(
+function drawArrowhead(
   context: Context,
   x: number,
   y: number,
@@ -258,7 +268,9 @@ function addArrowhead(
   const length = Math.sqrt(right * right + down * down) || 1;
   const dx = (size * right) / length;
   const dy = (size * down) / length;
+  context.beginPath();
   context.moveTo(x + 1.6 * dx, y + 1.6 * dy);
   context.lineTo(x - dx - dy, y - dy + dx);
   context.lineTo(x - dx + dy, y - dy - dx);
+  context.fill();
 }

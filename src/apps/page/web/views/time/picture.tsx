@@ -51,7 +51,9 @@ export function Picture({
   );
   const { scene, time, hidden } = moment;
   const { edges, outages } = scene.recording;
-  const changes = countUpTo(edges!.times, time) + countUpTo(outages!.times, time);
+  const changes = hidden.has('edges')
+    ? 0
+    : countUpTo(edges!.times, time) + countUpTo(outages!.times, time);
   const layer = (index: number) => cleared(box.current!.children[index] as HTMLCanvasElement, size);
   useLayoutEffect(
     () => drawBelow(layer(0), projection, moment, palette),

@@ -24,8 +24,8 @@ interface StageProps
   readonly children: ComponentChildren;
 }
 
-/** Up to this number, the edges of the graph are drawn unless they are switched off. */
-const FEW_EDGES = 400;
+/** Up to these numbers, the edges of the graph and those of the protocol are drawn at first. More are a fog. */
+const [FEW_LINKS, FEW_EDGES] = [400, 5000];
 
 /** A recording at a moment: how far it has got, its picture, and switches for what that shows. */
 export function Stage(props: StageProps) {
@@ -33,7 +33,10 @@ export function Stage(props: StageProps) {
   const { length, network, edgesName } = scene.recording;
   const time = Math.min(props.time, length);
   const [hidden, setHidden] = useState<Hidden>(
-    new Set(edgesName !== '' || network!.sources.length > FEW_EDGES ? ['graph'] : []),
+    new Set([
+      ...(edgesName !== '' || network!.sources.length > FEW_LINKS ? (['graph'] as const) : []),
+      ...(scene.edges.nodes.length > FEW_EDGES ? (['edges'] as const) : []),
+    ]),
   );
   const links = useLinks(name === 'links' ? scene : null);
   const arrangement = useMemo(
