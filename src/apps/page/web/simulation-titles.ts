@@ -171,7 +171,7 @@ export function withParameters<T extends Titled>(one: T, parameters = ''): T {
 }
 
 /** Returns a text for each seed: "seed 7", and of a long one as many digits as tell it from the others, "seed 4821…". */
-export function seedTexts(
+function seedTexts(
   seeds: readonly (bigint | undefined)[],
 ): ReadonlyMap<bigint | undefined, string> {
   const distinct = [...new Set(seeds)];

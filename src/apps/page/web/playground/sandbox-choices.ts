@@ -1,5 +1,6 @@
 import { flagOf, shellWord } from '../../../../base/errors/index.ts';
 import { strategiesWith } from '../../../library/plugins.ts';
+import { nameText } from '../simulation-titles.ts';
 import type { GameChoices, GraphChoices } from './game.ts';
 
 interface Network {
@@ -67,7 +68,7 @@ export const STRATEGIES: Readonly<Record<string, { readonly title: string }>> = 
     .filter((name) => !name.startsWith('community_label_propagation'))
     // Generated graphs have no weights.
     .filter((name) => !name.startsWith('edge_weighted'))
-    .map((name) => [name, { title: name.replaceAll('_', ' ') }]),
+    .map((name) => [name, { title: nameText(name) }]),
 );
 
 /** Returns the commands that play a game in a terminal. Its sides may differ only in their algorithm. */

@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { subjectOf } from '../simulation-titles.ts';
 import { Figure } from './figure.tsx';
 import type { GameChoices, GraphChoices } from './game.ts';
 import { meanRounds, Rounds } from './rounds.tsx';
@@ -18,7 +19,10 @@ export function Sandbox() {
   const names = second === '' || second === first ? [first] : [first, second];
   const choices: GameChoices = {
     graph,
-    sides: names.map((algorithm) => ({ label: algorithm, options: { ...options, algorithm } })),
+    sides: names.map((algorithm) => ({
+      label: subjectOf({ algorithm, fields: {} }),
+      options: { ...options, algorithm },
+    })),
   };
   const { game, problem, isPlaying } = useGame(choices);
   return (
