@@ -2,7 +2,8 @@
 import { CRASHED, type Scene } from './scene.ts';
 
 /** The values of RecordedBeliefs.changes. */
-export const [ALIVE, SUSPECT, DEAD, UNKNOWN] = [0, 1, 2, 3];
+export const [ALIVE, SUSPECT, DEAD] = [0, 1, 2];
+const UNKNOWN = 3;
 
 /** A change of what a node believes of the subject, or of whether that counts because the node is up. */
 interface Turn {
