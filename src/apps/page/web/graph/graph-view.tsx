@@ -2,7 +2,7 @@ import './graph.css';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useTheme } from '../charts/colors.ts';
-import { type CameraLink, moveCamera } from './camera.ts';
+import { type CameraLink, moveCamera, ZOOMS } from './camera.ts';
 import { themeNow } from './colors.ts';
 import type { DrawnGraph } from './drawn-graph.ts';
 import type { Flight } from './flight.ts';
@@ -180,9 +180,3 @@ function Still({
 }
 
 const NO_WEBGL = 'This browser cannot draw the graph: WebGL is missing or disabled.';
-
-const ZOOMS = [
-  ['+', '+', 'Zoom in'],
-  ['-', '−', 'Zoom out'],
-  ['0', 'Reset', 'Reset zoom'],
-] as const;

@@ -35,31 +35,45 @@ export function usePicture(folder: string, graph: string): SettlingPicture {
   }, [value]);
   useEffect(() => {
     if (value === undefined || value.x.length === value.names.length) return;
-    const worker = createLayoutWorker!();
-    const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
     let picture = rough?.picture;
-    worker.onmessage = ({ data }: MessageEvent<LayoutStep>) => {
-      if (data.isOver) worker.terminate();
-      else if (isStill) return;
-      picture ??= placed(value, data);
-      setSettled({ of: value, picture, places: data });
-      // After the next frame, so that steps do not pile up.
-      requestAnimationFrame(() => setTimeout(() => worker.postMessage('shown'), 0));
-    };
-    const request: LayoutRequest = {
-      nodes: value.names.length,
-      sources: Uint32Array.from(value.sources),
-      targets: Uint32Array.from(value.targets),
-      rough: rough?.layout ?? null,
-    };
-    worker.postMessage(request);
-    return () => worker.terminate();
+    return layOut(value, rough?.layout ?? null, (places) => {
+      picture ??= placed(value, places);
+      setSettled({ of: value, picture, places });
+    });
   }, [value]);
   const isPlaced = value !== undefined && value.x.length === value.names.length;
   if (isPlaced) return { picture: value, places: null, error };
   return settled?.of === value && settled !== undefined
     ? { picture: settled.picture, places: settled.places, error }
     : { picture: rough?.picture, places: null, error };
+}
+
+/**
+ * Lays out a graph in a worker, from rough positions if there are any. Calls `onStep` while it settles, or with reduced
+ * motion once. Returns a function that stops it.
+ */
+export function layOut(
+  { names, sources, targets }: Pick<GraphPicture, 'names' | 'sources' | 'targets'>,
+  rough: LayoutRequest['rough'],
+  onStep: (step: LayoutStep) => void,
+): () => void {
+  const worker = createLayoutWorker!();
+  const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
+  worker.onmessage = ({ data }: MessageEvent<LayoutStep>) => {
+    if (data.isOver) worker.terminate();
+    else if (isStill) return;
+    onStep(data);
+    // After the next frame, so that steps do not pile up.
+    requestAnimationFrame(() => setTimeout(() => worker.postMessage('shown'), 0));
+  };
+  const request: LayoutRequest = {
+    nodes: names.length,
+    sources: Uint32Array.from(sources),
+    targets: Uint32Array.from(targets),
+    rough,
+  };
+  worker.postMessage(request);
+  return () => worker.terminate();
 }
 
 function placed(graph: GraphPicture, { x, y }: Places): GraphPicture {

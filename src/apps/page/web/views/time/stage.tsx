@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { MessageFate } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { count } from '../../format.ts';
 import type { Places } from '../../graph/geometry.ts';
-import { createLayoutWorker } from '../../graph/layout/start-worker.ts';
+import { layOut } from '../../graph/layout/use-picture.ts';
 import { type ArrangementName, arrange } from './arrangement.ts';
 import { type Hidden, kindColor } from './draw.ts';
 import { Picture } from './picture.tsx';
@@ -80,19 +80,7 @@ function useLinks(scene: Scene | null): Places | null {
   // Each item has a recording of its own, with the same graph.
   const key = useMemo(() => `${network?.sources} ${network?.targets}`, [network]);
   const [laid, setLaid] = useState<{ key: string; places: Places }>();
-  useEffect(() => {
-    if (network === undefined) return;
-    const worker = createLayoutWorker!();
-    worker.onmessage = ({ data }) => {
-      setLaid({ key, places: data });
-      requestAnimationFrame(() => worker.postMessage('shown'));
-    };
-    const [sources, targets] = [network.sources, network.targets].map((ends) =>
-      Uint32Array.from(ends),
-    );
-    worker.postMessage({ nodes: network.names.length, sources, targets, rough: null });
-    return () => worker.terminate();
-  }, [key]);
+  useEffect(() => network && layOut(network, null, (places) => setLaid({ key, places })), [key]);
   return laid?.key === key ? laid.places : null;
 }
 

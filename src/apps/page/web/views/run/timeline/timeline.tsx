@@ -5,6 +5,7 @@ import type { Exchanges } from '../playback/exchanges.ts';
 import { stepRound } from '../playback/stepping.ts';
 import { lastRoundOf, type Moments, SPEEDS } from '../playback/use-moments.ts';
 import { exchangePoints, labeledRounds, pathOf, pointsOf } from './curve-points.ts';
+import { PlayButtons } from './play-buttons.tsx';
 
 /** A run on the timeline. */
 export interface TimelineRun {
@@ -32,35 +33,12 @@ export function Timeline({ moments, runs, text }: TimelineProps) {
   return (
     <fieldset class="timeline">
       <legend class="unseen">Playback</legend>
-      <button
-        type="button"
-        class="main play"
-        aria-label={playback.isPlaying ? 'Pause' : 'Play'}
-        title={playback.isPlaying ? 'Pause (space)' : 'Play (space)'}
-        onClick={playback.toggle}
-      >
-        <svg viewBox="0 0 20 20" aria-hidden="true">
-          <path d={playback.isPlaying ? 'M5 3h4v14H5zM11 3h4v14h-4z' : 'M6 3l11 7-11 7z'} />
-        </svg>
-      </button>
-      <div class="steps">
-        <button
-          type="button"
-          aria-label="Previous round"
-          title="Previous round (←)"
-          onClick={() => go(stepRound(position, -1, last))}
-        >
-          ‹
-        </button>
-        <button
-          type="button"
-          aria-label="Next round"
-          title="Next round (→)"
-          onClick={() => go(stepRound(position, 1, last))}
-        >
-          ›
-        </button>
-      </div>
+      <PlayButtons
+        isPlaying={playback.isPlaying}
+        onToggle={playback.toggle}
+        step="round"
+        onStep={(steps) => go(stepRound(position, steps, last))}
+      />
       <div class="track" style={{ '--passed': passed }}>
         {runs.map((run, index) => (
           <Curve key={index} run={run} last={last} isSecond={index > 0} />
