@@ -153,7 +153,7 @@ export async function timedBeliefs(stage: Stage): Promise<string[]> {
       );
     }
     await press(page, entry('dead for all').getByRole('button'));
-    await page.getByText(`is dead for ${NODES - 1}, suspect for 0, alive for 0`).waitFor();
+    await page.getByText(new RegExp(`${NODES - 1} hold node \\d+ dead, 0 suspect it`)).waitFor();
     await page.keyboard.press('ArrowLeft');
     return [...wrong, ...(await lookAt(tab, 'time-beliefs'))];
   });

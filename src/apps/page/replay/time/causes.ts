@@ -200,7 +200,7 @@ function delayCause({ configuration, time, faults }: RunContext, isDialed: boole
   const canRetransmit =
     time.workload.kind === 'broadcast' && (isLossy || faults.hasOutages || faults.hasPartitions);
   const causes = [
-    measured && 'the real network',
+    measured && 'the latency measured between the hosts',
     isDialed && 'the handshake',
     jitter > 0 && 'jitter',
     canRetransmit && 'a retransmission of this or an earlier message',

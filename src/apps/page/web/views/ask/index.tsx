@@ -92,7 +92,7 @@ function Answered({ name, params }: { name: Name; params: URLSearchParams }) {
           ))}
         </div>
         <p class="quiet">
-          Bars are means, with their 95 % confidence intervals from five runs on.{' '}
+          Bars are means. Once there are five runs, they have 95 % confidence intervals.{' '}
           {question.notes(trial.sides).join(' ')}
         </p>
         <div class="row">

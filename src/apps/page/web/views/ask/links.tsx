@@ -8,7 +8,7 @@ export function QuestionLinks() {
   if (useConnection().state === 'none') return null;
   return (
     <p class="question-links">
-      <span class="quiet">Answered at once, in your browser:</span>
+      <span class="quiet">Answered in your browser:</span>
       {Object.entries(TITLES).map(([question, title]) => (
         <a key={question} href={placeLink('ask', { question })}>
           {title}

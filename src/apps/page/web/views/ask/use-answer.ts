@@ -43,7 +43,7 @@ export function useAnswer(
     details: unbroken(words?.details.join(' ') ?? ''),
     basis:
       runs === 0
-        ? 'Playing the first run…'
+        ? 'Simulating the first run…'
         : `From ${some}${each}${runs < repetitions ? ' so far' : ''}.`,
     isOver: all.every(({ isOver }) => isOver),
     problem: all.find(({ problem }) => problem !== undefined)?.problem,

@@ -6,6 +6,7 @@ import { count } from '../../format.ts';
 import { placeLink } from '../../place.ts';
 import { titlesOf, titleText } from '../../simulation-titles.ts';
 import { Heads, Scroll } from '../../table.tsx';
+import { QuestionLinks } from '../ask/links.tsx';
 import { OUTCOME_WORDS, outcomeText } from '../time/outcomes.ts';
 
 /** Number of simulations that are shown at first, and that each press of the button adds. */
@@ -29,6 +30,7 @@ export function TimedSimulations({ simulations }: { simulations: readonly Simula
         Select one to watch its messages. The numbers are means over its runs, and times count only
         the nodes that got an item. For intervals and rankings, use <code>gossip compare</code>.
       </p>
+      <QuestionLinks />
       {error !== undefined && <p class="notice wrong">{error}</p>}
       {[...Map.groupBy(value, ({ summary }) => summary.graph)].map(([graph, some]) => (
         <Executions key={graph} graph={graph} executions={some} />

@@ -44,10 +44,14 @@ export function numbered(
   return [...all].map((number) => [`${number}`, textOf(number)]);
 }
 
+/** Returns the item, from 1, that took longest to reach its last node. */
+export function slowestOf(items: Recording['items']): number {
+  return 1 + items.reduce((worst, { last }, at) => (last > items[worst].last ? at : worst), 0);
+}
+
 /** Returns the options for what a recording shows: the whole run, or an item. */
 export function itemOptions({ items, item, isRunning }: Recording): Option[] {
-  const slowest =
-    1 + items.reduce((worst, { last }, at) => (last > items[worst].last ? at : worst), 0);
+  const slowest = slowestOf(items);
   const options = numbered(items.length, [item, slowest], (number) => {
     const { receivers, reached, last } = items[number - 1];
     const notes = [
@@ -65,6 +69,10 @@ export function Outcomes({ sides }: { sides: readonly { label: string; recording
   const all = sides.map(({ recording }) => recording.outcomes);
   const names = Object.keys(OUTCOME_WORDS).filter((name) => all.some((one) => name in one));
   if (names.length === 0) return null;
+  // A column has room for the first part of a title that the other one lacks.
+  const parts = sides.map(({ label }) => label.split(' · '));
+  const headOf = (side: number) =>
+    parts[side].find((part) => !parts[1 - side].includes(part)) ?? parts[side][0];
   return (
     <table class="outcomes">
       <caption class="caption">
@@ -76,9 +84,7 @@ export function Outcomes({ sides }: { sides: readonly { label: string; recording
             <td />
             {sides.map(({ label }, side) => (
               <th key={side} scope="col" class={`number side side-${side}`} title={label}>
-                {sides[0].recording.isLive && !sides[1].recording.isLive
-                  ? ['measured', 'simulated'][side]
-                  : ['first', 'second'][side]}
+                {headOf(side)}
               </th>
             ))}
           </tr>

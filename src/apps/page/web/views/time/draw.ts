@@ -43,7 +43,7 @@ type Palette = Readonly<Record<(typeof TOKENS)[number], string>> & {
 
 /** Returns the color of a kind of messages, by its index. The first is that of news, since it has the items. */
 export function kindColor(kind: number): string {
-  return seriesStyle([2, 1, 3, 4, 0, 7, 5, 6][kind % 8]).color;
+  return seriesStyle([2, 1, 3, 4, 7, 5, 6, 0][kind % 8]).color;
 }
 
 /** Resolves the colors of the current theme. */

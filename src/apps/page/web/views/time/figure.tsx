@@ -68,7 +68,8 @@ export function TimedFigure(props: TimedFigureProps) {
     () =>
       scenes.map((scene, side) => ({
         progress: progressOf(scene, subjects[side] ?? 0),
-        end: scene.recording.length,
+        // A recording has all deliveries of its item, so that curve holds after its end.
+        end: scene.recording.item > 0 ? length : scene.recording.length,
       })),
     [scenes, subjects],
   );

@@ -10,7 +10,7 @@ import { titlesOf, titleText } from '../../simulation-titles.ts';
 import { useTitle } from '../../title.ts';
 import { runParamsOf } from '../run/run-params.ts';
 import { LiveRuns } from '../simulations/live-runs.tsx';
-import { itemOptions, Menu, numbered, type Option, Outcomes } from './controls.tsx';
+import { itemOptions, Menu, numbered, type Option, Outcomes, slowestOf } from './controls.tsx';
 import { type Choices, TimedFigure } from './figure.tsx';
 
 /** The values of `beside` in the URL that name no execution. A live run has its prediction by default. */
@@ -85,6 +85,7 @@ const TimeView: PageView = ({ params }) => {
       ...(node !== undefined && { node: node === null ? null : `${node}` }),
       ...(arrangement !== undefined && { arrange: arrangement }),
     });
+  const slowest = slowestOf(recording.items);
   const controls = (
     <>
       <h1>{title}</h1>
@@ -98,14 +99,23 @@ const TimeView: PageView = ({ params }) => {
         <Menu
           label="Beside it"
           value={besideKey}
-          options={besides}
+          options={recording.isRunning ? [] : besides}
           onChoose={(beside) => change({ beside, time: null })}
         />
       </div>
+      {recording.item > 0 && slowest !== recording.item && (
+        <p>
+          <a href={linkWith('time', params, { item: `${slowest}`, time: null, node: null })}>
+            The slowest of this run is item {slowest}
+          </a>
+        </p>
+      )}
       <p role="status" class={loaded.value.problem ? 'wrong' : 'quiet'}>
         {loaded.isPending ? 'Playing the run again…' : loaded.value.problem}
         {recording.isRunning &&
-          (recording.length > 0 ? 'This run is going on now.' : 'The nodes are warming up.')}
+          (recording.length > 0
+            ? 'This run is going on now. Its prediction follows when it ends.'
+            : 'The nodes are warming up.')}
       </p>
       {recording.outcomes.is_late === 1 && (
         <p class="wrong">

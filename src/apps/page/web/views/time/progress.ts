@@ -93,7 +93,7 @@ function ofBeliefs(scene: Scene, subject: number): Progress {
       return hasFullViews
         ? {
             figure: percent(counts[DEAD], sum(counts) || 1),
-            text: `${name} is dead for ${dead}, suspect for ${suspect}, alive for ${alive}`,
+            text: `${dead} hold ${name} dead, ${suspect} suspect it, ${alive} hold it alive`,
           }
         : { figure: alive, text: `${name} is in ${counted(counts[ALIVE], 'view')}` };
     },

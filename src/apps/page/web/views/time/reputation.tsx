@@ -5,8 +5,8 @@ import { type Milestone, milestonesOf, notableNodes, reputationOf } from './beli
 import type { Explaining } from './path.tsx';
 import { timeText } from './words.ts';
 
-/** Maximum number of entries of a list. */
-const MOST = 40;
+/** Maximum number of entries of a list that is open at first, and of any. */
+const [FEW, MOST] = [8, 40];
 const MOST_NOTABLE = 12;
 
 /** Offers the nodes that are down or doubted at some time. */
@@ -96,8 +96,11 @@ interface EntriesProps extends Pick<Explaining, 'onTime'> {
 
 function Entries({ title, entries, none, onTime }: EntriesProps) {
   return (
-    <>
-      <p class="caption">{title}</p>
+    <details open={entries.length <= FEW}>
+      <summary class="caption">
+        {title}
+        {entries.length > FEW && ` (${count(entries.length)})`}
+      </summary>
       {entries.length === 0 && <p class="quiet">{none}</p>}
       <ol class="entries">
         {entries.slice(0, MOST).map(([time, text], at) => (
@@ -110,6 +113,6 @@ function Entries({ title, entries, none, onTime }: EntriesProps) {
         ))}
       </ol>
       {entries.length > MOST && <p class="quiet">and {count(entries.length - MOST)} more</p>}
-    </>
+    </details>
   );
 }

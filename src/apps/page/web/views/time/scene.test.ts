@@ -105,7 +105,7 @@ test('tells the story of a crash with the times of the row, and of the return', 
     ],
   );
   const { text } = progressOf(scene, subject).at(milestones[3].time, new Uint8Array(30));
-  assert.is(text, `node ${subject} is dead for 29, suspect for 0, alive for 0`);
+  assert.is(text, `29 hold node ${subject} dead, 0 suspect it, 0 hold it alive`);
 });
 
 test.run();

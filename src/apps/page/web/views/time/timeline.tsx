@@ -8,7 +8,7 @@ import { timeText } from './words.ts';
 
 interface TimelineProps {
   readonly clock: Clock;
-  /** One or two recordings, each with the time at which it ends. */
+  /** One or two recordings, each with the time up to which its curve is known. */
   readonly sides: readonly { readonly progress: Progress; readonly end: number }[];
 }
 
@@ -39,7 +39,10 @@ export function Timeline({ clock, sides }: TimelineProps) {
             </svg>
           );
         })}
-        <span class="unit">{sides[0].progress.unit}</span>
+        <span class="unit">
+          {sides[0].progress.unit}
+          {sides.length === 1 && sides[0].progress.doubts && '; amber: suspect it'}
+        </span>
         <div class="rounds" aria-hidden="true">
           {ticks(0, length, 6).map((tick) => (
             <span key={tick} style={{ left: place(tick) }}>

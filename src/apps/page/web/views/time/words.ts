@@ -20,7 +20,7 @@ export function kindText(kind: string): string {
 /** What the time of steps is spent on, in the order of legends. */
 export const SPENT = new Map<StepKind, string>([
   [StepKind.LINK, 'on links'],
-  [StepKind.UPLINK, 'in uplinks'],
+  [StepKind.UPLINK, 'queued or being sent in uplinks'],
   [StepKind.TIMER, 'waiting for timers'],
   [StepKind.DELAY, 'in delays beyond the latency'],
   [StepKind.OUTAGE, 'waiting for nodes that were down'],
