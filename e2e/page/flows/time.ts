@@ -183,7 +183,7 @@ export async function timedLive(stage: Stage): Promise<string[]> {
       wrong.push(...differs('last', timeIn(await outcome(page, 'Last has it')), row.max_ms));
       await press(page, page.getByRole('button', { name: /^Why was node .* last/ }).first());
       await page.getByLabel('Time', { exact: true }).press('End');
-      if ((await readdir(join(results, '_live'))).length > 0) wrong.push('the feed is left behind');
+      if ((await readdir(results)).length > 1) wrong.push('the feed is left behind');
       return [...wrong, ...(await lookAt(tab, 'time-prediction'))];
     } finally {
       await running;

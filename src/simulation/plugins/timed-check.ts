@@ -34,6 +34,7 @@ const FIELDS = [
   'kinds',
   'counters',
   'picks',
+  'drawing',
   'settle',
 ];
 const MEMBERSHIP_FIELDS = ['membership', 'mostItemBytes', 'defaults'];

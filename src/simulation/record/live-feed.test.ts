@@ -19,7 +19,7 @@ async function feedUntil(pieces, storage, feed, trace) {
 
 test('passes on each fact once, and leaves nothing behind, not even of a killed runner', async () => {
   const { storage } = memoryStorage();
-  await storage.put(`_live/${RUN.folder}.1000000000000.0000000`, 'left');
+  await storage.put(`.live.${RUN.folder}.1000000000000.0000000`, 'left');
   const [feed, facts] = [createLiveFeed(storage), [fact(5)]];
   await feedUntil(2, storage, feed, { hosts: HOSTS, facts, until: 6 });
   facts.push(fact(7), fact(8));
@@ -40,7 +40,7 @@ test('ignores feeds that are stale, damaged or lack a piece', async () => {
     `${JSON.stringify({ ...RUN, hosts: HOSTS, until: 1, written: Date.now() + 1e6, ...changes })}\n`;
   const read = async (content, number = '0000000') => {
     const { storage } = memoryStorage();
-    await storage.put(`_live/${RUN.folder}.1.${number}`, content);
+    await storage.put(`.live.${RUN.folder}.1.${number}`, content);
     return createFeedReader(storage).read(RUN);
   };
   assert.ok(await read(piece({})));

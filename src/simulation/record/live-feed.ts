@@ -1,6 +1,6 @@
 /**
  * The feed of a live run that goes on, by which `gossip serve` shows it. About once a second, the runner stores the new
- * facts as a piece in the folder `_live` of the results, and it removes all pieces when the run is over. A piece is a
+ * facts as a piece, a hidden file beside the folders of results, and it removes all pieces when the run is over. A piece is a
  * line of JSON, and then the numbers of its facts as little-endian doubles. Feeds are no results: nothing else reads them.
  */
 import pMap from 'p-map';
@@ -11,7 +11,7 @@ import { LONGEST_TIME, MOST_LIVE_HOSTS } from '../../model/time/settings.ts';
 import type { RunPlace } from '../storage/layout.ts';
 import type { Storage } from '../storage/storage.ts';
 
-const PREFIX = '_live/';
+const PREFIX = '.live.';
 /** The least time between two pieces, and the age from which the runner of the latest is taken to be gone, in milliseconds. */
 const PAUSE = 1000;
 const STALE = 15_000;

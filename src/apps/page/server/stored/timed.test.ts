@@ -97,7 +97,7 @@ test('follows a live run by its feed, until that is gone', () =>
     const early = list.take()[0].subarray(0, 6 * 4);
     const feed = createLiveFeed(storage);
     feed.add(place, () => ({ hosts, facts: [early], until: early.at(-6) + 1 }));
-    while ((await Array.fromAsync(storage.list('_live/'))).length === 0);
+    while ((await Array.fromAsync(storage.list('.live.'))).length === 0);
     const client = reader(storage);
     const { recording } = await client.getRecording({ place, item: 1 });
     assert.equal(
