@@ -24,7 +24,7 @@ interface PictureProps {
 }
 
 /** The space around the nodes, and the least distance from which a click finds one, in pixels. */
-const PADDING = 24;
+const PADDING = 32;
 const REACH = 12;
 
 /** A moment of a recording, which can be moved and zoomed by mouse and keyboard. */
