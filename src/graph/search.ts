@@ -4,7 +4,7 @@
  * @param ascending sorted between start and end
  */
 export function firstAbove(
-  ascending: Uint32Array | Float64Array,
+  ascending: ArrayLike<number>,
   value: number,
   start: number,
   end: number,

@@ -4,6 +4,7 @@ import type {
   RecordedHop,
   Recording,
 } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+import { firstAbove } from '../../../../../graph/search.ts';
 
 /** A recording with its indexes. */
 export interface Scene {
@@ -27,13 +28,7 @@ export const CRASHED = 2;
 
 /** Returns the number of ascending times that are not after a time. */
 export function countUpTo(times: ArrayLike<number>, time: number): number {
-  let [low, high] = [0, times.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (times[middle] <= time) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstAbove(times, time, 0, times.length);
 }
 
 /** Indexes a recording. */
