@@ -1,5 +1,6 @@
-// node testing/results/make.ts CHECKOUT FOLDER [time|membership|live]: creates small results folders of each kind with the code
-// of a checkout: those in rounds, or with a further word those in time, of membership protocols or of live runs.
+// node testing/results/make.ts CHECKOUT FOLDER [time|membership|live|imports]: creates small results folders of each kind with the code
+// of a checkout: those in rounds, or with a further word those in time, of membership protocols, of live runs or of
+// custom code with local imports.
 // The results are committed (format-1 …), and every later version must list, verify, resume and repeat them
 // (src/apps/cli/earlier-results.test.ts). They are created once for each format, and never again with a later version.
 import { spawnSync } from 'node:child_process';
@@ -15,7 +16,9 @@ const STUDY = '/tmp/gossip-study';
 
 const [checkout, folder] = process.argv.slice(2).map((path) => resolve(path));
 if (folder === undefined)
-  throw new Error('usage: node testing/results/make.ts CHECKOUT FOLDER [time|membership|live]');
+  throw new Error(
+    'usage: node testing/results/make.ts CHECKOUT FOLDER [time|membership|live|imports]',
+  );
 
 rmSync(STUDY, { recursive: true, force: true });
 cpSync(fileURLToPath(new URL('inputs', import.meta.url)), STUDY, { recursive: true });
@@ -23,6 +26,7 @@ try {
   if (process.argv[4] === 'time') makeInTime();
   else if (process.argv[4] === 'membership') makeMembership();
   else if (process.argv[4] === 'live') makeLive();
+  else if (process.argv[4] === 'imports') makeWithImports();
   else makeInRounds();
 } finally {
   rmSync(STUDY, { recursive: true });
@@ -103,6 +107,15 @@ function makeLive(): void {
   play('live-mean', ...live('--aggregate mean --period 50ms --duration 3s --repetitions 2'));
   const swim = '--protocol swim --preset local --latency 10ms --warm-up 1s --duration 8s';
   play('live-swim', ...live(`${swim} --crash 1@1s --repetitions 2`));
+}
+
+/** Versions that did not record the imports of custom code wrote these. */
+function makeWithImports(): void {
+  const common = ['friends.txt', '--repetitions', '2', '--history', 'none'];
+  const strategy = ['--strategies', 'strategies', '--algorithm', 'first_heavy'];
+  const protocol = ['--protocols', 'protocols', '--protocol', 'few', '--items', '3'];
+  play('unrecorded-imports', ...common, ...strategy);
+  play('time-unrecorded-imports', ...common, ...protocol);
 }
 
 function makeInRounds(): void {
