@@ -1,12 +1,12 @@
-// node testing/results/make.ts CHECKOUT FOLDER [time|membership|live|imports]: creates small results folders of each kind with the code
-// of a checkout: those in rounds, or with a further word those in time, of membership protocols, of live runs or of
-// custom code with local imports.
+// node testing/results/make.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
+// checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1 or rules-2.
 // The results are committed (format-1 …), and every later version must list, verify, resume and repeat them
 // (src/apps/cli/earlier-results.test.ts). They are created once for each format, and never again with a later version.
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { CORRECTED } from './corrected.ts';
 
 /**
  * Manifests contain the paths of graph and strategy files, so these files are in a folder that no machine uses
@@ -16,9 +16,7 @@ const STUDY = '/tmp/gossip-study';
 
 const [checkout, folder] = process.argv.slice(2).map((path) => resolve(path));
 if (folder === undefined)
-  throw new Error(
-    'usage: node testing/results/make.ts CHECKOUT FOLDER [time|membership|live|imports]',
-  );
+  throw new Error('usage: node testing/results/make.ts CHECKOUT FOLDER [GROUP]');
 
 rmSync(STUDY, { recursive: true, force: true });
 cpSync(fileURLToPath(new URL('inputs', import.meta.url)), STUDY, { recursive: true });
@@ -27,6 +25,7 @@ try {
   else if (process.argv[4] === 'membership') makeMembership();
   else if (process.argv[4] === 'live') makeLive();
   else if (process.argv[4] === 'imports') makeWithImports();
+  else if (process.argv[4]?.startsWith('rules-')) makeCorrected(process.argv[4]);
   else makeInRounds();
 } finally {
   rmSync(STUDY, { recursive: true });
@@ -116,6 +115,12 @@ function makeWithImports(): void {
   const protocol = ['--protocols', 'protocols', '--protocol', 'few', '--items', '3'];
   play('unrecorded-imports', ...common, ...strategy);
   play('time-unrecorded-imports', ...common, ...protocol);
+}
+
+function makeCorrected(rules: string): void {
+  for (const [name, flags] of Object.entries(CORRECTED)) {
+    play(`time-${rules}-${name}`, ...flags.split(' '), '--protocols', 'protocols');
+  }
 }
 
 function makeInRounds(): void {

@@ -1,0 +1,11 @@
+const COMMON = '--nodes 10 --repetitions 2';
+
+/** The flags of simulations whose rules or defaults were corrected after commit ce4cc1e2, by the name of their fixture. */
+export const CORRECTED: Readonly<Record<string, string>> = {
+  'lost-rumor': `${COMMON} --latency 50ms --start source --source 0 --crash 0.8@0s`,
+  overload: `${COMMON} --protocol flood --item-size 1MB --upload 10Mbit`,
+  superseded: `${COMMON} --protocol swim --source 0 --items 20 --item-interval 100ms`,
+  'late-fault': `${COMMON} --protocol flood --duration 5min --partition 0.5@2min-4min`,
+  'idle-tail': `${COMMON} --protocol hyparview`,
+  'no-items': `${COMMON} --protocol heartbeat --crash 1@10s`,
+};
