@@ -50,14 +50,14 @@ test('repeats a simulation with a custom strategy from its archive alone', () =>
     assert.equal(filesBelow(join(folder, 'again')), before);
   }));
 
-test('reports that an archive lacks the files that a strategy imports', () =>
+test('reports that an archive lacks a file that a strategy imports by its absolute path', () =>
   inFolder(FILES, async (folder) => {
     const code = FILES['mine/first.js'];
     writeFileSync(join(folder, 'mine/typed.ts'), `import type { X } from './x.ts';\n${code}`);
     writeFileSync(join(folder, 'weights.js'), 'export const one = 1;');
     writeFileSync(
       join(folder, 'mine/parted.js'),
-      `import {\n  one,\n} from '../weights.js';\n${code.replace('fill(1)', 'fill(one)')}`,
+      `import {\n  one,\n} from '${folder}/weights.js';\n${code.replace('fill(1)', 'fill(one)')}`,
     );
     for (const algorithm of ['typed', 'parted']) {
       const results = join(folder, algorithm);

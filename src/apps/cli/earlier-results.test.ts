@@ -1,4 +1,4 @@
-import { cpSync, readdirSync } from 'node:fs';
+import { cpSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
@@ -117,6 +117,35 @@ for (const kind of KINDS) {
       const { code, stderr } = await gossip('run', ...from, '--results', folder);
       assert.is(code, 0, stderr);
       assert.equal(objectsIn(folder), objectsIn(results));
+    }));
+}
+
+for (const [kind, ...flags] of [
+  ['unrecorded-imports', '--algorithm', 'first_heavy'],
+  ['time-unrecorded-imports', '--protocol', 'few', '--items', '3'],
+]) {
+  test(`${kind}: --from resumes it, but a new command does not reuse its runs`, () =>
+    inFolder({}, async (folder) => {
+      const results = join(TESTING, 'format-2', kind);
+      cpSync(results, folder, { recursive: true });
+      const simulation = join(folder, readdirSync(folder)[0]);
+      for (const key of ['runs.csv', '_gossip/friends/runs-2-2.jsonl'])
+        rmSync(join(simulation, key));
+      const common = [...CODE, '--results', folder];
+      const resumed = await gossip('run', '--from', join(simulation, 'manifest.json'), ...common);
+      assert.match(resumed.stderr, '1 of 2 runs');
+      assert.equal(objectsIn(folder), objectsIn(results));
+      const args = [GRAPHS[0], ...flags, '--repetitions', '2', '--seed', '7', ...common];
+      assert.not.match((await gossip('run', ...args)).stderr, 'skipped');
+      assert.is(readdirSync(folder).length, 2);
+      const exported = await gossip(
+        'results',
+        'export',
+        results,
+        '--output',
+        join(folder, 'a.tar.gz'),
+      );
+      assert.match(exported.stderr, /does not contain the files that \w+ imports/);
     }));
 }
 

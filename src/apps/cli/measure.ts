@@ -192,11 +192,16 @@ async function* tables(graphs: AsyncIterable<MeasuredGraph>, by: Measures): Asyn
 
 /**
  * Writes a JSON object by graph name, with measures, errors of estimates, and remarks. Custom measures add the SHA-256
- * of their files.
+ * of their files and imports.
  */
 async function* json(graphs: AsyncIterable<MeasuredGraph>, by: Measures): AsyncGenerator<string> {
   const files = Object.values(by).flatMap(({ file }) => file ?? []);
-  const hashes = Object.fromEntries(files.map(({ path, sha256 }) => [basename(path), sha256]));
+  const hashes = Object.fromEntries(
+    files.flatMap(({ path, sha256, imports = {} }) => [
+      [basename(path), sha256],
+      ...Object.entries(imports),
+    ]),
+  );
   const results: [string, unknown][] = [];
   for await (const { name, measures } of graphs) {
     const findings = [...measures.findings];

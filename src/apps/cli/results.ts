@@ -49,7 +49,7 @@ function printCodeAdvice(place: string, manifest: Manifest): void {
     const { kind, sha256, flag } = code;
     const file = codeKey(place, code);
     const how = existsSync(file)
-      ? `review ${file}, then run it with\n  ${words.map(shellWord).join(' ')}`
+      ? `review ${file}${code.imports ? ' and its imports' : ''}, then run it with\n  ${words.map(shellWord).join(' ')}`
       : `review it, then name its folder with ${flag}`;
     notice(`the simulation has a custom ${kind}, which was not run (SHA-256 ${sha256}): ${how}`);
   }

@@ -118,7 +118,8 @@ export async function loadStrategyFile(file: string, sha256?: Wanted): Promise<S
 export const describeStrategy: (
   strategies: Strategies,
   name: string,
-) => Promise<current.DescribedStrategy> = current.describeStrategy;
+) => Promise<current.DescribedStrategy> = (strategies, name) =>
+  current.describeStrategy({ load: (algorithm) => strategies.load(algorithm) }, name);
 
 /**
  * Returns what each node must know for these measures.

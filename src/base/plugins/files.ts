@@ -1,6 +1,4 @@
-import { createHash } from 'node:crypto';
-import { readdirSync, statSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { join, parse, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -8,6 +6,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { z } from 'zod';
 import { inputError, nearest } from '../errors/index.ts';
 import { withDefaultSignals } from '../runtime/default-signals.ts';
+import { type ExpectedCode, findMismatch, fingerprint } from './hashes.ts';
 import {
   createRegistry,
   type Plugin,
@@ -15,6 +14,7 @@ import {
   type PluginSource,
   type Registry,
 } from './registry.ts';
+import { readSources, type Source } from './sources.ts';
 
 /**
  * Opens the registry of a kind with the custom code in these directories. A file runs only when it is loaded.
@@ -88,25 +88,26 @@ function isFile(file: string): boolean {
 /**
  * Loads a file with code (.ts, .js or .mjs) and runs it. Its default export is returned unchanged.
  *
- * @param wanted the required SHA-256; a file with another one is not run. Null: a built-in one is required, so no file
- * is run (default: any file)
- * @throws GossipError `input` if the file has another SHA-256, cannot be read or run, or has an invalid default export,
+ * @param wanted the required version; another one is not run (default: any)
+ * @throws GossipError `input` if the code is another version, cannot be read or run, or has an invalid default export,
  * with the first invalid field
  */
 export async function loadPluginFile<Code>(
   { noun, shape }: PluginKind<Code, unknown>,
   file: string,
-  wanted?: string | null,
+  wanted?: ExpectedCode,
 ): Promise<Plugin<Code> & { readonly sha256: string }> {
-  const bytes = await readFile(file).catch((cause) => {
-    throw inputError(`${file} cannot be read: ${cause.message}`, { cause });
-  });
-  const sha256 = createHash('sha256').update(bytes).digest('hex');
-  if (wanted !== undefined && wanted !== sha256) {
-    const meant = wanted === null ? `a built-in ${noun}` : wanted;
-    throw inputError(`${file} was not run: its SHA-256 is ${sha256}, but expected was ${meant}`);
-  }
-  const module = await withDefaultSignals(() => importCode(file, bytes, sha256)).catch((cause) => {
+  const sources = await readSources(file);
+  const imports = [...sources.imports].map(([path, { sha256 }]) => [path, sha256] as const);
+  const hashes = {
+    sha256: sources.entry.sha256,
+    ...(imports.length > 0 && { imports: Object.fromEntries(imports) }),
+  };
+  const mismatch = wanted === undefined ? null : findMismatch(hashes, wanted, noun);
+  if (mismatch !== null) throw inputError(`${file} was not run: ${mismatch}`);
+  const run = () =>
+    importCode(file, sources.entry.bytes, fingerprint(hashes)!, [...sources.imports.values()]);
+  const module = await withDefaultSignals(run).catch((cause) => {
     throw inputError(`${file} cannot be loaded: ${describeThrown(cause)}`, { cause });
   });
   if (!('default' in module)) {
@@ -115,7 +116,7 @@ export async function loadPluginFile<Code>(
     );
   }
   const result = shape.safeParse(module.default);
-  if (result.success) return { code: module.default as Code, file, sha256 };
+  if (result.success) return { code: module.default as Code, file, ...hashes };
   const [issue] = result.error.issues;
   const place = issue.path.length === 0 ? 'its default export' : issue.path.join('.');
   const fields = Object.keys(Object(module.default));
@@ -146,28 +147,40 @@ function messageOf(issue: z.core.$ZodIssue): string {
 }
 
 /**
- * Imports a module from its code, even if the file has changed since it was read. Its own imports are resolved from the
- * file as usual. Each version of the code is a separate module.
+ * Imports code as it was read, even if its files have changed since. Each version gets separate modules, imports
+ * included, so that a long-lived process never runs a cached earlier one.
  *
- * On Deno, the file is read again. With a hook, a program would never exit if its module awaits forever.
+ * On Deno, the files are read again, and hooks are used only for imports: with a hook, a program never exits if its module
+ * awaits forever.
  *
- * @param sha256 the SHA-256 of the code
+ * @param version the fingerprint of the code
  */
 export async function importCode(
   file: string,
-  code: Uint8Array,
-  sha256: string,
+  bytes: Uint8Array,
+  version: string,
+  imports: readonly Source[] = [],
 ): Promise<Readonly<Record<string, unknown>>> {
-  const url = `${pathToFileURL(resolve(file)).href}?sha256=${sha256}`;
-  if ('Deno' in globalThis) return import(url);
+  const entry = { url: pathToFileURL(realpathSync(file)).href, bytes };
+  const query = `?sha256=${version}`;
+  const isDeno = 'Deno' in globalThis;
+  if (isDeno && imports.length === 0) return import(entry.url + query);
+  const code = new Map([entry, ...imports].map(({ url, bytes }) => [url + query, bytes]));
   const hooks = registerHooks({
-    load(wanted, context, next) {
-      const loaded = next(wanted, context);
-      return wanted === url ? { ...loaded, source: code } : loaded;
+    resolve(specifier, context, next) {
+      const resolved = next(specifier, context);
+      const url = resolved.url + query;
+      return code.has(context.parentURL ?? '') && code.has(url) ? { ...resolved, url } : resolved;
     },
+    load: isDeno
+      ? undefined
+      : (url, context, next) => {
+          const loaded = next(url, context);
+          return code.has(url) ? { ...loaded, source: code.get(url) } : loaded;
+        },
   });
   try {
-    return await import(url);
+    return await import(entry.url + query);
   } finally {
     hooks.deregister();
   }

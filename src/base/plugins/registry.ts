@@ -4,6 +4,7 @@
  */
 import type { z } from 'zod';
 import { inputError, nearest } from '../errors/index.ts';
+import type { CodeHashes, ExpectedCode } from './hashes.ts';
 
 /** A kind of code that users can add. `Code` is what they write; the built-in ones may be of another type. */
 export interface PluginKind<Code, Builtin = Code> {
@@ -26,12 +27,10 @@ export interface PluginKind<Code, Builtin = Code> {
 }
 
 /** Loaded code with its origin. */
-export interface Plugin<Code> {
+export interface Plugin<Code> extends CodeHashes {
   readonly code: Code;
   /** Path of its file, or another name for messages. */
   readonly file: string;
-  /** SHA-256 of a custom file, in hex, without the files that it imports; null for built-in code. */
-  readonly sha256: string | null;
 }
 
 /** What identifies a piece of code that nodes run. */
@@ -39,15 +38,15 @@ export interface CodeOrigin {
   readonly name: string;
   /** Path of a custom file on the machine that planned the simulation; null for built-in code. */
   readonly file: string | null;
-  /** SHA-256 of that file, in hex; null for built-in code. */
+  /** The fingerprint of that file and its imports; null for built-in code. */
   readonly sha256: string | null;
 }
 
 /** Custom code that may not have run yet. */
 export interface PluginSource<Code> {
   readonly file: string;
-  /** `wanted` is the `sha256` of Registry.load. */
-  load(wanted?: string | null): Promise<Plugin<Code>>;
+  /** `wanted` is that of Registry.load. */
+  load(wanted?: ExpectedCode): Promise<Plugin<Code>>;
 }
 
 /** What can be named of one kind. */
@@ -66,10 +65,10 @@ export interface Registry<Loaded> {
    * Loads the code of a name. Only files that existed when the registry was opened can be loaded, so a name never
    * becomes a path.
    *
-   * @param sha256 the expected Plugin.sha256; a file with another hash is not run. Without it, any file is accepted
+   * @param wanted the expected version; another one is not run. Without it, any version is accepted
    * @throws GossipError `input` if the name does not exist, or its file has another hash or an invalid default export
    */
-  load(name: string, sha256?: string | null): Promise<Loaded>;
+  load(name: string, wanted?: ExpectedCode): Promise<Loaded>;
 }
 
 /**
@@ -99,9 +98,10 @@ export function createRegistry<Code>(
       const file = fileOf(name);
       const source = custom.get(name);
       if (source !== undefined) return source.load(wanted);
-      if (typeof wanted === 'string') {
+      const sha256 = typeof wanted === 'string' ? wanted : wanted?.sha256;
+      if (typeof sha256 === 'string') {
         throw inputError(
-          `${name} is a built-in ${noun}, but a file with SHA-256 ${wanted} is expected`,
+          `${name} is a built-in ${noun}, but a file with SHA-256 ${sha256} is expected`,
         );
       }
       return { code: builtin[name], file, sha256: null };

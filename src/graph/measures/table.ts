@@ -1,4 +1,5 @@
 import { undirectedDensity } from 'graphology-metrics/graph/density.js';
+import type { CodeHashes } from '../../base/plugins/hashes.ts';
 import type { Computations } from './computations.ts';
 import { findEdgeConnectivity, findNodeConnectivity } from './connectivity/connectivity.ts';
 import { assortativity } from './degrees.ts';
@@ -13,8 +14,8 @@ export interface Measure {
   readonly meaning: string;
   /** Whether the measure counts something, so that its value is an integer. */
   readonly isCount: boolean;
-  /** The file of a custom measure, with its SHA-256 in hex. */
-  readonly file?: { readonly path: string; readonly sha256: string };
+  /** The file of a custom measure, with its SHA-256 in hex and those of its imports. */
+  readonly file?: CodeHashes & { readonly path: string; readonly sha256: string };
   /** Finds the value. Only the computations that it needs are carried out. */
   readonly find: (of: Computations) => Finding | Promise<Finding>;
 }

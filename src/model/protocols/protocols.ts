@@ -127,7 +127,8 @@ export function createProtocols(registry = createRegistry(PROTOCOL)): Protocols 
       const main = await registry.load(mainPart(name), wanted);
       const loaded = parts.map((part) => (part === mainPart(name) ? main : registry.load(part)));
       const codes = (await Promise.all(loaded)).map(({ code }) => code);
-      return { name, protocol: joined(parts, codes), file: main.file, sha256: main.sha256 };
+      const { code: _, ...origin } = main;
+      return { name, protocol: joined(parts, codes), ...origin };
     },
   };
 }

@@ -1,4 +1,5 @@
 import { inputError } from '../../base/errors/index.ts';
+import type { CodeHashes } from '../../base/plugins/hashes.ts';
 import {
   createRegistry,
   type PluginKind,
@@ -39,7 +40,7 @@ const priorPartnerFactor: ParameterSchema = {
 };
 
 /** A loaded algorithm: a strategy and the memory that its name asks for. */
-export interface LoadedStrategy {
+export interface LoadedStrategy extends CodeHashes {
   /** The algorithm's name: the base name with the suffix of the memory. */
   readonly name: string;
   readonly base: string;
@@ -47,8 +48,6 @@ export interface LoadedStrategy {
   readonly strategy: Strategy;
   /** Path of the strategy's file. */
   readonly file: string;
-  /** SHA-256 of that file, in hex. Null for a built-in strategy, which the version of gossip identifies. */
-  readonly sha256: string | null;
   /** The strategy's parameters; with a memory also `priorPartnerFactor`. */
   readonly parameters: Readonly<Record<string, ParameterSchema>>;
 }
@@ -84,10 +83,10 @@ export function createStrategies(
     fileOf: (name) => registry.fileOf(parseKnown(name).base),
     async load(name, wanted) {
       const { base, memory } = parseKnown(name);
-      const { code: strategy, file, sha256 } = await registry.load(base, wanted);
+      const { code: strategy, ...origin } = await registry.load(base, wanted);
       const parameters =
         memory === 'none' ? strategy.parameters : { ...strategy.parameters, priorPartnerFactor };
-      return { name, base, memory, strategy, file, sha256, parameters };
+      return { name, base, memory, strategy, ...origin, parameters };
     },
   };
 }

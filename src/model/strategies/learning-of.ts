@@ -1,3 +1,4 @@
+import { fingerprint } from '../../base/plugins/hashes.ts';
 import type { Graph } from '../../graph/index.ts';
 import type { LearningOrigin } from '../index.ts';
 import type { LoadedStrategy } from './algorithms.ts';
@@ -10,7 +11,7 @@ import { createView, type NodeData } from './view.ts';
  */
 export function learningOf(
   graph: Graph,
-  { base: name, strategy, file, sha256 }: LoadedStrategy,
+  { base: name, strategy, file, sha256, imports }: LoadedStrategy,
   parameters: Parameters,
   data: NodeData,
 ): LearningOrigin | null {
@@ -35,7 +36,11 @@ export function learningOf(
   const byName = (all: typeof measures) =>
     Object.fromEntries(all.map(({ name, slots }) => [name, slots]));
   return {
-    strategy: { name, file: sha256 === null ? null : file, sha256 },
+    strategy: {
+      name,
+      file: sha256 === null ? null : file,
+      sha256: fingerprint({ sha256, imports }),
+    },
     parameters,
     measures: byName(measures),
     attributes: byName(attributes),

@@ -1,4 +1,5 @@
 import { inputError } from '../../base/errors/index.ts';
+import { fingerprint } from '../../base/plugins/hashes.ts';
 import { RULES, VERSION } from '../../base/runtime/index.ts';
 import { manifestKey, type Storage } from '../storage/index.ts';
 import { endsCutOff, type Manifest, manifestText, parseManifest, rulesOf } from './manifest.ts';
@@ -77,8 +78,8 @@ function comparable({ simulation, id, seed, schedule, spec, ...rest }: Manifest)
   return {
     ...{ simulation, id, seed, schedule, spec: decisive(spec) },
     executions: rest.executions,
-    strategy: rest.strategy?.sha256,
-    protocol: rest.protocol?.sha256,
+    strategy: rest.strategy && fingerprint(rest.strategy),
+    protocol: rest.protocol && fingerprint(rest.protocol),
     graphs: rest.graphs.map((graph) => [
       ...[graph.name, graph.sha256, graph.nodes, graph.edges],
       ...[graph.measureDecimals, isPlanted ? null : graph.communities, graph.betweennessSample],

@@ -19,8 +19,7 @@ export function manifestOf(
   history: HistoryKind,
   timestamp: string,
 ): Manifest {
-  const { sha256, file } = plan.algorithm;
-  const { protocol } = plan;
+  const protocol = describeCode(plan.protocol);
   return {
     format: 2,
     rules: RULES,
@@ -36,10 +35,8 @@ export function manifestOf(
     runsPerBlock: blockSizeOf(plan, history),
     spec: plan.spec,
     executions: plan.executions.map((parameters) => ({ ...parameters })),
-    strategy: sha256 === null ? null : { file, sha256 },
-    ...(protocol.sha256 !== null && {
-      protocol: { file: protocol.file, sha256: protocol.sha256 },
-    }),
+    strategy: describeCode(plan.algorithm),
+    ...(protocol && { protocol }),
     graphs: plan.graphs.map(
       ({ source, connection, sha256, unweightedSha256, decimals, start }, index) => ({
         name: source.name,
@@ -61,6 +58,15 @@ export function manifestOf(
       }),
     ),
   };
+}
+
+/** Returns what a manifest records of custom code; null for built-in code. */
+function describeCode({
+  file,
+  sha256,
+  imports,
+}: SimulationPlan['algorithm' | 'protocol']): Manifest['strategy'] {
+  return sha256 === null ? null : { file, sha256, ...(imports && { imports }) };
 }
 
 /**

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { inputError } from '../../base/errors/index.ts';
+import { MAX_IMPORTS } from '../../base/plugins/hashes.ts';
 import { listOf, mapOf } from '../../base/schema/index.ts';
 import { originSpec, type Reading, readingSpec } from '../../graph/formats/index.ts';
 import { simulationSpec } from '../../model/settings.ts';
@@ -29,13 +30,22 @@ const identity = {
   schedule: z.string(),
 };
 
+const MAX_PATH_LENGTH = 4096;
+
+const code = z.strictObject({
+  file: z.string(),
+  sha256,
+  /** CodeHashes.imports. Also absent if an earlier version, which did not record them, wrote the manifest. */
+  imports: mapOf(MAX_PATH_LENGTH, sha256, MAX_IMPORTS).optional(),
+});
+
 const played = {
   spec: simulationSpec,
   executions: listOf(z.record(z.string(), z.union([z.number(), z.string()]))),
   /** The file of a custom strategy; null for a built-in one. */
-  strategy: z.strictObject({ file: z.string(), sha256 }).nullable(),
+  strategy: code.nullable(),
   /** The file of a custom protocol; absent for a built-in one. */
-  protocol: z.strictObject({ file: z.string(), sha256 }).optional(),
+  protocol: code.optional(),
 };
 
 /** The fields that identify a graph. */

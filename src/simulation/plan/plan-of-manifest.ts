@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { inputError, shellWord } from '../../base/errors/index.ts';
+import type { CodeHashes } from '../../base/plugins/hashes.ts';
+import type { Registry } from '../../base/plugins/registry.ts';
 import { sourceHash } from '../../graph/content-hash.ts';
 import { type GraphSource, orderNodes } from '../../graph/index.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
@@ -31,14 +33,9 @@ export async function planOfManifest(
       });
     }
   }
-  const { protocols } = strategies;
   const played: Strategies = {
-    ...strategies,
-    load: (name) => strategies.load(name, manifest.strategy?.sha256 ?? null),
-    protocols: {
-      ...protocols,
-      load: (name) => protocols.load(name, manifest.protocol?.sha256 ?? null),
-    },
+    ...pinVersion(strategies, manifest.strategy),
+    protocols: pinVersion(strategies.protocols, manifest.protocol ?? null),
   };
   const simulation = {
     name: manifest.simulation,
@@ -59,6 +56,20 @@ export async function planOfManifest(
   );
 }
 
+/** Returns a registry that loads only the recorded version of code. Imports that were not recorded stay out of the id. */
+function pinVersion<Loaded extends CodeHashes>(
+  registry: Registry<Loaded>,
+  recorded: CodeHashes | null,
+): Registry<Loaded> {
+  return {
+    ...registry,
+    load: async (name) => ({
+      ...(await registry.load(name, recorded)),
+      imports: recorded?.imports,
+    }),
+  };
+}
+
 /**
  * Refuses a simulation with custom code that is not available. Code runs only from folders that the user has named, because
  * the manifest may come from somebody else.
@@ -73,11 +84,11 @@ export function refuseUnnamedCode(
 ): void {
   const missing = missingCodeOf(manifest, strategies);
   if (missing === null) return;
-  const { kind, name, file, sha256, flag } = missing;
+  const { kind, name, file, sha256, imports, flag } = missing;
   const found = [codeKey(results, missing), file].find((path) => existsSync(path));
   const folder = found === undefined ? '<its folder>' : shellWord(dirname(found));
   throw inputError(
-    `${results}: ${name} is a custom ${kind}, whose code runs only with your permission: read ${found ?? file} (SHA-256 ${sha256}), then add ${flag} ${folder}`,
+    `${results}: ${name} is a custom ${kind}, whose code runs only with your permission: read ${found ?? file} (SHA-256 ${sha256})${imports ? ' and its imports' : ''}, then add ${flag} ${folder}`,
   );
 }
 
@@ -89,7 +100,7 @@ export function sampleOf({ graphs }: Manifest): number | null {
 }
 
 /** A custom strategy or protocol of a simulation. */
-export interface CustomCode {
+export interface CustomCode extends CodeHashes {
   readonly kind: CodeKind;
   /** The name in the simulation's spec; of two joined protocols, that of the custom one. */
   readonly name: string;

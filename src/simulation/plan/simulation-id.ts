@@ -1,4 +1,5 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { fingerprint } from '../../base/plugins/hashes.ts';
 import { createSha256 } from '../../base/runtime/sha256.ts';
 import { byName } from '../../base/schema/index.ts';
 import { namesWhere, type SimulationSpec } from '../../model/settings.ts';
@@ -17,9 +18,9 @@ export function simulationId(
   const content = {
     ...decisive(spec),
     executions: combinations,
-    strategy: algorithm.sha256,
+    strategy: fingerprint(algorithm),
     // Simulations with a built-in protocol keep the ids of versions that had no custom ones.
-    ...(protocol.sha256 !== null && { protocolSha256: protocol.sha256 }),
+    ...(protocol.sha256 !== null && { protocolSha256: fingerprint(protocol) }),
     graphs: graphs.map(({ sha256 }) => sha256),
     // Rows say what was left out, so graphs with the same part must not share a folder.
     ...(connections.some(Boolean) && { connections }),

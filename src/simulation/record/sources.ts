@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
+import { readSources } from '../../base/plugins/index.ts';
 import { graphResourceOf } from '../../graph/formats/index.ts';
 import { type GraphSource, numberOf } from '../../graph/index.ts';
 import {
@@ -8,7 +9,7 @@ import {
   type Manifest,
   type SimulationPlan,
 } from '../plan/index.ts';
-import { codeKey, csvField, graphKey, nodesKey, type Storage } from '../storage/index.ts';
+import { codeObjects, csvField, graphKey, nodesKey, type Storage } from '../storage/index.ts';
 
 /** Larger graphs, in bytes of text, are not stored with their simulations. */
 const LARGEST_GRAPH = 2 ** 20;
@@ -36,7 +37,7 @@ export async function recordGraph(
   await storage.put(key, text, { contentType: 'application/json' });
 }
 
-/** Writes the simulation's custom code. Format 1 does not contain it. */
+/** Writes the simulation's custom code with its imports, except files that have changed since. Format 1 has no code. */
 export async function recordCode(
   storage: Storage,
   { folder, algorithm, protocol }: SimulationPlan,
@@ -45,9 +46,13 @@ export async function recordCode(
   if (manifest.format === 1) return;
   const files = { strategy: algorithm.file, protocol: protocol.file };
   for (const code of customCodeOf(manifest)) {
-    const bytes = await readCode({ file: files[code.kind], sha256: code.sha256 });
-    if (bytes === null) continue;
-    await storage.put(codeKey(folder, code), bytes, { contentType: 'text/plain' });
+    const sources = await readSources(files[code.kind]).catch(() => null);
+    if (sources === null) continue;
+    const current = [sources.entry, ...sources.imports.values()];
+    for (const [key, sha256] of codeObjects(folder, code)) {
+      const bytes = current.find((source) => source.sha256 === sha256)?.bytes;
+      if (bytes !== undefined) await storage.put(key, bytes, { contentType: 'text/plain' });
+    }
   }
 }
 

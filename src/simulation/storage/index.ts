@@ -12,6 +12,7 @@ export {
   type CodeKind,
   changesKey,
   codeKey,
+  codeObjects,
   executionFolder,
   gexfKey,
   gifKey,

@@ -4,6 +4,7 @@
  * graph's name starts with '_'.
  */
 import { inputError } from '../../base/errors/index.ts';
+import { isKey } from './storage.ts';
 
 /** Identifies one run among the objects of its simulation. */
 export interface RunPlace {
@@ -114,12 +115,44 @@ export type CodeKind = 'strategy' | 'protocol';
 
 const CODE_FOLDERS = { strategy: '_strategies', protocol: '_protocols' } as const;
 
-/** Returns the key of a simulation's custom code. `file` is its original path, on any operating system. */
-export function codeKey(
-  folder: string,
-  { kind, file }: { readonly kind: CodeKind; readonly file: string },
-): string {
-  return `${folder}/_gossip/${CODE_FOLDERS[kind]}/${file.replace(/^.*[/\\]/s, '')}`;
+/** Custom code as a manifest records it. `file` is its original path, on any operating system. */
+interface StoredCode {
+  readonly kind: CodeKind;
+  readonly file: string;
+  readonly sha256: string;
+  readonly imports?: Readonly<Record<string, string>>;
+}
+
+/**
+ * Returns the key of the entry file of a simulation's custom code. It keeps as many of its parent folders as its imports
+ * climb with `..`, so that the copy loads and its imports stay inside the folder of its kind.
+ */
+export function codeKey(folder: string, { kind, file, imports = {} }: StoredCode): string {
+  const depth = Math.max(0, ...Object.keys(imports).map((path) => splitImport(path)?.up ?? 0));
+  const [name, ...parents] = file.split(/[/\\]/).reverse();
+  const kept = Array.from({ length: depth }, (_, level) =>
+    isKey(parents[level] ?? '') ? parents[level] : '_',
+  );
+  return [folder, '_gossip', CODE_FOLDERS[kind], ...kept.reverse(), name].join('/');
+}
+
+/** Returns the SHA-256 of each stored file of custom code, by key. Imports whose paths make no valid key are not stored. */
+export function codeObjects(folder: string, code: StoredCode): Map<string, string> {
+  const entryKey = codeKey(folder, code);
+  const objects = new Map<string, string>();
+  for (const [path, sha256] of Object.entries(code.imports ?? {})) {
+    const parts = splitImport(path);
+    if (parts === null) continue;
+    const key = [...entryKey.split('/').slice(0, -1 - parts.up), parts.down].join('/');
+    if (isKey(key)) objects.set(key, sha256);
+  }
+  return objects.set(entryKey, code.sha256);
+}
+
+/** Splits the path of an import into the number of leading `..`, at most 32, and the rest; null if the rest is not a valid key. */
+function splitImport(path: string): { up: number; down: string } | null {
+  const down = path.replace(/^(\.\.\/){0,32}/, '');
+  return isKey(down) ? { up: (path.length - down.length) / '../'.length, down } : null;
 }
 
 /**

@@ -64,6 +64,16 @@ export function keySegments(key: string): string[] {
   return segments;
 }
 
+/** Checks whether keySegments accepts a key. */
+export function isKey(key: string): boolean {
+  try {
+    keySegments(key);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** Returns the part of a prefix up to its last '/', or '' if it has none. Throws like keySegments. */
 export function folderOf(prefix: string): string {
   const folder = prefix.slice(0, prefix.lastIndexOf('/') + 1);

@@ -5,7 +5,7 @@ import { rowFormOf } from '../../../simulation/record/describe-runs.ts';
 import { readTraceFile } from '../../../simulation/record/trace-file.ts';
 import {
   blockOfKey,
-  codeKey,
+  codeObjects,
   parseBlock,
   parseRunObject,
   parseRunsCsv,
@@ -143,10 +143,14 @@ const CHECKS: Readonly<Partial<Record<ObjectKind, Check>>> = {
   trace: (bytes, key, place, { folder }) =>
     readTraceFile(bytes, place, { folder, ...runOfObject(key) }),
   code(bytes, key, place, { folder, manifest }) {
-    const code = customCodeOf(manifest!).find((one) => codeKey(folder, one) === key)!;
     const sha256 = createHash('sha256').update(bytes).digest('hex');
-    if (sha256 === code.sha256) return;
-    throw inputError(`${place} is not the ${code.kind} in the manifest: its SHA-256 is ${sha256}`);
+    for (const code of customCodeOf(manifest!)) {
+      const expected = codeObjects(folder, code).get(key);
+      if (expected === undefined || expected === sha256) continue;
+      throw inputError(
+        `${place} is not the ${code.kind} in the manifest: its SHA-256 is ${sha256}`,
+      );
+    }
   },
 };
 

@@ -1,12 +1,12 @@
 import { graphText, readCode } from '../../../simulation/index.ts';
-import { customCodeOf } from '../../../simulation/plan/index.ts';
-import { codeKey, graphKey, type Storage } from '../../../simulation/storage/index.ts';
+import { type CustomCode, customCodeOf } from '../../../simulation/plan/index.ts';
+import { codeKey, codeObjects, graphKey, type Storage } from '../../../simulation/storage/index.ts';
 import { fromFile } from '../graphs.ts';
 import { rebuiltGraph } from '../rebuilt-graph.ts';
 import type { StoredSimulation } from '../simulations.ts';
 import type { PackedObject } from './pack.ts';
 
-/** An import of another file in custom code. Type imports are ignored, because they do not exist at run time. */
+/** A run-time import of a local file, in code whose imports an earlier version did not record. */
 const IMPORT =
   /\b(?:import|export)\b(?!\s*type\b)(?:[\w\s{},*$]{0,1000}\bfrom)?[\s(]{0,9}['"]\.\.?\//;
 
@@ -50,10 +50,23 @@ export async function* missingSources(
       continue;
     }
     if (stored === null) yield { key, bytes };
-    if (IMPORT.test(new TextDecoder().decode(bytes))) {
+    const isComplete =
+      code.imports === undefined
+        ? !IMPORT.test(new TextDecoder().decode(bytes))
+        : await hasImports(storage, folder, code);
+    if (!isComplete) {
       notice(
         `the archive does not contain the files that ${code.name} imports: repeating the runs needs them`,
       );
     }
   }
+}
+
+/** Checks whether all imports are stored. They are never read from their paths, which an untrusted manifest chooses. */
+async function hasImports(storage: Storage, folder: string, code: CustomCode): Promise<boolean> {
+  const missing = new Set(Object.values(code.imports ?? {}));
+  for (const [key, sha256] of codeObjects(folder, code)) {
+    if ((await storage.get(key)) !== null) missing.delete(sha256);
+  }
+  return missing.size === 0;
 }

@@ -3,7 +3,7 @@ import {
   averageKey,
   blockOfKey,
   changesKey,
-  codeKey,
+  codeObjects,
   gexfKey,
   gifKey,
   graphKey,
@@ -67,11 +67,12 @@ export function createKindOf({
 }: ArchivedSimulation): (key: string) => ObjectKind | null {
   const graphs = new Set(manifest?.graphs.map(({ name }) => name));
   const codes = manifest === null ? [] : customCodeOf(manifest);
+  const codeKeys = codes.flatMap((code) => [...codeObjects(folder, code).keys()]);
   const ofAll = new Map<string, ObjectKind>([
     [manifestKey(folder), 'manifest'],
     [runsCsvKey(folder), 'runs'],
     [timingsCsvKey(folder), 'timings'],
-    ...codes.map((code): [string, ObjectKind] => [codeKey(folder, code), 'code']),
+    ...codeKeys.map((key): [string, ObjectKind] => [key, 'code']),
   ]);
 
   return (key) => {

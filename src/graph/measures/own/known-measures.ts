@@ -81,12 +81,12 @@ export async function loadMeasures(
  * value
  */
 async function loadMeasureFile(file: string): Promise<Measure> {
-  const { code: exported, sha256 } = await loadPluginFile(MEASURE, file);
+  const { code: exported, sha256, imports } = await loadPluginFile(MEASURE, file);
   const { meaning, isCount = false } = exported;
   return {
     meaning,
     isCount,
-    file: { path: file, sha256 },
+    file: { path: file, sha256, ...(imports && { imports }) },
     async find({ graph }) {
       // The object prevents that a returned promise is awaited.
       const { value } = await withDefaultSignals(() => ({

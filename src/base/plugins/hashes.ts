@@ -1,0 +1,51 @@
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { createSha256 } from '../runtime/sha256.ts';
+
+/** Maximum number of local files that an entry file imports, directly or not. */
+export const MAX_IMPORTS = 1000;
+
+/** The hashes that identify a version of code. */
+export interface CodeHashes {
+  /** SHA-256 of the entry file of custom code, in hex; null for built-in code. */
+  readonly sha256: string | null;
+  /**
+   * SHA-256 of each local file that it imports, directly or not, by its POSIX path from the entry file's folder, such as
+   * `../lib/k.ts`. A file that is imported by an absolute path has that path. Absent if there are none.
+   */
+  readonly imports?: Readonly<Record<string, string>>;
+}
+
+/**
+ * The version of code that may run: its hashes, its fingerprint, or null for built-in code. The hash of the entry file
+ * alone accepts any imports, since earlier versions recorded no more.
+ */
+export type ExpectedCode = CodeHashes | string | null;
+
+/** Returns one SHA-256 of an entry file and its imports: the file's own if it has none, and null for built-in code. */
+export function fingerprint({ sha256, imports }: CodeHashes): string | null {
+  if (imports === undefined) return sha256;
+  const hash = createSha256();
+  hash.update(JSON.stringify([sha256, Object.entries(imports).sort()]));
+  return bytesToHex(hash.digest());
+}
+
+/** Returns how custom code differs from the expected version; null if it does not. `noun` is that of its PluginKind. */
+export function findMismatch(
+  actual: CodeHashes,
+  expected: ExpectedCode,
+  noun: string,
+): string | null {
+  if (expected === fingerprint(actual)) return null;
+  const { sha256, imports }: CodeHashes =
+    typeof expected === 'string' || expected === null ? { sha256: expected } : expected;
+  if (sha256 !== actual.sha256) {
+    return typeof expected === 'string' && actual.imports !== undefined
+      ? `it or one of its imports (${Object.keys(actual.imports).join(', ')}) is not the expected version: use the files that the simulation started with`
+      : `its SHA-256 is ${actual.sha256}, but expected was ${sha256 ?? `a built-in ${noun}`}`;
+  }
+  if (imports === undefined) return null;
+  const found = actual.imports ?? {};
+  const path = Object.keys({ ...imports, ...found }).find((key) => found[key] !== imports[key]);
+  if (path === undefined) return null;
+  return `its import ${path} ${path in found ? 'has changed' : 'is missing'}: restore it, or use the copy of the ${noun} in the simulation's _gossip folder`;
+}

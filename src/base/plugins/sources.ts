@@ -1,0 +1,92 @@
+/** Reads custom code with the local files that it imports, without running any of it. */
+import { createHash } from 'node:crypto';
+import { readFile, realpath, stat } from 'node:fs/promises';
+import { posix } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { inputError } from '../errors/index.ts';
+import { MAX_IMPORTS } from './hashes.ts';
+
+/** A file of custom code. */
+export interface Source {
+  /** The file URL after following links, which is what runtimes resolve its imports from. */
+  readonly url: string;
+  readonly bytes: Uint8Array;
+  /** SHA-256 of the bytes, in hex. */
+  readonly sha256: string;
+}
+
+/** An entry file with its transitive local imports, by their paths in CodeHashes.imports. */
+export interface Sources {
+  readonly entry: Source;
+  readonly imports: ReadonlyMap<string, Source>;
+}
+
+const LOCAL_SPECIFIER = /^(\.{0,2}\/|file:)/;
+const SCRIPT = /\.[cm]?[jt]sx?$/;
+
+/**
+ * Reads an entry file and its local imports. Missing imports are left out: the runtime reports those that it needs.
+ *
+ * @throws GossipError `input` if the entry file cannot be read, has more than MAX_IMPORTS imports, or two of them have the
+ * same path
+ */
+export async function readSources(file: string): Promise<Sources> {
+  const entry = await readSource(file).catch((cause) => {
+    throw inputError(`${file} cannot be read: ${cause.message}`, { cause });
+  });
+  const entryPath = posix.basename(entry.url);
+  const sources = new Map([[entryPath, entry]]);
+  // The loop also visits the files that it adds.
+  for (const [importerPath, importer] of sources) {
+    for (const specifier of await findSpecifiers(importer)) {
+      if (!LOCAL_SPECIFIER.test(specifier) || specifier.includes('/node_modules/')) continue;
+      const url = URL.parse(specifier, importer.url);
+      const source = url && (await readSource(url).catch(() => null));
+      if (source === null) continue;
+      // Joining specifiers, rather than comparing real paths, keeps the location of the code out of its id.
+      const path = specifier.startsWith('.')
+        ? posix.join(importerPath, '..', decodeURIComponent(specifier.replace(/[?#].*/s, '')))
+        : decodeURIComponent(url!.pathname);
+      if ((sources.get(path) ?? source).url !== source.url) {
+        throw inputError(
+          `${file} imports two files as ${path} through symbolic links: rename one of them`,
+        );
+      }
+      sources.set(path, source);
+      if (sources.size > MAX_IMPORTS + 1) {
+        throw inputError(
+          `${file} imports more than ${MAX_IMPORTS} local files: bundle them, or move them into a package`,
+        );
+      }
+    }
+  }
+  sources.delete(entryPath);
+  return { entry, imports: sources };
+}
+
+async function readSource(file: string | URL): Promise<Source> {
+  const path = await realpath(typeof file === 'string' ? file : fileURLToPath(file));
+  // Reading a device or a pipe may never end.
+  if (!(await stat(path)).isFile()) throw new Error('it is not a file');
+  const bytes = await readFile(path);
+  const sha256 = createHash('sha256').update(bytes).digest('hex');
+  return { url: pathToFileURL(path).href, bytes, sha256 };
+}
+
+/** Returns the literal specifiers that a module imports or re-exports at run time. */
+async function findSpecifiers({ url, bytes }: Source): Promise<string[]> {
+  if (!SCRIPT.test(url)) return [];
+  const { init, parse } = await import('es-module-lexer');
+  await init();
+  const text = new TextDecoder().decode(bytes);
+  try {
+    return parse(text)[0].flatMap((found) => {
+      const isSkipped =
+        found.type === 'dynamic' ? found.probablyTypeOnly || found.glob : found.typeOnly;
+      return isSkipped ? [] : (found.specifier ?? []);
+    });
+  } catch {
+    // The runtime may accept what the lexer does not. One file too many is better than one whose changes go unnoticed.
+    return text.match(/(?<=\b(?:from|import)[\s(]{0,99}['"`])[^'"`\n]+/g) ?? [];
+  }
+}
