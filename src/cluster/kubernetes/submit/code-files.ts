@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { inputError } from '../../../base/errors/index.ts';
+import type { Plugin } from '../../../base/plugins/registry.ts';
 import type { ConfigMap } from '../api/index.ts';
 
 /** The kinds of custom code, as the fields of Simulations that name their ConfigMaps. */
@@ -50,6 +51,21 @@ export function readCodeFiles(field: CodeField, directories: readonly string[]):
   }
   const hash = createHash('sha256').update(JSON.stringify(Object.entries(data).sort()));
   return { field, data, hash: hash.digest('hex').slice(0, 8) };
+}
+
+/** Throws GossipError `input` if code imports a file that its ConfigMap would lack, so that every pod would fail. */
+export function refuseUnsentImports(
+  field: CodeField,
+  { file, imports = {} }: Pick<Plugin<unknown>, 'file' | 'imports'>,
+): void {
+  // The image may have a file with an absolute path.
+  const unsent = Object.keys(imports).find(
+    (path) => !path.startsWith('/') && (path.includes('/') || !ENDINGS.includes(extname(path))),
+  );
+  if (unsent === undefined) return;
+  throw inputError(
+    `--${field}: ${file} imports ${unsent}, but Kubernetes gets only the ${ENDINGS.join(', ')} files directly in its folder: move the code into such a file, and update the import`,
+  );
 }
 
 /** Returns the name of the ConfigMap with custom code of a Simulation. */

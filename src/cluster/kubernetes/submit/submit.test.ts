@@ -307,6 +307,16 @@ test(
   }),
 );
 
+test('refuses a strategy with an import that its ConfigMap would lack', () => {
+  const code = `import '../k.js';\n${FILES['strategies/mine.ts']}`;
+  return inFolder({ ...FILES, 'strategies/mine.ts': code, 'k.js': '' }, async (folder) => {
+    const cluster = clusterFixture();
+    const flags = { strategies: join(folder, 'strategies'), algorithm: ['mine'] };
+    assert.match(await refused(bring(cluster, folder, ['ring.txt'], flags)), 'imports ../k.js');
+    assert.throws(() => cluster.find(SIMULATION, 'ring-mine'));
+  });
+});
+
 test(
   'a cluster plans the same part of a graph, also if only the other parts lack numbers',
   inCluster(async (cluster, folder) => {

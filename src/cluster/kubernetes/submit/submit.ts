@@ -25,7 +25,13 @@ import {
   type SimulationStatus,
 } from '../operator/index.ts';
 import { MUTABLE } from '../operator/simulation.ts';
-import { type CodeField, configMapName, configMapOf, readCodeFiles } from './code-files.ts';
+import {
+  type CodeField,
+  configMapName,
+  configMapOf,
+  readCodeFiles,
+  refuseUnsentImports,
+} from './code-files.ts';
 import {
   findGraph,
   type GraphToSubmit,
@@ -206,6 +212,9 @@ function deploymentOf(
   { deployment, ...folders }: SubmitOptions,
 ): DeploymentSpec {
   const { simulation, plan } = asked;
+  for (const field of neededCode(asked)) {
+    refuseUnsentImports(field, field === 'strategies' ? plan.algorithm : plan.protocol);
+  }
   return deploymentFor(plan.spec, {
     ...simulation.deployment,
     ...Object.fromEntries(
