@@ -48,7 +48,9 @@ export function createBroadcast(
   const recovery = faults.lastRecovery;
   if (views && recovery !== null) driver.at(recovery, () => views.recover(recovery), 0);
   const end: Workload['end'] = () => ({
-    ...{ spread: deliveries.end(), value: null, meanError: null },
+    spread: deliveries.end(isMembership(protocol) && protocol.membership.supersedes),
+    value: null,
+    meanError: null,
     ...(views && { membership: views.end(time.warmUp + time.duration) }),
   });
   return { driver, views, deliveries, end };

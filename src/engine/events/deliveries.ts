@@ -1,5 +1,5 @@
 import type { TimedFaults } from '../../model/time/faults.ts';
-import { curveTime, type Spread } from './measurements.ts';
+import { curveTime, type Spread, type Updates } from './measurements.ts';
 
 /** Which nodes have which items, and when they got them. Times are microseconds since the nodes started. */
 export interface Deliveries {
@@ -8,12 +8,16 @@ export interface Deliveries {
   /** Counts the times of an item from a later moment, before its first delivery: in a live run, timers fire late. */
   postpone(item: number, time: number): void;
   has(node: number, item: number): boolean;
-  /** Notes a copy, and returns whether it is the node's first. Throws if the sender cannot have sent it. */
+  /** Notes a copy, and returns whether it is the node's first. Throws if the sender is no other node. */
   deliver(node: number, item: number, from: number, time: number): boolean;
   /** Notes that a node has crashed for good, so that no item waits for it. */
   leave(node: number): void;
-  /** Returns how the items have spread. Nothing may be added afterwards. */
-  end(): Spread;
+  /**
+   * Returns how the items have spread. Nothing may be added afterwards.
+   *
+   * @param supersedes whether an item replaces the earlier ones of its source
+   */
+  end(supersedes?: boolean): Spread;
 }
 
 /** An item that some node may still get. Once all have it, only sums remain. */
@@ -31,6 +35,12 @@ interface Unfinished {
   missing: number;
 }
 
+/** The source of an item, if it has one, and the number of nodes that should get it. */
+interface Origin {
+  readonly source: number | undefined;
+  readonly pairs: number;
+}
+
 /** Maximum of unfinished items times nodes. They take up to 12 bytes each. */
 const MOST_UNFINISHED = 2 ** 27;
 
@@ -42,7 +52,10 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
   /** By item; null once it is finished. */
   const items: (Unfinished | null)[] = [];
   const unfinished = new Set<number>();
+  const origins: Origin[] = [];
   let present = nodeCount;
+  /** False once a node has got an item from a relay that lacks it, as with erasure coding. */
+  let hasPaths = true;
   const counts = { pairs: 0, delivered: 0, duplicates: 0, firstDuplicates: 0 };
   /** Sums over the items with deliveries, and their number. */
   const sums = { mean: 0, p50: 0, p90: 0, p99: 0, max: 0, hops: 0, mostHops: 0, items: 0 };
@@ -87,9 +100,12 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
   function deliverFirst(state: Unfinished, node: number, item: number, from: number, time: number) {
     const path = state.hops[from];
     if (!(path > 0)) {
-      throw new Error(
-        `deliver(${item}, ${from}) must name the sender, but ${from} is no node that has published or delivered this item`,
-      );
+      if (path !== 0 || from === node) {
+        throw new Error(
+          `deliver(${item}, ${from}) must name the sender, which is another node from 0 to ${nodeCount - 1}`,
+        );
+      }
+      hasPaths = false;
     }
     state.hops[node] = path + 1;
     if (isCounted(node, state.published)) {
@@ -109,9 +125,12 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
       }
       const hops = new Uint32Array(nodeCount);
       for (const source of sources) hops[source] = 1;
+      let pairs = 0;
       for (let node = 0; node < nodeCount; node++) {
-        if (hops[node] === 0 && isCounted(node, published)) counts.pairs++;
+        if (hops[node] === 0 && isCounted(node, published)) pairs++;
       }
+      counts.pairs += pairs;
+      origins.push({ source: sources[0], pairs });
       const missing = present - sources.filter((source) => goneAt[source] > published).length;
       unfinished.add(items.length);
       const since = published;
@@ -143,7 +162,8 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
         if (state.hops[node] === 0 && --state.missing === 0) finish(item);
       }
     },
-    end() {
+    end(supersedes) {
+      const updates = supersedes && countUpdates(origins, items, nodeCount, isCounted);
       for (const item of unfinished) finish(item);
       const ms = (sum: number) => sum / sums.items / 1000;
       const { mean, p50, p90, p99, max } = sums;
@@ -156,9 +176,36 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
         ...counts,
         items: items.length,
         times: any ? times : null,
-        hops: any ? hops : null,
+        hops: any && hasPaths ? hops : null,
         curve,
+        ...(updates && { updates }),
       };
     },
   };
+}
+
+/** Counts, from the newest item of each source to its oldest, the nodes that lack one but have a newer one. */
+function countUpdates(
+  origins: readonly Origin[],
+  items: readonly (Unfinished | null)[],
+  nodeCount: number,
+  isCounted: (node: number, published: number) => boolean,
+): Updates {
+  const updates = { superseded: 0, newestPairs: 0, newestDelivered: 0 };
+  for (const own of Map.groupBy(origins.keys(), (item) => origins[item].source).values()) {
+    const newest = own.at(-1)!;
+    const hasNewer = new Uint8Array(nodeCount);
+    updates.newestPairs += origins[newest].pairs;
+    updates.newestDelivered += origins[newest].pairs;
+    for (const item of own.reverse()) {
+      const state = items[item];
+      for (let node = 0; node < nodeCount; node++) {
+        if (state === null || state.hops[node] !== 0) hasNewer[node] = 1;
+        else if (!isCounted(node, state.published)) continue;
+        else if (item === newest) updates.newestDelivered--;
+        else updates.superseded += hasNewer[node];
+      }
+    }
+  }
+  return updates;
 }

@@ -117,6 +117,9 @@ function hash(value): string {
 export function goldenTraces() {
   const played = Object.entries(SCENARIOS).map(([name, configuration]) => {
     const { trace, ...measured } = playTraced(configuration);
+    // The hashes are those of the first release, which measured neither.
+    delete measured.traffic.backlogBytes;
+    delete measured.spread.updates;
     return [name, { messages: trace.length, trace: hash(trace), measurements: hash(measured) }];
   });
   return Object.fromEntries(played);

@@ -52,13 +52,24 @@ export interface Spread {
    * rank, and then the mean over these items. Null if nothing was delivered.
    */
   readonly times: Readonly<Record<'mean' | 'p50' | 'p90' | 'p99' | 'max', number>> | null;
-  /** The mean and the longest path of first deliveries, averaged over items like `times`; null also for a mean. */
+  /** The mean and the longest path of first deliveries, averaged over items like `times`; null also for a mean, and if a relay lacked the item. */
   readonly hops: Readonly<Record<'mean' | 'max', number>> | null;
   /** Further copies that nodes got of all items, and of the first item alone. */
   readonly duplicates: number;
   readonly firstDuplicates: number;
   /** Entry k is the number of pairs that were delivered within `curveTime(k)`. It ends with the first that has all. */
   readonly curve: readonly number[];
+  /** Only if an item supersedes the earlier ones of its source. */
+  readonly updates?: Updates;
+}
+
+/** Counts of the pairs of Spread, for items that are updates of their source's state. */
+export interface Updates {
+  /** The pairs that were not delivered, but whose node has a newer item of the same source. */
+  readonly superseded: number;
+  /** The pairs of each source's newest item, and how many of them were delivered. */
+  readonly newestPairs: number;
+  readonly newestDelivered: number;
 }
 
 /**
@@ -112,6 +123,8 @@ export interface Traffic {
   readonly bytesByKind: Readonly<Record<string, number>>;
   /** Bytes to nodes in other regions; 0 without regions. */
   readonly crossRegionBytes: number;
+  /** The bytes of the messages that are still in the uplinks at the end; absent: none, or the run is live. */
+  readonly backlogBytes?: number;
 }
 
 /** Returns the time of an entry of a delivery curve, in milliseconds: 1 ms, and then 16 equal steps for each doubling. */

@@ -158,7 +158,11 @@ export function createPost(
     },
     end(when) {
       dispatch = () => {};
-      return end(when);
+      let backlogBytes = 0;
+      for (const uplink of uplinks.values()) {
+        for (const [, , , , bytes] of uplink.backlog()) backlogBytes += bytes;
+      }
+      return { ...end(when), ...(backlogBytes > 0 && { backlogBytes }) };
     },
   };
 }

@@ -16,7 +16,13 @@ import { hostsOf, playOnHosts } from './hosts.fixture.ts';
 import { judgeTrace } from './judge.ts';
 import { FACT, onHosts, WIDTH } from './trace.ts';
 
-const outcomesOf = ({ trace, timekeeping, events, ...outcomes }) => outcomes;
+const outcomesOf = ({
+  trace,
+  timekeeping,
+  events,
+  traffic: { backlogBytes, ...traffic },
+  ...outcomes
+}) => ({ ...outcomes, traffic });
 const predict = (configuration, hosts = hostsOf(configuration)) =>
   createTimedRun(onHosts(configuration, hosts), 1).advance(Infinity);
 const factsOf = ({ trace }) =>
@@ -200,10 +206,10 @@ test('errors of a protocol name the handler and the node', () => {
     failing((node) => node.has(1)),
     /1 is not the number of an item/,
   );
-  const lying = { ...flood, receive: (node, _, item) => node.deliver(item, 4) };
+  const lying = { ...flood, receive: (node, _, item) => node.deliver(item, node.id) };
   assert.throws(
     () => playOnHosts(broadcastOf(lying, RING)),
-    /deliver\(0, 4\) must name the sender/,
+    /deliver\(0, \d\) must name the sender/,
   );
 });
 

@@ -146,10 +146,12 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
     const byName = (names: string[], of) => Object.fromEntries(names.map((one) => [one, of(one)]));
     const regionOf = network.latency.regionOf ?? [];
     const ms = (when: number | null) => (when === null ? null : (when - warmUp) / 1000);
+    const backlogBytes = sum(nodes.map(({ uplink }) => uplink.backlogBytes()));
     return {
       ...{ liveNodes: live.length, duration: ms(clock.end), events: clock.calls },
       traffic: {
         bytes: bytesOf(() => true),
+        ...(backlogBytes > 0 && { backlogBytes }),
         messages: counted.length,
         datagrams: counted.filter(({ transport }) => transport === 'datagram').length,
         busiestBytes: Math.max(...nodes.map(({ id }) => bytesOf(({ from }) => from === id))),

@@ -151,6 +151,7 @@ export function naiveUplink<Message extends { to: number; bytes: number }>(bitsP
   }
 
   return {
+    backlogBytes: () => queue.reduce((sum, { message }) => sum + message.bytes, 0),
     nextTime: () => Math.max(0, Math.ceil(leavesAt() - 1e-3)),
     add(now: number, message: Message): void {
       serve((now - clock) / heads().length, now);

@@ -49,7 +49,10 @@ export interface TimedNode<State = unknown, Message = unknown, Timer = unknown, 
 
   /** Checks whether the node has published or delivered an item. */
   has(item: Item): boolean;
-  /** Reports a copy of an item that a peer sent. Returns true for the first copy, and false for a duplicate. */
+  /**
+   * Reports a copy of an item that a peer sent, or completed. Returns true for the first copy, and false for a duplicate.
+   * If that peer lacks the item itself, as a relay of chunks may, the run has no hops.
+   */
   deliver(item: Item, from: number): boolean;
   /** Adds to one of the protocol's `counters` (default: 1). */
   count(counter: string, amount?: number): void;
@@ -95,7 +98,7 @@ export interface TimedDefaults {
   readonly streamTimeout?: number;
   /** In place of the protocol's `warmUp`. */
   readonly warmUp?: number;
-  /** For how long a run goes on at least after the latest fault. */
+  /** For how long a run goes on at least after the latest fault. With `items: 0`, also the length of a run without faults. */
   readonly afterFaults?: number;
 }
 
@@ -111,6 +114,8 @@ export interface MembershipDeclaration {
   readonly views: 'full' | 'partial';
   /** With full views, the memory that a node needs for each other node, in bytes. Default: 100. */
   readonly bytesPerMember?: number;
+  /** Whether an item that it publishes replaces the earlier ones of the same source, as an update does. Default: false. */
+  readonly supersedes?: boolean;
 }
 
 /** A parameter of a timed protocol. Users write durations with a unit; here they are in milliseconds. */

@@ -101,6 +101,7 @@ const membershipFields = fields.extend({
     {
       views: z.enum(['full', 'partial'], "it must be 'full' or 'partial'"),
       bytesPerMember: number.min(0, 'it must be at least 0').optional(),
+      supersedes: z.boolean('it must be true or false').optional(),
     },
     "it must be an object such as { views: 'full' }",
   ),

@@ -9,6 +9,8 @@ export interface Uplink<Message> {
   nextTime(): number;
   /** Returns the number of messages that have not left. */
   size(): number;
+  /** Returns those messages. */
+  backlog(): Message[];
   /** Takes the next message, at its `nextTime`. Of those that have left at the same time, the first added is next. */
   take(): Message;
 }
@@ -49,6 +51,7 @@ export function createUplink<Message>(bitsPerSecond: number): Uplink<Message> {
     // Without the margin, the rounding of fractions would make some messages a microsecond late.
     nextTime: () => (last.size === 0 ? Infinity : Math.ceil(leavesAt() - 1e-3)),
     size: () => waiting.length - first,
+    backlog: () => waiting.slice(first).map(({ message }) => message),
     take() {
       updated = leavesAt();
       const next = waiting[first++];
