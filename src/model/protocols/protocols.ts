@@ -149,8 +149,12 @@ function refuseParts(parts: readonly string[], isCustom: (name: string) => boole
 
 /** Returns a protocol as it is played: a membership protocol without `publish` has flooding on top. */
 export function withFlooding(protocol: TimedProtocol): TimedProtocol {
-  const isBare = isMembership(protocol) && protocol.publish === undefined;
-  return isBare ? onMembership(flood as TimedProtocol, protocol) : protocol;
+  if (!isMembership(protocol) || protocol.publish !== undefined) return protocol;
+  const flooded = onMembership(flood as TimedProtocol, protocol);
+  // Nobody asked for a broadcast, so the workload stays that of the membership protocol.
+  const defaults: typeof flooded.defaults = (values, preset) =>
+    protocol.defaults?.(values, preset) ?? {};
+  return Object.assign(flooded, { defaults });
 }
 
 function joined(names: readonly string[], codes: readonly Code[]): Code {
