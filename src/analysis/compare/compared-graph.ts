@@ -18,6 +18,7 @@ import type { SampleGroup } from './groups.ts';
 import type { MainOutcomes } from './main-outcomes.ts';
 import type { Sample } from './samples.ts';
 import { byReach, type RunsSummary, roundsOf } from './summarize.ts';
+import type { Objection } from './support/claim.ts';
 
 /** The results of one algorithm with its parameters on one graph, compared with those of the others. */
 export interface ComparedRow extends RunsSummary, Omit<Sample, 'runs' | 'conditions'> {
@@ -32,6 +33,8 @@ export interface ComparedRow extends RunsSummary, Omit<Sample, 'runs' | 'conditi
   readonly isBaseline: boolean;
   /** Null for the baseline, if there is no baseline, and if a run did not converge. */
   readonly contrast: Contrast | null;
+  /** Why the row has no rank and no contrast; absent: its runs support them. */
+  readonly objection?: Objection;
 }
 
 /** One table: all results on one graph under the same conditions. */
@@ -39,7 +42,7 @@ export interface ComparedGraph {
   readonly conditions: Conditions;
   /** What the rows are ranked by, and what else matters; only if one has a membership protocol. */
   readonly main?: MainOutcomes;
-  /** From the best mean of the compared outcome to the worst; rows without a mean are last. */
+  /** From the best mean of the compared outcome to the worst; rows without a mean or with an objection are last. */
   readonly rows: readonly ComparedRow[];
   /** Indices in `rows` of the 95 % confidence set for the best: by rounds, the fastest. */
   readonly fastest: readonly number[];
@@ -58,8 +61,8 @@ const NOTABLE_DIFFERENCE = 0.05;
 export function compareOnGraph(group: SampleGroup): ComparedGraph {
   const { conditions, outcome, main, members, isComparable, comparisons } = group;
   const tested = members.filter(
-    ({ mean, sample }) =>
-      isComparable && mean !== null && sample.runs.length >= FEWEST_FOR_INTERVAL,
+    ({ mean, sample, objection }) =>
+      isComparable && !objection && mean !== null && sample.runs.length >= FEWEST_FOR_INTERVAL,
   );
   const level = levelOf(comparisons);
   const meansAt = (one: number, other: number) =>
@@ -85,6 +88,7 @@ export function compareOnGraph(group: SampleGroup): ComparedGraph {
       ranks: tested.length < 2 ? null : (ranks[tested.indexOf(member)] ?? null),
       isBaseline,
       contrast: isBaseline ? null : member.contrast,
+      ...(member.objection && { objection: member.objection }),
     };
   });
   const all = [...tested.keys()];

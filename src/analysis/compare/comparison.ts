@@ -4,9 +4,11 @@ import { type ComparedGraph, compareOnGraph } from './compared-graph.ts';
 import { type ComparedSeries, compareOverGraphs, seriesOf } from './compared-series.ts';
 import { conditionsKey } from './conditions.ts';
 import { baselineOf, type ComparedBy, groupSamples, rankedOutcome } from './groups.ts';
-import { leavingOutLate } from './late-runs.ts';
+import { leavingOutLate, withoutLate } from './late-runs.ts';
 import type { Sample } from './samples.ts';
 import { findSlowdowns, type Slowdown } from './slowdowns.ts';
+import { findObjection } from './support/support.ts';
+import type { Disputed } from './support/texts.ts';
 import { baselineName } from './texts/names.ts';
 import { isAsked, type Question, type Trend, trendOf } from './trend/trend.ts';
 import { withNames } from './trend/words.ts';
@@ -38,6 +40,8 @@ export interface Comparison {
   readonly leftOut?: string;
   /** Says how many live runs are left out, since they were late; absent: none. */
   readonly late?: string;
+  /** The combinations that are in no table, since all their runs were late; absent: none. */
+  readonly excluded?: readonly Disputed[];
 }
 
 /** What a comparison is asked for. */
@@ -93,7 +97,14 @@ export function partsOf(comparison: Comparison | null): Comparison[] {
 
 /** Compares samples that are all in rounds, or all in time. */
 function compareAlike(samples: readonly Sample[], by: ComparisonRequest): Comparison {
-  return leavingOutLate(samples, (onTime) => compareOnTime(onTime, by));
+  const comparison = leavingOutLate(samples, (onTime) => compareOnTime(onTime, by));
+  const excluded = (comparison.late === undefined ? [] : withNames(samples))
+    .filter((sample) => withoutLate(sample).length === 0)
+    .map((sample) => ({
+      name: sample.name!,
+      objection: findObjection([sample], { outcome: 'mean_ms', unit: 'ms' }),
+    }));
+  return excluded.length === 0 ? comparison : { ...comparison, excluded };
 }
 
 function compareOnTime(given: readonly Sample[], by: ComparisonRequest): Comparison {

@@ -7,6 +7,8 @@ import { type Contrast, contrastOf } from './contrast.ts';
 import { type MainOutcomes, mainOutcomes } from './main-outcomes.ts';
 import type { Sample } from './samples.ts';
 import { hasRumors, outcomeIn, type RunsSummary, summarizeSamples } from './summarize.ts';
+import type { Objection } from './support/claim.ts';
+import { findObjections } from './support/support.ts';
 
 /** The samples of one graph and the same conditions. Only these are compared with each other. */
 export interface SampleGroup {
@@ -15,7 +17,7 @@ export interface SampleGroup {
   readonly outcome: RunOutcome;
   /** Only if a member has a membership protocol. */
   readonly main?: MainOutcomes;
-  /** From the best mean to the worst. Those without a mean follow, by the share of their runs that have the outcome. */
+  /** From the best mean to the worst. Those without a mean follow, by the share of their runs that have the outcome, and then those with an objection. */
   readonly members: readonly GroupMember[];
   /** Whether the outcome says which member is better. Rounds do not if runs can end before all nodes have the value. */
   readonly isComparable: boolean;
@@ -31,7 +33,9 @@ export interface GroupMember {
   readonly mean: number | null;
   /** The sample that it is compared with, which can be itself; null: the group has no runs of the baseline. */
   readonly baseline: Sample | null;
-  /** Null without a baseline, if a run of either lacks the outcome, and if the group is not comparable. */
+  /** Why its value cannot be compared with those of the others; null: it can. */
+  readonly objection: Objection | null;
+  /** Null without a baseline, if either has an objection or a run without the outcome, and if the group is not comparable. */
   readonly contrast: Contrast | null;
 }
 
@@ -81,6 +85,11 @@ function groupOf(samples: readonly Sample[], by: ComparedBy, main?: MainOutcomes
   const isComparable = outcome.summary?.kind !== 'censored' || !hasRumors({ rows: summaries });
   const comparisons = Math.max(1, samples.length - 1);
   const baselines = baselinesOf(samples, by);
+  const objections = findObjections(
+    samples.map((sample) => [sample]),
+    { outcome: outcome.name, unit: outcome.unit },
+  );
+  const disputed = new Set(samples.filter((_, index) => objections[index]));
   const members = samples.map((sample, index) => {
     const values = sample.runs
       .map((run) => outcomeIn(run, outcome))
@@ -90,14 +99,20 @@ function groupOf(samples: readonly Sample[], by: ComparedBy, main?: MainOutcomes
     return {
       ...{ sample, baseline, known, summary: summaries[index] },
       mean: known === 1 ? mean(values) : null,
+      objection: objections[index],
       contrast:
-        isComparable && hasRatios
-          ? baseline && contrastOf(baseline, sample, outcome, comparisons)
+        isComparable && hasRatios && baseline && !disputed.has(sample) && !disputed.has(baseline)
+          ? contrastOf(baseline, sample, outcome, comparisons)
           : null,
     };
   });
   const sign = outcome.lessIsBetter ? 1 : -1;
-  members.sort((a, b) => b.known - a.known || sign * ((a.mean ?? 0) - (b.mean ?? 0)));
+  members.sort(
+    (a, b) =>
+      Number(disputed.has(a.sample)) - Number(disputed.has(b.sample)) ||
+      b.known - a.known ||
+      sign * ((a.mean ?? 0) - (b.mean ?? 0)),
+  );
   return { conditions, outcome, main, members, isComparable, comparisons };
 }
 

@@ -56,7 +56,7 @@ export function comparisonMessage(samples: readonly Sample[], asked: number) {
     if (index === -1)
       throw inputError(`${sample.folder} cannot be ranked: its hosts were too busy to keep time`);
     const { row, isReach } = rows[index];
-    const hasBaseline = rows.some((other) => other.key === key && other.row.isBaseline);
+    const control = rows.find((other) => other.key === key && other.row.isBaseline)?.row;
     return {
       place: index + 1,
       ranks: row.ranks ?? undefined,
@@ -64,8 +64,8 @@ export function comparisonMessage(samples: readonly Sample[], asked: number) {
       unpaired:
         row.isBaseline || row.contrast !== null
           ? ''
-          : hasBaseline
-            ? unendedText(row, isReach)
+          : control
+            ? unendedText(row, control, isReach)
             : wellFormed(differenceText(chosen, sample)),
     };
   });
@@ -169,7 +169,13 @@ function speedUpMessage({
   };
 }
 
-function unendedText({ runs, converged, meanRounds }: ComparedRow, isReach: boolean): string {
+function unendedText(
+  { runs, converged, meanRounds, objection }: ComparedRow,
+  baseline: ComparedRow,
+  isReach: boolean,
+): string {
+  if (objection) return objection.problem;
+  if (baseline.objection) return `with the baseline, ${baseline.objection.problem}`;
   if (isReach) return 'nodes can lose interest, so runs are compared by what they reach';
   return meanRounds === null
     ? `${shareText(runs - converged, runs, 'runs did not converge')}, so it has no mean`

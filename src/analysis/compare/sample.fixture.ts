@@ -42,11 +42,17 @@ export function timed(protocol, { time, delivered = 1, bytes = 1000, ...settings
     conditions: { ...base.conditions, isTimed: true, fields: { ...settings } },
     timedKind: { isBroadcast: true, isMean: false, hasRegions: false, kinds: [], counters: {} },
     behavior: { protocol },
-    settings: { protocol, latency_ms: 50, items: 1, max_duration_ms: 1000, ...settings },
+    settings: { protocol, latency_ms: 50, items: 1, max_duration_ms: 13_000, ...settings },
     runs: Array.from({ length: 12 }, (_, run) => {
       const ms = time && time * (1 + ((run * protocol.length) % 7) / 100);
       return {
-        ...{ run: run + 1, converged: delivered === 1, value: null, duration_ms: 1000, delivered },
+        ...{
+          run: run + 1,
+          converged: delivered === 1,
+          value: null,
+          duration_ms: 13_000,
+          delivered,
+        },
         ...{ mean_ms: ms, p50_ms: ms, p99_ms: ms, max_ms: ms, bytes_per_item: bytes + run },
       };
     }),

@@ -9,7 +9,8 @@ import {
   type SimulationPlan,
 } from '../../simulation/plan/index.ts';
 import { timedKindOf } from '../../simulation/plan/manifest.ts';
-import type { OutcomeName } from '../../simulation/record/outcomes.ts';
+import { missingCorrections } from '../../simulation/plan/rules.ts';
+import { isTimedRow, type OutcomeName } from '../../simulation/record/outcomes.ts';
 import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import { behaviorTexts, type Combination, PLAIN_TEXTS } from './combination.ts';
@@ -38,6 +39,8 @@ export interface Sample extends Combination {
   readonly seed: number | null;
   /** Version of the program that played the runs; null: unknown. */
   readonly version: string | null;
+  /** The first revision of the rules that corrected what these runs recorded; absent: they are current. */
+  readonly correctedIn?: number;
   /** Planned number of runs; null: unknown. */
   readonly planned: number | null;
   /** Number of live runs that are not among `runs`, since they were late. */
@@ -65,8 +68,15 @@ export function samplesOf<Run extends PartialRunRow>(
   const groups = Map.groupBy(rows, ({ graph, execution }) => `${execution} ${graph}`);
   return [...groups.values()].map((runs) => ({
     ...describeSample(simulation, knows, runs[0]),
-    runs: runs.toSorted((a, b) => a.run - b.run),
+    runs: runs.map(requireDelivery).sort((a, b) => a.run - b.run),
   }));
+}
+
+/** Under rules 1, nodes of a timed exchange that agreed on the wrong value were stored as converged. */
+function requireDelivery<Run extends PartialRunRow>(run: Run): Run {
+  return run.converged && isTimedRow(run) && run.delivered! < 1
+    ? { ...run, converged: false }
+    : run;
 }
 
 /** Returns the samples of a simulation that was just played. */
@@ -107,8 +117,10 @@ export function describeSample(
   const isKnown = manifest !== null && index >= 0;
   const parameterValues = manifest?.executions[execution - 1] ?? parametersOf(run);
   const conditions = isKnown ? conditionsOf(manifest, index) : unknownConditions(graph);
+  const [correction] = manifest ? missingCorrections(manifest, rulesOf(manifest)) : [];
   return {
     conditions,
+    ...(correction && { correctedIn: correction.revision }),
     ...(conditions.isTimed && { timedKind: timedKindOf(manifest) }),
     ...(conditions.isNetwork && { graph }),
     ...{ folder, algorithm, execution, knows },

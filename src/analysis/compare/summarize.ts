@@ -17,6 +17,7 @@ import {
 import { outcomesOfProtocol } from '../../simulation/record/timed-outcomes.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import type { ComparedRun, Sample } from './samples.ts';
+import { isLowerBound } from './support/cut-short.ts';
 
 /** The fields of a run that a summary needs. */
 export type SummarizedRun = Pick<PartialRunRow, 'num_rounds' | 'converged' | 'exchanges'> &
@@ -37,6 +38,8 @@ export interface OutcomeMean {
   /** Only of a rate of events: their number in all runs, and the node-hours of these. */
   readonly events?: number;
   readonly nodeHours?: number;
+  /** Whether runs ended too early for the outcome to have its final value. */
+  readonly isLowerBound?: true;
   /** Only in time, if some runs have a value and others none: the number of those that have one, and their summary. */
   readonly partial?: { readonly runs: number } & Pick<OutcomeMean, 'mean' | 'interval'>;
 }
@@ -165,7 +168,17 @@ function summarizeInTime(samples: readonly Sample[]): RunsSummary {
     converged: runs.filter((run) => run.converged).length,
     ...{ meanRounds: null, interval: null, medianRounds: null, lowerBound: null },
     ...{ t99: null, maxLoad: null, messages: null },
-    outcomes: Object.fromEntries(had.map((outcome) => [outcome.name, meanInTime(runs, outcome)])),
+    outcomes: Object.fromEntries(
+      had.map((outcome) => [
+        outcome.name,
+        {
+          ...meanInTime(runs, outcome),
+          ...(isLowerBound(samples, { outcome: outcome.name, unit: outcome.unit }) && {
+            isLowerBound: true,
+          }),
+        },
+      ]),
+    ),
   };
 }
 

@@ -18,6 +18,7 @@ import { baselineOf, type GroupMember, groupSamples } from './groups.ts';
 import { otherConditions } from './read-conditions.ts';
 import { type ComparedRun, type Sample, samplesPlayed } from './samples.ts';
 import { type RunsSummary, summarizeSamples } from './summarize.ts';
+import type { Objection } from './support/claim.ts';
 
 /** The results of one algorithm and execution, on one graph or over all graphs of a simulation. */
 export interface SummaryRow extends RunsSummary, StartTexts {
@@ -57,6 +58,8 @@ export interface SummaryRow extends RunsSummary, StartTexts {
    * if a run did not converge, if nodes can lose interest, and over fewer than 5 graphs.
    */
   readonly speedUp: SpeedUp | null;
+  /** Why the runs support no comparison; absent: they do. */
+  readonly objection?: Objection;
   /** The number of nodes as the values tell it; absent unless nodes find the mean of a rumor. */
   readonly size?: SizeEstimate | null;
   /** Lowest and highest numbers over several graphs; null for one graph. */
@@ -115,7 +118,7 @@ export function summaryRows(
 function rowOf(
   plan: SimulationPlan,
   graph: number,
-  { sample, summary, baseline, contrast }: GroupMember,
+  { sample, summary, baseline, contrast, objection }: GroupMember,
 ): SummaryRow {
   const { parameters, behavior, runs } = sample;
   const { source, connection, start } = plan.graphs[graph];
@@ -150,6 +153,7 @@ function rowOf(
       interval: contrast.interval,
       ...(baseline?.seed !== sample.seed && { isPaired: false }),
     },
+    ...(objection && { objection }),
     ranges: null,
     isBaseline: baseline === sample,
   };
@@ -174,6 +178,7 @@ function overGraphs(
     ...summarizeSamples(samples),
     ...(!isOneSize && NO_MEANS),
     graph: `all ${rows.length} graphs`,
+    objection: rows.find((row) => row.objection)?.objection,
     size: undefined,
     connection: undefined,
     nodes: isOneSize ? nodes : null,

@@ -1,4 +1,5 @@
 /** What `gossip run` shows of runs in time. */
+
 import type { Interval } from '../../base/statistics/index.ts';
 import { connectionSentences } from '../../simulation/plan/graphs/connection.ts';
 import { baselineOf, groupSamples } from './groups.ts';
@@ -6,13 +7,16 @@ import { withoutLate } from './late-runs.ts';
 import { mainOutcomes } from './main-outcomes.ts';
 import type { Sample } from './samples.ts';
 import type { RunsSummary } from './summarize.ts';
+import type { Objection } from './support/claim.ts';
+import { findObjection } from './support/support.ts';
+import { objectionSentences, supersededSentences } from './support/texts.ts';
 import { consulSentences, membershipAnswer } from './texts/membership.ts';
 import { withInterval } from './texts/numbers.ts';
 import type { TextTable } from './texts/text-table.ts';
 import { rankedText, timedCaption, timedColumns } from './texts/timed-columns.ts';
 import { playedSentences } from './trend/setting-sentences.ts';
 import { designOf, type Levels, levelCell } from './trend/variables.ts';
-import { withNames } from './trend/words.ts';
+import { nameText, withNames } from './trend/words.ts';
 
 /** The results of one execution in time on one graph. Plain JSON. */
 interface TimedRow
@@ -28,11 +32,11 @@ interface TimedRow
   /** Only of live runs: how many of `runs` were late. `outcomes` leaves them out, unless all were. */
   readonly lateRuns?: number;
   readonly isBaseline: boolean;
-  /** Time of the baseline / time of this, in the outcome that `compare` ranks by, with its 95 % interval; null without a baseline under the same conditions, or if either has only late runs. */
+  /** Time of the baseline / time of this, in the outcome that `compare` ranks by, with its 95 % interval; null without a baseline under the same conditions, or if either has an objection. */
   readonly speedUp: { readonly ratio: number; readonly interval: Interval | null } | null;
+  /** Why its runs do not support a comparison of its time or its bytes; absent: they do. */
+  readonly objection?: Objection;
 }
-
-const isLate = (sample: Sample | null) => sample?.runs[0].is_late === 1;
 
 function countsOf({ runs }: Sample): Pick<TimedRow, 'runs' | 'converged' | 'lateRuns'> {
   const count = (name: 'converged' | 'is_late') => runs.filter((run) => run[name]).length;
@@ -52,7 +56,9 @@ export function timedSummary(given: readonly Sample[], baseline?: string) {
   const groups = groupSamples(samples, { baseline: baseline ?? usual });
   const members = new Map(groups.flatMap((group) => group.members.map((one) => [one.sample, one])));
   const rows = design.placed.map(({ sample, levels }): TimedRow => {
-    const { summary, contrast, baseline: control } = members.get(sample)!;
+    const { summary, contrast, baseline: control, objection: ofRank } = members.get(sample)!;
+    const objection =
+      findObjection([sample], { outcome: 'bytes_per_item', unit: 'bytes' }) ?? ofRank;
     const { folder, algorithm, parameterValues, settings, seed, conditions } = sample;
     return {
       ...{ name: sample.name!, protocol: sample.behavior.protocol, algorithm, folder },
@@ -62,10 +68,8 @@ export function timedSummary(given: readonly Sample[], baseline?: string) {
       ...(sample.timedKind?.isLive &&
         countsOf(given.find(({ runs }) => runs.includes(sample.runs[0]))!)),
       isBaseline: control === sample,
-      speedUp:
-        contrast && !isLate(sample) && !isLate(control)
-          ? { ratio: contrast.ratio, interval: contrast.interval }
-          : null,
+      speedUp: contrast && { ratio: contrast.ratio, interval: contrast.interval },
+      ...(objection && { objection }),
     };
   });
   const played = rows.map((row, at) => ({ ...row, timedKind: design.placed[at].sample.timedKind }));
@@ -127,5 +131,14 @@ export function timedSummary(given: readonly Sample[], baseline?: string) {
       ],
     };
   }
-  return { rows, answer, tableWithout };
+  // Without speed-ups, the table compares nothing, and shows what each row delivered.
+  const disputed = rows
+    .filter(({ objection }) => baseline !== undefined || objection?.reason !== 'incomplete')
+    .map(({ levels, objection }) => ({ name: nameText(levels, variables), objection }));
+  const headline = [
+    ...objectionSentences('Warning', disputed),
+    ...answer,
+    ...supersededSentences(played),
+  ];
+  return { rows, answer: headline, tableWithout };
 }

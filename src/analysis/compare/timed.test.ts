@@ -17,14 +17,14 @@ test('only 1 is 100 %, and amounts have three digits in a readable unit', () => 
   assert.is(measuredText(12_345_678, null, 'bytes per second'), '12.3 MB/s');
 });
 
-test('a protocol that delivers less never wins by time silently', () => {
+test('a protocol that delivers less never wins by time', () => {
   const ranking = compare([HASTY, THOROUGH]);
-  assert.match(answerOf(ranking)[0], /hasty is fastest.* But hasty delivered only 60 %/);
-  assert.match(answerOf(ranking)[0], 'Of those that delivered 100 %, thorough has the lowest');
-  for (const detail of [1, 2, 3]) assert.ok(tablesOf(ranking, detail)[0].rows[0].includes('60 %'));
+  assert.match(answerOf(ranking)[0], 'No conclusion for hasty: 60 % were delivered, against 100 %');
+  assert.match(answerOf(ranking)[1], 'thorough delivers 100 %');
+  for (const detail of [1, 2, 3]) assert.ok(tablesOf(ranking, detail)[0].rows[1].includes('60 %'));
   const trend = compare([HASTY, THOROUGH], { outcome: 'p99_ms' });
-  assert.match(answerOf(trend)[0], 'But hasty delivered only 60 %, where another delivered 100 %.');
-  assert.match(tablesOf(trend)[0].rows[0][1], / ms \(.*\), 60 % delivered$/);
+  assert.match(answerOf(trend)[1], 'only thorough has a comparable value');
+  assert.match(tablesOf(trend)[0].rows[1][1], / ms \(.*\), 60 % delivered$/);
   assert.match(latexOf(trend), String.raw`, 60 \% delivered`);
   assert.match(csvOf(trend), /^protocol,runs,unfinished,delivered,p99_ms.*\nhasty,12,0,0\.[56]/);
 });
@@ -32,7 +32,9 @@ test('a protocol that delivers less never wins by time silently', () => {
 test('a choice says what the cheapest leaves undelivered, and a limit on that excludes it', () => {
   const loose = compare([HASTY, THOROUGH], { require: ['p99_ms<=1s'] });
   assert.is(loose.choice.cost.name, 'bytes_per_item');
-  assert.match(answerOf(loose)[0], /hasty meets p99_ms<=1000\..* But it delivered only 60 %/);
+  assert.match(answerOf(loose)[0], 'No verdict for hasty: 60 % were delivered');
+  const lenient = compare([HASTY, THOROUGH], { require: ['p99_ms<=1s', 'delivered>=0.2'] });
+  assert.match(answerOf(lenient)[0], /hasty meets .* It delivered 60 %/);
   assert.equal(
     tablesOf(loose)[0].rows.map((cells) => cells[1]),
     ['60 %', '100 %'],
@@ -58,7 +60,7 @@ test('runs that deliver nothing or take no time have no speed-up', () => {
   const odd = [timed('mute', { time: null, delivered: 0 }), timed('instant', { time: 0 })];
   const comparison = compare([THOROUGH, ...odd]);
   assert.not.match(JSON.stringify([answerOf(comparison), tablesOf(comparison)]), /NaN|Infinity/);
-  assert.match(answerOf(comparison)[0], /instant is fastest, with a mean time of 0 ms/);
+  assert.match(answerOf(comparison)[1], /instant is fastest, with a mean time of 0 ms/);
   const { rows } = timedSummary([THOROUGH, ...odd]);
   assert.equal(
     rows.slice(1).map(({ speedUp }) => speedUp),

@@ -9,6 +9,7 @@ import {
 } from '../compare/index.ts';
 import { deliveredOf, hasRumors } from '../compare/summarize.ts';
 import { percentText } from '../compare/texts/amounts.ts';
+import { rankingObjections } from '../compare/texts/answer.ts';
 import { createNames, type Named, type Names } from '../compare/texts/names.ts';
 import { rangeText } from '../compare/texts/numbers.ts';
 import { settingSentences } from '../compare/trend/setting-sentences.ts';
@@ -117,7 +118,7 @@ function captioned(
   const runs = rangeText(graphs.flatMap(({ rows }) => rows.map((row) => row.runs)));
   const where = graphs[0].conditions.isTimed ? ' under each set of conditions' : ' on each graph';
   const each = `Each combination has ${runs} run${runs === '1' ? '' : 's'}${graphs.length > 1 ? where : ''}.`;
-  const setting = [each, ...settingOf(graphs)].join(' ');
+  const setting = [...rankingObjections({ graphs }), each, ...settingOf(graphs)].join(' ');
   return figures
     .filter((figure) => figure !== false)
     .map((figure) => ({ ...figure, caption: visibleLine(`${figure.caption} ${setting}`) }));

@@ -17,6 +17,7 @@ function spreadOf({ folder }, ...curves) {
 const jump = (power, share) => [...Array(16 * power).fill(0), share];
 
 const QUICK = timed('quick', { time: 100, delivered: 0.6, bytes: 3000 });
+const NEARLY = timed('quick', { time: 100, delivered: 0.995, bytes: 3000 });
 const SLOW = timed('slow', { time: 400, bytes: 8000 });
 
 test('a curve is the mean of its runs, each of which keeps its last share', () => {
@@ -50,14 +51,14 @@ test('time against bytes has units and intervals, and marks what delivered less'
     dot.parentNode.getAttribute('fill') === '#ffffff',
   ]);
   assert.equal(points, [
-    [3, 100, true],
     [8, 410, false],
+    [3, 100, true],
   ]);
   assert.equal(texts('.x-labels text, .y-label text'), [
     'sent per node and item (kB)',
     'mean time to delivery (ms)',
   ]);
-  assert.equal(texts('.point-labels text'), ['quick: 60 %', 'slow']);
+  assert.equal(texts('.point-labels text'), ['slow', 'quick: 60 %']);
   for (const [place, label] of all('.point-labels text').entries())
     assert.ok(Math.hypot(...at(label).map((value, side) => value - at(dots[place])[side])) < 25);
   assert.is(all('.bars path').length, 4);
@@ -96,9 +97,9 @@ test('a trend has units on both axes, and no figure shows a time without its sha
   ])
     assert.equal(read(compare([QUICK, SLOW], request), name).texts('.point-labels text'), ['60 %']);
   assert.ok(
-    read(compare([QUICK, SLOW]), 'speed-up')
+    read(compare([NEARLY, SLOW]), 'speed-up')
       .texts('text')
-      .includes('quick, 60 % delivered'),
+      .includes('quick, 99.5 % delivered'),
   );
 });
 
@@ -126,7 +127,7 @@ test('a report in time never speaks of rounds, and credits only the table that i
 
 test('one report has the runs in rounds and those in time', async () => {
   const rounds = [sampleOf('default', [9, 8, 9, 10, 9]), sampleOf('other', [5, 4, 5, 6, 4])];
-  const document = await reportOf([...rounds, QUICK, SLOW]);
+  const document = await reportOf([...rounds, NEARLY, SLOW]);
   const answers = [...document.querySelectorAll('.answer')].map((one) => one.textContent);
   assert.match(answers[0], 'other is fastest: 4.80 rounds');
   assert.match(answers[1], 'quick is fastest');

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { GossipError } from '../../base/errors/index.ts';
-import { RULES, VERSION } from '../../base/runtime/index.ts';
+import { VERSION } from '../../base/runtime/index.ts';
 import {
   createPlayer,
   createRecorder,
@@ -20,6 +20,7 @@ import {
   runsPerBlockOf,
   type SimulationPlan,
 } from '../../simulation/plan/index.ts';
+import { LATEST_RULES } from '../../simulation/plan/rules.ts';
 import { judgeStored } from '../../simulation/run/live.ts';
 import {
   blockOfKey,
@@ -88,7 +89,7 @@ async function comparer(
   const key = manifestKey(folder);
   const place = `${storage.describe()}/${key}`;
   const manifest = parseManifest(await objectOf(storage, key), place);
-  if (rulesOf(manifest) !== RULES) {
+  if (rulesOf(manifest) > LATEST_RULES) {
     notice(
       `${folder} was played by gossip ${manifest.versions.gossip}; this version (${VERSION.gossip}) has different simulation rules, so the ${manifest.spec.live ? 'outcomes may' : 'runs'} differ`,
     );

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { CORRECTED } from '../../../testing/results/corrected.ts';
 import { filesBelow, gossip, inFolder } from './command.fixture.ts';
 
 // The results were written by earlier versions and committed (testing/results/make.ts).
@@ -53,7 +54,7 @@ for (const kind of KINDS) {
     const [header, ...stored] = table.map((line) => line.split(','));
     const outcome = ['num_rounds', 'mean_ms', 'all_dead_ms'].find((name) => header.includes(name));
     assert.equal(
-      JSON.parse(stdout).map((row) => row[outcome]),
+      JSON.parse(stdout).map((row) => row[outcome] ?? 0),
       stored.map((cells) => Number(cells[header.indexOf(outcome)])),
     );
   });
@@ -148,5 +149,45 @@ for (const [kind, ...flags] of [
       assert.match(exported.stderr, /does not contain the files that \w+ imports/);
     }));
 }
+
+for (const [name, flags] of Object.entries(CORRECTED)) {
+  const [before, after] = [1, 2].map((rules) =>
+    join(TESTING, 'format-2', `time-rules-${rules}-${name}`),
+  );
+  const runIn = (folder, ...more) =>
+    gossip('run', ...flags.split(' '), ...CODE, '--results', folder, ...more);
+
+  test(`${name}: --resume continues what was started before its correction`, () =>
+    inFolder({}, async (folder) => {
+      cpSync(before, folder, { recursive: true });
+      for (const key of Object.keys(objectsIn(folder)))
+        if (/runs(\.csv|-2-2\.jsonl)$/.test(key)) rmSync(join(folder, key));
+      const { code, stderr } = await runIn(folder, '--resume');
+      assert.is(code, 0, stderr);
+      assert.match(stderr, /continues as it was started, with \w+ \d.*1 of 2 runs/s);
+      assert.equal(objectsIn(folder), objectsIn(before));
+    }));
+
+  test(`${name}: a new command does not take the uncorrected runs`, () =>
+    inFolder({}, async (folder) => {
+      cpSync(before, folder, { recursive: true });
+      const { stderr } = await runIn(folder, '--seed', '7');
+      assert.not.match(stderr, 'skipped');
+      assert.equal(
+        readdirSync(folder).sort(),
+        [before, after].flatMap((results) => readdirSync(results)).sort(),
+      );
+    }));
+}
+
+test('comparisons of uncorrected results say so, and do not repeat their errors', async () => {
+  const ask = (name, limit) =>
+    gossip('compare', join(TESTING, 'format-2', `time-rules-1-${name}`), '--require', limit);
+  const lost = await ask('lost-rumor', 'converged>=0.9');
+  assert.match(lost.stderr, 'was recorded with rules 1');
+  assert.match(lost.stdout, 'The runs have converged 0.000');
+  assert.match((await ask('overload', 'p99_ms<=60s')).stdout, /^No verdict/);
+  assert.match((await ask('late-fault', 'delivered>=0.9')).stdout, /^No verdict/);
+});
 
 test.run();

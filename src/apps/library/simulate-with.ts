@@ -1,3 +1,4 @@
+import { findObjection } from '../../analysis/compare/support/support.ts';
 import { inputError } from '../../base/errors/index.ts';
 import { sequence } from '../../base/random/index.ts';
 import { createHost } from '../../engine/index.ts';
@@ -7,6 +8,7 @@ import { eigenvector } from '../../graph/measures/eigenvector.ts';
 import { hubScore } from '../../graph/measures/hub-score.ts';
 import { communities } from '../../graph/measures/louvain.ts';
 import type { HostConfiguration } from '../../model/index.ts';
+import { settingValues } from '../../model/setting-values.ts';
 import { SWEEPS } from '../../model/settings.ts';
 import { refuseTooLarge } from '../../simulation/estimate/views.ts';
 import type { Measurer } from '../../simulation/index.ts';
@@ -100,7 +102,11 @@ async function simulateOn(
       onRows?.(rows);
     },
   };
-  for (const plan of plans) await play(plan, settings);
+  for (const plan of plans) {
+    const first = rows.length;
+    await play(plan, settings);
+    if (plan.timedKind !== undefined) warnOfObjections(plan, rows.slice(first), notice);
+  }
   const cutOff = rows.filter((row) => row.cut_off).length;
   if (cutOff > 0) notice(`${cutOffText(cutOff, rows.length)}; their rows have cut_off above 0`);
   const simulation = { rows, read: readLines(graphs, plans).join(''), warnings: [...warnings] };
@@ -151,6 +157,21 @@ interface PlaySettings extends Pick<SimulateOptions, 'sample' | 'signal'> {
   readonly keepRounds: boolean;
 }
 
+/** Warns of executions whose runs missed a fault or were cut short, as `gossip run` does. */
+function warnOfObjections(
+  plan: SimulationPlan,
+  rows: readonly Row[],
+  notice: (text: string) => void,
+): void {
+  const settings = settingValues(plan.spec);
+  const conditions = { nodes: plan.graphs[0].source.graph.nodeCount };
+  for (const runs of Map.groupBy(rows, ({ execution }) => execution).values()) {
+    const experiment = { settings, conditions, timedKind: plan.timedKind, runs };
+    const objection = findObjection([experiment], { outcome: 'bytes_per_item', unit: 'bytes' });
+    if (objection !== null) notice(`${plan.name}: ${objection.problem}`);
+  }
+}
+
 /** Plays all runs of a plan with a single graph, in this thread. */
 async function play(plan: SimulationPlan, settings: PlaySettings): Promise<void> {
   const { sample = null, signal, onRun, keepRounds } = settings;
@@ -164,6 +185,7 @@ async function play(plan: SimulationPlan, settings: PlaySettings): Promise<void>
     seed,
     outcomes: outcomesOf(plan),
     isBroadcast: plan.timedKind?.isBroadcast,
+    rules: plan.rules,
   };
   const graph = plan.graphs[0].source.name;
   const host = createHost();

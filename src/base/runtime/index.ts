@@ -3,4 +3,4 @@ export { createDiskCache } from './disk-cache.ts';
 export { ownFile, ownModule } from './own-files.ts';
 export { retry } from './retry.ts';
 export { startThread } from './threads.ts';
-export { RULES, VERSION } from './version.ts';
+export { VERSION } from './version.ts';

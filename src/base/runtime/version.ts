@@ -6,9 +6,3 @@ export const VERSION = {
   gossip: gossip.version,
   louvain: louvain.version,
 } as const;
-
-/**
- * The version of the simulation rules. It increases only when the same manifest gives different results than before.
- * All program versions with the same rules can resume and repeat each other's simulations.
- */
-export const RULES = 1;

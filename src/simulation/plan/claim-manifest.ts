@@ -1,14 +1,15 @@
 import { inputError } from '../../base/errors/index.ts';
 import { fingerprint } from '../../base/plugins/hashes.ts';
-import { RULES, VERSION } from '../../base/runtime/index.ts';
+import { VERSION } from '../../base/runtime/index.ts';
 import { manifestKey, type Storage } from '../storage/index.ts';
 import { endsCutOff, type Manifest, manifestText, parseManifest, rulesOf } from './manifest.ts';
 import type { SimulationPlan } from './plan.ts';
+import { LATEST_RULES } from './rules.ts';
 import { decisive } from './simulation-id.ts';
 
 /**
  * Writes the manifest, or returns the existing one if the same simulation was started before. Throws GossipError `input` if
- * the existing manifest is of another simulation, or has other rules.
+ * the existing manifest is of another simulation, or has the rules of a later version.
  */
 export async function claim(storage: Storage, folder: string, wanted: Manifest): Promise<Manifest> {
   const key = manifestKey(folder);
@@ -57,12 +58,12 @@ export async function withStoredEnds(
   );
 }
 
-/** Throws GossipError `input` if this version would play the runs of a manifest differently. */
+/** Throws GossipError `input` if a manifest has the rules of a later version. */
 export function refuseOtherRules(manifest: Manifest, place: string): void {
   const rules = rulesOf(manifest);
-  if (rules === RULES) return;
+  if (rules <= LATEST_RULES) return;
   throw inputError(
-    `gossip ${manifest.versions.gossip} played its runs with rules ${rules}, but this version (${VERSION.gossip}) has rules ${RULES}: use a version with rules ${rules}, or choose another --results to start again`,
+    `gossip ${manifest.versions.gossip} played its runs with rules ${rules}, but this version (${VERSION.gossip}) knows only rules up to ${LATEST_RULES}: use a version with rules ${rules}, or choose another --results to start again`,
     { place },
   );
 }

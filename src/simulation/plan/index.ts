@@ -8,6 +8,7 @@ export { type PlayedGraph, playedGraph } from './graphs/parts.ts';
 export { readLines } from './graphs/read-lines.ts';
 export {
   connectionOf,
+  describeOutdated,
   endsCutOff,
   LARGEST_MANIFEST,
   type Manifest,

@@ -1,5 +1,5 @@
 import { inputError } from '../../base/errors/index.ts';
-import { RULES, VERSION } from '../../base/runtime/version.ts';
+import { VERSION } from '../../base/runtime/version.ts';
 import { edgeCountOf } from '../../graph/source.ts';
 import { storedValues } from './graphs/start.ts';
 import type { Manifest } from './manifest.ts';
@@ -22,7 +22,7 @@ export function manifestOf(
   const protocol = describeCode(plan.protocol);
   return {
     format: 2,
-    rules: RULES,
+    rules: plan.rules,
     ...(plan.endsCutOff && { endsCutOff: true }),
     ...(plan.timedKind && { timedKind: plan.timedKind }),
     versions: VERSION,

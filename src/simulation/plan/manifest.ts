@@ -7,6 +7,7 @@ import { simulationSpec } from '../../model/settings.ts';
 import { namesOf } from '../../model/strategies/index.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
 import type { Connection } from './graphs/connection.ts';
+import { missingCorrections } from './rules.ts';
 
 /** Maximum size of a manifest, in bytes. The communities of ten million nodes fit. */
 export const LARGEST_MANIFEST = 64 * 2 ** 20;
@@ -82,6 +83,8 @@ const timedKind: z.ZodType<TimedKind> = z.strictObject({
   views: z.enum(['full', 'partial']).optional(),
   isWithoutItems: z.literal(true).optional(),
   isLive: z.literal(true).optional(),
+  hasBacklog: z.literal(true).optional(),
+  hasUpdates: z.literal(true).optional(),
   kinds: z.array(column).max(1000),
   counters: mapOf(200, z.string(), 1000),
 });
@@ -98,7 +101,7 @@ const format1 = z.strictObject({
 const format2 = z
   .strictObject({
     format: z.literal(2),
-    /** The version of the rules for its runs (RULES). */
+    /** The lowest revision of the rules that gives its runs: see rules.ts. */
     rules: z.int().min(1),
     /** Whether its runs end when they are cut off. Absent if they cannot be, or if they then go on to maxRounds. */
     endsCutOff: z.literal(true).optional(),
@@ -221,6 +224,13 @@ export function connectionOf(graph: Manifest['graphs'][number]): Connection | nu
 /** Returns the version of the rules for a manifest's runs. */
 export function rulesOf(manifest: Manifest): number {
   return manifest.format === 1 ? 1 : manifest.rules;
+}
+
+/** Says what later revisions of the rules have corrected of a stored simulation; null if its results are current. */
+export function describeOutdated(manifest: Manifest): string | null {
+  const problems = missingCorrections(manifest, rulesOf(manifest)).map(({ problem }) => problem);
+  if (problems.length === 0) return null;
+  return `${manifest.simulation}-${manifest.id} was recorded with rules ${rulesOf(manifest)}: ${problems.join(', and ')}. For current results, run its command again, without --resume or --from`;
 }
 
 /** Checks whether the runs of a manifest end when they are cut off. */

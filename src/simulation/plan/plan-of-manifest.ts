@@ -8,7 +8,14 @@ import { type GraphSource, orderNodes } from '../../graph/index.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import type { CodeKind } from '../storage/index.ts';
 import { codeKey, simulationFolder } from '../storage/index.ts';
-import { connectionOf, endsCutOff, type Manifest, nameOf } from './manifest.ts';
+import {
+  connectionOf,
+  endsCutOff,
+  type Manifest,
+  nameOf,
+  rulesOf,
+  timedKindOf,
+} from './manifest.ts';
 import { planOn, type SimulationPlan } from './plan.ts';
 import { simulationId } from './simulation-id.ts';
 
@@ -46,7 +53,8 @@ export async function planOfManifest(
   const connections = graphs.map(({ name }) =>
     connectionOf(manifest.graphs.find((one) => one.name === name)!),
   );
-  const plan = await planOn(simulation, graphs, played, manifest.seed, connections);
+  const current = await planOn(simulation, graphs, played, manifest.seed, connections);
+  const plan = { ...current, rules: rulesOf(manifest), timedKind: timedKindOf(manifest) };
   const id = simulationId(plan.spec, plan.executions, plan, manifest.graphs);
   const folder = simulationFolder(plan.name, id);
   if (id === manifest.id) return { ...plan, id, folder, endsCutOff: endsCutOff(manifest) };

@@ -1,7 +1,7 @@
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import type { TimedDefaults } from '../../model/protocols/timed-protocol.ts';
-import { SETTINGS } from '../../model/settings.ts';
+import { SETTINGS, type SimulationSpec } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import type { Regions } from '../../model/time/regions.ts';
 import { drawSeed } from './draw-seed.ts';
@@ -10,7 +10,7 @@ import { withNodeLabels } from './graphs/named-nodes.ts';
 import { graphOfNodes, withNodes } from './graphs/of-nodes.ts';
 import { type LabeledGraph, selectGraphs } from './graphs/select-graphs.ts';
 import { drawMeasurement } from './measurement.ts';
-import { withSharedWork } from './model/time-of.ts';
+import { findSharedWork } from './model/time-of.ts';
 import {
   type Chosen,
   NO_OVERRIDES,
@@ -44,7 +44,7 @@ export interface PlanRequest {
   readonly complete?: (graph: GraphSource) => GraphSource;
   /** The tables of the files that values of `latency` name, by value. The planner opens no file. */
   readonly tables?: ReadonlyMap<string, Regions>;
-  /** Replaces the defaults of each protocol, if several must do the same work. */
+  /** Replaces the default items of each protocol, if several must do the same work. */
   readonly defaults?: TimedDefaults;
   /** The memory that the graph of `nodes` may take, in bytes. Default: no limit. */
   readonly mostBytes?: number;
@@ -57,6 +57,8 @@ export interface PlannedSimulation {
   readonly plan: SimulationPlan;
   /** Whether the seed was drawn, because none was given. */
   readonly drawn: boolean;
+  /** The settings that it has only because of the other protocols in its list. */
+  readonly shared?: Partial<SimulationSpec>;
 }
 
 /** A problem because of which a Simulation cannot be played. */
@@ -118,8 +120,9 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
           { field: 'spec.nodes' },
         );
       }
+      const shared = await sharedSettings(given, request);
       const { simulation, shape } = await withNodes(
-        withTable(await withDefaults(given, request), request),
+        withTable({ ...given, spec: { ...given.spec, ...shared } }, request),
         strategies,
         overrides.fields.redraw !== undefined,
       );
@@ -135,17 +138,19 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
       if (planned.has(plan.folder)) throw twice(plan);
       const { spec } = withNodeLabels(simulation, selected);
       const drawn = spec.seed === undefined;
-      planned.set(plan.folder, { simulation: { ...simulation, spec }, plan, drawn });
+      planned.set(plan.folder, { simulation: { ...simulation, spec }, plan, drawn, shared });
     });
   }
   return { planned: [...planned.values()], warnings, problems };
 }
 
-async function withDefaults(simulation: SimulationSource, { strategies, defaults }: PlanRequest) {
-  if (defaults === undefined) return simulation;
-  const { place, spec } = simulation;
+async function sharedSettings(
+  { place, spec }: SimulationSource,
+  { strategies, defaults }: PlanRequest,
+): Promise<Partial<SimulationSpec>> {
+  if (defaults === undefined) return {};
   const protocol = await strategies.protocols.load(spec.protocol!);
-  return { ...simulation, spec: await at(place, () => withSharedWork(spec, protocol, defaults)) };
+  return at(place, () => findSharedWork(spec, protocol, defaults));
 }
 
 /** Replaces the name of a file by its table. An overriding latency replaces the table of a Simulation too. */

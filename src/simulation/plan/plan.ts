@@ -47,6 +47,7 @@ import { faultsOf, isWithoutEffect } from './model/faults-of.ts';
 import { kindOf, timeOf, withTime } from './model/time-of.ts';
 import { canBeCutOff, untilOf } from './model/until-of.ts';
 import { noticesOf } from './notices.ts';
+import { currentRules } from './rules.ts';
 import type { SimulationSource } from './simulation.ts';
 import { simulationId } from './simulation-id.ts';
 
@@ -56,6 +57,8 @@ export interface SimulationPlan {
   /** A hash of spec, graphs and seed, 8 hex digits. The same simulation has the same id everywhere. */
   readonly id: string;
   readonly folder: string;
+  /** The revision of the rules for its runs: see rules.ts. */
+  readonly rules: number;
   readonly spec: SimulationSpec;
   readonly seed: number;
   readonly aggregate: Aggregate;
@@ -243,11 +246,20 @@ export async function planOn(
     { ...spec, connect, seed, until: until === null ? undefined : spec.until },
     planned,
   );
-  const id = simulationId(full, combinations, { algorithm, protocol }, planned);
+  const timedKind = isTimed(spec)
+    ? await at(
+        place,
+        () => kindOf(full, protocol),
+        () => 'spec.protocol',
+      )
+    : undefined;
+  const rules = currentRules({ spec: full, timedKind });
+  const id = simulationId(full, combinations, { algorithm, protocol, rules }, planned);
   return {
     name,
     id,
     folder: simulationFolder(name, id),
+    rules,
     spec: full,
     seed,
     aggregate: spec.aggregate,
@@ -262,13 +274,7 @@ export async function planOn(
       // Without crashes, a limit of rounds is how users say for how long to play a graph in several parts.
       (full.faults?.crash !== undefined || full.maxRounds === DEFAULT_MAX_ROUNDS) &&
       planned.some(({ source }) => canBeCutOff(full, source.graph)),
-    ...(isTimed(spec) && {
-      timedKind: await at(
-        place,
-        () => kindOf(full, protocol),
-        () => 'spec.protocol',
-      ),
-    }),
+    ...(timedKind && { timedKind }),
     executions: combinations,
     graphs: planned,
     warnings,

@@ -11,12 +11,13 @@ import type { SimulationCode } from './model/executions-of.ts';
 export function simulationId(
   spec: SimulationSpec,
   combinations: readonly Parameters[],
-  { algorithm, protocol }: SimulationCode,
+  { algorithm, protocol, rules }: SimulationCode & { readonly rules: number },
   graphs: readonly { readonly sha256: string; readonly connection?: Connection | null }[],
 ): string {
   const connections = graphs.map(({ connection }) => connection && byName({ ...connection }));
   const content = {
     ...decisive(spec),
+    ...(rules > 1 && { rules }),
     executions: combinations,
     strategy: fingerprint(algorithm),
     // Simulations with a built-in protocol keep the ids of versions that had no custom ones.

@@ -311,17 +311,24 @@ export const OUTCOME = Object.fromEntries(
 ) as Readonly<Record<OutcomeName, RunOutcome>>;
 
 /** Returns the names of the outcomes that some simulations in time of this sort have. */
-function namesWith(sort: Pick<TimedKind, 'views' | 'isLive'> = {}): string[] {
+function namesWith(sort: Partial<TimedKind> = {}): string[] {
   const kind = { hasRegions: true, kinds: [], counters: {}, ...sort };
   return OUTCOMES_IN_TIME.filter(({ exists }) =>
     [true, false].some((is) => exists?.({ ...kind, isBroadcast: is, isMean: !is }) ?? true),
   ).map(({ name }) => name);
 }
 
-const [OF_ALL, WITH_LIVE] = [namesWith(), namesWith({ isLive: true })];
+const OF_ALL = namesWith();
+
+/** By outcome, the field of TimedKind that reserves its name, unless that is `views`. */
+const RESERVED_BY = new Map<string, keyof TimedKind>(
+  (['isLive', 'hasBacklog', 'hasUpdates'] as const).flatMap((field) =>
+    namesWith({ [field]: true }).map((name) => [name, field] as const),
+  ),
+);
 
 /**
- * The names of the outcomes that only membership protocols or only live runs have. Other simulations may have counters
+ * The names of the outcomes that only some kinds of simulation have, such as live ones. Others may have counters
  * and parameters of these names, so such a column has this meaning only where `hasOutcome` says so.
  */
 export const UNRESERVED: readonly string[] = OUTCOMES_IN_TIME.map(({ name }) => name).filter(
@@ -330,11 +337,11 @@ export const UNRESERVED: readonly string[] = OUTCOMES_IN_TIME.map(({ name }) => 
 
 /** Checks whether a column of this name, if some runs have it, can be one of the outcomes that are declared here. */
 export function hasOutcome(
-  { timedKind }: { readonly timedKind?: Pick<TimedKind, 'views' | 'isLive'> },
+  { timedKind }: { readonly timedKind?: Partial<TimedKind> },
   name: string,
 ): boolean {
   if (!UNRESERVED.includes(name)) return true;
-  return (WITH_LIVE.includes(name) ? timedKind?.isLive : timedKind?.views) !== undefined;
+  return timedKind?.[RESERVED_BY.get(name) ?? 'views'] !== undefined;
 }
 
 /** Checks whether a row is that of a run in time. */

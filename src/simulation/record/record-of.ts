@@ -4,6 +4,7 @@ import { BUILTIN_PROTOCOLS, type Protocol } from '../../model/protocols/index.ts
 import type { SimulationSpec } from '../../model/settings.ts';
 import { isBeyondPlain } from '../../model/settings.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
+import { CORRECTIONS } from '../plan/rules.ts';
 import type { RunResult } from '../run/players/tally.ts';
 import type { RunPlace, RunRecord, Summary } from '../storage/index.ts';
 import { namedOutcomes, OUTCOMES, OUTCOMES_IN_TIME, type RunOutcome } from './outcomes.ts';
@@ -20,6 +21,8 @@ export interface RowsOrigin {
   readonly outcomes: readonly RunOutcome[];
   /** Whether a timed protocol spreads items. */
   readonly isBroadcast?: boolean;
+  /** The revision of the rules (default: 1). */
+  readonly rules?: number;
 }
 
 /** An algorithm and the parameters that the published system has; null if the algorithm lacks them. */
@@ -51,7 +54,7 @@ export function outcomesOf({ spec, endsCutOff = false, timedKind }: OutcomesOrig
 
 /** Returns the record of a run. */
 export function recordOf(
-  { place, seed, played, aggregate, outcomes, isBroadcast = false }: RowsOrigin,
+  { place, seed, played, aggregate, outcomes, isBroadcast = false, rules = 1 }: RowsOrigin,
   run: number,
   result: RunResult | TimedMeasurements,
 ): RunRecord {
@@ -67,7 +70,7 @@ export function recordOf(
     seed,
     // Stored records have this outcome in front of the next two fields.
     ...('rounds' in result && { num_rounds: result.rounds }),
-    converged: 'rounds' in result ? result.converged : hasConverged(result, isBroadcast),
+    converged: 'rounds' in result ? result.converged : hasConverged(result, isBroadcast, rules),
     value: result.value,
   };
   for (const { name, of, storedDecimals } of outcomes) {
@@ -81,9 +84,12 @@ export function recordOf(
 function hasConverged(
   { spread, value, membership }: TimedMeasurements,
   isBroadcast: boolean,
+  rules: number,
 ): boolean {
   if (membership?.isWhole === false) return false;
-  return isBroadcast ? spread.delivered === spread.pairs : value !== null;
+  const isDelivered = spread.delivered === spread.pairs;
+  if (isBroadcast) return isDelivered;
+  return value !== null && (isDelivered || rules < CORRECTIONS.converged.revision);
 }
 
 /** Returns the shares of a delivery curve with 4 decimals. They are rounded down, so that 1 means all. */

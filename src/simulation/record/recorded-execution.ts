@@ -44,6 +44,7 @@ export function recordedExecution(
     // A built-in protocol may have gained kinds or counters since the manifest was written.
     outcomes: outcomesOf(plan.timedKind === undefined ? plan : manifest),
     isBroadcast: plan.timedKind?.isBroadcast,
+    rules: plan.rules,
     form: rowFormOf(manifest),
     summarize: () => summaryOf(plan, manifest, graphIndex, played),
   };

@@ -20,6 +20,10 @@ export interface TimedKind {
   readonly isWithoutItems?: true;
   /** Whether its runs are measured on hosts. */
   readonly isLive?: true;
+  /** Whether runs record what is left in the uplinks at their end. */
+  readonly hasBacklog?: true;
+  /** Whether runs record which items were superseded by newer ones of their source. */
+  readonly hasUpdates?: true;
   /** The kinds of messages and the counters that a timed protocol declares. */
   readonly kinds: readonly string[];
   readonly counters: Readonly<Record<string, string>>;
@@ -139,6 +143,14 @@ const SHARE = { ...AMOUNT, max: 1, storedDecimals: 12 } as const;
 const PERCENT = { ...interval(1), scale: 'percent' } as const;
 const share = (part: number, whole: number) => (whole === 0 ? 0 : part / whole);
 
+const OF_UPDATES = {
+  ...SHARE,
+  unit: 'share of pairs',
+  exists: ({ hasUpdates }: TimedKind) => hasUpdates === true,
+  existsWith: 'several items that supersede each other, as those of `swim` do',
+  summary: PERCENT,
+} as const;
+
 const COPIES = { ...AMOUNT, unit: 'copies per node and item', summary: interval(2) } as const;
 const HOPS = { ...AMOUNT, ...OF_COPIES, unit: 'hops', isNullable: true } as const;
 
@@ -205,7 +217,8 @@ export const TIMED_OUTCOMES = {
   hops: {
     ...HOPS,
     heading: 'hops',
-    definition: 'mean length of the paths of first deliveries; the mean over items',
+    definition:
+      'mean length of the paths of first deliveries; the mean over items. Empty if a node got an item from a relay that lacked it',
     of: ({ spread }) => spread.hops?.mean ?? null,
     summary: interval(2),
   },
@@ -386,6 +399,34 @@ export const TIMED_OUTCOMES = {
     'uncertainty of clocks',
     'the most by which the clocks of two hosts may have differed after their correction, before or after the run',
   ),
+  backlog_bytes: {
+    ...AMOUNT,
+    heading: 'backlog',
+    unit: 'bytes',
+    definition:
+      "bytes of the messages that have not left a surviving node's uplink when the run ends",
+    exists: ({ hasBacklog }) => hasBacklog === true,
+    existsWith: '`upload`, without `live`',
+    of: (run) => perNode(run, run.traffic.backlogBytes ?? 0),
+    summary: interval(0),
+  },
+  superseded: {
+    ...OF_UPDATES,
+    heading: 'superseded',
+    definition:
+      'share of the pairs of an item and a node that were not delivered, but whose node has a newer item of the same source',
+    of: ({ spread }) => share(spread.updates!.superseded, spread.pairs),
+  },
+  newest_delivered: {
+    ...OF_UPDATES,
+    heading: 'newest delivered',
+    definition: 'share delivered of the newest item of each source',
+    lessIsBetter: false,
+    of: ({ spread, liveNodes }) => {
+      const { newestPairs, newestDelivered } = spread.updates!;
+      return newestPairs === 0 ? Math.min(1, liveNodes) : newestDelivered / newestPairs;
+    },
+  },
 } as const satisfies Record<string, TimedOutcomeDeclaration>;
 
 /** Returns the outcomes that a timed protocol declares, by the names of their columns. */

@@ -52,7 +52,7 @@ test('a list of protocols does the same work, in one table', () =>
     const rows = JSON.parse(await output('results', folder, '--format', 'json'));
     assert.equal(
       rows.map((row) => [row.items, row.item_bytes, row.max_duration_ms]),
-      new Array(3).fill([20, 200, 90_000]),
+      [70_000, 90_000, 90_000].map((duration) => [20, 200, duration]),
     );
   }));
 

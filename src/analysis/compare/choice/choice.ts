@@ -1,9 +1,12 @@
 /** The cheapest combination of settings that is shown to meet some requirements. */
+
 import { inputError, quoted } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
 import { levelOf } from '../contrast.ts';
 import { mainOutcomes } from '../main-outcomes.ts';
 import type { Sample } from '../samples.ts';
+import { type Objection, subjectOf } from '../support/claim.ts';
+import { findObjections } from '../support/support.ts';
 import { durationSentences, settingSentences } from '../trend/setting-sentences.ts';
 import {
   checkOutcome,
@@ -83,7 +86,9 @@ export interface Alternative {
   /** Over all cases, it is the mean of their costs. */
   readonly cost: Pick<Estimate, 'value'>;
   readonly verdict: Verdict;
-  /** Whether it is the cheapest that meets the requirements. */
+  /** Why it is undecided, or, if it meets the requirements, why its cost cannot be compared; absent: its runs support both. */
+  readonly objection?: Objection;
+  /** Whether it is the cheapest that meets the requirements without an objection. */
   readonly isChosen: boolean;
   /** If undecided: the repetitions that would decide if their runs were like these; null: over a million, or unknown. */
   readonly runsToDecide: number | null;
@@ -205,33 +210,52 @@ function candidatesOf(
   level: number,
 ): Candidate[] {
   const { requirements, cost, outcome, ofCandidates } = asked;
+  // Without requirements, the question is for the cheapest, whatever it delivers.
+  const acceptsMisses =
+    requirements.length === 0 ||
+    requirements.some(
+      (requirement) =>
+        subjectOf(requirement.statistic) === 'delivery share' && !isUpper(requirement),
+    );
+  const tested = parts.map((part) => {
+    const samples = samplesIn(part);
+    const [{ timedKind }] = samples;
+    const checks = requirements.map((requirement) => ({
+      ...estimateOf(samples, requirement.statistic),
+      ...evidenceOf(samples, requirement, level, acceptsMisses),
+    }));
+    const { runsToDecide: runs, ...evidence } = together(checks);
+    return {
+      ...{ name: levelsText(part.levels, ofCandidates), levels: part.levels, samples },
+      ...{ cost: estimateOf(samples, cost), outcome: estimateOf(samples, outcome) },
+      ...{ checks, ...evidence, runsToDecide: runs && Math.ceil(runs / samples.length) },
+      shortfall: largest(checks.map((check, at) => shortfallOf(check, requirements[at]))),
+      incomplete: valuesIn(samples, statisticOf('reached_all')).filter((one) => one === 0).length,
+      ...(timedKind && !timedKind.isWithoutItems && { delivered: deliveredIn(samples) }),
+      ...(timedKind && { isExchange: !timedKind.isBroadcast }),
+      ...(timedKind?.views && { detected: detectedIn(samples) }),
+      ...(timedKind?.views === 'full' && {
+        falseDeaths: estimateOf(samples, statisticOf('false_deaths')),
+      }),
+    };
+  });
+  const meeting = tested.filter(({ verdict }) => verdict === 'meets');
+  const objections = findObjections(
+    meeting.map(({ samples }) => samples),
+    { ...cost, acceptsMisses },
+  );
   const all = withChosen(
-    parts.map((part) => {
-      const samples = samplesIn(part);
-      const [{ timedKind }] = samples;
-      const checks = requirements.map((requirement) => ({
-        ...estimateOf(samples, requirement.statistic),
-        ...evidenceOf(samples, requirement, level),
-      }));
-      const { runsToDecide: runs, ...evidence } = together(checks);
-      return {
-        ...{ name: levelsText(part.levels, ofCandidates), levels: part.levels, samples },
-        ...{ cost: estimateOf(samples, cost), outcome: estimateOf(samples, outcome) },
-        ...{ checks, ...evidence, runsToDecide: runs && Math.ceil(runs / samples.length) },
-        shortfall: largest(checks.map((check, at) => shortfallOf(check, requirements[at]))),
-        incomplete: valuesIn(samples, statisticOf('reached_all')).filter((one) => one === 0).length,
-        ...(timedKind && !timedKind.isWithoutItems && { delivered: deliveredIn(samples) }),
-        ...(timedKind && { isExchange: !timedKind.isBroadcast }),
-        ...(timedKind?.views && { detected: detectedIn(samples) }),
-        ...(timedKind?.views === 'full' && {
-          falseDeaths: estimateOf(samples, statisticOf('false_deaths')),
-        }),
-      };
+    tested.map((candidate) => {
+      const objection = objections[meeting.indexOf(candidate)];
+      return objection ? { ...candidate, objection } : candidate;
     }),
   );
   const chosen = all.find(({ isChosen }) => isChosen);
   const sign = outcome.lessIsBetter === false ? -1 : 1;
-  const points = all.map((one) => [one.cost.value ?? NaN, sign * (one.outcome.value ?? NaN)]);
+  const points = all.map((one) => [
+    one.objection || one.cost.isLowerBound ? NaN : (one.cost.value ?? NaN),
+    sign * (one.outcome.value ?? NaN),
+  ]);
   return all.map(({ samples, ...candidate }, index) => {
     const [x, y] = points[index];
     return {
@@ -240,6 +264,7 @@ function candidatesOf(
         !Number.isNaN(x + y) && !points.some(([a, b]) => a <= x && b <= y && (a < x || b < y)),
       isRival:
         candidate.verdict === 'meets' &&
+        !candidate.objection &&
         !candidate.isChosen &&
         candidate.cost.value !== null &&
         !differs(samples, chosen!.samples, cost, levelOf(all.length - 1)),
@@ -267,7 +292,10 @@ function together(parts: readonly Evidence[]): Omit<Evidence, 'isPromising'> {
   if (parts.some(({ verdict }) => verdict === 'fails'))
     return { verdict: 'fails', runsToDecide: null };
   const open = parts.filter(({ verdict }) => verdict === 'undecided');
-  if (open.length === 0) return { verdict: 'meets', runsToDecide: null };
+  const objection = (open.length > 0 ? open : parts).find((part) => part.objection)?.objection;
+  if (open.length === 0)
+    return { verdict: 'meets', runsToDecide: null, ...(objection && { objection }) };
+  if (objection) return { verdict: 'undecided', runsToDecide: null, objection };
   const failing = open.flatMap((one) => (one.isPromising ? [] : (one.runsToDecide ?? [])));
   const runsToDecide =
     failing.length > 0 ? Math.min(...failing) : largest(open.map((one) => one.runsToDecide));
@@ -279,10 +307,12 @@ function together(parts: readonly Evidence[]): Omit<Evidence, 'isPromising'> {
 }
 
 /** Orders combinations by cost, and marks the first that meets the requirements. */
-function withChosen<One extends Pick<Alternative, 'cost' | 'verdict'>>(all: readonly One[]) {
+function withChosen<One extends Pick<Alternative, 'cost' | 'verdict' | 'objection'>>(
+  all: readonly One[],
+) {
   const costOf = ({ cost }: One) => cost.value ?? Number.MAX_VALUE;
   const sorted = all.toSorted((a, b) => costOf(a) - costOf(b));
-  const chosen = sorted.find(({ verdict }) => verdict === 'meets');
+  const chosen = sorted.find(({ verdict, objection }) => verdict === 'meets' && !objection);
   return sorted.map((one) => ({ ...one, isChosen: one === chosen }));
 }
 

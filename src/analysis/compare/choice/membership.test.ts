@@ -55,10 +55,10 @@ test('a setting that misses crashes is never the fastest, and meets no limit on 
       ['sure meets', 'blind fails'],
     );
     const trend = compare(samples, { outcome: 'all_dead_ms' });
-    assert.match(answerOf(trend)[0], 'only sure has a value');
+    assert.match(answerOf(trend)[1], 'only sure has a comparable value');
     assert.match(tablesOf(trend)[0].rows[1][1], /^2 of 12 runs missed a crash, [\d.]+ % detected$/);
     const median = compare(samples, { outcome: 'all_dead_ms:median' });
-    assert.match(tablesOf(median)[0].rows[0][1], / ms .*% detected$/);
+    assert.match(tablesOf(median)[0].rows[1][1], / ms .*% detected$/);
   }
 });
 

@@ -1,4 +1,5 @@
 /** What `--require` says, and whether some runs show that it is met. */
+
 import { inputError, quoted } from '../../../base/errors/index.ts';
 import { amountOf } from '../../../base/schema/units.ts';
 import {
@@ -12,6 +13,8 @@ import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.t
 import { isSteady } from '../../results/faults.ts';
 import type { Sample } from '../samples.ts';
 import { UNSEEN_NODE } from '../summarize.ts';
+import type { Objection } from '../support/claim.ts';
+import { findObjection } from '../support/support.ts';
 import { boundsOf, type Kinds, type Statistic, statisticOf, valuesIn } from '../trend/statistic.ts';
 
 /** A limit for the true value of a statistic. */
@@ -35,6 +38,8 @@ export interface Evidence {
   readonly runsToDecide: number | null;
   /** Only for a rate with `runsToDecide`. */
   readonly exposure?: Exposure;
+  /** Why no number of such runs would decide; absent: they test the requirement. */
+  readonly objection?: Objection;
 }
 
 /** How long runs have watched for the events of a rate, and how long would decide about its limit. */
@@ -131,8 +136,25 @@ export function isAssuming({ statistic }: Requirement): boolean {
  * Tests a requirement on the runs of some samples, with a one-sided test for each verdict.
  *
  * @param level the probability with which each of the verdicts `meets` and `fails` may be wrong
+ * @param acceptsMisses whether another requirement says how much must be delivered
  */
 export function evidenceOf(
+  samples: readonly Sample[],
+  requirement: Requirement,
+  level: number,
+  acceptsMisses = false,
+): Evidence {
+  const evidence = testRequirement(samples, requirement, level);
+  const { isPromising } = evidence;
+  const { statistic, limit } = requirement;
+  const side = isPromising === isUpper(requirement) ? { below: limit } : { above: limit };
+  const objection = findObjection(samples, { ...statistic, ...side, acceptsMisses });
+  return objection
+    ? { verdict: 'undecided', isPromising, runsToDecide: null, objection }
+    : evidence;
+}
+
+function testRequirement(
   samples: readonly Sample[],
   requirement: Requirement,
   level: number,

@@ -1,5 +1,6 @@
 /** A choice in words and as a table. */
 
+import { objectionSentences } from '../support/texts.ts';
 import { percentText } from '../texts/amounts.ts';
 import { listText } from '../texts/names.ts';
 import { aboutRuns } from '../texts/numbers.ts';
@@ -15,13 +16,33 @@ import {
   placeText,
 } from '../trend/words.ts';
 import type { Alternative, Candidate, Choice } from './choice.ts';
-import { isAssuming } from './requirement.ts';
+import { isAssuming, type Verdict } from './requirement.ts';
 
 /** With more candidates, the table has only those that the answer rests on. */
 const MOST_ROWS = 24;
 
-/** Returns the answer of a choice in paragraphs: for all cases together, and then for each. */
+/** Returns the answer of a choice in paragraphs: what the runs did not test, the choice for all cases, and that for each. */
 export function choiceAnswer(choice: Choice): string[] {
+  return [...choiceObjections(choice), ...decisionTexts(choice)].filter((text) => text !== '');
+}
+
+function choiceObjections({ cases, ofCandidates, ofCases }: Choice): string[] {
+  const named = (wanted: Verdict) =>
+    cases.flatMap(({ levels, candidates }) =>
+      candidates
+        .filter(({ verdict }) => verdict === wanted)
+        .map(({ levels: own, objection }) => ({
+          name: nameText({ ...levels, ...own }, [...ofCandidates, ...ofCases]),
+          objection,
+        })),
+    );
+  return [
+    ...objectionSentences('No verdict', named('undecided')),
+    ...objectionSentences('No comparable cost', named('meets')),
+  ];
+}
+
+function decisionTexts(choice: Choice): string[] {
   const { cases, overall, ofCases } = choice;
   if (cases.length === 1) return [decisionText(choice, cases[0].candidates, '')];
   const kinds = `${ofCases.length > 1 ? 'cases' : 'values'} of ${listText(ofCases.map(({ label }) => label))}`;
@@ -29,7 +50,7 @@ export function choiceAnswer(choice: Choice): string[] {
   return [
     overall.length === 0 ? `No combination ran${all}.` : decisionText(choice, overall, all),
     eachCaseText(choice),
-  ].filter((text) => text !== '');
+  ];
 }
 
 function nameOf({ ofCandidates }: Choice, { levels }: Alternative): string {
@@ -47,7 +68,9 @@ function nearestOf<One extends Alternative>(all: readonly One[]): One | undefine
 /** Returns the undecided combinations that cost less than the chosen one, or all if none is chosen. */
 function openOf<One extends Alternative>(all: readonly One[]): One[] {
   const chosen = all.findIndex(({ isChosen }) => isChosen);
-  return (chosen < 0 ? all : all.slice(0, chosen)).filter(({ verdict }) => verdict === 'undecided');
+  return (chosen < 0 ? all : all.slice(0, chosen)).filter(
+    ({ verdict, objection }) => verdict === 'undecided' && !objection,
+  );
 }
 
 function limitsText({ requirements }: Choice): string {
@@ -71,19 +94,27 @@ function decisionText(
       ? bareText(chosen.cost, cost)
       : `${estimateText({ value, interval: null, runs: 0, unfinished: 0, isAlike: false }, cost)} on average`;
   const rivals = all.filter((one) => 'isRival' in one && one.isRival).map(name);
+  const isDisputed = ({ objection }: Alternative) => objection !== undefined;
+  const comparable = all.some((other) => other.verdict === 'meets' && isDisputed(other))
+    ? 'comparable '
+    : '';
+  const cheaper = all.slice(0, all.indexOf(chosen));
   const open = openOf(all);
   const lead = open.some((one) => one.cost.value === null) ? 'Undecided' : 'Cheaper, but undecided';
   return [
     requirements.length === 0
-      ? `Without requirements, ${name(chosen)} has the lowest ${cost.label}${where.replace(' in ', ' over ')}: ${amount}.`
+      ? `Without requirements, ${name(chosen)} has the lowest ${comparable}${cost.label}${where.replace(' in ', ' over ')}: ${amount}.`
       : `With 95 % confidence, ${name(chosen)} meets ${limitsText(choice)}${where}.`,
     requirements.length > 0 &&
       (value === null
         ? 'Its cost is unknown.'
-        : `${all.length === 1 ? 'Its' : 'Of those shown to, it has the lowest'} ${cost.label}: ${amount}.`),
+        : `${all.length === 1 ? 'Its' : 'Of those shown to, it has the lowest'} ${comparable}${cost.label}: ${amount}.`),
     rivals.length > 0 && `The cost of ${listText(rivals)} is not significantly higher.`,
     open.length > 0 && `${lead}: ${listText(open.map(name))}; ${effortText(open)}.`,
-    open.length === 0 && chosen !== all[0] && 'All cheaper ones fail.',
+    open.length === 0 &&
+      cheaper.length > 0 &&
+      !cheaper.some(isDisputed) &&
+      'All cheaper ones fail.',
     incompleteText(choice, chosen),
     ...timedTexts(choice, chosen),
     ...membershipTexts(choice, chosen),
@@ -93,13 +124,22 @@ function decisionText(
 }
 
 /** States that no combination qualifies, and which one may with more runs, or else comes nearest. */
-function noneText(choice: Choice, all: readonly Alternative[], where: string): string {
+function noneText(choice: Choice, given: readonly Alternative[], where: string): string {
+  if (choice.requirements.length === 0) return '';
+  const meeting = given
+    .filter(({ verdict }) => verdict === 'meets')
+    .map((candidate) => nameOf(choice, candidate));
+  if (meeting.length > 0) {
+    return `With 95 % confidence, ${listText(meeting)} ${meeting.length === 1 ? 'meets' : 'meet'} ${limitsText(choice)}${where}, but nothing is chosen without a comparable cost.`;
+  }
+  const all = given.filter(({ objection }) => !objection);
+  if (all.length === 0) return '';
   const open = openOf(all);
   const more = open.some(({ runsToDecide }) => runsToDecide !== null)
     ? ': more runs are needed'
     : '';
-  const none = `No combination ${open.length === 0 ? 'meets' : 'is shown to meet'} ${limitsText(choice)}${where}${more}.`;
-  const isAlone = all.length === 1;
+  const none = `No ${all.length < given.length ? 'other ' : ''}combination ${open.length === 0 ? 'meets' : 'is shown to meet'} ${limitsText(choice)}${where}${more}.`;
+  const isAlone = given.length === 1;
   const hope = open.find(({ shortfall }) => shortfall === 0);
   if (hope !== undefined) {
     const which = isAlone ? 'the' : `${nameOf(choice, hope)} is the cheapest whose`;
@@ -127,7 +167,7 @@ function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative
   const own = cases.flatMap(({ candidates }) => candidates.filter((one) => one.name === name));
   const least = Math.min(...own.map(({ delivered = 1 }) => delivered));
   const isLimited = requirements.some(({ statistic }) =>
-    /^(delivered|converged)$/.test(statistic.outcome),
+    /^((newest_)?delivered|converged)$/.test(statistic.outcome),
   );
   const share = `${percentText(least)}${own.length > 1 ? ' in its worst case' : ''}`;
   return [
@@ -208,6 +248,7 @@ function missedText({ cases, requirements, ofCases }: Choice, nearest: Alternati
 /** States what is chosen in each case; empty if the answer for all cases says it. */
 function eachCaseText(choice: Choice): string {
   const { cases, overall, ofCases } = choice;
+  if (cases.every(({ candidates }) => candidates.every(({ objection }) => objection))) return '';
   const nameIn = (all: readonly Alternative[]) => {
     const chosen = all.find(({ isChosen }) => isChosen);
     const isGuess = choice.requirements.length === 0 && chosen?.cost.value === null;
@@ -221,7 +262,7 @@ function eachCaseText(choice: Choice): string {
     open === 0 ? '' : ` More runs may change the choice in ${open} of the ${cases.length} cases.`;
   if (groups.length === 1 && overall.length > 0 && groups[0][0] === nameIn(overall))
     return groups[0][0] === 'none'
-      ? `Nor is any shown to in a single case.${doubt}`
+      ? `Nor is any chosen in a single case.${doubt}`
       : 'It is also the choice in each single case.';
   const texts = groups.slice(0, FEW).map(([name, some]) => {
     return `${name} ${some.length === 1 ? placeText(some[0].levels, ofCases) : `in ${some.length} cases`}`;
@@ -276,8 +317,9 @@ export function choiceTable(choice: Choice): TextTable {
   };
 }
 
-function verdictText({ isChosen, verdict, runsToDecide }: Candidate): string {
+function verdictText({ isChosen, verdict, runsToDecide, objection }: Candidate): string {
   if (isChosen) return 'chosen';
+  if (objection && verdict === 'undecided') return 'no verdict';
   return runsToDecide === null ? verdict : `${verdict} (${aboutRuns(runsToDecide)})`;
 }
 
@@ -294,6 +336,7 @@ export function choiceCaption(choice: Choice, isOfFigure = false, explains = tru
   const assuming = requirements.filter(isAssuming).map(({ text }) => text);
   const isUndecided = !isOfFigure && candidates.some(({ runsToDecide }) => runsToDecide !== null);
   return [
+    ...(isOfFigure ? choiceObjections(choice) : []),
     ...(explains ? definitionsOf : cautionsOf)(...statistics),
     `Each value is from ${runs.length > 1 ? `${runs[0]} to ` : ''}${runs.at(-1)} run${runs.at(-1) === 1 ? '' : 's'}. ${explains ? 'Its 95 % confidence interval, if it has one, is' : 'Intervals are'} for further runs on the same graphs.`,
     !explains && isUndecided && 'After "undecided": the repetitions that would decide.',

@@ -6,6 +6,7 @@ import type { ComparedSeries } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
 import type { Slowdown } from '../slowdowns.ts';
 import { deliveredOf, hasRumors, knownMean, residueOf } from '../summarize.ts';
+import { objectionSentences, supersededSentences } from '../support/texts.ts';
 import { trendTitle } from '../trend/texts.ts';
 import { percentText } from './amounts.ts';
 import { includedSentences } from './ends.ts';
@@ -24,6 +25,15 @@ const MOST_SLOWDOWNS = 6;
  * Returns the answer in paragraphs: the fastest algorithm, the uncertainty, and the runs or graphs that it applies to.
  */
 export function answerOf(comparison: Comparison): string[] {
+  const { graphs, excluded = [] } = comparison;
+  return [
+    ...objectionSentences('No conclusion', excluded),
+    ...conclusionsOf(comparison),
+    ...supersededSentences(graphs.flatMap(({ rows }) => rows)),
+  ];
+}
+
+function conclusionsOf(comparison: Comparison): string[] {
   const { choice, trend, isRanked } = comparison;
   const chosen = choice === undefined ? [] : choiceAnswer(choice);
   if (trend === undefined) return [...chosen, ...(isRanked ? rankingOf(comparison) : [])];
@@ -36,6 +46,15 @@ function rankingOf(comparison: Comparison): string[] {
   const { graphs, series, baseline, slowdowns = [] } = comparison;
   const names = createNames(comparison);
   const over = series.map((one) => overGraphs(one, comparison, names));
+  function tableLead(graph: ComparedGraph, index: number): string[] {
+    // Rows with an objection come last, so the indices of the others stay valid.
+    const rows = graph.rows.filter(({ objection }) => !objection);
+    if (rows.length === 0) return [];
+    const isPart = rows.length > 1 && rows.length < graph.rows.length;
+    const place = `${names.graphName(index)}${isPart ? ', of the others' : ''}`;
+    const lead = graph.conditions.isTimed ? timedLead : onGraph;
+    return [lead({ ...graph, rows }, place, baseline, names)].flat();
+  }
   const isFew = graphs.length <= MOST_GRAPHS || series.length === 0;
   const each = isFew
     ? [
@@ -43,17 +62,32 @@ function rankingOf(comparison: Comparison): string[] {
           describeSlowdown(one, names),
         ),
         ...graphs.flatMap((graph, index) =>
-          graph.conditions.isTimed
-            ? timedLead(graph, names.graphName(index), baseline, names).slice(
-                0,
-                graphs.length > 1 ? 1 : undefined,
-              )
-            : onGraph(graph, index, baseline, names),
+          tableLead(graph, index).slice(0, graphs.length > 1 ? 1 : undefined),
         ),
         ...orderUnderAll(graphs, names),
       ]
     : [];
-  return [...over, ...each, scopeOf(comparison)];
+  const leads = [...over, ...each];
+  return [
+    ...rankingObjections(comparison),
+    ...leads,
+    ...(leads.length > 0 ? [scopeOf(comparison)] : []),
+  ];
+}
+
+/** Says which rows of the rankings are not compared, and why. */
+export function rankingObjections(comparison: Pick<Comparison, 'graphs'>): string[] {
+  const { graphs } = comparison;
+  const { rowName, graphName } = createNames(comparison);
+  const rows = graphs.flatMap((graph, index) =>
+    graph.rows
+      .filter(({ objection }) => objection)
+      .map((row) => ({
+        name: `${rowName(row)}${graphs.length > 1 ? ` on ${graphName(index)}` : ''}`,
+        objection: row.objection,
+      })),
+  );
+  return objectionSentences('No conclusion', rows);
 }
 
 function describeSlowdown(slowdown: Slowdown, { graphName, rowName }: Names): string {
@@ -83,8 +117,7 @@ function scopeOf({ graphs, series }: Comparison): string {
   return `With 95 % confidence, ${what} also apply to ${[...runs].join(', or ')}.`;
 }
 
-function onGraph(graph: ComparedGraph, index: number, baseline: string, names: Names): string {
-  const place = names.graphName(index);
+function onGraph(graph: ComparedGraph, place: string, baseline: string, names: Names): string {
   const { rows, fastest, fastestKnowingNothing: simple } = graph;
   if (hasRumors(graph)) return reachText(graph, place, names);
   if (rows.length === 1) return alone(rows[0], place, names);

@@ -1,4 +1,5 @@
 /** A comparison as one CSV table with unrounded numbers. */
+
 import { wordsOf } from '../../../base/errors/index.ts';
 import { describeEnd } from '../../../simulation/plan/model/until-of.ts';
 import { absentCell, originCells, valueCells } from '../../../simulation/record/tidy-runs.ts';
@@ -8,7 +9,9 @@ import { isPlain } from '../combination.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import { type Comparison, partsOf } from '../comparison.ts';
 import { type OutcomeMean, residueOf } from '../summarize.ts';
+import type { Objection } from '../support/claim.ts';
 import type { Estimate, Statistic } from '../trend/statistic.ts';
+import { pointsIn } from '../trend/texts.ts';
 import type { Trend } from '../trend/trend.ts';
 import type { Levels, Variable } from '../trend/variables.ts';
 
@@ -35,7 +38,20 @@ function tableOf(comparison: Comparison): Cell[][] {
   const { choice, trend, isRanked, graphs } = comparison;
   if (isRanked || !(choice || trend?.isAsked)) return rankingTable(comparison);
   const rows = choice ? choiceRows(choice) : trendRows(trend!, graphs[0].conditions.isTimed);
-  return [rows[0].map(([name]) => name), ...rows.map((row) => row.map(([, cell]) => cell))];
+  return withObjections(
+    [rows[0].map(([name]) => name), ...rows.map((row) => row.map(([, cell]) => cell))],
+    choice ? choice.cases.flatMap(({ candidates }) => candidates) : pointsIn(trend!),
+  );
+}
+
+/** Appends the column `objection` to a table if one of its rows has any. */
+function withObjections(
+  table: Cell[][],
+  rows: readonly { readonly objection?: Objection }[],
+): Cell[][] {
+  if (rows.every(({ objection }) => !objection)) return table;
+  const cells = ['objection', ...rows.map(({ objection }) => objection?.reason ?? 'none')];
+  return table.map((line, index) => [...line, cells[index]]);
 }
 
 function linesOf(lines: readonly (readonly Cell[])[]): string {
@@ -145,7 +161,10 @@ function rankingTable({ graphs, baseline }: Comparison): Cell[][] {
       return cell ?? (type && absentCell({ name, type })) ?? null;
     });
   });
-  return [columns, ...lines];
+  return withObjections(
+    [columns, ...lines],
+    all.map(({ row }) => row),
+  );
 }
 
 /** The columns that have no meaning in time. */

@@ -48,7 +48,15 @@ export function latexOf(comparison: Comparison): string {
   const captions = [
     ...(choice ? [[...choiceCaption(choice), ...choice.setting, ...connections]] : []),
     ...(trend
-      ? [[...trendCaption(trend), ...ratioCaption(trend), ...trend.problems, ...connections]]
+      ? [
+          [
+            ...trendCaption(trend),
+            ...ratioCaption(trend),
+            ...(trend.disputes ?? []),
+            ...trend.problems,
+            ...connections,
+          ],
+        ]
       : []),
   ];
   // Rankings in time have so many columns that the baseline moves to the caption, and intervals below their values.
@@ -181,6 +189,7 @@ const SIGNS: Readonly<Record<string, string>> = {
   '>': '$>$',
   '"': "''",
   '±': String.raw`$\pm$`,
+  '≥': String.raw`$\geq$`,
   // Long names can break only here.
   _: String.raw`\_\allowbreak{}`,
 };
@@ -189,5 +198,5 @@ const SIGNS: Readonly<Record<string, string>> = {
 function escaped(text: string): string {
   return text
     .replace(/\s+/g, ' ')
-    .replace(/[\\~^<>"±#$%&_{}]/g, (sign) => SIGNS[sign] ?? `\\${sign}`);
+    .replace(/[\\~^<>"±≥#$%&_{}]/g, (sign) => SIGNS[sign] ?? `\\${sign}`);
 }

@@ -50,7 +50,10 @@ test('a run that missed the crash is named, blanks no row, and gets no rank', ()
   const [table] = tablesOf(comparison);
   assert.match(cellOf(table, 2, 'all dead'), /^1\.0\d ±0\.0\d s \(11 of 12\)$/);
   assert.equal([cellOf(table, 2, 'detected').slice(0, 4), cellOf(table, 2, 'rank')], ['91.7', '-']);
-  assert.match(answerOf(comparison)[0], 'in each of at least 5 runs, a is fastest');
+  assert.match(
+    answerOf(comparison).join(' '),
+    /flaky: 91.7 % were detected.* of the others, a is fastest/,
+  );
   assert.match(captionOf(comparison).join(' '), 'in the others, no crash got that far');
   const [head, , , last] = csvOf(comparison)
     .split('\n')
@@ -103,7 +106,8 @@ test('rows with a passing fault have the number of false deaths, whatever their 
 });
 
 test('views that did not agree are explained by the faults', () => {
-  const textOf = (given) => timedSummary([quiet('a', given)]).answer[0];
+  const textOf = (given) =>
+    timedSummary([quiet('a', given)]).answer.find((text) => text.startsWith('In '));
   const cut = { partition_from_ms: 1000, partition_until_ms: 9000 };
   assert.match(textOf(cut), /gives them more time\.$/);
   assert.match(textOf({ ...cut, loss: 0.3 }), 'may never agree while loss');

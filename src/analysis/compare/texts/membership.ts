@@ -34,8 +34,8 @@ export function membershipAnswer(row: PlayedRow, nodes: number): string[] {
     ...detectionText(row, isFull),
     ...agreementText(row),
     ...(isFull ? alarmsText(row, nodes) : overlayText(row)),
-    ...deliveryText(row),
     trafficText(row),
+    ...deliveryText(row),
   ];
 }
 

@@ -235,8 +235,8 @@ function roundsText(row: ComparedRow): string {
   return unconvergedText(row);
 }
 
-function speedUpText({ isBaseline, contrast }: ComparedRow): string {
-  if (isBaseline) return '1';
+function speedUpText({ isBaseline, contrast, objection }: ComparedRow): string {
+  if (isBaseline && !objection) return '1';
   if (contrast === null) return '-';
   return contrast.isSame ? SAME_RUNS : withInterval(contrast.ratio, contrast.interval);
 }

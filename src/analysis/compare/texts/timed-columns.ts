@@ -43,6 +43,7 @@ function timedColumn(name: OutcomeName, head: string, isBrief: boolean): TimedCo
       const half = interval === null ? 0 : Math.max(interval.high - mean, mean - interval.low);
       const isShown = isMain ? interval !== null : hasWideOnly && half > NOTABLE * mean;
       const part = isUnreached(row, name) ? ` (${runs} of ${row.runs})` : '';
+      if (row.outcomes?.[name]?.isLowerBound) return `≥${digits(mean)}${symbol}${part}`;
       return `${digits(mean)}${isShown ? ` ±${digits(half)}` : ''}${symbol}${part}`;
     },
   };
@@ -229,6 +230,9 @@ export function timedColumns(
       : columnOf('bytes_per_item', headOf('bytes_per_item')),
     { ...duplicates, cell: (row: PlayedRow) => (isFirstApart(row) ? both : duplicates.cell)(row) },
     columnOf('mean_error', headOf('mean_error')),
+    ...(rows.some((row) => row.outcomes?.bytes_per_s?.isLowerBound)
+      ? [columnOf('backlog_bytes', 'backlog')]
+      : []),
   ].filter(({ name }) => has(name));
 }
 
@@ -284,6 +288,8 @@ export function timedCaption(
       ...(explains
         ? [`Values are means over ${has('delivered') ? 'items and ' : ''}runs.`]
         : tableCaveats(rows, columns)),
+      columns.some(({ name }) => rows.some((row) => row.outcomes?.[name]?.isLowerBound)) &&
+        '≥: a lower bound, since runs ended too early.',
       means.some(({ interval }) => interval !== null) &&
         `±${hasRates ? ' and (… to …)' : ''}: 95 % confidence interval${explains ? further : ''}.`,
       means.some(({ mean, interval }) => mean !== null && interval === null) &&

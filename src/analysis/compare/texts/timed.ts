@@ -139,7 +139,7 @@ function deliveryLead(
   };
   const time = `a mean time of ${textOf(first, 'mean_ms')}`;
   if (rows.length === 1) {
-    return `On ${place}, ${rowName(first)} delivers ${percentText(deliveredOf(first))} in ${time}, with ${textOf(first, 'bytes_per_item')} per node and item.`;
+    return `On ${place}, ${rowName(first)} delivers ${percentText(deliveredOf(first))} in ${time}, with ${first.outcomes?.bytes_per_item?.isLowerBound ? 'at least ' : ''}${textOf(first, 'bytes_per_item')} per node and item.`;
   }
   const runs = Math.min(...leaders.map((row) => row.runs));
   const { contrast } = first;
@@ -159,17 +159,11 @@ function deliveryLead(
       `Detecting a difference of 5 % takes ${aboutRuns(runsForDifference!)} runs of each.`,
     );
   const short = leaders.filter((row) => deliveredOf(row) < 1);
-  const most = Math.max(...timed.map(deliveredOf));
-  const fullest = timed.find((row) => deliveredOf(row) === most)!;
   if (short.length > 0) {
     const shares = short.map(
       (row) => `${rowName(row)} delivered only ${percentText(deliveredOf(row))}`,
     );
     texts.push(`But ${listText(shares)}, and times leave out what never arrived.`);
-    if (!short.includes(fullest))
-      texts.push(
-        `Of those that delivered ${percentText(most)}, ${rowName(fullest)} has the lowest mean time: ${textOf(fullest, 'mean_ms')}.`,
-      );
   }
   // The bytes of an exchange end with its run, so they do not compete with those of a broadcast.
   const broadcasts = timed.filter(({ timedKind }) => timedKind?.isBroadcast);
@@ -178,9 +172,10 @@ function deliveryLead(
     const bytes = (row: ComparedRow) => outcomeMean(row, OUTCOME.bytes_per_item).mean!;
     const cheapest = rivals.reduce((best, row) => (bytes(row) < bytes(best) ? row : best));
     const share = deliveredOf(cheapest);
-    texts.push(
-      `In these runs, ${rowName(cheapest)} sends the fewest bytes${rivals.length < timed.length ? ' of the broadcast protocols' : ''}: ${textOf(cheapest, 'bytes_per_item')} per node and item${share < 1 ? `, with ${percentText(share)} delivered` : ''}.`,
-    );
+    if (!cheapest.outcomes?.bytes_per_item?.isLowerBound)
+      texts.push(
+        `In these runs, ${rowName(cheapest)} sends the fewest bytes${rivals.length < timed.length ? ' of the broadcast protocols' : ''}: ${textOf(cheapest, 'bytes_per_item')} per node and item${share < 1 ? `, with ${percentText(share)} delivered` : ''}.`,
+      );
   }
   return texts.join(' ');
 }

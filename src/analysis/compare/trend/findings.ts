@@ -1,12 +1,14 @@
 /** What a trend says: which combination is best, and what makes its points hard to compare. */
+
 import { leadersOf, levelOf } from '../contrast.ts';
 import type { Sample } from '../samples.ts';
-import { percentText } from '../texts/amounts.ts';
+import type { Objection } from '../support/claim.ts';
+import { findObjections } from '../support/support.ts';
+import { objectionSentences } from '../support/texts.ts';
 import { listText } from '../texts/names.ts';
 import { unknownReach } from '../texts/shares.ts';
 import { durationSentences } from './setting-sentences.ts';
 import {
-  deliveredIn,
   detectedIn,
   differs,
   estimateOf,
@@ -28,6 +30,44 @@ import {
 } from './variables.ts';
 import { capitalized, estimateText, FEW, failureOf, nameText, placeText } from './words.ts';
 
+/** The objections to the points of a trend, by each of their samples. */
+export type Objections = ReadonlyMap<Sample, Objection>;
+
+/** Protocols on the axis still compete, but a number there asks how the outcome changes. */
+function splitRoles({ variables }: Design, by: Variable | null) {
+  const compared = variables.filter(
+    (one) => one.role === 'compared' && !(one === by && by.isNumeric),
+  );
+  return { compared, ofPlaces: variables.filter((one) => !compared.includes(one)) };
+}
+
+/** Finds the points whose values cannot be compared with the others in their place, and says why. */
+export function disputePoints(
+  design: Design,
+  statistic: Statistic,
+  by: Variable | null,
+): { readonly objections: Objections; readonly sentences: string[] } {
+  const { compared, ofPlaces } = splitRoles(design, by);
+  const points = splitBy(design.placed, ofPlaces).flatMap((place) => {
+    const rivals = splitBy(place.placed, compared);
+    return findObjections(rivals.map(samplesIn), statistic).flatMap((objection, index) => {
+      const name = nameText({ ...place.levels, ...rivals[index].levels }, [
+        ...compared,
+        ...ofPlaces,
+      ]);
+      return objection === null ? [] : { name, objection, samples: samplesIn(rivals[index]) };
+    });
+  });
+  return {
+    objections: new Map(
+      points.flatMap(({ samples, objection }) =>
+        samples.map((sample) => [sample, objection] as const),
+      ),
+    ),
+    sentences: objectionSentences('No conclusion', points),
+  };
+}
+
 /**
  * States which combinations of the compared variables are best. They compete in each place, which is a combination of
  * `by` and all other variables. Empty if there is nothing short to say.
@@ -39,16 +79,16 @@ export function leadText(
   statistic: Statistic,
   by: Variable | null,
   tests: Set<TestName>,
+  objections: Objections,
 ): string {
-  const { variables, placed } = design;
-  // Protocols on the axis still compete, but a number there asks how the outcome changes.
-  const compared = variables.filter(
-    (one) => one.role === 'compared' && !(one === by && by.isNumeric),
-  );
-  const ofPlaces = variables.filter((one) => !compared.includes(one));
+  const { placed } = design;
+  const { compared, ofPlaces } = splitRoles(design, by);
+  const supported = { ...design, placed: placed.filter(({ sample }) => !objections.has(sample)) };
   const all = splitBy(placed, ofPlaces);
-  const places = all.flatMap((place) => contestIn(place, compared, statistic, tests) ?? []);
-  if (places.length === 0) return valuesText(design, statistic, by, null);
+  const places = all.flatMap(
+    (place) => contestIn(place, compared, statistic, tests, objections) ?? [],
+  );
+  if (places.length === 0) return valuesText(supported, statistic, by, null);
   const { lessIsBetter, label, unit } = statistic;
   const best = `the ${lessIsBetter ? 'lowest' : 'highest'} ${label}`;
   const [is, may] =
@@ -61,6 +101,7 @@ export function leadText(
       JSON.stringify([names.toSorted(), known === 1, known < count, needed]),
     ).values(),
   ].sort((a, b) => b.length - a.length);
+  const value = objections.size > 0 ? 'a comparable value' : 'a value';
   const texts = groups.slice(0, FEW).map((group) => {
     const [{ names, known, count, needed }] = group;
     const [some, total] = [group.length, all.length];
@@ -74,27 +115,21 @@ export function leadText(
             : group
                 .map(({ levels }) => placeText(levels, ofPlaces))
                 .join(ofPlaces.length > 1 ? '; and ' : ' and ');
-    if (known === 1) return `${capitalized(where)}, only ${names[0]} has a value.`;
+    if (known === 1) return `${capitalized(where)}, only ${names[0]} has ${value}.`;
     const who =
       needed > 0
         ? `${listText(names)} ${names.length > 1 ? 'each ' : ''}${is} in these runs, but a test needs at least ${needed} runs`
         : names.length === 1
           ? `${names[0]} ${is}`
           : `${listText(names)} may each ${may}: these runs show no significant difference`;
-    return `${capitalized(where)}, ${known < count ? 'among those that have a value, ' : ''}${who}.`;
+    return `${capitalized(where)}, ${known < count ? `among those that have ${value}, ` : ''}${who}.`;
   });
   const more = groups.slice(FEW).flat().length;
   if (more > 0) texts.push(`The table shows the other ${more}.`);
   if (groups.length === 1 && places[0].names.length === 1)
-    texts.push(valuesText(design, statistic, compared.includes(by!) ? null : by, places[0].leader));
-  const short = places.flatMap((place) => place.short ?? []);
-  if (short.length > 0) {
-    const { name, levels, own, most } = short.reduce((a, b) => (b.own < a.own ? b : a));
-    const [place, others] = [placeText(levels, ofPlaces), short.length - 1];
     texts.push(
-      `But ${name} delivered only ${percentText(own)}${place && ` ${place}`}, where another delivered ${percentText(most)}${others === 0 ? '' : `; the best delivered less than another in ${others} more ${others === 1 ? 'case' : 'cases'}`}.`,
+      valuesText(supported, statistic, compared.includes(by!) ? null : by, places[0].leader),
     );
-  }
   return texts.join(' ').trim();
 }
 
@@ -104,9 +139,11 @@ function contestIn(
   compared: readonly Variable[],
   statistic: Statistic,
   tests: Set<TestName>,
+  objections: Objections,
 ) {
   const all = splitBy(placed, compared);
   const ranked = all
+    .filter((candidate) => !objections.has(candidate.placed[0].sample))
     .map((one) => ({ ...one, ...estimateOf(samplesIn(one), statistic) }))
     .filter(({ value }) => value !== null)
     .sort((a, b) => (statistic.lessIsBetter ? 1 : -1) * (a.value! - b.value!));
@@ -119,15 +156,7 @@ function contestIn(
       ? differs(samplesIn(ranked[one]), samplesIn(ranked[other]), statistic, level, tests)
       : ranked[one].value !== ranked[other].value,
   );
-  const shares = ranked.map((one) => deliveredIn(samplesIn(one)));
-  const least = leaders.reduce((a, b) => (shares[b] < shares[a] ? b : a));
-  const [own, most] = [shares[least], Math.max(...shares)];
   return {
-    /** The leader that delivered least, if it may lead only because it left out the hardest deliveries. */
-    short:
-      statistic.lessIsBetter && own < most
-        ? { name: nameText(ranked[least].levels, compared), levels, own, most }
-        : null,
     ...{ levels, count: all.length, known: ranked.length, needed: isTested ? 0 : fewest },
     leader: ranked[0].levels,
     names: leaders.map((index) => nameText(ranked[index].levels, compared)),
@@ -146,7 +175,7 @@ function valuesText(
     Object.entries(only ?? {}).every(([name, level]) => (levels[name] ?? level) === level),
   );
   const lines = splitBy(own, others);
-  if (lines.length > FEW) return '';
+  if (lines.length === 0 || lines.length > FEW) return '';
   const named = others.filter(({ name }) => !(name in (only ?? {})));
   const ofPoints =
     by === null ? [] : [{ ...by, role: by.isNumeric ? 'condition' : by.role } as const];

@@ -1,6 +1,10 @@
 /** How a statistic changes with a fault, as a ratio to the same line without it. */
+
 import { sameRatioProbability } from '../../../base/statistics/index.ts';
 import { leadersOf, levelOf } from '../contrast.ts';
+import type { Objection } from '../support/claim.ts';
+import { findObjections } from '../support/support.ts';
+import { objectionSentences } from '../support/texts.ts';
 import { listText } from '../texts/names.ts';
 import { withInterval } from '../texts/numbers.ts';
 import { type Ratio, ratiosOf, type Statistic, statisticOf } from './statistic.ts';
@@ -25,18 +29,41 @@ export interface Degradation extends Ratio {
   readonly levels: Levels;
 }
 
+/** A ratio that the runs do not support. */
+export interface WithheldRatio extends Pick<Degradation, 'fault' | 'levels'> {
+  readonly objection: Objection;
+}
+
 /** Returns the ratios of each fault that varies, and a paragraph on which combination degrades least. */
 export function robustnessOf(
   design: Design,
   asked: Statistic,
   ofPanels: readonly Variable[],
-): { readonly degradations: Degradation[]; readonly text: string }[] {
+): {
+  readonly degradations: Degradation[];
+  readonly withheld: WithheldRatio[];
+  readonly text: string;
+}[] {
   // The residue without faults is often 0, to which there is no ratio.
   const statistic = asked.name === 'residue' ? statisticOf('reached') : asked;
   return design.variables.flatMap((fault) => {
-    const degradations = fault.fault === undefined ? [] : degradationsOf(design, statistic, fault);
-    if (degradations.length === 0 || statistic.lessIsBetter === null) return [];
-    return { degradations, text: describe(design, statistic, fault, degradations, ofPanels) };
+    if (fault.fault === undefined || statistic.lessIsBetter === null) return [];
+    const { degradations, withheld } = degradationsOf(design, statistic, fault);
+    const among = withheld.length > 0 ? ', among those that have a ratio' : '';
+    // The other objections are to single points, and the trend has stated them.
+    const unequal = withheld
+      .filter(({ objection }) => ['incomplete', 'idle'].includes(objection.reason))
+      .map(({ levels, objection }) => ({ name: nameText(levels, design.variables), objection }));
+    const sentences = [
+      ...(degradations.length > 0
+        ? [describe(design, statistic, fault, degradations, ofPanels, among)]
+        : []),
+      ...objectionSentences(
+        `With ${levelText(fault, endsOf(fault)[1])}, there is no ratio`,
+        unequal,
+      ),
+    ];
+    return { degradations, withheld, text: sentences.join(' ') };
   });
 }
 
@@ -44,22 +71,28 @@ function degradationsOf(
   { variables, placed }: Design,
   statistic: Statistic,
   fault: Variable,
-): Degradation[] {
+): { degradations: Degradation[]; withheld: WithheldRatio[] } {
+  const withheld: WithheldRatio[] = [];
   const others = variables.filter((one) => one !== fault);
   const pairs = splitBy(placed, others).flatMap(({ levels, placed: line }) => {
     const [control, faulty] = endsOf(fault).map((level) =>
       line.flatMap((one) => (one.levels[fault.name] === level ? one.sample : [])),
     );
-    return control.length === 0 || faulty.length === 0 ? [] : { levels, pair: [faulty, control] };
+    if (control.length === 0 || faulty.length === 0) return [];
+    const objection = findObjections([faulty, control], statistic).find(Boolean);
+    if (!objection) return { levels, pair: [faulty, control] };
+    withheld.push({ fault: fault.name, levels, objection });
+    return [];
   });
   const ratios = ratiosOf(
     pairs.map(({ pair }) => pair),
     statistic,
   );
-  return pairs.flatMap(({ levels }, index) => {
+  const degradations = pairs.flatMap(({ levels }, index) => {
     const ratio = ratios[index];
     return ratio === null ? [] : { fault: fault.name, statistic: statistic.name, levels, ...ratio };
   });
+  return { degradations, withheld };
 }
 
 function groupBy(some: readonly Degradation[], variables: readonly Variable[]): Degradation[][] {
@@ -73,6 +106,7 @@ function describe(
   fault: Variable,
   degradations: readonly Degradation[],
   ofPanels: readonly Variable[],
+  among: string,
 ): string {
   const compared = variables.filter(({ role }) => role === 'compared');
   const ofPlaces = variables.filter((one) => one.role !== 'compared' && one !== fault);
@@ -122,7 +156,7 @@ function describe(
     lowest === 0 || lowest === 'no' ? `without ${fault.fault}` : `with ${levelText(fault, lowest)}`;
   const faulty = levelText(fault, highest);
   const scope = degradations.some(({ means }) => means === null) ? ', in these runs' : '';
-  return `With ${faulty}${scope}, ${sentences.join('; ')}. A ratio is the ${label} with ${faulty}, divided by the ${label} ${control}.`;
+  return `With ${faulty}${scope}${among}, ${sentences.join('; ')}. A ratio is the ${label} with ${faulty}, divided by the ${label} ${control}.`;
 }
 
 /** Returns those that no other beats significantly. Ratios without a test are taken as they are. */

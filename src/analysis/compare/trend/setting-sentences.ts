@@ -17,7 +17,7 @@ const MOST_DESCRIBED = 6;
 
 /** Values that go without saying, such as a fault that is absent. */
 const UNSAID: Readonly<Record<string, unknown>> = {
-  ...{ loss: 0, sources: 1, clock_rate: 1, communities: 'louvain', redraw: 'graph', rules: 1 },
+  ...{ loss: 0, sources: 1, clock_rate: 1, communities: 'louvain', redraw: 'graph' },
   ...{ max_rounds: 10_000, jitter_ms: 0 },
 };
 
@@ -73,6 +73,7 @@ function fixedOf({ shared, placed }: Design): Variable[] {
   const isWithoutItems = placed.every(({ sample }) => sample.timedKind?.isWithoutItems);
   const hasFullViews = placed.some(({ sample }) => sample.timedKind?.views === 'full');
   return shared.filter(({ name, role, levels: [level] }) => {
+    if (name === 'rules') return false;
     if (isWithoutItems && name === 'item_bytes' && (level === METADATA_BYTES || !hasFullViews))
       return false;
     if (isTimed && (OF_WORKLOAD.test(name) || USUAL_IN_TIME[name] === level)) return false;

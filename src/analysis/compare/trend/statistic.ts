@@ -1,4 +1,5 @@
 /** What `--outcome` names: an outcome of runs, and how several runs are summarized in one number. */
+
 import { inputError, nearest, quoted, wordsOf } from '../../../base/errors/index.ts';
 import {
   FEWEST_FOR_INTERVAL,
@@ -28,6 +29,7 @@ import { hasEndingFault } from '../../results/faults.ts';
 import { differenceProbability, haveSameDraws, levelOf } from '../contrast.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
 import { outcomeIn, ownOutcomes, rateOver, reachesAll, roundsOf } from '../summarize.ts';
+import { isLowerBound } from '../support/cut-short.ts';
 import { unknownReach } from '../texts/shares.ts';
 
 /** An outcome with its summary over runs. */
@@ -61,6 +63,8 @@ export interface Estimate {
   readonly unfinished: number;
   /** Whether there are several runs, and all have the same value. */
   readonly isAlike: boolean;
+  /** Whether runs ended too early for the outcome to have its final value. */
+  readonly isLowerBound?: true;
   /** The mean share of pairs that runs in time delivered, if it is below 1 and the statistic is of another outcome. */
   readonly delivered?: number;
   /** Only of a time until a crash is noticed: the mean share of crashes that were detected, if it is below 1. */
@@ -127,6 +131,7 @@ function valueInTime(
   // The crashes that a run missed are the slowest, so the mean of the others would flatter it.
   if (isDetection(named) && run.detected! < 1) return Infinity;
   if (value === null && name === 'agreed_ms' && !hasEndingFault(sample)) return Number.NaN;
+  if (value === null && unit === 'hops' && run.mean_ms !== null) return Number.NaN;
   return value ?? never;
 }
 
@@ -197,7 +202,7 @@ const IN_TIME: ReadonlyMap<string, Source> = new Map([
     'converged',
     {
       ...IN_ROUNDS.get('converged')!,
-      definition: 'whether all items were delivered to all live nodes, or all live nodes agree',
+      definition: 'whether everything was delivered to all surviving nodes',
     },
   ],
 ]);
@@ -319,6 +324,8 @@ export function lackText(statistic: Statistic, kinds: Kinds): string {
   }
   const { exists } = TIMED_OUTCOMES[outcome as 'detected'] ?? {};
   if (kinds.some(({ timedKind }) => timedKind && exists?.(timedKind))) {
+    if (statistic.unit === 'hops')
+      return 'hops are undefined in these runs, since nodes got items from relays that lacked them';
     return isOfCrashes(statistic)
       ? 'no node crashes in these runs: add a crash, such as --crash 1@10s'
       : 'no fault ends in these runs: add one, such as --partition 0.5@10s-40s, or a longer --duration';
@@ -362,7 +369,13 @@ export function estimateOf(
     return { value: null, interval: null, ...counts, isAlike: false };
   const isAlike = runs > 1 && values.every((one) => one === values[0]);
   const delivered = statistic.outcome === 'delivered' ? 1 : deliveredIn(samples);
-  const known = { value, ...counts, isAlike, ...(delivered < 1 && { delivered }) };
+  const known = {
+    value,
+    ...counts,
+    isAlike,
+    ...(delivered < 1 && { delivered }),
+    ...(isLowerBound(samples, statistic) && { isLowerBound: true as const }),
+  };
   if (kind === 'rate') {
     const all = samples.flatMap((sample) => sample.runs);
     const { rate, low, high, events, exposure } = rateOver(

@@ -57,7 +57,10 @@ export function trendTable(trend: Trend, isNarrow = false): TextTable {
   const { statistic, by, ofPanels, ofLines, degradations } = trend;
   const isWide = by !== null && !isNarrow && by.levels.length <= MOST_COLUMNS;
   const variables = [...ofPanels, ...ofLines, ...(by === null || isWide ? [] : [by])];
-  const cell = (point?: TrendPoint) => (point === undefined ? '-' : estimateText(point, statistic));
+  const cell = (point?: TrendPoint) =>
+    point === undefined
+      ? '-'
+      : `${estimateText(point, statistic)}${point.objection?.reason === 'missed-fault' ? ', fault not met' : ''}`;
   const hasRatios = ratioOf(trend, isNarrow) !== null;
   const rows = trend.panels.flatMap((panel) =>
     ranked(panel.lines, trend).flatMap(({ name, levels: own, points, versus }) => {
@@ -114,7 +117,7 @@ export function ranked<Line extends { readonly points: readonly TrendPoint[] }>(
   { by, statistic }: Trend,
 ): readonly Line[] {
   const sign = statistic.lessIsBetter === false ? -1 : 1;
-  const rank = ({ points: [{ value }] }: Line) =>
-    value === null ? Number.MAX_VALUE : sign * value;
+  const rank = ({ points: [{ value, objection }] }: Line) =>
+    value === null || objection ? Number.MAX_VALUE : sign * value;
   return by === null ? lines.toSorted((a, b) => rank(a) - rank(b)) : lines;
 }

@@ -1,11 +1,13 @@
 /** One outcome against one variable: the data of the figure and the table that answer a study's question. */
+
 import { inputError, nearest, quoted } from '../../../base/errors/index.ts';
 import { combinationOf } from '../combination.ts';
 import { mainOutcomes } from '../main-outcomes.ts';
 import type { Sample } from '../samples.ts';
+import type { Objection } from '../support/claim.ts';
 import { listText } from '../texts/names.ts';
-import { leadText, trendCaveats } from './findings.ts';
-import { type Degradation, robustnessOf } from './robustness.ts';
+import { disputePoints, leadText, type Objections, trendCaveats } from './findings.ts';
+import { type Degradation, robustnessOf, type WithheldRatio } from './robustness.ts';
 import { settingSentences } from './setting-sentences.ts';
 import {
   checkOutcome,
@@ -61,6 +63,10 @@ export interface Trend {
   /** The name of the line that ratios `versus` are relative to; absent: there are none. */
   readonly baseline?: string;
   readonly degradations: readonly Degradation[];
+  /** The ratios that `degradations` lacks because of an objection; absent: none. */
+  readonly withheldRatios?: readonly WithheldRatio[];
+  /** Sentences on the objections to points. `findings` begins with them, and a figure needs them too; absent: none. */
+  readonly disputes?: readonly string[];
   /** What the runs say, in paragraphs. */
   readonly findings: readonly string[];
   /** The tests by which the findings name the best combinations. */
@@ -96,6 +102,8 @@ export interface TrendPoint extends Estimate {
   readonly at: Level | null;
   /** Number of graphs whose runs it summarizes. */
   readonly graphs: number;
+  /** Why no finding and no ratio rests on it; absent: its runs support them. */
+  readonly objection?: Objection;
 }
 
 /** A panel with more lines is hard to read, and so is a figure with more panels. */
@@ -122,6 +130,8 @@ export function trendOf(
     if (by === null || !(isLegible || by.role === 'fault')) return null;
   }
   const statistic = statisticFor(samples, question.outcome);
+  const { objections, sentences: disputes } = disputePoints(design, statistic, by);
+  const isSupported = ({ placed }: Split) => !objections.has(placed[0].sample);
   const isBase = (line: Split) =>
     samplesIn(line).some((one) => combinationOf(one) === combinationOf(baseline));
   const base = by === null ? splitBy(design.placed, ofLines).find(isBase) : undefined;
@@ -135,7 +145,10 @@ export function trendOf(
       name: nameOf(line),
     }));
     const control = lines.find(({ name }) => name === baseName);
-    const others = control === undefined ? [] : lines.filter((line) => line !== control);
+    const others =
+      control && isSupported(control)
+        ? lines.filter((line) => line !== control && isSupported(line))
+        : [];
     const ratios = ratiosOf(
       others.map((line) => [samplesIn(line), samplesIn(control!)]),
       statistic,
@@ -144,21 +157,24 @@ export function trendOf(
       ...{ title: levelsText(levels, ofPanels), levels },
       lines: lines.map((line) => {
         const versus = ratios[others.indexOf(line)];
-        const points = pointsOf(line.placed, by, statistic);
+        const points = pointsOf(line.placed, by, statistic, objections);
         return { name: line.name, levels: line.levels, points, ...(versus && { versus }) };
       }),
     };
   });
   const isVersus = panels.some(({ lines }) => lines.some(({ versus }) => versus));
   const tests = new Set<TestName>();
-  const lead = leadText(design, statistic, by, tests);
+  const lead = leadText(design, statistic, by, tests, objections);
   const robustness = robustnessOf(design, statistic, ofPanels);
+  const withheldRatios = robustness.flatMap(({ withheld }) => withheld);
   return {
     isAsked: isAsked(question),
     ...{ statistic, by, ofPanels, ofLines, panels },
     ...(isVersus && { baseline: baseName }),
     degradations: robustness.flatMap(({ degradations }) => degradations),
-    findings: [lead, ...robustness.map(({ text }) => text)].filter(Boolean),
+    ...(withheldRatios.length > 0 && { withheldRatios }),
+    ...(disputes.length > 0 && { disputes }),
+    findings: [...disputes, lead, ...robustness.map(({ text }) => text)].filter(Boolean),
     tests: [...tests],
     setting: settingSentences(design),
     problems: [...notes, ...trendCaveats(design, statistic, by)],
@@ -345,11 +361,13 @@ function pointsOf(
   placed: readonly Placed[],
   by: Variable | null,
   statistic: Statistic,
+  objections: Objections,
 ): TrendPoint[] {
   return splitBy(placed, by === null ? [] : [by]).flatMap((point) => {
     const estimate = { ...estimateOf(samplesIn(point), statistic), graphs: point.placed.length };
     const levels =
       by === null ? [null] : by.name in point.levels ? [point.levels[by.name]] : by.levels;
-    return levels.map((at) => ({ at, ...estimate }));
+    const objection = objections.get(point.placed[0].sample);
+    return levels.map((at) => ({ at, ...estimate, ...(objection && { objection }) }));
   });
 }

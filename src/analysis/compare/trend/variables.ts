@@ -151,7 +151,8 @@ function settingsInTime(samples: readonly Sample[]): Record<string, Level>[] {
   const has = (name: string) => samples.some(({ settings }) => name in settings);
   const [hasTexts, hasUpload, hasPreset] = ['latency', 'upload_mbit', 'preset'].map(has);
   const hasLive = samples.some(({ timedKind }) => timedKind?.isLive);
-  return samples.map(({ algorithm, settings, timedKind }) => {
+  const latest = Math.max(...new Set(samples.map(({ settings }) => Number(settings.rules))));
+  return samples.map(({ algorithm, settings, timedKind, correctedIn = Infinity }) => {
     const { latency, latency_ms, live: _, measurement: __, ...others } = settings;
     return {
       ...{ protocol: settings.protocol, algorithm },
@@ -161,6 +162,8 @@ function settingsInTime(samples: readonly Sample[]): Record<string, Level>[] {
         : { latency_ms }),
       ...(hasUpload && { upload_mbit: 'unlimited' }),
       ...others,
+      // Runs are also those of each later revision that corrected nothing of theirs.
+      ...(latest > 1 && { rules: Math.min(latest, correctedIn - 1) }),
       ...(hasLive && { measurement: timedKind?.isLive ? measurementOf({ settings }) : 'none' }),
     };
   });
@@ -254,14 +257,22 @@ function followingOf(
   const leading = varying.filter((one) => isFree(one) && !isOfNetwork(one));
   const following: Variable[] = [];
   const isDuration = ({ name }: Variable) => name === 'max_duration_ms';
-  // The default duration follows from most other settings, also from those after it. So does the warm-up of membership.
+  const hasFaults = cells.some((levels) =>
+    Object.keys(levels).some((name) => /_(at|from)_ms$/.test(name)),
+  );
+  // The default duration follows from most other settings, also from those after it. So do the warm-up of
+  // membership, and the items that span a fault.
   const turnOf = (one: Variable) =>
-    isDuration(one) ? 2 : +(hasViews && one.name === 'warm_up_ms');
+    isDuration(one)
+      ? 2
+      : +((hasViews && one.name === 'warm_up_ms') || (hasFaults && one.name === 'items'));
   for (const one of varying.toSorted((a, b) => turnOf(a) - turnOf(b))) {
     if (isFree(one) || isOfNetwork(one) || /^(seed|folder|execution)$/.test(one.name)) continue;
-    // The limit of exchanges counts from the latest fault, and few nodes have fewer peers.
+    // Durations and items reach beyond the latest fault, and few nodes have fewer peers.
     const given = varying.filter(({ role }) =>
-      isDuration(one) ? role === 'fault' : role === 'graph' && one.name === 'peers',
+      isDuration(one) || (hasFaults && one.name === 'items')
+        ? role === 'fault'
+        : role === 'graph' && one.name === 'peers',
     );
     const groups = Map.groupBy(
       cells.filter((levels) => one.name in levels),

@@ -79,9 +79,11 @@ export function withNames(samples: readonly Sample[]): Sample[] {
   const { given, compared } = rolesInTime(design);
   const naming = compared.filter(({ name }) => name !== 'protocol');
   const workload = given.filter((one) => !isOfNetwork(one));
+  const sharedRules = design.shared.find(({ name }) => name === 'rules')?.levels[0];
   return design.placed.map(({ sample, levels }) => {
     const apart = levelsText(levels, naming);
     const fields = { ...sample.conditions.fields };
+    if ('rules' in fields) fields.rules = String(levels.rules ?? sharedRules);
     for (const one of workload) fields[one.label] = levelCell(levels[one.name], one);
     return {
       ...{ ...sample, conditions: { ...sample.conditions, fields } },
@@ -112,7 +114,8 @@ function writtenUnit({ outcome, unit, lessIsBetter }: Statistic): string {
 
 /** Returns "5.40 (5.20 to 5.61)", "7.00 (all 20 runs)", "3 of 20 runs unfinished" or "412 ms (405 to 419), 97 % delivered". */
 export function estimateText(estimate: Estimate, statistic: Statistic): string {
-  const { value, interval, runs, unfinished, isAlike, delivered, detected } = estimate;
+  const { value, runs, unfinished, isAlike, delivered, detected, isLowerBound } = estimate;
+  const interval = isLowerBound ? null : estimate.interval;
   const { decimals } = statistic;
   const unit = writtenUnit(statistic);
   const missed = detected === undefined ? '' : `, ${percentText(detected)} detected`;
@@ -129,5 +132,5 @@ export function estimateText(estimate: Estimate, statistic: Statistic): string {
             one.toFixed(Math.abs(value) < 1000 ? decimals : 0),
           );
   const alike = isAlike && interval === null ? ` (all ${runs} runs)` : '';
-  return `${text}${alike}${missed}${delivered === undefined ? '' : `, ${percentText(delivered)} delivered`}`;
+  return `${isLowerBound ? '≥' : ''}${text}${alike}${missed}${delivered === undefined ? '' : `, ${percentText(delivered)} delivered`}`;
 }

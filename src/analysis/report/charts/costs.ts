@@ -20,7 +20,7 @@ import {
   spotOf,
   stylesOf,
 } from './lines.ts';
-import { pointLabels, shareSentence, shareText } from './point-labels.ts';
+import { caveatText, pointLabels, shareSentence } from './point-labels.ts';
 import { isOftenLacking } from './trend.ts';
 
 /** Returns the figure of a choice, with a caption that can stand alone. */
@@ -38,7 +38,7 @@ export function choiceFigure(choice: Choice): Figure {
   const sentences = [
     cases.length > 1 && `Panels: ${ofCases.map(({ label }) => label).join(' and ')}.`,
     'Each dot is a combination; bars are 95 % confidence intervals.',
-    'Frontier: the combinations that no other beats in both estimates.',
+    `Frontier: the ${all.some(({ objection, cost }) => objection ?? cost.isLowerBound) ? 'comparable ' : ''}combinations that no other beats in both estimates.`,
     drawn && `Dashed: the limit of ${drawn}.`,
     others && `${drawn ? 'Also required' : 'Required'}, but not drawn: ${others}.`,
     all.some(({ isChosen }) => isChosen) &&
@@ -151,7 +151,7 @@ function drawChoice(canvas: Canvas, choice: Choice, x: Axis, y: Axis): SVGSVGEle
         ...pointLabels(
           known.map((one) => ({
             ...{ x: toX(placeOf(one.cost)), y: toY(placeOf(one.outcome)) },
-            text: shareText(markedOf(one)),
+            text: caveatText({ ...markedOf(one), objection: one.objection }),
           })),
           frame,
           palette,

@@ -1,5 +1,7 @@
 /** Texts beside points, each where it covers the least. All positions are pixels. */
+
 import { link, type Markish } from '@observablehq/plot';
+import type { Objection } from '../../compare/support/claim.ts';
 import { percentText } from '../../compare/texts/amounts.ts';
 import type { Estimate } from '../../compare/trend/statistic.ts';
 import { textWidth } from './canvas.ts';
@@ -109,8 +111,18 @@ export function pointLabels(
   };
 }
 
+/** Returns what must stand beside a point for it to be read right; empty if nothing. */
+export function caveatText(point: Estimate & { readonly objection?: Objection }): string {
+  const caveats = [
+    shareText(point),
+    point.isLowerBound && 'lower bound',
+    point.objection?.reason === 'missed-fault' && 'fault not met',
+  ];
+  return caveats.filter(Boolean).join(', ');
+}
+
 /** Returns the text of a point that did not deliver everything, or is a time without all crashes; else an empty one. */
-export function shareText({ delivered, detected }: Estimate): string {
+function shareText({ delivered, detected }: Estimate): string {
   if (detected !== undefined) return `${percentText(detected)} detected`;
   return delivered === undefined ? '' : percentText(delivered);
 }

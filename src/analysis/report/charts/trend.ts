@@ -19,7 +19,7 @@ import {
   stylesOf,
   type ToPixels,
 } from './lines.ts';
-import { pointLabels, shareSentence, shareText } from './point-labels.ts';
+import { caveatText, pointLabels, shareSentence } from './point-labels.ts';
 
 /** Checks whether an outcome is one of membership that runs often lack: they had no crash, missed it, or did not agree. */
 export function isOftenLacking(statistic: Statistic): boolean {
@@ -67,7 +67,12 @@ export function trendFigure(trend: Trend): Figure | null {
     name: fileName(by === null ? statistic.name : `${statistic.name} by ${by.name}`),
     title: visibleLine(trendTitle(trend)),
     caption: visibleLine(
-      [...legend.filter(Boolean), ...trendCaption(trend), ...trend.problems].join(' '),
+      [
+        ...legend.filter(Boolean),
+        ...trendCaption(trend),
+        ...(trend.disputes ?? []),
+        ...trend.problems,
+      ].join(' '),
     ),
     draw: (canvas) => (isLine ? drawLines : drawDots)(canvas, { ...trend, panels }, axis),
   };
@@ -98,7 +103,7 @@ function drawLines(canvas: Canvas, trend: Trend, axis: Axis): SVGSVGElement {
           spots.map((spot, at) => ({
             ...spot,
             next: spots[at + 1],
-            text: shareText(lines[line].points[at]),
+            text: caveatText(lines[line].points[at]),
           })),
         );
         return [...lineMarks(placed, palette), ...pointLabels(shares, frame, palette).marks];
@@ -150,7 +155,7 @@ function drawDots(canvas: Canvas, given: Trend, axis: Axis): SVGSVGElement {
           const { y, low, high, isBound } = spotOf(null, point);
           const across = [toX(low), toX(high)] as const;
           const spot = { x: toX(y), y: yOf(point, line), low: across[0], high: across[1] };
-          return { ...spot, isBound, across, text: shareText(point) };
+          return { ...spot, isBound, across, text: caveatText(point) };
         }),
       }));
       const gaps = lines.flatMap(({ points }, line) =>

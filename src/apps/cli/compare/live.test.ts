@@ -121,7 +121,8 @@ test('late runs are shown apart, and enter no ranking or curve', () =>
       `${folder}/r.html`,
     );
     const [answer, tables] = stdout.split('flood: 5 runs');
-    assert.not.match(answer, /plumtree|are finished/);
+    assert.match(answer, /^No conclusion for plumtree: hosts were too busy to keep time/);
+    assert.not.match(answer, /\n.*plumtree|are finished/);
     assert.match(
       tables,
       /plumtree: 6 late runs\n\noutcome +measured \(late\) +predicted +difference/,

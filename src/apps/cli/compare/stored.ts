@@ -9,9 +9,12 @@ import {
   type StoredSimulation,
 } from '../../../analysis/results/index.ts';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
-import { RULES } from '../../../base/runtime/index.ts';
 import { createKnowledge } from '../../../model/strategies/index.ts';
-import { endsCutOff, rulesOf, type SimulationPlan } from '../../../simulation/plan/index.ts';
+import {
+  endsCutOff,
+  refuseOtherRules,
+  type SimulationPlan,
+} from '../../../simulation/plan/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 import { openNamedCode } from '../flags/named-code.ts';
@@ -105,10 +108,7 @@ async function liveRuns(
   if (rows.length === 0) return [];
   let plan: SimulationPlan | null = null;
   try {
-    if (rulesOf(manifest) !== RULES)
-      throw inputError(
-        `${folder} has the rules of gossip ${manifest.versions.gossip}: use that version`,
-      );
+    refuseOtherRules(manifest, folder);
     ({ plan } = await rebuildSimulation(storage, folder, manifest, options));
   } catch (error) {
     if (!(error instanceof GossipError && error.code === 'input')) throw error;

@@ -7,6 +7,7 @@ import {
   type StoredSimulation,
 } from '../../../analysis/results/index.ts';
 import { inputError, shellPath } from '../../../base/errors/index.ts';
+import { describeOutdated } from '../../../simulation/plan/index.ts';
 import { openStorage } from '../../../simulation/storage/index.ts';
 import { listFlag } from '../flags/flags.ts';
 import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
@@ -156,6 +157,8 @@ export async function* chosenSimulations(
     found.simulation.add(one.name).add(one.folder);
     found.algorithm.add(one.algorithm);
     for (const name of one.graphs) found.graph.add(name);
+    const outdated = one.manifest && describeOutdated(one.manifest);
+    if (outdated) notice(outdated);
     yield one;
   }
   if (found.algorithm.size === 0) {

@@ -1,8 +1,9 @@
 /** Lists of values become simulations, in the same way for flags and for studies. */
 
-import { inputError } from '../../../base/errors/index.ts';
+import { flagOf, inputError } from '../../../base/errors/index.ts';
 import { createSha256 } from '../../../base/runtime/sha256.ts';
 import { AMOUNTS, faultSpec } from '../../../model/faults/fault-spec.ts';
+import type { SimulationSpec } from '../../../model/settings.ts';
 import {
   appliesIn,
   describeFields,
@@ -110,6 +111,10 @@ export async function planCombinations({
       for (const warning of planning.warnings) warnings.add(warning);
       for (const one of planning.planned) {
         if (planned.has(one.plan.folder)) doubles.push(one);
+        const isUnset = (field: keyof SimulationSpec) =>
+          !(field in combination || field in group.fields) &&
+          specs.every((spec) => spec[field] === undefined);
+        if (shares.length > 1) for (const text of describeShared(one, isUnset)) warnings.add(text);
         const plan = withoutRepeated(
           withoutOrderNotice(one.plan),
           words.length > 0 ? said : new Set(),
@@ -120,6 +125,27 @@ export async function planCombinations({
   }
   if (doubles.length > 0) problems.push(doubleProblem(doubles[0], lists));
   return { planned: [...planned.values()], warnings: [...warnings], problems };
+}
+
+/** Names the settings in which a simulation differs from the one that its protocol would run alone. */
+function describeShared(
+  { plan: { spec, protocol, timedKind }, shared }: PlannedSimulation,
+  isUnset: (field: keyof SimulationSpec) => boolean,
+): string[] {
+  const ofExchanges = timedKind?.isBroadcast === false && {
+    ...(isUnset('latency') && isUnset('regions') && !spec.live && { latency: spec.latency }),
+    ...(isUnset('start') &&
+      spec.nodes === undefined &&
+      spec.start && { start: spec.start, redraw: spec.redraw }),
+  };
+  const flags = Object.entries({ ...ofExchanges, ...shared }).map(
+    ([field, value]) => `${flagOf(field)} ${value}`,
+  );
+  return flags.length === 0
+    ? []
+    : [
+        `${protocol.name} runs with ${flags.join(' ')}, to do the same work as the other listed protocols`,
+      ];
 }
 
 /** Returns every combination of the values of some fields. The last field varies fastest. */

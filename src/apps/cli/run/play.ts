@@ -6,6 +6,7 @@ import { refuseTooLarge } from '../../../simulation/estimate/views.ts';
 import { countRuns, createMeasurer, runSimulations } from '../../../simulation/index.ts';
 import { gexfBytes } from '../../../simulation/pictures/limits.ts';
 import {
+  describeOutdated,
   historyOf,
   type Manifest,
   type SimulationPlan,
@@ -100,7 +101,7 @@ export async function playAsked(
     const processes = processesOf(plans, notice);
     if (processes !== null) refuseOnProcesses(plans, processes);
     const storage = await openStorageToWrite(results, process.env, { notice, signal });
-    if (flags.resume) plans = await resumePlans(asked, storage);
+    if (flags.resume) plans = await resumePlans(asked, storage, notice);
     const countdown = await openCountdown(plans, storage);
     if (countdown.sentence !== null) notice(countdown.sentence);
     const onProgress = (share: number) => move(share, countdown.left(share));
@@ -135,6 +136,8 @@ export async function playAsked(
       },
     });
     end();
+    for (const text of simulations.flatMap(({ manifest }) => describeOutdated(manifest) ?? []))
+      notice(text);
     if (found > 0)
       console.error(
         `gossip: skipped ${found} of ${countRuns(plans)} runs, which were already finished`,

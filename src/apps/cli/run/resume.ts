@@ -1,4 +1,5 @@
 import { inputError } from '../../../base/errors/index.ts';
+import { findEarlierPlan } from '../../../simulation/plan/earlier-plan.ts';
 import {
   isDrawnMeasurement,
   type Manifest,
@@ -18,6 +19,8 @@ export type Asked = Pick<PlannedSimulation, 'plan' | 'drawn'> & Partial<PlannedS
 interface Start {
   readonly seed: number;
   readonly measurement?: string;
+  /** Its plan, if an earlier version started it with other rules or defaults. */
+  readonly earlier?: SimulationPlan;
 }
 
 /** Checks whether a simulation is live, and its Simulation names no measurement. */
@@ -28,15 +31,19 @@ export function isNewMeasurement({ plan, simulation }: Asked): boolean {
 /**
  * Returns the simulations with the seed that they were started with. The seed comes from stored manifests with the same
  * name, spec and graphs. One command draws one seed, so simulations that were not started yet use the seed of the
- * others. Live ones continue the latest measurement.
+ * others. Live ones continue the latest measurement. What an earlier version started continues as it was recorded.
  *
  * @throws GossipError `input` if none was started, or if there are several seeds
  */
 export async function resumePlans(
   asked: readonly Asked[],
   storage: Storage,
+  notice: (text: string) => void,
 ): Promise<SimulationPlan[]> {
-  const stored = await Promise.all(asked.map((simulation) => startsOf(simulation, storage)));
+  const hasMembership = asked.some(({ plan }) => plan.timedKind?.views);
+  const stored = await Promise.all(
+    asked.map((simulation) => startsOf(simulation, storage, hasMembership)),
+  );
   // Simulations begin in order, so a measurement without the first one is that of another command.
   const latest = stored[asked.findIndex(isNewMeasurement)]?.starts
     .map(({ measurement }) => measurement)
@@ -61,7 +68,28 @@ export async function resumePlans(
       `--resume: ${names} in ${storage.describe()} started with different seeds (${all.join(', ')}); choose one with --seed`,
     );
   }
-  return asked.map((one) => planWith(one, { seed: common, measurement: latest }));
+  return asked.map((simulation, index) => {
+    const plan = planWith(simulation, { seed: common, measurement: latest });
+    const { earlier } =
+      stored[index].starts.find(
+        ({ seed, measurement = latest }) => seed === plan.seed && measurement === latest,
+      ) ?? {};
+    if (earlier !== undefined) notice(describeEarlier(earlier, plan));
+    return earlier ?? plan;
+  });
+}
+
+function describeEarlier(earlier: SimulationPlan, current: SimulationPlan): string {
+  const differences = [
+    earlier.rules !== current.rules && `rules ${earlier.rules}`,
+    ...(['items', 'duration'] as const).map(
+      (field) => earlier.spec[field] !== current.spec[field] && `${field} ${earlier.spec[field]}`,
+    ),
+    (['algorithm', 'protocol'] as const).some(
+      (code) => current[code].imports && !earlier[code].imports,
+    ) && 'no record of the files that its code imports, so a change in them goes unnoticed',
+  ];
+  return `--resume: ${earlier.folder} continues as it was started, with ${differences.filter(Boolean).join(' and ')}. Without --resume, this command starts a new simulation`;
 }
 
 /** Returns a plan with these values in place of those that it has drawn. */
@@ -74,8 +102,15 @@ function planWith(asked: Asked, { seed, measurement }: Partial<Start>): Simulati
 async function startsOf(
   asked: Asked,
   storage: Storage,
+  hasMembership: boolean,
 ): Promise<{ starts: Start[]; others: number }> {
   const { name } = asked.plan;
+  const given = asked.simulation?.spec ?? asked.plan.spec;
+  const defaulted = {
+    items: given.items === asked.shared?.items,
+    duration: given.duration === undefined,
+    hasMembership,
+  };
   const starts: Start[] = [];
   let others = 0;
   for await (const folder of storage.folders(`${name}-`)) {
@@ -87,10 +122,14 @@ async function startsOf(
     const { measurement = '' } = manifest?.spec ?? {};
     const isDrawn = isNewMeasurement(asked) && isDrawnMeasurement(measurement);
     const start = manifest && { seed: manifest.seed, ...(isDrawn && { measurement }) };
-    if (start !== null && planWith(asked, start).folder === folder) starts.push(start);
+    const plan = start && planWith(asked, start);
+    const recorded = plan && findEarlierPlan(plan, manifest, defaulted);
+    if (plan?.folder === folder) starts.push(start!);
+    else if (recorded?.folder === folder) starts.push({ ...start!, earlier: recorded });
     else others++;
   }
-  return { starts, others };
+  const current = starts.filter(({ earlier }) => earlier === undefined);
+  return { starts: current.length > 0 ? current : starts, others };
 }
 
 /** Returns the manifest of a folder; null if this version cannot read it. */

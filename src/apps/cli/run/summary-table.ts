@@ -1,6 +1,7 @@
 import { PLAIN_TEXTS } from '../../../analysis/compare/combination.ts';
 import type { OutcomeColumn, SummaryRow } from '../../../analysis/compare/index.ts';
 import { stoppedOf } from '../../../analysis/compare/summarize.ts';
+import { objectionSentences } from '../../../analysis/compare/support/texts.ts';
 import { cutOffCells } from '../../../analysis/compare/texts/ends.ts';
 import { withInterval } from '../../../analysis/compare/texts/numbers.ts';
 import { outcomeColumns } from '../../../analysis/compare/texts/outcome-columns.ts';
@@ -77,7 +78,15 @@ export function summaryTable(
     ...captionOf(rows, baseline, explains),
   ];
   const tables = [table, ...(isSeveral && !isBeside ? measureTables(measured, width) : [])];
-  return [...tables, caption.map((line) => wrap(line, width)).join('\n')].join('\n\n');
+  const disputed = rows.map(({ simulation, objection }) => ({
+    name: rows.length > 1 ? simulation : '',
+    objection,
+  }));
+  const lines = (texts: readonly string[]) => texts.map((line) => wrap(line, width)).join('\n');
+  const warnings = objectionSentences('Warning', disputed);
+  return [...(warnings.length > 0 ? [lines(warnings)] : []), ...tables, lines(caption)].join(
+    '\n\n',
+  );
 }
 
 /** Returns the wide table if it fits, or else the narrowest one. */

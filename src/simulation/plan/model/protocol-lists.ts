@@ -23,7 +23,7 @@ type Lists = Readonly<Record<string, readonly unknown[]>>;
 export interface ProtocolShare {
   readonly lists: Lists;
   readonly groups: readonly Overrides[];
-  /** The defaults that all protocols share, so that they do the same work; absent if none has its own. */
+  /** The default number and size of items that all protocols share, so that they do the same work; absent if none has its own. */
   readonly defaults?: TimedDefaults;
   /** Returns the spec of a Simulation to which these fields are then applied. */
   specFor(spec: SimulationSpec, overriding: Fields): SimulationSpec;

@@ -132,7 +132,11 @@ test('faults in time are microseconds, and a rate is per second', async () => {
   const byRate = await setupOf({ protocol: 'flood', faults: { crash: { rate: 0.1 } } });
   const withinSecond = 1 - Math.exp(-1e6 / byRate.faults.outages[0].first.mean);
   assert.ok(Math.abs(withinSecond - 0.1) < 1e-12);
-  const late = await plan({ protocol: 'flood', faults: { crash: { count: 1, at: '70s' } } });
+  const late = await plan({
+    protocol: 'flood',
+    items: 20,
+    faults: { crash: { count: 1, at: '70s' } },
+  });
   assert.match(late.warnings.join(), 'faults.crash.at is 70s, but runs end at 70s');
 });
 

@@ -1,4 +1,5 @@
 /** Whether a simulation is played in rounds or in time, which settings it may then have, and their defaults in time. */
+
 import { flagOf, inputError } from '../../../base/errors/index.ts';
 import { amountOf, amountText, durationText, microseconds } from '../../../base/schema/units.ts';
 import { ONLY_IN_TIME } from '../../../model/faults/fault-spec.ts';
@@ -26,12 +27,14 @@ import {
 } from '../../../model/time/settings.ts';
 import { isReservedColumn } from '../../record/describe-runs.ts';
 import type { TimedKind } from '../../record/timed-outcomes.ts';
+import { hasUplinks } from '../rules.ts';
 import { originOf } from './behavior-of.ts';
 import { faultTimes } from './faults-of.ts';
 import { defaultsOf, latestFault, specError, workloadOf } from './workload-of.ts';
 
 /** The latency of a broadcast protocol that is given none, unless it is played live. */
 export const DEFAULT_LATENCY = '50ms';
+const DEFAULT_ITEM_SIZE = '200B';
 /** By default, exchanges go on for at most this many periods after the latest fault. */
 const MOST_PERIODS = 1000;
 /** In bytes. It leaves room for what a protocol adds to an item. */
@@ -73,7 +76,7 @@ export function withTime(
   refuseOtherUnit(spec, mode);
   if (mode === 'rounds') return spec;
   const own = mode === 'broadcasts' ? ofBroadcasts(spec, loaded, algorithm) : ofExchanges(spec);
-  const timed = { ...spec, itemSize: spec.itemSize ?? '200B', ...own };
+  const timed = { ...spec, itemSize: spec.itemSize ?? DEFAULT_ITEM_SIZE, ...own };
   if (spec.live && amountOf(timed.itemSize!, 'size')! > LARGEST_LIVE_ITEM) {
     const most = amountText(LARGEST_LIVE_ITEM, 'size');
     throw specError(
@@ -85,21 +88,28 @@ export function withTime(
 }
 
 /**
- * Returns a spec that says what these defaults imply for the work of its protocol, so that a cluster plans the same.
+ * Returns the settings that a spec needs to do the same work as the other protocols of its list: only those that it would
+ * not have alone. They go into the spec, so that a cluster plans the same.
  *
  * @throws GossipError `input` as withTime
  */
-export function withSharedWork(
+export function findSharedWork(
   spec: SimulationSpec,
   loaded: LoadedProtocol,
-  defaults: TimedDefaults,
-): SimulationSpec {
+  { items, itemBytes }: TimedDefaults,
+): Partial<SimulationSpec> {
   if (!isTimedProtocol(loaded.protocol)) {
-    return { ...spec, itemSize: spec.itemSize ?? amountText(defaults.itemBytes!, 'size') };
+    const itemSize = amountText(itemBytes!, 'size');
+    return spec.itemSize !== undefined || itemSize === DEFAULT_ITEM_SIZE ? {} : { itemSize };
   }
   refuseOtherUnit(spec, 'broadcasts');
-  const { items, itemSize, duration } = workloadOf(spec, loaded, defaults);
-  return { ...spec, items, itemSize, duration };
+  const defaults = defaultsOf(loaded, spec);
+  const alone = workloadOf(spec, loaded, defaults);
+  const listed = workloadOf(spec, loaded, { ...defaults, items, itemBytes });
+  return {
+    ...(listed.items !== alone.items && { items: listed.items }),
+    ...(listed.itemSize !== alone.itemSize && { itemSize: listed.itemSize }),
+  };
 }
 
 function withoutMeaning(field: string, setting: Setting, mode: Mode, protocol: string): string {
@@ -269,6 +279,12 @@ export function kindOf(spec: SimulationSpec, { protocol, file }: LoadedProtocol)
     ...(membership && { views: membership.views }),
     ...(spec.items === 0 && { isWithoutItems: true }),
     ...(spec.live && { isLive: true }),
-    ...{ kinds, counters },
+    // Counters that had these names before the outcomes existed keep their columns.
+    ...(hasUplinks(spec) && !('backlog_bytes' in counters) && { hasBacklog: true }),
+    ...(membership?.supersedes &&
+      spec.items! > 1 &&
+      !('superseded' in counters || 'newest_delivered' in counters) && { hasUpdates: true }),
+    kinds,
+    counters,
   };
 }

@@ -15,6 +15,8 @@ const USUAL = { items: 20, itemBytes: 200, streamTimeout: 10_000 };
 const AFTER_ITEMS = 10e6;
 /** After this many times the mean, 95 % of the crashed nodes are back. */
 const RECOVERIES = 3;
+/** The default workload grows to span a fault only if at most this many items precede it. */
+const MAX_ITEMS_BEFORE_FAULT = 2000;
 
 /** Returns an error about a field of the spec. Its message must name the field itself. */
 export function specError(field: string, message: string): GossipError {
@@ -97,9 +99,9 @@ export function workloadOf(
   const { itemInterval = '3s', itemSize = amountText(own.itemBytes, 'size') } = spec;
   const interval = microseconds(itemInterval);
   const given = spec.duration === undefined ? null : microseconds(spec.duration);
-  const room = given === null ? Infinity : Math.max(1, Math.floor(given / interval));
   const areWanted = (spec.source ?? spec.itemInterval) !== undefined;
-  const items = spec.items ?? Math.min(own.items || (areWanted ? USUAL.items : 0), room);
+  const count = own.items || (areWanted ? USUAL.items : 0);
+  const items = spec.items ?? spanFaults(spec, count, interval, given ?? Infinity);
   if (items === 0 && !isMembership(protocol)) {
     throw specError(
       'items',
@@ -116,7 +118,12 @@ export function workloadOf(
     );
   }
   const ofItems = items === 0 ? 1 : items * interval + AFTER_ITEMS;
-  const ofFaults = own.afterFaults === undefined ? 0 : lastChange(spec) + own.afterFaults * 1000;
+  // Without faults, a protocol that is there to spread items has nothing to wait for. An idle tail would dilute its traffic.
+  const hasFaults = Object.entries(spec.faults ?? {}).some(
+    ([name, fault]) => name !== 'loss' && fault !== undefined,
+  );
+  const waits = own.afterFaults !== undefined && (hasFaults || items === 0 || own.items === 0);
+  const ofFaults = waits ? Math.max(0, ...faultChanges(spec)) + own.afterFaults! * 1000 : 0;
   const duration = given ?? Math.max(ofItems, Math.min(ofFaults, LONGEST_TIME));
   const fewer = 'lower items (--items) or itemInterval (--item-interval)';
   if (duration > LONGEST_TIME) {
@@ -139,14 +146,42 @@ export function workloadOf(
   };
 }
 
-/** Returns the latest moment that the faults name, in microseconds; 0 if there is none. */
-export function latestFault({ faults }: SimulationSpec): number {
-  const moments = faultTimes(faults).filter(({ isLength }) => !isLength);
-  return Math.max(0, ...moments.map(({ value }) => microseconds(value)));
+/**
+ * Returns the default number of items: `count`, as far as they fit. If a fault begins or ends after the last of these,
+ * publishing goes on until `count` items have followed it. Times are in microseconds.
+ */
+function spanFaults(
+  spec: SimulationSpec,
+  count: number,
+  interval: number,
+  duration: number,
+): number {
+  const fitting = Math.min(count, Math.max(1, Math.floor(duration / interval)));
+  const horizon = Math.min(duration, LONGEST_TIME);
+  const before = Math.max(
+    0,
+    ...faultChanges(spec)
+      .filter((time) => time < horizon)
+      .map((time) => Math.ceil(time / interval))
+      .filter((items) => items <= MAX_ITEMS_BEFORE_FAULT),
+  );
+  if (count === 0 || before < fitting) return fitting;
+  const drained = Math.floor((horizon - AFTER_ITEMS) / interval);
+  return Math.max(fitting, Math.min(before + count, drained));
 }
 
-/** Returns that moment, or when crashed nodes are back, if that is later. */
-function lastChange(spec: SimulationSpec): number {
+/** Returns the moments that the faults name, in microseconds. */
+function faultMoments({ faults }: SimulationSpec): number[] {
+  return faultTimes(faults).flatMap(({ value, isLength }) => (isLength ? [] : microseconds(value)));
+}
+
+/** Returns the latest moment that the faults name, in microseconds; 0 if there is none. */
+export function latestFault(spec: SimulationSpec): number {
+  return Math.max(0, ...faultMoments(spec));
+}
+
+/** Returns those moments, and when crashed nodes are back. */
+function faultChanges(spec: SimulationSpec): number[] {
   const { at = '0s', recover = '0s' } = spec.faults?.crash ?? {};
-  return Math.max(latestFault(spec), microseconds(at) + RECOVERIES * microseconds(recover));
+  return [...faultMoments(spec), microseconds(at) + RECOVERIES * microseconds(recover)];
 }

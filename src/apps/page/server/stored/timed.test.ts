@@ -60,8 +60,10 @@ test('shows no replay that differs from the stored row', () =>
 
 test('opens the runs in time that releases have stored, and the predictions of the live ones', async () => {
   const seen = { simulated: 0, live: 0 };
-  // This server has no custom protocols.
-  for (const name of readdirSync(STORED).filter((one) => /^(time|live)-(?!own)/.test(one))) {
+  // This server has no custom protocols, and a rumor that is lost at once has no messages.
+  for (const name of readdirSync(STORED).filter((one) =>
+    /^(time|live)-(?!own|.*(imports|no-items|lost-rumor))/.test(one),
+  )) {
     const client = reader(createDirectoryStorage(join(STORED, name)));
     for (const { folder } of (await client.listSimulations({})).timed) {
       const { summaries, isLive } = await client.getTimedSimulation({ folder });

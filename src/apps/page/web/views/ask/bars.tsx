@@ -1,12 +1,14 @@
 import { notationOf, percentText } from '../../../../../analysis/compare/texts/amounts.ts';
 import { ticks } from '../../charts/axis.ts';
 import {
+  amount,
   type Chart,
   completeShare,
   type Estimate,
   estimate,
   estimateText,
   type Measure,
+  objectionTo,
 } from './measures.ts';
 import { capital, type Played } from './words.ts';
 import './bars.css';
@@ -48,7 +50,7 @@ export function Bars({ chart, played }: { chart: Chart; played: readonly Played[
               )}
             </td>
             <td class="number">
-              <b>{found === null ? '–' : estimateText(found, measure)}</b>
+              <b>{numberText(side, measure, found)}</b>
               <small>{caveatOf(side, measure, found)}</small>
             </td>
           </tr>
@@ -70,6 +72,12 @@ export function Bars({ chart, played }: { chart: Chart; played: readonly Played[
       </tbody>
     </table>
   );
+}
+
+function numberText({ rows }: Played, measure: Measure, found: Estimate | null): string {
+  if (found === null) return '–';
+  const isLowerBound = objectionTo(rows, measure)?.reason === 'cut-short';
+  return isLowerBound ? `≥${amount(found.mean, measure)}` : estimateText(found, measure);
 }
 
 /** Says what a number leaves out. */

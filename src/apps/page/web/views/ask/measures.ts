@@ -1,4 +1,6 @@
 /** The outcomes that questions show, summarized and written as `gossip run` does. */
+import type { Experiment, Objection } from '../../../../../analysis/compare/support/claim.ts';
+import { findObjection } from '../../../../../analysis/compare/support/support.ts';
 import {
   measuredText,
   notationOf,
@@ -112,6 +114,20 @@ export function estimateText({ mean, interval }: Estimate, { unit }: Measure): s
   if (unit === 'per node and hour') return rateText(mean, interval);
   const { digits, symbol } = notationOf(mean, unit)!;
   return `${digits(mean)}${interval === null ? '' : ` ±${digits(interval.high - mean)}`}${symbol}`;
+}
+
+/** Returns why the runs of a broadcast question do not support a claim about an outcome; null if they do. */
+export function objectionTo(rows: readonly TimedRow[], { name, unit }: Measure): Objection | null {
+  const [first] = rows;
+  if (first?.backlog_bytes === undefined) return null;
+  const experiment: Experiment = {
+    // The library's rows have their settings as columns.
+    settings: first as Experiment['settings'],
+    conditions: { nodes: Number(first.nodes) },
+    timedKind: { isBroadcast: first.items !== undefined, hasBacklog: true },
+    runs: rows,
+  };
+  return findObjection([experiment], { outcome: name, unit });
 }
 
 /** Returns the share of the deliveries, or of the crashes, that the times of these runs are about. */

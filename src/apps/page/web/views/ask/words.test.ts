@@ -115,4 +115,14 @@ test('claims more false alarms only beyond chance', () => {
   assert.match(once.details.join(' '), 'which may be chance');
 });
 
+test('bytes that a backlog cuts short do not win', () => {
+  const run = { items: 20, item_interval_ms: 3000, max_duration_ms: 70_000, upload_mbit: 1 };
+  const sent = { duration_ms: 70_000, bytes_per_s: 300, bytes_per_item: 1000, backlog_bytes: 5e6 };
+  const jammed = side('jammed', { ...run, ...sent, p99_ms: 900, delivered: 1 });
+  assert.match(headline(jammed, MESH, TREE), /^Of those that kept up.* tree sends less/);
+  const change = broadcastWords([MESH, jammed], 'a change');
+  assert.match(change.headline, 'With jammed, the network does not keep up');
+  assert.match(change.details[0], 'a backlog of 5.00 MB per node');
+});
+
 test.run();

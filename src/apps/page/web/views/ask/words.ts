@@ -3,7 +3,15 @@ import { percentText, rateDigits } from '../../../../../analysis/compare/texts/a
 import { FEWEST_FOR_INTERVAL } from '../../../../../base/statistics/index.ts';
 import type { TimedRow } from '../../../../library/simulation.ts';
 import { count } from '../../format.ts';
-import { amount, clearRatio, completeShare, estimate, MEASURES, type Measure } from './measures.ts';
+import {
+  amount,
+  clearRatio,
+  completeShare,
+  estimate,
+  MEASURES,
+  type Measure,
+  objectionTo,
+} from './measures.ts';
 import type { Side } from './play-timed.ts';
 
 /** A side with its runs so far. */
@@ -31,7 +39,10 @@ function meanText({ rows }: Played, measure: Measure): string | undefined {
   return found === null ? undefined : amount(found.mean, measure);
 }
 
-const isComplete = ({ rows }: Played) => completeShare(rows) === 1;
+/** Whether all was delivered, but not all was sent. */
+const hasBacklog = ({ rows }: Played) =>
+  completeShare(rows) === 1 && objectionTo(rows, perItem) !== null;
+const isComplete = (side: Played) => completeShare(side.rows) === 1 && !hasBacklog(side);
 const shareText = ({ rows }: Played) => percentText(completeShare(rows));
 const hasFewRuns = ({ rows }: Played) => rows.length < FEWEST_FOR_INTERVAL;
 
@@ -97,6 +108,7 @@ export function broadcastWords(played: readonly Played[], change?: string): Word
   const apart = played.filter((side) => !ranked.includes(side));
   const details = sideTexts(ranked);
   const complete = ranked.filter(isComplete);
+  const succeeded = played.some(hasBacklog) ? 'kept up with the load' : 'delivered every item';
   const pairs = (played.length * (played.length - 1)) / 2;
   const beats = (side: Played, other: Played, measure: Measure) =>
     side === other || (clearRatio(side.rows, other.rows, measure, pairs) ?? 1) < 1;
@@ -107,7 +119,7 @@ export function broadcastWords(played: readonly Played[], change?: string): Word
   });
   if (complete.length < 2) {
     const who = complete.length === 0 ? 'no protocol' : `only ${complete[0].label}`;
-    return scoped((side) => !isComplete(side), `${who} delivered every item.`);
+    return scoped((side) => !isComplete(side), `${who} ${succeeded}.`);
   }
   if (hasFewRuns(played[0])) return { headline: TOO_FEW, details };
   const [fastest, leanest] = [reach, perItem].map((measure) =>
@@ -120,7 +132,7 @@ export function broadcastWords(played: readonly Played[], change?: string): Word
   const cost = leanest
     ? `${leanest === fastest ? 'it' : leanest.label} sends ${least} (${meanText(leanest, perItem)} per item)`
     : `none clearly sends ${least}`;
-  const among = complete.length < ranked.length ? 'of those that delivered every item, ' : '';
+  const among = complete.length < ranked.length ? `of those that ${succeeded}, ` : '';
   return scoped(
     (side) =>
       (among !== '' && !isComplete(side)) ||
@@ -143,15 +155,27 @@ function sideTexts(played: readonly Played[]): string[] {
         ]),
     ...played
       .filter((side) => !isComplete(side))
-      .map(
-        (side) =>
-          `${capital(side.label)} made ${shareText(side)} of the deliveries before the run ended.`,
+      .map((side) =>
+        hasBacklog(side)
+          ? backlogText(side)
+          : `${capital(side.label)} made ${shareText(side)} of the deliveries before the run ended.`,
       ),
   ];
 }
 
+function backlogText({ label, rows }: Played): string {
+  return `With ${label}, ${objectionTo(rows, perItem)!.problem}.`;
+}
+
 function broadcastChange(played: readonly Played[], change: string): Words {
   const [base, other] = played;
+  const cutShort = played.filter(({ rows }) => objectionTo(rows, perItem) !== null);
+  if (cutShort.length > 0) {
+    return {
+      headline: `With ${LIST.format(cutShort.map(({ label }) => label))}, the network does not keep up, so the two are not compared.`,
+      details: cutShort.map(backlogText),
+    };
+  }
   const bytes = `A node sends ${instead(played, perItem, ' per item')}.`;
   if (!played.every(isComplete)) {
     return {

@@ -1,0 +1,174 @@
+/** Whether timed runs ended before an outcome had its final value. What they measured is then a lower bound. */
+import { mean } from '../../../base/statistics/index.ts';
+import { hasFault, hasReturns } from '../../results/faults.ts';
+import type { ComparedRun } from '../samples.ts';
+import { measuredText, percentText } from '../texts/amounts.ts';
+import { type Claim, type Experiment, MISS_TOLERANCE, type Objection, subjectOf } from './claim.ts';
+import { durationFlag, faultWindows, timeText, workloadOf } from './timeline.ts';
+
+/** An item may be repaired for at least this many milliseconds. A run of the default duration allows for that. */
+const MIN_SETTLING_MS = 10_000;
+/** The same in periods of an exchange protocol. */
+const SETTLING_PERIODS = 50;
+
+type Cut = Omit<Objection, 'reason'>;
+
+/** Returns an objection if a longer run could overturn a claim. */
+export function findCutShort(experiment: Experiment, claim: Claim): Objection | null {
+  if (experiment.timedKind === undefined) return null;
+  const subject = subjectOf(claim);
+  const isOfViews = subject === 'detection' || subject === 'agreement';
+  const cut = isOfViews
+    ? findUnsettledViews(experiment, claim)
+    : findUnsettledItems(experiment, claim);
+  return cut && { reason: 'cut-short', ...cut };
+}
+
+/** Checks whether the time, the share delivered or the traffic that some runs measured is only a lower bound. */
+export function isLowerBound(experiments: readonly Experiment[], claim: Claim): boolean {
+  return experiments.some(
+    (experiment) => experiment.timedKind && findUnsettledItems(experiment, claim),
+  );
+}
+
+function findUnsettledItems(experiment: Experiment, claim: Claim): Cut | null {
+  const subject = subjectOf(claim);
+  const isTraffic = subject === 'item cost' || subject === 'traffic rate';
+  // A lower bound does show that the true value is above a limit.
+  if (claim.above !== undefined || !(isTraffic || subject.startsWith('delivery'))) return null;
+  const { runs, timedKind } = experiment;
+  const incomplete = runs.filter((run) => missingShare(experiment, run) > 0);
+  if ((isTraffic ? runs : incomplete).some((run) => isOverloaded(experiment, run)))
+    return describeOverload(experiment, subject === 'traffic rate');
+  const missing = mean(runs.map((run) => missingShare(experiment, run)));
+  const isNegligible = claim.below === undefined && missing <= MISS_TOLERANCE;
+  if (subject === 'traffic rate' || isNegligible) return null;
+  const { items, lastItem, duration } = workloadOf(experiment);
+  const stopped = incomplete.filter((run) => run.duration_ms! >= duration);
+  // With nothing delivered, the rumor was lost, unless its source only paused.
+  const wouldReturn = (run: ComparedRun) =>
+    hasFault(experiment, 'pause') || (hasReturns(experiment) && run.delivered! > 0);
+  if (incomplete.some((run) => run.duration_ms! < duration && wouldReturn(run))) {
+    return {
+      problem: 'runs ended when the nodes that were up agreed, before the others came back',
+      fix: 'cut these nodes off with --partition instead, since runs wait for those',
+    };
+  }
+  // A share is too low in any case if more is missing than can still arrive.
+  const allowed = claim.outcome === 'delivered' ? 1 - (claim.below ?? 1) : 0;
+  const open = stopped.filter((run) => {
+    const pending = pendingShare(experiment, run);
+    return (
+      pending > 0 &&
+      (subject !== 'delivery share' || missingShare(experiment, run) - pending <= allowed)
+    );
+  });
+  if (open.length === 0) return null;
+  const release = Math.max(lastItem, ...holdingFaults(experiment).map(({ until }) => until));
+  const settling = open.reduce(
+    (longest, run) => Math.max(longest, settlingTime(experiment, run)),
+    0,
+  );
+  return {
+    problem: `runs ended at ${timeText(duration)} with ${percentText(1 - missing)} delivered, while more may have been on its way`,
+    fix: `use ${durationFlag(release + 3 * settling)}${timedKind?.isBroadcast ? ` --items ${items}` : ''}`,
+  };
+}
+
+/** Returns the share of a run's pairs that were neither delivered nor superseded. */
+export function missingShare({ timedKind }: Experiment, run: ComparedRun): number {
+  const missing = 1 - (run.delivered ?? 1) - (timedKind?.hasUpdates ? run.superseded! : 0);
+  // Both shares are stored with 12 decimals.
+  return missing < 1e-11 ? 0 : missing;
+}
+
+/** In bytes per second; NaN if it is unlimited. */
+function uplinkRate({ settings }: Experiment): number {
+  return (Number(settings.upload_mbit) * 1e6) / 8;
+}
+
+/** Checks whether the uplinks held more at the end of a run than the few messages that are always leaving. */
+function isOverloaded(experiment: Experiment, run: ComparedRun): boolean {
+  const { timedKind, settings } = experiment;
+  const rate = uplinkRate(experiment);
+  // Live runs and those of earlier rules have no backlog, so the load of the busiest uplink must tell.
+  if (!timedKind?.hasBacklog) return run.busiest_bytes_per_s! > 0.75 * rate;
+  const tolerated = timedKind.isBroadcast
+    ? (MISS_TOLERANCE * run.bytes_per_s! * run.duration_ms!) / 1000
+    : (rate * Number(settings.period_ms)) / 1000;
+  return run.backlog_bytes! > tolerated;
+}
+
+function describeOverload(experiment: Experiment, isRate: boolean): Cut {
+  const { runs, timedKind } = experiment;
+  const { items, duration } = workloadOf(experiment);
+  const backlog = timedKind?.hasBacklog ? mean(runs.map((run) => run.backlog_bytes!)) : 0;
+  const problem = timedKind?.hasBacklog
+    ? `runs ended with a backlog of ${measuredText(backlog, null, 'bytes')} per node in the uplinks`
+    : 'an uplink was busy for most of a run, and may have ended with a backlog';
+  if (!timedKind?.isBroadcast) return { problem, fix: 'raise --upload or --period' };
+  if (items === 0) return { problem, fix: 'raise --upload' };
+  if (isRate) return { problem, fix: 'raise --upload or --item-interval' };
+  // Nodes have yet to forward what they have not received, and some uplinks have more to send than the mean.
+  const delivered = Math.max(0.05, mean(runs.map((run) => run.delivered!)));
+  const drained = (2 * (duration + (1000 * backlog) / uplinkRate(experiment))) / delivered;
+  return {
+    problem,
+    fix: `raise --upload, or let them drain with ${durationFlag(drained)} --items ${items}`,
+  };
+}
+
+/** Returns for how many milliseconds after it is published an item may still arrive, unless a fault holds it. */
+function settlingTime({ settings }: Experiment, run: ComparedRun): number {
+  const setting = (name: string) => Number(settings[`${name}_ms`] ?? 0);
+  return Math.max(
+    MIN_SETTLING_MS,
+    SETTLING_PERIODS * setting('period'),
+    setting('stream_timeout'),
+    setting('slow_delay') + setting('pause_length') + 2 * (run.max_ms ?? setting('latency')),
+  );
+}
+
+/** Returns the faults that can hold items back until they end. */
+function holdingFaults(experiment: Experiment) {
+  return faultWindows(experiment).filter(
+    ({ fault, meanWait }) => fault === 'partition' || (fault === 'pause' && meanWait === undefined),
+  );
+}
+
+/** Returns the share of a run's items that may have been on their way at its end. */
+function pendingShare(experiment: Experiment, run: ComparedRun): number {
+  const { items, interval, duration } = workloadOf(experiment);
+  const settling = settlingTime(experiment, run);
+  const holding = holdingFaults(experiment).filter(({ until }) => until > duration - settling);
+  const settledBy = Math.min(duration, ...holding.map(({ from }) => from)) - settling;
+  if (settledBy < 0) return 1;
+  return items === 1 ? 0 : Math.max(0, 1 - (Math.floor(settledBy / interval) + 1) / items);
+}
+
+/** A run that ended first counts as infinitely slow. That shows a limit to be exceeded only if it waited that long. */
+function findUnsettledViews(experiment: Experiment, claim: Claim): Cut | null {
+  const isAgreement = claim.outcome === 'agreed_ms';
+  const moments = faultWindows(experiment).flatMap(({ fault, from, until, meanWait }) => {
+    if (isAgreement) return fault === 'join' ? from : until < Infinity ? until : [];
+    // No longer run would detect a crash whose node is back, or leave no recent crash undetected.
+    return fault === 'crash' && meanWait === undefined && !hasReturns(experiment) ? from : [];
+  });
+  const { runs, timedKind } = experiment;
+  const open = runs.filter((run) =>
+    isAgreement ? run.agreed_ms === null : (run.detected ?? 1) < 1,
+  );
+  if (!timedKind?.views || moments.length === 0 || open.length === 0) return null;
+  const since = Math.max(...moments);
+  const { duration } = workloadOf(experiment);
+  const isDecided =
+    claim.unit === 'ms'
+      ? claim.below !== undefined || (claim.above ?? Infinity) <= duration - since
+      : claim.above !== undefined;
+  if (isDecided) return null;
+  const wait = Math.max(60_000, 2 * (claim.above ?? 0), 4 * (duration - since));
+  return {
+    problem: `${open.length} of ${runs.length} runs ended at ${timeText(duration)}, before ${isAgreement ? 'views agreed' : 'all nodes knew of each crash'}`,
+    fix: `use ${durationFlag(since + wait)}`,
+  };
+}

@@ -1,0 +1,97 @@
+/** Whether runs met the faults of their simulation. */
+import { type Claim, type Experiment, type Objection, subjectOf } from './claim.ts';
+import { durationFlag, type FaultWindow, faultWindows, timeText, workloadOf } from './timeline.ts';
+
+/** With this many expected strikes of a random fault, at least one happens with a probability of 95 %. */
+const MIN_EXPECTED_STRIKES = 3;
+/** How long a suggested experiment goes on after a fault, in milliseconds, and how many items it publishes then. */
+const AFTER_FAULT_MS = 60_000;
+const ITEMS_AFTER_FAULT = 20;
+
+type Miss = Omit<Objection, 'reason'>;
+
+/** Returns an objection if most runs ended before a fault, or if the claim is about items and none met it. */
+export function findMissedFault(experiment: Experiment, claim: Claim): Objection | null {
+  const { isBroadcast, isWithoutItems, views } = experiment.timedKind ?? {};
+  // The traffic and the beliefs of a membership protocol go on without items.
+  const isOfItems =
+    isBroadcast && !isWithoutItems && (!views || /^(delivery|item) /.test(subjectOf(claim)));
+  for (const window of faultWindows(experiment)) {
+    const miss = isOfItems ? missedByItems(experiment, window) : missedByRuns(experiment, window);
+    const found = miss ?? tooRare(experiment, window, isOfItems === true);
+    if (found !== null) return { reason: 'missed-fault', ...found };
+  }
+  return null;
+}
+
+function faultName({ fault }: FaultWindow): string {
+  return fault === 'slow' ? 'slowdown' : fault;
+}
+
+function missedByRuns(experiment: Experiment, window: FaultWindow): Miss | null {
+  const { runs, timedKind } = experiment;
+  const { fault, from, until } = window;
+  const missed = runs.filter((run) =>
+    timedKind ? from > 0 && run.duration_ms! <= from : from > 1 && run.num_rounds! < from,
+  );
+  // Where only the fastest runs escape a fault, that is part of its effect.
+  if (2 * missed.length <= runs.length) return null;
+  const which =
+    missed.length === runs.length ? 'the runs' : `${missed.length} of ${runs.length} runs`;
+  const problem = `${which} ended before the ${faultName(window)} ${timedKind ? `at ${timeText(from)}` : `in round ${from}`}`;
+  if (timedKind?.isBroadcast || fault === 'join') {
+    return {
+      problem,
+      fix: `use ${durationFlag((until < Infinity ? until : from) + AFTER_FAULT_MS)}`,
+    };
+  }
+  const [start, end] = timedKind
+    ? ['0s', () => timeText(until - from)]
+    : ['1', () => until - from + 1];
+  return {
+    problem,
+    fix: `start it with the run, by writing @${start}${until < Infinity ? `-${end()}` : ''} in --${fault}`,
+  };
+}
+
+function missedByItems(experiment: Experiment, window: FaultWindow): Miss | null {
+  const { runs } = experiment;
+  const { items, interval, lastItem, duration } = workloadOf(experiment);
+  const { from, until } = window;
+  // Later items still meet a node that has lost its state.
+  const effectEnd = window.fault === 'restart' ? Infinity : until;
+  const latest = Math.min(items - 1, Math.ceil(effectEnd / interval) - 1) * interval;
+  const missed = runs.filter((run) => latest + (run.max_ms ?? 0) < from);
+  if (2 * missed.length <= runs.length) return null;
+  if (lastItem >= from) {
+    return {
+      problem: `the ${faultName(window)} from ${timeText(from)} to ${timeText(until)} fell between two items`,
+      fix: `use --item-interval ${timeText((until - from) / 2)}`,
+    };
+  }
+  const needed = Math.ceil((until < Infinity ? until : from) / interval) + ITEMS_AFTER_FAULT;
+  const end = needed * interval + 10_000;
+  return {
+    problem: `publishing stopped at ${timeText(lastItem)}, before the ${faultName(window)} at ${timeText(from)}`,
+    fix: `use --items ${needed}${end > duration ? ` ${durationFlag(end)}` : ''}`,
+  };
+}
+
+function tooRare(experiment: Experiment, window: FaultWindow, isOfItems: boolean): Miss | null {
+  const { runs, timedKind } = experiment;
+  const { fault, from, until, meanWait } = window;
+  if (meanWait === undefined) return null;
+  const { lastItem } = workloadOf(experiment);
+  let exposure = 0;
+  for (const run of runs) {
+    const end = isOfItems ? lastItem + (run.max_ms ?? 0) : (run.duration_ms ?? run.num_rounds!);
+    exposure += Math.max(0, Math.min(end, until) - from);
+  }
+  const strikes = exposure / meanWait;
+  if (strikes >= MIN_EXPECTED_STRIKES) return null;
+  const longer = isOfItems ? '--items or ' : timedKind?.isBroadcast ? '--duration or ' : '';
+  return {
+    problem: `the ${fault} is expected to strike only ${Number(strikes.toPrecision(2))} times in all runs together`,
+    fix: `make it more frequent, or raise ${longer}--repetitions`,
+  };
+}

@@ -1,0 +1,68 @@
+/** When the items and the faults of an experiment happen. Times are milliseconds after the warm-up, or rounds from 1. */
+import { settingAmount } from '../texts/amounts.ts';
+import type { Experiment } from './claim.ts';
+
+/** The items of a timed run. An exchange protocol has one, at time 0. */
+export interface Workload {
+  readonly items: number;
+  readonly interval: number;
+  readonly lastItem: number;
+  /** For an exchange protocol, only a limit. */
+  readonly duration: number;
+}
+
+/** A fault other than loss, which every message meets. */
+export interface FaultWindow {
+  /** Its field in `faults`, and its flag. */
+  readonly fault: string;
+  readonly from: number;
+  /** Infinity if it names no end. */
+  readonly until: number;
+  /** Only of a fault that strikes at random: the mean time until it first strikes some node. */
+  readonly meanWait?: number;
+}
+
+const FAULTS = ['crash', 'churn', 'partition', 'pause', 'restart', 'slow', 'join'];
+
+/** Returns the workload of a timed experiment. */
+export function workloadOf({ settings }: Experiment): Workload {
+  const items = Number(settings.items ?? 1);
+  const interval = Number(settings.item_interval_ms ?? 0);
+  const duration = Number(settings.max_duration_ms);
+  return { items, interval, lastItem: (items - 1) * interval, duration };
+}
+
+/** Returns the faults of an experiment. */
+export function faultWindows({ settings, timedKind, conditions }: Experiment): FaultWindow[] {
+  const names = Object.keys(settings);
+  return FAULTS.filter((fault) => names.some((name) => name.startsWith(`${fault}_`))).map(
+    (fault) => {
+      const field = (name: string): number | undefined => {
+        const value = settings[`${fault}_${name}`] ?? settings[`${fault}_${name}_ms`];
+        return typeof value === 'number' ? value : undefined;
+      };
+      const named = settings[`${fault}_nodes`]?.toString().split(' ').length;
+      const nodes = named ?? field('count') ?? (field('share') ?? 1) * (conditions.nodes ?? 1);
+      const rate = field('rate');
+      const upTime = rate
+        ? (timedKind ? 1000 : 1) / rate
+        : (field('session_mean') ?? field('every'));
+      return {
+        fault,
+        from: field('at') ?? field('from') ?? 0,
+        until: field('until') ?? Infinity,
+        meanWait: upTime && upTime / nodes,
+      };
+    },
+  );
+}
+
+/** Returns milliseconds as a flag takes them: "57s". */
+export function timeText(ms: number): string {
+  return settingAmount(ms, 'ms');
+}
+
+/** Returns the flag for runs of at least this many milliseconds, in whole minutes. */
+export function durationFlag(ms: number): string {
+  return `--duration ${Math.ceil(ms / 60_000)}min`;
+}

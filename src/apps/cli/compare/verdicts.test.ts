@@ -1,0 +1,182 @@
+/** Commands whose runs do not test what they seem to, and the fixes that their answers name. */
+import { fileURLToPath } from 'node:url';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { gossip, inFolder } from '../command.fixture.ts';
+
+const EXAMPLES = fileURLToPath(new URL('../../../../examples/protocols', import.meta.url));
+
+function output(command, ...more) {
+  return inFolder({}, async (folder) => {
+    const args = [...`${command} --seed 1 --jobs 1`.split(' '), ...more, '--results', folder];
+    const { code, stdout, stderr } = await gossip(...args);
+    assert.is(code, 0, stderr);
+    return stdout;
+  });
+}
+const json = async (command, ...more) =>
+  JSON.parse(await output(`${command} --format json`, ...more));
+const candidates = async (flags) =>
+  (await json(`compare --repetitions 10 ${flags}`)).choice.cases[0].candidates;
+const fixOf = ({ objection }) => objection.fix.match(/--[a-z-]+ \d\w*/g).join(' ');
+
+/** Asserts that a question gets no verdict with some flags, and this one with the flags of its fix in their place. */
+async function assertFixed(question, flags, reason, verdict) {
+  const [before] = await candidates(`${question} ${flags}`.trim());
+  assert.equal(
+    [before.verdict, before.isChosen, before.objection?.reason],
+    ['undecided', false, reason],
+  );
+  const [after] = await candidates(`${question} ${fixOf(before)}`);
+  assert.equal([after.verdict, after.objection], [verdict, undefined]);
+  return { before, after };
+}
+
+test('the default workload spans a late fault, and one that misses it gets no verdict', async () => {
+  const question =
+    '--nodes 10 --protocol gossipsub --partition 0.5@2min-4min --require delivered>=0.999';
+  const [{ verdict, delivered }] = await candidates(`${question} --duration 5min`);
+  assert.equal([verdict, delivered.toFixed(1)], ['fails', '0.8']);
+  await assertFixed(question, '--duration 5min --items 20', 'missed-fault', 'fails');
+});
+
+test('a fault between two items, or too rare for the runs, gets no verdict', async () => {
+  const question = '--nodes 10 --protocol flood --require max_ms<=70ms';
+  await assertFixed(`${question} --partition 0.5@4s-5.8s`, '', 'missed-fault', 'fails');
+  const [rare] = await candidates(`${question} --churn 1:10s/10h`);
+  assert.match(rare.objection.problem, 'expected to strike only 0.016 times');
+});
+
+test('items that follow from a fault do not split its trend', async () => {
+  const { trend } = await json(
+    'compare --nodes 10 --protocol flood --crash 0,2@2min --repetitions 5',
+  );
+  assert.equal([trend.by.name, trend.ofLines, trend.degradations.length], ['crash_count', [], 1]);
+});
+
+test('a membership protocol in the list gives no row an idle tail', async () => {
+  const { rows } = await json('run --nodes 50 --protocol flood,hyparview --repetitions 1');
+  assert.equal(
+    rows.map(({ settings }) => settings.max_duration_ms),
+    [70_000, 70_000],
+  );
+  assert.is(Math.round(rows[0].outcomes.bytes_per_s.mean / 10), 117);
+});
+
+test('an idle tail does not meet a limit on traffic', () =>
+  assertFixed(
+    '--nodes 10 --protocol flood --duration 5min --require bytes_per_s<=300',
+    '',
+    'idle',
+    'fails',
+  ));
+
+test('runs that ended before a fault have no ratio, in time and in rounds', async () => {
+  for (const flags of [
+    'flood,push-pull --partition 0,0.5@10s-40s',
+    'push,push-pull --partition 0,0.5@30-40',
+  ]) {
+    const text = await output(`compare --nodes 20 --repetitions 5 --protocol ${flags}`);
+    assert.match(
+      text,
+      /^No conclusion for .*push-pull.*ended before the partition.* @(0s-30s|1-11) in --partition/,
+    );
+    assert.not.match(text, 'degrade');
+  }
+});
+
+test('nodes that agree on having no rumor have not converged', async () => {
+  const flags =
+    '--nodes 50 --protocol push-pull --latency 50ms --start source --source 0 --crash 0.5@0s';
+  const { choice } = await json(`compare ${flags} --require converged>=0.85`);
+  const [{ verdict, checks }] = choice.cases[0].candidates;
+  assert.equal([verdict, checks[0].value], ['fails', 0.4]);
+  assert.is((await output(`run ${flags} --format csv`)).match(/,1,true,/g).length, 12);
+});
+
+test('simulations of different revisions share a table if all are current', async () => {
+  const { graphs } = await json(
+    'compare --nodes 10 --protocol flood,push-pull --crash 2@0s --repetitions 2',
+  );
+  assert.equal(
+    graphs.map(({ rows }) => rows.map(({ settings }) => settings.rules)),
+    [[1, 2]],
+  );
+});
+
+test('values that a backlog cuts short can fail an upper limit, but neither meet it nor win', async () => {
+  const flags = '--nodes 50 --protocol flood --item-size 1MB --upload 10Mbit';
+  const { before, after } = await assertFixed(
+    `${flags} --require p99_ms<=40s`,
+    '',
+    'cut-short',
+    'fails',
+  );
+  assert.equal([before.cost.isLowerBound, after.cost.isLowerBound], [true, undefined]);
+  assert.is((await candidates(`${flags} --require p99_ms<=5s`))[0].verdict, 'fails');
+  assert.not.ok((await candidates(`${flags} --minimize bytes_per_item`))[0].isChosen);
+  assert.match(
+    await output(`run ${flags} --repetitions 2`),
+    /^Warning: .* backlog of .*\n\nprotocol .* backlog\n.*\nflood +≥/,
+  );
+  assert.match(
+    await output(`compare ${flags} --repetitions 2 --format csv`),
+    /,objection\n.*,cut-short\n$/,
+  );
+});
+
+test('a run that ends soon after a crash does not fail a limit on its detection', () =>
+  assertFixed(
+    '--nodes 10 --protocol swim --crash 1@10s --require all_dead_ms<=30s',
+    '--duration 12s',
+    'cut-short',
+    'meets',
+  ));
+
+test('a membership protocol without publish keeps its default of no items', async () => {
+  const flags = 'run --nodes 20 --crash 1@10s --repetitions 3 --protocol';
+  assert.match(
+    await output(`${flags} heartbeat`, '--protocols', EXAMPLES),
+    'Each node sends 18.7 B/s',
+  );
+  assert.match(await output(`${flags} flood+heartbeat`, '--protocols', EXAMPLES), 'has 20 items');
+});
+
+test('superseded updates are told from lost ones', async () => {
+  const command =
+    'run --nodes 30 --protocol swim --latency 1ms --source 0 --items 20 --item-interval 100ms --repetitions 2';
+  assert.match(
+    await output(command),
+    /a newer one superseded it. The newest update .* reached all nodes/,
+  );
+  const { delivered, superseded } = (await json(command)).rows[0].outcomes;
+  assert.equal(
+    [delivered.mean < 0.6, (delivered.mean + superseded.mean).toFixed(9)],
+    [true, '1.000000000'],
+  );
+  const { outcomes } = (await json(`${command} --partition 15@0s-1h --duration 1min`)).rows[0];
+  assert.is(outcomes.newest_delivered.mean.toFixed(6), (14 / 29).toFixed(6));
+});
+
+const HALVES = `export default {
+  summary: 'relays forward each half of an item at once',
+  start: () => new Set(),
+  publish(node, item) {
+    for (const half of [0, 1]) node.send(node.neighbors()[half], 2 * item + half, 100);
+  },
+  receive(node, from, chunk) {
+    if (node.state.has(chunk)) return;
+    if (node.state.add(chunk).has(chunk ^ 1)) node.deliver(chunk >> 1, from);
+    for (const peer of node.neighbors()) node.send(peer, chunk, 100);
+  },
+};`;
+
+test('relays may forward chunks of an item that they lack, and hops are then empty', () =>
+  inFolder({ 'halves.js': HALVES }, async (folder) => {
+    const command = 'run --nodes 12 --protocol halves --latency 10ms..100ms --repetitions 2';
+    const { delivered, hops, max_hops } = (await json(command, '--protocols', folder)).rows[0]
+      .outcomes;
+    assert.equal([delivered.mean, hops.mean, max_hops.mean], [1, null, null]);
+  }));
+
+test.run();

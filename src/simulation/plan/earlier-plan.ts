@@ -1,0 +1,67 @@
+/** Recognizes what an earlier version started for the same command, with the rules and the defaults that it had. */
+import { microseconds } from '../../base/schema/units.ts';
+import type { SimulationSpec } from '../../model/settings.ts';
+import { simulationFolder } from '../storage/layout.ts';
+import { type Manifest, rulesOf, timedKindOf } from './manifest.ts';
+import type { SimulationPlan } from './plan.ts';
+import { simulationId } from './simulation-id.ts';
+
+/** The workload that had no regard for faults: this many items, and then this many microseconds. */
+const FORMER_ITEMS = 20;
+const FORMER_TAIL = 10e6;
+
+/** What a command left to defaults. */
+export interface Defaulted {
+  readonly items: boolean;
+  readonly duration: boolean;
+  /** Whether it has a membership protocol, whose duration all protocols with items used to get. */
+  readonly hasMembership: boolean;
+}
+
+/** Returns a plan as a manifest has recorded it; null if the manifest is of another simulation. */
+export function findEarlierPlan(
+  plan: SimulationPlan,
+  manifest: Manifest,
+  defaulted: Defaulted,
+): SimulationPlan | null {
+  const rules = rulesOf(manifest);
+  // Imports that were not recorded are not in the id.
+  const earlier = {
+    ...plan,
+    rules,
+    algorithm: { ...plan.algorithm, imports: manifest.strategy?.imports && plan.algorithm.imports },
+    protocol: { ...plan.protocol, imports: manifest.protocol?.imports && plan.protocol.imports },
+  };
+  const spec = { ...plan.spec, ...formerWorkload(plan, manifest.spec, defaulted) };
+  const id = simulationId(spec, plan.executions, earlier, plan.graphs);
+  if (id !== manifest.id || rules > plan.rules) return null;
+  return {
+    ...earlier,
+    spec,
+    id,
+    folder: simulationFolder(plan.name, id),
+    timedKind: timedKindOf(manifest),
+  };
+}
+
+/** Returns those of a stored spec's items and times that can have been defaults of the command. */
+function formerWorkload(
+  { spec, protocol }: SimulationPlan,
+  { items, itemInterval, duration }: SimulationSpec,
+  defaulted: Defaulted,
+): Partial<SimulationSpec> {
+  if (!items || itemInterval === undefined || duration === undefined) return {};
+  const [interval, length] = [microseconds(itemInterval), microseconds(duration)];
+  // A custom membership protocol got items although its default is none.
+  const hadItems = spec.items !== 0 || protocol.sha256 !== null;
+  const isFormerCount =
+    items === Math.min(FORMER_ITEMS, Math.max(1, Math.floor(length / interval)));
+  const tail = length - items * interval;
+  const isFormerLength = tail === FORMER_TAIL || (defaulted.hasMembership && tail > FORMER_TAIL);
+  return {
+    ...(defaulted.items &&
+      hadItems &&
+      isFormerCount && { items, itemInterval: spec.itemInterval ?? '3s' }),
+    ...(defaulted.duration && isFormerLength && { duration }),
+  };
+}

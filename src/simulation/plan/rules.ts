@@ -1,0 +1,66 @@
+/**
+ * The revisions of the simulation rules, and what each one changed.
+ *
+ * A correction that a recorded setting can express, such as a new default, needs no revision: stored specs have their own
+ * values. Any other gets an entry here. A manifest records the lowest revision that gives its results, and above 1 that is
+ * part of the id. So a simulation that no correction affects keeps its id, and one that is affected gets a new folder.
+ * Stored simulations are verified, resumed and repeated with the revision that they record.
+ */
+import type { SimulationSpec } from '../../model/settings.ts';
+import type { TimedKind } from '../record/timed-outcomes.ts';
+
+/** A plan or a manifest. Deciding what affects it needs none of its code. */
+interface Simulation {
+  readonly spec: SimulationSpec;
+  readonly timedKind?: TimedKind;
+}
+
+/** A change of what the same spec gives. */
+export interface Correction {
+  readonly revision: number;
+  /** What is wrong with results of earlier revisions, as a clause. */
+  readonly problem: string;
+  affects(simulation: Simulation): boolean;
+}
+
+/** All corrections. Revision 1 has none. */
+export const CORRECTIONS = {
+  converged: {
+    revision: 2,
+    problem: 'its stored runs count as converged even if the value was not delivered',
+    affects: ({ spec: { faults = {} }, timedKind }) =>
+      timedKind?.isBroadcast === false &&
+      !timedKind.isMean &&
+      (faults.crash ?? faults.churn ?? faults.pause ?? faults.restart ?? faults.join) !== undefined,
+  },
+  backlog: {
+    revision: 2,
+    problem: 'its runs do not record what was left in the uplinks',
+    affects: ({ spec }) => hasUplinks(spec),
+  },
+  updates: {
+    revision: 2,
+    problem: 'its runs do not tell superseded updates from lost ones',
+    affects: ({ spec }) => spec.protocol === 'swim' && spec.items! > 1,
+  },
+} as const satisfies Record<string, Correction>;
+
+const ALL: readonly Correction[] = Object.values(CORRECTIONS);
+
+/** The latest revision that this version knows. */
+export const LATEST_RULES: number = Math.max(...ALL.map(({ revision }) => revision));
+
+/** Checks whether the event engine simulates the uplinks of a planned spec. A live trace does not record them. */
+export function hasUplinks({ upload, live }: SimulationSpec): boolean {
+  return upload !== undefined && !live;
+}
+
+/** Returns the corrections that affect a simulation, but that its runs lack under a revision. */
+export function missingCorrections(simulation: Simulation, rules: number): Correction[] {
+  return ALL.filter(({ revision, affects }) => revision > rules && affects(simulation));
+}
+
+/** Returns the lowest revision that gives a simulation its current results. */
+export function currentRules(simulation: Simulation): number {
+  return Math.max(1, ...missingCorrections(simulation, 1).map(({ revision }) => revision));
+}
