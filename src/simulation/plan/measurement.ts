@@ -3,11 +3,13 @@
 /**
  * Draws the token of a new measurement, such as 20261227-105432-ab12cd34. Tokens sort by their time, which is in UTC.
  *
- * @param uuid a random UUID
+ * @param uuid a UUID that supplies the last eight digits; by default they are random
  */
-export function drawMeasurement(now = new Date(), uuid: string = crypto.randomUUID()): string {
+export function drawMeasurement(now = new Date(), uuid?: string): string {
   const time = now.toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-');
-  return `${time}-${uuid.slice(0, 8)}`;
+  // Browsers have crypto.randomUUID only in secure contexts.
+  const [random] = crypto.getRandomValues(new Uint32Array(1));
+  return `${time}-${uuid?.slice(0, 8) ?? random.toString(16).padStart(8, '0')}`;
 }
 
 /** Checks whether a token has the form of drawn ones, and so tells its time. Users may name measurements otherwise. */
