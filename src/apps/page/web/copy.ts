@@ -2,8 +2,20 @@
 export async function copyText(text: string): Promise<string> {
   try {
     await navigator.clipboard.writeText(text);
-    return 'Copied.';
   } catch {
-    return 'The browser blocked copying. Select the text and copy it.';
+    if (!copyWithCommand(text)) return 'The browser blocked copying. Select the text and copy it.';
   }
+  return 'Copied.';
+}
+
+/** execCommand is deprecated, but navigator.clipboard exists only in secure contexts. */
+function copyWithCommand(text: string): boolean {
+  const setText = (event: ClipboardEvent) => {
+    event.clipboardData?.setData('text/plain', text);
+    event.preventDefault();
+  };
+  document.addEventListener('copy', setText);
+  const isCopied = document.execCommand('copy');
+  document.removeEventListener('copy', setText);
+  return isCopied;
 }
