@@ -32,7 +32,7 @@ suite_smoke() {
   alone lines 'the installed package' e2e/package/check short
   lines 'a Simulation on a cluster' e2e/kubernetes/run 'example own'
   check "the README's commands" node e2e/readme.ts README.md
-  lines 'the page in Chromium' node e2e/page/check.ts 'first minute' 'first answer' leaving
+  lines 'the page in Chromium' node e2e/page/check.ts 'first minute' 'first answer' leaving insecure
   tests 'Deno: processes, stored results and the library' deno task test cli/on-processes cli/earlier-results library/simulate.
   check 'processes are killed and resumed, with results in a folder and in MinIO' node e2e/storage/killed-and-resumed.ts 1 processes
 }

@@ -17,6 +17,7 @@ import { firstAnswer } from './flows/first-answer.ts';
 import { firstMinute } from './flows/first-minute.ts';
 import { firstView } from './flows/first-view.ts';
 import { form } from './flows/form.ts';
+import { insecureOrigin, RESOLVER_FLAG } from './flows/insecure.ts';
 import { leaving } from './flows/leaving.ts';
 import { comparisonLinked, runLinked } from './flows/links.ts';
 import { live } from './flows/live.ts';
@@ -67,6 +68,8 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'read file: controls say how to read a dropped file, and a line says what was read': readFile,
   'question of a crash: by keyboard and without permission, as its command prints': crashQuestion,
   'question of broadcasts: protocols and two meshes, as its commands print': broadcastQuestion,
+  'insecure origin: the web UI, the playground and the library work over plain HTTP':
+    insecureOrigin,
   'reading only: on other addresses the form says so, and nobody starts': readingOnly,
   'token: who shows it starts, nobody else': token,
   'protocols at once on Node: gRPC, Connect and gRPC-web': (stage) =>
@@ -88,7 +91,10 @@ const results = join(folder, 'results');
 // Installs grpcurl in the background. The flow that needs it reports an error.
 const grpcurl = openGrpcurl(folder);
 grpcurl.catch(() => {});
-const [browser, served] = await Promise.all([launchChromium(), serve(['--results', results])]);
+const [browser, served] = await Promise.all([
+  launchChromium([RESOLVER_FLAG]),
+  serve(['--results', results]),
+]);
 try {
   const stage = { browser, folder, results, url: served.url };
   for (const [name, flow] of Object.entries(FLOWS)) {
