@@ -297,7 +297,7 @@ function createCommand<Row>(
   command
     .command('check')
     .argument('<file>', help.file)
-    .description(`${help.check} (takes up to ${CHECK_LIMIT} s)`)
+    .description(`${help.check} (stops code that is stuck for ${CHECK_LIMIT} s of CPU time)`)
     .action(async (file: string) => {
       const findings = await check(file);
       for (const { line } of findings) console.log(`${file}: ${line}`);

@@ -1,14 +1,18 @@
+import { clearInterval, setInterval } from 'node:timers';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { GossipError, inputError } from '../errors/index.ts';
-import { LONGEST_DELAY } from '../runtime/longest-delay.ts';
 import { ownModule } from '../runtime/own-files.ts';
 import { loadPluginFile } from './files.ts';
 import type { PluginKind } from './registry.ts';
 
-/** Maximum duration of a check of custom code, in seconds. */
+/** How long custom code may compute or wait without progress in a check, in seconds. */
 export const CHECK_LIMIT = 10;
 /** Maximum time for the thread to exit after the check, in seconds. */
 const END_LIMIT = 3;
+/** Interval of the watchdog and of the thread's heartbeat, in milliseconds. */
+const TICK_MS = 100;
+/** A tick counts at least this many milliseconds, so that code that blocks without using the CPU is stopped too. */
+const MIN_TICK_MS = 5;
 /** Memory limit for the objects of custom code, in megabytes. */
 const MOST_MEGABYTES = 256;
 
@@ -20,7 +24,7 @@ export interface PluginCheck {
   readonly functions: string;
   /** Path for ownModule; the module calls answerCheck. */
   readonly module: string;
-  /** Maximum duration of the check, in seconds. */
+  /** Replaces CHECK_LIMIT. */
   readonly limit?: number;
 }
 
@@ -43,18 +47,20 @@ export async function checkPluginFile<Finding>(
   let findings: readonly Finding[] | null = null;
   const ended = Promise.withResolvers<void>();
   const refuse = (problem: string) => ended.reject(inputError(problem));
-  const late = () =>
-    refuse(`${file} ${findings === null ? tooLong(step, functions, limit) : GOES_ON}`);
-  let timer: NodeJS.Timeout | undefined;
+  let watchdog: Watchdog | undefined;
+  const watch = (seconds: number, problem: string) => {
+    watchdog?.stop();
+    watchdog = startWatchdog(seconds, () => refuse(`${file} ${problem}`));
+  };
   thread.on('message', (message: CheckMessage<Finding>) => {
-    // The timer starts with the first message: a slow start of the thread on a busy machine is not the file's fault.
-    timer ??= setTimeout(late, Math.min(limit * 1000, LONGEST_DELAY));
-    if ('step' in message) step = message.step;
+    if (message === 'heartbeat') watchdog?.heartbeat();
     else if ('refused' in message) refuse(message.refused);
-    else {
+    else if ('step' in message) {
+      step = message.step;
+      watch(limit, tooLong(step, functions, limit));
+    } else {
       findings = message.findings;
-      clearTimeout(timer);
-      timer = setTimeout(late, END_LIMIT * 1000);
+      watch(END_LIMIT, GOES_ON);
     }
   });
   thread.on('error', (error) => refuse(`${file} ${failure(error, noun, functions)}`));
@@ -65,9 +71,41 @@ export async function checkPluginFile<Finding>(
     await ended.promise;
     return findings!;
   } finally {
-    clearTimeout(timer);
+    // A late message must not start another watchdog.
+    thread.removeAllListeners('message');
+    watchdog?.stop();
     await thread.terminate();
   }
+}
+
+interface Watchdog {
+  /** Reports that the thread's event loop is free: its code waits by choice, so the current tick counts in full. */
+  heartbeat(): void;
+  stop(): void;
+}
+
+/**
+ * Calls `onTimeout` once the thread has computed or waited for `seconds`. It counts CPU time, because on a busy machine most
+ * real time goes to other programs. That is the time of the whole process: not all supported runtimes report a worker's.
+ */
+function startWatchdog(seconds: number, onTimeout: () => void): Watchdog {
+  let remainingMs = seconds * 1000;
+  let usage = process.cpuUsage();
+  let isWaiting = false;
+  const timer = setInterval(() => {
+    const { user, system } = process.cpuUsage(usage);
+    const cpuMs = Math.min(TICK_MS, Math.max(MIN_TICK_MS, (user + system) / 1000));
+    remainingMs -= isWaiting ? TICK_MS : cpuMs;
+    usage = process.cpuUsage();
+    isWaiting = false;
+    if (remainingMs <= 0) onTimeout();
+  }, TICK_MS);
+  return {
+    heartbeat() {
+      isWaiting = true;
+    },
+    stop: () => clearInterval(timer),
+  };
 }
 
 const GOES_ON =
@@ -95,8 +133,9 @@ function failure(error: unknown, noun: string, functions: string): string {
     : `throws outside of ${functions}: ${(error as Error)?.message ?? error}`;
 }
 
-/** A message from the thread of a check: its next step, an error, or its findings. */
+/** A message from the thread of a check: a heartbeat, its next step, an error, or its findings. */
 type CheckMessage<Finding> =
+  | 'heartbeat'
   | { readonly step: Step }
   | { readonly refused: string }
   | { readonly findings: readonly Finding[] };
@@ -104,21 +143,31 @@ type CheckMessage<Finding> =
 /** What the thread is doing. `idle` means that its event loop is empty, but the file is not loaded yet. */
 type Step = 'load' | 'idle' | 'check';
 
-/** Loads and checks the file that checkPluginFile gave to this thread, if it is of this kind, and sends the findings. */
+/**
+ * Loads and checks the file that checkPluginFile gave to this thread, if it is of this kind, and sends the findings.
+ *
+ * @param check may call `onProgress` to restart the time limit
+ */
 export async function answerCheck<Code, Finding>(
   kind: PluginKind<Code>,
-  check: (code: Code, file: string) => readonly Finding[] | Promise<readonly Finding[]>,
+  check: (
+    code: Code,
+    file: string,
+    onProgress: () => void,
+  ) => readonly Finding[] | Promise<readonly Finding[]>,
 ): Promise<void> {
   if (workerData.noun !== kind.noun) return;
   const say = (message: CheckMessage<Finding>) => parentPort!.postMessage(message);
   const idle = () => say({ step: 'idle' });
   process.once('beforeExit', idle);
   say({ step: 'load' });
+  setInterval(() => say('heartbeat'), TICK_MS).unref();
   try {
     const { code } = await loadPluginFile(kind, workerData.file);
     process.off('beforeExit', idle);
-    say({ step: 'check' });
-    say({ findings: await check(code, workerData.file) });
+    const onProgress = () => say({ step: 'check' });
+    onProgress();
+    say({ findings: await check(code, workerData.file, onProgress) });
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
     say({ refused: error.message });

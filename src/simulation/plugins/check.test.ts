@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
-import { checkStrategyFile } from './index.ts';
+import { checkProtocolFile, checkStrategyFile } from './index.ts';
 
 const test = suite('check of a file', { directory: '' });
 
@@ -86,6 +86,35 @@ test('returns the findings of the thread', async ({ directory }) => {
   );
 });
 
+test('time without a core does not count toward the limit', async ({ directory }) => {
+  // A suspended thread looks like one that waits for a core.
+  const suspend =
+    'if (calls++ === 0) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2500)';
+  const file = join(directory, 'starved.js');
+  writeFileSync(file, strategy('let calls = 0;', suspend));
+  assert.equal(await checkStrategyFile(file, 2), []);
+});
+
+test('the limit applies to each case of a timed protocol', async ({ directory }) => {
+  const flood = new URL('../../model/protocols/builtin/flood.ts', import.meta.url);
+  const file = join(directory, 'costly.js');
+  // The five cases publish five items each, so together they exceed the limit.
+  writeFileSync(
+    file,
+    `import flood from '${flood}';
+const { now } = Date;
+export default {
+  ...flood,
+  publish(node, item) {
+    for (const end = now() + 120; now() < end; );
+    flood.publish(node, item);
+  },
+};`,
+  );
+  assert.equal(await checkProtocolFile(file, 2), []);
+});
+
+// Keep this last: on Deno, a terminated thread stays in its endless loop, and uses CPU time of this process.
 test('rejects code that exits, blocks or outlives the check', async ({ directory }) => {
   const refused = async ([source, expected]: Wrong, index: number, seconds?: number) => {
     const file = join(directory, `wrong_${index}.js`);

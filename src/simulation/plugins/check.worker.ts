@@ -10,6 +10,8 @@ import { checkTimedProtocol } from './timed-check.ts';
 answerCheck(STRATEGY, checkStrategy);
 answerCheck(
   PROTOCOL,
-  async (protocol, file): Promise<readonly unknown[]> =>
-    isTimedProtocol(protocol) ? checkTimedProtocol(protocol, file) : checkProtocol(protocol),
+  async (protocol, file, onProgress): Promise<readonly unknown[]> =>
+    isTimedProtocol(protocol)
+      ? checkTimedProtocol(protocol, file, onProgress)
+      : checkProtocol(protocol),
 );

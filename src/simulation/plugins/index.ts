@@ -72,7 +72,7 @@ export const codeOfFiles: NodeCode = {
 
 const WORKER = 'src/simulation/plugins/check.worker';
 
-/** Checks the strategy in a file as checkStrategy does, for up to `limit` seconds. Throws the errors of checkPluginFile. */
+/** Checks the strategy in a file as checkStrategy does, with `limit` in place of CHECK_LIMIT. Throws the errors of checkPluginFile. */
 export function checkStrategyFile(
   file: string,
   limit?: number,
@@ -80,7 +80,7 @@ export function checkStrategyFile(
   return checkPluginFile(file, { noun: STRATEGY.noun, functions: 'weigh', module: WORKER, limit });
 }
 
-/** Checks the protocol in a file as checkProtocol or checkTimedProtocol does, for up to `limit` seconds. Throws the errors of checkPluginFile. */
+/** Checks the protocol in a file as checkProtocol or checkTimedProtocol does, with `limit` in place of CHECK_LIMIT. Throws the errors of checkPluginFile. */
 export function checkProtocolFile(
   file: string,
   limit?: number,

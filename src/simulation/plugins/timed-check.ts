@@ -113,9 +113,14 @@ const MEMBERSHIP_CASES: readonly Case[] = [
  * not checked here: loadPluginFile does that.
  *
  * @param file its file, in which a thrown error's line is looked up
+ * @param onProgress is called after each case
  * @returns the first case that breaks each rule
  */
-export function checkTimedProtocol(protocol: TimedProtocol, file: string): TimedFinding[] {
+export function checkTimedProtocol(
+  protocol: TimedProtocol,
+  file: string,
+  onProgress?: () => void,
+): TimedFinding[] {
   const findings = new Map<string, TimedFinding>();
   const used = new Set<string>();
   const add = (key: string, check: TimedRule, message: string, testCase: string) => {
@@ -147,6 +152,7 @@ export function checkTimedProtocol(protocol: TimedProtocol, file: string): Timed
         add(rule, rule, message, `${testCase.name}, ${preset}`);
       // After a run that failed, the others would only fail in the same way.
       isComplete &&= play(configurationOf(spied, file, settings, testCase), report, used);
+      onProgress?.();
     }
   }
   for (const message of uncalled(protocol, strangers, used, isComplete)) {
