@@ -1,7 +1,8 @@
 import { Command } from 'commander';
 import { samplesPlayed, withoutLate } from '../../analysis/compare/index.ts';
 import { liveSummary } from '../../analysis/live/index.ts';
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, shellWord } from '../../base/errors/index.ts';
+import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { openStorage } from '../../simulation/storage/index.ts';
 import { COMPARISON_FORMATS, type ComparisonFormat, printComparison } from './compare/print.ts';
 import {
@@ -120,7 +121,7 @@ function playAndCompare(
   return play(
     paths,
     { ...flags, format: 'table' },
-    () => null,
+    (plans) => requireInMemory(plans, flags),
     async (simulations, { baseline }) => {
       const storage = await openStorage(flags.results ?? DEFAULT_RESULTS, process.env, { notice });
       const samples = simulations.flatMap(samplesPlayed);
@@ -129,5 +130,15 @@ function playAndCompare(
       await writeAsked(comparison, flags, [storage], drawnSeed(simulations, flags));
     },
     (plans) => checkAnswerable(plans, flags),
+  );
+}
+
+/** Refuses live plans, because this command starts no hosts. */
+function requireInMemory(plans: readonly SimulationPlan[], flags: CompareFlags): null {
+  const live = plans.find(({ spec }) => spec.live);
+  if (live === undefined) return null;
+  const results = shellWord(flags.results ?? DEFAULT_RESULTS);
+  throw inputError(
+    `${flags.live ? '--live' : `${live.name} is live and`} needs hosts, but gossip compare runs in memory: measure with gossip run ${flags.live ? '--live ' : ''}--on processes, then use gossip compare ${results}`,
   );
 }

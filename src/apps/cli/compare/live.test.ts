@@ -293,4 +293,19 @@ test('gossip run marks late runs in each format, and gives them no speed-up', ()
     assert.match(stdout, /plumtree: 2 late runs.*?3 of 4 runs were late/s);
   }));
 
+test('--live is refused before anything is announced or written', () =>
+  inFolder({}, async (folder) => {
+    const results = `${folder}/results`;
+    const { code, stderr } = await gossip(
+      'compare',
+      ...FLOOD.split(' '),
+      '--live',
+      '--results',
+      results,
+    );
+    assert.is(code, 2);
+    assert.match(stderr, /^gossip: --live needs hosts.* gossip run --live --on processes.*\n$/);
+    assert.not(existsSync(results));
+  }));
+
 test.run();
