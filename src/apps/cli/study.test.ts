@@ -373,4 +373,20 @@ test('gossip study init writes a valid study, and overwrites no file', () =>
     assert.match(text, /^until: \{ratioCI: "5 %"/m);
   }));
 
+test('a study that cannot run where it is asked to writes nothing', () =>
+  inFolder({}, async (folder) => {
+    const [file, results] = [join(folder, 'timed.yaml'), join(folder, 'results')];
+    for (const [field, flags, message] of [
+      ['live: true', [], 'measure with gossip run --live'],
+      ['', ['--on', 'processes'], 'remove --on processes'],
+      ['', ['--processes', '2'], 'require --on processes'],
+    ] as const) {
+      writeFileSync(file, `nodes: 5\nprotocol: flood\nseed: 1\n${field}`);
+      const { code, stderr } = await gossip('study', file, '--results', results, ...flags);
+      assert.is(code, 2);
+      assert.match(stderr, message);
+      assert.not(existsSync(results), message);
+    }
+  }));
+
 test.run();

@@ -1,10 +1,16 @@
 import { dirname } from 'node:path';
 import { type Comparison, samplesPlayed } from '../../../analysis/compare/index.ts';
+import { refuseOnProcesses } from '../../../cluster/processes/on-processes.ts';
 import type { MeasureName } from '../../../graph/measures/index.ts';
 import { refuseTooLarge } from '../../../simulation/estimate/views.ts';
 import type { PlayedSimulation } from '../../../simulation/index.ts';
 import { createMeasurer } from '../../../simulation/index.ts';
-import { timestamp, withRepetitions } from '../../../simulation/plan/index.ts';
+import {
+  refuseTimeOnHosts,
+  type SimulationPlan,
+  timestamp,
+  withRepetitions,
+} from '../../../simulation/plan/index.ts';
 import { openStorageToWrite, type Storage } from '../../../simulation/storage/index.ts';
 import type { ComparisonFormat } from '../compare/print.ts';
 import { printComparison } from '../compare/print.ts';
@@ -58,7 +64,7 @@ export async function playStudy(planned: PlannedStudy, flags: StudyFlags): Promi
   const plans = planned.simulations.map(({ plan }) => plan);
   checkAnswerable(plans, written);
   checkWritten(written);
-  if (flags.on !== 'kubernetes') refuseTooLarge(plans);
+  if (flags.on !== 'kubernetes') checkRunnable(plans, flags);
   const storage = await storageOf(flags);
   const manifest = await begin(planned, storage, flags);
   const { repetitions, measures } = manifest;
@@ -90,7 +96,7 @@ export async function repeatStudy(file: string, flags: StudyFlags): Promise<numb
   const { manifest, simulations } = await repetitionOfStudy(file, flags);
   const plans = simulations.map(({ plan }) => plan);
   checkQuestion(flags, plans);
-  refuseTooLarge(plans);
+  checkRunnable(plans, flags);
   const { measures } = manifest;
   const storage = await storageOf(flags);
   await keepStudy(storage, manifest);
@@ -105,6 +111,16 @@ export async function repeatStudy(file: string, flags: StudyFlags): Promise<numb
   };
   const baseline = manifest.baseline ?? undefined;
   return playAsked(playing, { ...flags, format: 'table', baseline });
+}
+
+/** Refuses what cannot run on this machine with these flags, before the study's manifest is written. */
+function checkRunnable(plans: readonly SimulationPlan[], flags: StudyFlags): void {
+  refuseTooLarge(plans);
+  const processes = processesOf(plans, flags, notice);
+  if (processes === null) return;
+  // The default advice is --live, which a study does not have.
+  for (const plan of plans) refuseTimeOnHosts(plan, 'remove --on processes and its flags');
+  refuseOnProcesses(plans, processes);
 }
 
 /** Returns the report, figures and tables that a study file asks for. Their paths are relative to its folder. */
