@@ -69,4 +69,22 @@ for (const rival of ['0', 'f']) {
   );
 }
 
+timedTest('the removal of a claim is retried after a temporary error', () =>
+  withServer('honored', async (open, { objects, deleteErrors }) => {
+    deleteErrors.push([503, 'SlowDown']);
+    assert.is(await (await open()).put('a', 'x', ONCE), true);
+    assert.equal([...objects.keys()], ['bucket/a']);
+  }),
+);
+
+timedTest('a claim that cannot be removed is reported, and the write succeeds', () =>
+  withServer('honored', async (open, { objects, deleteErrors }, notices) => {
+    deleteErrors.push([403, 'AccessDenied']);
+    assert.is(await (await open()).put('a', 'x', ONCE), true);
+    const [claim] = objects.keys();
+    assert.is(notices.length, 1);
+    assert.match(notices[0], `s3://${claim} (status 403 AccessDenied`);
+  }),
+);
+
 test.run();

@@ -12,7 +12,7 @@ import type { StorageListener } from './minio-connection.ts';
 import { delayOf, isForbidden, shortly, statusOf } from './minio-errors.ts';
 import type { PutOptions } from './storage.ts';
 
-/** A bucket. Its calls throw the errors of the `minio` client. */
+/** A bucket. Its calls, except `remove`, throw the errors of the `minio` client. */
 interface Bucket {
   readonly client: Client;
   readonly bucket: string;
@@ -20,6 +20,8 @@ interface Bucket {
   readonly server: string;
   /** Returns false if the server keeps an existing object because of `ifAbsent`. */
   write(name: string, content: string, options?: PutOptions): Promise<boolean>;
+  /** Retries temporary errors. Throws GossipError, and the reason of the signal. */
+  remove(name: string): Promise<void>;
 }
 
 /** Writes the object itself, with or without the condition. Returns false if the condition does not hold. */
@@ -41,13 +43,21 @@ export function isClaim(name: string): boolean {
  * be repeated. The first one finds out whether the server has conditional writes.
  */
 export function createIfAbsentAttempts(
-  { client, bucket, server, write }: Bucket,
+  { client, bucket, server, write, remove }: Bucket,
   { notice = () => {}, signal }: StorageListener,
 ): (name: string, send: Send) => () => Promise<boolean> {
   let hasConditions: Promise<boolean> | null = null;
+  const reported = new Set<string>();
 
   // A claim that stays is hidden and becomes stale, so this is no reason to fail.
-  const withdraw = (claim: string) => client.removeObject(bucket, claim).catch(() => {});
+  const withdraw = (claim: string) =>
+    remove(claim).catch((error: Error) => {
+      if (reported.has(claim)) return;
+      reported.add(claim);
+      notice(
+        `cannot remove the temporary object s3://${bucket}/${claim} (${shortly(error.cause) || error.message}); the results are not affected, and you can delete it`,
+      );
+    });
 
   /** Tries to overwrite an object of our own. A server that ignores the condition would damage any other. */
   async function tryCondition(claim: string): Promise<boolean> {

@@ -23,6 +23,8 @@ export function minioTransport(useSsl: boolean, silence: number): Pick<typeof ht
     const host = options.host?.endsWith('.localhost') ? 'localhost' : options.host;
     const request = carrier.request({ ...options, host, timeout: silence }, (response) => {
       if (response.statusCode! < 300) return callback(response);
+      // MinIO of January 2025 closes the connection after a 412 without saying so, which would reset the next request.
+      if (response.statusCode === 412) request.shouldKeepAlive = false;
       // The client's own errors lack the status, and any text that is not XML.
       beginningOf(response)
         .then((body) => new ServerError(response, body))

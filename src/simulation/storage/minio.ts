@@ -70,7 +70,19 @@ export async function createMinioStorage(
     }
   }
 
-  const ifAbsentAttempt = createIfAbsentAttempts({ client, bucket, server, write }, listener);
+  const remove = (name: string): Promise<void> =>
+    request('remove', urlOf(name), async () => {
+      try {
+        await client.removeObject(bucket, name);
+      } catch (error) {
+        if (!isAbsent(error)) throw error;
+      }
+    });
+
+  const ifAbsentAttempt = createIfAbsentAttempts(
+    { client, bucket, server, write, remove },
+    listener,
+  );
 
   async function* pages(prefix: string, delimiter: string) {
     let token = '';
@@ -115,14 +127,7 @@ export async function createMinioStorage(
     },
 
     async remove(key: string): Promise<void> {
-      const name = nameOf(key);
-      await request('remove', urlOf(name), async () => {
-        try {
-          await client.removeObject(bucket, name);
-        } catch (error) {
-          if (!isAbsent(error)) throw error;
-        }
-      });
+      await remove(nameOf(key));
     },
 
     async *list(keyPrefix: string): AsyncIterable<string> {

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { compareKeys } from './storage.ts';
 
@@ -13,12 +13,16 @@ export interface S3Server {
   readonly environment: Readonly<Record<string, string>>;
   /** The objects by `bucket/key`. */
   readonly objects: Map<string, { readonly bytes: Buffer; readonly time: Date }>;
+  /** The statuses and codes with which the next deletions fail. */
+  readonly deleteErrors: [status: number, code: string][];
   stop(): Promise<void>;
 }
 
 /** Starts such a server on the loopback address, with its objects in memory. */
 export async function startS3Server(conditions: Conditions): Promise<S3Server> {
   const objects: S3Server['objects'] = new Map();
+  const deleteErrors: S3Server['deleteErrors'] = [];
+  const closing = new WeakSet<Socket>();
   const error = (code: string) => `<Error><Code>${code}</Code><Message>No.</Message></Error>`;
 
   function listing(bucket: string, query: URLSearchParams): string {
@@ -47,6 +51,8 @@ export async function startS3Server(conditions: Conditions): Promise<S3Server> {
     if (search === 'location') return [200, '<LocationConstraint/>'];
     if (!name.includes('/')) return [200, listing(name, new URLSearchParams(search))];
     if (request.method === 'DELETE') {
+      const failure = deleteErrors.shift();
+      if (failure !== undefined) return [failure[0], error(failure[1])];
       objects.delete(name);
       return [204];
     }
@@ -61,10 +67,13 @@ export async function startS3Server(conditions: Conditions): Promise<S3Server> {
   }
 
   const server = createServer(async (request, response) => {
+    if (closing.has(request.socket)) return void request.socket.destroy();
     // A client that is killed leaves no object.
     const bytes = await buffer(request).catch(() => null);
     if (bytes === null) return;
     const [status, body] = answer(request, bytes);
+    // Like MinIO of January 2025, which drops the connection without a Connection: close.
+    if (status === 412) closing.add(request.socket);
     response.statusCode = status;
     response.end(request.method === 'HEAD' ? undefined : body);
   });
@@ -73,6 +82,7 @@ export async function startS3Server(conditions: Conditions): Promise<S3Server> {
   return {
     environment: { MINIO_ENDPOINT: `127.0.0.1:${port}`, MINIO_USER: 'u', MINIO_PASSWORD: 'p' },
     objects,
+    deleteErrors,
     async stop() {
       server.closeAllConnections();
       await new Promise((resolve) => server.close(resolve));
