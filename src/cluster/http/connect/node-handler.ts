@@ -8,8 +8,6 @@ import {
 } from '@connectrpc/connect';
 import { createAsyncIterable } from '@connectrpc/connect/protocol';
 import {
-  compressionBrotli,
-  compressionGzip,
   universalRequestFromNodeRequest,
   universalResponseToNodeResponse,
 } from '@connectrpc/connect-node';
@@ -17,6 +15,7 @@ import type { AdmittedHandler } from '../gate/gate.ts';
 import { HEAD, refuse, SMALL } from '../gate/message.ts';
 import { page, type Site, textPage } from '../pages.ts';
 import { callsOf } from './calls.ts';
+import { createCompressions } from './compression.ts';
 
 /** Returns the site as a handler for Node's servers, behind a gate. It supports gRPC, gRPC-web and Connect. */
 export function nodeHandler(
@@ -25,7 +24,7 @@ export function nodeHandler(
 ): AdmittedHandler {
   const calls = callsOf(routes, {
     ...options,
-    acceptCompression: [compressionGzip, compressionBrotli],
+    acceptCompression: createCompressions(),
     interceptors: [refuseMalformed],
   });
 

@@ -17,7 +17,8 @@ interface MessageLimits {
 }
 
 const LATE: Refusal = { code: 'deadline_exceeded', message: 'the message took too long to arrive' };
-const NO_ROOM: Refusal = {
+/** The refusal of a large message that does not fit beside the current ones. */
+export const NO_ROOM: Refusal = {
   code: 'resource_exhausted',
   message: 'the server is processing too many large messages: try again later',
 };
