@@ -161,3 +161,40 @@ export const ON_FULL_VIEWS: Readonly<
   gossipsub: { bytes: 160, waiting: 0 },
   plumtree: { bytes: 750, waiting: 8 },
 };
+
+/** Bytes of heap per node of a timed protocol. */
+interface HeapCosts {
+  /** Its state at the start, and that per slot of its set of peers. */
+  readonly node: number;
+  readonly peer?: number;
+  /** What traffic adds: once, per cached item, and per link that an item is crossing. */
+  readonly busy?: number;
+  readonly item?: number;
+  readonly link?: number;
+  /** The most that each further item in flight adds per link. */
+  readonly overlap?: number;
+}
+
+/**
+ * Bytes of heap that survive a full garbage collection, measured on Node 24 with 4 to 50 peers and rounded down.
+ * heap.test.ts measures them again.
+ */
+export const HEAP = {
+  /** The program itself, from a worker thread of the bundle to the main thread of a checkout. */
+  program: { min: 8 * 2 ** 20, max: 32 * 2 ** 20 },
+  /** Per node of an exchange protocol. */
+  exchanges: { min: 48, max: 200 },
+  protocols: {
+    flood: { node: 8, overlap: 1 },
+    gossipsub: { node: 1050, peer: 20, busy: 60, item: 90, overlap: 25 },
+    plumtree: { node: 830, peer: 20, link: 40, overlap: 45 },
+    hyparview: { node: 650, busy: 600 },
+    swim: { node: 1700 },
+  } as Readonly<Record<string, HeapCosts>>,
+  /** Number of neighbors on top of hyparview. */
+  activeView: 4,
+  /** How long an item is assumed to be in flight. */
+  spreadMicroseconds: 2e6,
+  /** The factor that covers other latencies and leaves the garbage collector room to work. */
+  margin: 1.75,
+} as const;

@@ -18,6 +18,8 @@ export interface Limits {
   readonly memory?: number;
   /** The memory that the JavaScript objects of a thread may take, in bytes. */
   readonly heap?: number;
+  /** The part of the heap for long-lived objects, in bytes. */
+  readonly oldSpace?: number;
   /** All machines of the cluster, if they are known. */
   readonly cluster?: readonly Machine[];
   /** The ResourceQuotas of the namespace. Those with scopes are ignored, since they may not apply to our pods. */

@@ -2,6 +2,7 @@ import { quantityOf } from '../../base/schema/index.ts';
 import { type DeploymentSpec, runsFor, type Sharing } from '../plan/index.ts';
 import { type ClusterNeeds, clusterNeeds, largestOf } from './cluster.ts';
 import { type Limits, misfits } from './fit.ts';
+import { findHeapProblem, findHeapWarning } from './heap.ts';
 import { hostBytes, memoryBytes, runnerBytes, timedBytes } from './pods.ts';
 import { type ResultsNeeds, resultsOf } from './results.ts';
 import { roomOn } from './room.ts';
@@ -79,7 +80,10 @@ export function needsOf(
   }
   const local =
     way.on === 'memory' ? inMemory(sizes, way.jobs, rounds) : onProcesses(sizes, way, rounds);
-  return { ...common, ...local, cluster: null, problems: tooMuch(local.memory, limits), notes: [] };
+  const heap = way.on === 'memory' ? sizes.heap : undefined;
+  const problems = [findHeapProblem(heap, limits) ?? [], tooMuch(local.memory, limits)].flat();
+  const notes = [findHeapWarning(heap, limits) ?? []].flat();
+  return { ...common, ...local, cluster: null, problems, notes };
 }
 
 function eventsOf({ graphs }: SimulationSizes): Pick<Needs, 'events'> | null {
@@ -116,12 +120,16 @@ function tightWorkers(sizes: SimulationSizes, { holders }: ClusterNeeds): string
 function withViews(sizes: SimulationSizes, views: ViewSizes, jobs: number, limits: Limits) {
   const { nodes } = largestOf(sizes.graphs);
   const threads = threadsFor(views, nodes, jobs, limits.memory ?? Infinity);
-  const misfit = misfitOf(views, nodes, limits);
+  const misfit = misfitOf(views, nodes, limits) ?? findHeapProblem(sizes.heap, limits);
+  const notes = [
+    findHeapWarning(sizes.heap, limits) ?? [],
+    threads < jobs ? fewerThreadsText(threads, jobs) : [],
+  ];
   return {
     ...{ processes: 0, threads, memory: viewBytes(views, nodes, threads), cluster: null },
     time: timeInMemory(sizes, [], threads),
     problems: misfit === null ? [] : [misfit],
-    notes: misfit === null && threads < jobs ? [fewerThreadsText(threads, jobs)] : [],
+    notes: misfit === null ? notes.flat() : [],
   };
 }
 

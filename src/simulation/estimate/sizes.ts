@@ -13,8 +13,9 @@ import {
   type SimulationPlan,
 } from '../plan/index.ts';
 import { type EventSizes, guessEvents, keepsObjects } from './events.ts';
+import { estimateHeap, type HeapEstimate } from './heap.ts';
 import { type LiveSizes, liveSizesOf } from './live.ts';
-import { namedViews, type ViewSizes, viewsOf } from './views.ts';
+import { estimateNewsBytes, namedViews, type ViewSizes, viewsOf } from './views.ts';
 
 /** The properties of a simulation that determine its needs. */
 export interface SimulationSizes {
@@ -32,6 +33,8 @@ export interface SimulationSizes {
   readonly behavior?: BehaviorSizes;
   /** Whether a timed protocol keeps its state in objects. */
   readonly keepsObjects?: boolean;
+  /** Absent in rounds and with a custom protocol. */
+  readonly heap?: HeapEstimate;
   /** Absent without a membership protocol. */
   readonly views?: ViewSizes;
   /** What the operator, which loads no custom code, knows of them. */
@@ -95,6 +98,7 @@ export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null
     aggregate,
     ...(keepsObjects(spec) && { keepsObjects: true }),
     ...(plan.timedKind?.views && { views: viewsOf(plan), namedViews: namedViews(spec) }),
+    ...(plan.timedKind && { heap: estimateHeap(plan, estimateNewsBytes(plan)) }),
     ...(spec.live && { live: liveSizesOf(plan) }),
     history: historyOf(plan, history),
     runsPerBlock: blockSizeOf(plan, historyOf(plan, history)),

@@ -9,6 +9,7 @@ import type { SimulationSpec } from '../../model/settings.ts';
 import { MOST_FULL_VIEWS, MOST_WAITING } from '../../model/time/settings.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
 import { EVENT, ON_FULL_VIEWS, VIEWS, WORKER } from './costs.ts';
+import { estimateHeap, findHeapProblem, mayExceedHeap } from './heap.ts';
 import { bytesText, countText, manyText } from './words.ts';
 
 /** What the needs of a membership protocol depend on, besides the number of nodes. */
@@ -104,6 +105,7 @@ function runOf(sizes: ViewSizes, nodes: number) {
       lists: 0,
       objects: nodes * (isPlain ? VIEWS.partial : VIEWS.partialBelow),
       waiting: 0,
+      newsBytes: 0,
     };
   }
   const pairs = nodes * nodes;
@@ -117,7 +119,18 @@ function runOf(sizes: ViewSizes, nodes: number) {
     lists: pairs * ((sizes.isBuiltIn && isCalm ? VIEWS.calmMember : bytesPerMember) + 1),
     objects: nodes * VIEWS.full + ofNews + pairs * (upper?.bytes ?? 0),
     waiting: news * VIEWS.newsWaiting + pairs * (upper?.waiting ?? 0),
+    newsBytes: all * VIEWS.news,
   };
+}
+
+/** Estimates the heap that news of failed and suspected members takes in a plan's largest run, in bytes. */
+export function estimateNewsBytes(plan: SimulationPlan): number {
+  const sizes = viewsOf(plan);
+  if (sizes === undefined) return 0;
+  return Math.max(
+    0,
+    ...plan.graphs.map(({ source }) => runOf(sizes, source.graph.nodeCount).newsBytes),
+  );
 }
 
 /** Returns the memory of a process that plays such runs with a number of threads, in bytes. */
@@ -227,11 +240,14 @@ export function threadsThatFit(
   for (const plan of plans) {
     const sizes = viewsOf(plan);
     const nodes = Math.max(0, ...plan.graphs.map(({ source }) => source.graph.nodeCount));
-    if (sizes === undefined) continue;
-    const room = viewBytes(sizes, nodes, threads) > ALWAYS_THERE ? roomOf() : { memory: Infinity };
-    const misfit = misfitOf(sizes, nodes, room);
+    // The nodes of a live run are in other processes.
+    const heap = plan.spec.live ? undefined : estimateHeap(plan, estimateNewsBytes(plan));
+    const isLarge =
+      mayExceedHeap(heap) || (sizes && viewBytes(sizes, nodes, threads) > ALWAYS_THERE);
+    const room = isLarge ? roomOf() : { memory: Infinity };
+    const misfit = (sizes && misfitOf(sizes, nodes, room)) ?? findHeapProblem(heap, room);
     if (misfit !== null) throw inputError(misfit, { field: 'spec.nodes', reason: 'DoesNotFit' });
-    threads = threadsFor(sizes, nodes, threads, room.memory);
+    if (sizes !== undefined) threads = threadsFor(sizes, nodes, threads, room.memory);
   }
   return threads;
 }

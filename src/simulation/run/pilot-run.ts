@@ -1,6 +1,7 @@
 import { mean } from '../../base/statistics/index.ts';
 import { createHost } from '../../engine/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
+import { mayExceedHeap } from '../estimate/heap.ts';
 import {
   measureSeconds,
   modelOf,
@@ -98,7 +99,7 @@ const SLICE = 10_000;
 
 /**
  * Plays the first few runs of a simulation in time, and returns its sizes with their events and the measured time per
- * event. Graphs without a finished pilot run keep the guessed number of events.
+ * event. Graphs without a finished pilot run keep the guessed number of events. Nothing runs if it might exhaust the heap.
  *
  * @throws GossipError `input` if a handler throws or exceeds a limit
  */
@@ -107,6 +108,7 @@ export async function tryInTime(
   sizes: SimulationSizes,
   measurer: Measurer,
 ): Promise<SimulationSizes> {
+  if (mayExceedHeap(sizes.heap)) return sizes;
   const graphs = [...sizes.graphs];
   const chosen = some(graphs.length, GRAPHS);
   const executions = some(plan.executions.length, EXECUTIONS);

@@ -1,7 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
 import { inputError } from '../../base/errors/index.ts';
+import { oldSpaceLimit } from '../../base/runtime/memory.ts';
 import { guessEvents } from '../estimate/events.ts';
-import { fewerThreadsText, threadsThatFit, viewsOf } from '../estimate/views.ts';
+import { estimateHeap, findHeapWarning } from '../estimate/heap.ts';
+import { estimateNewsBytes, fewerThreadsText, threadsThatFit, viewsOf } from '../estimate/views.ts';
 import { at } from '../plan/error-place.ts';
 import {
   EXCHANGES_AN_EVENT,
@@ -70,7 +72,10 @@ export async function runSimulations(
   const wanted = options.processes === null ? Math.min(options.jobs, toPlay) : 1;
   const threads = threadsThatFit(plans, wanted);
   if (threads < wanted) options.notice(fewerThreadsText(threads, wanted));
-  const useThreads = threads > 1 && work(plans, partOf) > FEW_EXCHANGES;
+  const isHeapTight =
+    options.processes === null && toPlay > 0 && warnOfTightHeap(plans, options.notice);
+  // A worker thread that runs out of heap fails with a message, whereas the main thread aborts the process.
+  const useThreads = isHeapTight || (threads > 1 && work(plans, partOf) > FEW_EXCHANGES);
   const finished: { plan: SimulationPlan; manifest: Manifest; rows: RunRow[] }[] = [];
   // The plans of repeated manifests have the rule of these.
   const isRepeated = (options.manifests?.length ?? 0) > 0;
@@ -211,6 +216,16 @@ async function measured(plan: SimulationPlan, part: Part, options: RunOptions): 
   throw inputError(
     `${plan.name} cannot be reproduced byte for byte: the communities or measures of its graphs differ from its manifest. Use the version that wrote the manifest: gossip ${manifest.versions.gossip} with louvain ${manifest.versions.louvain}`,
   );
+}
+
+/** Reports the plans whose runs may run out of heap, and returns whether there are any. */
+function warnOfTightHeap(plans: readonly SimulationPlan[], notice: RunOptions['notice']): boolean {
+  const room = { oldSpace: oldSpaceLimit() };
+  const warnings = plans.flatMap(
+    (plan) => findHeapWarning(estimateHeap(plan, estimateNewsBytes(plan)), room) ?? [],
+  );
+  for (const warning of warnings) notice(warning);
+  return warnings.length > 0;
 }
 
 /** Lets several loops take tasks from one generator. */

@@ -1,0 +1,73 @@
+import { setImmediate } from 'node:timers/promises';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { collectGarbage } from '../../base/runtime/memory.ts';
+import { TIMED_PROTOCOLS } from '../../model/protocols/timed-protocols.ts';
+import { simulationSpec } from '../../model/settings.ts';
+import { planResources } from '../plan/index.ts';
+import { openStrategies } from '../plugins/index.ts';
+import { setupOf } from '../run/interruptible-setup.ts';
+import { createMeasurer } from '../run/measures.ts';
+import { beginInTime } from '../run/players/play-run.ts';
+import { HEAP } from './costs.ts';
+import { estimateHeap, findHeapProblem, findHeapWarning } from './heap.ts';
+import { estimateNewsBytes } from './views.ts';
+
+const MIB = 2 ** 20;
+
+async function createPlan(fields: object) {
+  const spec = simulationSpec.parse({ nodes: 3000, seed: 1, repetitions: 1, ...fields });
+  const resources = { graphs: [], simulations: [{ name: 's', spec, place: 'here' }] };
+  return (await planResources({ resources, strategies: openStrategies() })).planned[0].plan;
+}
+
+function measureHeap(): number {
+  collectGarbage();
+  return process.memoryUsage().heapUsed;
+}
+
+test('every built-in timed protocol has costs', () => {
+  assert.equal(Object.keys(HEAP.protocols).sort(), Object.keys(TIMED_PROTOCOLS).sort());
+});
+
+for (const fields of [
+  { protocol: 'flood', items: 1, nodes: 20_000 },
+  { protocol: 'gossipsub', items: 2, warmUp: '3s' },
+  { protocol: 'gossipsub', items: 10, warmUp: '3s', itemInterval: '10ms', itemSize: '2kB' },
+  { protocol: 'plumtree', items: 3, latency: 'regions' },
+  { protocol: 'plumtree', items: 1, peers: 50 },
+  { protocol: 'plumtree+hyparview', items: 1, duration: '10s' },
+  { protocol: 'swim', duration: '5s' },
+  { protocol: 'swim', nodes: 300, duration: '15s', faults: { crash: { share: 0.3, at: '1s' } } },
+  { protocol: 'push', latency: '50ms', nodes: 50_000, duration: '3s' },
+]) {
+  test(`the measured heap is within the estimate: ${JSON.stringify(fields)}`, async () => {
+    const plan = await createPlan(fields);
+    const notice = () => {};
+    const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice });
+    const { host } = await setupOf(plan, { history: 'none' }, 0, 0, { measurer, notice }, false);
+    const { nodes, min, max } = estimateHeap(plan, estimateNewsBytes(plan));
+    // Lets go of the previous test's run.
+    await setImmediate();
+    const before = measureHeap();
+    const run = await beginInTime(host, 1);
+    let peak = 0;
+    for (let step = 2; run.advance(step * nodes) === null; step = Math.ceil(1.4 * step)) {
+      peak = Math.max(peak, measureHeap() - before);
+    }
+    // Compiled code comes and goes.
+    assert.ok(min - MIB < peak && peak < max + MIB, `${min} < ${peak} < ${max}`);
+  });
+}
+
+test('a run that may fit gets a warning, not a refusal', async () => {
+  // This one was seen to finish in 64 MiB.
+  const estimate = estimateHeap(
+    await createPlan({ protocol: 'gossipsub', nodes: 20_000, items: 2 }),
+  );
+  assert.is(findHeapProblem(estimate, { oldSpace: 64 * MIB }), null);
+  assert.match(findHeapWarning(estimate, { oldSpace: 64 * MIB }), 'may need up to');
+  assert.is(findHeapWarning(estimate, { oldSpace: 128 * MIB }), null);
+});
+
+test.run();

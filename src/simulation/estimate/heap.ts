@@ -1,0 +1,146 @@
+/** Whether a timed run fits the JavaScript heap. V8 aborts a process whose heap is full, so this is checked in advance. */
+import { HEAP_VARIABLE, type MemoryRoom, oldSpaceLimit } from '../../base/runtime/memory.ts';
+import { type PlannedGraph, plannedSetup, type SimulationPlan } from '../plan/plan.ts';
+import { HEAP } from './costs.ts';
+import { bytesText, countText } from './words.ts';
+
+const MIB = 2 ** 20;
+
+/** The heap that a run keeps at its peak, besides the program itself. */
+export interface HeapEstimate {
+  readonly protocol: string;
+  readonly nodes: number;
+  /** Whether --nodes sets the size, rather than a graph. */
+  readonly hasNodesFlag: boolean;
+  /** Bytes that it is sure to need. Only these can refuse it. */
+  readonly min: number;
+  /** Bytes that are expected to be enough. Fixes are sized for these. */
+  readonly max: number;
+}
+
+/**
+ * Estimates the heap of a plan's largest run; undefined in rounds and for custom protocols, whose state is unknown.
+ *
+ * @param newsBytes what faults may add with full member lists, from estimateNewsBytes
+ */
+export function estimateHeap(plan: SimulationPlan, newsBytes = 0): HeapEstimate | undefined {
+  if (plan.timedKind === undefined || plan.protocol.sha256 !== null) return undefined;
+  let [nodes, min, max] = [0, 0, 0];
+  for (const graph of plan.graphs) {
+    const { nodeCount } = graph.source.graph;
+    nodes = Math.max(nodes, nodeCount);
+    for (const execution of plan.executions.keys()) {
+      const perNode = estimateNode(plan, graph, execution);
+      min = Math.max(min, nodeCount * perNode.min);
+      max = Math.max(max, nodeCount * perNode.max + newsBytes);
+    }
+  }
+  return {
+    protocol: plan.protocol.name,
+    nodes,
+    hasNodesFlag: plan.spec.nodes !== undefined,
+    min,
+    max,
+  };
+}
+
+function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: number) {
+  const { graph, time } = plannedSetup(plan, planned, execution);
+  const { workload, duration } = time!;
+  if (workload.kind === 'exchanges') return HEAP.exchanges;
+  const { nodes, faults, upload } = plan.spec;
+  const degree = {
+    full: graph.nodeCount - 1,
+    partial: HEAP.activeView,
+    none: (2 * graph.edgeCount) / graph.nodeCount,
+  }[plan.timedKind!.views ?? 'none'];
+  // The capacity of a Set is a power of two. Only --nodes gives all nodes the same degree.
+  const capacity = nodes === undefined ? degree : 2 ** Math.ceil(Math.log2(degree));
+  const countItems = (microseconds: number) =>
+    Math.min(
+      workload.items,
+      Math.ceil(Math.min(microseconds, duration) / Math.max(1, workload.interval)),
+    );
+  const { windows = 1, heartbeat = 0 } = workload.parameters;
+  const cached = countItems((Number(windows) - 1) * Number(heartbeat) * 1000);
+  // In Plumtree, the first item floods, and later ones are announced, which takes twice the memory.
+  const waves = Math.min(2, countItems(duration));
+  const overlapping = Math.max(0, countItems(HEAP.spreadMicroseconds) - 1);
+
+  let [state, traffic, burst] = [0, 0, 0];
+  for (const name of plan.protocol.name.split('+')) {
+    const {
+      node = 0,
+      peer = 0,
+      busy = 0,
+      item = 0,
+      link = 0,
+      overlap = 0,
+    } = HEAP.protocols[name] ?? {};
+    state += node + peer * capacity;
+    traffic += busy + item * cached + link * waves * Math.max(0, degree - 2);
+    burst += overlap * overlapping * degree;
+  }
+  // Otherwise, an item may keep only a few nodes busy at a time.
+  const spreadsFreely =
+    nodes !== undefined &&
+    faults === undefined &&
+    upload === undefined &&
+    duration >= HEAP.spreadMicroseconds;
+  return {
+    min: state + (spreadsFreely ? traffic : 0),
+    max: HEAP.margin * (state + traffic) + burst,
+  };
+}
+
+/** Checks whether a run may need more than the heap, in bytes, even if it is not sure to. */
+export function mayExceedHeap(
+  estimate: HeapEstimate | undefined,
+  limit = oldSpaceLimit(),
+): boolean {
+  return estimate !== undefined && HEAP.program.max + estimate.max > limit;
+}
+
+/** Returns why a run cannot fit the heap and what would, as a sentence without a period; null if it may fit. */
+export function findHeapProblem(
+  estimate: HeapEstimate | undefined,
+  room: Partial<MemoryRoom>,
+): string | null {
+  if (estimate === undefined) return null;
+  const needed = HEAP.program.min + estimate.min;
+  return needed > (room.oldSpace ?? Infinity)
+    ? describeShortage(estimate, `needs at least ${bytesText(needed)}`, room)
+    : null;
+}
+
+/** Like findHeapProblem, for a run that is not refused but may still run out of heap. */
+export function findHeapWarning(
+  estimate: HeapEstimate | undefined,
+  room: Partial<MemoryRoom>,
+): string | null {
+  if (!mayExceedHeap(estimate, room.oldSpace ?? Infinity) || findHeapProblem(estimate, room))
+    return null;
+  return describeShortage(
+    estimate!,
+    `may need up to ${bytesText(HEAP.program.max + estimate!.max)}`,
+    room,
+  );
+}
+
+function describeShortage(
+  { protocol, nodes, hasNodesFlag, max }: HeapEstimate,
+  need: string,
+  { oldSpace = Infinity, memory = Infinity }: Partial<MemoryRoom>,
+): string {
+  const enough = HEAP.program.max + max;
+  const raise = `set ${HEAP_VARIABLE}=--max-old-space-size=${Math.ceil(enough / MIB)}`;
+  const fixes = [enough > memory ? `${raise} on a machine with more memory` : raise];
+  const fitting = Math.floor((nodes * (oldSpace - HEAP.program.max)) / max);
+  if (fitting >= 2) {
+    const rounded = fitting - (fitting % 10 ** Math.max(0, String(fitting).length - 2));
+    fixes.push(
+      hasNodesFlag ? `use --nodes ${rounded}` : `use a graph of ${countText(rounded)} nodes`,
+    );
+  }
+  return `a run of ${protocol} on ${countText(nodes)} nodes ${need} of JavaScript heap, but the limit is ${bytesText(oldSpace)}: ${fixes.join(', or ')}`;
+}
