@@ -1,4 +1,5 @@
 import { inputError } from '../../../base/errors/index.ts';
+import { fingerprint } from '../../../base/plugins/hashes.ts';
 import type { CodeOrigin } from '../../../base/plugins/registry.ts';
 import type { BehaviorOrigin } from '../../../model/index.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
@@ -91,6 +92,6 @@ export function behaviorOf(
 }
 
 /** Returns what identifies a protocol for threads and hosts. */
-export function originOf({ name, file, sha256 }: LoadedProtocol): CodeOrigin {
-  return { name, file: sha256 === null ? null : file, sha256 };
+export function originOf({ name, file, sha256, imports }: LoadedProtocol): CodeOrigin {
+  return { name, file: sha256 === null ? null : file, sha256: fingerprint({ sha256, imports }) };
 }
