@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { collectGarbage } from '../../base/runtime/memory.ts';
@@ -14,6 +13,8 @@ import { estimateHeap, findHeapProblem, findHeapWarning } from './heap.ts';
 import { estimateNewsBytes } from './views.ts';
 
 const MIB = 2 ** 20;
+/** Runs are kept, since one that V8 freed late would lower the measurement of the next. */
+const retained: unknown[] = [];
 
 async function createPlan(fields: object) {
   const spec = simulationSpec.parse({ nodes: 3000, seed: 1, repetitions: 1, ...fields });
@@ -47,10 +48,9 @@ for (const fields of [
     const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice });
     const { host } = await setupOf(plan, { history: 'none' }, 0, 0, { measurer, notice }, false);
     const { nodes, min, max } = estimateHeap(plan, estimateNewsBytes(plan));
-    // Lets go of the previous test's run.
-    await setImmediate();
     const before = measureHeap();
     const run = await beginInTime(host, 1);
+    retained.push(run);
     let peak = 0;
     for (let step = 2; run.advance(step * nodes) === null; step = Math.ceil(1.4 * step)) {
       peak = Math.max(peak, measureHeap() - before);
