@@ -40,9 +40,10 @@ test('refuses large messages while the queue is full, and accepts them afterward
   assert.is(await send(), 'ok');
 });
 
-test('beyond 16 MiB, a message may grow only a hundredfold', async () => {
+test('beyond 16 MiB, a message may grow more than a hundredfold, but not two in a row', async () => {
   const maxBytes = 2 ** 28;
   const bytes = await gzip.compress(createMessage(2 ** 24 + 1));
+  assert.is(await statusOf(gzip.decompress(bytes, maxBytes)), 'ok');
   const error = await gzip.decompress(bytes, maxBytes).catch((error) => error);
   assert.is(error.code, Code.ResourceExhausted);
   assert.match(error.message, 'send it uncompressed');

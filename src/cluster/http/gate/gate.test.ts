@@ -223,19 +223,22 @@ timedTest('with TLS, only runners control a host, and anyone can check its healt
   );
 });
 
-timedTest('a host refuses a decompression bomb from its owner too', () =>
+timedTest('a host refuses repeated decompression bombs from its owner too', () =>
   withHosts(
     1,
     async ([host]) => {
-      const response = await fetch(`http://127.0.0.1:${host.port}${CONFIGURE}`, {
-        method: 'POST',
-        headers: {
-          'Content-Type': 'application/proto',
-          'Content-Encoding': 'gzip',
-          'gossip-token': TOKEN,
-        },
-        body: gzipSync(Buffer.alloc(2 ** 25)),
-      });
+      const send = () =>
+        fetch(`http://127.0.0.1:${host.port}${CONFIGURE}`, {
+          method: 'POST',
+          headers: {
+            'Content-Type': 'application/proto',
+            'Content-Encoding': 'gzip',
+            'gossip-token': TOKEN,
+          },
+          body: gzipSync(Buffer.alloc(2 ** 25)),
+        });
+      await (await send()).json();
+      const response = await send();
       assert.is((await response.json()).code, 'resource_exhausted');
     },
     { token: TOKEN },
