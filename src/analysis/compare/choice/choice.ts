@@ -245,6 +245,7 @@ function candidatesOf(
     { ...cost, acceptsMisses },
   );
   const all = withChosen(
+    cost,
     tested.map((candidate) => {
       const objection = objections[meeting.indexOf(candidate)];
       return objection ? { ...candidate, objection } : candidate;
@@ -264,10 +265,11 @@ function candidatesOf(
         !Number.isNaN(x + y) && !points.some(([a, b]) => a <= x && b <= y && (a < x || b < y)),
       isRival:
         candidate.verdict === 'meets' &&
+        chosen !== undefined &&
         !candidate.objection &&
         !candidate.isChosen &&
         candidate.cost.value !== null &&
-        !differs(samples, chosen!.samples, cost, levelOf(all.length - 1)),
+        !differs(samples, chosen.samples, cost, levelOf(all.length - 1)),
     };
   });
 }
@@ -306,13 +308,21 @@ function together(parts: readonly Evidence[]): Omit<Evidence, 'isPromising'> {
   return { verdict: 'undecided', runsToDecide, ...(exposure && { exposure }) };
 }
 
-/** Orders combinations by cost, and marks the first that meets the requirements. */
+/** Orders combinations by cost, and marks the first that meets the requirements, unless another may truly cost less. */
 function withChosen<One extends Pick<Alternative, 'cost' | 'verdict' | 'objection'>>(
+  statistic: Statistic,
   all: readonly One[],
 ) {
   const costOf = ({ cost }: One) => cost.value ?? Number.MAX_VALUE;
   const sorted = all.toSorted((a, b) => costOf(a) - costOf(b));
-  const chosen = sorted.find(({ verdict, objection }) => verdict === 'meets' && !objection);
+  const contenders = sorted.filter(
+    ({ verdict, objection }) => verdict === 'meets' && objection?.reason !== 'incomplete',
+  );
+  // An idle tail raises the bytes per item. With any other objection, a cost only looks too low.
+  const isInflated =
+    statistic.outcome === 'bytes_per_item' &&
+    contenders.some(({ objection }) => objection?.reason === 'idle');
+  const chosen = isInflated || contenders[0]?.objection ? undefined : contenders[0];
   return sorted.map((one) => ({ ...one, isChosen: one === chosen }));
 }
 
@@ -327,6 +337,7 @@ function overallOf(cases: readonly ChoiceCase[], statistic: Statistic): Alternat
     ({ levels }) => JSON.stringify(levels),
   );
   return withChosen(
+    statistic,
     [...same.values()]
       .filter((each) => each.length === cases.length)
       .map((each) => {

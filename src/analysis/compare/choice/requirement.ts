@@ -14,6 +14,7 @@ import { isSteady } from '../../results/faults.ts';
 import type { Sample } from '../samples.ts';
 import { UNSEEN_NODE } from '../summarize.ts';
 import type { Objection } from '../support/claim.ts';
+import { findProvisos } from '../support/scope.ts';
 import { findObjection } from '../support/support.ts';
 import { boundsOf, type Kinds, type Statistic, statisticOf, valuesIn } from '../trend/statistic.ts';
 
@@ -40,6 +41,8 @@ export interface Evidence {
   readonly exposure?: Exposure;
   /** Why no number of such runs would decide; absent: they test the requirement. */
   readonly objection?: Objection;
+  /** If it is met: clauses that say on what in the workload that depends; absent: none. */
+  readonly provisos?: readonly string[];
 }
 
 /** How long runs have watched for the events of a rate, and how long would decide about its limit. */
@@ -149,9 +152,12 @@ export function evidenceOf(
   const { statistic, limit } = requirement;
   const side = isPromising === isUpper(requirement) ? { below: limit } : { above: limit };
   const objection = findObjection(samples, { ...statistic, ...side, acceptsMisses });
-  return objection
-    ? { verdict: 'undecided', isPromising, runsToDecide: null, objection }
-    : evidence;
+  if (objection) return { verdict: 'undecided', isPromising, runsToDecide: null, objection };
+  const provisos =
+    evidence.verdict === 'meets'
+      ? samples.flatMap((sample) => findProvisos(sample, statistic))
+      : [];
+  return provisos.length === 0 ? evidence : { ...evidence, provisos: [...new Set(provisos)] };
 }
 
 function testRequirement(

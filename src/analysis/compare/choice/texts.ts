@@ -23,7 +23,9 @@ const MOST_ROWS = 24;
 
 /** Returns the answer of a choice in paragraphs: what the runs did not test, the choice for all cases, and that for each. */
 export function choiceAnswer(choice: Choice): string[] {
-  return [...choiceObjections(choice), ...decisionTexts(choice)].filter((text) => text !== '');
+  return [...choiceObjections(choice), ...decisionTexts(choice), ...provisoTexts(choice)].filter(
+    (text) => text !== '',
+  );
 }
 
 function choiceObjections({ cases, ofCandidates, ofCases }: Choice): string[] {
@@ -40,6 +42,26 @@ function choiceObjections({ cases, ofCandidates, ofCases }: Choice): string[] {
     ...objectionSentences('No verdict', named('undecided')),
     ...objectionSentences('No comparable cost', named('meets')),
   ];
+}
+
+function provisoTexts(choice: Choice): string[] {
+  const provisos = choice.cases
+    .flatMap(({ candidates }) => candidates.filter(({ verdict }) => verdict === 'meets'))
+    .flatMap((candidate) =>
+      candidate.checks.flatMap((check) =>
+        (check.provisos ?? []).map((text) => ({ text, name: nameOf(choice, candidate) })),
+      ),
+    );
+  // Those that differ only in their numbers are said once.
+  return [...Map.groupBy(provisos, ({ text }) => text.replace(/\d+/g, '')).values()].map(
+    (similar) => {
+      const [{ text }] = similar;
+      const names = new Set(
+        similar.filter((proviso) => proviso.text === text).map(({ name }) => name),
+      );
+      return `But for ${listText([...names])}${choice.cases.length > 1 ? ' in at least one case' : ''}, ${text}.`;
+    },
+  );
 }
 
 function decisionTexts(choice: Choice): string[] {
@@ -125,12 +147,12 @@ function decisionText(
 
 /** States that no combination qualifies, and which one may with more runs, or else comes nearest. */
 function noneText(choice: Choice, given: readonly Alternative[], where: string): string {
-  if (choice.requirements.length === 0) return '';
+  if (choice.requirements.length === 0) return `Nothing is chosen${where}.`;
   const meeting = given
     .filter(({ verdict }) => verdict === 'meets')
     .map((candidate) => nameOf(choice, candidate));
   if (meeting.length > 0) {
-    return `With 95 % confidence, ${listText(meeting)} ${meeting.length === 1 ? 'meets' : 'meet'} ${limitsText(choice)}${where}, but nothing is chosen without a comparable cost.`;
+    return `With 95 % confidence, ${listText(meeting)} ${meeting.length === 1 ? 'meets' : 'meet'} ${limitsText(choice)}${where}, but nothing is chosen without comparable costs.`;
   }
   const all = given.filter(({ objection }) => !objection);
   if (all.length === 0) return '';

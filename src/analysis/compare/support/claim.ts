@@ -18,7 +18,7 @@ export interface Claim {
   /** A limit that the true value is claimed to be below, or above, in the outcome's unit. */
   readonly below?: number;
   readonly above?: number;
-  /** In a contest, the best of all candidates: the share delivered or detected, and the share of a run with items. */
+  /** In a contest, the best of all candidates: the share delivered or detected, and `activeShare`. */
   readonly standard?: { readonly completeShare: number; readonly activeShare: number };
   /** Whether the question says itself how much must be delivered, so that a lower share is no objection. */
   readonly acceptsMisses?: boolean;
@@ -26,7 +26,7 @@ export interface Claim {
 
 /** Why runs do not support a claim. Plain JSON. */
 export interface Objection {
-  readonly reason: 'late' | 'missed-fault' | 'cut-short' | 'idle' | 'incomplete';
+  readonly reason: 'late' | 'missed-fault' | 'cut-short' | 'incomplete' | 'idle' | 'diluted';
   /** What happened in the runs, as a clause. */
   readonly problem: string;
   /** How to change the experiment or the question, as a clause that names flags. */
@@ -43,7 +43,7 @@ const SUBJECTS = {
   'traffic rate': /_per_s(_|$)/,
   detection: /^(first_suspect_ms|first_dead_ms|all_dead_ms|detected)$/,
   agreement: /^agreed_ms$/,
-  views: /^(false_suspicions|(false|healthy)_deaths|wrong_views|view_size|one_sided|largest_part)$/,
+  alarms: /^(false_suspicions|false_deaths|healthy_deaths)$/,
 } as const;
 
 /** Outcomes of timed runs with the same subject are distorted by the same things. */

@@ -1,5 +1,7 @@
 /** Whether timed runs ended before an outcome had its final value. What they measured is then a lower bound. */
+
 import { mean } from '../../../base/statistics/index.ts';
+import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { hasFault, hasReturns } from '../../results/faults.ts';
 import type { ComparedRun } from '../samples.ts';
 import { measuredText, percentText } from '../texts/amounts.ts';
@@ -19,7 +21,7 @@ export function findCutShort(experiment: Experiment, claim: Claim): Objection | 
   const subject = subjectOf(claim);
   const isOfViews = subject === 'detection' || subject === 'agreement';
   const cut = isOfViews
-    ? findUnsettledViews(experiment, claim)
+    ? (findShortOutages(experiment, claim) ?? findUnsettledViews(experiment, claim))
     : findUnsettledItems(experiment, claim);
   return cut && { reason: 'cut-short', ...cut };
 }
@@ -82,8 +84,8 @@ export function missingShare({ timedKind }: Experiment, run: ComparedRun): numbe
   return missing < 1e-11 ? 0 : missing;
 }
 
-/** In bytes per second; NaN if it is unlimited. */
-function uplinkRate({ settings }: Experiment): number {
+/** Returns the rate of a node's uplink in bytes per second; NaN if it is unlimited. */
+export function uplinkRate({ settings }: Experiment): number {
   return (Number(settings.upload_mbit) * 1e6) / 8;
 }
 
@@ -144,6 +146,26 @@ function pendingShare(experiment: Experiment, run: ComparedRun): number {
   const settledBy = Math.min(duration, ...holding.map(({ from }) => from)) - settling;
   if (settledBy < 0) return 1;
   return items === 1 ? 0 : Math.max(0, 1 - (Math.floor(settledBy / interval) + 1) / items);
+}
+
+/** A crash that goes unnoticed because it is too brief or too recent says nothing about a limit on the time to notice it. */
+function findShortOutages(experiment: Experiment, claim: Claim): Cut | null {
+  const { outcome, unit, above } = claim;
+  if (subjectOf(claim) !== 'detection' || unit !== 'ms' || above === undefined) return null;
+  const { runs } = experiment;
+  const { duration } = workloadOf(experiment);
+  const canBeShort = faultWindows(experiment).some(({ fault, from, until, meanWait }) =>
+    fault === 'restart'
+      ? Math.min(duration, until) - from < above
+      : fault === 'churn' ||
+        (fault === 'crash' && (meanWait !== undefined || hasReturns(experiment))),
+  );
+  const noticed = mean(runs.flatMap((run) => run[outcome as OutcomeName] ?? []));
+  if (!canBeShort || noticed > above || runs.every((run) => (run.detected ?? 1) === 1)) return null;
+  return {
+    problem: 'some nodes came back, or the run ended, before all knew of their crash',
+    fix: 'time a permanent crash alone (--crash 1@10s), or limit detected or wrong_views',
+  };
 }
 
 /** A run that ended first counts as infinitely slow. That shows a limit to be exceeded only if it waited that long. */

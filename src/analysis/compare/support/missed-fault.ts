@@ -1,6 +1,14 @@
 /** Whether runs met the faults of their simulation. */
 import { type Claim, type Experiment, type Objection, subjectOf } from './claim.ts';
-import { durationFlag, type FaultWindow, faultWindows, timeText, workloadOf } from './timeline.ts';
+import {
+  durationFlag,
+  type FaultWindow,
+  faultName,
+  faultWindows,
+  startEarlyText,
+  timeText,
+  workloadOf,
+} from './timeline.ts';
 
 /** With this many expected strikes of a random fault, at least one happens with a probability of 95 %. */
 const MIN_EXPECTED_STRIKES = 3;
@@ -24,10 +32,6 @@ export function findMissedFault(experiment: Experiment, claim: Claim): Objection
   return null;
 }
 
-function faultName({ fault }: FaultWindow): string {
-  return fault === 'slow' ? 'slowdown' : fault;
-}
-
 function missedByRuns(experiment: Experiment, window: FaultWindow): Miss | null {
   const { runs, timedKind } = experiment;
   const { fault, from, until } = window;
@@ -45,13 +49,7 @@ function missedByRuns(experiment: Experiment, window: FaultWindow): Miss | null 
       fix: `use ${durationFlag((until < Infinity ? until : from) + AFTER_FAULT_MS)}`,
     };
   }
-  const [start, end] = timedKind
-    ? ['0s', () => timeText(until - from)]
-    : ['1', () => until - from + 1];
-  return {
-    problem,
-    fix: `start it with the run, by writing @${start}${until < Infinity ? `-${end()}` : ''} in --${fault}`,
-  };
+  return { problem, fix: startEarlyText(experiment, window) };
 }
 
 function missedByItems(experiment: Experiment, window: FaultWindow): Miss | null {
@@ -92,6 +90,6 @@ function tooRare(experiment: Experiment, window: FaultWindow, isOfItems: boolean
   const longer = isOfItems ? '--items or ' : timedKind?.isBroadcast ? '--duration or ' : '';
   return {
     problem: `the ${fault} is expected to strike only ${Number(strikes.toPrecision(2))} times in all runs together`,
-    fix: `make it more frequent, or raise ${longer}--repetitions`,
+    fix: `make it more frequent, or raise ${longer}--repetitions${strikes > 0 ? ` by a factor of at least ${Math.ceil(MIN_EXPECTED_STRIKES / strikes)}` : ''}`,
   };
 }

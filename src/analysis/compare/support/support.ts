@@ -6,11 +6,8 @@ import { mean } from '../../../base/statistics/index.ts';
 import { percentText } from '../texts/amounts.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection, subjectOf } from './claim.ts';
 import { findCutShort, missingShare } from './cut-short.ts';
+import { activeShare, findDilutedFault, findIdleTail } from './dilution.ts';
 import { findMissedFault } from './missed-fault.ts';
-import { timeText, workloadOf } from './timeline.ts';
-
-/** A run that publishes for a smaller share of its time has a long idle tail. The default workload has 6/7. */
-const MIN_ACTIVE_SHARE = 0.75;
 
 /**
  * Returns the first reason why runs do not support a claim; null if they do.
@@ -18,13 +15,16 @@ const MIN_ACTIVE_SHARE = 0.75;
  * @param experiments the samples of one candidate, which differ at most in their graph
  */
 export function findObjection(experiments: readonly Experiment[], claim: Claim): Objection | null {
-  for (const find of [findLateness, findMissedFault, findCutShort, findIdleTail]) {
-    for (const experiment of experiments) {
-      const objection = find(experiment, claim);
-      if (objection !== null) return objection;
-    }
-  }
-  return findIncomplete(experiments, claim);
+  const inAny = (find: (experiment: Experiment, claim: Claim) => Objection | null) =>
+    experiments.map((experiment) => find(experiment, claim)).find(Boolean) ?? null;
+  return (
+    inAny(findLateness) ??
+    inAny(findMissedFault) ??
+    inAny(findCutShort) ??
+    findIncomplete(experiments, claim) ??
+    inAny(findIdleTail) ??
+    inAny(findDilutedFault)
+  );
 }
 
 /**
@@ -40,7 +40,10 @@ export function findObjections(
   if (sound.length < 2) return alone;
   const standard = {
     completeShare: Math.max(...sound.map((candidate) => completeShare(candidate, claim))),
-    activeShare: Math.max(0, ...sound.flatMap(([experiment]) => activeShare(experiment) ?? [])),
+    activeShare: Math.max(
+      0,
+      ...sound.flatMap(([experiment]) => activeShare(experiment, claim) ?? []),
+    ),
   };
   return candidates.map(
     (candidate, index) => alone[index] ?? findObjection(candidate, { ...claim, standard }),
@@ -53,33 +56,6 @@ function findLateness({ timedKind, runs }: Experiment): Objection | null {
     reason: 'late',
     problem: 'hosts were too busy to keep time',
     fix: 'use fewer --nodes, or a machine with more idle cores',
-  };
-}
-
-/** Returns the share of a run in which items are published; null without such items. */
-function activeShare(experiment: Experiment): number | null {
-  const { items, interval, duration } = workloadOf(experiment);
-  return items * interval > 0 ? Math.min(1, (items * interval) / duration) : null;
-}
-
-/** Time without items lowers the traffic per second, and adds the upkeep of an overlay to the bytes per item. */
-function findIdleTail(experiment: Experiment, claim: Claim): Objection | null {
-  const { outcome, below, above, standard } = claim;
-  const active = activeShare(experiment);
-  const isRate = subjectOf(claim) === 'traffic rate';
-  const hasUpkeep = outcome === 'bytes_per_item' && experiment.timedKind?.views !== undefined;
-  if (active === null || !(isRate || hasUpkeep)) return null;
-  const value = mean(experiment.runs.map((run) => run[outcome as 'bytes_per_s'] ?? 0));
-  const couldFlip = isRate ? value / active > (below ?? Infinity) : value * active < (above ?? 0);
-  const isDistorted = standard
-    ? active < MIN_ACTIVE_SHARE * standard.activeShare
-    : active < MIN_ACTIVE_SHARE && couldFlip;
-  if (!isDistorted) return null;
-  const { items, interval, duration } = workloadOf(experiment);
-  return {
-    reason: 'idle',
-    problem: `items were published for only ${timeText(items * interval)} of ${timeText(duration)}, which ${isRate ? 'lowers the traffic per second' : 'raises the bytes per item'}`,
-    fix: `publish throughout, with --items ${Math.ceil(Math.max(60_000, duration - 10_000) / interval)}${duration < 70_000 ? ' --duration 70s' : ''}`,
   };
 }
 
@@ -105,11 +81,12 @@ function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objec
   if (!isFlattered || acceptsMisses) return null;
   const share = completeShare(experiments, claim);
   const [name, own] = [isOfCrashes ? 'detected' : 'delivered', percentText(share)];
+  const example = `--require '${name}>=${share > 0.99 ? 0.99 : 0.95}'`;
   if (standard && share < standard.completeShare - MISS_TOLERANCE) {
     return {
       reason: 'incomplete',
       problem: `${own} were ${name}, against ${percentText(standard.completeShare)} in the runs to compare with`,
-      fix: `compare --outcome ${name}, or say how much is enough, as in --require '${name}>=0.99'`,
+      fix: `compare --outcome ${name}, or say how much is enough, as in ${example}`,
     };
   }
   const tolerance = outcome === 'max_ms' ? 0 : MISS_TOLERANCE;
@@ -117,6 +94,6 @@ function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objec
   return {
     reason: 'incomplete',
     problem: `${own} were delivered, and times leave out the rest`,
-    fix: "say how much is enough, as in --require 'delivered>=0.99'",
+    fix: `say how much is enough, as in ${example}`,
   };
 }

@@ -66,3 +66,19 @@ export function timeText(ms: number): string {
 export function durationFlag(ms: number): string {
   return `--duration ${Math.ceil(ms / 60_000)}min`;
 }
+
+/** Returns what sentences call a fault. */
+export function faultName({ fault }: FaultWindow): string {
+  return fault === 'slow' ? 'slowdown' : fault;
+}
+
+/** Says how to move a fault to the start of the runs. */
+export function startEarlyText(
+  { timedKind }: Experiment,
+  { fault, from, until }: FaultWindow,
+): string {
+  const moments = (until < Infinity ? [0, until - from] : [0]).map((time) =>
+    timedKind ? (time === 0 ? '0s' : timeText(time)) : time + 1,
+  );
+  return `start it with the run, by writing @${moments.join('-')} in --${fault}`;
+}

@@ -52,7 +52,7 @@ export function robustnessOf(
     const among = withheld.length > 0 ? ', among those that have a ratio' : '';
     // The other objections are to single points, and the trend has stated them.
     const unequal = withheld
-      .filter(({ objection }) => ['incomplete', 'idle'].includes(objection.reason))
+      .filter(({ objection }) => ['incomplete', 'idle', 'diluted'].includes(objection.reason))
       .map(({ levels, objection }) => ({ name: nameText(levels, design.variables), objection }));
     const sentences = [
       ...(degradations.length > 0

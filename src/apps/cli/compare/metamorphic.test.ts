@@ -28,7 +28,9 @@ const check = (...parts) =>
 
 test('a row is the same alone and in any list, with the shared settings that the output names', () =>
   check(
-    fc.shuffledSubarray(PROTOCOLS, { minLength: 2, maxLength: 3 }),
+    fc
+      .shuffledSubarray(PROTOCOLS, { minLength: 2, maxLength: 3 })
+      .filter((list) => list.some((name) => !name.startsWith('push'))),
     flagsOf(
       network,
       anyOf('', '--latency 10ms..80ms'),

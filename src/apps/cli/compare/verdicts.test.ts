@@ -158,6 +158,62 @@ test('superseded updates are told from lost ones', async () => {
   assert.is(outcomes.newest_delivered.mean.toFixed(6), (14 / 29).toFixed(6));
 });
 
+test('healthy time around a fault does not meet a limit', async () => {
+  for (const [question, late, early] of [
+    ['flood --require delivered>=0.9 --partition 0.5', '@200s-230s', '@0s-30s'],
+    ['flood --require mean_ms<=300ms --slow 3:2s', '@150s', '@0s'],
+    [
+      'swim --preset wan --require false_deaths<=1.6 --pause 2',
+      '@10s-100s',
+      '@0s-90s --duration 150s',
+    ],
+  ]) {
+    const [{ objection }] = await candidates(`--nodes 10 --protocol ${question}${late}`);
+    assert.is(objection?.reason, 'diluted', question);
+    assert.match(objection.fix, new RegExp(early.replace(' ', '.*')));
+    assert.is(
+      (await candidates(`--nodes 10 --protocol ${question}${early}`))[0].verdict,
+      'fails',
+      question,
+    );
+  }
+});
+
+test('a limit that is met says on what in the workload that depends', async () => {
+  for (const [flags, proviso] of [
+    [
+      'flood --item-size 100kB --upload 6Mbit --item-interval 1s --require p99_ms<=9s',
+      'more --items may take longer',
+    ],
+    ['flood --pause 2@0s-1s --require max_ms<=9s', 'with only 1 published during the pause'],
+    ['hyparview --crash 1@10s --require all_dead_ms<=60s', '(--items 0)'],
+  ]) {
+    const text = await output(`compare --nodes 10 --repetitions 10 --protocol ${flags}`);
+    assert.match(text.split('\n\n')[0], proviso);
+  }
+});
+
+test('nothing is chosen while another candidate may cost less', async () => {
+  const flags =
+    '--nodes 12 --protocol flood,hyparview --crash 1@10s --require p99_ms<=2s --minimize bytes_per_s';
+  const before = await candidates(flags);
+  assert.equal(
+    before.map(({ isChosen }) => isChosen),
+    [false, false],
+  );
+  const [after] = await candidates(`${flags} ${fixOf(before[0])}`);
+  assert.equal([after.name, after.isChosen], ['hyparview', true]);
+});
+
+test('outages that are shorter than a limit on their detection do not fail it', async () => {
+  for (const fault of ['--restart 1@10s-12s', '--churn 0.5:5s/30s']) {
+    const [{ objection }] = await candidates(
+      `--nodes 10 --protocol swim ${fault} --require all_dead_ms<=15s`,
+    );
+    assert.match(objection.problem, 'came back');
+  }
+});
+
 const HALVES = `export default {
   summary: 'relays forward each half of an item at once',
   start: () => new Set(),
