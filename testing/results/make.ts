@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { CORRECTED } from './corrected.ts';
+import { CORRECTED } from '../../src/apps/cli/corrected.fixture.ts';
 
 /**
  * Manifests contain the paths of graph and strategy files, so these files are in a folder that no machine uses

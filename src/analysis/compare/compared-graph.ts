@@ -19,6 +19,7 @@ import type { MainOutcomes } from './main-outcomes.ts';
 import type { Sample } from './samples.ts';
 import { byReach, type RunsSummary, roundsOf } from './summarize.ts';
 import type { Objection } from './support/claim.ts';
+import { exceedsUplink } from './support/scope.ts';
 
 /** The results of one algorithm with its parameters on one graph, compared with those of the others. */
 export interface ComparedRow extends RunsSummary, Omit<Sample, 'runs' | 'conditions'> {
@@ -35,6 +36,8 @@ export interface ComparedRow extends RunsSummary, Omit<Sample, 'runs' | 'conditi
   readonly contrast: Contrast | null;
   /** Why the row has no rank and no contrast; absent: its runs support them. */
   readonly objection?: Objection;
+  /** Whether items came faster than an uplink could send them, so that times depend on their number. */
+  readonly exceedsUplink?: true;
 }
 
 /** One table: all results on one graph under the same conditions. */
@@ -89,6 +92,7 @@ export function compareOnGraph(group: SampleGroup): ComparedGraph {
       isBaseline,
       contrast: isBaseline ? null : member.contrast,
       ...(member.objection && { objection: member.objection }),
+      ...(exceedsUplink(member.sample) && { exceedsUplink: true }),
     };
   });
   const all = [...tested.keys()];

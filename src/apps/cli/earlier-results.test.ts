@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { CORRECTED } from '../../../testing/results/corrected.ts';
 import { filesBelow, gossip, inFolder } from './command.fixture.ts';
+import { CORRECTED } from './corrected.fixture.ts';
 
 // The results were written by earlier versions and committed (testing/results/make.ts).
 const TESTING = fileURLToPath(new URL('../../../testing/results', import.meta.url));

@@ -210,12 +210,14 @@ function candidatesOf(
   level: number,
 ): Candidate[] {
   const { requirements, cost, outcome, ofCandidates } = asked;
+  const { isTimed } = parts[0].placed[0].sample.conditions;
   // Without requirements, the question is for the cheapest, whatever it delivers.
   const acceptsMisses =
     requirements.length === 0 ||
-    requirements.some(
-      (requirement) =>
-        subjectOf(requirement.statistic) === 'delivery share' && !isUpper(requirement),
+    requirements.some((requirement) =>
+      isTimed
+        ? subjectOf(requirement.statistic) === 'delivery share' && !isUpper(requirement)
+        : /^(reached|residue)/.test(requirement.statistic.outcome),
     );
   const tested = parts.map((part) => {
     const samples = samplesIn(part);

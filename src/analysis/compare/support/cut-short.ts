@@ -6,12 +6,14 @@ import { hasFault, hasReturns } from '../../results/faults.ts';
 import type { ComparedRun } from '../samples.ts';
 import { measuredText, percentText } from '../texts/amounts.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection, subjectOf } from './claim.ts';
-import { durationFlag, faultWindows, timeText, workloadOf } from './timeline.ts';
+import { durationFlag, faultName, faultWindows, timeText, workloadOf } from './timeline.ts';
 
 /** An item may be repaired for at least this many milliseconds. A run of the default duration allows for that. */
 const MIN_SETTLING_MS = 10_000;
 /** The same in periods of an exchange protocol. */
 const SETTLING_PERIODS = 50;
+/** Nodes that spread updates also sync their whole state, in memberlist every 30 to 60 s. That decides the last deliveries. */
+const SYNC_MS = 60_000;
 
 type Cut = Omit<Objection, 'reason'>;
 
@@ -22,7 +24,7 @@ export function findCutShort(experiment: Experiment, claim: Claim): Objection | 
   const isOfViews = subject === 'detection' || subject === 'agreement';
   const cut = isOfViews
     ? (findShortOutages(experiment, claim) ?? findUnsettledViews(experiment, claim))
-    : findUnsettledItems(experiment, claim);
+    : (findUnfinishedFault(experiment, claim) ?? findUnsettledItems(experiment, claim));
   return cut && { reason: 'cut-short', ...cut };
 }
 
@@ -58,8 +60,10 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Cut | null {
   }
   // A share is too low in any case if more is missing than can still arrive.
   const allowed = claim.outcome === 'delivered' ? 1 - (claim.below ?? 1) : 0;
+  const sync = timedKind?.hasUpdates && claim.below !== undefined ? SYNC_MS : 0;
+  const settlingOf = (run: ComparedRun) => Math.max(sync, settlingTime(experiment, run));
   const open = stopped.filter((run) => {
-    const pending = pendingShare(experiment, run);
+    const pending = pendingShare(experiment, settlingOf(run));
     return (
       pending > 0 &&
       (subject !== 'delivery share' || missingShare(experiment, run) - pending <= allowed)
@@ -67,12 +71,9 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Cut | null {
   });
   if (open.length === 0) return null;
   const release = Math.max(lastItem, ...holdingFaults(experiment).map(({ until }) => until));
-  const settling = open.reduce(
-    (longest, run) => Math.max(longest, settlingTime(experiment, run)),
-    0,
-  );
+  const settling = open.reduce((longest, run) => Math.max(longest, settlingOf(run)), 0);
   return {
-    problem: `runs ended at ${timeText(duration)} with ${percentText(1 - missing)} delivered, while more may have been on its way`,
+    problem: `runs ended at ${timeText(duration)} with ${percentText(1 - missing)} ${deliveredWord(experiment)}, while more may have been on its way`,
     fix: `use ${durationFlag(release + 3 * settling)}${timedKind?.isBroadcast ? ` --items ${items}` : ''}`,
   };
 }
@@ -82,6 +83,11 @@ export function missingShare({ timedKind }: Experiment, run: ComparedRun): numbe
   const missing = 1 - (run.delivered ?? 1) - (timedKind?.hasUpdates ? run.superseded! : 0);
   // Both shares are stored with 12 decimals.
   return missing < 1e-11 ? 0 : missing;
+}
+
+/** Says what became of the pairs that are not missing. */
+export function deliveredWord({ timedKind }: Experiment): string {
+  return timedKind?.hasUpdates ? 'delivered or superseded' : 'delivered';
 }
 
 /** Returns the rate of a node's uplink in bytes per second; NaN if it is unlimited. */
@@ -138,14 +144,25 @@ function holdingFaults(experiment: Experiment) {
   );
 }
 
-/** Returns the share of a run's items that may have been on their way at its end. */
-function pendingShare(experiment: Experiment, run: ComparedRun): number {
+/** Returns the share of a run's items that may have been on their way at its end, if each takes `settling` ms. */
+function pendingShare(experiment: Experiment, settling: number): number {
   const { items, interval, duration } = workloadOf(experiment);
-  const settling = settlingTime(experiment, run);
   const holding = holdingFaults(experiment).filter(({ until }) => until > duration - settling);
   const settledBy = Math.min(duration, ...holding.map(({ from }) => from)) - settling;
   if (settledBy < 0) return 1;
   return items === 1 ? 0 : Math.max(0, 1 - (Math.floor(settledBy / interval) + 1) / items);
+}
+
+/** A failure detector takes a while to raise a false alarm, so the part of a fault after the run may have them all. */
+function findUnfinishedFault(experiment: Experiment, claim: Claim): Cut | null {
+  if (subjectOf(claim) !== 'alarms' || claim.below === undefined) return null;
+  const { duration } = workloadOf(experiment);
+  const window = faultWindows(experiment).find(({ until }) => until > duration && until < Infinity);
+  if (window === undefined) return null;
+  return {
+    problem: `runs ended at ${timeText(duration)}, but the ${faultName(window)} lasts until ${timeText(window.until)}`,
+    fix: `use ${durationFlag(window.until)}`,
+  };
 }
 
 /** A crash that goes unnoticed because it is too brief or too recent says nothing about a limit on the time to notice it. */
@@ -171,6 +188,8 @@ function findShortOutages(experiment: Experiment, claim: Claim): Cut | null {
 /** A run that ended first counts as infinitely slow. That shows a limit to be exceeded only if it waited that long. */
 function findUnsettledViews(experiment: Experiment, claim: Claim): Cut | null {
   const isAgreement = claim.outcome === 'agreed_ms';
+  // Such runs have no time at all, so they cannot meet a limit or win.
+  if (isAgreement && claim.above === undefined) return null;
   const moments = faultWindows(experiment).flatMap(({ fault, from, until, meanWait }) => {
     if (isAgreement) return fault === 'join' ? from : until < Infinity ? until : [];
     // No longer run would detect a crash whose node is back, or leave no recent crash undetected.

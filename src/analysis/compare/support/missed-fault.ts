@@ -35,8 +35,9 @@ export function findMissedFault(experiment: Experiment, claim: Claim): Objection
 function missedByRuns(experiment: Experiment, window: FaultWindow): Miss | null {
   const { runs, timedKind } = experiment;
   const { fault, from, until } = window;
+  const { duration } = workloadOf(experiment);
   const missed = runs.filter((run) =>
-    timedKind ? from > 0 && run.duration_ms! <= from : from > 1 && run.num_rounds! < from,
+    timedKind ? from >= duration || run.duration_ms! < from : from > 1 && run.num_rounds! < from,
   );
   // Where only the fastest runs escape a fault, that is part of its effect.
   if (2 * missed.length <= runs.length) return null;

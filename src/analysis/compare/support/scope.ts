@@ -6,8 +6,8 @@ import { faultName, faultWindows, workloadOf } from './timeline.ts';
 
 /** Returns clauses that say on what in the workload it depends that a limit is met. */
 export function findProvisos(experiment: Experiment, claim: Claim): string[] {
-  const { timedKind, runs } = experiment;
-  const { items, interval, duration } = workloadOf(experiment);
+  const { timedKind } = experiment;
+  const { items, interval } = workloadOf(experiment);
   if (!timedKind?.isBroadcast || items === 0) return [];
   const subject = subjectOf(claim);
   if (subject === 'detection' && timedKind.views === 'partial')
@@ -16,16 +16,26 @@ export function findProvisos(experiment: Experiment, claim: Claim): string[] {
     ];
   if (items === 1 || (subject !== 'delivery time' && claim.outcome !== 'delivered')) return [];
   const provisos = faultWindows(experiment).flatMap((window) => {
-    const during =
-      Math.min(items, Math.ceil(window.until / interval)) - Math.ceil(window.from / interval);
-    return window.until < Infinity && during < items
-      ? `the limit applies to the mean of ${items} items, with only ${Math.max(0, during)} published during the ${faultName(window)}`
-      : [];
+    const { from, until, meanWait } = window;
+    const lead = `the limit applies to the mean of ${items} items`;
+    if (meanWait !== undefined)
+      return `${lead}, and those that meet the ${faultName(window)} may miss it`;
+    const during = Math.min(items, Math.ceil(until / interval)) - Math.ceil(from / interval);
+    if (until === Infinity || during === items) return [];
+    return during > 0
+      ? `${lead}, and the ${during} published during the ${faultName(window)} may miss it`
+      : `no item was published during the ${faultName(window)}`;
   });
-  const load = (mean(runs.map((run) => run.busiest_bytes_per_s!)) * duration) / (items * interval);
-  if (load > uplinkRate(experiment))
-    provisos.push(
-      `the ${items} items came faster than the busiest uplink could send them, so more --items may take longer`,
-    );
-  return provisos;
+  return exceedsUplink(experiment) ? [...provisos, EXCESS_LOAD] : provisos;
+}
+
+/** The proviso for times of an experiment that `exceedsUplink`. */
+export const EXCESS_LOAD =
+  'items came faster than the busiest uplink could send them, so more --items may take longer';
+
+/** Checks whether a queue grew with each item, even if it drained afterward. */
+export function exceedsUplink(experiment: Experiment): boolean {
+  const { items, interval, duration } = workloadOf(experiment);
+  const bytesPerSecond = mean(experiment.runs.map((run) => run.busiest_bytes_per_s!));
+  return items > 1 && (bytesPerSecond * duration) / (items * interval) > uplinkRate(experiment);
 }

@@ -2,11 +2,13 @@
  * Whether runs support a claim. Statistics say how far chance can move a value; this says whether the value is about what
  * was asked. Rankings, trends, ratios and requirements all ask `findObjection` before they conclude anything.
  */
+
 import { mean } from '../../../base/statistics/index.ts';
 import { percentText } from '../texts/amounts.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection, subjectOf } from './claim.ts';
-import { findCutShort, missingShare } from './cut-short.ts';
+import { deliveredWord, findCutShort, missingShare } from './cut-short.ts';
 import { activeShare, findDilutedFault, findIdleTail } from './dilution.ts';
+import { findEarlyEnd } from './early-end.ts';
 import { findMissedFault } from './missed-fault.ts';
 
 /**
@@ -21,6 +23,7 @@ export function findObjection(experiments: readonly Experiment[], claim: Claim):
     inAny(findLateness) ??
     inAny(findMissedFault) ??
     inAny(findCutShort) ??
+    inAny(findEarlyEnd) ??
     findIncomplete(experiments, claim) ??
     inAny(findIdleTail) ??
     inAny(findDilutedFault)
@@ -81,11 +84,12 @@ function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objec
   if (!isFlattered || acceptsMisses) return null;
   const share = completeShare(experiments, claim);
   const [name, own] = [isOfCrashes ? 'detected' : 'delivered', percentText(share)];
+  const verb = isOfCrashes ? name : deliveredWord(experiments[0]);
   const example = `--require '${name}>=${share > 0.99 ? 0.99 : 0.95}'`;
   if (standard && share < standard.completeShare - MISS_TOLERANCE) {
     return {
       reason: 'incomplete',
-      problem: `${own} were ${name}, against ${percentText(standard.completeShare)} in the runs to compare with`,
+      problem: `${own} were ${verb}, against ${percentText(standard.completeShare)} in the runs to compare with`,
       fix: `compare --outcome ${name}, or say how much is enough, as in ${example}`,
     };
   }
@@ -93,7 +97,7 @@ function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objec
   if (subject !== 'delivery time' || below === undefined || share >= 1 - tolerance) return null;
   return {
     reason: 'incomplete',
-    problem: `${own} were delivered, and times leave out the rest`,
+    problem: `${own} were ${verb}, and times leave out the rest`,
     fix: `say how much is enough, as in ${example}`,
   };
 }

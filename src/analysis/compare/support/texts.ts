@@ -39,7 +39,7 @@ export function supersededSentences(rows: readonly SummarizedUpdates[]): string[
   const where =
     rows.length === 1 ? 'In' : `With ${worst.name}${others.length > 0 ? ', at worst' : ''}, in`;
   return [
-    `${where} ${Number((100 * share(worst)).toPrecision(3))} % of the cases, an update was not delivered because a newer one superseded it. The newest update of each source reached ${newest === 1 ? 'all nodes' : `${percentText(newest)} of the nodes`} (newest_delivered).`,
+    `${where} ${Number((100 * share(worst)).toPrecision(3))} % of the cases, a node missed an update, but got a newer one that superseded it. The newest update of each source reached ${newest === 1 ? 'all nodes' : `${percentText(newest)} of the nodes`} (newest_delivered).`,
   ];
 }
 

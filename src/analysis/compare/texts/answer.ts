@@ -6,6 +6,7 @@ import type { ComparedSeries } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
 import type { Slowdown } from '../slowdowns.ts';
 import { deliveredOf, hasRumors, knownMean, residueOf } from '../summarize.ts';
+import { EXCESS_LOAD } from '../support/scope.ts';
 import { objectionSentences, supersededSentences } from '../support/texts.ts';
 import { trendTitle } from '../trend/texts.ts';
 import { percentText } from './amounts.ts';
@@ -29,8 +30,17 @@ export function answerOf(comparison: Comparison): string[] {
   return [
     ...objectionSentences('No conclusion', excluded),
     ...conclusionsOf(comparison),
+    ...(comparison.choice ? [] : excessLoadSentences(comparison)),
     ...supersededSentences(graphs.flatMap(({ rows }) => rows)),
   ];
+}
+
+function excessLoadSentences(comparison: Comparison): string[] {
+  const names = namedRows(
+    comparison,
+    ({ exceedsUplink, objection }) => exceedsUplink && !objection,
+  ).map(({ name }) => name);
+  return names.length === 0 ? [] : [`For ${listText(names)}, ${EXCESS_LOAD}.`];
 }
 
 function conclusionsOf(comparison: Comparison): string[] {
@@ -77,17 +87,24 @@ function rankingOf(comparison: Comparison): string[] {
 
 /** Says which rows of the rankings are not compared, and why. */
 export function rankingObjections(comparison: Pick<Comparison, 'graphs'>): string[] {
-  const { graphs } = comparison;
-  const { rowName, graphName } = createNames(comparison);
-  const rows = graphs.flatMap((graph, index) =>
-    graph.rows
-      .filter(({ objection }) => objection)
-      .map((row) => ({
-        name: `${rowName(row)}${graphs.length > 1 ? ` on ${graphName(index)}` : ''}`,
-        objection: row.objection,
-      })),
+  return objectionSentences(
+    'No conclusion',
+    namedRows(comparison, ({ objection }) => objection),
   );
-  return objectionSentences('No conclusion', rows);
+}
+
+/** Returns some rows of all tables, with names that tell them apart. */
+function namedRows(
+  { graphs }: Pick<Comparison, 'graphs'>,
+  isWanted: (row: ComparedRow) => unknown,
+) {
+  const { rowName, graphName } = createNames({ graphs });
+  return graphs.flatMap((graph, index) =>
+    graph.rows.filter(isWanted).map((row) => ({
+      name: `${rowName(row)}${graphs.length > 1 ? ` on ${graphName(index)}` : ''}`,
+      objection: row.objection,
+    })),
+  );
 }
 
 function describeSlowdown(slowdown: Slowdown, { graphName, rowName }: Names): string {

@@ -109,7 +109,7 @@ const LEFT_OUT = 'must know';
 const MOST_LINES = 36;
 
 /** Match a value, and what goes below it. */
-const WITH_NOTE = /^([\d.-]+|undecided|\d+ of \d+) \(?([^()]+)\)?$/;
+const WITH_NOTE = /^(\d+ of \d+|[\d.-]+|undecided) \(?([^()]+)\)?$/;
 const WITH_UNIT = /^([\d.]+(?: [a-zA-Z/%]+)?)(?: \(([^()]+)\))?(?:, ([^()]+ delivered))?$/;
 
 /** Returns a table as floats. That of an answer has its intervals below their values, and continues on further pages. */

@@ -106,8 +106,7 @@ test('rows with a passing fault have the number of false deaths, whatever their 
 });
 
 test('views that did not agree are explained by the faults', () => {
-  const textOf = (given) =>
-    timedSummary([quiet('a', given)]).answer.find((text) => text.startsWith('In '));
+  const textOf = (given) => timedSummary([quiet('a', given)]).answer[0];
   const cut = { partition_from_ms: 1000, partition_until_ms: 9000 };
   assert.match(textOf(cut), /gives them more time\.$/);
   assert.match(textOf({ ...cut, loss: 0.3 }), 'may never agree while loss');

@@ -4,7 +4,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossip, inFolder } from '../command.fixture.ts';
 
-const numRuns = process.env.GOSSIP_RUNS === 'full' ? 150 : 8;
+const numRuns = process.env.GOSSIP_RUNS === 'full' ? 300 : 10;
 const BROADCASTS = ['flood', 'gossipsub', 'plumtree', 'hyparview'];
 const PROTOCOLS = [...BROADCASTS, 'swim', 'push-pull', 'push'];
 
@@ -54,7 +54,7 @@ test('a limit on delivery time that is met is still met when the run gets time t
   await check(
     flagsOf(
       network,
-      anyOf(...BROADCASTS.map((protocol) => `--protocol ${protocol} --items 6`)),
+      anyOf(...[...BROADCASTS, 'swim'].map((protocol) => `--protocol ${protocol} --items 6`)),
       anyOf('--item-interval 200ms', '--item-interval 1s'),
       anyOf(
         ...[100, 300, 1000].map((size) => `--item-size ${size}kB --upload 2Mbit`),
@@ -67,6 +67,7 @@ test('a limit on delivery time that is met is still met when the run gets time t
     // A limit on the share removes the objection to incomplete delivery, so that only the end of the run can object.
     anyOf('', ',delivered>=0.01'),
     async (flags, duration, outcome, share) => {
+      fc.pre(!/swim.*--item-size/.test(flags));
       const ask = async (more, limit) => {
         const command = `compare ${flags} ${more} --repetitions 6 --require ${outcome}:median<=${limit}${share}`;
         return (await answer(command)).choice.cases[0].candidates[0].checks[0];

@@ -147,7 +147,7 @@ test('superseded updates are told from lost ones', async () => {
     'run --nodes 30 --protocol swim --latency 1ms --source 0 --items 20 --item-interval 100ms --repetitions 2';
   assert.match(
     await output(command),
-    /a newer one superseded it. The newest update .* reached all nodes/,
+    /a newer one that superseded it. The newest update .* reached all nodes/,
   );
   const { delivered, superseded } = (await json(command)).rows[0].outcomes;
   assert.equal(
@@ -185,7 +185,12 @@ test('a limit that is met says on what in the workload that depends', async () =
       'flood --item-size 100kB --upload 6Mbit --item-interval 1s --require p99_ms<=9s',
       'more --items may take longer',
     ],
-    ['flood --pause 2@0s-1s --require max_ms<=9s', 'with only 1 published during the pause'],
+    ['flood --pause 2@0s-1s --require max_ms<=9s', 'the 1 published during the pause may miss it'],
+    ['flood --pause 2:1s/20s --require max_ms<=9s', 'those that meet the pause may miss it'],
+    [
+      'flood,plumtree --item-size 100kB --upload 6Mbit --item-interval 1s',
+      'For flood, items came faster',
+    ],
     ['hyparview --crash 1@10s --require all_dead_ms<=60s', '(--items 0)'],
   ]) {
     const text = await output(`compare --nodes 10 --repetitions 10 --protocol ${flags}`);
@@ -212,6 +217,40 @@ test('outages that are shorter than a limit on their detection do not fail it', 
     );
     assert.match(objection.problem, 'came back');
   }
+});
+
+test('a run that a crash ends has met it', async () => {
+  const [{ objection }] = await candidates(
+    '--nodes 10 --latency 50ms --crash 9@10ms --require converged>=0.9',
+  );
+  assert.is(objection, undefined);
+});
+
+test('a run that ends in the middle of a fault does not meet a limit on false alarms', () =>
+  assertFixed(
+    '--nodes 16 --protocol swim --preset wan --partition 0.4@10s-300s --require false_deaths<=5',
+    '--duration 35s',
+    'cut-short',
+    'fails',
+  ));
+
+test('rounds do not meet a limit by losing the rumor, or by leaving out paused nodes', async () => {
+  const question = '--nodes 20 --start source --require rounds:median<=30';
+  const ask = async (flags) => (await candidates(`${question} ${flags}`))[0];
+  for (const aggregate of ['minimum', 'maximum']) {
+    const flags = `--crash 0.5@1 --aggregate ${aggregate}`;
+    assert.match((await ask(flags)).objection.problem, 'lost the rumor');
+    assert.is((await ask(`${flags} --sources 11`)).verdict, 'meets');
+  }
+  assert.match((await ask('--pause 5@1-100')).objection.fix, '--until all');
+  assert.is((await ask('--pause 5@1-100 --until all')).verdict, 'fails');
+});
+
+test('a count of unfinished runs does not look like a value in LaTeX', async () => {
+  const text = await output(
+    'compare --nodes 20 --loss 0,0.9 --max-rounds 6 --repetitions 5 --format latex',
+  );
+  assert.match(text, /\}5 of 5\\.*scriptsize runs unfinished/);
 });
 
 const HALVES = `export default {

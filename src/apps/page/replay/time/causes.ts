@@ -118,6 +118,7 @@ export function followCauses(recorder: Recorder): Instrument {
     const received = new Map<string, number>();
     recorder.explainBy({
       sender: () => (current.message ? current.node : null),
+      sentAt: () => (current.message ? current.begin : now),
       // A protocol may deliver in a timer, such as after a validation, and then also the copies that came meanwhile.
       message(node, from) {
         const { message, name } = current.message ? current : (current.before ?? current);

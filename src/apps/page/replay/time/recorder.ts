@@ -23,6 +23,8 @@ type Hop = MessageInitShape<typeof RecordedHopSchema> & { node: number; time: nu
 
 /** What the player of a run knows of the copy that a node reports now. */
 interface Explainer {
+  /** Returns when the message that is being handled was sent; absent: unknown. */
+  sentAt?(): number;
   /** Returns the sender of the message that is being handled; null if it is unknown. */
   sender(): number | null;
   /** Returns the index of the message that had the copy; -1 or undefined if it is not recorded. */
@@ -145,8 +147,14 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
     if (followed === 0) return;
     if (!isFirst && goneAt[node] === Infinity) duplicates.push(time);
     if (!isFirst) return;
-    const before = from === null ? undefined : hopOf.get(from);
-    const steps = before === undefined ? [] : explainer.steps(hops[before].time);
+    const ofSender = from === null ? undefined : hopOf.get(from);
+    // A relay of chunks sends before it has the item, so the path is that of the last chunk, from the source.
+    const isRelayed =
+      items[item] !== undefined &&
+      (ofSender === undefined || hops[ofSender].time > (explainer.sentAt?.() ?? Infinity));
+    const before = isRelayed ? undefined : ofSender;
+    const since = isRelayed ? items[item].since : hops[before ?? -1]?.time;
+    const steps = since === undefined ? [] : explainer.steps(since);
     addHop({ node, time, before, steps, counts: finalValue === undefined && counts(node, item) });
   }
 

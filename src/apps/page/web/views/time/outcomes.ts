@@ -20,6 +20,8 @@ export const OUTCOME_WORDS: Readonly<Record<string, readonly [string, (value: nu
     false_deaths: ['False deaths per node and hour', rateDigits],
     bytes_per_item: ['Sent per node and item', inUnit('bytes')],
     bytes_per_s: ['Sent per node', inUnit('bytes per second')],
+    backlog_bytes: ['Still unsent at the end, per node', inUnit('bytes')],
+    newest_delivered: ['Newest update delivered', percentText],
   };
 
 /** Returns an outcome of a run in words; a dash if the run lacks it. */

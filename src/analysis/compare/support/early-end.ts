@@ -1,0 +1,31 @@
+/** Whether runs in rounds look fast and cheap only because they end as soon as the nodes that are up agree. */
+import { hasFault } from '../../results/faults.ts';
+import type { Claim, Experiment, Objection } from './claim.ts';
+
+/** Returns an objection to an upper limit on rounds or messages if runs lost the rumor, or did not wait for nodes that return. */
+export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | null {
+  const { settings, runs, timedKind } = experiment;
+  const isLimited = claim.below !== undefined && /^(rounds|messages)/.test(claim.unit);
+  // Another rule for the end says itself how many nodes are enough.
+  const hasOwnEnd = Object.keys(settings).some((name) => /^(until|interest)_/.test(name));
+  if (timedKind || !isLimited || hasOwnEnd || claim.acceptsMisses || settings.aggregate === 'mean')
+    return null;
+  const partial = runs.filter((run) => run.converged && run.reached! < 1);
+  const isPermanent = hasFault(experiment, 'crash') && !('crash_recover' in settings);
+  const orLimit = 'or say how many nodes are enough, with a --require on reached';
+  if (partial.length > 0 && !isPermanent && hasFault(experiment, 'pause', 'churn', 'crash')) {
+    return {
+      reason: 'cut-short',
+      problem: `${partial.length} of ${runs.length} runs ended while nodes that were down lacked the value`,
+      fix: `wait for them with --until all, ${orLimit}`,
+    };
+  }
+  const uninformed = settings.aggregate === 'maximum' ? 0 : 1;
+  const lost = partial.filter((run) => settings.start === 'source' && run.value === uninformed);
+  if (lost.length === 0) return null;
+  return {
+    reason: 'incomplete',
+    problem: `${lost.length} of ${runs.length} runs lost the rumor, and so ended early`,
+    fix: `start it at more --sources, ${orLimit}`,
+  };
+}
