@@ -66,7 +66,10 @@ export function untilText(until: Accuracy, repetitions: number, comparison: Comp
           `runs have no ${main?.ranked ?? 'mean time'} above 0`,
         ]
       : ['there is only one algorithm', 'runs did not converge'];
-    const why = others.length === 0 ? alone : lacking;
+    const disputed = tablesIn(comparison)
+      .flatMap(({ rows }) => rows)
+      .find((row) => row.objection);
+    const why = others.length === 0 ? alone : (disputed?.objection?.problem ?? lacking);
     return `${repetitions} repetitions: there are no speed-ups, because ${why}`;
   }
   const known = exactness(comparison, until.confidence);
