@@ -106,7 +106,7 @@ function speedUps(
   }
   if (!compared.every(hasRatio)) {
     texts.push(
-      `No speed-up (-): ${baseline} has no runs under the same conditions, some runs did not converge, or nodes can lose interest.`,
+      `No speed-up (-): ${baseline} has no runs under the same conditions, some runs did not converge${rows.some(({ objection }) => objection) ? ' or missed a fault' : ''}, or nodes can lose interest.`,
     );
   }
   return texts;

@@ -1,5 +1,7 @@
 /** The outcomes that questions show, summarized and written as `gossip run` does. */
+
 import type { Experiment, Objection } from '../../../../../analysis/compare/support/claim.ts';
+import { exceedsUplink } from '../../../../../analysis/compare/support/scope.ts';
 import { findObjection } from '../../../../../analysis/compare/support/support.ts';
 import {
   measuredText,
@@ -118,16 +120,27 @@ export function estimateText({ mean, interval }: Estimate, { unit }: Measure): s
 
 /** Returns why the runs of a broadcast question do not support a claim about an outcome; null if they do. */
 export function objectionTo(rows: readonly TimedRow[], { name, unit }: Measure): Objection | null {
+  const experiment = experimentOf(rows);
+  return experiment && findObjection([experiment], { outcome: name, unit });
+}
+
+/** Checks whether the items of a broadcast question came faster than some uplink could send them. */
+export function isUnsustainable(rows: readonly TimedRow[]): boolean {
+  const experiment = experimentOf(rows);
+  return experiment !== null && exceedsUplink(experiment);
+}
+
+/** Returns the runs of a broadcast question as one experiment; null for other runs. */
+function experimentOf(rows: readonly TimedRow[]): Experiment | null {
   const [first] = rows;
   if (first?.backlog_bytes === undefined) return null;
-  const experiment: Experiment = {
+  return {
     // The library's rows have their settings as columns.
     settings: first as Experiment['settings'],
     conditions: { nodes: Number(first.nodes) },
     timedKind: { isBroadcast: first.items !== undefined, hasBacklog: true },
     runs: rows,
   };
-  return findObjection([experiment], { outcome: name, unit });
 }
 
 /** Returns the share of the deliveries, or of the crashes, that the times of these runs are about. */

@@ -123,6 +123,15 @@ test('bytes that a backlog cuts short do not win', () => {
   const change = broadcastWords([MESH, jammed], 'a change');
   assert.match(change.headline, 'With jammed, the network does not keep up');
   assert.match(change.details[0], 'a backlog of 5.00 MB per node');
+  const drained = side('busy', {
+    ...run,
+    ...sent,
+    backlog_bytes: 0,
+    busiest_bytes_per_s: 120_000,
+    p99_ms: 900,
+    delivered: 1,
+  });
+  assert.match(broadcastWords([drained, MESH]).details.at(-1), 'With busy, items came faster');
 });
 
 test.run();

@@ -8,6 +8,7 @@ import {
   clearRatio,
   completeShare,
   estimate,
+  isUnsustainable,
   MEASURES,
   type Measure,
   objectionTo,
@@ -152,6 +153,7 @@ function sideTexts(played: readonly Played[]): string[] {
       : [
           `An item reaches 99 % of the nodes in ${LIST.format(times)}.`,
           `For that, a node sends ${LIST.format(bytes)}.`,
+          ...loadTexts(complete),
         ]),
     ...played
       .filter((side) => !isComplete(side))
@@ -160,6 +162,14 @@ function sideTexts(played: readonly Played[]): string[] {
           ? backlogText(side)
           : `${capital(side.label)} made ${shareText(side)} of the deliveries before the run ended.`,
       ),
+  ];
+}
+
+function loadTexts(played: readonly Played[]): string[] {
+  const labels = played.filter(({ rows }) => isUnsustainable(rows)).map(({ label }) => label);
+  if (labels.length === 0) return [];
+  return [
+    `With ${LIST.format(labels)}, items came faster than the busiest node could send them, so further items may take longer.`,
   ];
 }
 
@@ -193,6 +203,7 @@ function broadcastChange(played: readonly Played[], change: string): Words {
       `An item reaches 99 % of the nodes in ${instead(played, reach)}.`,
       bytes,
       'With both, every item reached every node.',
+      ...loadTexts(played),
     ],
   };
 }
