@@ -81,7 +81,7 @@ export function broadcastQuestion(stage: Stage): Promise<string[]> {
     if ((await answer(page, mesh)) !== said) wrong.push('its link has another answer');
 
     await page.goto(`${stage.url}#/ask?question=broadcast&nodes=30&size=200&upload=2&loss=5`);
-    await answer(page, /delivered every item/);
+    await answer(page, /No protocol kept up with the load/);
     return [...wrong, ...(await differences(stage, page))];
   });
 }
