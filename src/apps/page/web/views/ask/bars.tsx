@@ -84,7 +84,10 @@ function numberText({ rows }: Played, measure: Measure, found: Estimate | null):
 function caveatOf({ rows }: Played, { unit }: Measure, found: Estimate | null): string {
   if (rows.length === 0) return '';
   const share = completeShare(rows);
-  if (rows[0].delivered !== undefined && share < 1) return `${percentText(share)} delivered`;
+  if (rows[0].delivered !== undefined && share < 1) {
+    const isLowerBound = objectionTo(rows, { name: 'delivered', unit: 'share of pairs' }) !== null;
+    return `${isLowerBound ? '≥' : ''}${percentText(share)} delivered`;
+  }
   const runs = found?.runs ?? 0;
   return unit === 'ms' && runs < rows.length ? `in ${runs} of ${rows.length} runs` : '';
 }

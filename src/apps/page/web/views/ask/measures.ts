@@ -119,7 +119,10 @@ export function estimateText({ mean, interval }: Estimate, { unit }: Measure): s
 }
 
 /** Returns why the runs of a broadcast question do not support a claim about an outcome; null if they do. */
-export function objectionTo(rows: readonly TimedRow[], { name, unit }: Measure): Objection | null {
+export function objectionTo(
+  rows: readonly TimedRow[],
+  { name, unit }: { readonly name: string; readonly unit: string },
+): Objection | null {
   const experiment = experimentOf(rows);
   return experiment && findObjection([experiment], { outcome: name, unit });
 }
