@@ -85,6 +85,7 @@ suite_theory() {
   check "hyparview's views are symmetric after thousands of random faults" env GOSSIP_RUNS=full node src/model/protocols/builtin/hyparview.test.ts
   check 'verdicts of random commands hold in other lists and longer runs' env GOSSIP_RUNS=full node src/apps/cli/compare/metamorphic.test.ts
   check 'a changed input file never yields a skipped run' env GOSSIP_RUNS=full node src/apps/cli/changed-input.test.ts
+  check 'the measured heap of timed runs is within its estimate' env GOSSIP_RUNS=full node src/simulation/estimate/heap.test.ts
   check 'SciPy and statsmodels compute the same numbers as gossip compare' e2e/statistics/scipy
   check 'every mark of every figure of 30 random studies is where pandas puts it' python -B e2e/report/figures.py
 }
