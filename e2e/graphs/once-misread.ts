@@ -137,6 +137,25 @@ const COMMANDS: Readonly<Record<string, (folder: string) => Promise<string | nul
     const { code, stderr } = await gossip('measure', links);
     return code === 0 ? null : stderr;
   },
+  '35-timed-protocols': async (folder) => {
+    const flags = '--nodes 50 --latency 10ms..100ms --repetitions 2 --seed 1 --format json';
+    const places = ['--protocols', join(folder, 'protocols'), '--results', join(folder, 'r')];
+    const delivered = async (protocol: string): Promise<number> => {
+      const { stdout } = await gossip(
+        'run',
+        '--protocol',
+        protocol,
+        ...flags.split(' '),
+        ...places,
+      );
+      return JSON.parse(stdout).rows[0].outcomes.delivered.mean;
+    };
+    const [chunks, before] = [await delivered('chunks'), await delivered('few')];
+    writeFileSync(join(folder, 'lib/k.ts'), 'export const K = 8;\n');
+    const after = await delivered('few');
+    const isRight = chunks > 0.99 && before < 0.3 && after > 0.99;
+    return isRight ? null : `chunks delivered ${chunks}, and few ${before} and then ${after}`;
+  },
 };
 /** This case needs a process with a closed standard error; src/apps/cli has a test of it. */
 const ELSEWHERE = ['24-stderr-epipe'];
