@@ -5,7 +5,10 @@ interface Played {
   readonly settings: Readonly<Record<string, unknown>>;
 }
 
-type Fault = 'crash' | 'churn' | 'restart' | 'join' | 'slow' | 'pause' | 'partition';
+/** The faults other than loss, by their field in `faults`. */
+export const FAULTS = ['crash', 'churn', 'partition', 'pause', 'restart', 'slow', 'join'] as const;
+
+type Fault = (typeof FAULTS)[number];
 
 /** Checks whether a simulation has one of these faults. */
 export function hasFault({ settings }: Played, ...faults: Fault[]): boolean {

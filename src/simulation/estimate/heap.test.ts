@@ -9,8 +9,8 @@ import { setupOf } from '../run/interruptible-setup.ts';
 import { createMeasurer } from '../run/measures.ts';
 import { beginInTime } from '../run/players/play-run.ts';
 import { HEAP } from './costs.ts';
-import { estimateHeap, findHeapProblem, findHeapWarning } from './heap.ts';
-import { estimateNewsBytes } from './views.ts';
+import { findHeapProblem, findHeapWarning } from './heap.ts';
+import { estimateRunHeap } from './views.ts';
 
 const MIB = 2 ** 20;
 /** Runs are kept, since one that V8 freed late would lower the measurement of the next. */
@@ -50,7 +50,7 @@ for (const fields of process.env.GOSSIP_RUNS === 'full' ? MEASURED : []) {
     const notice = () => {};
     const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice });
     const { host } = await setupOf(plan, { history: 'none' }, 0, 0, { measurer, notice }, false);
-    const { nodes, min, max } = estimateHeap(plan, estimateNewsBytes(plan));
+    const { nodes, min, max } = estimateRunHeap(plan);
     const before = measureHeap();
     const run = await beginInTime(host, 1);
     retained.push(run);
@@ -65,7 +65,7 @@ for (const fields of process.env.GOSSIP_RUNS === 'full' ? MEASURED : []) {
 
 test('a run that may fit gets a warning, not a refusal', async () => {
   // This one was seen to finish in 64 MiB.
-  const estimate = estimateHeap(
+  const estimate = estimateRunHeap(
     await createPlan({ protocol: 'gossipsub', nodes: 20_000, items: 2 }),
   );
   assert.is(findHeapProblem(estimate, { oldSpace: 64 * MIB }), null);

@@ -21,9 +21,9 @@ export interface HeapEstimate {
 /**
  * Estimates the heap of a plan's largest run; undefined in rounds and for custom protocols, whose state is unknown.
  *
- * @param newsBytes what faults may add with full member lists, from estimateNewsBytes
+ * @param newsBytes what faults may add with full member lists
  */
-export function estimateHeap(plan: SimulationPlan, newsBytes = 0): HeapEstimate | undefined {
+export function estimateHeap(plan: SimulationPlan, newsBytes: number): HeapEstimate | undefined {
   if (plan.timedKind === undefined || plan.protocol.sha256 !== null) return undefined;
   let [nodes, min, max] = [0, 0, 0];
   for (const graph of plan.graphs) {

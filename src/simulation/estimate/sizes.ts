@@ -13,9 +13,9 @@ import {
   type SimulationPlan,
 } from '../plan/index.ts';
 import { type EventSizes, guessEvents, keepsObjects } from './events.ts';
-import { estimateHeap, type HeapEstimate } from './heap.ts';
+import type { HeapEstimate } from './heap.ts';
 import { type LiveSizes, liveSizesOf } from './live.ts';
-import { estimateNewsBytes, namedViews, type ViewSizes, viewsOf } from './views.ts';
+import { estimateRunHeap, namedViews, type ViewSizes, viewsOf } from './views.ts';
 
 /** The properties of a simulation that determine its needs. */
 export interface SimulationSizes {
@@ -98,7 +98,7 @@ export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null
     aggregate,
     ...(keepsObjects(spec) && { keepsObjects: true }),
     ...(plan.timedKind?.views && { views: viewsOf(plan), namedViews: namedViews(spec) }),
-    ...(plan.timedKind && { heap: estimateHeap(plan, estimateNewsBytes(plan)) }),
+    ...(plan.timedKind && { heap: estimateRunHeap(plan) }),
     ...(spec.live && { live: liveSizesOf(plan) }),
     history: historyOf(plan, history),
     runsPerBlock: blockSizeOf(plan, historyOf(plan, history)),

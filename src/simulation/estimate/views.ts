@@ -9,7 +9,7 @@ import type { SimulationSpec } from '../../model/settings.ts';
 import { MOST_FULL_VIEWS, MOST_WAITING } from '../../model/time/settings.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
 import { EVENT, ON_FULL_VIEWS, VIEWS, WORKER } from './costs.ts';
-import { estimateHeap, findHeapProblem, mayExceedHeap } from './heap.ts';
+import { estimateHeap, findHeapProblem, type HeapEstimate, mayExceedHeap } from './heap.ts';
 import { bytesText, countText, manyText } from './words.ts';
 
 /** What the needs of a membership protocol depend on, besides the number of nodes. */
@@ -123,14 +123,13 @@ function runOf(sizes: ViewSizes, nodes: number) {
   };
 }
 
-/** Estimates the heap that news of failed and suspected members takes in a plan's largest run, in bytes. */
-export function estimateNewsBytes(plan: SimulationPlan): number {
+/** Estimates the heap of a plan's largest run, with the news of failed and suspected members. See estimateHeap. */
+export function estimateRunHeap(plan: SimulationPlan): HeapEstimate | undefined {
   const sizes = viewsOf(plan);
-  if (sizes === undefined) return 0;
-  return Math.max(
-    0,
-    ...plan.graphs.map(({ source }) => runOf(sizes, source.graph.nodeCount).newsBytes),
-  );
+  const newsBytes = sizes
+    ? plan.graphs.map(({ source }) => runOf(sizes, source.graph.nodeCount).newsBytes)
+    : [];
+  return estimateHeap(plan, Math.max(0, ...newsBytes));
 }
 
 /** Returns the memory of a process that plays such runs with a number of threads, in bytes. */
@@ -241,7 +240,7 @@ export function threadsThatFit(
     const sizes = viewsOf(plan);
     const nodes = Math.max(0, ...plan.graphs.map(({ source }) => source.graph.nodeCount));
     // The nodes of a live run are in other processes.
-    const heap = plan.spec.live ? undefined : estimateHeap(plan, estimateNewsBytes(plan));
+    const heap = plan.spec.live ? undefined : estimateRunHeap(plan);
     const isLarge =
       mayExceedHeap(heap) || (sizes && viewBytes(sizes, nodes, threads) > ALWAYS_THERE);
     const room = isLarge ? roomOf() : { memory: Infinity };

@@ -2,8 +2,8 @@ import { setImmediate } from 'node:timers/promises';
 import { inputError } from '../../base/errors/index.ts';
 import { oldSpaceLimit } from '../../base/runtime/memory.ts';
 import { guessEvents } from '../estimate/events.ts';
-import { estimateHeap, findHeapWarning } from '../estimate/heap.ts';
-import { estimateNewsBytes, fewerThreadsText, threadsThatFit, viewsOf } from '../estimate/views.ts';
+import { findHeapWarning } from '../estimate/heap.ts';
+import { estimateRunHeap, fewerThreadsText, threadsThatFit, viewsOf } from '../estimate/views.ts';
 import { at } from '../plan/error-place.ts';
 import {
   EXCHANGES_AN_EVENT,
@@ -221,9 +221,7 @@ async function measured(plan: SimulationPlan, part: Part, options: RunOptions): 
 /** Reports the plans whose runs may run out of heap, and returns whether there are any. */
 function warnOfTightHeap(plans: readonly SimulationPlan[], notice: RunOptions['notice']): boolean {
   const room = { oldSpace: oldSpaceLimit() };
-  const warnings = plans.flatMap(
-    (plan) => findHeapWarning(estimateHeap(plan, estimateNewsBytes(plan)), room) ?? [],
-  );
+  const warnings = plans.flatMap((plan) => findHeapWarning(estimateRunHeap(plan), room) ?? []);
   for (const warning of warnings) notice(warning);
   return warnings.length > 0;
 }

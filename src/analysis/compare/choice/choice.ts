@@ -228,9 +228,14 @@ function candidatesOf(
     }));
     const { runsToDecide: runs, ...evidence } = together(checks);
     return {
-      ...{ name: levelsText(part.levels, ofCandidates), levels: part.levels, samples },
-      ...{ cost: estimateOf(samples, cost), outcome: estimateOf(samples, outcome) },
-      ...{ checks, ...evidence, runsToDecide: runs && Math.ceil(runs / samples.length) },
+      name: levelsText(part.levels, ofCandidates),
+      levels: part.levels,
+      samples,
+      cost: estimateOf(samples, cost),
+      outcome: estimateOf(samples, outcome),
+      checks,
+      ...evidence,
+      runsToDecide: runs && Math.ceil(runs / samples.length),
       shortfall: largest(checks.map((check, at) => shortfallOf(check, requirements[at]))),
       incomplete: valuesIn(samples, statisticOf('reached_all')).filter((one) => one === 0).length,
       ...(timedKind && !timedKind.isWithoutItems && { delivered: deliveredIn(samples) }),

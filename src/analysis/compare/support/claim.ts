@@ -33,6 +33,9 @@ export interface Objection {
   readonly fix: string;
 }
 
+/** An objection before its reason is attached. */
+export type Problem = Omit<Objection, 'reason'>;
+
 /** Shares delivered that differ by no more than this are comparable. Even p99 ignores this share of the nodes. */
 export const MISS_TOLERANCE = 0.01;
 

@@ -1,21 +1,25 @@
 /** Whether timed runs ended before an outcome had its final value. What they measured is then a lower bound. */
 
 import { mean } from '../../../base/statistics/index.ts';
+import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { hasFault, hasReturns } from '../../results/faults.ts';
 import type { ComparedRun } from '../samples.ts';
 import { measuredText, percentText } from '../texts/amounts.ts';
-import { type Claim, type Experiment, MISS_TOLERANCE, type Objection, subjectOf } from './claim.ts';
-import { durationFlag, faultName, faultWindows, timeText, workloadOf } from './timeline.ts';
+import {
+  type Claim,
+  type Experiment,
+  MISS_TOLERANCE,
+  type Objection,
+  type Problem,
+  subjectOf,
+} from './claim.ts';
+import { durationFlag, faultName, faultWindows, readWorkload, timeText } from './timeline.ts';
 
-/** An item may be repaired for at least this many milliseconds. A run of the default duration allows for that. */
-const MIN_SETTLING_MS = 10_000;
-/** The same in periods of an exchange protocol. */
+/** An item may be repaired for the default tail of a run, and for this many periods of an exchange protocol. */
 const SETTLING_PERIODS = 50;
 /** Nodes that spread updates also sync their whole state, in memberlist every 30 to 60 s. That decides the last deliveries. */
 const SYNC_MS = 60_000;
-
-type Cut = Omit<Objection, 'reason'>;
 
 /** Returns an objection if a longer run could overturn a claim. */
 export function findCutShort(experiment: Experiment, claim: Claim): Objection | null {
@@ -35,7 +39,7 @@ export function isLowerBound(experiments: readonly Experiment[], claim: Claim): 
   );
 }
 
-function findUnsettledItems(experiment: Experiment, claim: Claim): Cut | null {
+function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | null {
   const subject = subjectOf(claim);
   const isTraffic = subject === 'item cost' || subject === 'traffic rate';
   // A lower bound does show that the true value is above a limit.
@@ -47,7 +51,7 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Cut | null {
   const missing = mean(runs.map((run) => missingShare(experiment, run)));
   const isNegligible = claim.below === undefined && missing <= MISS_TOLERANCE;
   if (subject === 'traffic rate' || isNegligible) return null;
-  const { items, lastItem, duration } = workloadOf(experiment);
+  const { items, lastItem, duration } = readWorkload(experiment);
   const stopped = incomplete.filter((run) => run.duration_ms! >= duration);
   // With nothing delivered, the rumor was lost, unless its source only paused.
   const wouldReturn = (run: ComparedRun) =>
@@ -107,9 +111,9 @@ function isOverloaded(experiment: Experiment, run: ComparedRun): boolean {
   return run.backlog_bytes! > tolerated;
 }
 
-function describeOverload(experiment: Experiment, isRate: boolean): Cut {
+function describeOverload(experiment: Experiment, isRate: boolean): Problem {
   const { runs, timedKind } = experiment;
-  const { items, duration } = workloadOf(experiment);
+  const { items, duration } = readWorkload(experiment);
   const backlog = timedKind?.hasBacklog ? mean(runs.map((run) => run.backlog_bytes!)) : 0;
   const problem = timedKind?.hasBacklog
     ? `runs ended with a backlog of ${measuredText(backlog, null, 'bytes')} per node in the uplinks`
@@ -130,7 +134,7 @@ function describeOverload(experiment: Experiment, isRate: boolean): Cut {
 function settlingTime({ settings }: Experiment, run: ComparedRun): number {
   const setting = (name: string) => Number(settings[`${name}_ms`] ?? 0);
   return Math.max(
-    MIN_SETTLING_MS,
+    DEFAULT_TAIL_MS,
     SETTLING_PERIODS * setting('period'),
     setting('stream_timeout'),
     setting('slow_delay') + setting('pause_length') + 2 * (run.max_ms ?? setting('latency')),
@@ -146,7 +150,7 @@ function holdingFaults(experiment: Experiment) {
 
 /** Returns the share of a run's items that may have been on their way at its end, if each takes `settling` ms. */
 function pendingShare(experiment: Experiment, settling: number): number {
-  const { items, interval, duration } = workloadOf(experiment);
+  const { items, interval, duration } = readWorkload(experiment);
   const holding = holdingFaults(experiment).filter(({ until }) => until > duration - settling);
   const settledBy = Math.min(duration, ...holding.map(({ from }) => from)) - settling;
   if (settledBy < 0) return 1;
@@ -154,9 +158,9 @@ function pendingShare(experiment: Experiment, settling: number): number {
 }
 
 /** A failure detector takes a while to raise a false alarm, so the part of a fault after the run may have them all. */
-function findUnfinishedFault(experiment: Experiment, claim: Claim): Cut | null {
+function findUnfinishedFault(experiment: Experiment, claim: Claim): Problem | null {
   if (subjectOf(claim) !== 'alarms' || claim.below === undefined) return null;
-  const { duration } = workloadOf(experiment);
+  const { duration } = readWorkload(experiment);
   const window = faultWindows(experiment).find(({ until }) => until > duration && until < Infinity);
   if (window === undefined) return null;
   return {
@@ -166,11 +170,11 @@ function findUnfinishedFault(experiment: Experiment, claim: Claim): Cut | null {
 }
 
 /** A crash that goes unnoticed because it is too brief or too recent says nothing about a limit on the time to notice it. */
-function findShortOutages(experiment: Experiment, claim: Claim): Cut | null {
+function findShortOutages(experiment: Experiment, claim: Claim): Problem | null {
   const { outcome, unit, above } = claim;
   if (subjectOf(claim) !== 'detection' || unit !== 'ms' || above === undefined) return null;
   const { runs } = experiment;
-  const { duration } = workloadOf(experiment);
+  const { duration } = readWorkload(experiment);
   const canBeShort = faultWindows(experiment).some(({ fault, from, until, meanWait }) =>
     fault === 'restart'
       ? Math.min(duration, until) - from < above
@@ -186,7 +190,7 @@ function findShortOutages(experiment: Experiment, claim: Claim): Cut | null {
 }
 
 /** A run that ended first counts as infinitely slow. That shows a limit to be exceeded only if it waited that long. */
-function findUnsettledViews(experiment: Experiment, claim: Claim): Cut | null {
+function findUnsettledViews(experiment: Experiment, claim: Claim): Problem | null {
   const isAgreement = claim.outcome === 'agreed_ms';
   // Such runs have no time at all, so they cannot meet a limit or win.
   if (isAgreement && claim.above === undefined) return null;
@@ -201,7 +205,7 @@ function findUnsettledViews(experiment: Experiment, claim: Claim): Cut | null {
   );
   if (!timedKind?.views || moments.length === 0 || open.length === 0) return null;
   const since = Math.max(...moments);
-  const { duration } = workloadOf(experiment);
+  const { duration } = readWorkload(experiment);
   const isDecided =
     claim.unit === 'ms'
       ? claim.below !== undefined || (claim.above ?? Infinity) <= duration - since

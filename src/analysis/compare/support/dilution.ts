@@ -1,5 +1,7 @@
 /** Whether a mean over a timed run is mostly about time in which nothing of interest happened. */
+
 import { mean } from '../../../base/statistics/index.ts';
+import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { hasReturns } from '../../results/faults.ts';
 import { type Claim, type Experiment, type Objection, subjectOf } from './claim.ts';
@@ -7,9 +9,9 @@ import {
   type FaultWindow,
   faultName,
   faultWindows,
+  readWorkload,
   startEarlyText,
   timeText,
-  workloadOf,
 } from './timeline.ts';
 
 /** A run that publishes for a smaller share of its time has a long idle tail. The default workload has 6/7. */
@@ -22,7 +24,7 @@ const AFTERMATH_MS = 60_000;
 /** Returns the share of a run in which faults cause false alarms, if a claim is about these, or else in which items are published. */
 export function activeShare(experiment: Experiment, claim: Claim): number | null {
   if (subjectOf(claim) === 'alarms') return mostDiluted(experiment, true)?.share ?? null;
-  const { items, interval, duration } = workloadOf(experiment);
+  const { items, interval, duration } = readWorkload(experiment);
   return items * interval > 0 ? Math.min(1, (items * interval) / duration) : null;
 }
 
@@ -40,11 +42,11 @@ export function findIdleTail(experiment: Experiment, claim: Claim): Objection | 
   const value = meanValue(experiment, claim);
   const couldFlip = isRate ? value / active > below : value * active < above;
   if (!standard && !couldFlip) return null;
-  const { items, interval, duration } = workloadOf(experiment);
+  const { items, interval, duration } = readWorkload(experiment);
   return {
     reason: 'idle',
     problem: `items were published for only ${timeText(items * interval)} of ${timeText(duration)}, which ${isRate ? 'lowers the traffic per second' : 'raises the bytes per item'}`,
-    fix: `publish throughout, with --items ${Math.ceil(Math.max(60_000, duration - 10_000) / interval)}${duration < 70_000 ? ' --duration 70s' : ''}`,
+    fix: `publish throughout, with --items ${Math.ceil(Math.max(60_000, duration - DEFAULT_TAIL_MS) / interval)}${duration < 70_000 ? ' --duration 70s' : ''}`,
   };
 }
 
@@ -53,7 +55,7 @@ function mostDiluted(
   experiment: Experiment,
   isOfAlarms: boolean,
 ): (FaultWindow & { share: number }) | undefined {
-  const { items, interval, duration } = workloadOf(experiment);
+  const { items, interval, duration } = readWorkload(experiment);
   const shareOf = ({ from, until }: FaultWindow) =>
     isOfAlarms
       ? (Math.min(duration, until + AFTERMATH_MS) - from) / duration
@@ -83,7 +85,7 @@ export function findDilutedFault(experiment: Experiment, claim: Claim): Objectio
   const isUnequal =
     isOfAlarms && value > 0 && share < MIN_ACTIVE_SHARE * (standard?.activeShare ?? 0);
   if (!isUnequal && !(share < MIN_AFFECTED_SHARE && couldFlip)) return null;
-  const { items, duration } = workloadOf(experiment);
+  const { items, duration } = readWorkload(experiment);
   const name = faultName(window);
   const fixes = [
     from > 0 && startEarlyText(experiment, window),

@@ -1,13 +1,14 @@
 /** Whether runs met the faults of their simulation. */
-import { type Claim, type Experiment, type Objection, subjectOf } from './claim.ts';
+import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
+import { type Claim, type Experiment, type Objection, type Problem, subjectOf } from './claim.ts';
 import {
   durationFlag,
   type FaultWindow,
   faultName,
   faultWindows,
+  readWorkload,
   startEarlyText,
   timeText,
-  workloadOf,
 } from './timeline.ts';
 
 /** With this many expected strikes of a random fault, at least one happens with a probability of 95 %. */
@@ -15,8 +16,6 @@ const MIN_EXPECTED_STRIKES = 3;
 /** How long a suggested experiment goes on after a fault, in milliseconds, and how many items it publishes then. */
 const AFTER_FAULT_MS = 60_000;
 const ITEMS_AFTER_FAULT = 20;
-
-type Miss = Omit<Objection, 'reason'>;
 
 /** Returns an objection if most runs ended before a fault, or if the claim is about items and none met it. */
 export function findMissedFault(experiment: Experiment, claim: Claim): Objection | null {
@@ -32,10 +31,10 @@ export function findMissedFault(experiment: Experiment, claim: Claim): Objection
   return null;
 }
 
-function missedByRuns(experiment: Experiment, window: FaultWindow): Miss | null {
+function missedByRuns(experiment: Experiment, window: FaultWindow): Problem | null {
   const { runs, timedKind } = experiment;
   const { fault, from, until } = window;
-  const { duration } = workloadOf(experiment);
+  const { duration } = readWorkload(experiment);
   const missed = runs.filter((run) =>
     timedKind ? from >= duration || run.duration_ms! < from : from > 1 && run.num_rounds! < from,
   );
@@ -53,9 +52,9 @@ function missedByRuns(experiment: Experiment, window: FaultWindow): Miss | null 
   return { problem, fix: startEarlyText(experiment, window) };
 }
 
-function missedByItems(experiment: Experiment, window: FaultWindow): Miss | null {
+function missedByItems(experiment: Experiment, window: FaultWindow): Problem | null {
   const { runs } = experiment;
-  const { items, interval, lastItem, duration } = workloadOf(experiment);
+  const { items, interval, lastItem, duration } = readWorkload(experiment);
   const { from, until } = window;
   // Later items still meet a node that has lost its state.
   const effectEnd = window.fault === 'restart' ? Infinity : until;
@@ -69,18 +68,18 @@ function missedByItems(experiment: Experiment, window: FaultWindow): Miss | null
     };
   }
   const needed = Math.ceil((until < Infinity ? until : from) / interval) + ITEMS_AFTER_FAULT;
-  const end = needed * interval + 10_000;
+  const end = needed * interval + DEFAULT_TAIL_MS;
   return {
     problem: `publishing stopped at ${timeText(lastItem)}, before the ${faultName(window)} at ${timeText(from)}`,
     fix: `use --items ${needed}${end > duration ? ` ${durationFlag(end)}` : ''}`,
   };
 }
 
-function tooRare(experiment: Experiment, window: FaultWindow, isOfItems: boolean): Miss | null {
+function tooRare(experiment: Experiment, window: FaultWindow, isOfItems: boolean): Problem | null {
   const { runs, timedKind } = experiment;
   const { fault, from, until, meanWait } = window;
   if (meanWait === undefined) return null;
-  const { lastItem } = workloadOf(experiment);
+  const { lastItem } = readWorkload(experiment);
   let exposure = 0;
   for (const run of runs) {
     const end = isOfItems ? lastItem + (run.max_ms ?? 0) : (run.duration_ms ?? run.num_rounds!);

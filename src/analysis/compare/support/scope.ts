@@ -2,12 +2,12 @@
 import { mean } from '../../../base/statistics/index.ts';
 import { type Claim, type Experiment, subjectOf } from './claim.ts';
 import { uplinkRate } from './cut-short.ts';
-import { faultName, faultWindows, workloadOf } from './timeline.ts';
+import { faultName, faultWindows, readWorkload } from './timeline.ts';
 
 /** Returns clauses that say on what in the workload it depends that a limit is met. */
 export function findProvisos(experiment: Experiment, claim: Claim): string[] {
   const { timedKind } = experiment;
-  const { items, interval } = workloadOf(experiment);
+  const { items, interval } = readWorkload(experiment);
   if (!timedKind?.isBroadcast || items === 0) return [];
   const subject = subjectOf(claim);
   if (subject === 'detection' && timedKind.views === 'partial')
@@ -35,7 +35,7 @@ export const EXCESS_LOAD =
 
 /** Checks whether a queue grew with each item, even if it drained afterward. */
 export function exceedsUplink(experiment: Experiment): boolean {
-  const { items, interval, duration } = workloadOf(experiment);
+  const { items, interval, duration } = readWorkload(experiment);
   const bytesPerSecond = mean(experiment.runs.map((run) => run.busiest_bytes_per_s!));
   return items > 1 && (bytesPerSecond * duration) / (items * interval) > uplinkRate(experiment);
 }

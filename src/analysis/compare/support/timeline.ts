@@ -1,4 +1,5 @@
 /** When the items and the faults of an experiment happen. Times are milliseconds after the warm-up, or rounds from 1. */
+import { FAULTS, hasFault } from '../../results/faults.ts';
 import { settingAmount } from '../texts/amounts.ts';
 import type { Experiment } from './claim.ts';
 
@@ -22,10 +23,8 @@ export interface FaultWindow {
   readonly meanWait?: number;
 }
 
-const FAULTS = ['crash', 'churn', 'partition', 'pause', 'restart', 'slow', 'join'];
-
 /** Returns the workload of a timed experiment. */
-export function workloadOf({ settings }: Experiment): Workload {
+export function readWorkload({ settings }: Experiment): Workload {
   const items = Number(settings.items ?? 1);
   const interval = Number(settings.item_interval_ms ?? 0);
   const duration = Number(settings.max_duration_ms);
@@ -33,28 +32,24 @@ export function workloadOf({ settings }: Experiment): Workload {
 }
 
 /** Returns the faults of an experiment. */
-export function faultWindows({ settings, timedKind, conditions }: Experiment): FaultWindow[] {
-  const names = Object.keys(settings);
-  return FAULTS.filter((fault) => names.some((name) => name.startsWith(`${fault}_`))).map(
-    (fault) => {
-      const field = (name: string): number | undefined => {
-        const value = settings[`${fault}_${name}`] ?? settings[`${fault}_${name}_ms`];
-        return typeof value === 'number' ? value : undefined;
-      };
-      const named = settings[`${fault}_nodes`]?.toString().split(' ').length;
-      const nodes = named ?? field('count') ?? (field('share') ?? 1) * (conditions.nodes ?? 1);
-      const rate = field('rate');
-      const upTime = rate
-        ? (timedKind ? 1000 : 1) / rate
-        : (field('session_mean') ?? field('every'));
-      return {
-        fault,
-        from: field('at') ?? field('from') ?? 0,
-        until: field('until') ?? Infinity,
-        meanWait: upTime && upTime / nodes,
-      };
-    },
-  );
+export function faultWindows(experiment: Experiment): FaultWindow[] {
+  const { settings, timedKind, conditions } = experiment;
+  return FAULTS.filter((fault) => hasFault(experiment, fault)).map((fault) => {
+    const field = (name: string): number | undefined => {
+      const value = settings[`${fault}_${name}`] ?? settings[`${fault}_${name}_ms`];
+      return typeof value === 'number' ? value : undefined;
+    };
+    const named = settings[`${fault}_nodes`]?.toString().split(' ').length;
+    const nodes = named ?? field('count') ?? (field('share') ?? 1) * (conditions.nodes ?? 1);
+    const rate = field('rate');
+    const upTime = rate ? (timedKind ? 1000 : 1) / rate : (field('session_mean') ?? field('every'));
+    return {
+      fault,
+      from: field('at') ?? field('from') ?? 0,
+      until: field('until') ?? Infinity,
+      meanWait: upTime && upTime / nodes,
+    };
+  });
 }
 
 /** Returns milliseconds as a flag takes them: "57s". */

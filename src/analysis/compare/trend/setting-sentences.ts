@@ -17,8 +17,13 @@ const MOST_DESCRIBED = 6;
 
 /** Values that go without saying, such as a fault that is absent. */
 const UNSAID: Readonly<Record<string, unknown>> = {
-  ...{ loss: 0, sources: 1, clock_rate: 1, communities: 'louvain', redraw: 'graph' },
-  ...{ max_rounds: 10_000, jitter_ms: 0 },
+  loss: 0,
+  sources: 1,
+  clock_rate: 1,
+  communities: 'louvain',
+  redraw: 'graph',
+  max_rounds: 10_000,
+  jitter_ms: 0,
 };
 
 /**

@@ -7,12 +7,10 @@ import { timedExecutions, timedValuesOf } from '../../../model/protocols/timed-p
 import { isMembership, type TimedDefaults } from '../../../model/protocols/timed-protocol.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { MOST_EXECUTIONS } from '../../../model/strategies/parameters.ts';
-import { LONGEST_TIME, MOST_ITEMS } from '../../../model/time/settings.ts';
+import { DEFAULT_TAIL_MS, LONGEST_TIME, MOST_ITEMS } from '../../../model/time/settings.ts';
 import { faultTimes } from './faults-of.ts';
 
 const USUAL = { items: 20, itemBytes: 200, streamTimeout: 10_000 };
-/** By default, a broadcast goes on for this many microseconds after the interval of its last item. */
-const AFTER_ITEMS = 10e6;
 /** After this many times the mean, 95 % of the crashed nodes are back. */
 const RECOVERIES = 3;
 /** The default workload grows to span a fault only if at most this many items precede it. */
@@ -63,7 +61,7 @@ export function defaultsOf(
   const protocol = loaded.protocol as TimedProtocol;
   if (!isMembership(protocol)) return USUAL;
   const { file } = loaded;
-  const least = { afterFaults: AFTER_ITEMS / 1000 };
+  const least = { afterFaults: DEFAULT_TAIL_MS };
   if (protocol.defaults === undefined) return { ...USUAL, ...least };
   const executions = timedExecutions({ ...loaded, protocol }, preset, parameters, MOST_EXECUTIONS);
   const all = executions.map((execution) => {
@@ -117,7 +115,7 @@ export function workloadOf(
       `itemSize is ${itemSize}, but an item of ${name} has at most ${most}: lower it (--item-size ${most})`,
     );
   }
-  const ofItems = items === 0 ? 1 : items * interval + AFTER_ITEMS;
+  const ofItems = items === 0 ? 1 : items * interval + DEFAULT_TAIL_MS * 1000;
   // Without faults, a protocol that is there to spread items has nothing to wait for. An idle tail would dilute its traffic.
   const hasFaults = Object.entries(spec.faults ?? {}).some(
     ([name, fault]) => name !== 'loss' && fault !== undefined,
@@ -166,7 +164,7 @@ function spanFaults(
       .filter((items) => items <= MAX_ITEMS_BEFORE_FAULT),
   );
   if (count === 0 || before < fitting) return fitting;
-  const drained = Math.floor((horizon - AFTER_ITEMS) / interval);
+  const drained = Math.floor((horizon - DEFAULT_TAIL_MS * 1000) / interval);
   return Math.max(fitting, Math.min(before + count, drained));
 }
 
