@@ -1,12 +1,12 @@
 // node testing/results/make.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
-// checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1 or rules-2.
+// checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window or window.
 // The results are committed (format-1 …), and every later version must list, verify, resume and repeat them
 // (src/apps/cli/earlier-results.test.ts). They are created once for each format, and never again with a later version.
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { CORRECTED } from '../../src/apps/cli/corrected.fixture.ts';
+import { CORRECTED, CORRECTED_STREAMS } from '../../src/apps/cli/corrected.fixture.ts';
 
 /**
  * Manifests contain the paths of graph and strategy files, so these files are in a folder that no machine uses
@@ -25,7 +25,8 @@ try {
   else if (process.argv[4] === 'membership') makeMembership();
   else if (process.argv[4] === 'live') makeLive();
   else if (process.argv[4] === 'imports') makeWithImports();
-  else if (process.argv[4]?.startsWith('rules-')) makeCorrected(process.argv[4]);
+  else if (process.argv[4]?.startsWith('rules-')) makeCorrected(process.argv[4], CORRECTED);
+  else if (process.argv[4]?.endsWith('window')) makeCorrected(process.argv[4], CORRECTED_STREAMS);
   else makeInRounds();
 } finally {
   rmSync(STUDY, { recursive: true });
@@ -117,9 +118,9 @@ function makeWithImports(): void {
   play('time-unrecorded-imports', ...common, ...protocol);
 }
 
-function makeCorrected(rules: string): void {
-  for (const [name, flags] of Object.entries(CORRECTED)) {
-    play(`time-${rules}-${name}`, ...flags.split(' '), '--protocols', 'protocols');
+function makeCorrected(group: string, commands: typeof CORRECTED): void {
+  for (const [name, flags] of Object.entries(commands)) {
+    play(`time-${group}-${name}`, ...flags.split(' '), '--protocols', 'protocols');
   }
 }
 

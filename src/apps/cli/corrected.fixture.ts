@@ -9,3 +9,9 @@ export const CORRECTED: Readonly<Record<string, string>> = {
   'idle-tail': `${COMMON} --protocol hyparview`,
   'no-items': `${COMMON} --protocol heartbeat --crash 1@10s`,
 };
+
+/** The same for the corrections of streams after commit 017266f8. The first overflows queues, and reorders IDONTWANT. */
+export const CORRECTED_STREAMS: Readonly<Record<string, string>> = {
+  blocks: `${COMMON} --protocol gossipsub --item-size 16KiB --items 60 --item-interval 10ms --upload 5Mbit --loss 0.01`,
+  reliable: `${COMMON} --protocol gossipsub --streams reliable --items 8 --partition 0.5@1s-15s`,
+};
