@@ -39,6 +39,7 @@ export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
     source: isSource ? String(spec.source ?? 'random') : undefined,
     // An uplink is the number upload_mbit, and absent if it is unlimited.
     upload: undefined,
+    uplink: spec.uplink,
     ...(!spec.live && { live: undefined }),
     ...(!isSource && { sources: undefined }),
     ...(spec.aggregate !== 'mean' && { tolerance: undefined }),

@@ -14,7 +14,7 @@ import { faultSpec, untilSpec } from './faults/fault-spec.ts';
 import { AGGREGATES } from './node/aggregate.ts';
 import { SCHEDULES } from './schedule/schedule.ts';
 import { regionsSpec, SHIPPED_REGIONS } from './time/regions.ts';
-import { LONGEST_TIME, MOST_ITEMS } from './time/settings.ts';
+import { DEFAULT_STREAMS, LONGEST_TIME, MOST_ITEMS, STREAMS, UPLINKS } from './time/settings.ts';
 
 /** How a simulation is played: in rounds, or in time with an exchange protocol or with a timed one. */
 export type Mode = 'rounds' | 'exchanges' | 'broadcasts';
@@ -377,10 +377,20 @@ export const SETTINGS = {
     modes: TIME,
     dimension: 'rate',
   },
+  uplink: {
+    schema: z.enum(UPLINKS),
+    help: 'whether a limited uplink gives equal shares to its peers, or sends one message after another',
+    default: 'fair',
+    role: 'condition',
+    modes: TIME,
+    flag: 'kind',
+  },
   streams: {
-    schema: z.enum(['retransmitted', 'reliable']),
-    help: 'whether a lost message on a stream arrives late, or streams lose nothing',
+    schema: z.enum(STREAMS),
+    help: 'tcp and quic have a congestion window and lose segments; without a window, a lost message is retransmitted, or streams are reliable',
+    // What a stored spec without it means. The planner records a value for each new simulation.
     default: 'retransmitted',
+    defaultText: DEFAULT_STREAMS,
     role: 'other',
     modes: BROADCASTS,
     flag: 'kind',
@@ -388,7 +398,7 @@ export const SETTINGS = {
   streamTimeout: {
     ...positiveTime,
     help: 'how long a message on a stream is retransmitted',
-    defaultText: "10s, or the protocol's",
+    defaultText: "30s for gossipsub and flood; else 10s, or the protocol's",
     role: 'other',
     modes: BROADCASTS,
   },

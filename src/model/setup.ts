@@ -17,7 +17,7 @@ import { mostTicks } from './schedule/ticks.ts';
 import { settingsWhere } from './settings.ts';
 import type { Strategy } from './strategies/index.ts';
 import { createLearnerOf } from './strategies/learner.ts';
-import { LONGEST_TIME, MOST_ITEMS } from './time/settings.ts';
+import { LONGEST_TIME, MOST_ITEMS, STREAMS, UPLINKS } from './time/settings.ts';
 
 /**
  * Loads the code that nodes run. Each place where nodes live has one: createCodeOfPlan for the thread that planned the
@@ -209,13 +209,15 @@ const time = z.strictObject({
     ]),
     jitter: delay,
     upload: atLeast(1).nullable(),
-    streams: word(['retransmitted', 'reliable']),
+    uplink: word(UPLINKS).optional(),
+    streams: word(STREAMS),
     streamTimeout: delay,
   }),
   workload: z.discriminatedUnion('kind', [
     kind('broadcast', {
       protocol: code,
       parameters: z.record(z.string(), z.union([z.number(), z.boolean()])),
+      counters: z.array(z.string()).optional(),
       items: count.max(MOST_ITEMS),
       interval: delay,
     }),

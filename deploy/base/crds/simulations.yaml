@@ -193,6 +193,9 @@ spec:
                 - rule: has(self.upload) == has(oldSelf.upload) && (!has(self.upload) || self.upload == oldSelf.upload)
                   message: "spec.upload cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
+                - rule: has(self.uplink) == has(oldSelf.uplink) && (!has(self.uplink) || self.uplink == oldSelf.uplink)
+                  message: "spec.uplink cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
                 - rule: has(self.streams) == has(oldSelf.streams) && (!has(self.streams) || self.streams == oldSelf.streams)
                   message: "spec.streams cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
@@ -910,14 +913,22 @@ spec:
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
-                streams:
-                  description: "whether a lost message on a stream arrives late, or streams lose nothing (default: retransmitted)"
+                uplink:
+                  description: "whether a limited uplink gives equal shares to its peers, or sends one message after another (default: fair)"
                   type: string
                   enum:
+                    - fair
+                    - fifo
+                streams:
+                  description: "tcp and quic have a congestion window and lose segments; without a window, a lost message is retransmitted, or streams are reliable (default: tcp)"
+                  type: string
+                  enum:
+                    - tcp
+                    - quic
                     - retransmitted
                     - reliable
                 streamTimeout:
-                  description: "how long a message on a stream is retransmitted (default: 10s, or the protocol's)"
+                  description: "how long a message on a stream is retransmitted (default: 30s for gossipsub and flood; else 10s, or the protocol's)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000

@@ -1344,14 +1344,16 @@ spec:
                   minLength: 1
                   type: string
                 streamTimeout:
-                  description: "how long a message on a stream is retransmitted (default: 10s, or the protocol's)"
+                  description: "how long a message on a stream is retransmitted (default: 30s for gossipsub and flood; else 10s, or the protocol's)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 streams:
-                  description: "whether a lost message on a stream arrives late, or streams lose nothing (default: retransmitted)"
+                  description: "tcp and quic have a congestion window and lose segments; without a window, a lost message is retransmitted, or streams are reliable (default: tcp)"
                   enum:
+                    - tcp
+                    - quic
                     - retransmitted
                     - reliable
                   type: string
@@ -1399,6 +1401,12 @@ spec:
                       minimum: 1
                       type: integer
                   type: object
+                uplink:
+                  description: "whether a limited uplink gives equal shares to its peers, or sends one message after another (default: fair)"
+                  enum:
+                    - fair
+                    - fifo
+                  type: string
                 upload:
                   description: "the uplink of each node, per second, such as 20Mbit (default: unlimited)"
                   maxLength: 1000
@@ -1554,6 +1562,9 @@ spec:
                 - message: "spec.upload cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.upload) == has(oldSelf.upload) && (!has(self.upload) || self.upload == oldSelf.upload)
+                - message: "spec.uplink cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.uplink) == has(oldSelf.uplink) && (!has(self.uplink) || self.uplink == oldSelf.uplink)
                 - message: "spec.streams cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.streams) == has(oldSelf.streams) && (!has(self.streams) || self.streams == oldSelf.streams)

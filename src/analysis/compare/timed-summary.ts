@@ -7,9 +7,10 @@ import { withoutLate } from './late-runs.ts';
 import { mainOutcomes } from './main-outcomes.ts';
 import type { Sample } from './samples.ts';
 import type { RunsSummary } from './summarize.ts';
+import { caveatSentences } from './support/caveats.ts';
 import type { Objection } from './support/claim.ts';
 import { findObjection } from './support/support.ts';
-import { objectionSentences, supersededSentences } from './support/texts.ts';
+import { objectionSentences } from './support/texts.ts';
 import { consulSentences, membershipAnswer } from './texts/membership.ts';
 import { withInterval } from './texts/numbers.ts';
 import type { TextTable } from './texts/text-table.ts';
@@ -138,7 +139,7 @@ export function timedSummary(given: readonly Sample[], baseline?: string) {
   const headline = [
     ...objectionSentences('Warning', disputed),
     ...answer,
-    ...supersededSentences(played),
+    ...caveatSentences(played),
   ];
   return { rows, answer: headline, tableWithout };
 }

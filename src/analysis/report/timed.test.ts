@@ -121,7 +121,7 @@ test('a report in time never speaks of rounds, and credits only the table that i
   };
   const shipped = await textOf('regions');
   assert.not.match(shipped, /\bround(?![ -]trip)|converge/i);
-  assert.match(shipped, /Azure.*CC BY 4\.0.*Not modeled are congestion control/);
+  assert.match(shipped, /Azure.*CC BY 4\.0.*Not modeled are overflows of queues/);
   assert.not.match(await textOf('table:3fa9c1d2'), /Azure|Jitter|Loss is drawn/);
 });
 

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { filesBelow, gossip, inFolder } from './command.fixture.ts';
-import { CORRECTED } from './corrected.fixture.ts';
+import { CORRECTED, CORRECTED_STREAMS } from './corrected.fixture.ts';
 
 // The results were written by earlier versions and committed (testing/results/make.ts).
 const TESTING = fileURLToPath(new URL('../../../testing/results', import.meta.url));
@@ -150,10 +150,19 @@ for (const [kind, ...flags] of [
     }));
 }
 
-for (const [name, flags] of Object.entries(CORRECTED)) {
-  const [before, after] = [1, 2].map((rules) =>
-    join(TESTING, 'format-2', `time-rules-${rules}-${name}`),
-  );
+/** The commands of fixtures whose results or defaults have changed since. Exchange protocols have no streams. */
+const OUTDATED = Object.entries({
+  'rules-1': CORRECTED,
+  'rules-2': CORRECTED,
+  'no-window': CORRECTED_STREAMS,
+})
+  .flatMap(([group, commands]) =>
+    Object.entries(commands).map(([name, flags]) => [`${group}-${name}`, flags]),
+  )
+  .filter(([name]) => name !== 'rules-2-lost-rumor');
+
+for (const [name, flags] of OUTDATED) {
+  const before = join(TESTING, 'format-2', `time-${name}`);
   const runIn = (folder, ...more) =>
     gossip('run', ...flags.split(' '), ...CODE, '--results', folder, ...more);
 
@@ -164,7 +173,7 @@ for (const [name, flags] of Object.entries(CORRECTED)) {
         if (/runs(\.csv|-2-2\.jsonl)$/.test(key)) rmSync(join(folder, key));
       const { code, stderr } = await runIn(folder, '--resume');
       assert.is(code, 0, stderr);
-      assert.match(stderr, /continues as it was started, with \w+ \d.*1 of 2 runs/s);
+      assert.match(stderr, /continues as it was started, with \w+ \w.*1 of 2 runs/s);
       assert.equal(objectsIn(folder), objectsIn(before));
     }));
 
@@ -173,12 +182,30 @@ for (const [name, flags] of Object.entries(CORRECTED)) {
       cpSync(before, folder, { recursive: true });
       const { stderr } = await runIn(folder, '--seed', '7');
       assert.not.match(stderr, 'skipped');
-      assert.equal(
-        readdirSync(folder).sort(),
-        [before, after].flatMap((results) => readdirSync(results)).sort(),
-      );
+      assert.is(readdirSync(folder).length, 2);
     }));
 }
+
+for (const [name, flags] of [
+  ['rules-2-lost-rumor', CORRECTED['lost-rumor']],
+  ...Object.entries(CORRECTED_STREAMS).map(([name, flags]) => [`window-${name}`, flags]),
+]) {
+  test(`${name}: its command still writes the same folder`, () =>
+    inFolder({}, async (folder) => {
+      await gossip('run', ...flags.split(' '), '--seed', '7', '--results', folder);
+      assert.equal(readdirSync(folder), readdirSync(join(TESTING, 'format-2', `time-${name}`)));
+    }));
+}
+
+test('a comparison with results from before the window names all that differs', async () => {
+  const folders = ['no-window', 'window'].map((group) =>
+    join(TESTING, 'format-2', `time-${group}-blocks`),
+  );
+  const { stdout, stderr } = await gossip('compare', ...folders);
+  assert.match(stderr, 'was recorded before streams had a congestion window');
+  assert.match(stdout, 'gossipsub (streams retransmitted)');
+  assert.match(stdout, 'these differ too: stream timeout, outbound queue');
+});
 
 test('comparisons of uncorrected results say so, and do not repeat their errors', async () => {
   const ask = (name, limit) =>

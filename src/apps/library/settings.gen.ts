@@ -212,9 +212,11 @@ export interface SettingOptions {
   readonly jitter?: number | string;
   /** the uplink of each node, per second, such as 20Mbit (default: unlimited) */
   readonly upload?: number | string;
-  /** whether a lost message on a stream arrives late, or streams lose nothing (default: retransmitted) */
-  readonly streams?: "retransmitted" | "reliable";
-  /** how long a message on a stream is retransmitted (default: 10s, or the protocol's) */
+  /** whether a limited uplink gives equal shares to its peers, or sends one message after another (default: fair) */
+  readonly uplink?: "fair" | "fifo";
+  /** tcp and quic have a congestion window and lose segments; without a window, a lost message is retransmitted, or streams are reliable (default: tcp) */
+  readonly streams?: "tcp" | "quic" | "retransmitted" | "reliable";
+  /** how long a message on a stream is retransmitted (default: 30s for gossipsub and flood; else 10s, or the protocol's) */
   readonly streamTimeout?: number | string;
   /** number of items that are published in a run; 0 only with a membership protocol (default: 20, or as many as the duration has room for; 0 with swim) */
   readonly items?: number;

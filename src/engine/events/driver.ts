@@ -165,7 +165,7 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   const latest = { type: ACTION, id: 0, events: 0 };
 
   const post = createPost(run, protocol.kinds ?? [], scheduler, lives);
-  const { node, enter, counters } = createNodeView(run, program, post.send, (when, id, timer) =>
+  const { node, enter, counters } = createNodeView(run, program, post, (when, id, timer) =>
     schedule(scheduler, when, TIMEOUT, id, lives[id], timer),
   );
 

@@ -70,6 +70,14 @@ const MEMBERS = {
     join: { nodes: some(5), at: 2e6, over: 6e6, contact: null },
   },
 };
+const BLOCKS = {
+  ...ITEMS,
+  ...ROUGH,
+  latency: LATENCIES.uniform,
+  itemBytes: 100_000,
+  upload: 33e6,
+  faults: { ...ROUGH.faults, loss: 0.01 },
+};
 const WEIGHTED = { weights: randomWeights(graph, 1), memory: 'complex' };
 const MEAN = { aggregate: 'mean', start: { kind: 'random' }, duration: 10e6 };
 
@@ -90,6 +98,17 @@ export const SCENARIOS = {
   }),
   'swim in regions': broadcastOf(swim, { ...MEMBERS, duration: 15e6 }),
   'plumtree on hyparview': broadcastOf(onMembership(plumtree, hyparview), MEMBERS),
+  'gossipsub over tcp': broadcastOf(gossipsub, {
+    ...BLOCKS,
+    streams: 'tcp',
+    interval: 300_000,
+    parameters: { outboundQueue: 3 },
+  }),
+  'plumtree over quic and fifo': broadcastOf(plumtree, {
+    ...BLOCKS,
+    streams: 'quic',
+    uplink: 'fifo',
+  }),
   'push-pull among all': exchangesOf({
     graph: graphFromEdges(NODES, new Uint32Array(0), new Uint32Array(0)),
     ...{ isComplete: true, fanOut: 2, latency: LATENCIES.regions },
@@ -117,7 +136,8 @@ function hash(value): string {
 export function goldenTraces() {
   const played = Object.entries(SCENARIOS).map(([name, configuration]) => {
     const { trace, ...measured } = playTraced(configuration);
-    // The hashes are those of the first release, which measured neither.
+    // The hashes are those of the first release, which measured none of these.
+    delete measured.counters.dropped_frames;
     delete measured.traffic.backlogBytes;
     delete measured.spread.updates;
     return [name, { messages: trace.length, trace: hash(trace), measurements: hash(measured) }];

@@ -123,7 +123,7 @@ export interface Traffic {
   readonly bytesByKind: Readonly<Record<string, number>>;
   /** Bytes to nodes in other regions; 0 without regions. */
   readonly crossRegionBytes: number;
-  /** The bytes of the messages that are still in the uplinks at the end; absent: none, or the run is live. */
+  /** The bytes of the messages that still wait for an uplink or a congestion window at the end; absent: none, or the run is live. */
   readonly backlogBytes?: number;
 }
 
@@ -136,7 +136,7 @@ export function curveTime(entry: number): number {
 export interface TracedMessage {
   /** When the node sent it; negative in the warm-up. */
   readonly sent: number;
-  /** When it has left the uplink. */
+  /** When it has left the uplink; with a congestion window, when the flight that completes it has, or it is given up. */
   readonly left: number;
   /**
    * When it arrives, which may be after the run; at a slow node, when its wait there is over. Null if it is lost, times

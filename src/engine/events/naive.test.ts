@@ -58,7 +58,8 @@ const networks = fc.record({
   latency: one('zero', 'constant', 'uniform', 'edges', 'distance', 'regions'),
   jitter: one(0, 0, 1, 30_000),
   upload: one(null, null, 8000, 77_777, 8e6, 1e9),
-  streams: one('retransmitted', 'reliable'),
+  uplink: one('fair', 'fifo'),
+  streams: one('tcp', 'quic', 'retransmitted', 'reliable'),
   streamTimeout: one(1, 300_000, 1e6, 3e6, 10e6),
   warmUp: one(0, 0, 1, 1e6),
   faults: fc.option(
@@ -107,7 +108,7 @@ const broadcasts = fc
       source: one('random', 'random', 'max-degree', { node: 0 }, { nodes: [0, 0] }),
       items: one(1, 2, 5),
       interval: one(1, 100_000, 1e6),
-      itemBytes: one(0, 200, 5000),
+      itemBytes: one(0, 200, 5000, 40_000),
     }),
   )
   .map(([base, { source, ...items }]) => ({
@@ -150,11 +151,22 @@ function compare(create, changes): void {
 
 const steps = fc.array(
   fc.record({
-    does: one('send', 'send', 'send', 'dial', 'sendDatagram', 'setTimer', 'setTimer', 'count'),
+    does: one(
+      'send',
+      'send',
+      'send',
+      'sendUrgent',
+      'dial',
+      'sendDatagram',
+      'setTimer',
+      'setTimer',
+      'count',
+    ),
     to: one('all', 'all', 'peer', 'pick', 'sample', 'dialed', 'anybody'),
     when: one('always', 'always', 'new', 'coin'),
     form: one('number', 'object', 'array'),
-    bytes: one(0, 1, 100, 100, 1000),
+    // Round large sizes would make exact ties in an uplink, which rounding errors decide.
+    bytes: one(0, 1, 100, 100, 1000, 1448, 1449, 20_011, 99_991),
     // Milliseconds. With the longer ones, events pass through all wheels of the queue.
     delay: one(0, 0, 0.001, 0.0004, 1.024, 50, 100, 1000, 1048.576, 1_073_741.824, 7_200_000),
   }),
@@ -191,6 +203,7 @@ function protocolOf(program, { graph, latency }, note) {
           const isLinked = latency.kind !== 'edges' || node.neighbors().includes(other);
           if (other === undefined || other === node.id || !isLinked) continue;
           if (fuel[node.id]-- > 0) node[does](other, message, bytes);
+          note(node.backlog(other));
         }
         message.list?.push('too late');
       }
@@ -232,14 +245,46 @@ test('random protocols', () => {
   );
 });
 
+/** With a timeout of 1 µs, gossipsub subscribes anew each microsecond, which takes the naive engine too long. */
+const patient = broadcasts.filter(({ streamTimeout }) => streamTimeout > 1);
+
 for (const [name, protocol] of Object.entries({ flood, gossipsub, plumtree })) {
   test(name, () => {
     fc.assert(
-      fc.property(broadcasts, (base) => compare(() => protocol, { ...base, duration: 6e6 })),
+      fc.property(patient, (base) => compare(() => protocol, { ...base, duration: 6e6 })),
       { seed: 2, numRuns: runsOf(50, 500) },
     );
   });
 }
+
+test('messages that overlap in congestion windows and bounded queues', () => {
+  const loads = fc.record({
+    streams: one('tcp', 'quic'),
+    streamTimeout: one(300_000, 1e6, 10e6),
+    upload: one(null, 7_777_777, 1e8),
+    itemBytes: one(1500, 20_000, 100_000),
+    interval: one(1, 30_000, 500_000),
+    parameters: fc.record({ outboundQueue: one(0, 2, 32), heartbeat: one(300) }),
+  });
+  fc.assert(
+    fc.property(networks, loads, one(0, 0.01, 0.1), fc.nat(), (network, load, loss, seed) => {
+      const graph = complete(4);
+      compare(() => gossipsub, {
+        ...network,
+        ...load,
+        graph,
+        seed,
+        latency: latencyOf(network.latency, { graph, seed }),
+        faults: { outages: [], partitions: [], ...network.faults, loss },
+        start: { kind: 'source', source: 'random' },
+        items: 10,
+        warmUp: 1e6,
+        duration: 6e6,
+      });
+    }),
+    { seed: 5, numRuns: runsOf(40, 600) },
+  );
+});
 
 const exchanges = fc
   .tuple(settings, one(50_000, 200_000), fc.boolean())

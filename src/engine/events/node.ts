@@ -37,7 +37,7 @@ export interface NodeView {
 export function createNodeView(
   { configuration, time, repetition, faults }: RunContext,
   { protocol, parameters, views, has, deliver, pick }: Program,
-  send: Post['send'],
+  { send, backlog }: Post,
   addTimer: (time: number, node: number, timer: unknown) => void,
 ): NodeView {
   const { nodeCount, offsets, neighbors } = configuration.graph;
@@ -85,9 +85,12 @@ export function createNodeView(
       return list.slice(0, size);
     },
     pick: () => pick(current.id),
-    send: (peer, message, bytes) => send(current.id, peer, 'stream', message, bytes),
-    dial: (peer, message, bytes) => send(current.id, peer, 'dialed', message, bytes),
-    sendDatagram: (peer, message, bytes) => send(current.id, peer, 'datagram', message, bytes),
+    send: (peer, message, bytes) => send(current.id, peer, 'stream', message, bytes, false),
+    sendUrgent: (peer, message, bytes) => send(current.id, peer, 'stream', message, bytes, true),
+    backlog: (peer) => backlog(current.id, peer),
+    dial: (peer, message, bytes) => send(current.id, peer, 'dialed', message, bytes, false),
+    sendDatagram: (peer, message, bytes) =>
+      send(current.id, peer, 'datagram', message, bytes, false),
     setTimer(delay, timer) {
       if (protocol.timeout === undefined) throw new Error('setTimer needs the handler timeout');
       if (typeof delay !== 'number' || !(delay >= 0)) {

@@ -1,20 +1,15 @@
-/** The way of a message: from a handler, through its node's uplink and the network, into the queue of events. */
+/** The way of a message: from a handler, through its connection, its node's uplink and the network, into the queue of events. */
 import type { HostConfiguration } from '../../model/index.ts';
+import { SEGMENT_BYTES } from '../../model/time/congestion.ts';
 import { copyMessage } from '../../model/time/copy-message.ts';
 import type { TimedFaults } from '../../model/time/faults.ts';
 import { createNetwork, TIMED_OUT, type Transport } from '../../model/time/network.ts';
-import type { TimeSettings } from '../../model/time/settings.ts';
-import { createUplink, type Uplink } from '../../model/time/uplink.ts';
+import { hasWindow, type TimeSettings } from '../../model/time/settings.ts';
+import { createConnections } from './connections.ts';
 import type { TracedMessage, Traffic } from './measurements.ts';
-import {
-  hold,
-  RECEIVE,
-  type Scheduler,
-  schedule,
-  scheduleAction,
-  UNREACHABLE,
-} from './scheduler.ts';
+import { RECEIVE, type Scheduler, schedule, UNREACHABLE } from './scheduler.ts';
 import { createTrafficMeter } from './traffic.ts';
+import { createUplinks, type Outgoing } from './uplinks.ts';
 
 /** A run, with all that its parts share. Times are microseconds since the nodes started. */
 export interface RunContext {
@@ -47,7 +42,16 @@ export interface Hosting {
 /** Sends the messages of a run, and counts them. */
 export interface Post {
   /** Sends a message now. Throws if the arguments, which come from a protocol, are invalid. */
-  send(from: number, to: number, transport: Transport, message: unknown, bytes: number): void;
+  send(
+    from: number,
+    to: number,
+    transport: Transport,
+    message: unknown,
+    bytes: number,
+    isUrgent: boolean,
+  ): void;
+  /** Returns the number of messages on the lasting stream to a peer that have not left completely. */
+  backlog(from: number, to: number): number;
   /** Drops what a node has not sent yet. */
   discard(node: number): void;
   /** Returns what was sent in a run that ends at this time. Later messages are ignored. */
@@ -72,14 +76,39 @@ export function createPost(
   const { event } = scheduler.queue;
   const { nodeCount } = configuration.graph;
   const { warmUp } = time;
-  const { upload, streamTimeout, latency } = time.network;
-  const travel = createNetwork(configuration, time, faults, repetition);
+  const { streams, streamTimeout, latency } = time.network;
+  const network = createNetwork(configuration, time, faults, repetition, hosting !== undefined);
+  const { travel } = network;
   const { add: count, end } = createTrafficMeter(faults, latency, kinds);
-  /** The uplinks that are in use. */
-  const uplinks = new Map<number, Uplink<Parameters<typeof leave>>>();
-  let dispatch = upload === null ? leave : enqueue;
+  const uplinks = createUplinks(time.network, scheduler, (outgoing) =>
+    onSent(outgoing, travel(outgoing.from, outgoing.to, outgoing.transport, event.time)),
+  );
+  const connections = createConnections({
+    settings: time.network,
+    scheduler,
+    network,
+    uplinks,
+    onSent,
+    onTimeout,
+  });
+  /** Larger messages on a stream are cut into segments. */
+  const maxWholeBytes = hasWindow(streams) ? SEGMENT_BYTES : Infinity;
+  let isOver = false;
 
+  function onSent(
+    { from, to, transport, message, bytes, kind, sent }: Outgoing,
+    arrival: number,
+  ): void {
+    leave(arrival, from, to, transport, message, bytes, kind, sent);
+  }
+
+  function onTimeout(from: number, to: number, when: number): void {
+    schedule(scheduler, when, UNREACHABLE, from, to, lives[from]);
+  }
+
+  /** Takes the fields of Outgoing one by one, so that a message that need not wait allocates nothing. */
   function leave(
+    arrival: number,
     from: number,
     to: number,
     transport: Transport,
@@ -89,45 +118,19 @@ export function createPost(
     sent: number,
   ): void {
     const now = event.time;
-    const arrival = travel(from, to, transport, now);
     if (now >= warmUp) count(from, to, transport, kind, bytes);
     if (hosting !== undefined) hosting.carry(arrival, from, to, transport, message, bytes, kind);
     else if (arrival >= 0) schedule(scheduler, arrival, RECEIVE, to, from, message);
-    if (arrival === TIMED_OUT) {
-      schedule(scheduler, now + streamTimeout, UNREACHABLE, from, to, lives[from]);
-    }
+    if (arrival === TIMED_OUT) onTimeout(from, to, now + streamTimeout);
     if (onMessage !== undefined) trace(arrival, from, to, transport, message, bytes, kind, sent);
   }
 
-  function trace(arrival: number, ...outgoing: Parameters<typeof leave>): void {
-    const [from, to, transport, message, bytes, kind, sent] = outgoing;
+  function trace(...outgoing: Parameters<typeof leave>): void {
+    const [arrival, from, to, transport, message, bytes, kind, sent] = outgoing;
     const ms = (at: number) => (at - warmUp) / 1000;
     const arrives = arrival < 0 || faults.isCrashed(to, arrival) ? null : ms(arrival);
     const times = { sent: ms(sent), left: ms(event.time), arrives };
     onMessage!({ ...times, from, to, transport, kind: kinds[kind] ?? 'item', bytes, message });
-  }
-
-  /** Lets the messages go that have left a node's uplink by now. A call that has become too early does nothing. */
-  function drain(node: number): void {
-    const uplink = uplinks.get(node);
-    if (uplink === undefined || uplink.nextTime() > event.time) return;
-    while (uplink.nextTime() <= event.time) {
-      hold(scheduler, -1);
-      leave(...uplink.take());
-    }
-    if (uplink.size() === 0) uplinks.delete(node);
-    else scheduleAction(scheduler, uplink.nextTime(), drain, node);
-  }
-
-  function enqueue(...outgoing: Parameters<typeof leave>): void {
-    const [from, to, , , bytes] = outgoing;
-    drain(from);
-    const uplink = uplinks.get(from) ?? createUplink(upload!);
-    uplinks.set(from, uplink);
-    const before = uplink.nextTime();
-    hold(scheduler, 1);
-    uplink.add(event.time, to, bytes, outgoing);
-    if (uplink.nextTime() !== before) scheduleAction(scheduler, uplink.nextTime(), drain, from);
   }
 
   function kindOf(message: unknown): number {
@@ -146,22 +149,41 @@ export function createPost(
   }
 
   return {
-    send(from, to, transport, message, bytes) {
+    send(from, to, transport, original, bytes, isUrgent) {
       if (to >>> 0 !== to || to >= nodeCount || to === from || !isSize(bytes))
         refuse(from, to, bytes);
-      if (typeof message === 'number') dispatch(from, to, transport, message, bytes, 0, event.time);
-      else dispatch(from, to, transport, copyMessage(message), bytes, kindOf(message), event.time);
+      const message = typeof original === 'number' ? original : copyMessage(original);
+      const kind = typeof original === 'number' ? 0 : kindOf(original);
+      if (isOver) return;
+      const sent = event.time;
+      const needsWindow =
+        bytes > maxWholeBytes
+          ? transport !== 'datagram'
+          : transport === 'stream' && connections.isBusy(from, to);
+      if (!needsWindow && uplinks === null) {
+        return leave(
+          travel(from, to, transport, sent),
+          from,
+          to,
+          transport,
+          message,
+          bytes,
+          kind,
+          sent,
+        );
+      }
+      const outgoing = { from, to, transport, message, bytes, kind, sent, isUrgent };
+      if (needsWindow) connections.write(outgoing);
+      else uplinks!.add(outgoing);
     },
+    backlog: (from, to) => connections.backlog(from, to) + (uplinks?.backlog(from, to) ?? 0),
     discard(node) {
-      hold(scheduler, -(uplinks.get(node)?.size() ?? 0));
-      uplinks.delete(node);
+      connections.discard(node);
+      uplinks?.discard(node);
     },
     end(when) {
-      dispatch = () => {};
-      let backlogBytes = 0;
-      for (const uplink of uplinks.values()) {
-        for (const [, , , , bytes] of uplink.backlog()) backlogBytes += bytes;
-      }
+      isOver = true;
+      const backlogBytes = connections.backlogBytes() + (uplinks?.backlogBytes() ?? 0);
       return { ...end(when), ...(backlogBytes > 0 && { backlogBytes }) };
     },
   };

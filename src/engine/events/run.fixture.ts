@@ -24,6 +24,7 @@ export function broadcastOf(code: object, changes: BroadcastChanges = {}): HostC
     latency = { kind: 'constant', delay: 50_000 },
     jitter = 0,
     upload = null,
+    uplink,
     streams = 'retransmitted',
     streamTimeout = 10e6,
     parameters,
@@ -42,7 +43,7 @@ export function broadcastOf(code: object, changes: BroadcastChanges = {}): HostC
     ...{ ...BASE, start: { kind: 'source', source: { node: 0 } }, ...others },
     timedProtocol: protocol,
     time: {
-      network: { latency, jitter, upload, streams, streamTimeout },
+      network: { latency, jitter, upload, ...(uplink && { uplink }), streams, streamTimeout },
       workload: {
         ...{ kind: 'broadcast', items, interval },
         protocol: { name: 'tested', file: null, sha256: null },

@@ -16,7 +16,7 @@ import { createExchanges } from '../events/exchanges.ts';
 import type { Hosting } from '../events/post.ts';
 import { createViews } from '../events/views.ts';
 import type { NodeRange } from '../rounds/shards/shards.ts';
-import { createFactList, FACT, type Lateness } from './trace.ts';
+import { createFactList, FACT, type Lateness, tracedCounters } from './trace.ts';
 
 /** A message between two nodes. */
 export interface Envelope {
@@ -149,8 +149,9 @@ export function createHostedRun(
       return { timers: one.timers + other.timers, p99, max };
     },
     end() {
-      for (const [index, total] of Object.values(driver.end().counters).entries()) {
-        facts.add(last, FACT.count, first, 0, index, total);
+      const { counters } = driver.end();
+      for (const [index, name] of tracedCounters(configuration).entries()) {
+        facts.add(last, FACT.count, first, 0, index, counters[name]);
       }
     },
   };

@@ -8,6 +8,7 @@ import hyparview from '../../model/protocols/builtin/hyparview.ts';
 import plumtree from '../../model/protocols/builtin/plumtree.ts';
 import swim from '../../model/protocols/builtin/swim/swim.ts';
 import { withFlooding } from '../../model/protocols/protocols.ts';
+import { hasWindow } from '../../model/time/settings.ts';
 import { SCENARIOS } from '../events/golden.fixture.ts';
 import { clusterOf, cutOff, outage, randomFaults } from '../events/membership.fixture.ts';
 import { broadcastOf, exchangesOf } from '../events/run.fixture.ts';
@@ -50,7 +51,9 @@ for (const [name, scenario] of Object.entries(SCENARIOS)) {
   test(`${name}: punctual hosts measure what the event engine predicts, and the trace gives it again`, () => {
     const configuration = comparable(scenario, /swim|dialing/.test(name));
     // Hyparview dials, and without jitter its walks meet in one microsecond.
-    const hosts = /hyparview/.test(name) ? [{ first: 0, end: 40, latencies: [500] }] : undefined;
+    const single = /hyparview/.test(name) ? [{ first: 0, end: 40, latencies: [500] }] : undefined;
+    // Real links have congestion windows of their own, which those of the fixture lack.
+    const hosts = hasWindow(scenario.time.network.streams) ? hostsOf(scenario, () => 0) : single;
     const measured = playOnHosts(configuration, { hosts });
     assert.equal(outcomesOf(measured), outcomesOf(predict(configuration, hosts)));
     assert.is(measured.timekeeping.latenessMax, 0);
@@ -232,6 +235,22 @@ test('a fact that cannot have happened is refused', () => {
     const facts = [...trace.facts, Float64Array.from(fact)];
     assert.throws(() => judgeTrace(configuration, 1, { ...trace, facts }), problem, `${fact}`);
   }
+});
+
+test('hosts pace a window by the emulated latency, and the prediction by the real one too', () => {
+  const changes = { graph: complete(6), streams: 'tcp', itemBytes: 2 ** 14 };
+  const configuration = broadcastOf(flood, changes);
+  const hosts = hostsOf(configuration, () => 10_000);
+  assert.is(playOnHosts(configuration, { hosts }).spread.times.mean, 3 * 50 + 10);
+  assert.is(predict(configuration, hosts).spread.times.mean, 3 * 60);
+});
+
+test('a trace from before a protocol gained a counter is judged without it', () => {
+  const current = broadcastOf(gossipsub, { ...RING, warmUp: 2e6 });
+  const workload = { ...current.time.workload, counters: ['mesh_degree', 'pulled_items'] };
+  const stored = { ...current, time: { ...current.time, workload } };
+  const { counters } = judgeTrace(stored, 1, playOnHosts(stored).trace);
+  assert.equal(counters, { mesh_degree: 16, pulled_items: 0 });
 });
 
 test.run();

@@ -22,6 +22,7 @@ import {
   type Trace,
   type TraceHead,
   type TraceSoFar,
+  tracedCounters,
   WIDTH,
 } from './trace.ts';
 
@@ -156,10 +157,7 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
       : createExchanges(run, time.workload, observer?.meters);
   const kinds = agreement ? EXCHANGE_KINDS : (timedProtocol!.kinds ?? []);
   const traffic = createTrafficMeter(faults, time.network.latency, kinds);
-  const counters = Object.keys(timedProtocol?.counters ?? {}).map((name): [string, number] => [
-    name,
-    0,
-  ]);
+  const counters = tracedCounters(configuration).map((name): [string, number] => [name, 0]);
   const isBelow = (number: number, limit: number) => number >>> 0 === number && number < limit;
 
   /** Plays the events up to `due`, each at its own time, and makes `now` the present. */

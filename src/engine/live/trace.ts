@@ -129,6 +129,15 @@ export function createFactList(): FactList {
   };
 }
 
+/** Returns the names of the counters that facts refer to by index. A protocol may have gained others since a trace was stored. */
+export function tracedCounters({ time, timedProtocol }: HostConfiguration): readonly string[] {
+  const { workload } = time!;
+  return (
+    (workload.kind === 'broadcast' && workload.counters) ||
+    Object.keys(timedProtocol?.counters ?? {})
+  );
+}
+
 /** Returns a configuration whose network has the latencies between these hosts beneath those that it models. */
 export function onHosts(
   configuration: HostConfiguration,

@@ -11,7 +11,8 @@ import { forget, remember } from '../../model/partners/memory.ts';
 import { createPartners } from '../../model/partners/partners.ts';
 import { createDraws } from '../../model/time/network.ts';
 import { curveTime } from '../events/measurements.ts';
-import { naiveFaults, naiveNetwork, naiveUplink } from './naive-network.ts';
+import { naiveFaults, naiveNetwork } from './naive-network.ts';
+import { naiveSender } from './naive-sender.ts';
 
 /** For tests: returns the sum of some numbers. */
 export const sum = (numbers: number[]) => numbers.reduce((total, one) => total + one, 0);
@@ -21,14 +22,16 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
   const { graph, time } = configuration;
   const { warmUp, network } = time!;
   const faults = naiveFaults(configuration, repetition);
-  const travel = naiveNetwork(configuration, repetition);
+  const links = naiveNetwork(configuration, repetition);
   const random = createDraws(keyOf(configuration, Purpose.protocol, repetition), graph.nodeCount);
   const coin = keyOf(configuration, Purpose.dialer, repetition);
-  const nodes = Array.from({ length: graph.nodeCount }, (_, id) => ({
-    ...{ id, state: undefined, life: 0, waiting: [], uplink: naiveUplink(network.upload) },
-  }));
   const [events, trace, counts] = [[], [], []];
   const clock = { now: 0, end: warmUp + time!.duration, isOver: false, calls: 0 };
+  const nodes = Array.from({ length: graph.nodeCount }, (_, id) => {
+    const timeOut = (to: number, when: number) => callAt(when, nodes[id], 'unreachable', to);
+    const sender = naiveSender(id, network, { clock, at, links, leave, timeOut });
+    return { id, state: undefined, life: 0, waiting: [], sender };
+  });
 
   function at(when: number, happen: () => void): void {
     const place = events.findLastIndex((event) => event.when <= when) + 1;
@@ -52,9 +55,8 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
     at(when, () => node.life === life && call(node, handler, ...given));
   }
 
-  function leave(sent): void {
+  function leave({ isUrgent: _, ...sent }, reached): void {
     const { from, to, message } = sent;
-    const reached = travel(from, to, sent.transport, clock.now);
     const fate = typeof reached === 'number' ? faults.taken(to, reached) : reached;
     const arrives = typeof fate === 'number' && !faults.isCrashed(to, fate) ? fate : null;
     trace.push({ ...sent, left: clock.now, arrives, message: structuredClone(message) });
@@ -63,33 +65,21 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
     callAt(clock.now + network.streamTimeout, nodes[from], 'unreachable', to);
   }
 
-  /** Lets go what has left by now, and adds a message. Each new time for the next one to leave gets an event. */
-  function useUplink(node, added?): void {
-    const { uplink } = node;
-    const change = (work: () => void) => {
-      const before = uplink.nextTime();
-      work();
-      if (uplink.nextTime() !== before) at(uplink.nextTime(), () => useUplink(node));
-    };
-    change(() => {
-      while (uplink.nextTime() <= clock.now) leave(uplink.take());
-    });
-    if (added) change(() => uplink.add(clock.now, added));
-  }
-
   function viewOf(node) {
     const { id, state } = node;
-    const sender = (transport: string) => (to: number, message, bytes: number) => {
-      const kind = protocol.kinds ? (message?.kind ?? protocol.kinds[0]) : 'item';
-      const copy = structuredClone(message);
-      const sent = { sent: clock.now, from: id, to, transport, kind, bytes, message: copy };
-      if (clock.isOver) return;
-      if (network.upload === null) leave(sent);
-      else useUplink(node, sent);
-    };
+    const sender =
+      (transport: string, isUrgent = false) =>
+      (to: number, message, bytes: number) => {
+        const kind = protocol.kinds ? (message?.kind ?? protocol.kinds[0]) : 'item';
+        const copy = structuredClone(message);
+        const sent = { sent: clock.now, from: id, to, transport, kind, bytes, message: copy };
+        if (!clock.isOver) node.sender.send({ ...sent, isUrgent });
+      };
     return {
       ...{ id, state, now: clock.now / 1000, itemBytes: time!.itemBytes, ...more(id) },
       ...{ send: sender('stream'), dial: sender('dialed'), sendDatagram: sender('datagram') },
+      sendUrgent: sender('stream', true),
+      backlog: node.sender.backlog,
       neighbors: () => [...graph.neighbors.subarray(graph.offsets[id], graph.offsets[id + 1])],
       hasDialed(peer: number) {
         const [low, high] = [Math.min(id, peer), Math.max(id, peer)];
@@ -113,7 +103,7 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
   }
 
   function onChange(node, forgets: boolean): void {
-    if (faults.isCrashed(node.id, clock.now)) node.uplink = naiveUplink(network.upload);
+    if (faults.isCrashed(node.id, clock.now)) node.sender.crash();
     if (forgets) {
       node.life++;
       node.waiting = protocol.start ? [['start']] : [];
@@ -146,7 +136,9 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
     const byName = (names: string[], of) => Object.fromEntries(names.map((one) => [one, of(one)]));
     const regionOf = network.latency.regionOf ?? [];
     const ms = (when: number | null) => (when === null ? null : (when - warmUp) / 1000);
-    const backlogBytes = sum(nodes.map(({ uplink }) => uplink.backlogBytes()));
+    const backlogBytes = sum(
+      nodes.flatMap(({ sender }) => sender.unsent()).map(({ bytes }) => bytes),
+    );
     return {
       ...{ liveNodes: live.length, duration: ms(clock.end), events: clock.calls },
       traffic: {

@@ -87,7 +87,7 @@ function naiveJoins(configuration: HostConfiguration, repetition: number) {
   return joins.sort((a, b) => a.node - b.node);
 }
 
-/** Returns a function that says when a message that leaves now arrives, or why it does not. */
+/** Returns the links. `travel` says when a message that leaves now arrives, or why it does not. */
 export function naiveNetwork(configuration: HostConfiguration, repetition: number) {
   const { warmUp, network } = configuration.time!;
   const { isCrashed, isCut } = naiveFaults(configuration, repetition);
@@ -97,13 +97,22 @@ export function naiveNetwork(configuration: HostConfiguration, repetition: numbe
   );
   const writes: { from: number; to: number; settled: number }[] = [];
 
-  return (from: number, to: number, transport: Transport, now: number) => {
+  const jittered = (from: number, to: number, time: number) =>
+    time + delay(from, to) + Math.round(-network.jitter * log(1 - drawJitter(from)));
+
+  function inOrder(from: number, to: number, settled: number): number {
+    writes.push({ from, to, settled });
+    const stream = writes.filter((write) => write.from === from && write.to === to);
+    return Math.max(...stream.map((write) => write.settled));
+  }
+
+  function travel(from: number, to: number, transport: Transport | 'handshake', now: number) {
     const isSpared = transport !== 'datagram' && network.streams === 'reliable';
     const loss = isSpared ? 0 : (configuration.faults?.loss ?? 0);
     const deadline = now + network.streamTimeout;
 
     function packet(a: number, b: number, time: number): number | null {
-      const arrival = time + delay(a, b) + Math.round(-network.jitter * log(1 - drawJitter(a)));
+      const arrival = jittered(a, b, time);
       const isLost = loss > 0 && time >= warmUp && drawLoss(a) < loss;
       return isLost || isCut(a, b, time) || isCrashed(b, arrival) ? null : arrival;
     }
@@ -120,28 +129,42 @@ export function naiveNetwork(configuration: HostConfiguration, repetition: numbe
     const write = (first: number) =>
       retried(first, 200_000 + delay(from, to) + delay(to, from), (time) => packet(from, to, time));
     if (transport === 'datagram') return packet(from, to, now) ?? 'lost';
-    if (transport === 'dialed') {
+    if (transport !== 'stream') {
       const opened = retried(now, 1_000_000, (time) => {
         const arrival = packet(from, to, time);
         return arrival === null ? null : packet(to, from, arrival);
       });
-      return typeof opened === 'number' ? write(opened) : opened;
+      return typeof opened === 'number' && transport === 'dialed' ? write(opened) : opened;
     }
     const fate = write(now);
     if (fate === 'lost') return fate;
-    writes.push({ from, to, settled: fate === 'timed out' ? deadline : fate });
-    if (fate === 'timed out') return fate;
-    const stream = writes.filter((one) => one.from === from && one.to === to);
-    return Math.max(...stream.map(({ settled }) => settled));
+    const arrival = inOrder(from, to, fate === 'timed out' ? deadline : fate);
+    return fate === 'timed out' ? fate : arrival;
+  }
+
+  return {
+    travel,
+    delay,
+    complete: (from: number, to: number, transport: Transport, now: number) =>
+      transport === 'stream' ? inOrder(from, to, jittered(from, to, now)) : jittered(from, to, now),
+    isBlocked: (from: number, to: number, now: number) =>
+      isCut(from, to, now) || isCrashed(to, now + delay(from, to)),
+    losesSegment: (from: number, now: number) =>
+      now >= warmUp && drawLoss(from) < (configuration.faults?.loss ?? 0),
   };
 }
 
 /** Returns an uplink that keeps for each message how long it would still take if it had the link to itself. */
-export function naiveUplink<Message extends { to: number; bytes: number }>(bitsPerSecond: number) {
+export function naiveUplink<Message extends { to: number; bytes: number }>(
+  bitsPerSecond: number,
+  isFifo: boolean,
+) {
   const queue: { message: Message; rest: number }[] = [];
   let clock = 0;
   const heads = () =>
-    queue.filter((one) => one === queue.find((other) => other.message.to === one.message.to));
+    queue.filter(
+      (one) => one === queue.find((other) => isFifo || other.message.to === one.message.to),
+    );
   const shortest = () => Math.min(...heads().map(({ rest }) => rest));
   const leavesAt = () => (queue.length === 0 ? Infinity : clock + shortest() * heads().length);
 
@@ -151,11 +174,21 @@ export function naiveUplink<Message extends { to: number; bytes: number }>(bitsP
   }
 
   return {
-    backlogBytes: () => queue.reduce((sum, { message }) => sum + message.bytes, 0),
+    messages: () => queue.map(({ message }) => message),
     nextTime: () => Math.max(0, Math.ceil(leavesAt() - 1e-3)),
     add(now: number, message: Message): void {
       serve((now - clock) / heads().length, now);
-      queue.push({ message, rest: (message.bytes * 8e6) / bitsPerSecond });
+      const stream = queue.filter(
+        ({ message: { to, transport } }) => to === message.to && transport === 'stream',
+      );
+      const overtaken =
+        message.isUrgent && stream.slice(1).find((entry) => !entry.message.isUrgent);
+      // What is overtaken counts as added again.
+      const later = queue
+        .slice(overtaken ? queue.indexOf(overtaken) : queue.length)
+        .filter((entry) => isFifo || entry.message.to === message.to);
+      for (const entry of later) queue.splice(queue.indexOf(entry), 1);
+      queue.push({ message, rest: (message.bytes * 8e6) / bitsPerSecond }, ...later);
     },
     take(): Message {
       serve(shortest(), leavesAt());

@@ -97,6 +97,7 @@ export function onMembership(
     kinds: [...upperKinds, ...prefixed.values()],
     counters: merged(upper.counters, lower.counters, 'counter'),
     membership: { views, bytesPerMember: bytesPerMember + BYTES_PER_NEIGHBOR },
+    libraryLimits: upper.libraryLimits,
     drawing: drawingOf(upper, lower),
     defaults(values, preset) {
       const {
@@ -181,6 +182,7 @@ function layerOf(
   return {
     ...(node as unknown as Layer),
     send: (peer, message, bytes) => node.send(peer, wrap(message), bytes),
+    sendUrgent: (peer, message, bytes) => node.sendUrgent(peer, wrap(message), bytes),
     dial: (peer, message, bytes) => node.dial(peer, wrap(message), bytes),
     sendDatagram: (peer, message, bytes) => node.sendDatagram(peer, wrap(message), bytes),
     setTimer: (delay, value) => node.setTimer(delay, isBare(value) ? value : { isLower, value }),

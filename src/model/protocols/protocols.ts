@@ -154,7 +154,7 @@ export function withFlooding(protocol: TimedProtocol): TimedProtocol {
   // Nobody asked for a broadcast, so the workload stays that of the membership protocol.
   const defaults: typeof flooded.defaults = (values, preset) =>
     protocol.defaults?.(values, preset) ?? {};
-  return Object.assign(flooded, { defaults });
+  return Object.assign(flooded, { defaults, libraryLimits: protocol.libraryLimits });
 }
 
 function joined(names: readonly string[], codes: readonly Code[]): Code {

@@ -40,6 +40,13 @@ export interface TimedNode<State = unknown, Message = unknown, Timer = unknown, 
    * @param bytes its size on the wire, without transport headers
    */
   send(peer: number, message: Message, bytes: number): void;
+  /** Sends a message like `send`, but ahead of the messages to that peer that are not urgent and have not begun to leave. */
+  sendUrgent(peer: number, message: Message, bytes: number): void;
+  /**
+   * Returns how many messages on the lasting stream to a peer wait for the uplink or the congestion window, including the
+   * one that is leaving. A protocol with a bounded queue drops a message if there are too many.
+   */
+  backlog(peer: number): number;
   /** Sends a message like `send`, but on a stream that is opened for it, which first takes a round trip. */
   dial(peer: number, message: Message, bytes: number): void;
   /** Sends a message like `send`, but as a datagram. It may be lost, and may overtake others. */
@@ -140,6 +147,16 @@ export interface Drawing<State = unknown, Timer = unknown> {
   timerName?(timer: Timer): string;
 }
 
+/** The default limits of the library that a protocol models. */
+export interface LibraryLimits {
+  /** The library's name, for messages. */
+  readonly library: string;
+  /** The largest payload that it delivers. Larger items are simulated with a warning. */
+  readonly itemBytes?: number;
+  /** The default of `--stream-timeout`, in milliseconds. A membership protocol has it in `defaults` instead. */
+  readonly streamTimeout?: number;
+}
+
 /** What a node does when something happens to it. */
 export interface TimedProtocol<
   State = unknown,
@@ -165,6 +182,7 @@ export interface TimedProtocol<
   readonly counters?: Readonly<Record<string, string>>;
   /** Whether it calls `node.pick`, so that the strategy matters. Default: false. */
   readonly picks?: boolean;
+  readonly libraryLimits?: LibraryLimits;
   readonly drawing?: Drawing<State, Timer>;
   /**
    * Makes the values of parameters fit each other, before anything is played.

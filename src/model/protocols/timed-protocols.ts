@@ -65,6 +65,7 @@ const parameterName = name(/^[a-z][a-zA-Z0-9_]{0,39}$/, 'letters, digits and _')
   'it must have another name, since this one is a parameter of strategies',
 );
 const warmUp = `it must be from 0 to ${LONGEST_TIME / 1000} milliseconds`;
+const timeout = `it must be from 1 to ${LONGEST_TIME / 1000} milliseconds`;
 
 const fields = z.object({
   summary: line,
@@ -86,6 +87,19 @@ const fields = z.object({
     .optional(),
   counters: byName(column, line).optional(),
   picks: z.boolean('it must be true or false').optional(),
+  libraryLimits: z
+    .strictObject(
+      {
+        library: line,
+        itemBytes: number.min(1, 'it must be at least 1').optional(),
+        streamTimeout: number
+          .min(1, timeout)
+          .max(LONGEST_TIME / 1000, timeout)
+          .optional(),
+      },
+      "it must be an object such as { library: 'mine', itemBytes: 65536 }",
+    )
+    .optional(),
   settle: method('values, given').optional(),
   start: method('node').optional(),
   publish: method('node, item'),

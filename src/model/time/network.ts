@@ -1,11 +1,12 @@
 /**
  * What happens to a message after it has left its node. Faults are known in advance, so its fate is computed at once,
- * with all its retransmissions. Times are microseconds since the nodes started.
+ * with all its retransmissions, unless it has a congestion window. Times are microseconds since the nodes started.
  */
 import { type Key, keyOf, log, Purpose, unit } from '../../base/random/index.ts';
 import { slotOf } from '../../graph/index.ts';
 import type { HostConfiguration } from '../configuration.ts';
 import { hasFullViews } from '../protocols/timed-protocol.ts';
+import { retransmissionTimeout } from './congestion.ts';
 import type { TimedFaults } from './faults.ts';
 import { createDelay, type Delay } from './latency.ts';
 import type { TimeSettings } from './settings.ts';
@@ -14,32 +15,53 @@ import type { TimeSettings } from './settings.ts';
 export type Transport = 'stream' | 'dialed' | 'datagram';
 
 /** The message never arrives, and its sender does not notice. */
-const LOST = -1;
+export const LOST = -1;
 /** The write is not delivered within the stream timeout. */
 export const TIMED_OUT = -2;
 
-/**
- * Returns when a message that leaves at `time` arrives; a negative number, such as TIMED_OUT, if it never does. At a slow
- * node, it arrives when its wait there is over. Calls must be in the order of time.
- */
-export type Network = (from: number, to: number, transport: Transport, time: number) => number;
+/** The links between the nodes. Calls must be in the order of time. */
+export interface Network {
+  /**
+   * Returns when a whole message that leaves at `time` arrives; a negative number, such as TIMED_OUT, if it never does. At
+   * a slow node, it arrives when its wait there is over.
+   */
+  travel(from: number, to: number, transport: Transport, time: number): number;
+  /** Like `travel`, for a message whose last missing segment has left and gets through. */
+  complete(from: number, to: number, transport: Transport, time: number): number;
+  /** Returns when a stream that is dialed at `time` is open; a negative number if it never is. */
+  handshake(from: number, to: number, time: number): number;
+  /** Returns the round trip that paces a congestion window. */
+  roundTrip(from: number, to: number): number;
+  /** Checks whether what leaves at `time` is lost to a partition or a crashed receiver. */
+  isBlocked(from: number, to: number, time: number): boolean;
+  /** Checks whether segments are lost at random at `time`. */
+  isLossy(time: number): boolean;
+  /** Draws whether a node's next segment is. */
+  losesSegment(from: number): boolean;
+}
 
-/** The first waits of TCP in Linux: for a write, in addition to a round trip, and for a handshake. Both then double. */
-const FIRST_WAIT = 200_000;
+/** Linux's first wait for the answer to a handshake. It then doubles. */
 const FIRST_HANDSHAKE_WAIT = 1_000_000;
 
 /** Creates the network of a repetition (from 1). */
 export function createNetwork(...given: Parameters<typeof createLinks>): Network {
-  const travel = createLinks(...given);
+  const links = createLinks(...given);
   const [, , faults] = given;
-  if (!faults.hasSlowNodes) return travel;
-  return (from, to, transport, time) => {
-    const arrival = travel(from, to, transport, time);
-    return arrival < 0 ? arrival : (faults.handledAt(to, arrival) ?? LOST);
-  };
+  if (!faults.hasSlowNodes) return links;
+  const withWait =
+    (reach: Network['travel']): Network['travel'] =>
+    (from, to, transport, time) => {
+      const arrival = reach(from, to, transport, time);
+      return arrival < 0 ? arrival : (faults.handledAt(to, arrival) ?? LOST);
+    };
+  return { ...links, travel: withWait(links.travel), complete: withWait(links.complete) };
 }
 
-/** Returns the network up to the receiver, without the wait at a slow one. */
+/**
+ * Returns the network up to the receiver, without the wait at a slow one.
+ *
+ * @param isEmulated whether messages also cross real connections, whose own windows account for the measured latency
+ */
 function createLinks(
   configuration: Pick<
     HostConfiguration,
@@ -48,6 +70,7 @@ function createLinks(
   { network, warmUp }: TimeSettings,
   faults: TimedFaults,
   repetition: number,
+  isEmulated: boolean,
 ): Network {
   const { graph } = configuration;
   const { jitter, streamTimeout } = network;
@@ -55,10 +78,10 @@ function createLinks(
   const real = network.measured && createDelay(configuration, network.measured, repetition);
   const delay: Delay = real ? (from, to) => modeled(from, to) + real(from, to) : modeled;
   const loss = configuration.faults?.loss ?? 0;
-  if (loss === 0 && jitter === 0 && !faults.hasOutages && !faults.hasPartitions) {
-    return (from, to, transport, time) =>
-      time + delay(from, to) + (transport === 'dialed' ? delay(from, to) + delay(to, from) : 0);
-  }
+  const paced = isEmulated ? modeled : delay;
+  const roundTrip: Delay = (from, to) => paced(from, to) + paced(to, from);
+  const hasFaults = faults.hasOutages || faults.hasPartitions;
+  if (loss === 0 && jitter === 0 && !hasFaults) return createIdealLinks(delay, roundTrip);
   const streamLoss = network.streams === 'reliable' ? 0 : loss;
   const lossFrom = hasFullViews(configuration.timedProtocol) ? 0 : warmUp;
   const drawLoss = createDraws(keyOf(configuration, Purpose.loss, repetition), graph.nodeCount);
@@ -67,17 +90,23 @@ function createLinks(
   const lastBySlot = new Float64Array(graph.neighbors.length);
   const lastByPair = new Map<number, number>();
 
+  function arrivalOf(from: number, to: number, time: number): number {
+    const extra = jitter === 0 ? 0 : Math.round(-jitter * log(1 - drawJitter(from)));
+    return time + delay(from, to) + extra;
+  }
+
   /** Returns when one packet arrives, or LOST. */
   function cross(from: number, to: number, time: number, probability: number): number {
-    const extra = jitter === 0 ? 0 : Math.round(-jitter * log(1 - drawJitter(from)));
-    const arrival = time + delay(from, to) + extra;
+    const arrival = arrivalOf(from, to, time);
     if (probability > 0 && time >= lossFrom && drawLoss(from) < probability) return LOST;
     return faults.isCut(from, to, time) || faults.isCrashed(to, arrival) ? LOST : arrival;
   }
 
   /** Returns when the first attempt that gets through arrives, or, for a handshake, is answered. */
   function insist(from: number, to: number, time: number, deadline: number, isHandshake: boolean) {
-    let wait = isHandshake ? FIRST_HANDSHAKE_WAIT : FIRST_WAIT + delay(from, to) + delay(to, from);
+    let wait = isHandshake
+      ? FIRST_HANDSHAKE_WAIT
+      : retransmissionTimeout(delay(from, to) + delay(to, from));
     let attempt = time;
     do {
       if (faults.isCrashed(from, attempt)) return LOST;
@@ -100,7 +129,7 @@ function createLinks(
     return last;
   }
 
-  return (from, to, transport, time) => {
+  function travel(from: number, to: number, transport: Transport, time: number): number {
     if (transport === 'datagram') return cross(from, to, time, loss);
     const deadline = time + streamTimeout;
     if (transport === 'dialed') {
@@ -110,6 +139,36 @@ function createLinks(
     const arrival = insist(from, to, time, deadline, false);
     if (arrival === TIMED_OUT) inOrder(from, to, deadline);
     return arrival < 0 ? arrival : inOrder(from, to, arrival);
+  }
+
+  return {
+    travel,
+    complete(from, to, transport, time) {
+      const arrival = arrivalOf(from, to, time);
+      return transport === 'stream' ? inOrder(from, to, arrival) : arrival;
+    },
+    handshake: (from, to, time) => insist(from, to, time, time + streamTimeout, true),
+    roundTrip,
+    isBlocked: (from, to, time) =>
+      faults.isCut(from, to, time) || faults.isCrashed(to, time + delay(from, to)),
+    isLossy: (time) => loss > 0 && time >= lossFrom,
+    losesSegment: (from) => drawLoss(from) < loss,
+  };
+}
+
+/** Without loss, jitter and faults, streams stay in order by themselves, so nothing is kept per link. */
+function createIdealLinks(delay: Delay, roundTrip: Delay): Network {
+  const handshake: Network['handshake'] = (from, to, time) =>
+    time + delay(from, to) + delay(to, from);
+  return {
+    travel: (from, to, transport, time) =>
+      (transport === 'dialed' ? handshake(from, to, time) : time) + delay(from, to),
+    complete: (from, to, _, time) => time + delay(from, to),
+    handshake,
+    roundTrip,
+    isBlocked: () => false,
+    isLossy: () => false,
+    losesSegment: () => false,
   };
 }
 

@@ -25,6 +25,23 @@ export interface RegionLatency {
   readonly regionOf: Uint32Array;
 }
 
+/**
+ * The models of streams. `tcp` and `quic` have a congestion window, and lose segments. The others have none, and random
+ * loss delays a whole message (`retransmitted`), or spares it (`reliable`).
+ */
+export const STREAMS = ['tcp', 'quic', 'retransmitted', 'reliable'] as const;
+
+/** The streams of a new simulation that names none. */
+export const DEFAULT_STREAMS = 'tcp';
+
+/** Checks whether a value of `streams` has a congestion window. */
+export function hasWindow(streams: unknown): boolean {
+  return streams === 'tcp' || streams === 'quic';
+}
+
+/** An uplink gives equal shares to the peers that it is sending to, or sends one message or flight after another. */
+export const UPLINKS = ['fair', 'fifo'] as const;
+
 /** The network between the nodes. Loss and partitions are among the faults. */
 export interface NetworkSettings {
   readonly latency: Latency;
@@ -34,8 +51,9 @@ export interface NetworkSettings {
   readonly jitter: number;
   /** The uplink of each node, in bits per second; null: unlimited. */
   readonly upload: number | null;
-  /** Whether random loss delays the writes on streams, or spares them. */
-  readonly streams: 'retransmitted' | 'reliable';
+  /** Absent: fair. */
+  readonly uplink?: (typeof UPLINKS)[number];
+  readonly streams: (typeof STREAMS)[number];
   /** How long a write on a stream is retransmitted. */
   readonly streamTimeout: number;
 }
@@ -46,6 +64,8 @@ export interface Broadcast {
   readonly protocol: CodeOrigin;
   /** A value for each parameter of the protocol. */
   readonly parameters: TimedValues;
+  /** In a live run, the counters that its trace refers to by index; absent: all of the protocol. */
+  readonly counters?: readonly string[];
   /** Item i is published at i * interval after the warm-up, which is before the end of the run. */
   readonly items: number;
   readonly interval: number;

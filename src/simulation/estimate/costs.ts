@@ -191,6 +191,8 @@ export const HEAP = {
     hyparview: { node: 650, busy: 600 },
     swim: { node: 1700 },
   } as Readonly<Record<string, HeapCosts>>,
+  /** With congestion windows, the most per link: for its connection, and for each item that is crossing it. */
+  window: { connection: 800, write: 300 },
   /** Number of neighbors on top of hyparview. */
   activeView: 4,
   /** How long an item is assumed to be in flight. */

@@ -35,6 +35,8 @@ const MEASURED = [
   { protocol: 'flood', items: 1, nodes: 20_000 },
   { protocol: 'gossipsub', items: 2, warmUp: '3s' },
   { protocol: 'gossipsub', items: 10, warmUp: '3s', itemInterval: '10ms', itemSize: '2kB' },
+  { protocol: 'gossipsub', items: 5, warmUp: '3s', itemSize: '128KiB' },
+  { protocol: 'flood', items: 3, itemSize: '128KiB' },
   { protocol: 'plumtree', items: 3, latency: 'regions' },
   { protocol: 'plumtree', items: 1, peers: 50 },
   { protocol: 'plumtree+hyparview', items: 1, duration: '10s' },

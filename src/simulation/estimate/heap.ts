@@ -1,5 +1,7 @@
 /** Whether a timed run fits the JavaScript heap. V8 aborts a process whose heap is full, so this is checked in advance. */
 import { HEAP_VARIABLE, type MemoryRoom, oldSpaceLimit } from '../../base/runtime/memory.ts';
+import { SEGMENT_BYTES } from '../../model/time/congestion.ts';
+import { hasWindow } from '../../model/time/settings.ts';
 import { type PlannedGraph, plannedSetup, type SimulationPlan } from '../plan/plan.ts';
 import { HEAP } from './costs.ts';
 import { bytesText, countText } from './words.ts';
@@ -46,7 +48,7 @@ export function estimateHeap(plan: SimulationPlan, newsBytes: number): HeapEstim
 
 function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: number) {
   const { graph, time } = plannedSetup(plan, planned, execution);
-  const { workload, duration } = time!;
+  const { workload, duration, network, itemBytes } = time!;
   if (workload.kind === 'exchanges') return HEAP.exchanges;
   const { nodes, faults, upload } = plan.spec;
   const degree = {
@@ -80,6 +82,11 @@ function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: nu
     state += node + peer * capacity;
     traffic += busy + item * cached + link * waves * Math.max(0, degree - 2);
     burst += overlap * overlapping * degree;
+  }
+  if (hasWindow(network.streams) && itemBytes > SEGMENT_BYTES) {
+    // Only gossipsub has the parameter dHigh. It sends items to its mesh, and to few other peers.
+    const links = Math.min(degree, Number(workload.parameters.dHigh ?? degree));
+    burst += links * (HEAP.window.connection + HEAP.window.write * (1 + overlapping));
   }
   // Otherwise, an item may keep only a few nodes busy at a time.
   const spreadsFreely =

@@ -4,16 +4,21 @@ import type { SimulationSpec } from '../../model/settings.ts';
 import { simulationFolder } from '../storage/layout.ts';
 import { type Manifest, rulesOf, timedKindOf } from './manifest.ts';
 import type { SimulationPlan } from './plan.ts';
+import { withStoredParameters } from './rules.ts';
 import { simulationId } from './simulation-id.ts';
 
 /** The workload that had no regard for faults: this many items, and then this many microseconds. */
 const FORMER_ITEMS = 20;
 const FORMER_TAIL = 10e6;
+/** The stream timeout that gossipsub and flood had. */
+const FORMER_STREAM_TIMEOUT = '10s';
 
 /** What a command left to defaults. */
 export interface Defaulted {
   readonly items: boolean;
   readonly duration: boolean;
+  readonly streams: boolean;
+  readonly streamTimeout: boolean;
   /** Whether it has a membership protocol, whose duration all protocols with items used to get. */
   readonly hasMembership: boolean;
 }
@@ -29,11 +34,15 @@ export function findEarlierPlan(
   const earlier = {
     ...plan,
     rules,
+    executions: withStoredParameters(plan, manifest.executions),
     algorithm: { ...plan.algorithm, imports: manifest.strategy?.imports && plan.algorithm.imports },
     protocol: { ...plan.protocol, imports: manifest.protocol?.imports && plan.protocol.imports },
   };
-  const spec = { ...plan.spec, ...formerWorkload(plan, manifest.spec, defaulted) };
-  const id = simulationId(spec, plan.executions, earlier, plan.graphs);
+  const spec = {
+    ...withFormerStreams(plan.spec, manifest.spec, defaulted),
+    ...formerWorkload(plan, manifest.spec, defaulted),
+  };
+  const id = simulationId(spec, earlier.executions, earlier, plan.graphs);
   if (id !== manifest.id || rules > plan.rules) return null;
   return {
     ...earlier,
@@ -42,6 +51,20 @@ export function findEarlierPlan(
     folder: simulationFolder(plan.name, id),
     timedKind: timedKindOf(manifest),
   };
+}
+
+/** Versions without a congestion window recorded `streams` only if it was `reliable`. */
+function withFormerStreams(
+  spec: SimulationSpec,
+  stored: SimulationSpec,
+  defaulted: Defaulted,
+): SimulationSpec {
+  if (stored.streams !== undefined && stored.streams !== 'reliable') return spec;
+  const former = { ...spec };
+  if (defaulted.streams || spec.streams === 'retransmitted') delete former.streams;
+  if (defaulted.streamTimeout && stored.streamTimeout === FORMER_STREAM_TIMEOUT)
+    former.streamTimeout = FORMER_STREAM_TIMEOUT;
+  return former;
 }
 
 /** Returns those of a stored spec's items and times that can have been defaults of the command. */

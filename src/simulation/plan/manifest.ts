@@ -2,9 +2,11 @@ import { z } from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import { MAX_IMPORTS } from '../../base/plugins/hashes.ts';
 import { listOf, mapOf } from '../../base/schema/index.ts';
+import { amountOf } from '../../base/schema/units.ts';
 import { originSpec, type Reading, readingSpec } from '../../graph/formats/index.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { namesOf } from '../../model/strategies/index.ts';
+import { SEGMENT_BYTES } from '../../model/time/congestion.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
 import type { Connection } from './graphs/connection.ts';
 import { missingCorrections } from './rules.ts';
@@ -226,11 +228,20 @@ export function rulesOf(manifest: Manifest): number {
   return manifest.format === 1 ? 1 : manifest.rules;
 }
 
-/** Says what later revisions of the rules have corrected of a stored simulation; null if its results are current. */
+/** Says what later versions have corrected of a stored simulation; null if its results are current. */
 export function describeOutdated(manifest: Manifest): string | null {
   const problems = missingCorrections(manifest, rulesOf(manifest)).map(({ problem }) => problem);
-  if (problems.length === 0) return null;
-  return `${manifest.simulation}-${manifest.id} was recorded with rules ${rulesOf(manifest)}: ${problems.join(', and ')}. For current results, run its command again, without --resume or --from`;
+  const { streams, itemSize = '0B' } = manifest.spec;
+  const lacksWindow =
+    timedKindOf(manifest)?.isBroadcast &&
+    streams === undefined &&
+    amountOf(itemSize, 'size')! > SEGMENT_BYTES;
+  const reasons = [
+    problems.length > 0 && `with rules ${rulesOf(manifest)}: ${problems.join(', and ')}`,
+    lacksWindow && `before streams had a congestion window, which can slow items of ${itemSize}`,
+  ].filter(Boolean);
+  if (reasons.length === 0) return null;
+  return `${manifest.simulation}-${manifest.id} was recorded ${reasons.join('; and ')}. For current results, run its command again, without --resume or --from`;
 }
 
 /** Checks whether the runs of a manifest end when they are cut off. */

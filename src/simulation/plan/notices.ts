@@ -1,8 +1,8 @@
-import { microseconds } from '../../base/schema/units.ts';
+import { amountOf, microseconds } from '../../base/schema/units.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import type { Start } from '../../model/index.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
-import { isMembership } from '../../model/protocols/timed-protocol.ts';
+import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { isTimed, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
 import { faultTimes } from './model/faults-of.ts';
@@ -27,6 +27,7 @@ export function noticesOf(plan: Planned): string[] {
   const ofSpec = [
     ...uselessFields(plan),
     ...lateFaults(plan),
+    ...oversizedItems(plan),
     ...repeatedExecutions(plan),
     ...unsaidSide(plan),
   ];
@@ -102,6 +103,9 @@ function uselessFields({ spec, given, graphs, protocol }: Planned): string[] {
     if (spec.items === 0 && given[field] !== undefined)
       notices.push(`${field} has no effect, since items is 0`);
   }
+  if (spec.uplink === 'fifo' && (spec.upload ?? 'unlimited') === 'unlimited') {
+    notices.push('uplink has no effect, since uplinks are unlimited: add upload (--upload 20Mbit)');
+  }
   const { crash, join } = faults ?? {};
   if (join?.contact !== undefined && !isMembership(protocol.protocol)) {
     notices.push(
@@ -114,6 +118,15 @@ function uselessFields({ spec, given, graphs, protocol }: Planned): string[] {
     );
   }
   return notices;
+}
+
+function oversizedItems({ spec, protocol: { protocol } }: Planned): string[] {
+  const { library, itemBytes = Infinity } =
+    (isTimedProtocol(protocol) && protocol.libraryLimits) || {};
+  if (!spec.items || amountOf(spec.itemSize!, 'size')! <= itemBytes) return [];
+  return [
+    `items of ${spec.itemSize} are simulated, but with their framing they exceed the default message limit of ${library}, which would not deliver them: raise that limit in your deployment, or use --item-size ${itemBytes}B or less`,
+  ];
 }
 
 /** Returns a notice for each fault that would begin when a run in time is over. */

@@ -17,6 +17,7 @@ import {
   timedKindOf,
 } from './manifest.ts';
 import { planOn, type SimulationPlan } from './plan.ts';
+import { withStoredParameters } from './rules.ts';
 import { simulationId } from './simulation-id.ts';
 
 /**
@@ -54,7 +55,12 @@ export async function planOfManifest(
     connectionOf(manifest.graphs.find((one) => one.name === name)!),
   );
   const current = await planOn(simulation, graphs, played, manifest.seed, connections);
-  const plan = { ...current, rules: rulesOf(manifest), timedKind: timedKindOf(manifest) };
+  const plan = {
+    ...current,
+    rules: rulesOf(manifest),
+    timedKind: timedKindOf(manifest),
+    executions: withStoredParameters(current, manifest.executions),
+  };
   const id = simulationId(plan.spec, plan.executions, plan, manifest.graphs);
   const folder = simulationFolder(plan.name, id);
   if (id === manifest.id) return { ...plan, id, folder, endsCutOff: endsCutOff(manifest) };

@@ -23,7 +23,7 @@ import {
 import type { Setup } from '../../model/setup.ts';
 import type { LoadedStrategy, Parameters, Strategies } from '../../model/strategies/index.ts';
 import { typedParameters } from '../../model/strategies/parameters.ts';
-import type { Latency } from '../../model/time/settings.ts';
+import { DEFAULT_STREAMS, type Latency } from '../../model/time/settings.ts';
 import { leftOut } from '../pictures/limits.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
 import { executionFolder, simulationFolder } from '../storage/layout.ts';
@@ -172,8 +172,7 @@ export async function planOn(
   const spec = {
     ...labeled.spec,
     ...(connections && { connect: 'none' as const }),
-    ...(timed.live &&
-      !simulation.isStored && { measurement: timed.measurement ?? drawMeasurement() }),
+    ...(!simulation.isStored && defaultsOfNew(timed)),
     parameters: typedParameters(algorithm, simulation.spec.parameters),
   };
   const combinations = await executionsOf(spec, { algorithm, protocol }, place);
@@ -281,6 +280,14 @@ export async function planOn(
   };
 }
 
+/** Returns the defaults that only a new simulation gets. In a stored spec, their absence has a meaning. */
+function defaultsOfNew(spec: SimulationSpec): Partial<SimulationSpec> {
+  return {
+    ...(spec.live && { measurement: spec.measurement ?? drawMeasurement() }),
+    ...(modeOf(spec) === 'broadcasts' && { streams: spec.streams ?? DEFAULT_STREAMS }),
+  };
+}
+
 /** Returns a spec as plans and manifests have it. Specs that mean the same become equal. */
 function plannedSpec(spec: SimulationSpec, planned: readonly PlannedGraph[]): SimulationSpec {
   const start = planned.at(0)?.start;
@@ -295,6 +302,8 @@ function plannedSpec(spec: SimulationSpec, planned: readonly PlannedGraph[]): Si
     ...(modeOf(spec) !== 'broadcasts' &&
       start?.kind === 'source' &&
       start.count !== undefined && { sources: start.count }),
+    // Even `retransmitted` is recorded, so that the spec means the same in a new simulation.
+    ...(modeOf(spec) === 'broadcasts' && spec.streams && { streams: spec.streams }),
     faults: isWithoutEffect(spec.faults) ? undefined : spec.faults,
     connect: planned.some(({ connection }) => connection) ? (spec.connect ?? 'largest') : undefined,
     maxRounds: isTimed(spec) ? undefined : (spec.maxRounds ?? DEFAULT_MAX_ROUNDS),
@@ -322,7 +331,7 @@ export function plannedSetup(plan: SimulationPlan, planned: PlannedGraph, execut
     ...(until !== null && { until }),
     ...(plan.endsCutOff && canBeCutOff(spec, source.graph) && { endsCutOff: true }),
     ...(latency !== null && {
-      time: timeOf(spec, plan.protocol, plan.executions[execution], latency, isComplete),
+      time: timeOf(plan, plan.executions[execution], latency, isComplete),
     }),
   };
 }

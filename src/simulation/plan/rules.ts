@@ -7,6 +7,7 @@
  * Stored simulations are verified, resumed and repeated with the revision that they record.
  */
 import type { SimulationSpec } from '../../model/settings.ts';
+import type { Parameters } from '../../model/strategies/index.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
 
 /** A plan or a manifest. Deciding what affects it needs none of its code. */
@@ -44,6 +45,21 @@ export const CORRECTIONS = {
     affects: ({ spec }) => spec.protocol === 'swim' && spec.items! > 1,
   },
 } as const satisfies Record<string, Correction>;
+
+/** The parameters that built-in protocols have gained, with the values that stand in where a stored execution lacks them. */
+export const ADDED_PARAMETERS: Parameters = { outboundQueue: 0, coordinates: 'false' };
+
+/** Returns executions without the added parameters that stored ones lack, unless the spec sets them. */
+export function withStoredParameters(
+  { spec, executions }: Simulation & { readonly executions: readonly Parameters[] },
+  [stored = {}]: readonly Parameters[],
+): Parameters[] {
+  const isKept = (name: string) =>
+    !(name in ADDED_PARAMETERS) || name in stored || name in spec.parameters;
+  return executions.map((execution) =>
+    Object.fromEntries(Object.entries(execution).filter(([name]) => isKept(name))),
+  );
+}
 
 const ALL: readonly Correction[] = Object.values(CORRECTIONS);
 

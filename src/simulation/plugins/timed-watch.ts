@@ -19,10 +19,11 @@ export const HANDLERS = [
 type Handler = (typeof HANDLERS)[number];
 
 /** The methods of `node` that add an event, and all its methods. */
-const EVENTS = ['send', 'dial', 'sendDatagram', 'setTimer'];
+const EVENTS = ['send', 'sendUrgent', 'dial', 'sendDatagram', 'setTimer'];
 const METHODS = [
   'neighbors',
   'hasDialed',
+  'backlog',
   'random',
   'sample',
   'pick',

@@ -64,7 +64,13 @@ const PREFIXES =
   /^(bytes_per_s|property|parameter|setting|graph|crash|churn|partition|pause|until|interest)_/;
 
 /** Checks whether tables of runs can have a column of this name that is no counter of a timed protocol. */
-export function isReservedColumn(name: string, isMembership: boolean, isLive = false): boolean {
+export function isReservedColumn(
+  name: string,
+  isMembership: boolean,
+  { live: isLive = false, uplink }: Partial<Manifest['spec']> = {},
+): boolean {
+  // Counters could have this name before it was that of a setting.
+  if (name === 'uplink') return uplink !== undefined;
   if (LIVE_COLUMNS.includes(name)) return isLive;
   const timedKind = { ...(isMembership && { views: 'full' as const }), ...(isLive && { isLive }) };
   if (UNRESERVED.includes(name)) return hasOutcome({ timedKind }, name);

@@ -140,10 +140,11 @@ export function tidyRuns(
         cell,
       ]),
     );
-  // Only tables with live runs say which runs are not live.
+  // Only tables with live runs say which runs are not live, and likewise for fifo uplinks.
   const notLive = manifests.some((manifest) => manifest?.spec.live) && { live: 'false' };
+  const fair = manifests.some((manifest) => manifest?.spec.uplink) && { uplink: 'fair' };
   const settings = manifests.map((manifest) =>
-    renamed({ ...notLive, ...settingCells(manifest?.spec ?? PUBLISHED) }),
+    renamed({ ...notLive, ...fair, ...settingCells(manifest?.spec ?? PUBLISHED) }),
   );
   const taken = new Set([...measures, ...described.map(({ name }) => name)]);
   const others = new Set([

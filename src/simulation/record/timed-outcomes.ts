@@ -20,7 +20,7 @@ export interface TimedKind {
   readonly isWithoutItems?: true;
   /** Whether its runs are measured on hosts. */
   readonly isLive?: true;
-  /** Whether runs record what is left in the uplinks at their end. */
+  /** Whether runs record what nodes have yet to send at their end. */
   readonly hasBacklog?: true;
   /** Whether runs record which items were superseded by newer ones of their source. */
   readonly hasUpdates?: true;
@@ -404,9 +404,9 @@ export const TIMED_OUTCOMES = {
     heading: 'backlog',
     unit: 'bytes',
     definition:
-      "bytes of the messages that have not left a surviving node's uplink when the run ends",
+      "bytes of the messages that still wait for a surviving node's uplink or congestion windows when the run ends",
     exists: ({ hasBacklog }) => hasBacklog === true,
-    existsWith: '`upload`, without `live`',
+    existsWith: '`upload`, or items of more than one segment on `tcp` or `quic`; not with `live`',
     of: (run) => perNode(run, run.traffic.backlogBytes ?? 0),
     summary: interval(0),
   },

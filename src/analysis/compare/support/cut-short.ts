@@ -1,9 +1,10 @@
 /** Whether timed runs ended before an outcome had its final value. What they measured is then a lower bound. */
 
 import { mean } from '../../../base/statistics/index.ts';
-import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
+import { retransmissionTimeout } from '../../../model/time/congestion.ts';
+import { DEFAULT_TAIL_MS, hasWindow } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
-import { hasFault, hasReturns } from '../../results/faults.ts';
+import { endsAtRandom, hasFault, hasReturns } from '../../results/faults.ts';
 import type { ComparedRun } from '../samples.ts';
 import { measuredText, percentText } from '../texts/amounts.ts';
 import {
@@ -20,6 +21,10 @@ import { durationFlag, faultName, faultWindows, readWorkload, timeText } from '.
 const SETTLING_PERIODS = 50;
 /** Nodes that spread updates also sync their whole state, in memberlist every 30 to 60 s. That decides the last deliveries. */
 const SYNC_MS = 60_000;
+/** Retries matter until a write is lost in all of them with no more than this probability. */
+const NEGLIGIBLE_LOSS = 1e-4;
+/** Stands in for a latency that is not constant. */
+const TYPICAL_LATENCY_MS = 100;
 
 /** Returns an objection if a longer run could overturn a claim. */
 export function findCutShort(experiment: Experiment, claim: Claim): Objection | null {
@@ -99,12 +104,16 @@ export function uplinkRate({ settings }: Experiment): number {
   return (Number(settings.upload_mbit) * 1e6) / 8;
 }
 
-/** Checks whether the uplinks held more at the end of a run than the few messages that are always leaving. */
+function isUplinkBusy(experiment: Experiment, run: ComparedRun): boolean {
+  return run.busiest_bytes_per_s! > 0.75 * uplinkRate(experiment);
+}
+
+/** Checks whether the senders held more at the end of a run than the few messages that are always leaving. */
 function isOverloaded(experiment: Experiment, run: ComparedRun): boolean {
   const { timedKind, settings } = experiment;
   const rate = uplinkRate(experiment);
   // Live runs and those of earlier rules have no backlog, so the load of the busiest uplink must tell.
-  if (!timedKind?.hasBacklog) return run.busiest_bytes_per_s! > 0.75 * rate;
+  if (!timedKind?.hasBacklog) return isUplinkBusy(experiment, run);
   const tolerated = timedKind.isBroadcast
     ? (MISS_TOLERANCE * run.bytes_per_s! * run.duration_ms!) / 1000
     : (rate * Number(settings.period_ms)) / 1000;
@@ -116,29 +125,56 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
   const { items, duration } = readWorkload(experiment);
   const backlog = timedKind?.hasBacklog ? mean(runs.map((run) => run.backlog_bytes!)) : 0;
   const problem = timedKind?.hasBacklog
-    ? `runs ended with a backlog of ${measuredText(backlog, null, 'bytes')} per node in the uplinks`
+    ? `runs ended with a backlog of ${measuredText(backlog, null, 'bytes')} per node`
     : 'an uplink was busy for most of a run, and may have ended with a backlog';
   if (!timedKind?.isBroadcast) return { problem, fix: 'raise --upload or --period' };
   if (items === 0) return { problem, fix: 'raise --upload' };
-  if (isRate) return { problem, fix: 'raise --upload or --item-interval' };
+  // Without a limited uplink, or far below its rate, it is the congestion windows that hold messages back.
+  const rate = mean(runs.map((run) => run.bytes_per_s!));
+  const isWindowLimited =
+    hasWindow(experiment.settings.streams) &&
+    rate > 0 &&
+    !runs.some((run) => isUplinkBusy(experiment, run));
+  if (isRate)
+    return { problem, fix: `raise ${isWindowLimited ? '' : '--upload or '}--item-interval` };
   // Nodes have yet to forward what they have not received, and some uplinks have more to send than the mean.
   const delivered = Math.max(0.05, mean(runs.map((run) => run.delivered!)));
-  const drained = (2 * (duration + (1000 * backlog) / uplinkRate(experiment))) / delivered;
+  const drainTime = (1000 * backlog) / (isWindowLimited ? rate : uplinkRate(experiment));
+  const drained = (2 * (duration + (drainTime || 0))) / delivered;
   return {
     problem,
-    fix: `raise --upload, or let them drain with ${durationFlag(drained)} --items ${items}`,
+    fix: `${isWindowLimited || !uplinkRate(experiment) ? '' : 'raise --upload, or '}let it drain with ${durationFlag(drained)} --items ${items}`,
   };
 }
 
 /** Returns for how many milliseconds after it is published an item may still arrive, unless a fault holds it. */
-function settlingTime({ settings }: Experiment, run: ComparedRun): number {
+function settlingTime(experiment: Experiment, run: ComparedRun): number {
+  const { settings } = experiment;
   const setting = (name: string) => Number(settings[`${name}_ms`] ?? 0);
   return Math.max(
     DEFAULT_TAIL_MS,
     SETTLING_PERIODS * setting('period'),
-    setting('stream_timeout'),
+    retryTime(experiment),
     setting('slow_delay') + setting('pause_length') + 2 * (run.max_ms ?? setting('latency')),
   );
+}
+
+/** Returns for how many milliseconds the retries of a write can still succeed at the end of a run. */
+function retryTime(experiment: Experiment): number {
+  const {
+    loss,
+    latency_ms: latency = TYPICAL_LATENCY_MS,
+    stream_timeout_ms = 0,
+  } = experiment.settings;
+  const timeout = Number(stream_timeout_ms);
+  const { duration } = readWorkload(experiment);
+  const endsLate = faultWindows(experiment).some(
+    ({ fault, from, until }) =>
+      (fault === 'join' ? from : until < Infinity ? until : -Infinity) > duration - timeout,
+  );
+  if (endsLate || endsAtRandom(experiment)) return timeout;
+  const attempts = Math.log(NEGLIGIBLE_LOSS) / Math.log(Number(loss ?? 0));
+  return Math.min(timeout, (retransmissionTimeout(2000 * Number(latency)) / 1000) * 2 ** attempts);
 }
 
 /** Returns the faults that can hold items back until they end. */

@@ -1,8 +1,5 @@
 /** Objections in words. They are part of an answer's headline, and not of its notes. */
 
-import type { Sample } from '../samples.ts';
-import type { RunsSummary } from '../summarize.ts';
-import { percentText } from '../texts/amounts.ts';
 import { listText } from '../texts/names.ts';
 import type { Objection } from './claim.ts';
 
@@ -26,21 +23,3 @@ export function objectionSentences(lead: string, rows: readonly Disputed[]): str
     return `${lead}${names && ` for ${names}`}: ${isShared ? '' : `for example, with ${name}, `}${problem}. To fix this, ${fix}.`;
   });
 }
-
-/** Explains the share delivered of the row in which newer updates superseded the most; empty if they did in none. */
-export function supersededSentences(rows: readonly SummarizedUpdates[]): string[] {
-  const share = (row: SummarizedUpdates) =>
-    (row.timedKind?.hasUpdates && row.outcomes?.superseded?.mean) || 0;
-  const [worst, ...others] = rows
-    .filter((row) => share(row) > 0)
-    .sort((a, b) => share(b) - share(a));
-  if (worst === undefined) return [];
-  const newest = worst.outcomes!.newest_delivered!.mean!;
-  const where =
-    rows.length === 1 ? 'In' : `With ${worst.name}${others.length > 0 ? ', at worst' : ''}, in`;
-  return [
-    `${where} ${Number((100 * share(worst)).toPrecision(3))} % of the cases, a node missed an update, but got a newer one that superseded it. The newest update of each source reached ${newest === 1 ? 'all nodes' : `${percentText(newest)} of the nodes`} (newest_delivered).`,
-  ];
-}
-
-type SummarizedUpdates = Pick<RunsSummary, 'outcomes'> & Pick<Sample, 'name' | 'timedKind'>;

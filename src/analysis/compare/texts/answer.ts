@@ -6,8 +6,9 @@ import type { ComparedSeries } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
 import type { Slowdown } from '../slowdowns.ts';
 import { deliveredOf, hasRumors, knownMean, residueOf } from '../summarize.ts';
+import { caveatSentences } from '../support/caveats.ts';
 import { EXCESS_LOAD } from '../support/scope.ts';
-import { objectionSentences, supersededSentences } from '../support/texts.ts';
+import { objectionSentences } from '../support/texts.ts';
 import { trendTitle } from '../trend/texts.ts';
 import { percentText } from './amounts.ts';
 import { includedSentences } from './ends.ts';
@@ -31,7 +32,7 @@ export function answerOf(comparison: Comparison): string[] {
     ...objectionSentences('No conclusion', excluded),
     ...conclusionsOf(comparison),
     ...(comparison.choice ? [] : excessLoadSentences(comparison)),
-    ...supersededSentences(graphs.flatMap(({ rows }) => rows)),
+    ...caveatSentences(graphs.flatMap(({ rows }) => rows)),
   ];
 }
 

@@ -203,15 +203,16 @@ export function isSwim({ settings, timedKind }: PlayedRow): boolean {
 }
 
 /**
- * Returns the settings of swim in these rows under their names in Consul, in a sentence for each preset.
+ * Returns the settings of swim in these rows under their names in Consul, in a sentence for each of its presets.
  *
  * @param explains false: only for the presets of which a value was changed
  */
 export function consulSentences(rows: readonly PlayedRow[], explains = true): string[] {
-  const presets = Map.groupBy(rows.filter(isSwim), ({ settings }) => `${settings.preset ?? 'lan'}`);
+  const presets = Map.groupBy(rows.filter(isSwim), ({ settings }) => settings.preset);
   return [...presets].flatMap(([preset, some]) => {
-    const block = preset === 'wan' ? 'wan' : 'lan';
-    const usual: Record<string, unknown> = SETTINGS.presets[block];
+    if (preset !== 'consul-lan' && preset !== 'consul-wan') return [];
+    const block = preset.replace('consul-', '');
+    const usual: Record<string, unknown> = SETTINGS.presets[preset];
     const [named, others]: string[][] = [[], []];
     let isChanged = false;
     for (const [name, declared] of Object.entries(SETTINGS.parameters)) {
@@ -225,7 +226,7 @@ export function consulSentences(rows: readonly PlayedRow[], explains = true): st
       else if (differs) others.push(`${wordsOf(name, ' ')} ${values.join(' or ')}`);
     }
     if (!explains && !isChanged) return [];
-    const fixed = others.length > 0 ? ` Consul has no setting for: ${others.join(', ')}.` : '';
+    const fixed = others.length > 0 ? ` That block has no setting for: ${others.join(', ')}.` : '';
     return `In Consul's words${presets.size > 1 ? `, preset ${preset}` : ''} (gossip_${block}): ${named.join(', ')}.${fixed}`;
   });
 }

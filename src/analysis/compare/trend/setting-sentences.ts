@@ -1,6 +1,7 @@
 import { wordsOf } from '../../../base/errors/index.ts';
 import hyparview from '../../../model/protocols/builtin/hyparview.ts';
 import { METADATA_BYTES } from '../../../model/protocols/builtin/swim/parameters.ts';
+import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
 import { isSteady } from '../../results/faults.ts';
 import type { Conditions } from '../conditions.ts';
 import type { Sample } from '../samples.ts';
@@ -66,7 +67,10 @@ const USUAL_IN_TIME: Readonly<Record<string, unknown>> = {
     schedule: 'ascending',
     start: 'source',
   },
-  ...{ streams: 'retransmitted', source: 'random', sources: 1, aggregate: 'minimum' },
+  streams: 'tcp',
+  source: 'random',
+  sources: 1,
+  aggregate: 'minimum',
 };
 
 /** The settings that the sentences on workloads state. */
@@ -77,7 +81,11 @@ function fixedOf({ shared, placed }: Design): Variable[] {
   const { isTimed } = placed[0].sample.conditions;
   const isWithoutItems = placed.every(({ sample }) => sample.timedKind?.isWithoutItems);
   const hasFullViews = placed.some(({ sample }) => sample.timedKind?.views === 'full');
+  const hasLargeItems = placed.some(
+    ({ sample }) => Number(sample.settings.item_bytes) > SEGMENT_BYTES,
+  );
   return shared.filter(({ name, role, levels: [level] }) => {
+    if (name === 'streams' && hasLargeItems) return true;
     if (name === 'rules') return false;
     if (isWithoutItems && name === 'item_bytes' && (level === METADATA_BYTES || !hasFullViews))
       return false;

@@ -1,7 +1,9 @@
 /** Everything in which samples differ. Lines, panels and choices are identified by these variables, and by nothing else. */
+
 import { wordsOf } from '../../../base/errors/index.ts';
 import { AMOUNTS, faultSpec } from '../../../model/faults/fault-spec.ts';
 import { numberOf, settingsWhere } from '../../../model/settings.ts';
+import { ADDED_PARAMETERS } from '../../../simulation/plan/rules.ts';
 import type { ComparedGraph } from '../compared-graph.ts';
 import { type Conditions, conditionsKey, cutOffRuleOf } from '../conditions.ts';
 import { haveSameDraws, isSameRun } from '../contrast.ts';
@@ -95,7 +97,9 @@ export function designOf(
   for (const [group, name] of markers)
     if (name !== null && FAULTS.includes(group!)) found.set(name, { role: 'fault', fault: group! });
   add(
-    samples.map(({ parameterValues }) => (isTimed ? parametersInTime : named)(parameterValues)),
+    isTimed
+      ? withAddedParameters(samples).map(parametersInTime)
+      : samples.map(({ parameterValues }) => named(parameterValues)),
     () => 'compared',
     'parameter',
   );
@@ -149,7 +153,12 @@ export function designIn(tables: readonly ComparedGraph[], graphs?: 'family' | '
 /** Returns the settings of samples in time, with a value wherever an absent one means something. */
 function settingsInTime(samples: readonly Sample[]): Record<string, Level>[] {
   const has = (name: string) => samples.some(({ settings }) => name in settings);
-  const [hasTexts, hasUpload, hasPreset] = ['latency', 'upload_mbit', 'preset'].map(has);
+  const [hasTexts, hasUpload, hasUplink, hasPreset] = [
+    'latency',
+    'upload_mbit',
+    'uplink',
+    'preset',
+  ].map(has);
   const hasLive = samples.some(({ timedKind }) => timedKind?.isLive);
   const latest = Math.max(...new Set(samples.map(({ settings }) => Number(settings.rules))));
   return samples.map(({ algorithm, settings, timedKind, correctedIn = Infinity }) => {
@@ -161,6 +170,7 @@ function settingsInTime(samples: readonly Sample[]): Record<string, Level>[] {
         ? { latency: latency ?? settingAmount(Number(latency_ms), 'ms') }
         : { latency_ms }),
       ...(hasUpload && { upload_mbit: 'unlimited' }),
+      ...(hasUplink && { uplink: 'fair' }),
       ...others,
       // Runs are also those of each later revision that corrected nothing of theirs.
       ...(latest > 1 && { rules: Math.min(latest, correctedIn - 1) }),
@@ -199,6 +209,18 @@ function withCounts(
   return all;
 }
 
+/** Returns the parameters of samples. One from before its protocol gained a parameter must not seem to share a later value. */
+function withAddedParameters(samples: readonly Sample[]): Sample['parameterValues'][] {
+  const all = samples.map(({ parameterValues }) => ({ ...parameterValues }));
+  for (const [name, value] of Object.entries(ADDED_PARAMETERS)) {
+    const later = samples.filter(({ parameterValues }) => name in parameterValues);
+    const protocols = new Set(later.map(({ settings }) => settings.protocol));
+    for (const [index, { settings }] of samples.entries())
+      if (protocols.has(settings.protocol)) all[index][name] ??= value;
+  }
+  return all;
+}
+
 /** Returns parameters like `named`, and durations as numbers: `heartbeat_ms`. */
 function parametersInTime(parameters: Sample['parameterValues']): Levels {
   return Object.fromEntries(
@@ -224,6 +246,8 @@ export function isCalled({ name, label, unit }: Variable, written: string): bool
 
 /** Checks whether a variable in time is one of the conditions that all rows of a table share. */
 export function isOfNetwork({ name, role }: Variable): boolean {
+  // A parameter of a custom protocol may have this name too.
+  if (name === 'uplink') return role === 'condition';
   return role === 'graph' || role === 'fault' || OF_NETWORK.test(name);
 }
 
@@ -253,7 +277,8 @@ function followingOf(
   hasViews: boolean,
 ): Variable[] {
   const isFree = (one: Variable) =>
-    /^(protocol|algorithm|preset)$/.test(one.name) || asked.some((name) => isCalled(one, name));
+    /^(protocol|algorithm|preset|streams)$/.test(one.name) ||
+    asked.some((name) => isCalled(one, name));
   const leading = varying.filter((one) => isFree(one) && !isOfNetwork(one));
   const following: Variable[] = [];
   const isDuration = ({ name }: Variable) => name === 'max_duration_ms';

@@ -31,8 +31,7 @@ export function modelOfMembership(all: readonly ModeledRow[]): (string | false)[
         'With Lifeguard (Dadgar, Phillips and Currey 2018), a node that may itself be at fault probes more slowly, a suspicion lasts longer unless others confirm it, and a suspect is told so when it is probed.',
       hasSwim('lifeguard', false) &&
         'Without Lifeguard (Dadgar, Phillips and Currey 2018), probes keep their pace, and each suspicion has the shortest timeout.',
-      hasSwim('reconnectInterval', true) &&
-        'Nodes try to reconnect to dead members, as Serf does in Consul.',
+      hasSwim('reconnectInterval', true) && 'Nodes try to reconnect to dead members, as Serf does.',
       rows.some(
         ({ settings, timedKind }) => settings.protocol === 'swim' && !timedKind!.isWithoutItems,
       ) && "An item of swim is an update of its source's metadata.",

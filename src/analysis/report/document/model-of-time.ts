@@ -1,4 +1,5 @@
 import { REGIONS_CREDIT } from '../../../model/time/regions.ts';
+import { hasWindow } from '../../../model/time/settings.ts';
 import { type ModeledRow, modelOfMembership } from './model-of-membership.ts';
 
 /** By the form of a latency, what it means. A constant one needs no words. */
@@ -35,6 +36,8 @@ export function modelOfTime(rows: readonly ModeledRow[]): (string | false)[][] {
     );
   const retransmitted = broadcasts.filter(({ settings }) => settings.streams !== 'reliable');
   const reliable = broadcasts.filter((row) => !retransmitted.includes(row));
+  const windowed = broadcasts.filter(({ settings }) => hasWindow(settings.streams));
+  const limited = rows.filter(({ settings }) => 'upload_mbit' in settings);
   const hasItems = rows.some(({ timedKind }) => !timedKind!.isWithoutItems);
   const onGraphs = rows.filter(({ timedKind }) => timedKind!.views === undefined);
   const protocols = new Set(rows.map(({ behavior }) => behavior.protocol));
@@ -48,13 +51,22 @@ export function modelOfTime(rows: readonly ModeledRow[]): (string | false)[][] {
         ([form, text]) => rows.some(({ settings }) => form.test(`${settings.latency}`)) && text,
       ),
       has(/^jitter_ms$/) && 'Jitter is the mean of an exponential extra delay of each message.',
-      has(/^upload_mbit$/)
-        ? 'A limited uplink is shared equally among the peers that its node is sending to, first in, first out for each peer.'
-        : 'Bandwidth is unlimited, so the size of a message does not delay it.',
-      has(/^loss$/) && 'Loss is drawn for each message, whatever its size.',
+      limited.length === 0 && 'Bandwidth is unlimited.',
+      limited.some(({ settings }) => settings.uplink !== 'fifo') &&
+        'A fair uplink, the default, is shared equally among the peers that its node is sending to, first in, first out for each peer.',
+      has(/^uplink$/, limited) &&
+        'A fifo uplink sends one message, or one flight of segments, after another.',
+      windowed.length > 0 &&
+        'On tcp and quic streams, a message of more than 1,448 bytes is sent in segments of that size, under a CUBIC congestion window (RFC 9438) that starts at 10 segments and is updated once per flight. Only with tcp does the window restart after idle (RFC 2861).',
+      windowed.length < broadcasts.length &&
+        'Retransmitted and reliable streams have no congestion window.',
+      has(/^loss$/) &&
+        (windowed.length > 0
+          ? 'Loss is drawn for each segment under a congestion window, and otherwise for each message.'
+          : 'Loss is drawn for each message, whatever its size.'),
       has(/^loss$/, exchanges) && 'Exchanges use datagrams, which are not sent again.',
       (has(/^loss$/, retransmitted) || has(/^(partition|crash|churn|restart|join)_/, broadcasts)) &&
-        'Streams keep their order. They send a lost message again after 200 ms plus a round trip, and double this wait until the stream timeout.',
+        'Streams keep their order. They send a message that is lost entirely again after 200 ms plus a round trip, and double this wait until the stream timeout.',
       has(/^loss$/, reliable) && 'Loss does not affect reliable streams.',
       has(/^(crash|churn|restart)_/) && 'A crashed node is silent.',
       has(/^restart_/) && "A node that restarts has lost its protocol's state.",
@@ -72,7 +84,7 @@ export function modelOfTime(rows: readonly ModeledRow[]): (string | false)[][] {
       has(/^peers$/, onGraphs) && 'The peers of a broadcast protocol form a random regular graph.',
       [...protocols].some((name) => /^gossipsub(\+|$)/.test(name)) &&
         'Gossipsub is version 1.1 with the IDONTWANT of 1.2, for one topic and without peer scoring.',
-      'Not modeled are congestion control, slow start, limits of queues and of downloads, shared links, bursts of loss, the set-up of lasting connections, and CPU time, except for waits that a protocol sets itself.',
+      'Not modeled are overflows of queues in the network, socket buffers, limits of downloads, shared links, bursts of loss, the set-up of lasting connections, and CPU time, except for waits that a protocol sets itself.',
     ],
     ...modelOfMembership(rows),
     [

@@ -160,7 +160,11 @@ test('superseded updates are told from lost ones', async () => {
 
 test('healthy time around a fault does not meet a limit', async () => {
   for (const [question, late, early] of [
-    ['flood --require delivered>=0.9 --partition 0.5', '@200s-230s', '@0s-30s'],
+    [
+      'flood --stream-timeout 10s --require delivered>=0.9 --partition 0.5',
+      '@200s-230s',
+      '@0s-30s',
+    ],
     ['flood --require mean_ms<=300ms --slow 3:2s', '@150s', '@0s'],
     [
       'swim --preset wan --require false_deaths<=1.6 --pause 2',

@@ -21,35 +21,54 @@ const tablesIn = (text) => text.split('\n\n').filter((part) => part.includes('â”
 const isNarrow = (table) => table.split('\n').every(({ length }) => length <= 120);
 
 test('one run of swim is answered in sentences, with the names that Consul has', () =>
-  played('--protocol swim --latency regions --crash 1@10s --explain', async (text, compare) => {
-    assert.match(text, /^On average, a crashed node is suspected after .* by all nodes after/);
-    // 5 runs of 70 s, in which one of 12 nodes is up for only 10 s: -ln(0.025) / 1.083.
-    assert.match(text, 'in 1.1 node-hours: at most 3.5 false deaths per node and hour');
-    assert.match(text, 'or 981 a day among 12 nodes');
-    assert.match(text, /go to other regions\. By kind: .*syncs of whole member lists \d/);
-    assert.not.match(text, /ping_req|nack/);
-    assert.match(text, '(gossip_lan): probe_interval 1s, probe_timeout 500ms');
-    assert.match(text, 'without compression');
-    assert.not.match(text, /peers|item|To ask more|no setting/);
-    const [head, row] = (await compare('--format', 'csv')).split('\n');
-    assert.match(head, /,ranked_by,.*,false_deaths_high,false_deaths_events,/);
-    assert.match(row, ',all_dead_ms,');
-  }));
+  played(
+    '--protocol swim --preset consul-lan --latency regions --crash 1@10s --explain',
+    async (text, compare) => {
+      assert.match(text, /^On average, a crashed node is suspected after .* by all nodes after/);
+      // 5 runs of 70 s, in which one of 12 nodes is up for only 10 s: -ln(0.025) / 1.083.
+      assert.match(text, 'in 1.1 node-hours: at most 3.5 false deaths per node and hour');
+      assert.match(text, 'or 981 a day among 12 nodes');
+      assert.match(text, /go to other regions\. By kind: .*syncs of whole member lists \d/);
+      assert.not.match(text, /ping_req|nack/);
+      assert.match(text, '(gossip_lan): probe_interval 1s, probe_timeout 500ms');
+      assert.match(text, 'without compression');
+      assert.not.match(text, /peers|item|To ask more|no setting/);
+      const [head, row] = (await compare('--format', 'csv')).split('\n');
+      assert.match(head, /,ranked_by,.*,false_deaths_high,false_deaths_events,/);
+      assert.match(row, ',all_dead_ms,');
+    },
+  ));
 
 test('a short caption has the unit of false alarms, and the settings of swim only if one is changed', async () => {
   await played('--protocol swim --preset lan,wan --duration 5s', (text) => {
     assert.match(text, 'False alarms are per node and hour.');
     assert.not.match(text, /Consul|these differ too/);
   });
-  await played('--protocol swim --parameter suspicionMult=6 --duration 5s', (text) =>
-    assert.match(text, 'suspicion_mult 6'),
+  await played(
+    '--protocol swim --preset consul-lan --parameter suspicionMult=6 --duration 5s',
+    (text) => assert.match(text, 'suspicion_mult 6'),
   );
 });
+
+test("Consul's WAN pool gossips to 3 nodes, and has no setting for some parameters", () =>
+  played('--protocol swim --preset consul-wan --parameter indirectChecks=1 --duration 5s', (text) =>
+    assert.match(text, /\(gossip_wan\): .*gossip_nodes 3, .*no setting for: indirect checks 1\./),
+  ));
+
+test('with coordinates, nodes send the 226 B/s of UDP that were measured on Consul 1.7.3', () =>
+  inFolder({}, async (results) => {
+    const flags = '--nodes 4 --protocol swim --preset lan,consul-lan --repetitions 1 --seed 1';
+    await gossip('run', ...flags.split(' '), '--results', results);
+    const runs = JSON.parse((await gossip('results', results, '--format', 'json')).stdout);
+    const rates = runs.map((run) => run.bytes_per_s_ping + run.bytes_per_s_ack);
+    assert.is(Math.round(Math.min(...rates)), 97);
+    assert.ok(Math.abs(Math.max(...rates) / 226 - 1) < 0.03, `${rates}`);
+  }));
 
 test('without a question, a line names the flags that ask one', () =>
   played('--protocol swim --preset local --duration 5s', (text) => {
     assert.match(text, /To ask more: --crash 1@10s/);
-    assert.match(text, 'Consul has no setting for: indirect checks 1');
+    assert.not.match(text, 'Consul');
     assert.not.match(tablesIn(text)[0], /all dead|views agree/);
   }));
 

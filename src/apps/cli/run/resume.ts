@@ -9,6 +9,7 @@ import {
   withMeasurement,
   withSeed,
 } from '../../../simulation/plan/index.ts';
+import { ADDED_PARAMETERS } from '../../../simulation/plan/rules.ts';
 import { manifestKey, type Storage } from '../../../simulation/storage/index.ts';
 import { MOST_NAMED } from './answer.ts';
 
@@ -82,14 +83,19 @@ export async function resumePlans(
 function describeEarlier(earlier: SimulationPlan, current: SimulationPlan): string {
   const differences = [
     earlier.rules !== current.rules && `rules ${earlier.rules}`,
-    ...(['items', 'duration'] as const).map(
+    ...(['items', 'duration', 'streamTimeout'] as const).map(
       (field) => earlier.spec[field] !== current.spec[field] && `${field} ${earlier.spec[field]}`,
+    ),
+    earlier.spec.streams !== current.spec.streams && 'streams retransmitted',
+    ...Object.entries(ADDED_PARAMETERS).map(
+      ([name, value]) =>
+        name in current.executions[0] && !(name in earlier.executions[0]) && `${name} ${value}`,
     ),
     (['algorithm', 'protocol'] as const).some(
       (code) => current[code].imports && !earlier[code].imports,
     ) && 'no record of the files that its code imports, so a change in them goes unnoticed',
   ];
-  return `--resume: ${earlier.folder} continues as it was started, with ${differences.filter(Boolean).join(' and ')}. Without --resume, this command starts a new simulation`;
+  return `--resume: ${earlier.folder} continues as it was started, with ${new Intl.ListFormat('en').format(differences.filter((text) => typeof text === 'string'))}. Without --resume, this command starts a new simulation`;
 }
 
 /** Returns a plan with these values in place of those that it has drawn. */
@@ -109,6 +115,8 @@ async function startsOf(
   const defaulted = {
     items: given.items === asked.shared?.items,
     duration: given.duration === undefined,
+    streams: given.streams === undefined,
+    streamTimeout: given.streamTimeout === undefined && !asked.plan.timedKind?.views,
     hasMembership,
   };
   const starts: Start[] = [];

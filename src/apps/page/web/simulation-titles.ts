@@ -33,6 +33,7 @@ const USUAL = new Map(
     until: NONE,
     jitter_ms: '0',
     upload_mbit: NONE,
+    uplink: 'fair',
     live: NONE,
   }),
 );

@@ -1,9 +1,10 @@
 import type { Item, TimedNode, TimedProtocol } from '../timed-protocol.ts';
-import { messageBytes } from './frames.ts';
+import { GO_LIMITS, messageBytes } from './frames.ts';
 
 /** Flooding, as in libp2p's floodsub. Each item reaches each node on a shortest path, and crosses each edge. */
 export default {
   summary: 'a node forwards a new item to all its neighbors',
+  libraryLimits: GO_LIMITS,
   publish: (node, item) => forward(node, item, node.id),
   receive(node, from, item) {
     if (node.deliver(item, from)) forward(node, item, from);

@@ -1,4 +1,5 @@
 /** The sizes of libp2p's pubsub frames, in bytes: protobuf with a topic of 5 bytes, ids of 20, and no signatures. */
+import type { LibraryLimits } from '../timed-protocol.ts';
 
 /** Returns the size of a length, which takes one byte for every seven bits. */
 export function varint(length: number): number {
@@ -29,3 +30,13 @@ export const GRAFT_BYTES = control(TOPIC);
 export const PRUNE_BYTES = control(TOPIC + 2);
 /** The size of the subscription with which a connection begins. */
 export const SUBSCRIBE_BYTES = frame(field(2 + TOPIC));
+
+/** DefaultMaxMessageSize of go-libp2p-pubsub, which applies to the body of a frame. */
+const MAX_BODY_BYTES = 2 ** 20;
+
+/** The timeout is both the library's write deadline and the idle timeout of quic-go. */
+export const GO_LIMITS: LibraryLimits = {
+  library: 'go-libp2p-pubsub',
+  itemBytes: MAX_BODY_BYTES - (published(MAX_BODY_BYTES) - MAX_BODY_BYTES),
+  streamTimeout: 30_000,
+};

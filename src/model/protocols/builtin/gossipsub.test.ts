@@ -197,4 +197,23 @@ test('refuses given bounds that contradict d', () => {
   assert.throws(() => bounds({ windows: 2 }), /windows is 2 .* at least 3/);
 });
 
+test('IDONTWANT overtakes queued items, unless the queue is unbounded', () => {
+  const load = { graph: complete(5), items: 10, interval: 1000, itemBytes: 50_000, upload: 1e7 };
+  const overtakers = (outboundQueue) => {
+    const { trace } = playTraced(
+      broadcastOf(gossipsub, {
+        ...load,
+        start: { kind: 'source', source: 'random' },
+        parameters: { outboundQueue },
+      }),
+    );
+    const overtakes = (a, b) =>
+      a.from === b.from && a.to === b.to && a.sent > b.sent && a.left < b.left;
+    return [
+      ...new Set(trace.filter((a) => trace.some((b) => overtakes(a, b))).map(({ kind }) => kind)),
+    ];
+  };
+  assert.equal([32, 0].map(overtakers), [['idontwant'], []]);
+});
+
 test.run();

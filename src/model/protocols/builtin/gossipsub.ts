@@ -9,6 +9,7 @@
 import type { Item, TimedNode, TimedProtocol } from '../timed-protocol.ts';
 import {
   answerBytes,
+  GO_LIMITS,
   GRAFT_BYTES,
   ihaveBytes,
   messageBytes,
@@ -32,7 +33,18 @@ const IDONTWANT_THRESHOLD = 1024;
 const IDONTWANT_HEARTBEATS = 3;
 
 type Values = Readonly<
-  Record<'d' | 'dLow' | 'dHigh' | 'dOut' | 'dLazy' | 'heartbeat' | 'windows' | 'validate', number> &
+  Record<
+    | 'd'
+    | 'dLow'
+    | 'dHigh'
+    | 'dOut'
+    | 'dLazy'
+    | 'heartbeat'
+    | 'windows'
+    | 'validate'
+    | 'outboundQueue',
+    number
+  > &
     Record<'floodPublish' | 'idontwant', boolean>
 >;
 
@@ -99,6 +111,10 @@ export default {
       default: 0,
       minimum: 0,
     },
+    outboundQueue: count(
+      'the number of frames that can wait for a peer; further ones are dropped. 0: no limit, and IDONTWANT waits its turn',
+      32,
+    ),
   },
   presets: { default: {}, ethereum: { d: 8, dLow: 6, heartbeat: 700, windows: 6 } },
   warmUp: 90_000,
@@ -106,7 +122,9 @@ export default {
   counters: {
     mesh_degree: "peers in a node's mesh at the end",
     pulled_items: 'items whose first copy a node pulled with IWANT',
+    dropped_frames: 'frames that a node dropped because the outbound queue to a peer was full',
   },
+  libraryLimits: GO_LIMITS,
   drawing: {
     edges: { name: 'mesh', of: (state) => state.mesh },
     timerName: (timer) => (timer === 'heartbeat' ? timer : 'validation'),
@@ -197,6 +215,19 @@ function settle(values: Values, given: ReadonlySet<keyof Values>): Values | stri
   return { ...values, dLow, dHigh, dOut };
 }
 
+// The outbound queue
+
+/**
+ * Returns whether a frame fits the queue to a peer, and counts it as dropped if not. The frame that is being written has
+ * left the queue. GRAFT and PRUNE are not asked about, because Go retries them until they fit.
+ */
+function admit(node: Node, peer: number): boolean {
+  const { outboundQueue } = node.parameters;
+  if (outboundQueue === 0 || node.backlog(peer) <= outboundQueue) return true;
+  node.count('dropped_frames');
+  return false;
+}
+
 // Items
 
 const hasSeen = (node: Node, item: Item): boolean =>
@@ -207,10 +238,13 @@ function onItem(node: Node, from: number, item: Item): void {
   if (node.has(item)) return void node.deliver(item, from);
   if (validating.has(item)) return void validating.get(item)!.push(from);
 
-  const { idontwant, validate } = node.parameters;
+  const { idontwant, validate, outboundQueue } = node.parameters;
   if (idontwant && node.itemBytes >= IDONTWANT_THRESHOLD) {
     for (const peer of mesh) {
-      if (peer !== from) node.send(peer, { kind: 'idontwant', item }, wantBytes(1));
+      if (peer === from || !admit(node, peer)) continue;
+      const message: Message = { kind: 'idontwant', item };
+      if (outboundQueue === 0) node.send(peer, message, wantBytes(1));
+      else node.sendUrgent(peer, message, wantBytes(1));
     }
   }
   validating.set(item, [from]);
@@ -233,7 +267,7 @@ function forward(node: Node, item: Item, peers: ReadonlySet<number>, from: numbe
   const unwilling = unwanted.get(item);
   const bytes = messageBytes(node.itemBytes);
   for (const peer of peers)
-    if (peer !== from && !unwilling?.has(peer)) node.send(peer, item, bytes);
+    if (peer !== from && !unwilling?.has(peer) && admit(node, peer)) node.send(peer, item, bytes);
 }
 
 function onIDontWant({ state: { unwanted, window } }: Node, from: number, item: Item): void {
@@ -251,13 +285,16 @@ function emitGossip(node: Node): void {
   for (const peer of peers) if (!mesh.has(peer)) others.push(peer);
   const targets = Math.max(node.parameters.dLazy, Math.floor(GOSSIP_FACTOR * others.length));
   const bytes = ihaveBytes(items.length);
-  for (const peer of node.sample(others, targets)) node.send(peer, { kind: 'ihave', items }, bytes);
+  for (const peer of node.sample(others, targets)) {
+    if (admit(node, peer)) node.send(peer, { kind: 'ihave', items }, bytes);
+  }
 }
 
 /** As in Go, a node does not remember what it has asked for, so it asks everybody who announces an item. */
 function onIHave(node: Node, from: number, announced: readonly Item[]): void {
   const items = announced.filter((item) => !hasSeen(node, item));
-  if (items.length > 0) node.send(from, { kind: 'iwant', items }, wantBytes(items.length));
+  if (items.length > 0 && admit(node, from))
+    node.send(from, { kind: 'iwant', items }, wantBytes(items.length));
 }
 
 function onIWant(node: Node, from: number, wanted: readonly Item[]): void {
@@ -270,7 +307,7 @@ function onIWant(node: Node, from: number, wanted: readonly Item[]): void {
     pulledBy.push(from);
     items.push(item);
   }
-  if (items.length === 0) return;
+  if (items.length === 0 || !admit(node, from)) return;
   node.send(from, { kind: 'answer', items }, answerBytes(node.itemBytes, items.length));
 }
 

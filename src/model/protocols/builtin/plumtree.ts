@@ -16,6 +16,8 @@ const ihaveBytes = (ids: number): number => 3 + 33 * ids;
 const GRAFT_BYTES = 36;
 const EMPTY_GRAFT_BYTES = 4;
 const PRUNE_BYTES = 2;
+/** iroh writes only messages that are smaller than its DEFAULT_MAX_MESSAGE_SIZE. */
+const MAX_MESSAGE_BYTES = 4096 - 1;
 
 type Values = Readonly<
   Record<'graftTimeout' | 'graftRetry' | 'dispatchTimeout' | 'threshold', number>
@@ -73,6 +75,10 @@ export default {
   },
   kinds: ['gossip', 'ihave', 'graft', 'prune'],
   counters: { eager_degree: "a node's eager peers at the end; just under 2 in a tree" },
+  libraryLimits: {
+    library: 'iroh-gossip',
+    itemBytes: MAX_MESSAGE_BYTES - (gossipBytes(MAX_MESSAGE_BYTES) - MAX_MESSAGE_BYTES),
+  },
   drawing: {
     edges: { name: 'eager links', of: (state) => state.eager },
     timerName: (timer) => (timer === 'dispatch' ? 'dispatch of announcements' : 'graft timeout'),

@@ -46,7 +46,10 @@ test('a broadcast has the stated defaults, in microseconds and bytes', async () 
   assert.equal(time, {
     network: {
       latency: { kind: 'constant', delay: 50_000 },
-      ...{ jitter: 0, upload: null, streams: 'retransmitted', streamTimeout: 10e6 },
+      jitter: 0,
+      upload: null,
+      streams: 'tcp',
+      streamTimeout: 30e6,
     },
     workload: {
       kind: 'broadcast',
@@ -82,6 +85,9 @@ test('equal amounts and stated defaults give one id, and a planned spec plans as
     ...[{ streamTimeout: '1s' }, { items: 2 }, { itemSize: '1B' }, { itemInterval: '1s' }],
     ...[{ warmUp: '1s' }, { duration: '99s' }, { preset: 'ethereum' }, { parameters: { d: 5 } }],
     { source: '1,2' },
+    { streams: 'quic' },
+    { streams: 'retransmitted' },
+    { upload: '1Mbit', uplink: 'fifo' },
   ].map((fields) => ({ protocol: 'gossipsub', ...fields }));
   const ids = new Set([one.id]);
   for (const fields of [...others, { period: '1s', source: '1,2' }]) {
@@ -173,6 +179,7 @@ test('each setting is refused by name wherever it has no meaning', async () => {
     ...{ interest: {}, tolerance: 0.1, schedule: 'asynchronous', sources: 2, redraw: 'run' },
     ...{ clock: { rate: 'degree' }, until: { fixed: 3 }, maxRounds: 9, peers: 4, items: 2 },
     ...{ upload: '1Mbit', streams: 'reliable', itemSize: '1B', preset: 'default' },
+    uplink: 'fifo',
   };
   const modes = { rounds: {}, exchanges: { period: '1s' }, broadcasts: { protocol: 'flood' } };
   for (const [mode, fields] of Object.entries(modes)) {

@@ -19,7 +19,9 @@ import {
   settingsWhere,
 } from '../../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../../model/strategies/index.ts';
+import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
 import {
+  hasWindow,
   LARGEST_LIVE_MESSAGE,
   type Latency,
   LONGEST_TIME,
@@ -27,7 +29,8 @@ import {
 } from '../../../model/time/settings.ts';
 import { isReservedColumn } from '../../record/describe-runs.ts';
 import type { TimedKind } from '../../record/timed-outcomes.ts';
-import { hasUplinks } from '../rules.ts';
+import type { SimulationPlan } from '../plan.ts';
+import { ADDED_PARAMETERS, hasUplinks } from '../rules.ts';
 import { originOf } from './behavior-of.ts';
 import { faultTimes } from './faults-of.ts';
 import { defaultsOf, latestFault, specError, workloadOf } from './workload-of.ts';
@@ -222,12 +225,10 @@ export function spreadsUpdate(spec: Partial<SimulationSpec>): boolean {
 /**
  * Returns the settings of an execution in time.
  *
- * @param spec with the defaults of `withTime`
  * @param isComplete whether all nodes are neighbors, although the graph has no edges
  */
 export function timeOf(
-  spec: SimulationSpec,
-  loaded: LoadedProtocol,
+  { spec, protocol: loaded, timedKind }: SimulationPlan,
   execution: Parameters,
   latency: Latency,
   isComplete: boolean,
@@ -239,6 +240,7 @@ export function timeOf(
       latency,
       jitter: time(spec.jitter),
       upload: spec.upload === undefined ? null : amountOf(spec.upload, 'rate'),
+      ...(spec.uplink && { uplink: spec.uplink }),
       streams: spec.streams ?? SETTINGS.streams.default,
       streamTimeout: time(spec.streamTimeout),
     },
@@ -246,7 +248,8 @@ export function timeOf(
       ? {
           kind: 'broadcast',
           protocol: originOf(loaded),
-          parameters: timedValuesOf(protocol, execution),
+          parameters: timedValuesOf(protocol, { ...ADDED_PARAMETERS, ...execution }),
+          ...(spec.live && { counters: Object.keys(timedKind!.counters) }),
           items: spec.items!,
           interval: time(spec.itemInterval),
         }
@@ -267,12 +270,12 @@ export function kindOf(spec: SimulationSpec, { protocol, file }: LoadedProtocol)
   const isBroadcast = isTimedProtocol(protocol);
   const { kinds = [], counters = {} } = isBroadcast ? protocol : {};
   const { membership } = isMembership(protocol) ? protocol : {};
-  const taken = Object.keys(counters).find((name) =>
-    isReservedColumn(name, !!membership, spec.live),
-  );
+  const taken = Object.keys(counters).find((name) => isReservedColumn(name, !!membership, spec));
   if (taken !== undefined) {
     throw inputError(`${file}: the counter ${taken} has the name of another column: rename it`);
   }
+  const hasWindows =
+    hasWindow(spec.streams) && !spec.live && amountOf(spec.itemSize!, 'size')! > SEGMENT_BYTES;
   const hasRegions = spec.regions !== undefined;
   return {
     ...{ isBroadcast, isMean: spec.aggregate === 'mean', hasRegions },
@@ -280,7 +283,7 @@ export function kindOf(spec: SimulationSpec, { protocol, file }: LoadedProtocol)
     ...(spec.items === 0 && { isWithoutItems: true }),
     ...(spec.live && { isLive: true }),
     // Counters that had these names before the outcomes existed keep their columns.
-    ...(hasUplinks(spec) && !('backlog_bytes' in counters) && { hasBacklog: true }),
+    ...((hasUplinks(spec) || hasWindows) && !('backlog_bytes' in counters) && { hasBacklog: true }),
     ...(membership?.supersedes &&
       spec.items! > 1 &&
       !('superseded' in counters || 'newest_delivered' in counters) && { hasUpdates: true }),

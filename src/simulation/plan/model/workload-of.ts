@@ -59,7 +59,11 @@ export function defaultsOf(
   { preset, parameters }: Pick<SimulationSpec, 'preset' | 'parameters'>,
 ): TimedDefaults {
   const protocol = loaded.protocol as TimedProtocol;
-  if (!isMembership(protocol)) return USUAL;
+  if (!isMembership(protocol))
+    return {
+      ...USUAL,
+      streamTimeout: protocol.libraryLimits?.streamTimeout ?? USUAL.streamTimeout,
+    };
   const { file } = loaded;
   const least = { afterFaults: DEFAULT_TAIL_MS };
   if (protocol.defaults === undefined) return { ...USUAL, ...least };

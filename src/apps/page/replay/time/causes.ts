@@ -65,7 +65,10 @@ export function followCauses(recorder: Recorder): Instrument {
       };
       return {
         ...node,
-        ...{ send: post(node.send), dial: post(node.dial), sendDatagram: post(node.sendDatagram) },
+        send: post(node.send),
+        sendUrgent: post(node.sendUrgent),
+        dial: post(node.dial),
+        sendDatagram: post(node.sendDatagram),
         setTimer(wait, value) {
           const [name, due] = [timerNameOf(protocol, value), now + Math.round(wait * 1000)];
           const from = current.message ? current : before();

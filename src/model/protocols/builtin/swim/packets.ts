@@ -21,6 +21,12 @@ const NAME = 9;
 const PROBES = { ping: 56 + 2 * NAME, ack: 17, ping_req: 82 + 2 * NAME, nack: 8 };
 export type ProbeKind = keyof typeof PROBES;
 
+/**
+ * What Serf adds to the ack of a direct ping, in MessagePack: a longer length (2), a version (1), a map with four keys (29),
+ * a vector of 8 doubles (73), and 3 more doubles (27).
+ */
+export const COORDINATE_BYTES = 132;
+
 /** Returns the size of a message of a probe, for IPv4. */
 export const probeBytes = (kind: ProbeKind, sequence: number): number =>
   PROBES[kind] + numberBytes(sequence);

@@ -16,7 +16,7 @@ export type SwimValues = Readonly<
     | 'reconnectInterval',
     number
   > &
-    Record<'tcpFallback' | 'lifeguard', boolean>
+    Record<'tcpFallback' | 'lifeguard' | 'coordinates', boolean>
 >;
 
 const duration = (description: string, value: number, minimum: number) =>
@@ -26,7 +26,24 @@ const count = (description: string, value: number, minimum: number) =>
 const on = (description: string) => ({ description, type: 'boolean', default: true }) as const;
 
 /** memberlist's TCPTimeout in milliseconds, by preset. */
-const STREAM_TIMEOUTS: Readonly<Record<string, number>> = { lan: 10_000, wan: 30_000, local: 1000 };
+const STREAM_TIMEOUTS: Readonly<Record<string, number>> = {
+  lan: 10_000,
+  wan: 30_000,
+  local: 1000,
+  'consul-lan': 10_000,
+  'consul-wan': 30_000,
+};
+
+/** memberlist's DefaultWANConfig. */
+const WAN = {
+  probeInterval: 5000,
+  probeTimeout: 3000,
+  gossipInterval: 500,
+  gossipNodes: 4,
+  suspicionMult: 6,
+  pushPullInterval: 60_000,
+  gossipToDead: 60_000,
+};
 
 /** The bytes of metadata that a node has by default. */
 export const METADATA_BYTES = 8;
@@ -90,17 +107,23 @@ export const SETTINGS = {
     lifeguard: on(
       'whether nodes wait longer when they may be at fault themselves, or nobody confirms a suspicion (memberlist: AwarenessMaxMultiplier 8, SuspicionMaxTimeoutMult 6; Consul: on)',
     ),
+    coordinates: {
+      description:
+        'whether the ack of a ping carries network coordinates (Serf: not DisableCoordinates; Consul: on)',
+      type: 'boolean',
+      default: false,
+    },
   },
   presets: {
     lan: {},
-    wan: {
-      ...{ probeInterval: 5000, probeTimeout: 3000, gossipInterval: 500, gossipNodes: 4 },
-      ...{ suspicionMult: 6, pushPullInterval: 60_000, gossipToDead: 60_000 },
-    },
+    wan: WAN,
     local: {
       ...{ probeTimeout: 200, indirectChecks: 1, gossipInterval: 100, retransmitMult: 2 },
       ...{ suspicionMult: 3, pushPullInterval: 15_000, gossipToDead: 15_000 },
     },
+    'consul-lan': { coordinates: true },
+    // Consul fills in gossip_wan.gossip_nodes from the LAN profile (agent/config/default.go).
+    'consul-wan': { ...WAN, gossipNodes: 3, coordinates: true },
   },
   // memberlist's MetaMaxSize.
   mostItemBytes: 512,

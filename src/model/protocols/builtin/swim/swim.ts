@@ -1,6 +1,6 @@
 /**
  * SWIM (Das, Gupta and Motivala, 2002) with Lifeguard (Dadgar, Phillips and Currey, 2018), as hashicorp/memberlist 0.7
- * runs it, and with the attempts to rejoin that Serf adds in Consul.
+ * runs it, and with the attempts to rejoin that Serf adds.
  *
  * A node probes one member after the other: directly, then through helpers and over TCP. If that fails, it spreads the
  * news that the member is suspect. The member refutes that with a higher incarnation, or is declared dead. News rides on
@@ -35,6 +35,7 @@ import {
   BUDGET,
   BUNDLE,
   CHECKSUM,
+  COORDINATE_BYTES,
   createQueue,
   enqueue,
   fill,
@@ -137,7 +138,8 @@ const TICK: Timer = { kind: 'tick' };
 const GOSSIP: Timer = { kind: 'gossip' };
 
 export default {
-  summary: "Consul's protocol: a node probes its members in turn, and gossips about who is alive",
+  summary:
+    "memberlist's protocol: a node probes its members in turn, and gossips about who is alive",
   ...SETTINGS,
   membership: { views: 'full', bytesPerMember: 6, supersedes: true },
   kinds: ['ping', 'ack', 'ping_req', 'nack', 'gossip', 'tcp_ping', 'tcp_ack', 'push_pull'],
@@ -184,7 +186,14 @@ export default {
     if (message.kind === 'push_pull') return onList(node, from, message);
     switch (message.kind) {
       case 'ping':
-        sendProbe(node, from, 'ack', message.sequence);
+        sendProbe(
+          node,
+          from,
+          'ack',
+          message.sequence,
+          from,
+          node.parameters.coordinates ? COORDINATE_BYTES : 0,
+        );
         break;
       case 'ack':
         onAck(node, message.sequence);
@@ -387,8 +396,9 @@ function sendProbe(
   kind: ProbeKind,
   sequence: number,
   target = peer,
+  payloadBytes = 0,
 ): void {
-  const own = probeBytes(kind, sequence);
+  const own = probeBytes(kind, sequence) + payloadBytes;
   if (node.state.queue.entries.length === 0) {
     node.sendDatagram(peer, { kind, sequence, target, news: null }, own);
     return;

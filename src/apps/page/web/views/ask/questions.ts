@@ -68,7 +68,16 @@ const CRASH: Question = {
     LOSS,
     {
       ...{ name: 'preset', label: 'Preset', phrase: 'the preset #', usual: 'lan' },
-      ...{ choices: { lan: 'LAN', wan: 'WAN', local: 'Local' }, resets: OF_PRESET },
+      ...{
+        choices: {
+          lan: 'LAN',
+          wan: 'WAN',
+          local: 'Local',
+          'consul-lan': 'Consul LAN',
+          'consul-wan': 'Consul WAN',
+        },
+        resets: OF_PRESET,
+      },
     },
     {
       ...ofPreset('probeInterval'),
@@ -104,7 +113,7 @@ const CRASH: Question = {
   words: crashWords,
   charts: (sides) => (sides.length > 1 ? CRASH_COMPARED : CRASH_CHARTS),
   notes: () => [
-    'The nodes run SWIM as memberlist and Consul do. In each run, one node crashes.',
+    'The nodes run SWIM as memberlist does. In each run, one node crashes.',
     'Each message is lost independently. Bursts of loss and overloaded nodes cause more false alarms. Bytes are without transport headers and compression.',
   ],
 };
@@ -167,13 +176,13 @@ const BROADCAST: Question = {
     const hasLoss = sides.some(({ options }) => options.faults?.loss !== undefined);
     return [
       hasStreams &&
-        'Each node has up to 20 peers. A run has 20 items from random nodes, one every 3 s.',
+        'Each node has up to 20 peers, over TCP with slow start. A run has 20 items from random nodes, one every 3 s.',
       protocols.includes('plumtree') && 'Plumtree floods the first item, which builds its tree.',
       protocols.includes('push-pull') &&
         `${hasStreams ? 'Push-pull does other work, so it is not ranked' : 'With push-pull'}: each node knows all others and calls one every 200 ms, and a run has one item. Its bytes count only until all have it, but real nodes go on sending.`,
       hasStreams &&
         hasLoss &&
-        'Between peers, a lost message is sent again, which takes time but is not counted in the bytes.',
+        'Between peers, a lost packet is sent again, which takes time but is not counted in the bytes.',
       'Bytes are without transport headers.',
     ].filter((note) => note !== false);
   },

@@ -20,7 +20,7 @@ export function kindText(kind: string): string {
 /** What the time of steps is spent on, in the order of legends. */
 export const SPENT = new Map<StepKind, string>([
   [StepKind.LINK, 'on links'],
-  [StepKind.UPLINK, 'queued or being sent in uplinks'],
+  [StepKind.UPLINK, 'queued or being sent'],
   [StepKind.TIMER, 'waiting for timers'],
   [StepKind.DELAY, 'in delays beyond the latency'],
   [StepKind.OUTAGE, 'waiting for nodes that were down'],
@@ -36,7 +36,7 @@ export function stepText(
     case StepKind.LINK:
       return `${message} on the link ${own} → ${names[peer]}`;
     case StepKind.UPLINK:
-      return `${message} in the uplink of ${own}`;
+      return `${message} waits for the uplink or the congestion window of ${own}`;
     case StepKind.TIMER:
       return `${own} waits for its ${name}`;
     case StepKind.DELAY:

@@ -1,0 +1,164 @@
+// The latency is 50 ms, so a round trip takes 100 ms and a retransmission timeout 300 ms.
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { mean } from '../../base/statistics/index.ts';
+import { complete } from '../../graph/generators/index.ts';
+import gossipsub from '../../model/protocols/builtin/gossipsub.ts';
+import { broadcastOf, playTraced } from './run.fixture.ts';
+
+const SEGMENT = 1448;
+/** A full segment with its headers takes 1 ms. */
+const UPLOAD = 12e6;
+
+/** Has node 0 make these writes. Returns how long each took, the backlog after each, and the times of `unreachable`. */
+function simulate(writes, changes = {}, repetition = 1) {
+  const times = writes.map(() => null);
+  const backlogs = [];
+  const timeouts = [];
+  const protocol = {
+    publish(node) {
+      for (const [index, { at = 0 }] of writes.entries()) node.setTimer(at, index);
+    },
+    timeout(node, index) {
+      const { method = 'send', to = 1, segments, bytes = segments * SEGMENT } = writes[index];
+      node[method](to, index, bytes);
+      backlogs.push(node.backlog(to));
+    },
+    receive(node, _, index) {
+      times[index] = node.now - (writes[index].at ?? 0);
+    },
+    unreachable: (node) => timeouts.push(node.now),
+  };
+  const configuration = broadcastOf(protocol, { graph: complete(4), streams: 'tcp', ...changes });
+  return { ...playTraced(configuration, repetition), times, backlogs, timeouts };
+}
+
+const timesOf = (...args) => simulate(...args).times;
+const lossOf = (loss) => ({ loss, outages: [], partitions: [] });
+const cutUntil = (until) => ({
+  ...lossOf(0),
+  partitions: [{ nodes: { kind: 'nodes', nodes: [0] }, from: 0, until, isOneWay: false }],
+});
+
+test('the window starts at 10 segments, and doubles in each round trip', () => {
+  const times = [1, 10, 11, 30, 31, 70, 71].flatMap((segments) => timesOf([{ segments }]));
+  assert.equal(times, [50, 50, 150, 150, 250, 250, 350]);
+});
+
+test('datagrams and the other kinds of streams have no window', () => {
+  assert.equal(timesOf([{ segments: 71, method: 'sendDatagram' }]), [50]);
+  for (const streams of ['retransmitted', 'reliable'])
+    assert.equal(timesOf([{ segments: 71 }], { streams }), [50]);
+});
+
+test('tcp halves the window for each idle timeout, and quic keeps it', () => {
+  // The first message leaves a window of 80, and its last flight leaves at 200 ms.
+  const second = (streams) => (at) =>
+    timesOf([{ segments: 70 }, { segments: 80, at }], { streams })[1];
+  assert.equal([500, 501, 800, 5000].map(second('tcp')), [50, 150, 250, 350]);
+  assert.equal([500, 5000].map(second('quic')), [50, 50]);
+});
+
+test('each peer and each dialed stream has a window of its own', () => {
+  const writes = [
+    { segments: 30 },
+    { segments: 30, at: 1000, to: 2 },
+    { segments: 30, at: 1000, method: 'dial' },
+    { segments: 30, at: 2000, method: 'dial' },
+    { segments: 30, at: 2000 },
+  ];
+  assert.equal(timesOf(writes, { streams: 'quic' }), [150, 150, 250, 250, 50]);
+});
+
+test('messages that overlap share the window, and a small one waits its turn', () => {
+  assert.equal(timesOf([{ segments: 5 }, { segments: 5 }, { segments: 5 }]), [50, 50, 150]);
+  assert.equal(timesOf([{ segments: 20 }, { segments: 20 }, { bytes: 1 }]), [150, 250, 250]);
+});
+
+test('a transfer takes as long in pieces as in one message', () => {
+  const pieces = Array(100).fill({ segments: 3 });
+  assert.is(timesOf(pieces).at(-1), timesOf([{ segments: 300 }])[0]);
+});
+
+test('messages of all sizes stay in order under loss and jitter', () => {
+  const writes = Array.from({ length: 60 }, (_, index) => ({
+    at: 150 * index,
+    bytes: [10, 30_000, 10, 2000][index % 4],
+  }));
+  const changes = { faults: lossOf(0.05), jitter: 80_000, duration: 200e6 };
+  for (let repetition = 1; repetition <= 20; repetition++) {
+    const { trace, times } = simulate(writes, changes, repetition);
+    assert.not.ok(times.includes(null));
+    const order = trace.toSorted((a, b) => a.arrives - b.arrives).map(({ message }) => message);
+    assert.equal(order, [...writes.keys()]);
+  }
+});
+
+test('128 KiB at 1 % loss take as long as the 815 ms that were measured on Linux', () => {
+  const writes = Array.from({ length: 13 }, (_, index) => ({ at: 4000 * index, bytes: 2 ** 17 }));
+  const changes = { faults: lossOf(0.01), upload: 1e8, duration: 60e6 };
+  const runs = Array.from({ length: 100 }, (_, run) => timesOf(writes, changes, run + 1).slice(3));
+  assert.ok(Math.abs(mean(runs.flat()) / 815 - 1) < 0.1, `${mean(runs.flat())} ms`);
+});
+
+test('a lost flight is sent again with backoff, from a window of one segment', () => {
+  // The attempts are at 0, 300, 900 and 2,100 ms.
+  assert.equal(timesOf([{ segments: 2 }], { faults: cutUntil(1e6) }), [2250]);
+});
+
+test('the stream timeout drops all messages of a stalled connection, and a new one follows', () => {
+  const writes = [{ segments: 20 }, { bytes: 1, at: 500 }, { segments: 10, at: 3000 }];
+  const { times, timeouts } = simulate(writes, { faults: cutUntil(2.5e6), streamTimeout: 2e6 });
+  assert.equal(times, [null, null, 50]);
+  assert.is(timeouts[0], 2000);
+  assert.equal(simulate(writes, { faults: cutUntil(1.9e6), streamTimeout: 2e6 }).timeouts, []);
+});
+
+test('a slow transfer that makes progress does not time out', () => {
+  assert.equal(timesOf([{ segments: 71 }], { streamTimeout: 150_000 }), [350]);
+});
+
+test('what is incomplete at the end counts as backlog, and not as sent', () => {
+  const { traffic } = simulate([{ segments: 10 }, { segments: 500 }], { duration: 250_000 });
+  assert.equal([traffic.bytes, traffic.backlogBytes], [10 * SEGMENT, 500 * SEGMENT]);
+});
+
+test('a fair uplink finishes copies together, and a fifo uplink one after another', () => {
+  for (const [streams, bytes] of Object.entries({ tcp: 10 * SEGMENT, retransmitted: 15_000 })) {
+    const copies = [1, 2, 3].map((to) => ({ to, bytes }));
+    assert.equal(timesOf(copies, { streams, upload: UPLOAD }), [80, 80, 80]);
+    assert.equal(timesOf(copies, { streams, upload: UPLOAD, uplink: 'fifo' }), [60, 70, 80]);
+  }
+});
+
+test('an urgent message overtakes the backlog, but not the message that is leaving', () => {
+  const urgent = { bytes: 10, method: 'sendUrgent' };
+  const writes = [{ segments: 20 }, { segments: 20 }, urgent, urgent, { segments: 2, at: 5000 }];
+  for (const streams of ['tcp', 'retransmitted']) {
+    for (const uplink of ['fair', 'fifo']) {
+      const { trace, backlogs } = simulate(writes, { streams, uplink, upload: UPLOAD });
+      assert.equal(
+        trace.map(({ message }) => message),
+        [0, 2, 3, 1, 4],
+      );
+      assert.equal(backlogs, [1, 2, 3, 4, 1]);
+    }
+  }
+});
+
+test('with messages of one segment, a window changes nothing', () => {
+  const changes = {
+    graph: complete(12),
+    items: 5,
+    itemBytes: 1400,
+    upload: 1e6,
+    jitter: 5000,
+    faults: lossOf(0.1),
+  };
+  const [expected, ...others] = ['retransmitted', 'tcp', 'quic'].map((streams) =>
+    playTraced(broadcastOf(gossipsub, { ...changes, streams })),
+  );
+  assert.equal(others, [expected, expected]);
+});
+
+test.run();

@@ -1,0 +1,349 @@
+/**
+ * Streams with a congestion window. A message is cut into segments, which leave in flights as the window allows, and are
+ * lost independently. Times are microseconds since the nodes started.
+ *
+ * A message that is alone on its connection has one flight per round trip. Messages that overlap share the window:
+ * - A flight starts as soon as the window has room and the previous one has left the uplink. It has segments of the
+ *   earliest message that has any to send. A message that waits fills the last segment of the one before it.
+ * - The acknowledgment of a flight reveals the losses of all earlier ones (RFC 8985).
+ * - Flights that began before the window was reduced do not change it again (RFC 6582).
+ * - A message arrives when it and all earlier ones are complete.
+ */
+import {
+  acknowledge,
+  type CongestionWindow,
+  collapse,
+  createWindow,
+  HEADER_BYTES,
+  restartAfterIdle,
+  retransmissionTimeout,
+  SEGMENT_BYTES,
+} from '../../model/time/congestion.ts';
+import { LOST, type Network, TIMED_OUT } from '../../model/time/network.ts';
+import type { NetworkSettings } from '../../model/time/settings.ts';
+import { hold, type Scheduler, scheduleAction } from './scheduler.ts';
+import type { Outgoing, Uplinks } from './uplinks.ts';
+
+/** The connections that have carried a message of more than one segment. */
+export interface Connections {
+  /** Checks whether the lasting stream to a peer has incomplete messages, which a new one must follow. */
+  isBusy(from: number, to: number): boolean;
+  write(outgoing: Outgoing): void;
+  /** Returns the number of messages on the lasting stream to a peer whose last segment has not left yet. */
+  backlog(from: number, to: number): number;
+  /** Returns the bytes of the incomplete messages that wait for an uplink, or on a lasting stream that no fault blocks. */
+  backlogBytes(): number;
+  /** Closes a node's connections, and drops their messages. */
+  discard(node: number): void;
+}
+
+/** What connections need of their run. */
+export interface ConnectionContext {
+  readonly settings: NetworkSettings;
+  readonly scheduler: Scheduler;
+  readonly network: Network;
+  /** Null if they are unlimited. */
+  readonly uplinks: Uplinks | null;
+  /** Takes a message that has left its node. `arrival` is negative if there is none. */
+  onSent(outgoing: Outgoing, arrival: number): void;
+  /** Reports that a message is given up at a time. */
+  onTimeout(from: number, to: number, time: number): void;
+}
+
+/** One direction of a connection. */
+interface Connection {
+  readonly from: number;
+  readonly to: number;
+  readonly isDialed: boolean;
+  readonly roundTrip: number;
+  readonly window: CongestionWindow;
+  /** The incomplete messages, in the order of the stream. */
+  readonly writes: Write[];
+  /** The message that has the stream's last segment, until that is sent. */
+  tail: Write | null;
+  /** The unacknowledged flights, oldest first, and their segments. Only the last can still be in the uplink. */
+  readonly flights: Flight[];
+  inFlight: number;
+  lastSent: number;
+  /** Since when no segment has got through; null if one of the latest flight has. */
+  stalledSince: number | null;
+  /** The factor of the RTO, which doubles with each consecutive timeout. */
+  backoff: number;
+  close(): void;
+}
+
+interface Write {
+  readonly outgoing: Outgoing;
+  /** The segments to send, or to send again, and those that have not got through. */
+  unsent: number;
+  missing: number;
+  /** The unused bytes of its last segment. */
+  spare: number;
+  hasStarted: boolean;
+  hasLeft: boolean;
+}
+
+interface Flight {
+  readonly write: Write;
+  readonly began: number;
+  readonly segments: number;
+  readonly hasLastSegment: boolean;
+  used: number;
+  inSequence: number;
+  lost: number;
+  /** When the sender learns its fate; Infinity while it is in the uplink. */
+  due: number;
+  /** Whether the window was reduced after it began. */
+  isStale: boolean;
+}
+
+/** Creates the connections of a run. */
+export function createConnections(context: ConnectionContext): Connections {
+  const { settings, scheduler, network } = context;
+  const { event } = scheduler.queue;
+  /** By sender, and then by receiver. Dialed ones have negative keys. */
+  const open = new Map<number, Map<number, Connection>>();
+  let dialed = 0;
+
+  function connect(from: number, to: number, isDialed: boolean): Connection {
+    const ofSender = open.get(from) ?? new Map<number, Connection>();
+    const key = isDialed ? -++dialed : to;
+    const connection: Connection = {
+      from,
+      to,
+      isDialed,
+      roundTrip: network.roundTrip(from, to),
+      window: createWindow(),
+      writes: [],
+      tail: null,
+      flights: [],
+      inFlight: 0,
+      lastSent: event.time,
+      stalledSince: null,
+      backoff: 1,
+      close() {
+        hold(scheduler, -connection.writes.length);
+        connection.writes.length = 0;
+        connection.flights.length = 0;
+        ofSender.delete(key);
+      },
+    };
+    open.set(from, ofSender.set(key, connection));
+    return connection;
+  }
+
+  function dial(outgoing: Outgoing): void {
+    const { from, to } = outgoing;
+    const opened = network.handshake(from, to, event.time);
+    if (opened === TIMED_OUT) context.onTimeout(from, to, event.time + settings.streamTimeout);
+    if (opened < 0) return;
+    const connection = connect(from, to, true);
+    enqueue(context, connection, outgoing);
+    wakeAt(context, connection, opened);
+  }
+
+  return {
+    isBusy: (from, to) => open.size > 0 && (open.get(from)?.get(to)?.writes.length ?? 0) > 0,
+    write(outgoing) {
+      const { from, to, transport } = outgoing;
+      if (transport === 'dialed') return dial(outgoing);
+      const connection = open.get(from)?.get(to) ?? connect(from, to, false);
+      if (settings.streams === 'tcp' && connection.flights.length === 0) {
+        restartAfterIdle(connection.window, event.time - connection.lastSent, connection.roundTrip);
+      }
+      enqueue(context, connection, outgoing);
+      startFlights(context, connection);
+    },
+    backlog(from, to) {
+      const connection = open.size > 0 ? open.get(from)?.get(to) : undefined;
+      return connection === undefined ? 0 : connection.writes.length - countLeft(connection);
+    },
+    backlogBytes() {
+      let bytes = 0;
+      for (const connection of open.values().flatMap((ofSender) => ofSender.values())) {
+        const { from, to, isDialed, writes } = connection;
+        const isCongested =
+          isInUplink(connection) || !(isDialed || network.isBlocked(from, to, scheduler.end - 1));
+        if (isCongested) for (const { outgoing } of writes) bytes += outgoing.bytes;
+      }
+      return bytes;
+    },
+    discard(node) {
+      for (const connection of open.get(node)?.values() ?? []) connection.close();
+    },
+  };
+}
+
+const hasUnsent = (write: Write): boolean => write.unsent > 0;
+const isInUplink = ({ flights }: Connection): boolean => flights.at(-1)?.due === Infinity;
+const roomOf = ({ window, inFlight }: Connection): number => Math.floor(window.size) - inFlight;
+
+/** Returns how many of the incomplete messages have left once. They are the first ones. */
+function countLeft({ writes }: Connection): number {
+  const first = writes.findIndex(({ hasLeft }) => !hasLeft);
+  return first === -1 ? writes.length : first;
+}
+
+function enqueue(
+  { scheduler }: ConnectionContext,
+  connection: Connection,
+  outgoing: Outgoing,
+): void {
+  const { writes } = connection;
+  const place = outgoing.isUrgent
+    ? writes.findLastIndex((write) => write.hasStarted || write.outgoing.isUrgent) + 1
+    : writes.length;
+  const isLast = place === writes.length;
+  const tail = isLast ? connection.tail : null;
+  const shared = Math.min(outgoing.bytes, tail?.spare ?? 0);
+  if (tail !== null) tail.spare -= shared;
+  const segments = Math.max(
+    tail === null ? 1 : 0,
+    Math.ceil((outgoing.bytes - shared) / SEGMENT_BYTES),
+  );
+  const write: Write = {
+    outgoing,
+    unsent: segments,
+    missing: segments,
+    spare: segments * SEGMENT_BYTES - (outgoing.bytes - shared),
+    hasStarted: false,
+    // Without segments of its own, it leaves with the message before it.
+    hasLeft: segments === 0,
+  };
+  if (isLast && segments > 0) connection.tail = write;
+  if (isLast) writes.push(write);
+  else writes.splice(place, 0, write);
+  hold(scheduler, 1);
+}
+
+function startFlights(context: ConnectionContext, connection: Connection): void {
+  const { event } = context.scheduler.queue;
+  const { from, to, writes, flights } = connection;
+  while (roomOf(connection) > 0 && !isInUplink(connection)) {
+    const write = writes.find(hasUnsent);
+    if (write === undefined) return;
+    const segments = Math.min(roomOf(connection), write.unsent);
+    write.unsent -= segments;
+    write.hasStarted = true;
+    connection.inFlight += segments;
+    const flight: Flight = {
+      write,
+      began: event.time,
+      segments,
+      hasLastSegment: write.unsent === 0,
+      used: connection.inFlight,
+      inSequence: segments,
+      lost: 0,
+      due: Infinity,
+      isStale: false,
+    };
+    flights.push(flight);
+    if (flight.hasLastSegment && connection.tail === write) connection.tail = null;
+    if (context.uplinks === null) {
+      leave(context, connection, flight);
+      continue;
+    }
+    const bytes =
+      segments * (SEGMENT_BYTES + HEADER_BYTES) - (flight.hasLastSegment ? write.spare : 0);
+    context.uplinks.addFlight(from, to, bytes, () => {
+      leave(context, connection, flight);
+      // The uplink is still releasing what is due, so the next flight needs an event of its own.
+      if (roomOf(connection) > 0 && writes.some(hasUnsent)) wakeAt(context, connection, event.time);
+    });
+  }
+}
+
+/** Decides the fate of a flight that has left the uplink, and when the sender learns of it. */
+function leave(context: ConnectionContext, connection: Connection, flight: Flight): void {
+  const now = context.scheduler.queue.event.time;
+  const { from, to, isDialed, roundTrip, writes } = connection;
+  const timeout = retransmissionTimeout(roundTrip);
+  const isLastLost = drawLosses(context.network, connection, flight, now);
+  connection.lastSent = now;
+  flight.write.missing -= flight.segments - flight.lost;
+  flight.write.hasLeft ||= flight.hasLastSegment;
+
+  if (flight.lost === flight.segments) {
+    connection.stalledSince ??= now;
+    const deadline = connection.stalledSince + context.settings.streamTimeout;
+    if (now >= deadline) {
+      abort(context, connection, now);
+      return;
+    }
+    // With a last attempt at the deadline, a connection survives every outage that is shorter than the stream timeout.
+    flight.due = Math.min(deadline, now + connection.backoff * timeout);
+  } else {
+    connection.stalledSince = null;
+    connection.backoff = 1;
+    const isTailLoss = flight.lost > 0 && !writes.some(hasUnsent);
+    flight.due = isTailLoss
+      ? now + roundTrip + (isLastLost ? timeout : 0)
+      : Math.max(now, flight.began + roundTrip);
+  }
+  while (writes.length > 0 && writes[0].missing === 0) {
+    const { outgoing } = writes.shift()!;
+    hold(context.scheduler, -1);
+    context.onSent(outgoing, context.network.complete(from, to, outgoing.transport, now));
+  }
+  if (isDialed && writes.length === 0) connection.close();
+  else wakeAt(context, connection, flight.due);
+}
+
+/** Counts a flight's losses, and returns whether its last segment is among them. */
+function drawLosses(
+  network: Network,
+  { from, to }: Connection,
+  flight: Flight,
+  now: number,
+): boolean {
+  if (network.isBlocked(from, to, now)) {
+    flight.inSequence = 0;
+    flight.lost = flight.segments;
+    return true;
+  }
+  if (!network.isLossy(now)) return false;
+  let isLost = false;
+  for (let segment = 0; segment < flight.segments; segment++) {
+    isLost = network.losesSegment(from);
+    if (isLost && flight.lost++ === 0) flight.inSequence = segment;
+  }
+  return isLost;
+}
+
+function abort(context: ConnectionContext, connection: Connection, now: number): void {
+  const left = countLeft(connection);
+  for (const [index, { outgoing }] of connection.writes.entries()) {
+    if (index < left) context.onSent(outgoing, LOST);
+    context.onTimeout(connection.from, connection.to, now);
+  }
+  connection.close();
+}
+
+function wakeAt(context: ConnectionContext, connection: Connection, time: number): void {
+  const wake = () => {
+    settleFlights(connection, context.scheduler.queue.event.time);
+    startFlights(context, connection);
+  };
+  scheduleAction(context.scheduler, time, wake, 0);
+}
+
+/** Applies what the sender knows by now. A retransmission timeout settles all flights that have left. */
+function settleFlights(connection: Connection, now: number): void {
+  const { flights, window, inFlight } = connection;
+  const latest = flights.findLastIndex(({ due }) => due <= now);
+  if (latest === -1) return;
+  const isTimeout = flights[latest].lost === flights[latest].segments;
+  const count = isTimeout ? flights.length - Number(isInUplink(connection)) : latest + 1;
+  for (let settled = 0; settled < count; settled++) {
+    const flight = flights.shift()!;
+    connection.inFlight -= flight.segments;
+    flight.write.unsent += flight.lost;
+    if (flight.isStale) continue;
+    flight.used = Math.max(flight.used, inFlight);
+    acknowledge(window, flight, connection.roundTrip);
+    if (flight.lost > 0) for (const later of flights) later.isStale = true;
+  }
+  if (!isTimeout) return;
+  collapse(window);
+  connection.backoff *= 2;
+}

@@ -1,0 +1,150 @@
+/** For tests: one direction of a connection, which keeps each segment and each flight. Times are in microseconds. */
+
+/** Returns a congestion window, with the letters of RFC 9438. */
+function naiveWindow(rtt: number) {
+  const state = { w: 10, threshold: Infinity };
+  let [W, K, t, e, isNewEpoch] = [0, 0, 0, 0, true];
+  return {
+    state,
+    idle(timeouts: number): void {
+      if (timeouts <= 1) return;
+      state.threshold = Math.max(state.threshold, 0.75 * state.w);
+      state.w = Math.max(Math.min(10, state.w), state.w / 2 ** Math.floor(timeouts));
+    },
+    grow(n: number, a: number, used: number): void {
+      const { w, threshold } = state;
+      if (w < threshold) state.w = Math.max(w, Math.min(w + a, 2 * used, threshold));
+      if (w < threshold || used < Math.floor(w)) return;
+      if (isNewEpoch) {
+        W = Math.max(W, w);
+        [K, t, e, isNewEpoch] = [Math.cbrt((W - w) / 0.4), 0, w, false];
+      }
+      t += (rtt / 1e6) * (a / used);
+      e += (9 / 17) * (a / used);
+      state.w = Math.max(w, e, Math.min(0.4 * (t - K) ** 3 + W, w * (1 + n / used / 2)));
+    },
+    reduce(): void {
+      [W, isNewEpoch] = [state.w, true];
+      state.w = state.threshold = Math.max(2, Math.floor(0.7 * Math.floor(state.w)));
+    },
+  };
+}
+
+/** Returns a connection. `link` has the clock, the network between its two nodes, and what takes its messages. */
+export function naiveConnection(link) {
+  const { clock, rtt } = link;
+  const rto = rtt + 200_000;
+  const window = naiveWindow(rtt);
+  /** Each message has the segments that begin in it. A segment is unsent, or else in flight or through. */
+  const messages = [];
+  /** All flights so far. */
+  const flights = [];
+  let [reducedAfter, timeouts, isClosed] = [0, 0, false];
+  const outstanding = () => flights.filter((flight) => !flight.isSettled);
+  const inFlight = () => outstanding().flatMap((flight) => flight.segments).length;
+  const room = () => Math.floor(window.state.w) - inFlight();
+  const unsentOf = (message) => message.segments.filter((segment) => segment === 'unsent').length;
+  const next = () => messages.find((message) => unsentOf(message) > 0);
+  const isInUplink = () => outstanding().some(({ left }) => left === undefined);
+  const flightsOf = (message) => flights.filter((flight) => flight.message === message);
+  const hasLeft = (message) =>
+    messages
+      .slice(0, messages.indexOf(message) + 1)
+      .every(
+        (each) =>
+          each.segments.length === 0 ||
+          flightsOf(each).some(({ isLast, left }) => isLast && left >= 0),
+      );
+
+  function start(): void {
+    while (room() > 0 && !isInUplink() && next()) {
+      const message = next();
+      const segments = [...message.segments.keys()]
+        .filter((index) => message.segments[index] === 'unsent')
+        .slice(0, room());
+      for (const index of segments) message.segments[index] = 'in flight';
+      const isLast = unsentOf(message) === 0;
+      const flight = {
+        message,
+        segments,
+        isLast,
+        began: clock.now,
+        used: inFlight() + segments.length,
+      };
+      flights.push(flight);
+      if (link.transmit === null) leave(flight);
+      else
+        link.transmit(1500 * segments.length - (isLast ? message.spare : 0), () => {
+          leave(flight);
+          if (room() > 0 && next()) link.at(clock.now, wake);
+        });
+    }
+  }
+
+  function leave(flight): void {
+    const { now } = clock;
+    const losses = flight.segments.map(() => link.loses());
+    Object.assign(flight, { left: now, losses, isLost: losses.every(Boolean) });
+    for (const [place, index] of flight.segments.entries())
+      if (!losses[place]) flight.message.segments[index] = 'through';
+    flight.due = Math.max(now, flight.began + rtt);
+    if (losses.includes(true) && !next()) flight.due = now + rtt + (losses.at(-1) ? rto : 0);
+    if (flight.isLost) {
+      const deadline =
+        flights[flights.findLastIndex(({ isLost }) => !isLost) + 1].left + link.streamTimeout;
+      flight.due = Math.min(deadline, now + rto * 2 ** timeouts);
+      if (now >= deadline) {
+        for (const message of messages) link.giveUp(message.sent, hasLeft(message));
+        close();
+      }
+    } else timeouts = 0;
+    while (messages[0]?.segments.every((segment) => segment === 'through'))
+      link.complete(messages.shift().sent);
+    link.at(flight.due, wake);
+  }
+
+  function wake(): void {
+    const [open, used] = [outstanding().filter(({ left }) => left >= 0), inFlight()];
+    const latest = open.findLast(({ due }) => due <= clock.now);
+    for (const flight of latest?.isLost ? open : open.slice(0, open.indexOf(latest) + 1)) {
+      const { message, segments, losses } = flight;
+      flight.isSettled = true;
+      for (const [place, index] of segments.entries())
+        if (losses[place]) message.segments[index] = 'unsent';
+      if (flights.indexOf(flight) < reducedAfter) continue;
+      window.grow(losses.length, [...losses, true].indexOf(true), Math.max(used, flight.used));
+      if (!losses.includes(true)) continue;
+      window.reduce();
+      reducedAfter = flights.length;
+    }
+    if (latest?.isLost) [window.state.w, timeouts] = [1, timeouts + 1];
+    start();
+  }
+
+  function add(sent): void {
+    if (link.restarts && flights.length > 0 && outstanding().length === 0)
+      window.idle((clock.now - flights.at(-1).left) / rto);
+    const staysAhead = (message) =>
+      !sent.isUrgent || message.sent.isUrgent || flightsOf(message).length > 0;
+    const place = messages.findLastIndex(staysAhead) + 1;
+    const last = messages.findLast(({ segments, overtook }) => segments.length > 0 && !overtook);
+    const overtook = place < messages.length;
+    const canShare = !overtook && last && !flightsOf(last).some(({ isLast }) => isLast);
+    const rest = Math.max(0, sent.bytes - (canShare ? last.spare : 0));
+    if (canShare) last.spare -= sent.bytes - rest;
+    const count = Math.ceil(rest / 1448) || (canShare ? 0 : 1);
+    messages.splice(place, 0, {
+      sent,
+      overtook,
+      segments: Array(count).fill('unsent'),
+      spare: 1448 * count - rest,
+    });
+  }
+
+  function close(): void {
+    isClosed = true;
+    messages.length = 0;
+  }
+
+  return { messages, add, start, close, hasLeft, isInUplink, isClosed: () => isClosed };
+}

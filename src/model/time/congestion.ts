@@ -1,0 +1,122 @@
+/**
+ * The congestion window of one direction of a connection, as Linux runs CUBIC. It changes once per flight, a group of
+ * segments that are sent together, instead of once per acknowledgment.
+ *
+ * - RFC 6928: the initial window
+ * - RFC 5681: slow start, and the window after a retransmission timeout
+ * - RFC 9438: CUBIC's growth and its reaction to loss
+ * - RFC 2861: a window grows only while it is used, and decays while the connection is idle
+ *
+ * QUIC (RFC 9002) gets the same rules without the decay. Sizes are in segments, and times in microseconds.
+ */
+import { exp, log } from '../../base/random/index.ts';
+
+/** The payload of a full segment: an MTU of 1,500 bytes, less the headers. */
+export const SEGMENT_BYTES = 1448;
+/** The headers of IPv4 and of TCP with timestamps. */
+export const HEADER_BYTES = 52;
+
+const INITIAL_WINDOW = 10;
+const MIN_THRESHOLD = 2;
+/** Linux's TCP_RTO_MIN, which it adds to the round trip on a path with a steady delay. */
+const MIN_RTO = 200_000;
+/** The constants of RFC 9438, section 4. C is in segments per second cubed, and ALPHA is 3 (1 - BETA) / (1 + BETA). */
+const C = 0.4;
+const BETA = 0.7;
+const ALPHA = 9 / 17;
+
+/** The state of congestion control, with the names of RFC 9438. */
+export interface CongestionWindow {
+  /** cwnd. Only whole segments can be sent. */
+  size: number;
+  /** ssthresh */
+  threshold: number;
+  /** W_max: the size before the latest loss. */
+  peak: number;
+  /** The current stage of congestion avoidance; null until it begins. */
+  epoch: Epoch | null;
+}
+
+interface Epoch {
+  /** t - K: the seconds of sending since the cubic curve reached the peak; negative before. */
+  sincePeak: number;
+  /** W_est: the size that Reno would have. */
+  renoSize: number;
+}
+
+/** What the sender learns about a flight. */
+export interface Acknowledgment {
+  readonly segments: number;
+  /** The number of its segments before the first lost one. */
+  readonly inSequence: number;
+  /** The segments in flight together with it, its own included. More than `segments` only if messages overlap. */
+  readonly used: number;
+}
+
+/** Creates the window of a new connection. */
+export function createWindow(): CongestionWindow {
+  return { size: INITIAL_WINDOW, threshold: Infinity, peak: 0, epoch: null };
+}
+
+/** Returns the retransmission timeout (RTO), before any backoff. */
+export function retransmissionTimeout(roundTrip: number): number {
+  return roundTrip + MIN_RTO;
+}
+
+/** Halves the window for each RTO of an idle time, down to the initial window. */
+export function restartAfterIdle(window: CongestionWindow, idle: number, roundTrip: number): void {
+  const timeout = retransmissionTimeout(roundTrip);
+  if (idle <= timeout) return;
+  window.threshold = Math.max(window.threshold, 0.75 * window.size);
+  for (let rest = idle; rest >= timeout && window.size > INITIAL_WINDOW; rest -= timeout) {
+    window.size = Math.max(INITIAL_WINDOW, window.size / 2);
+  }
+}
+
+/** Grows the window for the segments before a flight's first loss, and then reduces it if there was one. */
+export function acknowledge(
+  window: CongestionWindow,
+  flight: Acknowledgment,
+  roundTrip: number,
+): void {
+  const { size, threshold } = window;
+  if (size < threshold) {
+    window.size = Math.max(size, Math.min(size + flight.inSequence, 2 * flight.used, threshold));
+  } else if (flight.used >= Math.floor(size)) {
+    avoidCongestion(window, flight, roundTrip);
+  }
+  if (flight.inSequence === flight.segments) return;
+  window.peak = window.size;
+  window.threshold = Math.max(MIN_THRESHOLD, Math.floor(BETA * Math.floor(window.size)));
+  window.size = window.threshold;
+  window.epoch = null;
+}
+
+/** Falls back to one segment, after a retransmission timeout. */
+export function collapse(window: CongestionWindow): void {
+  window.size = 1;
+}
+
+/** Flights that share the window each make their share of a round trip's growth. */
+function avoidCongestion(
+  window: CongestionWindow,
+  { segments, inSequence, used }: Acknowledgment,
+  roundTrip: number,
+): void {
+  const { size } = window;
+  if (window.epoch === null) {
+    window.peak = Math.max(window.peak, size);
+    window.epoch = { sincePeak: -cubeRoot((window.peak - size) / C), renoSize: size };
+  }
+  const { epoch } = window;
+  epoch.sincePeak += (roundTrip / 1e6) * (inSequence / used);
+  epoch.renoSize += ALPHA * (inSequence / used);
+  const target = C * epoch.sincePeak * epoch.sincePeak * epoch.sincePeak + window.peak;
+  const limit = size * (1 + segments / used / 2);
+  window.size = Math.max(size, epoch.renoSize, Math.min(target, limit));
+}
+
+/** Math.cbrt may differ between runtimes in its last bit, which can decide whether a segment fits. */
+function cubeRoot(value: number): number {
+  return value === 0 ? 0 : exp(log(value) / 3);
+}
