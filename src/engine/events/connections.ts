@@ -61,8 +61,9 @@ interface Connection {
   readonly writes: Write[];
   /** The message that has the stream's last segment, until that is sent. */
   tail: Write | null;
-  /** The unacknowledged flights, oldest first, and their segments. Only the last can still be in the uplink. */
-  readonly flights: Flight[];
+  /** The ends of the list of unacknowledged flights, and their segments. Only the newest can still be in the uplink. */
+  oldest: Flight | null;
+  newest: Flight | null;
   inFlight: number;
   lastSent: number;
   /** Since when no segment has got through; null if one of the latest flight has. */
@@ -95,6 +96,7 @@ interface Flight {
   due: number;
   /** Whether the window was reduced after it began. */
   isStale: boolean;
+  next: Flight | null;
 }
 
 /** Creates the connections of a run. */
@@ -116,7 +118,8 @@ export function createConnections(context: ConnectionContext): Connections {
       window: createWindow(),
       writes: [],
       tail: null,
-      flights: [],
+      oldest: null,
+      newest: null,
       inFlight: 0,
       lastSent: event.time,
       stalledSince: null,
@@ -124,7 +127,7 @@ export function createConnections(context: ConnectionContext): Connections {
       close() {
         hold(scheduler, -connection.writes.length);
         connection.writes.length = 0;
-        connection.flights.length = 0;
+        connection.oldest = null;
         ofSender.delete(key);
       },
     };
@@ -148,7 +151,7 @@ export function createConnections(context: ConnectionContext): Connections {
       const { from, to, transport } = outgoing;
       if (transport === 'dialed') return dial(outgoing);
       const connection = open.get(from)?.get(to) ?? connect(from, to, false);
-      if (settings.streams === 'tcp' && connection.flights.length === 0) {
+      if (settings.streams === 'tcp' && connection.oldest === null) {
         restartAfterIdle(connection.window, event.time - connection.lastSent, connection.roundTrip);
       }
       enqueue(context, connection, outgoing);
@@ -175,7 +178,7 @@ export function createConnections(context: ConnectionContext): Connections {
 }
 
 const hasUnsent = (write: Write): boolean => write.unsent > 0;
-const isInUplink = ({ flights }: Connection): boolean => flights.at(-1)?.due === Infinity;
+const isInUplink = ({ newest }: Connection): boolean => newest?.due === Infinity;
 const roomOf = ({ window, inFlight }: Connection): number => Math.floor(window.size) - inFlight;
 
 /** Returns how many of the incomplete messages have left once. They are the first ones. */
@@ -218,7 +221,7 @@ function enqueue(
 
 function startFlights(context: ConnectionContext, connection: Connection): void {
   const { event } = context.scheduler.queue;
-  const { from, to, writes, flights } = connection;
+  const { from, to, writes } = connection;
   while (roomOf(connection) > 0 && !isInUplink(connection)) {
     const write = writes.find(hasUnsent);
     if (write === undefined) return;
@@ -236,8 +239,11 @@ function startFlights(context: ConnectionContext, connection: Connection): void 
       lost: 0,
       due: Infinity,
       isStale: false,
+      next: null,
     };
-    flights.push(flight);
+    if (connection.newest === null) connection.oldest = flight;
+    else connection.newest.next = flight;
+    connection.newest = flight;
     if (flight.hasLastSegment && connection.tail === write) connection.tail = null;
     if (context.uplinks === null) {
       leave(context, connection, flight);
@@ -329,19 +335,22 @@ function wakeAt(context: ConnectionContext, connection: Connection, time: number
 
 /** Applies what the sender knows by now. A retransmission timeout settles all flights that have left. */
 function settleFlights(connection: Connection, now: number): void {
-  const { flights, window, inFlight } = connection;
-  const latest = flights.findLastIndex(({ due }) => due <= now);
-  if (latest === -1) return;
-  const isTimeout = flights[latest].lost === flights[latest].segments;
-  const count = isTimeout ? flights.length - Number(isInUplink(connection)) : latest + 1;
-  for (let settled = 0; settled < count; settled++) {
-    const flight = flights.shift()!;
+  const { window, inFlight, oldest, newest } = connection;
+  let latest: Flight | null = null;
+  for (let flight = oldest; flight !== null; flight = flight.next)
+    if (flight.due <= now) latest = flight;
+  if (latest === null) return;
+  const isTimeout = latest.lost === latest.segments;
+  connection.oldest = isTimeout ? (isInUplink(connection) ? newest : null) : latest.next;
+  if (connection.oldest === null) connection.newest = null;
+  for (let flight = oldest!; flight !== connection.oldest; flight = flight.next!) {
     connection.inFlight -= flight.segments;
     flight.write.unsent += flight.lost;
     if (flight.isStale) continue;
     flight.used = Math.max(flight.used, inFlight);
     acknowledge(window, flight, connection.roundTrip);
-    if (flight.lost > 0) for (const later of flights) later.isStale = true;
+    if (flight.lost === 0) continue;
+    for (let later = flight.next; later !== null; later = later.next) later.isStale = true;
   }
   if (!isTimeout) return;
   collapse(window);

@@ -29,6 +29,9 @@ interface Waiting<Message> {
   readonly message: Message;
 }
 
+/** Most uplinks are dropped after fewer messages, so removing those that have left would be wasted work. */
+const MIN_COMPACTION = 32;
+
 /** Creates an empty uplink. */
 export function createUplink<Message>(bitsPerSecond: number): Uplink<Message> {
   const timePerByte = 8e6 / bitsPerSecond;
@@ -47,7 +50,8 @@ export function createUplink<Message>(bitsPerSecond: number): Uplink<Message> {
   function insert(added: Waiting<Message>): void {
     let place = waiting.length;
     while (place > first && waiting[place - 1].finish > added.finish) place--;
-    waiting.splice(place, 0, added);
+    if (place === waiting.length) waiting.push(added);
+    else waiting.splice(place, 0, added);
     last.set(added.flow, added);
   }
 
@@ -83,7 +87,7 @@ export function createUplink<Message>(bitsPerSecond: number): Uplink<Message> {
       const next = waiting[first++];
       served = Math.max(served, next.finish);
       if (last.get(next.flow) === next) last.delete(next.flow);
-      if (2 * first >= waiting.length) {
+      if (first >= MIN_COMPACTION && 2 * first >= waiting.length) {
         waiting.splice(0, first);
         first = 0;
       }
