@@ -2,6 +2,7 @@
 # Each candidate needs over 4,000 node-hours to show a rate below 0.001, so this takes about 6 minutes of CPU.
 nodes: 16
 protocol: swim
+preset: consul-lan
 algorithm:
   - {algorithm: default, parameters: {probeInterval: 1s, probeTimeout: 500ms, suspicionMult: 4}}
   - {algorithm: default, parameters: {probeInterval: 500ms, probeTimeout: 100ms, suspicionMult: 3}}

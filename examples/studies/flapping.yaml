@@ -1,7 +1,7 @@
 # Why do loaded servers flap, and is the WAN profile the cure? docs/membership-questions.md has the answer.
 nodes: 32
 protocol: swim
-preset: [lan, wan]
+preset: [consul-lan, consul-wan]
 parameters: {lifeguard: [false, true]}
 latency: 1ms
 faults:

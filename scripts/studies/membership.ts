@@ -98,18 +98,21 @@ async function flapping(own: Comparison, ask: Ask): Promise<Answer> {
   const at = (of: Comparison, preset: string, seconds: number, lifeguard = 'true') =>
     pointAt(of, { preset, lifeguard, slow_delay_ms: 1000 * seconds });
   assert(
-    times(at(healthy, 'lan', 10, 'false'), at(own, 'lan', 10, 'false')) > 0.5,
+    times(at(healthy, 'consul-lan', 10, 'false'), at(own, 'consul-lan', 10, 'false')) > 0.5,
     'most are healthy',
   );
-  assert(times(at(healthy, 'lan', 10), at(own, 'lan', 10)) < 0.1, 'Lifeguard protects the healthy');
-  assert([2, 5, 10].every((seconds) => at(own, 'wan', seconds).events === 0));
+  assert(
+    times(at(healthy, 'consul-lan', 10), at(own, 'consul-lan', 10)) < 0.1,
+    'Lifeguard protects the healthy',
+  );
+  assert([2, 5, 10].every((seconds) => at(own, 'consul-wan', seconds).events === 0));
   return {
     sentences: [
       '**A loaded node refutes a suspicion too late, and also accuses healthy nodes, whose answers it reads too late.**',
-      `With a delay of 10 s, the LAN profile without Lifeguard has ${rate(at(own, 'lan', 10, 'false'))} false deaths per node and hour, most of them of healthy nodes.`,
-      `Lifeguard cuts that to ${rate(at(own, 'lan', 10))}, and those of healthy nodes to ${rate(at(healthy, 'lan', 10))}: the loaded nodes themselves still flap.`,
-      `**The WAN profile cures moderate load.** It had no false death at delays of up to 10 s, but ${rate(at(own, 'wan', 60))} per node and hour at 60 s, with Lifeguard.`,
-      `Its price is that a real crash is first declared after ${time(at(detection, 'wan', 2))} instead of ${time(at(detection, 'lan', 2))} (at a delay of 2 s).`,
+      `With a delay of 10 s, the LAN profile without Lifeguard has ${rate(at(own, 'consul-lan', 10, 'false'))} false deaths per node and hour, most of them of healthy nodes.`,
+      `Lifeguard cuts that to ${rate(at(own, 'consul-lan', 10))}, and those of healthy nodes to ${rate(at(healthy, 'consul-lan', 10))}: the loaded nodes themselves still flap.`,
+      `**The WAN profile cures moderate load.** With Lifeguard, it had no false death at delays of up to 10 s, but ${rate(at(own, 'consul-wan', 60))} per node and hour at 60 s.`,
+      `Its price is that a real crash is first declared after ${time(at(detection, 'consul-wan', 2))} instead of ${time(at(detection, 'consul-lan', 2))} (at a delay of 2 s).`,
       'Use it if you can wait that long, and otherwise take load off the agents.',
     ],
     further: [healthy],
