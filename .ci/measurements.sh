@@ -27,10 +27,11 @@ suite_bench-live() {
   measure 'a live host beside bare Node' node bench/live.ts
 }
 
-suite live long 9 'faketime namespaces root' 'live runs beside their predictions, on links that delay, with busy cores, and with a wrong clock'
+suite live long 16 'faketime namespaces root' 'live runs beside their predictions, on links that delay, with busy cores, and with a wrong clock'
 suite_live() {
   measure '100 nodes on 4 processes, beside the prediction' node e2e/live/accuracy.ts
   measure 'hosts in network namespaces, on links that delay by 20 ms' node e2e/live/links.ts
+  measure 'items of 128 KiB over real CUBIC, with and without loss' node e2e/live/blocks.ts --repetitions 3
   measure 'a host whose clock is 5 s ahead' node e2e/live/clock.ts
   measure 'a busy loop on each core' node e2e/live/busy.ts
 }

@@ -1,21 +1,16 @@
 // node e2e/live/links.ts [--repetitions N]: live runs without emulation. Each host has a network namespace, and every IP
 // packet between two takes 20 ms. The hosts must measure that, and the prediction from what they measure must be within
 // 15 %. Needs Linux, root, TUN devices, iproute2 and Python 3. The namespaces end with this process.
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { median } from '../../src/base/statistics/index.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
-import { enterNamespaces, ip, machineName, onMachine } from '../kubernetes/namespaces/machines.ts';
+import { onMachine } from '../kubernetes/namespaces/machines.ts';
 import { play } from '../real-libraries/play.ts';
-import { ARGUMENTS, measure, startHost } from './measure.ts';
+import { startDelayedHosts } from './delayed-hosts.ts';
+import { measure } from './measure.ts';
 import { compare } from './prediction.ts';
-
-const INSIDE = 'inside';
-const script = fileURLToPath(import.meta.url);
-enterNamespaces(ARGUMENTS.includes(INSIDE), script, [...process.argv.slice(2), INSIDE]);
 
 /** One way, in milliseconds. What is measured has the time of the delay line and of the hosts on top. */
 const [DELAY, MOST_DELAY] = [20, 22];
@@ -24,14 +19,7 @@ const BOUNDS = { mean_ms: 0.15, bytes_per_item: 0.15, bytes_per_s: 0.15 };
 const [HOSTS, NODES] = [8, 32];
 const FLOOD = { protocol: 'flood', peers: 4, items: 10, 'item-interval': '300ms', duration: '4s' };
 
-const machines = Array.from({ length: HOSTS }, (_, host) => ({
-  name: machineName(host),
-  address: `10.79.0.${host + 1}`,
-}));
-await connect({ name: 'runner', address: '10.79.0.254' });
-const hosts = await Promise.all(
-  machines.map(({ name, address }) => startHost(address, onMachine(name))),
-);
+const { machines, hosts } = await startDelayedHosts(import.meta.filename, HOSTS, DELAY);
 const table = join(temporaryFolder(), 'latencies.csv');
 
 await playLive({ ...FLOOD, 'save-latency': table });
@@ -57,28 +45,6 @@ await check('--latency plays the table of --save-latency', async () => {
 });
 // This process is process 1 of its namespaces, so all others stop with it.
 process.exit(exitCode());
-
-/** Joins the machines and this process's own namespace by the delay line. */
-async function connect(own: { name: string; address: string }): Promise<void> {
-  const program = fileURLToPath(new URL('delay-line.py', import.meta.url));
-  const devices = [own, ...machines].map(({ name, address }) => `${name}=${address}`);
-  const line = spawn('python3', [program, String(DELAY), ...devices], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-  // Without the line, the runner would only wait for its deadlines.
-  line.once('exit', () => process.exit(1));
-  await once(line.stdout, 'data');
-  const up = ({ name, address }: typeof own) => [
-    'link set lo up',
-    `addr add ${address}/24 dev ${name}`,
-    `link set ${name} up`,
-  ];
-  ip(up(own));
-  for (const machine of machines) {
-    ip([`netns add ${machine.name}`, `link set ${machine.name} netns ${machine.name}`]);
-    ip(up(machine), machine.name);
-  }
-}
 
 async function playLive(flags: { protocol: string; [flag: string]: unknown }): Promise<void> {
   const words = Object.entries(flags).map(([flag, value]) => `--${flag} ${value}`);
