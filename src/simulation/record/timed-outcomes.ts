@@ -406,7 +406,7 @@ export const TIMED_OUTCOMES = {
     definition:
       "bytes of the messages that still wait for a surviving node's uplink or congestion windows when the run ends",
     exists: ({ hasBacklog }) => hasBacklog === true,
-    existsWith: '`upload`, or items of more than one segment on `tcp` or `quic`; not with `live`',
+    existsWith: '`upload`, or the streams `tcp` or `quic`; not with `live`',
     of: (run) => perNode(run, run.traffic.backlogBytes ?? 0),
     summary: interval(0),
   },

@@ -140,7 +140,8 @@ test('a custom protocol may have the name of a membership protocol, and count un
     const files = { [`own/${other('swim')}.js`]: flooding(UNRESERVED.map(other)) };
     return inFolder(files, async (folder) => {
       const results = join(folder, 'results');
-      const flags = `--nodes 12 --peers 4 --items 1 --repetitions 5 --crash 1@1s --parameter share=0.5,1 --protocol ${other('swim')}`;
+      // With a window, only the protocol without a counter backlog_bytes would have that outcome.
+      const flags = `--streams retransmitted --nodes 12 --peers 4 --items 1 --repetitions 5 --crash 1@1s --parameter share=0.5,1 --protocol ${other('swim')}`;
       const texts = [await runIn(results, flags, '--protocols', join(folder, 'own'))];
       const [dead, deaths, detected] = ['all_dead_ms', 'false_deaths', 'detected'].map(other);
       for (const args of [

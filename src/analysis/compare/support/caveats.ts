@@ -1,4 +1,6 @@
 /** What a reader must know to understand the outcomes of timed runs, although it withholds no claim. */
+import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
+import { hasWindow } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { hasFault } from '../../results/faults.ts';
 import type { Sample } from '../samples.ts';
@@ -11,7 +13,12 @@ type Row = Pick<RunsSummary, 'outcomes'> &
 
 /** Returns the caveats that belong in the headline of an answer about these rows. */
 export function caveatSentences(rows: readonly Row[]): string[] {
-  return [...supersededSentences(rows), ...droppedSentences(rows), ...timeoutSentences(rows)];
+  return [
+    ...supersededSentences(rows),
+    ...droppedSentences(rows),
+    ...timeoutSentences(rows),
+    ...stalledSentences(rows),
+  ];
 }
 
 /** Explains the share delivered of the row in which newer updates superseded the most; empty if they did in none. */
@@ -31,26 +38,44 @@ function supersededSentences(rows: readonly Row[]): string[] {
 
 /** Says that gossipsub dropped frames, which lowers its times and bytes; empty if it did in no row. */
 function droppedSentences(rows: readonly Row[]): string[] {
-  const names = rows
-    .filter(
-      (row) =>
-        row.parameterValues.outboundQueue && row.outcomes?.['dropped_frames' as OutcomeName]?.mean,
-    )
-    .map(({ name }) => name!);
-  if (names.length === 0) return [];
-  const where =
-    rows.length === 1 ? 'Outbound' : `In runs of ${listText([...new Set(names)])}, outbound`;
+  const dropping = rows.filter(
+    (row) =>
+      row.parameterValues.outboundQueue && row.outcomes?.['dropped_frames' as OutcomeName]?.mean,
+  );
+  if (dropping.length === 0) return [];
+  const names = new Set(dropping.map(({ name }) => name!));
+  const named = rows.filter(({ name }) => names.has(name!)).length;
+  const share = named > dropping.length ? `${dropping.length} of the ${named} rows` : 'runs';
+  const where = rows.length === 1 ? 'Outbound' : `In ${share} of ${listText([...names])}, outbound`;
+  const peers = dropping.some(hasOutage) ? 'slow or unreachable peers' : 'peers';
   return [
-    `${where} queues overflowed, and nodes dropped frames instead of sending them (dropped_frames).`,
+    `${where} queues overflowed, and nodes dropped frames instead of sending them to ${peers} (dropped_frames).`,
+  ];
+}
+
+/** Checks whether a row's streams can meet an unreachable peer. */
+function hasOutage(row: Row): boolean {
+  return (
+    row.timedKind?.isBroadcast === true &&
+    hasFault(row, 'partition', 'crash', 'churn', 'restart', 'join')
+  );
+}
+
+/** Says that rows count bytes for unreachable peers differently: a window holds back what has not left in its first flight. */
+function stalledSentences(rows: readonly Row[]): string[] {
+  const windowedSizes = rows
+    .filter(hasOutage)
+    .map(({ settings }) => (hasWindow(settings.streams) ? Number(settings.item_bytes) : 0))
+    .map((bytes) => (bytes > SEGMENT_BYTES ? bytes : 0));
+  if (new Set(windowedSizes).size < 2) return [];
+  return [
+    'Under this fault, do not compare bytes across item sizes or streams: copies for unreachable peers count in full, unless they stall in a congestion window.',
   ];
 }
 
 /** Says that protocols meet an outage with different stream timeouts, which can matter more than their design. */
 function timeoutSentences(rows: readonly Row[]): string[] {
-  const exposed = rows.filter(
-    (row) =>
-      row.timedKind?.isBroadcast && hasFault(row, 'partition', 'crash', 'churn', 'restart', 'join'),
-  );
+  const exposed = rows.filter(hasOutage);
   const timeoutOf = ({ settings }: Row) => Number(settings.stream_timeout_ms);
   const timeouts = new Map(exposed.map((row) => [row.settings.protocol, timeoutOf(row)]));
   const isVaried = exposed.some((row) => timeoutOf(row) !== timeouts.get(row.settings.protocol));

@@ -128,22 +128,28 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
     ? `runs ended with a backlog of ${measuredText(backlog, null, 'bytes')} per node`
     : 'an uplink was busy for most of a run, and may have ended with a backlog';
   if (!timedKind?.isBroadcast) return { problem, fix: 'raise --upload or --period' };
-  if (items === 0) return { problem, fix: 'raise --upload' };
-  // Without a limited uplink, or far below its rate, it is the congestion windows that hold messages back.
+  if (items === 0)
+    return {
+      problem,
+      fix: uplinkRate(experiment) ? 'raise --upload' : 'raise --duration, or let nodes send less',
+    };
+  // Without loss, a congestion window grows until a limited uplink is the bottleneck.
   const rate = mean(runs.map((run) => run.bytes_per_s!));
   const isWindowLimited =
     hasWindow(experiment.settings.streams) &&
     rate > 0 &&
+    (!uplinkRate(experiment) || Number(experiment.settings.loss) > 0) &&
     !runs.some((run) => isUplinkBusy(experiment, run));
+  const canRaiseUpload = uplinkRate(experiment) > 0 && !isWindowLimited;
   if (isRate)
-    return { problem, fix: `raise ${isWindowLimited ? '' : '--upload or '}--item-interval` };
+    return { problem, fix: `raise ${canRaiseUpload ? '--upload or ' : ''}--item-interval` };
   // Nodes have yet to forward what they have not received, and some uplinks have more to send than the mean.
   const delivered = Math.max(0.05, mean(runs.map((run) => run.delivered!)));
   const drainTime = (1000 * backlog) / (isWindowLimited ? rate : uplinkRate(experiment));
   const drained = (2 * (duration + (drainTime || 0))) / delivered;
   return {
     problem,
-    fix: `${isWindowLimited || !uplinkRate(experiment) ? '' : 'raise --upload, or '}let it drain with ${durationFlag(drained)} --items ${items}`,
+    fix: `${canRaiseUpload ? 'raise --upload, or ' : ''}let it drain with ${durationFlag(drained)} --items ${items}`,
   };
 }
 
@@ -167,14 +173,17 @@ function retryTime(experiment: Experiment): number {
     stream_timeout_ms = 0,
   } = experiment.settings;
   const timeout = Number(stream_timeout_ms);
+  const firstWait = retransmissionTimeout(2000 * Number(latency)) / 1000;
+  // Waits double, so without loss the attempt after an outage comes within about half the timeout.
+  const afterOutage = loss ? timeout : Math.min(timeout, timeout / 2 + firstWait);
   const { duration } = readWorkload(experiment);
   const endsLate = faultWindows(experiment).some(
     ({ fault, from, until }) =>
-      (fault === 'join' ? from : until < Infinity ? until : -Infinity) > duration - timeout,
+      (fault === 'join' ? from : until < Infinity ? until : -Infinity) > duration - afterOutage,
   );
-  if (endsLate || endsAtRandom(experiment)) return timeout;
+  if (endsLate || endsAtRandom(experiment)) return afterOutage;
   const attempts = Math.log(NEGLIGIBLE_LOSS) / Math.log(Number(loss ?? 0));
-  return Math.min(timeout, (retransmissionTimeout(2000 * Number(latency)) / 1000) * 2 ** attempts);
+  return Math.min(timeout, firstWait * 2 ** attempts);
 }
 
 /** Returns the faults that can hold items back until they end. */

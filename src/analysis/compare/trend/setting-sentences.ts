@@ -2,7 +2,7 @@ import { wordsOf } from '../../../base/errors/index.ts';
 import hyparview from '../../../model/protocols/builtin/hyparview.ts';
 import { METADATA_BYTES } from '../../../model/protocols/builtin/swim/parameters.ts';
 import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
-import { isSteady } from '../../results/faults.ts';
+import { FAULTS, hasFault, isSteady } from '../../results/faults.ts';
 import type { Conditions } from '../conditions.ts';
 import type { Sample } from '../samples.ts';
 import { settingAmount } from '../texts/amounts.ts';
@@ -117,7 +117,12 @@ export function playedSentences(design: Design, explains = true): string[] {
 
 /** Names what differs without a column, and states the workloads, since these decide what bytes mean. */
 function timedSentences({ variables, following, placed }: Design, explains: boolean): string[] {
-  const labels = following.filter(({ name }) => !OF_WORKLOAD.test(name)).map(({ label }) => label);
+  const canTimeOut = placed.some(
+    ({ sample }) => sample.settings.loss || hasFault(sample, ...FAULTS),
+  );
+  const labels = following
+    .filter(({ name }) => !OF_WORKLOAD.test(name) && (canTimeOut || name !== 'stream_timeout_ms'))
+    .map(({ label }) => label);
   const kinds = Map.groupBy(
     placed.map(({ sample }) => sample),
     ({ timedKind: kind }) => (kind?.isBroadcast ? `${!kind.views} ${kind.isWithoutItems}` : ''),

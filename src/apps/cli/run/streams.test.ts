@@ -66,6 +66,28 @@ test('the fix for a backlog in congestion windows works', async () => {
   assert.equal([runs[0].delivered, runs[0].backlog_bytes], [1, 0]);
 });
 
+test('a backlog is noticed if only the framing exceeds a segment', async () => {
+  const flags = '--item-size 1448B --loss 0.1 --item-interval 5ms --items 500';
+  assert.match((await run(`--protocol flood ${flags}`)).stdout, 'ended with a backlog');
+});
+
+test('a saturated uplink is not taken for a small window', async () => {
+  const { stdout } = await run('--protocol flood --item-size 1MB --upload 1Mbit --items 2');
+  assert.match(stdout, 'raise --upload');
+});
+
+test('a run that outlasts all retries after a cut is not cut short', async () => {
+  const flags = '--protocol flood --partition 0.5@0s-41s --items 2 --item-interval 42s --duration';
+  assert.match((await run(`${flags} 54s`)).stdout, 'more may have been on its way');
+  assert.not.match((await run(`${flags} 65s`)).stdout, 'more may have been on its way');
+});
+
+test('the answer says if only some rows count copies for unreachable peers', async () => {
+  const flags = '--protocol flood --partition 0.5@1s-41s --item-size';
+  assert.match((await run(`${flags} 1kB,20kB`)).stdout, 'do not compare bytes');
+  assert.not.match((await run(`${flags} 20kB --streams tcp,quic`)).stdout, 'do not compare');
+});
+
 test("items above a library's limit get a warning with a size that fits", async () => {
   for (const [protocol, size, library] of [
     ['gossipsub', '1MiB', 'go-libp2p-pubsub'],

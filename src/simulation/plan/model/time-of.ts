@@ -19,7 +19,6 @@ import {
   settingsWhere,
 } from '../../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../../model/strategies/index.ts';
-import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
 import {
   hasWindow,
   LARGEST_LIVE_MESSAGE,
@@ -29,11 +28,16 @@ import {
 } from '../../../model/time/settings.ts';
 import { isReservedColumn } from '../../record/describe-runs.ts';
 import type { TimedKind } from '../../record/timed-outcomes.ts';
-import type { SimulationPlan } from '../plan.ts';
 import { ADDED_PARAMETERS, hasUplinks } from '../rules.ts';
 import { originOf } from './behavior-of.ts';
 import { faultTimes } from './faults-of.ts';
 import { defaultsOf, latestFault, specError, workloadOf } from './workload-of.ts';
+
+interface Planned {
+  readonly spec: SimulationSpec;
+  readonly protocol: LoadedProtocol;
+  readonly timedKind?: TimedKind;
+}
 
 /** The latency of a broadcast protocol that is given none, unless it is played live. */
 export const DEFAULT_LATENCY = '50ms';
@@ -228,7 +232,7 @@ export function spreadsUpdate(spec: Partial<SimulationSpec>): boolean {
  * @param isComplete whether all nodes are neighbors, although the graph has no edges
  */
 export function timeOf(
-  { spec, protocol: loaded, timedKind }: SimulationPlan,
+  { spec, protocol: loaded, timedKind }: Planned,
   execution: Parameters,
   latency: Latency,
   isComplete: boolean,
@@ -274,8 +278,8 @@ export function kindOf(spec: SimulationSpec, { protocol, file }: LoadedProtocol)
   if (taken !== undefined) {
     throw inputError(`${file}: the counter ${taken} has the name of another column: rename it`);
   }
-  const hasWindows =
-    hasWindow(spec.streams) && !spec.live && amountOf(spec.itemSize!, 'size')! > SEGMENT_BYTES;
+  // A protocol can send messages of many segments even if its items are small.
+  const hasWindows = isBroadcast && hasWindow(spec.streams) && !spec.live;
   const hasRegions = spec.regions !== undefined;
   return {
     ...{ isBroadcast, isMean: spec.aggregate === 'mean', hasRegions },
