@@ -1,8 +1,8 @@
 // node testing/results/make.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
-// checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window or window.
+// checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window or study.
 // The results are committed (format-1 …), and every later version must list, verify, resume and repeat them
 // (src/apps/cli/earlier-results.test.ts). They are created once for each format, and never again with a later version.
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -27,6 +27,7 @@ try {
   else if (process.argv[4] === 'imports') makeWithImports();
   else if (process.argv[4]?.startsWith('rules-')) makeCorrected(process.argv[4], CORRECTED);
   else if (process.argv[4]?.endsWith('window')) makeCorrected(process.argv[4], CORRECTED_STREAMS);
+  else if (process.argv[4] === 'study') makeStudy();
   else makeInRounds();
 } finally {
   rmSync(STUDY, { recursive: true });
@@ -122,6 +123,11 @@ function makeCorrected(group: string, commands: typeof CORRECTED): void {
   for (const [name, flags] of Object.entries(commands)) {
     play(`time-${group}-${name}`, ...flags.split(' '), '--protocols', 'protocols');
   }
+}
+
+function makeStudy(): void {
+  const args = [join(checkout, 'bin/gossip.js'), 'study', 'blocks.yaml', '--results', folder];
+  execFileSync(process.execPath, args, { cwd: STUDY });
 }
 
 function makeInRounds(): void {

@@ -197,6 +197,39 @@ for (const [name, flags] of [
     }));
 }
 
+test('a study from before the window continues as it began, and is then run anew', () =>
+  inFolder({}, async (folder) => {
+    const whole = join(TESTING, 'study-no-window');
+    cpSync(whole, folder, { recursive: true });
+    for (const name of readdirSync(folder))
+      if (/gossipsub|push-pull/.test(name)) rmSync(join(folder, name), { recursive: true });
+    const study = () => gossip('study', join(INPUTS, 'blocks.yaml'), '--results', folder);
+    assert.match((await study()).stderr, /an earlier version started this study.*2 of 6 runs/s);
+    const outcomesIn = (results) =>
+      Object.entries(objectsIn(results)).filter(([key]) => /runs\.csv$|study\.json$/.test(key));
+    assert.equal(outcomesIn(folder), outcomesIn(whole));
+    assert.is((await gossip('verify', folder)).stdout, '6 of 6 equal\n');
+    assert.match((await study()).stdout, 'streams tcp');
+  }));
+
+test('--resume gives the simulations that never began the model of the others', () =>
+  inFolder({}, async (folder) => {
+    const whole = join(TESTING, 'study-no-window');
+    const [flood, gossipsub] = readdirSync(whole).filter((name) => /flood|gossipsub/.test(name));
+    cpSync(join(whole, flood), join(folder, flood), { recursive: true });
+    const flags =
+      '--name blocks --nodes 6 --protocol flood,gossipsub --item-size 16KiB --items 2 --repetitions 2';
+    const { code, stderr } = await gossip(
+      'run',
+      ...flags.split(' '),
+      '--resume',
+      '--results',
+      folder,
+    );
+    assert.is(code, 0, stderr);
+    assert.equal(readdirSync(folder), [flood, gossipsub]);
+  }));
+
 test('a comparison with results from before the window names all that differs', async () => {
   const folders = ['no-window', 'window'].map((group) =>
     join(TESTING, 'format-2', `time-${group}-blocks`),

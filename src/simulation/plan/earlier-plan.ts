@@ -1,10 +1,12 @@
 /** Recognizes what an earlier version started for the same command, with the rules and the defaults that it had. */
+
 import { microseconds } from '../../base/schema/units.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
+import { hasWindow } from '../../model/time/settings.ts';
 import { simulationFolder } from '../storage/layout.ts';
 import { type Manifest, rulesOf, timedKindOf } from './manifest.ts';
 import type { SimulationPlan } from './plan.ts';
-import { withStoredParameters } from './rules.ts';
+import { hasUplinks, withStoredParameters } from './rules.ts';
 import { simulationId } from './simulation-id.ts';
 
 /** The workload that had no regard for faults: this many items, and then this many microseconds. */
@@ -22,6 +24,8 @@ export interface Defaulted {
   /** Whether it has a membership protocol, whose duration all protocols with items used to get. */
   readonly hasMembership: boolean;
 }
+
+type DefaultedStreams = Pick<Defaulted, 'streams' | 'streamTimeout'>;
 
 /** Returns a plan as a manifest has recorded it; null if the manifest is of another simulation. */
 export function findEarlierPlan(
@@ -53,11 +57,64 @@ export function findEarlierPlan(
   };
 }
 
+/**
+ * Returns the plan that versions without a congestion window made for the same command. Unlike `findEarlierPlan`, it needs
+ * no manifest, so that the simulations that an interrupted command never began can match the others.
+ *
+ * @param given the spec before planning
+ * @param latestRules the latest revision of the rules that the version knew
+ */
+export function planWithoutWindow(
+  plan: SimulationPlan,
+  given: SimulationSpec,
+  latestRules: number,
+): SimulationPlan {
+  if (plan.timedKind === undefined || hasWindow(given.streams)) return plan;
+  const rules = Math.min(plan.rules, latestRules);
+  const { hasBacklog, hasUpdates, ...kind } = plan.timedKind;
+  const isBuiltIn = plan.protocol.sha256 === null;
+  const { dropped_frames: _, ...counters } = kind.counters;
+  const spec = withFormerStreams(
+    plan.spec,
+    { streamTimeout: FORMER_STREAM_TIMEOUT },
+    defaultedStreams(plan, given),
+  );
+  const executions = isBuiltIn ? withStoredParameters(plan, []) : plan.executions;
+  const id = simulationId(spec, executions, { ...plan, rules }, plan.graphs);
+  const timedKind = {
+    ...kind,
+    ...(isBuiltIn && { counters }),
+    ...(rules > 1 && hasBacklog && hasUplinks(spec) && { hasBacklog }),
+    ...(rules > 1 && hasUpdates && { hasUpdates }),
+  };
+  return {
+    ...plan,
+    rules,
+    spec,
+    executions,
+    timedKind,
+    id,
+    folder: simulationFolder(plan.name, id),
+  };
+}
+
+/** Returns which settings of streams a spec leaves to defaults that have changed. */
+export function defaultedStreams(
+  { timedKind }: SimulationPlan,
+  given: SimulationSpec,
+): DefaultedStreams {
+  return {
+    streams: given.streams === undefined,
+    streamTimeout:
+      given.streamTimeout === undefined && timedKind?.isBroadcast === true && !timedKind.views,
+  };
+}
+
 /** Versions without a congestion window recorded `streams` only if it was `reliable`. */
 function withFormerStreams(
   spec: SimulationSpec,
-  stored: SimulationSpec,
-  defaulted: Defaulted,
+  stored: Partial<SimulationSpec>,
+  defaulted: DefaultedStreams,
 ): SimulationSpec {
   if (stored.streams !== undefined && stored.streams !== 'reliable') return spec;
   const former = { ...spec };

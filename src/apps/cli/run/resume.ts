@@ -1,5 +1,10 @@
 import { inputError } from '../../../base/errors/index.ts';
-import { findEarlierPlan } from '../../../simulation/plan/earlier-plan.ts';
+import { hasWindow } from '../../../model/time/settings.ts';
+import {
+  defaultedStreams,
+  findEarlierPlan,
+  planWithoutWindow,
+} from '../../../simulation/plan/earlier-plan.ts';
 import {
   isDrawnMeasurement,
   type Manifest,
@@ -69,14 +74,25 @@ export async function resumePlans(
       `--resume: ${names} in ${storage.describe()} started with different seeds (${all.join(', ')}); choose one with --seed`,
     );
   }
-  return asked.map((simulation, index) => {
-    const plan = planWith(simulation, { seed: common, measurement: latest });
-    const { earlier } =
-      stored[index].starts.find(
-        ({ seed, measurement = latest }) => seed === plan.seed && measurement === latest,
-      ) ?? {};
-    if (earlier !== undefined) notice(describeEarlier(earlier, plan));
-    return earlier ?? plan;
+  const plans = asked.map((simulation) =>
+    planWith(simulation, { seed: common, measurement: latest }),
+  );
+  const starts = plans.map((plan, index) =>
+    stored[index].starts.find(
+      ({ seed, measurement = latest }) => seed === plan.seed && measurement === latest,
+    ),
+  );
+  const lacksWindow = starts.some(
+    (start) => start?.earlier?.timedKind?.isBroadcast && !hasWindow(start.earlier.spec.streams),
+  );
+  return plans.map((plan, index) => {
+    const given = asked[index].simulation?.spec ?? plan.spec;
+    const resumed =
+      starts[index] === undefined && lacksWindow
+        ? planWithoutWindow(plan, given, plan.rules)
+        : (starts[index]?.earlier ?? plan);
+    if (resumed.id !== plan.id) notice(describeEarlier(resumed, plan));
+    return resumed;
   });
 }
 
@@ -115,8 +131,7 @@ async function startsOf(
   const defaulted = {
     items: given.items === asked.shared?.items,
     duration: given.duration === undefined,
-    streams: given.streams === undefined,
-    streamTimeout: given.streamTimeout === undefined && !asked.plan.timedKind?.views,
+    ...defaultedStreams(asked.plan, given),
     hasMembership,
   };
   const starts: Start[] = [];

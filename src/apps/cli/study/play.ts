@@ -21,6 +21,7 @@ import { measureGraphs, measureMeanings, measureTables } from '../run/measured-g
 import { type PlayRequest, playAsked } from '../run/play.ts';
 import { processesOf, type WhereFlags } from '../run.ts';
 import { notice } from '../terminal/print.ts';
+import { findEarlierStudy } from './earlier.ts';
 import { pathFrom } from './graphs.ts';
 import {
   begunStudy,
@@ -66,9 +67,16 @@ export async function playStudy(planned: PlannedStudy, flags: StudyFlags): Promi
   checkWritten(written);
   if (flags.on !== 'kubernetes') checkRunnable(plans, flags);
   const storage = await storageOf(flags);
-  const manifest = await begin(planned, storage, flags);
+  // A cluster plans its Simulations itself, with current defaults.
+  const earlier = flags.on === 'kubernetes' ? null : await findEarlierStudy(planned, storage);
+  if (earlier !== null) {
+    notice(
+      'an earlier version started this study, so it continues with the rules and defaults of that version. For current results, run the command again when it has finished, or choose another --results',
+    );
+  }
+  const manifest = await begin(earlier ?? planned, storage, flags);
   const { repetitions, measures } = manifest;
-  const asked = planned.simulations.map(({ simulation, plan, ...rest }) => ({
+  const asked = (earlier ?? planned).simulations.map(({ simulation, plan, ...rest }) => ({
     ...rest,
     simulation: { ...simulation, spec: { ...simulation.spec, repetitions } },
     plan: withRepetitions(plan, repetitions),

@@ -1,0 +1,25 @@
+import { planWithoutWindow } from '../../../simulation/plan/earlier-plan.ts';
+import { LATEST_RULES } from '../../../simulation/plan/rules.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
+import { runsCsvKey } from '../../../simulation/storage/layout.ts';
+import { begunStudy, studyId, studyKey } from './manifest.ts';
+import type { PlannedStudy } from './simulations.ts';
+
+/** Returns a study as a version without a congestion window left it unfinished; null if none did, or if this one has begun it. */
+export async function findEarlierStudy(
+  { study, simulations: current }: PlannedStudy,
+  storage: Storage,
+): Promise<PlannedStudy | null> {
+  const readManifest = (simulations: PlannedStudy['simulations']) =>
+    begunStudy(storage, studyKey({ study: study.name, id: studyId(study, simulations) }));
+  if (!current.some(({ plan }) => plan.timedKind) || (await readManifest(current))) return null;
+  for (let rules = LATEST_RULES; rules >= 1; rules--) {
+    const simulations = current.map((planned) => ({
+      ...planned,
+      plan: planWithoutWindow(planned.plan, planned.simulation.spec, rules),
+    }));
+    for (const folder of (await readManifest(simulations))?.simulations ?? [])
+      if ((await storage.get(runsCsvKey(folder))) === null) return { study, simulations };
+  }
+  return null;
+}
