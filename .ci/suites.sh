@@ -99,7 +99,7 @@ suite_published() {
   on_node_and_deno 'tests of the published protocol' e2e/published/
 }
 
-suite libraries all 4 '' 'the timed protocols, compared with real libraries'
+suite libraries all 10 '' 'streams and the timed protocols, compared with Linux TCP and real libraries'
 suite_libraries() {
   check 'the measured cases are within their tolerances, and docs/real-libraries.md has their numbers' node e2e/real-libraries/check.ts
 }

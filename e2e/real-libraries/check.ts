@@ -1,16 +1,22 @@
 // node e2e/real-libraries/check.ts: plays what was measured of real libraries. Fails if a number misses its tolerance, or
 // if docs/real-libraries.md has other numbers. With --update, writes that page.
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { compareGossipsub } from './gossipsub.ts';
 import { compareHyparview } from './hyparview.ts';
+import { compareOneLink, compareWaku } from './large-items.ts';
 import { compareLifeguard } from './lifeguard.ts';
 import { compareSwim } from './swim.ts';
+import { compareTcp } from './tcp.ts';
 
 const PAGE = 'docs/real-libraries.md';
 const COMMAND = 'node e2e/real-libraries/check.ts';
 
 const sections = [
+  compareTcp(),
   compareGossipsub(),
+  compareOneLink(),
+  compareWaku(),
   compareHyparview(),
   await compareSwim(),
   await compareLifeguard(),
@@ -18,7 +24,7 @@ const sections = [
 const page = `# How close to the real libraries
 
 The [timed protocols](protocols.md#timed-protocols) are written from specifications and from the sources of libraries. Nothing in
-them is fitted to the numbers below. \`${COMMAND}\` plays all cases in a few minutes, and fails if they miss
+them is fitted to the numbers below. \`${COMMAND}\` plays all cases in about ten minutes, and fails if they miss
 their tolerances. With \`--update\`, it writes this page.
 
 ${sections.map(({ text }) => text).join('\n')}`;

@@ -29,6 +29,7 @@ function playRow(row: Row) {
     ...(row.protocol === 'gossipsub' && {
       parameter: Object.entries(parameters).map((pair) => pair.join('=')),
     }),
+    streams: row.transport === 'quic' ? 'quic' : 'reliable',
     ...(row.upload_mbit !== '0' && { upload: `${row.upload_mbit}Mbit` }),
     ...(row.failure === 'silent' && {
       crash: `${row.fail_share}@0s`,
@@ -128,8 +129,8 @@ each difference is its chance.
 | 124 / 125 (+0.8 %) | the library / Gossip (the difference) |
 
 In the first two tables, the library's transport delivers each frame after exactly one latency, and never gives up on a silent
-peer. So these cases use \`--stream-timeout 1h\`, which is longer than the run. With the default of 10 s, nodes would replace their
-silent peers.
+peer. So these cases use \`--streams reliable\`, and \`--stream-timeout 1h\`, which is longer than the run. With the default of 30 s,
+nodes would replace their silent peers.
 
 ### 50 ms on each edge
 
@@ -141,7 +142,7 @@ ${tableOf('pipe', 'var')}
 
 ### Over QUIC, 10 to 150 ms by edge
 
-Here the library used real QUIC on a simulated network, and each case was measured once. The cases with 128 KiB have 5 items,
+Here the library used real QUIC on a simulated network, and Gossip \`--streams quic\`. Each case was measured once. The cases with 128 KiB have 5 items,
 and a tolerance of ${LARGE_TOLERANCE} %. The others are indications without a tolerance: their single runs were faster than the library's own
 means in the table above, and than Gossip. Silent peers are given up after 30 s, the idle timeout of quic-go. Gossip's
 \`mesh_degree\` is that at the end of a run, and so lacks them.
@@ -150,9 +151,9 @@ ${tableOf('quic', 'var')}
 
 ### Not measured
 
-- Gossipsub under loss, with jitter, across partitions, or with nodes that come back.
+- A mesh under loss, with jitter, across partitions, or with nodes that come back.
 - Other graphs, more than 100 nodes, and items that follow each other faster than every 3 s.
-- Scoring, signatures, several topics, and the library's queue of 32 frames per peer. Gossip has none of these.
+- Scoring, signatures, and several topics. Gossip has none of these.
 - The libraries for Rust, JavaScript and Nim. They differ: for example, the first two publish to all peers by default, and Rust
   pulls an item from only one announcer.
 `;
