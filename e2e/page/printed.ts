@@ -41,12 +41,30 @@ export async function unprinted(
   return compared === 0 ? ['the page has no numbers'] : wrong;
 }
 
-/** Returns the cells of each row by their heads. */
+/** Returns the cells of each row by their heads. A wide table wraps both, and a row then begins where its first cell does. */
 function tableOf(output: string): Record<string, string>[] {
   const lines = output.split('\n');
   const rule = lines.findIndex((line) => line.startsWith('─'));
-  const [heads, ...rows] = [lines[rule - 1], ...lines.slice(rule + 1, lines.indexOf('', rule))].map(
-    (line) => line.trim().split(/ {2,}/),
+  const columns = [...lines[rule].matchAll(/─+/g)];
+  const cellsOf = (wrapped: readonly string[]) =>
+    columns.map(({ index, 0: { length } }) =>
+      wrapped
+        .map((line) => line.slice(index, index + length).trim())
+        .join(' ')
+        .trim(),
+    );
+  const heads = cellsOf(lines.slice(lines.lastIndexOf('', rule) + 1, rule));
+  const rows: string[][] = [];
+  for (const line of lines.slice(rule + 1, lines.indexOf('', rule))) {
+    if (cellsOf([line])[0] === '') rows.at(-1)!.push(line);
+    else rows.push([line]);
+  }
+  return rows.map((row) =>
+    Object.fromEntries(cellsOf(row).map((cell, at) => [heads[at], amountIn(cell)])),
   );
-  return rows.map((cells) => Object.fromEntries(heads.map((head, at) => [head, cells[at]])));
+}
+
+/** Returns the amount of a cell as the page writes it: "12.2 s ±4.6 s (19 of 20)" becomes "12.2 ±4.6 s". */
+function amountIn(cell: string): string {
+  return cell.replace(/ \(\d+ of \d+\)$/, '').replace(/ (\S+)( ±\S+ \1)$/, '$2');
 }
