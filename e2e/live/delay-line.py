@@ -40,7 +40,10 @@ while True:
     timeout = max(0, waiting[0][0] - time.monotonic()) if waiting else None
     for device in select.select([sys.stdin, *devices.values()], [], [], timeout)[0]:
         if device is sys.stdin:
-            loss = float(sys.stdin.readline())
+            line = sys.stdin.readline()
+            if not line:
+                sys.exit()
+            loss = float(line)
             continue
         packet = os.read(device, 65535)
         if spared not in (packet[12:16], packet[16:20]) and draws.random() < loss:
